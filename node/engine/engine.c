@@ -108,7 +108,8 @@ static void poll_fill(struct engine *engine, struct pollfd *fds) {
         if (!client->used || client->naming) continue; /* read later, so that a client that leaves at once is heard all the same */
         poll_channel(&fds[POLL_CLIENTS + i], &client->channel);
         if (ledger_access_holds(engine, client)) fds[POLL_CLIENTS + i].events &= ~POLLOUT;
-        if (client->publishing->stalled || channel_backlog(&client->channel) > 1024 * 1024) fds[POLL_CLIENTS + i].events &= ~POLLIN;
+        if (publishing_of(client)->stalled || channel_backlog(&client->channel) > 1024 * 1024)
+            fds[POLL_CLIENTS + i].events &= ~POLLIN;
     }
 }
 
@@ -152,11 +153,11 @@ static void poll_handle(struct engine *engine, struct pollfd *fds) {
 
 uint64_t engine_due_ms(const struct engine *engine) {
     uint64_t due_ms = gossip_deadline(engine->gossip);
-    const uint64_t others[] = {engine->upkeep_due_ms, engine->recalls->due_ms, engine->ledger->due_ms,
-                               engine->ledger->sessions_due_ms, questions_due_ms(engine)};
+    const uint64_t others[] = {engine->upkeep_due_ms, recalls_of(engine)->due_ms, ledger_of(engine)->due_ms,
+                               ledger_of(engine)->sessions_due_ms, questions_due_ms(engine)};
     if (engine->emptied || turns_busy(engine) || versions_busy(engine)) return 0;
     if (tallies_busy(engine)) return 0;
-    if (engine->valueids->going_on) return 0;
+    if (valueids_of(engine)->going_on) return 0;
     for (size_t i = 0; i < sizeof others / sizeof *others; i++)
         if (others[i] < due_ms) due_ms = others[i];
     return due_ms;
@@ -166,7 +167,7 @@ bool engine_round(struct engine *engine, int wait_ms) {
     struct pollfd fds[POLL_CLIENTS + CONTROL_CLIENTS_MAX];
     poll_fill(engine, fds);
     uint64_t now_ms = engine_monotonic_ms(engine), due_ms = engine_due_ms(engine);
-    (void)valueids_busy(engine->valueids); /* asked for once */
+    (void)valueids_busy(valueids_of(engine)); /* asked for once */
     if (due_ms <= now_ms)
         wait_ms = 0;
     else if (due_ms - now_ms < (uint64_t)wait_ms)

@@ -18,7 +18,7 @@
 
 static enum err audience_agency(struct engine *engine, struct client *client, size_t index, struct buf *rows) {
     const struct agency *agency = gossip_agency(engine->gossip, index);
-    enum err err = recipients_add(engine, &client->publishing->publication, index, rows);
+    enum err err = recipients_add(engine, &publishing_of(client)->publication, index, rows);
     if (err == OK) return OK;
     return server_refuse(client, err, "recipient '%s': %s; nothing was published", engine_agency_name(engine, agency->id),
                          err_text(err));
@@ -36,7 +36,7 @@ static bool sender_of(struct sender *sender, const struct ask_publish *asked, co
 
 static enum err audience_named(struct engine *engine, struct client *client, const struct schema_list *recipients,
                                struct buf *rows) {
-    struct publication *publication = &client->publishing->publication;
+    struct publication *publication = &publishing_of(client)->publication;
     struct pack_reader reader = pack_reader_of(recipients->values);
     struct bytes expressions[LIMIT_SETEXPR_TERMS];
     char problem[RECIPIENTS_PROBLEM_MAX];
@@ -51,7 +51,7 @@ static enum err audience_named(struct engine *engine, struct client *client, con
 /* For whom and to whom the client publishes, if anybody may now. */
 static enum err audience_take(struct engine *engine, struct client *client, const struct frame *frame, struct buf *rows) {
     const struct ask_publish *ask = frame->record;
-    struct publication *publication = &client->publishing->publication;
+    struct publication *publication = &publishing_of(client)->publication;
     bool good = ask->recipients.count <= (ask->to_all ? 0 : LIMIT_SETEXPR_TERMS);
     if (!good || !sender_of(&publication->user, ask, &client->principal))
         return server_refuse(client, ERR_FORMAT, "the request to publish is not well formed");
@@ -72,10 +72,10 @@ static enum err audience_take(struct engine *engine, struct client *client, cons
 }
 
 enum err publish_ask(struct engine *engine, struct client *client, const struct frame *frame) {
-    struct publication *publication = &client->publishing->publication;
+    struct publication *publication = &publishing_of(client)->publication;
     struct buf rows = {0}, body = {0};
     publisher_drop(engine, publication);
-    client->publishing->over = NULL;
+    publishing_of(client)->over = NULL;
     enum err err = audience_take(engine, client, frame, &rows);
     if (err == OK) {
         versions_begin(engine); /* what is held, and what is new, is known sooner */
@@ -97,7 +97,7 @@ enum err publish_ask(struct engine *engine, struct client *client, const struct 
 }
 
 static void item_counted(struct engine *engine, struct client *client, const struct item_verdict *verdict) {
-    struct publication *publication = &client->publishing->publication;
+    struct publication *publication = &publishing_of(client)->publication;
     if (publication->lint) return;
     if (verdict->err == OK)
         engine->counters.published++;
@@ -120,7 +120,7 @@ static bool item_barred(const struct engine *engine, const struct client *client
 }
 
 static void item_told(struct client *client, const struct item_verdict *verdict) {
-    struct publishing *publishing = client->publishing;
+    struct publishing *publishing = publishing_of(client);
     told_item_write(&publishing->answer, &(struct told_item){publishing->item_index, verdict->err, bytes_of_text(verdict->rule),
                                                              bytes_of_text(verdict->reason)});
     publishing->answer_count++;
@@ -134,9 +134,9 @@ static void item_told(struct client *client, const struct item_verdict *verdict)
 
 /* The connection stays: an outer process asks for others over it, too. What comes of the publication is refused. */
 static void stop(struct engine *engine, struct client *client, const char *why) {
-    publisher_drop(engine, &client->publishing->publication);
-    client->publishing->stalled = false;
-    client->publishing->over = why;
+    publisher_drop(engine, &publishing_of(client)->publication);
+    publishing_of(client)->stalled = false;
+    publishing_of(client)->over = why;
 }
 
 /* Null: the recipients are still those that were chosen. */
@@ -151,7 +151,7 @@ static const char *outdated(const struct engine *engine, const struct publicatio
 
 /* Is there one for this question? */
 static enum err publication_open(struct engine *engine, struct client *client) {
-    const struct publishing *publishing = client->publishing;
+    const struct publishing *publishing = publishing_of(client);
     const char *why = outdated(engine, &publishing->publication);
     if (why) stop(engine, client, why);
     if (publishing->publication.open) return OK;
@@ -162,7 +162,7 @@ static enum err publication_open(struct engine *engine, struct client *client) {
 /* --- items --- */
 
 static enum err items_done(struct engine *engine, struct client *client) {
-    struct publishing *publishing = client->publishing;
+    struct publishing *publishing = publishing_of(client);
     struct publication *publication = &publishing->publication;
     enum err err = publication->boxed ? outbox_put(engine, publication) : owed_keep(engine, publication);
     if (err != OK) {
@@ -195,7 +195,7 @@ static enum err item_take(struct engine *engine, struct publication *publication
 
 /* Takes items until the frame ends or no draft is free: then the client stalls, and its socket is not read. */
 static enum err items_go_on(struct engine *engine, struct client *client) {
-    struct publishing *publishing = client->publishing;
+    struct publishing *publishing = publishing_of(client);
     struct publication *publication = &publishing->publication;
     const uint8_t *group_id = publication->group_set ? publication->group_id : NULL;
     while (publishing->items.left > 0) {
@@ -207,7 +207,7 @@ static enum err items_go_on(struct engine *engine, struct client *client) {
             return server_refuse(client, ERR_FORMAT, "the items are not well formed");
         }
         publication->references = row.references, publication->answers = row.answers;
-        const struct bytes encoded = groups_mark(engine, group_id, row.encoded, &engine->groups->marked);
+        const struct bytes encoded = groups_mark(engine, group_id, row.encoded, &groups_of(engine)->marked);
         bool barred = item_barred(engine, client, encoded, &verdict);
         enum err err = barred ? OK : item_take(engine, publication, encoded, row.flags, &verdict);
         const char *why = err == ERR_BUSY && !publication->lint ? publisher_barred(engine) : NULL;
@@ -232,7 +232,7 @@ static enum err items_go_on(struct engine *engine, struct client *client) {
 }
 
 enum err publish_items(struct engine *engine, struct client *client, const struct frame *frame) {
-    struct publishing *publishing = client->publishing;
+    struct publishing *publishing = publishing_of(client);
     enum err err = publication_open(engine, client);
     if (err != OK) return err;
     const char *why = publishing->publication.lint ? NULL : room_barred(engine);
@@ -249,19 +249,19 @@ enum err publish_items(struct engine *engine, struct client *client, const struc
 }
 
 void publish_left(struct engine *engine, struct client *client) {
-    publisher_drop(engine, &client->publishing->publication);
-    buf_free(&client->publishing->answer);
+    publisher_drop(engine, &publishing_of(client)->publication);
+    buf_free(&publishing_of(client)->answer);
 }
 
 static enum err commit_go_on(struct engine *engine, struct client *client) {
-    struct publication *publication = &client->publishing->publication;
+    struct publication *publication = &publishing_of(client)->publication;
     enum err err = publisher_flush(engine, publication);
     const char *why = err == ERR_BUSY ? publisher_barred(engine) : NULL;
     if (err == ERR_BUSY && !why) return OK;
     if (err != OK) return server_refuse(client, why ? ERR_DENIED : err, "publishing stopped: %s", why ? why : err_text(err));
     if (!outbox_durable(engine, publication)) return OK;
-    if (publication->last_seq > engine->publisher->durable && engine->publisher->count > 0) return OK;
-    if (publication->last_seq > engine->publisher->durable)
+    if (publication->last_seq > publisher_of(engine)->durable && publisher_of(engine)->count > 0) return OK;
+    if (publication->last_seq > publisher_of(engine)->durable)
         return server_refuse(client, ERR_FORK, "publishing stopped: %s", err_text(ERR_FORK));
     const uint64_t all = publication->accepted + publication->known + publication->refused;
     if (publication->refused > 0)
@@ -281,7 +281,7 @@ static enum err commit_go_on(struct engine *engine, struct client *client) {
 enum err publish_commit(struct engine *engine, struct client *client, const struct frame *frame) {
     enum err err = publication_open(engine, client);
     if (err != OK) return err;
-    struct publication *publication = &client->publishing->publication;
+    struct publication *publication = &publishing_of(client)->publication;
     if (publication->accepted > 0 && !publication->lint) {
         char about[48];
         snprintf(about, sizeof about, "%llu object%s", (unsigned long long)publication->accepted,
@@ -293,7 +293,7 @@ enum err publish_commit(struct engine *engine, struct client *client, const stru
 }
 
 void publish_look(struct engine *engine, struct client *client) {
-    const char *why = outdated(engine, &client->publishing->publication);
+    const char *why = outdated(engine, &publishing_of(client)->publication);
     const bool asked = client->go_on == items_go_on || client->go_on == commit_go_on;
     if (!why) return;
     /* A user hears it at once, who may have nothing to send for long. */

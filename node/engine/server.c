@@ -206,7 +206,7 @@ static void last_words(struct engine *engine, struct client *client) {
 }
 
 void server_client(struct engine *engine, struct client *client) {
-    if (!client->publishing->stalled && channel_fill(&client->channel) != OK) {
+    if (!publishing_of(client)->stalled && channel_fill(&client->channel) != OK) {
         client_end(engine, client); /* what was not committed was not acknowledged */
         return;
     }

@@ -94,7 +94,7 @@ static bool audience_drop(void *context, const char *key, struct bytes value) {
 /* Consumers go from one node of the agency to another: positions of all but the first one are marked. */
 static bool position_unmarked(const struct engine *engine) {
     const struct agency *own = gossip_agency(engine->gossip, 0);
-    return !tombstones_marked(engine->tombstones) && memcmp(own->nodes[0].id, engine->node_id, NODE_ID_BYTES) != 0;
+    return !tombstones_marked(tombstones_of(engine)) && memcmp(own->nodes[0].id, engine->node_id, NODE_ID_BYTES) != 0;
 }
 
 /* A directory that got a new key has a new log: who read the epochs of the old one reads none of the new one's. */
@@ -237,7 +237,7 @@ static bool prekey_look(struct engine *engine, uint64_t now_ms) {
 /* What is done once a minute. */
 static void minute(struct engine *engine, uint64_t now_ms, uint64_t monotonic_ms) {
     uint8_t body[13];
-    author_expire(engine->publisher->author, now_ms);
+    author_expire(publisher_of(engine)->author, now_ms);
     if (!clock_check(engine)->clocks.confirmed) return; /* what follows throws away what is old */
     post_store_forget(engine, now_ms);
     tombstones_tick(engine, now_ms, subscriptions_heard(engine));

@@ -160,7 +160,7 @@ static void messages_take(size_t which) {
     struct fixture_agency *one = &fixture_agencies[which];
     char name[40];
     store_wait(one->engine->store);
-    for (; one->told < one->engine->statements->next; one->told++) {
+    for (; one->told < statements_of(one->engine)->next; one->told++) {
         struct buf record = {0};
         snprintf(name, sizeof name, "secret/statement/%016llx", (unsigned long long)one->told);
         if (store_meta(one->engine->store, name, &record) == OK) record_take(which, &record);

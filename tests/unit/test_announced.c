@@ -31,11 +31,11 @@ static void many_nodes(void **state) {
     store_commit(engine.store, batch, 0);
     store_wait(engine.store);
     for (int round = 0; round < 2; round++) assert_int_equal(announced_load(&engine), OK);
-    assert_int_equal(engine.announced->count, NODES);
-    assert_true(engine.announced->capacity >= NODES);
+    assert_int_equal(announced_of(&engine)->count, NODES);
+    assert_true(announced_of(&engine)->capacity >= NODES);
     for (uint32_t i = 0; i < NODES; i++) {
         uint32_t features;
-        assert_true(announced_find(engine.announced, (const uint8_t[NODE_ID_BYTES]){(uint8_t)i}, &features));
+        assert_true(announced_find(announced_of(&engine), (const uint8_t[NODE_ID_BYTES]){(uint8_t)i}, &features));
         assert_int_equal(features, i);
     }
     uint64_t ticket;

@@ -103,22 +103,22 @@ static void test_fences(void **state) {
     struct fetch_question asked = question_of(FETCH_KIND_TOKEN, "soc"), other = question_of(FETCH_KIND_HOOK, "soc");
     struct consumer_stand stands[2] = {stand_of(&asked), stand_of(&other)};
     uint64_t number;
-    assert_false(consumers_agree(engine.consumers, stands, 1, &number));
+    assert_false(consumers_agree(consumers_of(&engine), stands, 1, &number));
     fence(stands, 1);
-    assert_true(consumers_agree(engine.consumers, stands, 1, &number) && number == 1 && engine.tombstones->last == 1);
-    assert_false(consumers_agree(engine.consumers, stands, 2, &number));
+    assert_true(consumers_agree(consumers_of(&engine), stands, 1, &number) && number == 1 && tombstones_of(&engine)->last == 1);
+    assert_false(consumers_agree(consumers_of(&engine), stands, 2, &number));
     fence(stands, 2);
-    assert_true(consumers_agree(engine.consumers, stands, 2, &number) && number == 2);
-    assert_true(consumers_agree(engine.consumers, stands, 1, &number) && number == 1); /* it stood: it is as it was */
+    assert_true(consumers_agree(consumers_of(&engine), stands, 2, &number) && number == 2);
+    assert_true(consumers_agree(consumers_of(&engine), stands, 1, &number) && number == 1); /* it stood: it is as it was */
     restart();
-    assert_true(consumers_agree(engine.consumers, stands, 2, &number) && number == 2 && engine.tombstones->last == 2);
+    assert_true(consumers_agree(consumers_of(&engine), stands, 2, &number) && number == 2 && tombstones_of(&engine)->last == 2);
     asked.labels = 0x06;
     stands[0] = stand_of(&asked);
-    assert_false(consumers_agree(engine.consumers, stands, 1, &number));
-    assert_non_null(consumers_find(engine.consumers, &stands[0])); /* by name */
+    assert_false(consumers_agree(consumers_of(&engine), stands, 1, &number));
+    assert_non_null(consumers_find(consumers_of(&engine), &stands[0])); /* by name */
     fence(stands, 1);
     restart();
-    assert_true(consumers_agree(engine.consumers, stands, 1, &number) && number == 3 && engine.consumers->count == 2);
+    assert_true(consumers_agree(consumers_of(&engine), stands, 1, &number) && number == 3 && consumers_of(&engine)->count == 2);
 }
 
 static void test_many(void **state) {
@@ -128,22 +128,23 @@ static void test_many(void **state) {
     fence(stands, 1);
     struct store_batch *batch = store_batch_new(fixture.store);
     uint64_t next = 0;
-    while (engine.consumers->count < CONSUMERS_MAX) {
+    while (consumers_of(&engine)->count < CONSUMERS_MAX) {
         struct consumer_stand one = {.terms = {7}};
         put_be64(one.key, 1ull << 60 | (next++ ^ 255)); /* each of 256 in front of the one before */
         assert_int_equal(consumers_fence(&engine, batch, &one, 1), OK);
-        engine.tombstones->last = engine.tombstones->next - 1;
+        tombstones_of(&engine)->last = tombstones_of(&engine)->next - 1;
     }
     fixture_commit(&fixture, batch);
-    assert_true(consumers_agree(engine.consumers, stands, 1, &number) && number == 1);
+    assert_true(consumers_agree(consumers_of(&engine), stands, 1, &number) && number == 1);
     fence(&stands[1], 1);
-    assert_null(consumers_find(engine.consumers, &stands[0])); /* it changed longest ago */
-    assert_true(consumers_agree(engine.consumers, &stands[1], 1, &number) && engine.consumers->count == CONSUMERS_MAX);
+    assert_null(consumers_find(consumers_of(&engine), &stands[0])); /* it changed longest ago */
+    assert_true(consumers_agree(consumers_of(&engine), &stands[1], 1, &number) && consumers_of(&engine)->count == CONSUMERS_MAX);
     restart();
-    assert_int_equal(engine.consumers->count, CONSUMERS_MAX);
+    assert_int_equal(consumers_of(&engine)->count, CONSUMERS_MAX);
     for (size_t i = 1; i < CONSUMERS_MAX; i++)
-        assert_true(memcmp(engine.consumers->rows[i - 1].stand.key, engine.consumers->rows[i].stand.key, CONSUMERS_HASH_BYTES) < 0);
-    assert_null(consumers_find(engine.consumers, &stands[0]));
+        assert_true(memcmp(consumers_of(&engine)->rows[i - 1].stand.key, consumers_of(&engine)->rows[i].stand.key,
+                           CONSUMERS_HASH_BYTES) < 0);
+    assert_null(consumers_find(consumers_of(&engine), &stands[0]));
 }
 
 int main(void) {

@@ -524,7 +524,7 @@ static void a_flood(void **state) {
         fixture_hear_text(A, C, INQUIRY_TYPE, bytes_of_buf(&text));
         buf_free(&text);
     }
-    assert_int_equal(engine->exchanges->full, 2);
+    assert_int_equal(exchanges_of(engine)->full, 2);
     assert_int_equal(document_number(listed(A, FRAME_ASK_REQUEST), "count"), RECORDS_EACH_MAX);
     request_send(B, "a", DAY_MS);
     fixture_hear_all();
@@ -536,7 +536,7 @@ static void a_flood(void **state) {
     assert_int_equal(inquiry_write(&text, &inquiry), OK);
     fixture_hear_text(A, C, INQUIRY_TYPE, bytes_of_buf(&text));
     buf_free(&text);
-    assert_int_equal(engine->exchanges->full, 2);
+    assert_int_equal(exchanges_of(engine)->full, 2);
     assert_int_equal(document_number(listed(A, FRAME_ASK_REQUEST), "count"), RECORDS_EACH_MAX + 1);
 }
 

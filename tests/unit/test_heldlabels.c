@@ -22,7 +22,7 @@ static void every_label_is_known(void **state) {
     char text[40];
     size_t wrong = 0;
     (void)state;
-    assert_int_equal(heldlabels_of(&held, value(text, 1)), 0);
+    assert_int_equal(heldlabels_lookup(&held, value(text, 1)), 0);
     item.observable_count = 1;
     for (unsigned i = 0; i < VALUES; i++) {
         item.tlp = (enum tlp)(TLP_CLEAR + i % 5);
@@ -32,10 +32,10 @@ static void every_label_is_known(void **state) {
     assert_int_equal(held.labels, 1u << TLP_CLEAR | 1u << TLP_GREEN | 1u << TLP_AMBER | 1u << TLP_AMBER_STRICT | 1u << TLP_RED);
     for (unsigned i = 0; i < VALUES; i++) {
         enum tlp tlp = (enum tlp)(TLP_CLEAR + i % 5);
-        unsigned labels = heldlabels_of(&held, value(text, i)), wanted = tlp == TLP_CLEAR ? 0 : 1u << tlp;
+        unsigned labels = heldlabels_lookup(&held, value(text, i)), wanted = tlp == TLP_CLEAR ? 0 : 1u << tlp;
         assert_int_equal(labels & wanted, wanted);
         wrong += labels != wanted;
-        wrong += heldlabels_of(&held, value(text, VALUES + i)) != 0;
+        wrong += heldlabels_lookup(&held, value(text, VALUES + i)) != 0;
     }
     assert_in_range(wrong, 0, VALUES / 200);
     heldlabels_free(&held);

@@ -271,7 +271,7 @@ static void request_add(struct records *records, bool of_us, enum inquiry_state 
 }
 
 static void exchange(void **state) {
-    struct records *permissions = engine->permissions, *inquiries = engine->inquiries;
+    struct records *permissions = permission_rows_of(engine), *inquiries = inquiry_rows_of(engine);
     struct gossip *gossip = NULL;
     struct genesis genesis;
     struct random random;
@@ -323,11 +323,11 @@ static void alerts(void **state) {
     alert_arrived(engine, batch, &page, 51, &item);
     fixture_commit(&fixture, batch);
     for (int again = 0; again < 2; again++) {
-        assert_int_equal(engine->noted->count, 16 + 4);
-        records_free(engine->noted);
+        assert_int_equal(noted_alert_rows_of(engine)->count, 16 + 4);
+        records_free(noted_alert_rows_of(engine));
         assert_int_equal(alerts_load(engine), OK);
     }
-    records_free(engine->noted);
+    records_free(noted_alert_rows_of(engine));
 }
 
 /* --- agreements --- */
@@ -339,7 +339,7 @@ static void agreement_add(struct agreement_known *known, uint8_t id, uint64_t un
     memcpy(known->agreement.parties[0], partner, AGENCY_ID_BYTES), memcpy(known->agreement.parties[1], own, AGENCY_ID_BYTES);
     known->agreement.until_ms = until_ms;
     known->state.signed_ms[0] = signed_there, known->state.signed_ms[1] = signed_here;
-    engine->agreements->list[engine->agreements->count++] = known;
+    agreements_of(engine)->list[agreements_of(engine)->count++] = known;
 }
 
 static void agreements(void **state) {
@@ -383,7 +383,7 @@ static void groups(void **state) {
     assert_int_equal(roster_encode(&bytes, &first), OK);
     known = (struct group_known){.group = calloc(1, sizeof *known.group)};
     assert_int_equal(group_open(known.group, bytes_of_buf(&bytes)), OK);
-    engine->groups->list[engine->groups->count++] = &known;
+    groups_of(engine)->list[groups_of(engine)->count++] = &known;
     assert_string_equal(listed(), "signature-00000000: comity group join nightfall, ");
     buf_put_raw(&known.agreed, own, AGENCY_ID_BYTES), buf_put_u64(&known.agreed, now_ms);
     assert_string_equal(listed(), "");
@@ -411,7 +411,7 @@ static void quarantined(void **state) {
     struct quarantine_source source = {.entries = entries, .count = 4}, *sources[] = {&source};
     (void)state;
     module_is(quarantine_matters);
-    engine->quarantine->sources = sources, engine->quarantine->count = 1;
+    quarantine_of(engine)->sources = sources, quarantine_of(engine)->count = 1;
     assert_string_equal(listed(), "held-4: comity held release 4, held-1: comity held release 1, ");
     assert_int_equal(quarantine_sums(engine).entries, 2);
 }

@@ -82,12 +82,12 @@ static void put(unsigned at, const char *who, uint64_t asked_ms, struct bytes do
 static void keep(unsigned at, const char *who, uint64_t asked_ms, const char *document) {
     uint64_t ticket = 0;
     put(at, who, asked_ms, bytes_of_text(document));
-    assert_true(client->post->ticket != 0);
+    assert_true(post_waiting_of(client)->ticket != 0);
     assert_true(channel_backlog(&client->channel) == 0);
     store_wait(engine->store);
     assert_int_equal(store_completed(engine->store, &ticket), OK);
     post_store_stored(engine, ticket);
-    assert_true(client->post->ticket == 0);
+    assert_true(post_waiting_of(client)->ticket == 0);
     assert_int_equal(answered(NULL, 0), FRAME_ANSWER_DONE);
 }
 
@@ -115,10 +115,10 @@ static void told(void **state) {
     assert_false(tells(3, "soc", ""));
     keep(1, "soc", NOW_MS, "changed");
     assert_true(tells(1, "soc", "changed"));
-    assert_int_equal(engine->posts->count, 2);
+    assert_int_equal(post_store_of(engine)->count, 2);
     post_store_free(engine);
     assert_int_equal(post_store_load(engine), OK);
-    assert_int_equal(engine->posts->count, 2);
+    assert_int_equal(post_store_of(engine)->count, 2);
     assert_true(tells(1, "soc", "changed") && tells(2, "soc", "second"));
 }
 
@@ -137,7 +137,7 @@ static void forgotten(void **state) {
     assert_true(tells(2, "soc", "second"));
     post_store_free(engine);
     assert_int_equal(post_store_load(engine), OK);
-    assert_int_equal(engine->posts->count, 1);
+    assert_int_equal(post_store_of(engine)->count, 1);
 }
 
 static struct observable domain(const char *name) {
@@ -177,7 +177,7 @@ static void erased(void **state) {
     put(1, "soc", NOW_MS, bytes_of_buf(&document));
     put(2, "soc", NOW_MS, bytes_of_text("this is no status"));
     stored();
-    bytes = engine->posts->bytes;
+    bytes = post_store_of(engine)->bytes;
     const struct post_subject nobody = {.ids = {0}};
     struct store_batch *batch = store_batch_new(engine->store);
     assert_int_equal(post_store_erase(engine, batch, &nobody, &rows), OK);
@@ -190,11 +190,11 @@ static void erased(void **state) {
     assert_int_equal(rows, 2);
     assert_int_equal(rows_of(1), 1);
     assert_int_equal(rows_of(2), -1);
-    assert_true(engine->posts->bytes < bytes);
-    bytes = engine->posts->bytes;
+    assert_true(post_store_of(engine)->bytes < bytes);
+    bytes = post_store_of(engine)->bytes;
     post_store_free(engine);
     assert_int_equal(post_store_load(engine), OK);
-    assert_int_equal(engine->posts->bytes, bytes);
+    assert_int_equal(post_store_of(engine)->bytes, bytes);
     buf_free(&document), buf_free(&list), buf_free(&ids), buf_free(&values);
 }
 
@@ -223,7 +223,7 @@ static void erased_under_way(void **state) {
     for (unsigned at = 1; at <= 4; at++) put(at, "soc", NOW_MS, bytes_of_buf(&document));
     stored();
     assert_true(rows_of(1) == 1 && rows_of(2) == 1 && rows_of(3) == 2 && rows_of(4) == 3);
-    assert_true(engine->posts->open_count == 0 && engine->posts->erased.size == 0);
+    assert_true(post_store_of(engine)->open_count == 0 && post_store_of(engine)->erased.size == 0);
     put(1, "soc", NOW_MS, bytes_of_buf(&document));
     stored();
     assert_int_equal(rows_of(1), 3); /* it is under way no more */
@@ -244,10 +244,11 @@ static void erased_under_way(void **state) {
     batch = store_batch_new(engine->store);
     assert_int_equal(post_store_erase(engine, batch, &subjects[0], &rows), OK);
     store_commit(engine->store, batch, 0);
-    assert_true(engine->posts->open_count == 1 && engine->posts->erased.size > 0);
+    assert_true(post_store_of(engine)->open_count == 1 && post_store_of(engine)->erased.size > 0);
     post_store_forget(engine, NOW_MS + 26 * HOUR_MS);
     stored();
-    assert_true(engine->posts->open_count == 0 && engine->posts->erased.size == 0 && engine->posts->count == 0);
+    assert_true(post_store_of(engine)->open_count == 0 && post_store_of(engine)->erased.size == 0 &&
+                post_store_of(engine)->count == 0);
     buf_free(&document), buf_free(&list), buf_free(&ids), buf_free(&many), buf_free(&values);
 }
 
@@ -266,14 +267,14 @@ static void bounded(void **state) {
     buf_free(&body);
     for (unsigned i = 0; i < CONTROL_KEPT_MAX; i++) {
         put(i, "soc", NOW_MS, bytes_of_text("short"));
-        client->post->ticket = 0;
+        post_waiting_of(client)->ticket = 0;
         if (i % 256 == 0) stored();
     }
-    assert_int_equal(engine->posts->count, CONTROL_KEPT_MAX);
+    assert_int_equal(post_store_of(engine)->count, CONTROL_KEPT_MAX);
     put(CONTROL_KEPT_MAX, "soc", NOW_MS, bytes_of_text("one too many"));
     assert_int_equal(answered(NULL, 0), FRAME_ANSWER_ERROR);
     put(7, "soc", NOW_MS, bytes_of_text("another for one that is there"));
-    assert_true(client->post->ticket != 0);
+    assert_true(post_waiting_of(client)->ticket != 0);
     stored();
     buf_free(&large);
 }

@@ -40,14 +40,14 @@ static void engine_begin(void) {
     fixture_engine(&engine);
     engine.store = fixture.store;
     memcpy(engine.agency_id, own, sizeof own);
-    engine.neverblock->lists = lists_make();
+    neverblock_of(&engine)->lists = lists_make();
     random_init_kernel(&engine.random);
     assert_int_equal(quarantine_load(&engine), OK);
 }
 
 static void engine_end(void) {
     quarantine_free(&engine);
-    lists_free(engine.neverblock->lists);
+    lists_free(neverblock_of(&engine)->lists);
     buf_free(&engine.scratch);
 }
 
@@ -143,7 +143,7 @@ static void test_flagged(void **state) {
     assert_int_equal(quarantine_sums(&engine).objects, 2);
     /* Decisions hold over a restart, and for the same value when it comes again. */
     assert_int_equal(decide(1, QUARANTINE_RELEASE), OK);
-    assert_true(engine.quarantine->fence);
+    assert_true(quarantine_of(&engine)->fence);
     restart();
     arrive(&again, partner, 3, "popular-1.example", NULL);
     assert_int_equal(reason_of(&flagged), 0);
@@ -155,10 +155,10 @@ static void test_flagged(void **state) {
     assert_int_equal(decide(7, QUARANTINE_REFUSE), ERR_NOT_FOUND);
     /* The last object takes the entry along; no number is given twice. */
     leave(&flagged), leave(&mixed), leave(&again);
-    assert_int_equal(engine.quarantine->sources[0]->count, 0);
+    assert_int_equal(quarantine_of(&engine)->sources[0]->count, 0);
     restart();
     arrive(&again, partner, 3, "popular-2.example", NULL);
-    assert_int_equal(engine.quarantine->sources[0]->entries[0].number, 2);
+    assert_int_equal(quarantine_of(&engine)->sources[0]->entries[0].number, 2);
 }
 
 /* "Always" is about one source and one reason. */
@@ -187,7 +187,7 @@ static void test_bounds(void **state) {
         arrive(&object, partner, 0, value, NULL);
         assert_int_equal(reason_of(&object), QUARANTINE_FLAGGED);
     }
-    assert_int_equal(engine.quarantine->sources[0]->count, QUARANTINE_VALUES_MAX + 1);
+    assert_int_equal(quarantine_of(&engine)->sources[0]->count, QUARANTINE_VALUES_MAX + 1);
     assert_int_equal(quarantine_sums(&engine).objects, 400);
     assert_int_equal(decide(QUARANTINE_VALUES_MAX + 1, QUARANTINE_RELEASE), OK);
     assert_int_equal(reason_of(&object), 0);
@@ -216,7 +216,7 @@ static void test_jump(void **state) {
     arrive(&object, partner, 11, "evil.example", NULL);
     assert_int_equal(reason_of(&object), 0);
     assert_int_equal(decide(1, QUARANTINE_RELEASE), OK);
-    assert_int_equal(engine.quarantine->sources[0]->count, 0);
+    assert_int_equal(quarantine_of(&engine)->sources[0]->count, 0);
 }
 
 /* What a source published since its first false report waits, over a restart, as long as nobody decides; then what came by then stays as was decided. */
@@ -240,15 +240,15 @@ static void test_errors(void **state) {
     assert_int_equal(quarantine_errors_decided(&engine, partner), 0);
     quarantine_errors_found(&engine, &found);
     quarantine_errors_found(&engine, &found); /* once is enough */
-    assert_true(engine.quarantine->fence);
+    assert_true(quarantine_of(&engine)->fence);
     arrive(&second, partner, 0, "more.example", NULL);
     restart();
     assert_int_equal(reason_of(&before), 0);
     assert_int_equal(reason_of(&others), 0);
     assert_int_equal(reason_of(&first), QUARANTINE_ERRORS);
     assert_int_equal(reason_of(&second), QUARANTINE_ERRORS);
-    assert_int_equal(engine.quarantine->sources[0]->count, 1);
-    const struct quarantine_entry *entry = &engine.quarantine->sources[0]->entries[0];
+    assert_int_equal(quarantine_of(&engine)->sources[0]->count, 1);
+    const struct quarantine_entry *entry = &quarantine_of(&engine)->sources[0]->entries[0];
     quarantine_errors_why(&engine, why, sizeof why, entry);
     assert_non_null(strstr(why, "25 of 30 reports"));
     assert_true(quarantine_errors_decided(&engine, partner) == UINT64_MAX);

@@ -26,7 +26,7 @@ static int setup(void **state) {
     assert_non_null(engine);
     fixture_engine(engine);
     engine->store = fixture.store;
-    engine->ledger->sessions_due_ms = UINT64_MAX;
+    ledger_of(engine)->sessions_due_ms = UINT64_MAX;
     random_init_kernel(&engine->random);
     one = &engine->clients[0], two = &engine->clients[1];
     one->pid = two->pid = 42;
@@ -51,7 +51,7 @@ static void synced(void) {
     uint64_t ticket;
     store_wait(engine->store);
     while (store_completed(engine->store, &ticket) == OK)
-        if (ticket >> 61 == 1) engine->ledger->tickets_durable = ticket & ~LEDGER_TICKET;
+        if (ticket >> 61 == 1) ledger_of(engine)->tickets_durable = ticket & ~LEDGER_TICKET;
 }
 
 static bool tells(uint64_t number, const char *command) {
@@ -102,7 +102,7 @@ static void over(void **state) {
     synced();
     page(one, "soc");
     assert_true(ledger_access_holds(engine, one)); /* the next one begins anew */
-    engine->ledger->sessions[0].began_ms -= LEDGER_SESSION_MS;
+    ledger_of(engine)->sessions[0].began_ms -= LEDGER_SESSION_MS;
     page(one, "soc");
     assert_int_equal(rows(), 5);
     synced();
@@ -142,7 +142,7 @@ static void crowded(void **state) {
     for (unsigned i = 0; i < LEDGER_SESSIONS_MAX + 20; i++) {
         snprintf(who, sizeof who, "user%u", i);
         page(one, who);
-        if (i == 0) engine->ledger->sessions[0].asked_ms -= 100;
+        if (i == 0) ledger_of(engine)->sessions[0].asked_ms -= 100;
     }
     assert_int_equal(rows(), LEDGER_SESSIONS_MAX + 40);
     page(one, "user0");

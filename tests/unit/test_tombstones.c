@@ -141,7 +141,7 @@ static void test_order(void **state) {
     /* A restart. */
     tombstones_free(&engine);
     assert_int_equal(tombstones_load(&engine), OK);
-    assert_int_equal(engine.tombstones->last, 3 + MANY);
+    assert_int_equal(tombstones_of(&engine)->last, 3 + MANY);
     notes_store(5000, 2);
     seen = seen_after(2 + MANY);
     assert_true(seen.count == 3 && seen.last == 5 + MANY);
@@ -154,7 +154,7 @@ static bool on_exits(void *context, const struct tombstone_row *row) {
 
 static unsigned exits_of_last(void) {
     unsigned exits = 0;
-    assert_int_equal(tombstones_each(&engine, engine.tombstones->last - 1, on_exits, &exits), OK);
+    assert_int_equal(tombstones_each(&engine, tombstones_of(&engine)->last - 1, on_exits, &exits), OK);
     return exits;
 }
 
@@ -181,7 +181,7 @@ static void test_exits(void **state) {
     tombstones_seal(&engine, batch);
     fixture_commit(&fixture, batch);
     tombstones_stored(&engine);
-    assert_int_equal(engine.tombstones->last, 3);
+    assert_int_equal(tombstones_of(&engine)->last, 3);
     assert_int_equal(exits_of_last(), 1u << POLICY_LOCAL);
     buf_free(&encoded);
 }
@@ -196,11 +196,11 @@ static void test_pruning(void **state) {
     uint64_t ticket;
     store_wait(engine.store);
     while (store_completed(engine.store, &ticket) == OK) continue;
-    assert_true(engine.tombstones->first == MANY + 1 && engine.tombstones->last == MANY);
+    assert_true(tombstones_of(&engine)->first == MANY + 1 && tombstones_of(&engine)->last == MANY);
     assert_int_equal(seen_after(0).count, 0);
     tombstones_free(&engine);
     assert_int_equal(tombstones_load(&engine), OK);
-    assert_true(engine.tombstones->first == MANY + 1 && engine.tombstones->last == MANY);
+    assert_true(tombstones_of(&engine)->first == MANY + 1 && tombstones_of(&engine)->last == MANY);
     notes_store(7000, 1);
     assert_int_equal(seen_after(0).first, MANY + 1);
 }
@@ -224,22 +224,22 @@ static void test_waiting(void **state) {
     assert_int_equal(subscription_insert(&engine, &behind), OK);
     reader->at = (struct fetch_position){.cursor = MANY, .gone = MANY / 2};
     tick(later_ms);
-    assert_true(engine.tombstones->first > 1 &&
-                engine.tombstones->first <= MANY / 2 + 1); /* pieces that it has heard of are gone */
-    uint64_t first = engine.tombstones->first;
+    assert_true(tombstones_of(&engine)->first > 1 &&
+                tombstones_of(&engine)->first <= MANY / 2 + 1); /* pieces that it has heard of are gone */
+    uint64_t first = tombstones_of(&engine)->first;
     assert_true(store_erase_due(engine.store)); /* out of all files, too */
     assert_int_equal(seen_after(MANY / 2).count, MANY - MANY / 2);
     reader->at.gone = MANY;
     tick(later_ms + TOMBSTONE_DAY_MS / 2);
-    assert_int_equal(engine.tombstones->first, first);
+    assert_int_equal(tombstones_of(&engine)->first, first);
     tick(later_ms + TOMBSTONE_DAY_MS);
-    assert_int_equal(engine.tombstones->first, MANY + 1);
+    assert_int_equal(tombstones_of(&engine)->first, MANY + 1);
     notes_store(7000, 1);
     reader->at.gone = MANY;
     tick(now_ms + TOMBSTONE_WAIT_MS - TOMBSTONE_DAY_MS);
-    assert_int_equal(engine.tombstones->first, MANY + 1);
+    assert_int_equal(tombstones_of(&engine)->first, MANY + 1);
     tick(now_ms + TOMBSTONE_WAIT_MS + TOMBSTONE_DAY_MS);
-    assert_int_equal(engine.tombstones->first, MANY + 2);
+    assert_int_equal(tombstones_of(&engine)->first, MANY + 2);
 }
 
 /* Forward only; when the list has lost the place, to where its consumer began anew. */
@@ -253,7 +253,7 @@ static void test_places(void **state) {
     assert_true(subscription->at.cursor == 40 && subscription->at.gone == 12 && subscription->high == 40);
     acknowledge_move(&engine, subscription, (struct fetch_position){0, 0});
     assert_int_equal(subscription->at.cursor, 40);
-    engine.tombstones->first = 14; /* row 13 is lost */
+    tombstones_of(&engine)->first = 14; /* row 13 is lost */
     acknowledge_move(&engine, subscription, (struct fetch_position){0, 20});
     assert_true(subscription->at.cursor == 0 && subscription->at.gone == 20 && subscription->high == 0);
     acknowledge_move(&engine, subscription, (struct fetch_position){45, 20});
@@ -261,13 +261,13 @@ static void test_places(void **state) {
     tombstones_anew(&engine, batch); /* the same store, restored: the numbers are others, and the place is none any more */
     fixture_commit(&fixture, batch);
     assert_int_equal(seen_after(0).count, 0);
-    acknowledge_move(&engine, subscription, (struct fetch_position){5, engine.tombstones->last});
+    acknowledge_move(&engine, subscription, (struct fetch_position){5, tombstones_of(&engine)->last});
     assert_int_equal(subscription->at.cursor, 5);
     tombstones_free(&engine);
     assert_int_equal(tombstones_load(&engine), OK);
-    assert_true(engine.tombstones->last >= 1ull << 32);
+    assert_true(tombstones_of(&engine)->last >= 1ull << 32);
     subscription->at.cursor = 1000; /* of another store */
-    acknowledge_move(&engine, subscription, (struct fetch_position){5, engine.tombstones->last});
+    acknowledge_move(&engine, subscription, (struct fetch_position){5, tombstones_of(&engine)->last});
     assert_int_equal(subscription->at.cursor, 5);
     free(subscription->filter);
     free(subscription);
@@ -282,14 +282,16 @@ static void test_fences(void **state) {
     struct store_batch *batch = store_batch_new(fixture.store);
     tombstones_fence(&engine, batch, 1u << POLICY_LIVE | 1u << POLICY_HOOK);
     tombstones_seal(&engine, batch);
-    assert_false(tombstones_fenced(engine.tombstones, POLICY_LIVE, 3)); /* not on disk yet */
+    assert_false(tombstones_fenced(tombstones_of(&engine), POLICY_LIVE, 3)); /* not on disk yet */
     fixture_commit(&fixture, batch);
     tombstones_stored(&engine);
     notes_store(5, 2);
     for (int again = 0; again < 2; again++) {
-        assert_int_equal(engine.tombstones->last, 6);
-        assert_true(tombstones_fenced(engine.tombstones, POLICY_LIVE, 3) && tombstones_fenced(engine.tombstones, POLICY_HOOK, 0));
-        assert_false(tombstones_fenced(engine.tombstones, POLICY_LIVE, 4) || tombstones_fenced(engine.tombstones, POLICY_FEED, 3));
+        assert_int_equal(tombstones_of(&engine)->last, 6);
+        assert_true(tombstones_fenced(tombstones_of(&engine), POLICY_LIVE, 3) &&
+                    tombstones_fenced(tombstones_of(&engine), POLICY_HOOK, 0));
+        assert_false(tombstones_fenced(tombstones_of(&engine), POLICY_LIVE, 4) ||
+                     tombstones_fenced(tombstones_of(&engine), POLICY_FEED, 3));
         struct seen seen = {.stop = 3};
         assert_int_equal(tombstones_each(&engine, 0, on_row, &seen), OK);
         assert_int_equal(seen.last, 3);

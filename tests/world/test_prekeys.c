@@ -137,13 +137,13 @@ static void test_first_release(void **state) {
     const struct prekey *newest = gossip_prekey(engine->gossip, engine->node_id);
     uint64_t tomorrow_ms = newest->created_ms + 2 * DAY;
     assert_null(prekeys_kept_for(engine));
-    assert_true(engine->prekeys->over > 0);
-    engine->prekeys->over = newest->id; /* the older ones are gone */
+    assert_true(prekeys_of(engine)->over > 0);
+    prekeys_of(engine)->over = newest->id; /* the older ones are gone */
     assert_true(prekeys_due(engine, newest, tomorrow_ms));
-    engine->announced->nodes[0].features = 0;
+    announced_of(engine)->nodes[0].features = 0;
     assert_string_equal(prekeys_kept_for(engine), "a");
     assert_false(prekeys_due(engine, newest, tomorrow_ms));
-    assert_int_equal(prekeys_minute(engine, engine->prekeys->counted_ms, true), 0);
+    assert_int_equal(prekeys_minute(engine, prekeys_of(engine)->counted_ms, true), 0);
     world_close(world);
 }
 

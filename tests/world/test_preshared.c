@@ -35,7 +35,7 @@ static void next_epoch(struct world *world) {
 
 /* As if the reader had lost the key: it opens just what is sealed without it. */
 static bool needs_key(struct world *world, const char *value) {
-    struct preshared *preshared = world->nodes[B].engine->preshared;
+    struct preshared *preshared = preshared_of(world->nodes[B].engine);
     const size_t count = preshared->count;
     next_epoch(world);
     preshared->count = 0;

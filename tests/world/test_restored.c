@@ -363,7 +363,7 @@ static void test_no_backup(void **state) {
 
 /* How many statements a node has said to another one, over the link between them. */
 static uint64_t said(const struct world *world, size_t node, size_t to) {
-    const struct says *says = world->nodes[node].engine->says;
+    const struct says *says = says_of(world->nodes[node].engine);
     for (size_t i = 0; i < says->count; i++)
         if (memcmp(says->queues[i].node_id, world->nodes[to].engine->node_id, NODE_ID_BYTES) == 0) return says->queues[i].next;
     return 0;
@@ -386,7 +386,7 @@ static void test_earlier_version(void **state) {
     days(world, 1);
     world_publish(world, B, "late.example", "amber", "a");
     size_t node = lost_since(world, path, A);
-    struct announced *announced = world->nodes[node].engine->announced;
+    struct announced *announced = announced_of(world->nodes[node].engine);
     for (int i = 0; i < 300; i++) { /* a tells its version when they are linked, and is asked soon after */
         world_run(world, SECOND / 10);
         for (size_t k = 0; k < announced->count; k++) announced->nodes[k].features &= ~FEATURE_GIVES_BACK;

@@ -141,18 +141,18 @@ static void document(struct engine *engine, struct buf *out, const struct action
 }
 
 static void end(struct engine *engine, struct client *client) {
-    struct event event = {.kind = EVENT_VERIFY_END, .verify = {.number = client->verify->number}};
-    client->verify->number = 0;
+    struct event event = {.kind = EVENT_VERIFY_END, .verify = {.number = verifying_of(client)->number}};
+    verifying_of(client)->number = 0;
     engine_must_step(engine, &event);
 }
 
 void consistency_end(struct engine *engine, struct client *client) {
-    if (client->verify->number != 0) end(engine, client);
+    if (verifying_of(client)->number != 0) end(engine, client);
 }
 
 /* The peer may be too late. */
 static enum err tick(struct engine *engine, struct client *client) {
-    if (engine_monotonic_ms(engine) < client->verify->due_ms) return OK;
+    if (engine_monotonic_ms(engine) < verifying_of(client)->due_ms) return OK;
     end(engine, client);
     return server_refuse(client, ERR_DENIED, "the peer did not answer within %d s", ANSWER_MS / 1000);
 }
@@ -172,9 +172,9 @@ enum err consistency_ask(struct engine *engine, struct client *client, const str
         return server_refuse(client, ERR_DENIED, "%s '%.*s'; `comity peers` shows the links",
                              err == ERR_NOT_FOUND ? "no link is open to" : "such a question is under way to", shown,
                              (const char *)name.data);
-    client->verify->number = event.verify.number;
+    verifying_of(client)->number = event.verify.number;
     server_later(client, frame->tag, tick);
-    client->verify->due_ms = engine_monotonic_ms(engine) + ANSWER_MS;
+    verifying_of(client)->due_ms = engine_monotonic_ms(engine) + ANSWER_MS;
     return OK;
 }
 
@@ -182,8 +182,8 @@ void consistency_answer(struct engine *engine, const struct action *action) {
     struct buf out = {0};
     for (size_t i = 0; i < CONTROL_CLIENTS_MAX; i++) {
         struct client *client = &engine->clients[i];
-        if (!client->used || client->verify->number != action->verified.number) continue;
-        client->verify->number = 0;
+        if (!client->used || verifying_of(client)->number != action->verified.number) continue;
+        verifying_of(client)->number = 0;
         document(engine, &out, action);
         server_document(client, client->tag, &out);
     }

@@ -3,6 +3,7 @@
 #define NODE_CONSISTENCY_H
 
 #include "gossip/action.h"
+#include "node/engine/runtime/state.h"
 
 struct client;
 struct engine;
@@ -11,6 +12,7 @@ struct engine;
 struct verifying {
     uint64_t number, due_ms; /* number 0: none was */
 };
+CLIENT_STATE(verifying);
 
 void consistency_answer(struct engine *engine, const struct action *action);
 void consistency_end(struct engine *engine, struct client *client); /* the client is gone */

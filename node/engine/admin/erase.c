@@ -95,10 +95,10 @@ static void item_add(struct erasing *erasing, const struct page_head *head, uint
             orders_note(&erasing->sisters, item);
         return;
     }
-    size_t before = erasing->client->recall->item_count;
-    enum err err = recall_task_add(erasing->engine, erasing->client->recall, cursor);
+    size_t before = recall_task_of(erasing->client)->item_count;
+    enum err err = recall_task_add(erasing->engine, recall_task_of(erasing->client), cursor);
     if (err == ERR_MEMORY) erasing->err = err;
-    erasing->own += erasing->client->recall->item_count - before;
+    erasing->own += recall_task_of(erasing->client)->item_count - before;
     if (err == OK) returning_note(erasing->engine, &erasing->noted, item);
 }
 
@@ -199,7 +199,7 @@ static void record(struct erasing *erasing) {
 static enum err refuse(struct erasing *erasing) {
     store_batch_free(erasing->batch);
     tombstones_dropped(erasing->engine);
-    recall_task_free(erasing->client->recall);
+    recall_task_free(recall_task_of(erasing->client));
     if (erasing->err == ERR_FORMAT) return server_refuse(erasing->client, ERR_FORMAT, "the erasure is not well formed");
     return server_refuse(erasing->client, erasing->err, "nothing was erased: %s", err_text(erasing->err));
 }
@@ -209,33 +209,35 @@ static enum err answer(struct erasing *erasing) {
     const struct told_erased told = {erasing->others, erasing->asked.rows.count, erasing->waited, erasing->statuses};
     server_record(client, FRAME_ANSWER_LEDGER, client->tag, told_erased_schema(), &told);
     /* With own objects the answer goes on when their RECALL entries are stored; recall_ask.c says so. */
-    client->recall->cause = RECALL_BY_ERASURE;
-    client->recall->objects = erasing->own;
-    buf_put(&client->recall->reason, erasing->asked.reason);
-    client->recall->active = true;
+    recall_task_of(client)->cause = RECALL_BY_ERASURE;
+    recall_task_of(client)->objects = erasing->own;
+    buf_put(&recall_task_of(client)->reason, erasing->asked.reason);
+    recall_task_of(client)->active = true;
     server_later(client, client->tag, recall_ask_go_on);
     return recall_ask_go_on(erasing->engine, client);
 }
 
 /* Pages are changed by one commit at a time. */
-static bool busy(struct engine *engine) { return engine->recalls->writing || !store_terms_ready(engine->store); }
+static bool busy(struct engine *engine) { return recalls_of(engine)->writing || !store_terms_ready(engine->store); }
 
 void ledger_erase_left(struct engine *engine, struct client *client) {
     (void)engine;
-    buf_free(&client->erasing->request);
+    buf_free(&erasure_asked_of(client)->request);
 }
 
 enum err ledger_erase_go_on(struct engine *engine, struct client *client) {
     struct erasing erasing = {.engine = engine, .client = client};
     if (busy(engine)) {
-        engine->ledger->due_ms = engine_monotonic_ms(engine) + RETRY_MS;
+        ledger_of(engine)->due_ms = engine_monotonic_ms(engine) + RETRY_MS;
         return OK;
     }
-    engine->ledger->due_ms = UINT64_MAX;
+    ledger_of(engine)->due_ms = UINT64_MAX;
     store_wait(engine->store);
-    recall_task_free(client->recall);
+    recall_task_free(recall_task_of(client));
     erasing.batch = store_batch_new(engine->store);
-    erasing.err = !erasing.batch ? ERR_MEMORY : question_read(&erasing, bytes_of_buf(&client->erasing->request)) ? OK : ERR_FORMAT;
+    erasing.err = !erasing.batch                                                              ? ERR_MEMORY
+                  : question_read(&erasing, bytes_of_buf(&erasure_asked_of(client)->request)) ? OK
+                                                                                              : ERR_FORMAT;
     for (size_t i = 0; i < erasing.candidate_count && erasing.err == OK; i++) held_find(&erasing, erasing.candidates[i]);
     if (erasing.err == OK) named_find(&erasing);
     if (erasing.err == OK) others_erase(&erasing);
@@ -255,14 +257,14 @@ enum err ledger_erase_go_on(struct engine *engine, struct client *client) {
     enum err err = erasing.err == OK ? answer(&erasing) : refuse(&erasing);
     free(erasing.targets);
     buf_free(&erasing.ids), buf_free(&erasing.noted), buf_free(&erasing.sisters), buf_free(&erasing.lost);
-    buf_free(&client->erasing->request);
+    buf_free(&erasure_asked_of(client)->request);
     return err;
 }
 
 enum err ledger_erase_ask(struct engine *engine, struct client *client, const struct frame *frame) {
-    buf_clear(&client->erasing->request);
-    buf_put(&client->erasing->request, frame->body);
-    if (client->erasing->request.failed) return ERR_MEMORY;
+    buf_clear(&erasure_asked_of(client)->request);
+    buf_put(&erasure_asked_of(client)->request, frame->body);
+    if (erasure_asked_of(client)->request.failed) return ERR_MEMORY;
     server_later(client, frame->tag, ledger_erase_go_on);
     return ledger_erase_go_on(engine, client);
 }

@@ -3,6 +3,7 @@
 #define NODE_ERASE_H
 
 #include "crypto/agency.h"
+#include "node/engine/runtime/state.h"
 
 struct client;
 struct engine;
@@ -11,6 +12,7 @@ struct engine;
 struct erasure_asked {
     struct buf request; /* while other pages are being changed */
 };
+CLIENT_STATE(erasure_asked);
 
 enum err ledger_erase_go_on(struct engine *engine, struct client *client) MUST_USE;
 void ledger_erase_left(struct engine *engine, struct client *client);

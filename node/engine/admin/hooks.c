@@ -12,14 +12,14 @@
 
 static struct client *process_of(struct engine *engine) {
     for (size_t i = 0; i < CONTROL_CLIENTS_MAX; i++)
-        if (engine->clients[i].used && engine->clients[i].hook->on) return &engine->clients[i];
+        if (engine->clients[i].used && hook_client_of(&engine->clients[i])->on) return &engine->clients[i];
     return NULL;
 }
 
 /* --- reload --- */
 
 static void reload_done(struct engine *engine, bool changed) {
-    struct hook_desk *desk = engine->hooks;
+    struct hook_desk *desk = hook_desk_of(engine);
     const struct told_reload told = {desk->reload_count, changed};
     if (desk->reloader) server_record(desk->reloader, FRAME_ANSWER_DONE, desk->reload_tag, told_reload_schema(), &told);
     desk->reloader = NULL;
@@ -27,7 +27,7 @@ static void reload_done(struct engine *engine, bool changed) {
 }
 
 enum err hooks_ask_reload(struct engine *engine, struct client *client, const struct frame *frame) {
-    struct hook_desk *desk = engine->hooks;
+    struct hook_desk *desk = hook_desk_of(engine);
     if (desk->reloader) return server_refuse(client, ERR_BUSY, "the hooks are being read again already, for somebody else");
     ledger_act(engine, NULL, client, "hook", "reload");
     desk->reload_waits = desk->reload_fresh = false;
@@ -38,7 +38,7 @@ enum err hooks_ask_reload(struct engine *engine, struct client *client, const st
 }
 
 void hooks_reloaded(struct engine *engine, const struct frame *frame) {
-    struct hook_desk *desk = engine->hooks;
+    struct hook_desk *desk = hook_desk_of(engine);
     struct cursor in = cursor_of(frame->body);
     unsigned code = cursor_u16(&in);
     bool changed = cursor_u8(&in) != 0;
@@ -60,8 +60,8 @@ void hooks_reloaded(struct engine *engine, const struct frame *frame) {
 
 enum err hooks_ask_tell(struct engine *engine, struct client *client, const struct frame *frame) {
     const struct ask_hook_tell *ask = frame->record;
-    struct hook_desk *desk = engine->hooks;
-    if (!client->hook->on) return server_refuse(client, ERR_FORMAT, "only the hook process tells of hooks");
+    struct hook_desk *desk = hook_desk_of(engine);
+    if (!hook_client_of(client)->on) return server_refuse(client, ERR_FORMAT, "only the hook process tells of hooks");
     buf_clear(&desk->document);
     buf_put(&desk->document, ask->document);
     desk->count = ask->hooks, desk->failing = ask->failing;
@@ -72,8 +72,8 @@ enum err hooks_ask_tell(struct engine *engine, struct client *client, const stru
 
 enum err hooks_ask_list(struct engine *engine, struct client *client, const struct frame *frame) {
     struct buf document = {0};
-    if (engine->hooks->document.size == 0) return server_refuse(client, ERR_NOT_FOUND, NO_PROCESS);
-    buf_put(&document, bytes_of_buf(&engine->hooks->document));
+    if (hook_desk_of(engine)->document.size == 0) return server_refuse(client, ERR_NOT_FOUND, NO_PROCESS);
+    buf_put(&document, bytes_of_buf(&hook_desk_of(engine)->document));
     return server_document(client, frame->tag, &document);
 }
 
@@ -81,23 +81,23 @@ enum err hooks_ask_run(struct engine *engine, struct client *client, const struc
     const struct ask_named *ask = frame->record;
     struct client *process = process_of(engine);
     if (!process) return server_refuse(client, ERR_NOT_FOUND, NO_PROCESS);
-    const struct told_hook told = {++engine->hooks->number, ask->name};
-    server_record(process, FRAME_ANSWER_HOOK, process->hook->tag, told_hook_schema(), &told);
+    const struct told_hook told = {++hook_desk_of(engine)->number, ask->name};
+    server_record(process, FRAME_ANSWER_HOOK, hook_client_of(process)->tag, told_hook_schema(), &told);
     return server_counts(client, frame->tag, &told.number, 1);
 }
 
 enum err hooks_ask_attach(struct engine *engine, struct client *client, const struct frame *frame) {
     struct client *before = process_of(engine);
-    if (before) before->hook->on = false;
-    client->hook->on = true;
-    client->hook->tag = frame->tag;
-    engine->hooks->reload_fresh = engine->hooks->reload_waits;
+    if (before) hook_client_of(before)->on = false;
+    hook_client_of(client)->on = true;
+    hook_client_of(client)->tag = frame->tag;
+    hook_desk_of(engine)->reload_fresh = hook_desk_of(engine)->reload_waits;
     return OK;
 }
 
 void hooks_leave(struct engine *engine, struct client *client) {
-    if (engine->hooks->reloader == client) engine->hooks->reloader = NULL;
-    if (!client->hook->on) return;
-    buf_free(&engine->hooks->document);
-    engine->hooks->count = engine->hooks->failing = 0;
+    if (hook_desk_of(engine)->reloader == client) hook_desk_of(engine)->reloader = NULL;
+    if (!hook_client_of(client)->on) return;
+    buf_free(&hook_desk_of(engine)->document);
+    hook_desk_of(engine)->count = hook_desk_of(engine)->failing = 0;
 }

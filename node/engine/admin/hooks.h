@@ -3,6 +3,7 @@
 #define NODE_HOOKS_H
 
 #include "node/engine/runtime/answer.h"
+#include "node/engine/runtime/state.h"
 
 struct client;
 struct engine;
@@ -18,12 +19,14 @@ struct hook_desk {
     uint32_t reload_count;           /* hooks of the new file */
     bool reload_waits, reload_fresh; /* for a hook process that was started since; it is attached */
 };
+MODULE_STATE(hook_desk);
 
 /* Of one connection. */
 struct hook_client {
     bool on; /* it is the hook process */
     uint64_t tag;
 };
+CLIENT_STATE(hook_client);
 
 void hooks_leave(struct engine *engine, struct client *client);        /* the client goes */
 void hooks_reloaded(struct engine *engine, const struct frame *frame); /* FRAME_RELOADED of the parent */

@@ -45,7 +45,7 @@ static void told_add(struct view *view, const struct subscription *subscription)
 }
 
 static void look(const struct engine *engine, struct view *view) {
-    const struct subscriptions *all = engine->subscriptions;
+    const struct subscriptions *all = subscriptions_of(engine);
     *view = (struct view){.last = last_cursor(engine), .now_ms = engine_wall_ms(engine)};
     for (size_t i = 0; i < all->count; i++) {
         const struct subscription *subscription = all->list[i];
@@ -75,10 +75,10 @@ static void each_put(struct metrics *out, const struct view *view, enum each whi
 }
 
 static void subscriptions_put(const struct engine *engine, struct metrics *out) {
-    const struct subscription_counts *counts = &engine->subscriptions->counts;
+    const struct subscription_counts *counts = &subscriptions_of(engine)->counts;
     struct view view;
     look(engine, &view);
-    gauge(out, "comity_subscriptions", "Subscriptions of this node.", engine->subscriptions->count);
+    gauge(out, "comity_subscriptions", "Subscriptions of this node.", subscriptions_of(engine)->count);
     gauge(out, "comity_subscriptions_behind", "Those behind whose place something waits to be looked at.", view.behind);
     gauge(out, "comity_subscriptions_stale", "Those of them from which nobody took anything for an hour.", view.stale);
     gauge(out, "comity_subscriptions_behind_objects_max", "Objects that wait to be looked at by the one that is most behind.",
@@ -97,7 +97,7 @@ static void subscriptions_put(const struct engine *engine, struct metrics *out) 
     each_put(out, &view, EACH_TAKEN, "comity_subscription_taken_timestamp_seconds",
              "When its place was last moved, by subscription; 0: never.");
     gauge(out, "comity_subscriptions_untold", "Subscriptions without figures of their own here: there are too many.",
-          engine->subscriptions->count - view.told_count);
+          subscriptions_of(engine)->count - view.told_count);
 }
 
 /* --- the live feed --- */
@@ -186,9 +186,9 @@ static void hook_family(struct metrics *out, const struct hook_views *views, enu
 
 static void hooks_put(struct engine *engine, struct metrics *out) {
     struct hook_views views = {.engine = engine};
-    document_each(bytes_of_buf(&engine->hooks->document), "hooks", hook_read, &views);
-    gauge(out, "comity_hooks", "Hooks of this node.", engine->hooks->count);
-    gauge(out, "comity_hooks_failing", "Those that failed last.", engine->hooks->failing);
+    document_each(bytes_of_buf(&hook_desk_of(engine)->document), "hooks", hook_read, &views);
+    gauge(out, "comity_hooks", "Hooks of this node.", hook_desk_of(engine)->count);
+    gauge(out, "comity_hooks_failing", "Those that failed last.", hook_desk_of(engine)->failing);
     hook_family(out, &views, METRIC_GAUGE, 3, offsetof(struct hook_view, failing), "comity_hook_failing", "1: it failed last.");
     hook_family(out, &views, METRIC_COUNTER, 3, offsetof(struct hook_view, calls), "comity_hook_calls_total",
                 "Programs started: commands, and reloads of files.");

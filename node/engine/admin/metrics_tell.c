@@ -223,7 +223,7 @@ static void store_put(struct engine *engine, struct metrics *out) {
     gauge(out, "comity_newest_cursor", "The number of the newest object.", last_cursor(engine));
     gauge(out, "comity_newest_object_timestamp_seconds", "When the newest object arrived.", added_us / 1000000);
     gauge(out, "comity_ledger_rows", "Rows of the disclosure ledger.", rows);
-    gauge(out, "comity_ledger_rows_unsigned", "Those behind its last signed end.", rows - engine->ledger->signed_number);
+    gauge(out, "comity_ledger_rows_unsigned", "Those behind its last signed end.", rows - ledger_of(engine)->signed_number);
 }
 
 static void publishing_put(const struct engine *engine, struct metrics *out) {
@@ -234,8 +234,8 @@ static void publishing_put(const struct engine *engine, struct metrics *out) {
     for (unsigned i = 0; i < COUNTERS_RULES_MAX && counters->rules[i].count > 0; i++)
         metrics_put(out, "rule", counters->rules[i].name, counters->rules[i].count);
     metrics_put(out, "rule", "other", counters->rules_other);
-    gauge(out, "comity_outbox_objects", "Objects that wait until the own log can be written.", engine->outbox->items);
-    gauge(out, "comity_outbox_bytes", "Their bytes.", engine->outbox->bytes);
+    gauge(out, "comity_outbox_objects", "Objects that wait until the own log can be written.", outbox_of(engine)->items);
+    gauge(out, "comity_outbox_bytes", "Their bytes.", outbox_of(engine)->bytes);
     owed_figures(engine, out);
 }
 
@@ -249,14 +249,15 @@ static void recalls_put(const struct engine *engine, struct metrics *out) {
     counter(out, "comity_blocks_withdrawn_total", "Recalled blocks that nothing here shows any more.", counters->blocks_withdrawn);
     counter(out, "comity_objects_withdrawn_total", "Objects in them.", counters->objects_withdrawn);
     counter(out, "comity_blocks_erased_total", "Recalled blocks that are out of all files here.", counters->blocks_erased);
-    gauge(out, "comity_blocks_erasing", "Recalled blocks that are not out of all files here yet.", engine->recalls->count);
+    gauge(out, "comity_blocks_erasing", "Recalled blocks that are not out of all files here yet.", recalls_of(engine)->count);
     gauge(out, "comity_recalls_waiting", "Own recalled blocks that some reader has not erased.", dues.waiting);
     gauge(out, "comity_recalls_overdue", "Those that wait for more than a day.", dues.overdue);
     gauge(out, "comity_receipts_pending", "Receipts for erasures that are missing.", dues.receipts);
     struct quarantine_sums held = quarantine_sums(engine);
     gauge(out, "comity_held_entries", "What waits for a decision before it may block: `comity held`.", held.entries);
     gauge(out, "comity_held_objects", "Objects in it.", held.objects);
-    counter(out, "comity_objects_expired_total", "Objects taken out because their time was over.", engine->recalls->items_expired);
+    counter(out, "comity_objects_expired_total", "Objects taken out because their time was over.",
+            recalls_of(engine)->items_expired);
     gauge(out, "comity_requests_overdue", "Requests to or of this node past their deadline.",
           inquiry_overdue(engine, engine_wall_ms(engine)));
 }
@@ -286,7 +287,8 @@ static void clients_put(const struct engine *engine, struct metrics *out) {
     uint64_t clients = 0, feeds = 0;
     for (size_t i = 0; i < CONTROL_CLIENTS_MAX; i++) {
         clients += engine->clients[i].used;
-        feeds += engine->clients[i].used && engine->clients[i].query->feed.active && engine->clients[i].query->feed.follow;
+        feeds += engine->clients[i].used && query_client_of(&engine->clients[i])->feed.active &&
+                 query_client_of(&engine->clients[i])->feed.follow;
     }
     gauge(out, "comity_sessions", "Local clients that are connected.", clients);
     gauge(out, "comity_sessions_following", "Those that follow the feed.", feeds);

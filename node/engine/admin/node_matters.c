@@ -132,8 +132,8 @@ void node_matters(struct engine *engine, const struct matter_visitor *visitor) {
     problem(visitor, "recalls", recall_due_count(engine).overdue, "recalled blocks are not erased by all readers after a day",
             "comity recall status OBJECT-ID");
     char hooks[64];
-    snprintf(hooks, sizeof hooks, "of %llu hooks failed last", (unsigned long long)engine->hooks->count);
-    problem(visitor, "hooks", engine->hooks->failing, hooks, "comity hook list");
+    snprintf(hooks, sizeof hooks, "of %llu hooks failed last", (unsigned long long)hook_desk_of(engine)->count);
+    problem(visitor, "hooks", hook_desk_of(engine)->failing, hooks, "comity hook list");
 }
 
 /* --- delivery --- */
@@ -171,7 +171,7 @@ static void away(const struct engine *engine, const struct matter_visitor *visit
 }
 
 void delivery_matters(struct engine *engine, const struct matter_visitor *visitor) {
-    const struct owed *owed = engine->owed;
+    const struct owed *owed = owed_of(engine);
     for (size_t i = 0; i < owed->count; i++)
         if (!owed_is_set(&owed->lists[i]) && owed->lists[i].rows > 0) away(engine, visitor, &owed->lists[i]);
     orders_matters(engine, visitor);

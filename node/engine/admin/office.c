@@ -35,8 +35,8 @@ static uint64_t members_of(const struct group_known *known) {
 static void groups_put(const struct engine *engine, const struct principal *principal, struct buf *out) {
     struct buf rows = {0};
     uint32_t count = 0;
-    for (size_t i = 0; i < engine->groups->count; i++) {
-        const struct group_known *known = engine->groups->list[i];
+    for (size_t i = 0; i < groups_of(engine)->count; i++) {
+        const struct group_known *known = groups_of(engine)->list[i];
         if (group_phase(known, engine_wall_ms(engine)) == ROSTER_OVER ||
             !scope_takes(&principal->scope, bytes_of(known->id, HASH_BYTES)))
             continue;
@@ -182,7 +182,7 @@ enum err office_ask_ledger(struct engine *engine, struct client *client, const s
     }
     document_map(&body, KEY("before", before > 1 ? before : 0), KEY("rows", ((struct schema_list){count, bytes_of_buf(&rows)})));
     ledger_access(engine, client, "ledger");
-    client->ledger->look.shown += count;
+    ledger_client_of(client)->look.shown += count;
     for (size_t i = 0; i < ROWS_LOOKED_MAX; i++) buf_free(&reading->rows[i]);
     buf_free(&rows);
     free(reading);

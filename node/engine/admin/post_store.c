@@ -58,12 +58,12 @@ static bool row_load(void *context, const char *key, struct bytes value) {
     return row != NULL;
 }
 
-enum err post_store_load(struct engine *engine) { return store_meta_each(engine->store, PREFIX, row_load, engine->posts); }
+enum err post_store_load(struct engine *engine) { return store_meta_each(engine->store, PREFIX, row_load, post_store_of(engine)); }
 
 void post_store_free(struct engine *engine) {
-    free(engine->posts->rows);
-    buf_free(&engine->posts->erased);
-    *engine->posts = (struct post_store){0};
+    free(post_store_of(engine)->rows);
+    buf_free(&post_store_of(engine)->erased);
+    *post_store_of(engine) = (struct post_store){0};
 }
 
 /* --- posts that are under way --- */
@@ -81,7 +81,7 @@ static void row_close(struct post_store *kept, struct post_store_row *row) {
 }
 
 void post_store_forget(struct engine *engine, uint64_t now_ms) {
-    struct post_store *kept = engine->posts;
+    struct post_store *kept = post_store_of(engine);
     struct store_batch *batch = NULL;
     for (size_t i = kept->count; i-- > 0;) {
         uint64_t asked_ms = kept->rows[i].asked_ms;
@@ -144,7 +144,7 @@ static void final_write(struct post_store *kept, const struct post_store_row *ro
 }
 
 enum err post_store_erase(struct engine *engine, struct store_batch *batch, const struct post_subject *subject, uint64_t *rows) {
-    struct post_store *kept = engine->posts;
+    struct post_store *kept = post_store_of(engine);
     struct buf value = {0}, changed = {0};
     enum err err = OK;
     *rows = 0;
@@ -199,22 +199,22 @@ enum err post_store_put(struct engine *engine, struct client *client, const stru
     struct buf value = {0}, final = {0};
     enum err err = number_take(client, id, asked.number);
     if (err != OK) return err;
-    struct post_store_row *before = row_of(engine->posts, id);
+    struct post_store_row *before = row_of(post_store_of(engine), id);
     if (before && before->open) {
-        final_write(engine->posts, before, asked.document, &final);
+        final_write(post_store_of(engine), before, asked.document, &final);
         asked.document = bytes_of_buf(&final);
-        row_close(engine->posts, before);
+        row_close(post_store_of(engine), before);
     }
     kept_post_write(&value, &(struct kept_post){asked.asked_ms, asked.who, asked.document});
-    struct post_store_row *row = value.failed || final.failed ? NULL : row_place(engine->posts, id, value.size);
-    if (row && !before) row_open(engine->posts, row);
+    struct post_store_row *row = value.failed || final.failed ? NULL : row_place(post_store_of(engine), id, value.size);
+    if (row && !before) row_open(post_store_of(engine), row);
     if (!row) {
         err = server_refuse(client, ERR_FULL, "what became of %d posts is kept already", CONTROL_KEPT_MAX);
     } else {
         row->asked_ms = asked.asked_ms;
-        client->post->ticket = ++engine->ledger->tickets;
+        post_waiting_of(client)->ticket = ++ledger_of(engine)->tickets;
         server_later(client, frame->tag, NULL);
-        if (!document_put(engine, id, bytes_of_buf(&value), client->post->ticket))
+        if (!document_put(engine, id, bytes_of_buf(&value), post_waiting_of(client)->ticket))
             engine_fail(engine, 5, "out of memory for what became of a post");
     }
     buf_free(&final);
@@ -226,9 +226,10 @@ void post_store_stored(struct engine *engine, uint64_t ticket) {
     if (ticket >> 61 != 1) return;
     for (size_t i = 0; i < CONTROL_CLIENTS_MAX; i++) {
         struct client *client = &engine->clients[i];
-        if (!client->used || client->post->ticket == 0 || client->post->ticket > (ticket & ~LEDGER_TICKET)) continue;
+        if (!client->used || post_waiting_of(client)->ticket == 0 || post_waiting_of(client)->ticket > (ticket & ~LEDGER_TICKET))
+            continue;
         server_counts(client, client->tag, NULL, 0);
-        client->post->ticket = 0;
+        post_waiting_of(client)->ticket = 0;
     }
 }
 
@@ -241,7 +242,7 @@ enum err post_store_get(struct engine *engine, struct client *client, const stru
     if (err != OK) return err;
     if (client->principal.role == BY_TOKEN) asked.who = bytes_of_text(client->principal.name);
     key_of(key, id);
-    bool found = row_of(engine->posts, id) && store_meta(engine->store, key, &value) == OK;
+    bool found = row_of(post_store_of(engine), id) && store_meta(engine->store, key, &value) == OK;
     if (found && kept_post_read(&post, bytes_of_buf(&value)) && bytes_equal(post.who, asked.who))
         server_bytes(client, FRAME_ANSWER_KEPT, frame->tag, post.document);
     else

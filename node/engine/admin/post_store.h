@@ -6,6 +6,7 @@
 #include "node/control/protocol.h"
 #include "node/control/post_status.h"
 #include "node/formats/uuid.h"
+#include "node/engine/runtime/state.h"
 
 struct engine;
 struct client;
@@ -25,11 +26,13 @@ struct post_store {
     /* While posts are under way, each struct post_subject that was erased meanwhile. In memory only: a post does not outlive this process. */
     struct buf erased;
 };
+MODULE_STATE(post_store);
 
 /* Of one connection: it waits for this commit. */
 struct post_waiting {
     uint64_t ticket; /* 0: for none */
 };
+CLIENT_STATE(post_waiting);
 
 enum err post_store_load(struct engine *engine) MUST_USE; /* once the store is open */
 void post_store_free(struct engine *engine);

@@ -90,7 +90,7 @@ static bool recalled_behind(struct engine *engine, const uint8_t *node_id, uint6
    light again. */
 static void outbox_settle(struct engine *engine) {
     const struct agency *own = gossip_agency(engine->gossip, 0);
-    const bool waits = engine->outbox->first < engine->outbox->next;
+    const bool waits = outbox_of(engine)->first < outbox_of(engine)->next;
     struct store_batch *batch = store_batch_new(engine->store);
     bool recalled = false;
     for (size_t i = 0; i < own->node_count; i++) {
@@ -140,8 +140,8 @@ static bool all_here(struct engine *engine, uint64_t monotonic_ms) {
     }
     if (store_pending(engine->store) > 0) return false;
     if (!payloads_here(engine, payloads, monotonic_ms)) return false;
-    for (size_t i = 0; i < engine->recalls->count; i++) {
-        const struct recall_waiting *waiting = &engine->recalls->waiting[i];
+    for (size_t i = 0; i < recalls_of(engine)->count; i++) {
+        const struct recall_waiting *waiting = &recalls_of(engine)->waiting[i];
         /* One that was dated by a clock ahead is shown by every node until its date, unless its author meant it (recall_waits). */
         if (!waiting->withdrawn && !recall_ahead(waiting->dated_ms, clock_earliest_ms(engine))) return false;
     }

@@ -156,7 +156,7 @@ static void put_released(const struct engine *engine, struct buf *body) {
         bool released = false;
         for (size_t k = 0; k < agency->node_count; k++)
             released =
-                released || (!agency->nodes[k].revoked && announced_find(engine->announced, agency->nodes[k].id, &features) &&
+                released || (!agency->nodes[k].revoked && announced_find(announced_of(engine), agency->nodes[k].id, &features) &&
                              !(features & FEATURE_CHARTERS));
         if (!released) continue;
         if (names.size > 0) buf_put_text(&names, ", ");
@@ -208,7 +208,7 @@ static uint64_t restarts(const struct engine *engine) {
 
 static bool web_watches(const struct engine *engine) {
     for (size_t i = 0; i < CONTROL_CLIENTS_MAX; i++)
-        if (engine->clients[i].used && engine->clients[i].watch->on) return true;
+        if (engine->clients[i].used && watching_of(&engine->clients[i])->on) return true;
     return false;
 }
 
@@ -236,7 +236,7 @@ enum err status_node(struct engine *engine, struct client *client, const struct 
     put_counts(engine, &body);
     document_put_text(&body, "fingerprint", fingerprint);
     put_held(engine, &body);
-    document_keys(&body, KEY("hooks", engine->hooks->count), KEY("hooks_failing", engine->hooks->failing));
+    document_keys(&body, KEY("hooks", hook_desk_of(engine)->count), KEY("hooks_failing", hook_desk_of(engine)->failing));
     put_lacking(engine, &body);
     document_keys(&body, KEY("landlock", (uint64_t)engine->landlock_abi), KEY("links", links_open(engine)));
     put_live(engine, &body);
@@ -248,7 +248,7 @@ enum err status_node(struct engine *engine, struct client *client, const struct 
     document_put_hex(&body, "node", engine->node_id, NODE_ID_BYTES);
     put_notices(engine, &body);
     put_notice_times(engine, &body);
-    document_keys(&body, KEY("outbox", engine->outbox->items), KEY("pages", counts.pages));
+    document_keys(&body, KEY("outbox", outbox_of(engine)->items), KEY("pages", counts.pages));
     put_released(engine, &body);
     document_keys(&body, KEY("payload_bytes", counts.payload_bytes), KEY("payloads", counts.payloads),
                   KEY("payloads_damaged", engine->counters.blocks_bad), KEY("payloads_readable", engine->counters.blocks_read),

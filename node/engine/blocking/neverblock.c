@@ -23,16 +23,16 @@
 
 static struct lists_verdict judge(const struct engine *engine, struct lists_verdict verdict, struct observable value) {
     if (verdict.word == LISTS_STOPPED || (verdict.word == LISTS_FREE && verdict.list[0])) return verdict; /* it is blocked anyway */
-    struct lists_verdict linked = lists_judge(engine->neverblock->partners.lists, value);
+    struct lists_verdict linked = lists_judge(neverblock_of(engine)->partners.lists, value);
     return linked.word == LISTS_STOPPED ? linked : verdict;
 }
 
 struct lists_verdict neverblock_judge(const struct engine *engine, struct observable value) {
-    return judge(engine, lists_judge(engine->neverblock->lists, value), value);
+    return judge(engine, lists_judge(neverblock_of(engine)->lists, value), value);
 }
 
 struct lists_verdict neverblock_explain(const struct engine *engine, struct observable value) {
-    return judge(engine, lists_explain(engine->neverblock->lists, value), value);
+    return judge(engine, lists_explain(neverblock_of(engine)->lists, value), value);
 }
 
 /* Addresses that every file that blocks leaves out by itself, with a reason of its own. */
@@ -48,7 +48,7 @@ static struct lists_verdict item_judge(const struct engine *engine, struct obser
 struct bytes neverblock_item(struct engine *engine, enum policy_exit exit, const struct item *item, struct bytes encoded,
                              struct stops *stops) {
     static struct item left; /* large; one thread */
-    struct buf *out = &engine->neverblock->encoded;
+    struct buf *out = &neverblock_of(engine)->encoded;
     size_t at = 0;
     if (exit != POLICY_BLOCKING) return encoded;
     while (at < item->observable_count && item_judge(engine, item->observables[at]).word != LISTS_STOPPED) at++;
@@ -142,14 +142,14 @@ static bool on_difference(void *context, struct observable value) {
 /* Others may be judged otherwise now than under `before`. */
 static void changed(struct engine *engine, const struct lists *before) {
     struct look look = {engine, LOOK_UPS_MAX};
-    engine->neverblock->untold = true;
-    if (last_cursor(engine) > 0 && !lists_compare(before, engine->neverblock->lists, on_difference, &look))
-        engine->neverblock->anew = true;
+    neverblock_of(engine)->untold = true;
+    if (last_cursor(engine) > 0 && !lists_compare(before, neverblock_of(engine)->lists, on_difference, &look))
+        neverblock_of(engine)->anew = true;
 }
 
 /* Reads DIR/never-block.made if it is another one than before. */
 static enum err refresh(struct engine *engine) {
-    struct neverblock *neverblock = engine->neverblock;
+    struct neverblock *neverblock = neverblock_of(engine);
     char path[DIR_PATH_MAX];
     struct lists *fresh = NULL;
     uint64_t stamp = dir_path(path, engine->settings.dir, COLLECT_MADE) == OK ? stamp_of(path) : 0;
@@ -173,15 +173,15 @@ static enum err refresh(struct engine *engine) {
 enum err neverblock_load(struct engine *engine) { return refresh(engine); }
 
 void neverblock_free(struct engine *engine) {
-    lists_free(engine->neverblock->lists);
-    partners_free(&engine->neverblock->partners);
-    buf_free(&engine->neverblock->encoded);
+    lists_free(neverblock_of(engine)->lists);
+    partners_free(&neverblock_of(engine)->partners);
+    buf_free(&neverblock_of(engine)->encoded);
 }
 
 /* --- partners --- */
 
 void neverblock_link(struct engine *engine, uint32_t link, struct bytes address) {
-    struct neverblock *neverblock = engine->neverblock;
+    struct neverblock *neverblock = neverblock_of(engine);
     size_t at = 0;
     while (at < NEVERBLOCK_LINKS_MAX && neverblock->links[at].link != (address.data ? 0 : link)) at++;
     if (at == NEVERBLOCK_LINKS_MAX) return;
@@ -193,24 +193,24 @@ void neverblock_link(struct engine *engine, uint32_t link, struct bytes address)
 }
 
 static void note(struct engine *engine, const char *endpoint, uint64_t now_ms) {
-    struct partners *partners = &engine->neverblock->partners;
+    struct partners *partners = &neverblock_of(engine)->partners;
     if (partners_note(partners, endpoint, now_ms) && held(engine, partners_value(partners, partners->count - 1)))
-        engine->neverblock->anew = true;
+        neverblock_of(engine)->anew = true;
 }
 
 static void on_gone(void *context, struct observable value) {
     struct engine *engine = context;
-    if (held(engine, value)) engine->neverblock->anew = true;
+    if (held(engine, value)) neverblock_of(engine)->anew = true;
 }
 
 static void partners_keep(struct engine *engine, uint64_t now_ms) {
     struct buf value = {0};
     struct store_batch *batch = store_batch_new(engine->store);
-    partners_write(&value, &engine->neverblock->partners);
+    partners_write(&value, &neverblock_of(engine)->partners);
     if (batch && !value.failed) {
         store_batch_meta(batch, PARTNERS_KEY, bytes_of_buf(&value));
         store_commit(engine->store, batch, 0);
-        engine->neverblock->kept_ms = now_ms;
+        neverblock_of(engine)->kept_ms = now_ms;
     } else if (batch) {
         store_batch_free(batch);
     }
@@ -219,7 +219,7 @@ static void partners_keep(struct engine *engine, uint64_t now_ms) {
 
 /* Who is linked now: where the links lead, and what the partners' cards say of their nodes. */
 static void partners_look(struct engine *engine) {
-    struct neverblock *neverblock = engine->neverblock;
+    struct neverblock *neverblock = neverblock_of(engine);
     uint64_t now_ms = engine_wall_ms(engine);
     struct gossip_link_view view;
     for (size_t i = 0; i < gossip_link_count(engine->gossip); i++) {
@@ -239,7 +239,7 @@ static void partners_look(struct engine *engine) {
 /* --- from time to time --- */
 
 static void open_kept(struct engine *engine) {
-    struct neverblock *neverblock = engine->neverblock;
+    struct neverblock *neverblock = neverblock_of(engine);
     struct buf kept = {0};
     struct lists *told;
     if (store_meta(engine->store, PARTNERS_KEY, &kept) == OK && partners_read(&neverblock->partners, bytes_of_buf(&kept)) != OK)
@@ -252,7 +252,7 @@ static void open_kept(struct engine *engine) {
 }
 
 void neverblock_fresh(struct engine *engine) {
-    if (!engine->neverblock->opened) open_kept(engine);
+    if (!neverblock_of(engine)->opened) open_kept(engine);
     if (refresh(engine) != OK) engine_fail(engine, 5, "out of memory for the never-block list");
     partners_look(engine);
 }
@@ -264,18 +264,18 @@ static void anew_tell(struct engine *engine) {
     tombstones_fence(engine, batch, 1u << POLICY_BLOCKING);
     withdraw_commit(engine, batch);
     engine_settle(engine);
-    engine->neverblock->anew = false;
+    neverblock_of(engine)->anew = false;
     engine_event(engine, LOG_CONSUMERS_ANEW, LOG_FIELDS(LOG_TEXT("exits", policy_exit_name(POLICY_BLOCKING))),
                  "the never-block list has changed for values that are held: consumers of files that block begin anew");
 }
 
 void neverblock_pump(struct engine *engine) {
-    struct neverblock *neverblock = engine->neverblock;
+    struct neverblock *neverblock = neverblock_of(engine);
     uint64_t now_ms = engine_monotonic_ms(engine);
     if (now_ms < neverblock->due_ms) return;
     neverblock->due_ms = now_ms + EVERY_MS;
     neverblock_fresh(engine);
-    if (neverblock->anew && !engine->recalls->writing) anew_tell(engine);
+    if (neverblock->anew && !recalls_of(engine)->writing) anew_tell(engine);
     if (neverblock->anew || !neverblock->untold) return;
     enum err err = dir_write(engine->settings.dir, NEVERBLOCK_TOLD, lists_compact(neverblock->lists), 0600);
     if (err != OK) engine_notice(engine, "DIR/" NEVERBLOCK_TOLD " cannot be written: %s", err_text(err));
@@ -283,7 +283,7 @@ void neverblock_pump(struct engine *engine) {
 }
 
 void neverblock_status(const struct engine *engine, struct buf *out) {
-    const struct lists *sources[] = {engine->neverblock->lists, engine->neverblock->partners.lists};
+    const struct lists *sources[] = {neverblock_of(engine)->lists, neverblock_of(engine)->partners.lists};
     pack_write_array(out, (uint32_t)(lists_count(sources[0]) + lists_count(sources[1])));
     for (size_t i = 0; i < 2; i++)
         for (size_t j = 0; j < lists_count(sources[i]); j++) {

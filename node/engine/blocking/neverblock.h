@@ -13,6 +13,7 @@
 #include "node/neverblock/lists.h"
 #include "node/neverblock/partners.h"
 #include "node/neverblock/stops.h"
+#include "node/engine/runtime/state.h"
 
 #define NEVERBLOCK_TOLD      "never-block.told"
 #define NEVERBLOCK_LINKS_MAX 128
@@ -33,6 +34,7 @@ struct neverblock {
     uint64_t due_ms, kept_ms; /* monotonic; wall clock */
     struct buf encoded;
 };
+MODULE_STATE(neverblock);
 
 /* Is this observable stopped, flagged or free, and by which list? A flagged value may be exported; it is for a person to look at. */
 struct lists_verdict neverblock_judge(const struct engine *engine, struct observable value);

@@ -32,7 +32,7 @@ static struct quarantine_source *source_find(struct quarantine *all, const uint8
 }
 
 struct quarantine_source *quarantine_source(struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]) {
-    struct quarantine *all = engine->quarantine;
+    struct quarantine *all = quarantine_of(engine);
     struct quarantine_source *source = source_find(all, agency_id);
     if (source) return source;
     struct quarantine_source **grown = array_room(all->sources, all->count, &all->capacity, sizeof *grown);
@@ -87,7 +87,7 @@ static struct quarantine_entry *entry_add(struct quarantine_source *source, cons
 
 struct quarantine_entry *quarantine_entry_new(struct engine *engine, struct quarantine_source *source,
                                               enum quarantine_reason reason, uint64_t cursor) {
-    struct quarantine_entry made = {.number = ++engine->quarantine->number,
+    struct quarantine_entry made = {.number = ++quarantine_of(engine)->number,
                                     .reason = reason,
                                     .state = QUARANTINE_WAITS,
                                     .since_ms = engine_wall_ms(engine),
@@ -103,7 +103,7 @@ void quarantine_entry_grow(struct engine *engine, struct quarantine_source *sour
                            uint64_t objects) {
     if (cursor > entry->last) entry->last = cursor;
     entry->objects += objects;
-    entry->changed = source->changed = engine->quarantine->changed = true;
+    entry->changed = source->changed = quarantine_of(engine)->changed = true;
 }
 
 /* --- jumps --- */
@@ -157,7 +157,7 @@ static void jump_note(struct engine *engine, struct store_batch *batch, const st
     if (verdict.word != VOLUME_BEGINS) return;
     if (verdict.from < entry->first) entry->first = verdict.from;
     /* Consumers may have been given the first of them. */
-    if (verdict.from < object->head->cursor) engine->quarantine->fence = true;
+    if (verdict.from < object->head->cursor) quarantine_of(engine)->fence = true;
     quarantine_volume_put(batch, source);
     if (fresh) jump_tell(engine, entry);
 }
@@ -212,7 +212,7 @@ void quarantine_flags(struct engine *engine, const struct page_head *head, uint6
     static struct share_facts facts;
     static struct item original;
     struct quarantine_object object = {.head = head, .author = head->agency_id, .cursor = cursor, .item = item};
-    if (!lists_flags(engine->neverblock->lists)) return;
+    if (!lists_flags(neverblock_of(engine)->lists)) return;
     if (bytes_equal_text(item->type, SHARE_TYPE)) {
         if (share_read(&facts, &original, item->text) != OK) return;
         object.author = facts.object.entry.agency_id, object.item = &original;
@@ -222,16 +222,16 @@ void quarantine_flags(struct engine *engine, const struct page_head *head, uint6
 }
 
 void quarantine_flags_begin(struct engine *engine) {
-    for (size_t i = 0; i < engine->quarantine->count; i++)
-        for (size_t j = 0; j < engine->quarantine->sources[i]->count; j++) {
-            struct quarantine_entry *entry = &engine->quarantine->sources[i]->entries[j];
+    for (size_t i = 0; i < quarantine_of(engine)->count; i++)
+        for (size_t j = 0; j < quarantine_of(engine)->sources[i]->count; j++) {
+            struct quarantine_entry *entry = &quarantine_of(engine)->sources[i]->entries[j];
             if (entry->reason == QUARANTINE_FLAGGED) entry->objects = 0;
         }
 }
 
 void quarantine_flags_end(struct engine *engine, struct store_batch *batch) {
-    for (size_t i = 0; i < engine->quarantine->count; i++) {
-        struct quarantine_source *source = engine->quarantine->sources[i];
+    for (size_t i = 0; i < quarantine_of(engine)->count; i++) {
+        struct quarantine_source *source = quarantine_of(engine)->sources[i];
         for (size_t j = source->count; j > 0; j--) {
             const struct quarantine_entry *entry = &source->entries[j - 1];
             bool over = entry->reason == QUARANTINE_FLAGGED && entry->objects == 0 && entry->state == QUARANTINE_WAITS;
@@ -254,7 +254,7 @@ void quarantine_arrived(struct engine *engine, struct store_batch *batch, const 
 }
 
 void quarantine_stored(struct engine *engine, struct store_batch *batch) {
-    struct quarantine *all = engine->quarantine;
+    struct quarantine *all = quarantine_of(engine);
     uint8_t number[4];
     if (!all->changed) return;
     put_be32(number, all->number);
@@ -276,7 +276,7 @@ static void entry_shrink(struct engine *engine, struct quarantine_source *source
     if (entry->state == QUARANTINE_ALWAYS) return;
     if (entry->objects > 1) {
         entry->objects--;
-        entry->changed = source->changed = engine->quarantine->changed = true;
+        entry->changed = source->changed = quarantine_of(engine)->changed = true;
     } else {
         quarantine_drop(source, batch, entry);
     }
@@ -286,7 +286,7 @@ void quarantine_withdrawn(struct engine *engine, struct store_batch *batch, cons
     const struct quarantine_object *object =
         &(struct quarantine_object){withdrawn->head, withdrawn->author, withdrawn->cursor, withdrawn->item};
     if (quarantine_min_sources(engine) > 1) quarantine_unconfirmed(engine, object->item);
-    struct quarantine_source *source = source_find(engine->quarantine, object->author);
+    struct quarantine_source *source = source_find(quarantine_of(engine), object->author);
     for (size_t i = source ? source->count : 0; i > 0; i--) {
         struct quarantine_entry *entry = &source->entries[i - 1];
         bool held =
@@ -300,7 +300,7 @@ void quarantine_withdrawn(struct engine *engine, struct store_batch *batch, cons
 /* --- when it would leave --- */
 
 struct quarantine_verdict quarantine_range(struct engine *engine, const struct quarantine_object *object) {
-    struct quarantine_source *source = source_find(engine->quarantine, object->head->agency_id);
+    struct quarantine_source *source = source_find(quarantine_of(engine), object->head->agency_id);
     if (!source || memcmp(object->author, object->head->agency_id, AGENCY_ID_BYTES) != 0) return (struct quarantine_verdict){0};
     for (size_t i = source->count; i > 0; i--) {
         const struct quarantine_entry *entry = &source->entries[i - 1];
@@ -314,7 +314,7 @@ static struct quarantine_verdict flagged_verdict(struct engine *engine, const st
                                                  struct observable value) {
     const struct quarantine_verdict none = {0};
     if (neverblock_judge(engine, value).word != LISTS_FLAGGED) return none;
-    struct quarantine_source *source = source_find(engine->quarantine, object->author);
+    struct quarantine_source *source = source_find(quarantine_of(engine), object->author);
     if (source && always(source, QUARANTINE_FLAGGED)) return none;
     const struct quarantine_entry *entry = source ? flagged_find(source, value, object->cursor) : NULL;
     return entry && entry->state == QUARANTINE_RELEASED ? none : (struct quarantine_verdict){QUARANTINE_FLAGGED, entry};
@@ -322,7 +322,7 @@ static struct quarantine_verdict flagged_verdict(struct engine *engine, const st
 
 /* What was decided about objects of this agency that lack sources: the entry, or null. */
 static const struct quarantine_entry *sources_decided(struct engine *engine, const struct quarantine_object *object) {
-    const struct quarantine_source *source = source_find(engine->quarantine, object->author);
+    const struct quarantine_source *source = source_find(quarantine_of(engine), object->author);
     const struct quarantine_entry *waits = NULL;
     for (size_t i = source ? source->count : 0; i > 0; i--) {
         const struct quarantine_entry *entry = &source->entries[i - 1];
@@ -363,7 +363,7 @@ static struct quarantine_verdict sources_verdict(struct engine *engine, const st
 struct quarantine_verdict quarantine_verdict(struct engine *engine, const struct quarantine_object *object) {
     static struct buf values;
     const struct item *item = object->item;
-    bool judged = lists_flags(engine->neverblock->lists) && memcmp(object->author, engine->agency_id, AGENCY_ID_BYTES) != 0,
+    bool judged = lists_flags(neverblock_of(engine)->lists) && memcmp(object->author, engine->agency_id, AGENCY_ID_BYTES) != 0,
          sources = quarantine_min_sources(engine) > 1;
     struct quarantine_verdict verdict = quarantine_range(engine, object), none = {0};
     if (verdict.reason || item->observable_count == 0 || (!judged && !sources)) return verdict;
@@ -379,7 +379,7 @@ struct quarantine_verdict quarantine_verdict(struct engine *engine, const struct
 
 size_t quarantine_item(struct engine *engine, const struct quarantine_object *object, struct item *left) {
     const struct item *item = object->item;
-    bool judged = lists_flags(engine->neverblock->lists) && memcmp(object->author, engine->agency_id, AGENCY_ID_BYTES) != 0;
+    bool judged = lists_flags(neverblock_of(engine)->lists) && memcmp(object->author, engine->agency_id, AGENCY_ID_BYTES) != 0;
     const struct quarantine_entry *entry = quarantine_min_sources(engine) > 1 ? sources_decided(engine, object) : NULL;
     bool sources = quarantine_min_sources(engine) > 1 &&
                    !(entry && (entry->state == QUARANTINE_RELEASED || entry->state == QUARANTINE_ALWAYS));
@@ -396,8 +396,8 @@ size_t quarantine_item(struct engine *engine, const struct quarantine_object *ob
 
 struct quarantine_sums quarantine_sums(const struct engine *engine) {
     struct quarantine_sums sums = {0};
-    for (size_t i = 0; i < engine->quarantine->count; i++) {
-        const struct quarantine_source *source = engine->quarantine->sources[i];
+    for (size_t i = 0; i < quarantine_of(engine)->count; i++) {
+        const struct quarantine_source *source = quarantine_of(engine)->sources[i];
         for (size_t j = 0; j < source->count; j++) {
             /* What lacks sources waits for another agency, and asks nobody. */
             if (source->entries[j].state != QUARANTINE_WAITS || source->entries[j].reason == QUARANTINE_SOURCES) continue;
@@ -443,7 +443,7 @@ enum err quarantine_load(struct engine *engine) {
     if (err == OK) err = meta_load(engine->store, ENTRY_PREFIX, entry_load, engine);
     buf_clear(&engine->scratch);
     if (err == OK && store_meta(engine->store, NUMBER_KEY, &engine->scratch) == OK && engine->scratch.size == 4)
-        engine->quarantine->number = get_be32(engine->scratch.data);
+        quarantine_of(engine)->number = get_be32(engine->scratch.data);
     if (err == OK) err = quarantine_walk_load(engine);
     return err == OK ? quarantine_terms(engine) : err;
 }
@@ -451,30 +451,30 @@ enum err quarantine_load(struct engine *engine) {
 /* At most so many; returns whether there are more. */
 static bool volumes_write(struct engine *engine, size_t most) {
     struct store_batch *batch = NULL;
-    for (size_t i = 0; i < engine->quarantine->count && most > 0; i++) {
-        if (!engine->quarantine->sources[i]->counted) continue;
+    for (size_t i = 0; i < quarantine_of(engine)->count && most > 0; i++) {
+        if (!quarantine_of(engine)->sources[i]->counted) continue;
         if (!batch) batch = store_batch_new(engine->store);
         if (!batch) break;
-        quarantine_volume_put(batch, engine->quarantine->sources[i]);
+        quarantine_volume_put(batch, quarantine_of(engine)->sources[i]);
         most--;
     }
-    if (engine->quarantine->changed && !batch) batch = store_batch_new(engine->store);
+    if (quarantine_of(engine)->changed && !batch) batch = store_batch_new(engine->store);
     if (batch) quarantine_stored(engine, batch), store_commit(engine->store, batch, 0);
     return most == 0;
 }
 
 /* Who was told of what is held back now, or passed what is not any more, begins anew. */
 static void fence(struct engine *engine) {
-    struct store_batch *batch = engine->recalls->writing ? NULL : store_batch_new(engine->store);
+    struct store_batch *batch = recalls_of(engine)->writing ? NULL : store_batch_new(engine->store);
     if (!batch) return;
-    engine->quarantine->fence = false;
-    engine->quarantine->fence_due_ms = 0;
+    quarantine_of(engine)->fence = false;
+    quarantine_of(engine)->fence_due_ms = 0;
     tombstones_fence(engine, batch, 1u << POLICY_BLOCKING);
     withdraw_commit(engine, batch);
 }
 
 void quarantine_pump(struct engine *engine) {
-    struct quarantine *all = engine->quarantine;
+    struct quarantine *all = quarantine_of(engine);
     uint64_t now_ms = engine_monotonic_ms(engine);
     if (all->fence || (all->fence_due_ms != 0 && now_ms >= all->fence_due_ms)) fence(engine);
     quarantine_survey(engine, now_ms);
@@ -484,7 +484,7 @@ void quarantine_pump(struct engine *engine) {
 }
 
 void quarantine_free(struct engine *engine) {
-    struct quarantine *all = engine->quarantine;
+    struct quarantine *all = quarantine_of(engine);
     if (engine->store) volumes_write(engine, SIZE_MAX);
     for (size_t i = 0; i < all->count; i++) {
         free(all->sources[i]->entries);

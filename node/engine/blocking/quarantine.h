@@ -24,6 +24,7 @@
 #include "node/engine/blocking/quarantine_row.h"
 #include "node/engine/blocking/volume.h"
 #include "node/store/store.h"
+#include "node/engine/runtime/state.h"
 
 #define QUARANTINE_ENTRIES_MAX 256 /* of one source; beyond, new values share an entry, and jumps the last one */
 #define QUARANTINE_VALUES_MAX  192 /* of them, entries about one value */
@@ -75,6 +76,7 @@ struct quarantine {
     /* A person here has decided about this entry. Null: nobody else is to hear of it. */
     void (*decided)(struct engine *engine, const struct quarantine_entry *entry);
 };
+MODULE_STATE(quarantine);
 
 /* An object on its way: who wrote it, and the page that holds it. */
 struct quarantine_object {

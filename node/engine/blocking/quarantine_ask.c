@@ -146,7 +146,7 @@ static enum err list(struct engine *engine, struct client *client, const struct 
     const struct quarantine_entry *entry = NULL;
     struct buf body = {0};
     uint32_t number = after > UINT32_MAX ? UINT32_MAX : (uint32_t)after;
-    for (size_t i = 0; i < LIST_MAX && (entry = entry_next(engine->quarantine, number)); i++) {
+    for (size_t i = 0; i < LIST_MAX && (entry = entry_next(quarantine_of(engine), number)); i++) {
         buf_clear(&body);
         entry_put(engine, &body, entry);
         server_answer(client, FRAME_ANSWER_DOCUMENT, tag, bytes_of_buf(&body));
@@ -167,7 +167,7 @@ static enum err decide(struct engine *engine, struct client *client, const struc
         return server_refuse(client, err, "there is no entry %llu; `comity held` lists them", (unsigned long long)number);
     if (err == ERR_EXISTS) return server_refuse(client, err, "entry %llu stands so already", (unsigned long long)number);
     if (err != OK) return server_refuse(client, err, "nothing was decided: %s", err_text(err));
-    if (engine->quarantine->decided) engine->quarantine->decided(engine, &entry);
+    if (quarantine_of(engine)->decided) quarantine_of(engine)->decided(engine, &entry);
     entry_put(engine, &body, &entry);
     return server_document(client, frame->tag, &body);
 }

@@ -7,8 +7,8 @@
 
 /* Null: there is no such entry. */
 static struct quarantine_entry *find(struct engine *engine, uint32_t number, struct quarantine_source **source) {
-    for (size_t i = 0; i < engine->quarantine->count; i++) {
-        *source = engine->quarantine->sources[i];
+    for (size_t i = 0; i < quarantine_of(engine)->count; i++) {
+        *source = quarantine_of(engine)->sources[i];
         for (size_t j = 0; j < (*source)->count; j++)
             if ((*source)->entries[j].number == number) return &(*source)->entries[j];
     }
@@ -74,6 +74,6 @@ enum err quarantine_decide(struct engine *engine, const struct client *client, u
     entry = find(engine, number, &source);
     over ? quarantine_drop(source, batch, entry) : quarantine_put(batch, entry);
     store_commit(engine->store, batch, 0);
-    engine->quarantine->fence |= held != holds(state);
+    quarantine_of(engine)->fence |= held != holds(state);
     return OK;
 }

@@ -6,14 +6,14 @@
 #include <string.h>
 
 static const struct quarantine_source *source_find(const struct engine *engine, const uint8_t *agency_id) {
-    for (size_t i = 0; i < engine->quarantine->count; i++)
-        if (memcmp(engine->quarantine->sources[i]->agency_id, agency_id, AGENCY_ID_BYTES) == 0)
-            return engine->quarantine->sources[i];
+    for (size_t i = 0; i < quarantine_of(engine)->count; i++)
+        if (memcmp(quarantine_of(engine)->sources[i]->agency_id, agency_id, AGENCY_ID_BYTES) == 0)
+            return quarantine_of(engine)->sources[i];
     return NULL;
 }
 
 void quarantine_errors_begin(struct engine *engine) {
-    for (size_t i = 0; i < engine->quarantine->count; i++) engine->quarantine->sources[i]->arrived = 0;
+    for (size_t i = 0; i < quarantine_of(engine)->count; i++) quarantine_of(engine)->sources[i]->arrived = 0;
 }
 
 uint64_t quarantine_errors_decided(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]) {
@@ -54,7 +54,7 @@ void quarantine_errors_found(struct engine *engine, const struct quarantine_erro
         entry->value_bytes = (uint8_t)(entry->value_bytes + AGENCY_ID_BYTES);
     }
     quarantine_entry_grow(engine, source, entry, last_cursor(engine), found->objects + source->arrived);
-    engine->quarantine->fence = true; /* consumers may have been given some of them */
+    quarantine_of(engine)->fence = true; /* consumers may have been given some of them */
     const char *who = engine_agency_name(engine, found->agency_id);
     engine_event(
         engine, LOG_BLOCKING_HELD, LOG_FIELDS(LOG_TEXT("agency", who), LOG_NUMBER("entry", entry->number)),

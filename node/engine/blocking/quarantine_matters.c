@@ -22,7 +22,7 @@ static void cause(const struct engine *engine, struct matter *matter, const char
 }
 
 void quarantine_matters(struct engine *engine, const struct matter_visitor *visitor) {
-    const struct quarantine *all = engine->quarantine;
+    const struct quarantine *all = quarantine_of(engine);
     for (size_t i = 0; i < all->count; i++)
         for (size_t j = 0; j < all->sources[i]->count; j++) {
             const struct quarantine_entry *entry = &all->sources[i]->entries[j];

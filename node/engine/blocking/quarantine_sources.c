@@ -52,7 +52,7 @@ enum err quarantine_terms(struct engine *engine) {
         struct store_batch *batch = store_batch_new(engine->store);
         err = batch ? OK : ERR_MEMORY;
         if (batch) store_batch_meta(batch, TERMS_KEY, bytes_of_buf(&now)), store_commit(engine->store, batch, 0);
-        engine->quarantine->fence = true;
+        quarantine_of(engine)->fence = true;
     }
     buf_free(&told);
     buf_free(&now);
@@ -88,7 +88,7 @@ bool quarantine_confirmed(struct engine *engine, const uint8_t author[static AGE
 
 /* What went may have asserted a value together with others. */
 void quarantine_unconfirmed(struct engine *engine, const struct item *item) {
-    struct quarantine *all = engine->quarantine;
+    struct quarantine *all = quarantine_of(engine);
     uint64_t cursors[2];
     for (size_t i = 0; i < item->observable_count && all->fence_due_ms == 0; i++)
         if (store_find_value(engine->store, item->observables[i], cursors, 2) > 1)
@@ -115,7 +115,7 @@ static void one_count(struct engine *engine, const struct object_view *view) {
     memcpy(author, view->author, AGENCY_ID_BYTES); /* looking at others moves the page */
     if (statement_is(view->item.type)) return;
     if (quarantine_verdict(engine, &object).reason != QUARANTINE_SOURCES) {
-        engine->quarantine->survey.stale = true; /* it may have confirmed one that was counted */
+        quarantine_of(engine)->survey.stale = true; /* it may have confirmed one that was counted */
         return;
     }
     struct quarantine_entry *entry = entry_of(engine, author, &source);
@@ -125,32 +125,32 @@ static void one_count(struct engine *engine, const struct object_view *view) {
     if (source->waiting++ == 0) entry->first = cursor;
     if (cursor > entry->last) entry->last = cursor;
     if (source->waiting > entry->objects) entry->objects = source->waiting;
-    entry->changed = source->changed = engine->quarantine->changed = true;
+    entry->changed = source->changed = quarantine_of(engine)->changed = true;
 }
 
 /* All was counted: entries have what was found. */
 static void survey_end(struct engine *engine, uint64_t now_ms) {
     struct store_batch *batch = store_batch_new(engine->store);
-    for (size_t i = 0; batch && i < engine->quarantine->count; i++) {
+    for (size_t i = 0; batch && i < quarantine_of(engine)->count; i++) {
         struct quarantine_source *source;
-        struct quarantine_entry *entry = entry_of(engine, engine->quarantine->sources[i]->agency_id, &source);
+        struct quarantine_entry *entry = entry_of(engine, quarantine_of(engine)->sources[i]->agency_id, &source);
         if (entry && source->waiting == 0) quarantine_drop(source, batch, entry);
         if (entry && source->waiting > 0 && entry->objects != source->waiting)
-            entry->objects = source->waiting, entry->changed = source->changed = engine->quarantine->changed = true;
+            entry->objects = source->waiting, entry->changed = source->changed = quarantine_of(engine)->changed = true;
     }
     if (batch) quarantine_stored(engine, batch), store_commit(engine->store, batch, 0);
-    engine->quarantine->survey.whole = true;
-    uint64_t rest_ms = (now_ms - engine->quarantine->survey.began_ms) * SURVEY_REST;
-    engine->quarantine->survey.again_ms = now_ms + (rest_ms > SURVEY_AGAIN_MS ? rest_ms : SURVEY_AGAIN_MS);
+    quarantine_of(engine)->survey.whole = true;
+    uint64_t rest_ms = (now_ms - quarantine_of(engine)->survey.began_ms) * SURVEY_REST;
+    quarantine_of(engine)->survey.again_ms = now_ms + (rest_ms > SURVEY_AGAIN_MS ? rest_ms : SURVEY_AGAIN_MS);
 }
 
 void quarantine_survey(struct engine *engine, uint64_t now_ms) {
-    struct quarantine_survey *survey = &engine->quarantine->survey;
+    struct quarantine_survey *survey = &quarantine_of(engine)->survey;
     static struct object_view view;
     if (quarantine_min_sources(engine) < 2 || now_ms < survey->due_ms || engine->replaying) return;
     if (survey->whole && survey->stale && now_ms >= survey->again_ms) {
         *survey = (struct quarantine_survey){.began_ms = now_ms};
-        for (size_t i = 0; i < engine->quarantine->count; i++) engine->quarantine->sources[i]->waiting = 0;
+        for (size_t i = 0; i < quarantine_of(engine)->count; i++) quarantine_of(engine)->sources[i]->waiting = 0;
     }
     if (survey->began_ms == 0) survey->began_ms = now_ms;
     uint64_t end = store_cursor_end(engine->store);
@@ -165,5 +165,6 @@ void quarantine_survey(struct engine *engine, uint64_t now_ms) {
     bool more = survey->at + 1 < end;
     if (!more && !survey->whole) survey_end(engine, now_ms);
     survey->due_ms = now_ms + (more ? SURVEY_EVERY_MS : 1000);
-    if (engine->recalls->due_ms > survey->due_ms) engine->recalls->due_ms = survey->due_ms; /* when the loop has to come back */
+    if (recalls_of(engine)->due_ms > survey->due_ms)
+        recalls_of(engine)->due_ms = survey->due_ms; /* when the loop has to come back */
 }

@@ -13,7 +13,7 @@
 #define EVERY_MS   20
 
 static void begin(struct engine *engine, bool volumes, bool flags) {
-    struct quarantine_walk *walk = &engine->quarantine->walk;
+    struct quarantine_walk *walk = &quarantine_of(engine)->walk;
     walk->volumes |= volumes, walk->flags |= flags;
     walk->at = 0, walk->end = last_cursor(engine);
     if (flags) quarantine_flags_begin(engine);
@@ -21,11 +21,11 @@ static void begin(struct engine *engine, bool volumes, bool flags) {
 
 /* Do other lists hold than when objects were counted? */
 static void lists_look(struct engine *engine) {
-    struct quarantine_walk *walk = &engine->quarantine->walk;
-    const struct lists *lists = engine->neverblock->lists;
+    struct quarantine_walk *walk = &quarantine_of(engine)->walk;
+    const struct lists *lists = neverblock_of(engine)->lists;
     struct buf counted = {0};
-    if (walk->lists_known && walk->stamp == engine->neverblock->stamp) return;
-    walk->lists_known = true, walk->stamp = engine->neverblock->stamp;
+    if (walk->lists_known && walk->stamp == neverblock_of(engine)->stamp) return;
+    walk->lists_known = true, walk->stamp = neverblock_of(engine)->stamp;
     memset(walk->lists, 0, sizeof walk->lists);
     if (lists_flags(lists)) hash_of(walk->lists, "comity-held-lists", lists_compact(lists), bytes_of(NULL, 0));
     enum err err = store_meta(engine->store, LISTS_KEY, &counted);
@@ -44,7 +44,7 @@ enum err quarantine_walk_load(struct engine *engine) {
 }
 
 static void item_count(struct engine *engine, const struct page_head *head, uint64_t cursor, const struct item *item) {
-    const struct quarantine_walk *walk = &engine->quarantine->walk;
+    const struct quarantine_walk *walk = &quarantine_of(engine)->walk;
     if (walk->flags) quarantine_flags(engine, head, cursor, item);
     struct quarantine_source *source =
         walk->volumes && !statement_is(item->type) ? quarantine_source(engine, head->agency_id) : NULL;
@@ -63,11 +63,11 @@ static void page_count(struct engine *engine, const struct page *page) {
 }
 
 static void done(struct engine *engine) {
-    struct quarantine_walk *walk = &engine->quarantine->walk;
+    struct quarantine_walk *walk = &quarantine_of(engine)->walk;
     struct store_batch *batch = store_batch_new(engine->store);
     if (!batch) return;
-    for (size_t i = 0; i < engine->quarantine->count; i++)
-        if (engine->quarantine->sources[i]->counted) quarantine_volume_put(batch, engine->quarantine->sources[i]);
+    for (size_t i = 0; i < quarantine_of(engine)->count; i++)
+        if (quarantine_of(engine)->sources[i]->counted) quarantine_volume_put(batch, quarantine_of(engine)->sources[i]);
     if (walk->volumes) store_batch_meta(batch, SEEDED_KEY, bytes_of_text("1"));
     if (walk->flags) {
         quarantine_flags_end(engine, batch);
@@ -79,7 +79,7 @@ static void done(struct engine *engine) {
 }
 
 void quarantine_walk_pump(struct engine *engine, uint64_t now_ms) {
-    struct quarantine_walk *walk = &engine->quarantine->walk;
+    struct quarantine_walk *walk = &quarantine_of(engine)->walk;
     struct page page;
     lists_look(engine);
     if ((!walk->volumes && !walk->flags) || now_ms < walk->due_ms) return;
@@ -92,5 +92,5 @@ void quarantine_walk_pump(struct engine *engine, uint64_t now_ms) {
     walk->at = page.head.cursor + page.head.item_count - 1;
     if (err == OK && memcmp(page.head.agency_id, engine->agency_id, AGENCY_ID_BYTES) != 0) page_count(engine, &page);
     walk->due_ms = now_ms + EVERY_MS;
-    if (engine->recalls->due_ms > walk->due_ms) engine->recalls->due_ms = walk->due_ms; /* when the loop has to come back */
+    if (recalls_of(engine)->due_ms > walk->due_ms) recalls_of(engine)->due_ms = walk->due_ms; /* when the loop has to come back */
 }

@@ -162,7 +162,7 @@ enum err evidence_export_ask(struct engine *engine, struct client *client, const
     enum err err = live_answer(&exporting, id);
     if (err == OK && hold_find(engine, id, &hold, &number)) err = hold_copies(engine, number, kept_answer, &exporting);
     buf_free(&exporting.live);
-    client->ledger->look.shown += exporting.count;
+    ledger_client_of(client)->look.shown += exporting.count;
     if (err == OK) return server_counts(client, frame->tag, &exporting.count, 1);
     return server_refuse(client, err, "the versions of the object cannot be read: %s", err_text(err));
 }
@@ -213,7 +213,7 @@ static void copy_count(void *context, uint64_t cursor, const struct evidence_cop
 }
 
 enum err evidence_list_ask(struct engine *engine, struct client *client, const struct frame *frame) {
-    const struct records *records = &engine->recalls->holds;
+    const struct records *records = &recalls_of(engine)->holds;
     struct buf rows = {0};
     uint32_t count = 0;
     for (size_t i = 0; i < records->count && rows.size < FRAME_BODY_BYTES_MAX - 128 * 1024; i++) {

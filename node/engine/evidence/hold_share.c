@@ -20,7 +20,7 @@ void hold_lift_told(struct engine *engine, struct bytes id) { access_say(engine,
 /* Pages are changed by one commit at a time. */
 static bool settled(struct engine *engine) {
     engine_settle(engine);
-    return !engine->recalls->writing;
+    return !recalls_of(engine)->writing;
 }
 
 enum err hold_lift_here(struct engine *engine, struct bytes id) {
@@ -55,7 +55,7 @@ static void heard(struct engine *engine, const struct access_line *line) {
 
 /* Holds that the other nodes have not heard of, and those that were to be lifted when this node stopped. */
 static void unfinished_do(struct engine *engine) {
-    const struct records *records = &engine->recalls->holds;
+    const struct records *records = &recalls_of(engine)->holds;
     struct access_line line;
     struct hold hold;
     for (size_t i = records->count; i-- > 0;) {

@@ -26,7 +26,7 @@ static bool below(struct bytes name, const char *above) {
 /* The list that holds a host: a name, or an address as text. */
 static const char *host_list(const struct engine *engine, struct bytes host) {
     uint8_t address[ADDRESS_IPV6_BYTES];
-    const struct lists *lists = engine->neverblock->lists;
+    const struct lists *lists = neverblock_of(engine)->lists;
     if (host.size == 0) return NULL;
     bool four = host.data[host.size - 1] >= '0' && host.data[host.size - 1] <= '9' && address_ipv4(address, host);
     if (four) return lists_own(lists, (struct observable){OBSERVABLE_IPV4, bytes_of(address, ADDRESS_IPV4_BYTES)});
@@ -44,7 +44,7 @@ static const char *value_list(const struct engine *engine, struct observable val
     switch (value.kind) {
     case OBSERVABLE_IPV4:
     case OBSERVABLE_IPV6: {
-        const char *list = lists_own(engine->neverblock->lists, value);
+        const char *list = lists_own(neverblock_of(engine)->lists, value);
         return list && export_value_judge(value) == EXPORT_FITS ? list : NULL;
     }
     case OBSERVABLE_DOMAIN: return host_list(engine, value.value);

@@ -40,12 +40,12 @@ static int compare(const void *a, const void *b) {
 }
 
 static bool seen_read(struct retro_seen *out, const struct engine *engine, size_t index) {
-    return schema_read(out, retro_seen_schema(), records_at(&engine->retro->seen, index)) == OK;
+    return schema_read(out, retro_seen_schema(), records_at(&retro_of(engine)->seen, index)) == OK;
 }
 
 /* Of an object that stands there already it says more. */
 static void seen_add(struct showing *showing, size_t index, const struct retro_seen *seen) {
-    uint64_t mark = showing->engine->retro->seen.rows[index].mark;
+    uint64_t mark = retro_of(showing->engine)->seen.rows[index].mark;
     size_t at = 0;
     while (at < showing->count && (!showing->rows[at].concern || showing->rows[at].concern->mark != mark)) at++;
     if (at == showing->count) showing->rows[showing->count++] = (struct shown){.at_ms = seen->at_ms};
@@ -64,7 +64,7 @@ static void collect(struct showing *showing, uint64_t from_ms, concerns_visible 
             visible(context, (enum tlp)tally->tlp, bytes_of(group, group ? HASH_BYTES : 0), withheld))
             showing->rows[showing->count++] = (struct shown){concerns->rows[i].at_ms, &concerns->rows[i], 0};
     }
-    for (size_t i = 0; engine->retro && i < engine->retro->seen.count; i++) {
+    for (size_t i = 0; retro_of(engine) && i < retro_of(engine)->seen.count; i++) {
         struct retro_seen seen;
         if (!seen_read(&seen, engine, i) || seen.at_ms < from_ms) continue;
         bool grouped = memcmp(seen.group_id, none, sizeof none) != 0;

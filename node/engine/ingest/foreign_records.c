@@ -95,7 +95,7 @@ static struct foreign_record *find(struct foreign_records *records, uint32_t ind
 static void review(struct engine *engine) {
     static struct walk walk; /* large; one thread */
     static struct agency_body body;
-    struct foreign_records *records = engine->foreign_records;
+    struct foreign_records *records = foreign_records_of(engine);
     struct bytes chain = gossip_agency_chain(engine->gossip, 0);
     size_t kept = 0;
     walk = (struct walk){0};
@@ -125,7 +125,7 @@ SCHEMA(foreign_record, UINT(index), UINT(heard_ms));
 SCHEMA(foreign_kept, IS(1), UINT(accounted), RECORDS(records, foreign_record));
 
 static void keep(struct engine *engine) {
-    const struct foreign_records *records = engine->foreign_records;
+    const struct foreign_records *records = foreign_records_of(engine);
     struct store_batch *batch = store_batch_new(engine->store);
     struct buf value = {0}, list = {0};
     for (size_t i = 0; i < records->count; i++) foreign_record_write(&list, &records->list[i]);
@@ -153,7 +153,7 @@ static enum err kept_read(struct foreign_records *out, struct bytes value) {
 
 static uint32_t chain_records(const struct engine *engine) { return gossip_agency(engine->gossip, 0)->record_count; }
 
-void foreign_records_free(struct engine *engine) { buf_free(&engine->foreign_records->chain); }
+void foreign_records_free(struct engine *engine) { buf_free(&foreign_records_of(engine)->chain); }
 
 /* The number of the first record that this chain does not share with the one before it. */
 static uint32_t parted_at(struct bytes before, struct bytes chain) {
@@ -170,7 +170,7 @@ static uint32_t parted_at(struct bytes before, struct bytes chain) {
 
 /* Records that were overruled are no matter any more, and those in their places are not accounted for. */
 static void follow(struct engine *engine) {
-    struct foreign_records *records = engine->foreign_records;
+    struct foreign_records *records = foreign_records_of(engine);
     const struct bytes chain = gossip_agency_chain(engine->gossip, 0);
     const uint32_t parted = records->chain.size > 0 ? parted_at(bytes_of_buf(&records->chain), chain) : chain_records(engine);
     size_t kept = 0;
@@ -183,7 +183,7 @@ static void follow(struct engine *engine) {
 }
 
 enum err foreign_records_load(struct engine *engine) {
-    struct foreign_records *records = engine->foreign_records;
+    struct foreign_records *records = foreign_records_of(engine);
     struct buf value = {0};
     enum err err = store_meta(engine->store, META_KEY, &value);
     if (err == OK) err = kept_read(records, bytes_of_buf(&value));
@@ -202,7 +202,7 @@ enum err foreign_records_load(struct engine *engine) {
 }
 
 void foreign_records_grown(struct engine *engine, bool here) {
-    struct foreign_records *records = engine->foreign_records;
+    struct foreign_records *records = foreign_records_of(engine);
     uint32_t count = chain_records(engine);
     follow(engine);
     for (uint32_t index = records->accounted; !here && index < count && records->count < AGENCY_RECORDS_MAX; index++)

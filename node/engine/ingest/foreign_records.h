@@ -9,6 +9,7 @@
 #define NODE_FOREIGN_RECORDS_H
 
 #include "crypto/agency.h"
+#include "node/engine/runtime/state.h"
 
 #define FOREIGN_TEXT_BYTES 200
 
@@ -28,6 +29,7 @@ struct foreign_records {
     uint32_t accounted;
     struct buf chain; /* in which they stand: a newer root or charter may take the place of its end */
 };
+MODULE_STATE(foreign_records);
 
 void foreign_records_free(struct engine *engine);
 enum err foreign_records_load(struct engine *engine) MUST_USE; /* once the core knows the own chain */

@@ -36,7 +36,7 @@ void grants_owe(struct engine *engine, struct store_batch *batch, const uint8_t 
     name_of(name, OWED, node_id);
     bool earlier = meta_numbers(engine->store, name, &held_ms, 1) == OK && held_ms <= since_ms;
     if (!earlier) meta_numbers_put(batch, name, &since_ms, 1);
-    engine->grants->due_ms = engine_monotonic_ms(engine) + SOON_MS;
+    grants_of(engine)->due_ms = engine_monotonic_ms(engine) + SOON_MS;
 }
 
 void grants_prekey(struct engine *engine, struct store_batch *batch, const struct entry *entry) {
@@ -156,14 +156,14 @@ static bool owed_one(void *context, const char *key, struct bytes value) {
         !(owing.giving.batch = store_batch_new(engine->store)))
         return true;
     giving_epochs(&owing.giving, engine->node_id, own_epoch, &owing);
-    if (!giving_end(&owing.giving, key)) engine->grants->due_ms = engine_monotonic_ms(engine) + AGAIN_MS;
+    if (!giving_end(&owing.giving, key)) grants_of(engine)->due_ms = engine_monotonic_ms(engine) + AGAIN_MS;
     return true;
 }
 
 void grants_pinned(struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]) {
     const struct agency *agency = engine_agency(engine, agency_id);
     const struct grant_ask ask = {0};
-    for (size_t i = 0; agency && engine->prekeys->over > 0 && i < agency->node_count; i++) {
+    for (size_t i = 0; agency && prekeys_of(engine)->over > 0 && i < agency->node_count; i++) {
         const struct statement statement = {.type = GRANT_ASK_TYPE,
                                             .schema = grant_ask_schema(),
                                             .record = &ask,
@@ -188,7 +188,7 @@ void grants_keep(struct engine *engine, struct store_batch *batch, const uint8_t
     name_of(node, GRANTED, node_id);
     snprintf(name, sizeof name, "%s/%016llx", node, (unsigned long long)epoch);
     store_batch_meta(batch, name, bytes_of(secret, EPOCH_SECRET_BYTES));
-    engine->grants->taken_ms = 1;
+    grants_of(engine)->taken_ms = 1;
 }
 
 void grants_taken(struct engine *engine, struct store_batch *batch, const struct statement_seen *seen) {
@@ -255,14 +255,14 @@ static enum err granted_take(struct engine *engine, const struct granted *grante
     if (err == OK) err = entry_parse(&entry, bytes_of_buf(&bytes));
     if (err == OK) rereading.until_ms = entry.time_ms + AUTHOR_EPOCH_MS + PREKEY_DAY_MS / 12;
     buf_free(&bytes);
-    rereading.next = engine->grants->next > 0 ? engine->grants->next : rereading.epoch + 1;
+    rereading.next = grants_of(engine)->next > 0 ? grants_of(engine)->next : rereading.epoch + 1;
     if (err == OK) err = store_entries(engine->store, node_id, rereading.next, block_again, &rereading);
-    engine->grants->next = rereading.next;
+    grants_of(engine)->next = rereading.next;
     return err == OK && rereading.read == BLOCKS_EACH && rereading.next != 0 ? ERR_BUSY : OK;
 }
 
 static void granted_work(struct engine *engine, uint64_t now_ms) {
-    struct grants *grants = engine->grants;
+    struct grants *grants = grants_of(engine);
     struct granted granted = {.engine = engine, .row = grants->row};
     store_wait(engine->store);
     if (store_meta_each(engine->store, GRANTED, granted_pick, &granted) != OK || granted.seen == 0) {
@@ -282,14 +282,14 @@ static void granted_work(struct engine *engine, uint64_t now_ms) {
 }
 
 void grants_work(struct engine *engine) {
-    struct grants *grants = engine->grants;
+    struct grants *grants = grants_of(engine);
     uint64_t now_ms = engine_monotonic_ms(engine);
     if (grants->due_ms != 0 && now_ms >= grants->due_ms) {
         grants->due_ms = 0;
         store_wait(engine->store);
         if (store_meta_each(engine->store, OWED, owed_one, engine) != OK) grants->due_ms = now_ms + AGAIN_MS;
     }
-    if (grants->taken_ms != 0 && now_ms >= grants->taken_ms && !engine->recalls->writing) granted_work(engine, now_ms);
+    if (grants->taken_ms != 0 && now_ms >= grants->taken_ms && !recalls_of(engine)->writing) granted_work(engine, now_ms);
 }
 
 static bool any(void *context, const char *key, struct bytes value) {
@@ -299,6 +299,6 @@ static bool any(void *context, const char *key, struct bytes value) {
 }
 
 enum err grants_load(struct engine *engine) {
-    enum err err = store_meta_each(engine->store, OWED, any, &engine->grants->due_ms);
-    return err == OK ? store_meta_each(engine->store, GRANTED, any, &engine->grants->taken_ms) : err;
+    enum err err = store_meta_each(engine->store, OWED, any, &grants_of(engine)->due_ms);
+    return err == OK ? store_meta_each(engine->store, GRANTED, any, &grants_of(engine)->taken_ms) : err;
 }

@@ -10,6 +10,7 @@
 #include "gossip/schema.h"
 #include "node/engine/ingest/lost_epochs.h"
 #include "node/engine/ownlog/statement.h"
+#include "node/engine/runtime/state.h"
 
 #define GRANT_ASK_TYPE "comity-epochs-ask"
 #define GRANT_TYPE     "comity-epochs"
@@ -34,6 +35,7 @@ struct grants {
     bool heirs; /* somebody follows a lost node (heirs.h) */
     struct lost_epochs lost;
 };
+MODULE_STATE(grants);
 
 /* Secrets on their way to one node. */
 struct giving {

@@ -83,7 +83,7 @@ void heirs_take(struct engine *engine, struct store_batch *batch, const struct s
     put_be64(row, heir.since_ms);
     memcpy(row + 8, heir.lost, NODE_ID_BYTES);
     store_batch_meta(batch, name, bytes_of(row, sizeof row));
-    engine->grants->heirs = true;
+    grants_of(engine)->heirs = true;
 }
 
 struct inheriting {
@@ -135,14 +135,14 @@ static bool heir_serve(void *context, const char *key, struct bytes row) {
 }
 
 void heirs_work(struct engine *engine) {
-    if (!engine->grants->heirs) return;
-    engine->grants->heirs = false;
+    if (!grants_of(engine)->heirs) return;
+    grants_of(engine)->heirs = false;
     store_wait(engine->store);
     if (store_meta_each(engine->store, PREFIX, heir_serve, engine) != OK)
         engine_event(engine, LOG_STORE_DAMAGED, NULL, "who follows a lost node cannot be read");
 }
 
 enum err heirs_load(struct engine *engine) {
-    engine->grants->heirs = true;
+    grants_of(engine)->heirs = true;
     return OK;
 }

@@ -20,17 +20,17 @@ SCHEMA(introduction_row, IS(1), FIXED(agency_id), UINT(at_ms), BIN(said.card, 0,
        STR(said.note, 0, INTRODUCTION_NOTE_BYTES));
 
 void introductions_free(struct engine *engine) {
-    if (engine->introductions) records_free(&engine->introductions->rows);
-    free(engine->introductions);
-    engine->introductions = NULL;
+    if (introductions_of(engine)) records_free(&introductions_of(engine)->rows);
+    free(introductions_of(engine));
+    introductions_set(engine, NULL);
 }
 
 static bool row_at(const struct engine *engine, size_t index, struct introduction_row *out) {
-    return schema_read(out, introduction_row_schema(), records_at(&engine->introductions->rows, index)) == OK;
+    return schema_read(out, introduction_row_schema(), records_at(&introductions_of(engine)->rows, index)) == OK;
 }
 
 static const uint8_t *introducer_at(const struct engine *engine, size_t index) {
-    return engine->introductions->rows.rows[index].agency_id;
+    return introductions_of(engine)->rows.rows[index].agency_id;
 }
 
 /* An own row is no introduction: that agency is pinned here, or was. */
@@ -46,7 +46,7 @@ static bool may_go(const void *context, struct bytes value) {
 }
 
 void introduction_take(struct engine *engine, struct store_batch *batch, const struct statement_seen *seen) {
-    struct records *rows = &engine->introductions->rows;
+    struct records *rows = &introductions_of(engine)->rows;
     struct introduction_row row = {.at_ms = seen->arrived_ms}, held;
     struct card card;
     if (memcmp(seen->agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0) return;
@@ -64,14 +64,14 @@ void introduction_take(struct engine *engine, struct store_batch *batch, const s
     const struct records_cause cause = {seen->agency_id, may_go, engine};
     if (at == rows->count) at = SIZE_MAX;
     exchange_kept(engine, seen->agency_id, records_keep(rows, batch, at, introduction_row_schema(), &row, &cause));
-    engine->introductions->due = true;
+    introductions_of(engine)->due = true;
 }
 
 /* Rows about one agency have one mark. */
 static uint64_t mark_of(const uint8_t agency_id[static AGENCY_ID_BYTES]) { return get_be64(agency_id); }
 
 void introductions_pinned(struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]) {
-    struct records *rows = engine->introductions ? &engine->introductions->rows : NULL;
+    struct records *rows = introductions_of(engine) ? &introductions_of(engine)->rows : NULL;
     struct introduction_row row = {.at_ms = engine_wall_ms(engine)};
     const struct records_cause cause = {engine->agency_id, NULL, NULL};
     for (size_t i = 0; rows && i < rows->count; i++)
@@ -88,7 +88,7 @@ void introductions_pinned(struct engine *engine, const uint8_t agency_id[static 
 }
 
 enum err introductions_load(struct engine *engine) {
-    struct introductions *introductions = engine->introductions = calloc(1, sizeof *introductions);
+    struct introductions *introductions = introductions_set(engine, calloc(1, sizeof *introductions));
     if (!introductions) return ERR_MEMORY;
     introductions->rows.each_max = INTRODUCTIONS_EACH_MAX, introductions->rows.max = INTRODUCTIONS_MAX;
     introductions->due = true;
@@ -131,7 +131,7 @@ static void word_add(const struct engine *engine, struct newcomer *out, size_t i
 /* The agency of the row at `index`, if that is the first word about it that still counts: introducers who were unpinned since count for nothing.
    Its card is not read yet. */
 static bool newcomer_words(const struct engine *engine, size_t index, struct newcomer *out) {
-    const struct records *rows = &engine->introductions->rows;
+    const struct records *rows = &introductions_of(engine)->rows;
     struct introduction_row row;
     *out = (struct newcomer){0};
     if (own_at(engine, index) || !row_at(engine, index, &row) || engine_agency(engine, row.agency_id)) return false;
@@ -164,7 +164,7 @@ static bool newcomer_at(const struct engine *engine, size_t index, struct newcom
 void introductions_matters(struct engine *engine, const struct matter_visitor *visitor) {
     char fingerprint[AGENCY_FINGERPRINT_CHARS + 1];
     struct newcomer newcomer;
-    for (size_t i = 0; i < engine->introductions->rows.count; i++) {
+    for (size_t i = 0; i < introductions_of(engine)->rows.count; i++) {
         if (!newcomer_at(engine, i, &newcomer)) continue;
         struct matter matter = {.tlp = TLP_AMBER_STRICT, .once = true, .since_ms = newcomer.since_ms};
         agency_fingerprint(fingerprint, newcomer.agency_id);
@@ -193,9 +193,9 @@ void introductions_work(struct engine *engine) {
     const struct policy_introductions *rule = &engine->policy.introductions;
     struct newcomer newcomer;
     char name[TRUST_NAME_BYTES_MAX + 1], problem[TRUST_PROBLEM_MAX] = "";
-    if (!engine->introductions || !engine->introductions->due) return;
-    engine->introductions->due = false;
-    for (size_t i = 0; rule->accept > 0 && i < engine->introductions->rows.count; i++) {
+    if (!introductions_of(engine) || !introductions_of(engine)->due) return;
+    introductions_of(engine)->due = false;
+    for (size_t i = 0; rule->accept > 0 && i < introductions_of(engine)->rows.count; i++) {
         if (!newcomer_words(engine, i, &newcomer)) continue;
         if (newcomer.listed >= rule->accept && !newcomer.removed && newcomer_read(&newcomer)) {
             enum err err = accept(engine, NULL, &newcomer, "", name, problem);
@@ -299,7 +299,7 @@ static void newcomer_put(struct buf *out, const struct newcomer *newcomer) {
 enum err introduction_ask_list(struct engine *engine, struct client *client, const struct frame *frame) {
     struct document_rows rows = {0};
     struct newcomer newcomer;
-    for (size_t i = 0; i < engine->introductions->rows.count && rows.values.size < FRAME_BODY_BYTES_MAX / 2; i++) {
+    for (size_t i = 0; i < introductions_of(engine)->rows.count && rows.values.size < FRAME_BODY_BYTES_MAX / 2; i++) {
         if (!newcomer_at(engine, i, &newcomer)) continue;
         newcomer_put(&rows.values, &newcomer);
         rows.count++;
@@ -316,7 +316,7 @@ enum err introduction_ask_take(struct engine *engine, struct client *client, con
         problem[TRUST_PROBLEM_MAX] = "";
     struct newcomer newcomer;
     name_copy(fingerprint, ask->name), name_copy(wanted, ask->note);
-    for (size_t i = 0; i < engine->introductions->rows.count; i++) {
+    for (size_t i = 0; i < introductions_of(engine)->rows.count; i++) {
         if (!newcomer_at(engine, i, &newcomer)) continue;
         bool meant = agency_fingerprint_matches(fingerprint, newcomer.agency_id);
         enum err err = meant ? accept(engine, client, &newcomer, wanted, name, problem) : OK;

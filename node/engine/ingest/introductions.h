@@ -8,6 +8,7 @@
 #include "node/engine/ownlog/statement.h"
 #include "node/engine/runtime/records.h"
 #include "node/engine/runtime/answer.h"
+#include "node/engine/runtime/state.h"
 
 #define INTRODUCTIONS_MAX      4096
 #define INTRODUCTIONS_EACH_MAX 256 /* of one partner */
@@ -30,6 +31,7 @@ struct introductions {
     struct records rows;
     bool due; /* the policy may accept somebody */
 };
+MODULE_LATE_STATE(introductions);
 
 enum err introductions_load(struct engine *engine) MUST_USE;
 void introductions_free(struct engine *engine);

@@ -19,17 +19,17 @@
 /* --- its life --- */
 
 void invitation_free(struct engine *engine) {
-    struct invitation *invitation = engine->invitation;
+    struct invitation *invitation = invitation_of(engine);
     if (!invitation) return;
     card_file_free(&invitation->guest);
     free(invitation->partners);
     secret_wipe(invitation, sizeof *invitation);
     free(invitation);
-    engine->invitation = NULL;
+    invitation_set(engine, NULL);
 }
 
 static void listener_ask(struct engine *engine) {
-    const struct invitation_keys *keys = &engine->invitation->keys;
+    const struct invitation_keys *keys = &invitation_of(engine)->keys;
     uint8_t body[sizeof keys->host_secret + sizeof keys->guest_public];
     memcpy(body, keys->host_secret, sizeof keys->host_secret);
     memcpy(body + sizeof keys->host_secret, keys->guest_public, sizeof keys->guest_public);
@@ -39,7 +39,7 @@ static void listener_ask(struct engine *engine) {
 
 static void say(struct engine *engine, struct invitation_message *message) {
     struct buf body = {0};
-    if (invitation_write(&body, &engine->invitation->keys, true, message) == OK)
+    if (invitation_write(&body, &invitation_of(engine)->keys, true, message) == OK)
         engine_to_net(engine, FRAME_NET_HOST, 0, bytes_of_buf(&body));
     buf_free(&body);
 }
@@ -50,7 +50,7 @@ static void say_kind(struct engine *engine, enum invitation_kind kind, const cha
 
 /* The code counts for nothing any more; why stays to be asked for. */
 static void end(struct engine *engine, const char *why) {
-    struct invitation *invitation = engine->invitation;
+    struct invitation *invitation = invitation_of(engine);
     const uint64_t now_ms = engine_monotonic_ms(engine);
     if (!invitation->open) return;
     invitation->open = false;
@@ -60,7 +60,7 @@ static void end(struct engine *engine, const char *why) {
 }
 
 void invitation_work(struct engine *engine) {
-    struct invitation *invitation = engine->invitation;
+    struct invitation *invitation = invitation_of(engine);
     if (!invitation || engine_monotonic_ms(engine) < invitation->ends_ms) return;
     if (invitation->open) {
         end(engine, invitation->pinned ? "the hour is over before the other side said that it pinned this agency"
@@ -73,7 +73,7 @@ void invitation_work(struct engine *engine) {
 }
 
 void invitation_net_restarted(struct engine *engine) {
-    if (engine->invitation && engine->invitation->open) listener_ask(engine);
+    if (invitation_of(engine) && invitation_of(engine)->open) listener_ask(engine);
 }
 
 /* --- the guest --- */
@@ -85,7 +85,7 @@ static void own_card_say(struct engine *engine) {
     if (err == OK) err = card_file_read(&own, path);
     if (err == OK)
         say(engine, &(struct invitation_message){
-                        .kind = INVITATION_CARD, .card = bytes_of_buf(&own.binary), .more = engine->invitation->partner_count});
+                        .kind = INVITATION_CARD, .card = bytes_of_buf(&own.binary), .more = invitation_of(engine)->partner_count});
     else
         say_kind(engine, INVITATION_REFUSED, "this node cannot read its own card");
     card_file_free(&own);
@@ -93,7 +93,7 @@ static void own_card_say(struct engine *engine) {
 
 /* The card of a partner whom the operator introduces. */
 static void partner_say(struct engine *engine, uint32_t index) {
-    const struct invitation *invitation = engine->invitation;
+    const struct invitation *invitation = invitation_of(engine);
     struct card_file file = {0};
     const char *name = index < invitation->partner_count ? invitation->partners[index] : "";
     if (trust_file_read(&file, engine->settings.dir, name) == OK && file.binary.size <= INVITATION_CARD_MAX)
@@ -106,7 +106,7 @@ static void partner_say(struct engine *engine, uint32_t index) {
 }
 
 static void guest_introduce(struct engine *engine) {
-    const struct invitation *invitation = engine->invitation;
+    const struct invitation *invitation = invitation_of(engine);
     uint8_t *ids = calloc(invitation->partner_count + 1, AGENCY_ID_BYTES);
     size_t count = 0;
     for (uint32_t i = 0; ids && i < invitation->partner_count; i++)
@@ -118,7 +118,7 @@ static void guest_introduce(struct engine *engine) {
 
 /* Pins the guest's card once both sides agreed. */
 static void go_on(struct engine *engine) {
-    struct invitation *invitation = engine->invitation;
+    struct invitation *invitation = invitation_of(engine);
     char problem[TRUST_PROBLEM_MAX];
     if (!invitation->accepted || !invitation->agreed) return;
     if (!invitation->pinned) {
@@ -137,7 +137,7 @@ static void go_on(struct engine *engine) {
 
 /* Null: the card may be pinned, and `name` says as what. */
 static const char *card_judge(struct engine *engine, const struct card *card, char problem[static TRUST_PROBLEM_MAX]) {
-    struct invitation *invitation = engine->invitation;
+    struct invitation *invitation = invitation_of(engine);
     enum trust_change change;
     if (invitation->guest.card.chain.size > 0 && memcmp(invitation->guest.card.agency.id, card->agency.id, AGENCY_ID_BYTES) != 0)
         return "another agency has used this code; ask for a new one, and by a safer way";
@@ -149,7 +149,7 @@ static const char *card_judge(struct engine *engine, const struct card *card, ch
 }
 
 static void card_hear(struct engine *engine, struct bytes binary) {
-    struct invitation *invitation = engine->invitation;
+    struct invitation *invitation = invitation_of(engine);
     struct card_file file = {0};
     char problem[TRUST_PROBLEM_MAX];
     buf_put(&file.binary, binary);
@@ -169,7 +169,7 @@ static void card_hear(struct engine *engine, struct bytes binary) {
 }
 
 static void guest_hear(struct engine *engine, struct bytes body) {
-    struct invitation *invitation = engine->invitation;
+    struct invitation *invitation = invitation_of(engine);
     struct invitation_message message;
     if (!invitation->open) {
         say_kind(engine, INVITATION_REFUSED, invitation->used ? "the code has been used" : invitation->problem);
@@ -196,7 +196,7 @@ static void guest_hear(struct engine *engine, struct bytes body) {
 }
 
 void invitation_on_net(struct engine *engine, const struct frame *frame) {
-    struct invitation *invitation = engine->invitation;
+    struct invitation *invitation = invitation_of(engine);
     if (!invitation) return;
     if (frame->type == FRAME_NET_GUEST) {
         guest_hear(engine, frame->body);
@@ -211,7 +211,7 @@ void invitation_on_net(struct engine *engine, const struct frame *frame) {
 /* --- the operator --- */
 
 static enum err show(struct engine *engine, struct client *client, const struct frame *frame) {
-    const struct invitation *invitation = engine->invitation;
+    const struct invitation *invitation = invitation_of(engine);
     struct buf card = {0};
     bool came = invitation->guest.card.chain.size > 0;
     if (came && card_armour(&card, bytes_of_buf(&invitation->guest.binary)) != OK) buf_clear(&card);
@@ -235,7 +235,7 @@ static enum err address_read(struct engine *engine, struct bytes given, struct i
 
 static enum err introduced_read(struct engine *engine, struct client *client, const struct schema_list *partners) {
     struct pack_reader reader = pack_reader_of(partners->values);
-    struct invitation *invitation = engine->invitation;
+    struct invitation *invitation = invitation_of(engine);
     uint8_t id[AGENCY_ID_BYTES];
     const uint32_t count = partners->count;
     invitation->partners = calloc(count + 1, sizeof *invitation->partners);
@@ -259,14 +259,14 @@ enum err invitation_ask_make(struct engine *engine, struct client *client, const
         return server_refuse(client, ERR_EXISTS, "--as %s: %s", name,
                              trust_name_valid(name) ? "an agency is pinned under this name already"
                                                     : "a name has 1 to 64 letters, digits, '.', '_' or '-'");
-    if (engine->invitation && engine->invitation->open)
+    if (invitation_of(engine) && invitation_of(engine)->open)
         return server_refuse(client, ERR_BUSY,
                              "an invitation is open already: `comity invite show` tells its code, `comity invite end` ends it");
     if (address_read(engine, ask->address, &code) != OK)
         return server_refuse(client, ERR_SYNTAX,
                              "partners know no address of this node: say --address HOST:PORT, or `advertise` in comity.yaml");
     invitation_free(engine);
-    struct invitation *invitation = engine->invitation = calloc(1, sizeof *invitation);
+    struct invitation *invitation = invitation_set(engine, calloc(1, sizeof *invitation));
     enum err err = invitation ? introduced_read(engine, client, &ask->partners) : ERR_MEMORY;
     if (err != OK) {
         invitation_free(engine);
@@ -287,19 +287,20 @@ enum err invitation_ask_make(struct engine *engine, struct client *client, const
 
 /* Is an invitation open, that can be accepted or ended? */
 static enum err open_here(const struct engine *engine, struct client *client) {
-    if (engine->invitation && engine->invitation->open) return OK;
+    if (invitation_of(engine) && invitation_of(engine)->open) return OK;
     return server_refuse(client, ERR_NOT_FOUND, "no invitation is open: `comity invite` makes one");
 }
 
 enum err invitation_ask_show(struct engine *engine, struct client *client, const struct frame *frame) {
-    return engine->invitation ? show(engine, client, frame) : open_here(engine, client);
+    return invitation_of(engine) ? show(engine, client, frame) : open_here(engine, client);
 }
 
 enum err invitation_ask_accept(struct engine *engine, struct client *client, const struct frame *frame) {
     enum err err = open_here(engine, client);
     if (err != OK) return err;
-    if (engine->invitation->guest.card.chain.size == 0) return server_refuse(client, ERR_NOT_FOUND, "nobody has used the code yet");
-    engine->invitation->accepted = true;
+    if (invitation_of(engine)->guest.card.chain.size == 0)
+        return server_refuse(client, ERR_NOT_FOUND, "nobody has used the code yet");
+    invitation_of(engine)->accepted = true;
     go_on(engine);
     return show(engine, client, frame);
 }
@@ -312,7 +313,7 @@ enum err invitation_ask_end(struct engine *engine, struct client *client, const 
 }
 
 void invitation_matters(struct engine *engine, const struct matter_visitor *visitor) {
-    const struct invitation *invitation = engine->invitation;
+    const struct invitation *invitation = invitation_of(engine);
     char fingerprint[AGENCY_FINGERPRINT_CHARS + 1];
     struct matter matter = {.tlp = TLP_AMBER_STRICT, .urgent = true};
     if (!invitation || !invitation->open || invitation->accepted || invitation->guest.card.chain.size == 0) return;

@@ -10,6 +10,7 @@
 #include "gossip/invitation.h"
 #include "node/engine/runtime/answer.h"
 #include "node/identity/trust_files.h"
+#include "node/engine/runtime/state.h"
 
 #define INVITATION_TRIES_MAX 32   /* cards from whoever has the code, good or bad; then the invitation ends */
 #define INVITATION_END_MS    2000 /* the last word to the guest is on its way */
@@ -36,6 +37,7 @@ struct invitation {
     char (*partners)[TRUST_NAME_BYTES_MAX + 1]; /* who are introduced to the guest, and the guest to them */
     uint32_t partner_count;
 };
+MODULE_LATE_STATE(invitation);
 
 void invitation_free(struct engine *engine);
 void invitation_work(struct engine *engine);

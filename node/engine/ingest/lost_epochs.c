@@ -75,7 +75,7 @@ static enum err node_ask(struct engine *engine, const struct announced_node *nod
 }
 
 static void lost_look(struct engine *engine, uint64_t now_ms) {
-    struct lost_epochs *lost = &engine->grants->lost;
+    struct lost_epochs *lost = &grants_of(engine)->lost;
     struct buf logs = {0}, text = {0};
     uint64_t last = 0;
     store_wait(engine->store);
@@ -84,13 +84,13 @@ static void lost_look(struct engine *engine, uint64_t now_ms) {
     lost->last = last, lost->lacking = logs.size > 0;
     const struct lost_ask ask = {bytes_of_buf(&logs)};
     enum err err = logs.size > 0 ? lost_ask_write(&text, &ask) : ERR_NOT_FOUND;
-    for (; err == OK && lost->asked < engine->announced->count; lost->asked++)
-        err = node_ask(engine, &engine->announced->nodes[lost->asked], bytes_of_buf(&text));
+    for (; err == OK && lost->asked < announced_of(engine)->count; lost->asked++)
+        err = node_ask(engine, &announced_of(engine)->nodes[lost->asked], bytes_of_buf(&text));
     buf_free(&logs), buf_free(&text);
 }
 
 bool lost_epochs_awaited(struct engine *engine) {
-    struct lost_epochs *lost = &engine->grants->lost;
+    struct lost_epochs *lost = &grants_of(engine)->lost;
     struct buf logs = {0};
     uint64_t now_ms = engine_monotonic_ms(engine), last = 0;
     if (lost->until_ms == 0) {
@@ -110,13 +110,13 @@ void lost_epochs_begin(struct engine *engine) {
     if (!batch) return;
     meta_numbers_put(batch, MARK, &now_ms, 1);
     store_commit(engine->store, batch, 0);
-    engine->grants->lost.since_ms = now_ms;
-    engine->grants->lost.due_ms = engine_monotonic_ms(engine) + SOON_MS;
+    grants_of(engine)->lost.since_ms = now_ms;
+    grants_of(engine)->lost.due_ms = engine_monotonic_ms(engine) + SOON_MS;
 }
 
 /* Partners that are there have answered within a day. */
 void lost_epochs_matters(struct engine *engine, const struct matter_visitor *visitor) {
-    const struct lost_epochs *lost = &engine->grants->lost;
+    const struct lost_epochs *lost = &grants_of(engine)->lost;
     struct matter matter = {.tlp = TLP_AMBER_STRICT, .since_ms = lost->since_ms};
     if (!lost->lacking || visitor->now_ms < lost->since_ms + AGAIN_MS) return;
     matter_id(&matter, MATTER_DELIVERY, "lost");
@@ -148,7 +148,7 @@ void lost_epochs_asked(struct engine *engine, struct store_batch *batch, const s
     hex_encode(hex, bytes_of(seen->node_id, NODE_ID_BYTES));
     snprintf(name, sizeof name, ASKED "%s", hex);
     store_batch_meta(batch, name, seen->item->text);
-    if (engine->grants->lost.asked_ms == 0) engine->grants->lost.asked_ms = engine_monotonic_ms(engine) + GATHER_MS;
+    if (grants_of(engine)->lost.asked_ms == 0) grants_of(engine)->lost.asked_ms = engine_monotonic_ms(engine) + GATHER_MS;
 }
 
 struct giving_back {
@@ -178,7 +178,7 @@ static bool ask_serve(void *context, const char *key, struct bytes text) {
         back.first = get_be64(author + NODE_ID_BYTES), back.last = get_be64(author + NODE_ID_BYTES + 8);
         if (gossip_gives_back(engine->gossip, author, node_id)) giving_epochs(&back.giving, author, epoch_give, &back);
     }
-    if (!giving_end(&back.giving, key)) engine->grants->lost.asked_ms = engine_monotonic_ms(engine) + SOON_MS;
+    if (!giving_end(&back.giving, key)) grants_of(engine)->lost.asked_ms = engine_monotonic_ms(engine) + SOON_MS;
     return true;
 }
 
@@ -200,7 +200,7 @@ static bool left_alone(struct engine *engine) {
 }
 
 void lost_epochs_work(struct engine *engine) {
-    struct lost_epochs *lost = &engine->grants->lost;
+    struct lost_epochs *lost = &grants_of(engine)->lost;
     uint64_t now_ms = engine_monotonic_ms(engine);
     if (lost->asked_ms != 0 && now_ms >= lost->asked_ms) {
         lost->asked_ms = 0;
@@ -218,7 +218,7 @@ void lost_epochs_work(struct engine *engine) {
 }
 
 enum err lost_epochs_load(struct engine *engine) {
-    struct lost_epochs *lost = &engine->grants->lost;
+    struct lost_epochs *lost = &grants_of(engine)->lost;
     enum err err = meta_numbers(engine->store, MARK, &lost->since_ms, 1);
     lost->asked_ms = 1;
     if (err == OK && engine_wall_ms(engine) < lost->since_ms + WANTED_MS) lost->due_ms = engine_monotonic_ms(engine) + SOON_MS;

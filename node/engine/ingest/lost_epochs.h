@@ -35,7 +35,7 @@ struct lost_epochs {
     bool lacking;      /* at the last look something was lost */
     uint64_t again_ms; /* when all partners are asked again */
     uint64_t last;     /* sum of the last numbers that were asked for */
-    size_t asked;      /* so many of engine->announced were */
+    size_t asked;      /* so many of announced_of(engine) were */
     uint64_t asked_ms; /* when to answer those who ask this node; 0: nobody does */
     uint64_t alone_ms; /* when to look whether this node is the only one left */
     uint64_t until_ms; /* so long objects wait for the first answers; 0: nobody was asked yet */

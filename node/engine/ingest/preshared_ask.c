@@ -17,7 +17,7 @@ static bool differs(const struct engine *engine, const struct preshared_told *to
 
 /* One for each partner, whichever of its nodes it is. */
 void preshared_matters(struct engine *engine, const struct matter_visitor *visitor) {
-    const struct preshared *preshared = engine->preshared;
+    const struct preshared *preshared = preshared_of(engine);
     for (size_t i = 0; i < preshared->told_count; i++) {
         const struct preshared_told *told = &preshared->told[i];
         const char *name = engine_agency_name(engine, told->agency_id);
@@ -41,7 +41,7 @@ void preshared_matters(struct engine *engine, const struct matter_visitor *visit
 }
 
 enum err preshared_ask_list(struct engine *engine, struct client *client, const struct frame *frame) {
-    const struct preshared *preshared = engine->preshared;
+    const struct preshared *preshared = preshared_of(engine);
     struct document_rows rows = {0};
     for (size_t i = 0; i < preshared->count; i++) {
         const struct agency *agency = engine_agency(engine, preshared->keys[i].agency_id);

@@ -19,13 +19,13 @@
 /* From payloads to pages; payloads that arrive before the secret of their epoch wait. */
 
 enum err reader_init(struct engine *engine) {
-    struct reader *reader = engine->reader;
+    struct reader *reader = reader_of(engine);
     reader->block = block_new(engine->codec);
     return reader->block ? OK : ERR_MEMORY;
 }
 
 void reader_free(struct engine *engine) {
-    struct reader *reader = engine->reader;
+    struct reader *reader = reader_of(engine);
     for (size_t i = 0; i < reader->held_count; i++) buf_free(&reader->held[i].payload);
     free(reader->held);
     block_free(reader->block);
@@ -178,15 +178,15 @@ static void payload_store(struct engine *engine, uint64_t ticket, const uint8_t 
         memcpy(head.node_id, node_id, NODE_ID_BYTES);
         memcpy(head.agency_id, epoch->agency_id, AGENCY_ID_BYTES);
         struct bytes first;
-        enum err err = block_open(engine->reader->block, payload, &body->seal, epoch->secret, body->index);
-        if (err == OK && first_item(engine->reader->block, &first) && recall_early(engine, node_id, seq, first)) {
-            block_reset(engine->reader->block);
+        enum err err = block_open(reader_of(engine)->block, payload, &body->seal, epoch->secret, body->index);
+        if (err == OK && first_item(reader_of(engine)->block, &first) && recall_early(engine, node_id, seq, first)) {
+            block_reset(reader_of(engine)->block);
             store_batch_free(batch);
             refuse(engine, ticket);
             return;
         }
-        if (err == OK) err = reader_pages(engine, batch, &head, engine->reader->block);
-        if (err == OK) ledger_in(engine, batch, &head, body, block_item_count(engine->reader->block));
+        if (err == OK) err = reader_pages(engine, batch, &head, reader_of(engine)->block);
+        if (err == OK) ledger_in(engine, batch, &head, body, block_item_count(reader_of(engine)->block));
         if (err != OK) {
             /* Signed so by its author: carried for the others, shown to nobody here. */
             engine->counters.blocks_bad++;
@@ -194,10 +194,10 @@ static void payload_store(struct engine *engine, uint64_t ticket, const uint8_t 
             engine_event(engine, LOG_BLOCK_UNREADABLE, LOG_FIELDS(LOG_TEXT("agency", who), LOG_NUMBER("block", seq)),
                          "block %llu of %s is addressed to us and cannot be read: %s", (unsigned long long)seq, who, err_text(err));
         }
-        block_reset(engine->reader->block);
+        block_reset(reader_of(engine)->block);
     }
     if (engine->counters.blocks_bad != bad) {
-        if (!unread_keep(&engine->reader->unread, batch, node_id, seq, body->expires_ms))
+        if (!unread_keep(&reader_of(engine)->unread, batch, node_id, seq, body->expires_ms))
             engine_fail(engine, 5, "out of memory while storing a payload");
         refuse(engine, 0);
     }
@@ -216,7 +216,7 @@ static size_t held_bytes_of(const struct reader *reader, const uint8_t *agency_i
 
 /* False: too much waits already. */
 static bool hold(struct engine *engine, const struct action *action, const struct epoch *epoch) {
-    struct reader *reader = engine->reader;
+    struct reader *reader = reader_of(engine);
     struct bytes payload = action->store_payload.payload;
     if (held_bytes_of(reader, epoch->agency_id) + payload.size > READER_HELD_BYTES_EACH) return false;
     if (reader->held_count == reader->held_capacity) {
@@ -258,7 +258,7 @@ void reader_payload(struct engine *engine, const struct action *action) {
 }
 
 void reader_released(struct engine *engine, const struct epoch *epoch) {
-    struct reader *reader = engine->reader;
+    struct reader *reader = reader_of(engine);
     size_t kept = 0;
     for (size_t i = 0; i < reader->held_count; i++) {
         struct held *held = &reader->held[i];
@@ -287,7 +287,7 @@ bool reader_again(struct engine *engine, const uint8_t node_id[static NODE_ID_BY
 }
 
 void reader_truncate(struct engine *engine, const uint8_t *node_id, uint64_t seq) {
-    struct reader *reader = engine->reader;
+    struct reader *reader = reader_of(engine);
     size_t kept = 0;
     for (size_t i = 0; i < reader->held_count; i++) {
         struct held *held = &reader->held[i];

@@ -7,6 +7,7 @@
 #include "node/engine/ownlog/epochs.h"
 #include "node/engine/ingest/unread.h"
 #include "node/store/store.h"
+#include "node/engine/runtime/state.h"
 
 struct engine;
 
@@ -27,6 +28,7 @@ struct reader {
     struct block *block;
     struct unread unread;
 };
+MODULE_STATE(reader);
 
 enum err reader_init(struct engine *engine) MUST_USE;
 void reader_free(struct engine *engine);

@@ -76,16 +76,16 @@ static uint8_t kind_of(struct tallies *tallies, const struct item *item) {
 }
 
 const uint8_t *tallies_author(const struct engine *engine, uint16_t author) {
-    return author == OTHERS ? NULL : engine->tallies->authors[author];
+    return author == OTHERS ? NULL : tallies_of(engine)->authors[author];
 }
 
 const uint8_t *tallies_group(const struct engine *engine, uint16_t group) {
-    return group == 0 || group == OTHERS ? NULL : engine->tallies->groups[group - 1];
+    return group == 0 || group == OTHERS ? NULL : tallies_of(engine)->groups[group - 1];
 }
 
 const char *tallies_kind(const struct engine *engine, uint8_t kind) {
     const char *name = kind < TALLY_KIND_TYPES ? observable_kind_name((enum observable_kind)kind)
-                                               : engine->tallies->types[kind - TALLY_KIND_TYPES];
+                                               : tallies_of(engine)->types[kind - TALLY_KIND_TYPES];
     return name ? name : "value";
 }
 
@@ -156,7 +156,7 @@ static void row_take(struct tallies *tallies, const struct tally *tally) {
 static void marks_read_of(struct engine *engine, const struct egress *egress, struct tally *out) {
     static struct marks marks;
     static struct policy_facts facts;
-    struct tallies *tallies = engine->tallies;
+    struct tallies *tallies = tallies_of(engine);
     const struct item *item = egress->item;
     if (item->marks.size == 0) return;
     if (!bytes_equal(item->marks, bytes_of_buf(&tallies->marks)) || tallies->marks_tlp != item->tlp) {
@@ -173,7 +173,7 @@ static void marks_read_of(struct engine *engine, const struct egress *egress, st
 
 static struct tally tally_of(struct engine *engine, const struct page_head *head, const uint8_t *author, uint64_t cursor,
                              const struct item *item) {
-    struct tallies *tallies = engine->tallies;
+    struct tallies *tallies = tallies_of(engine);
     const struct egress egress = {.head = head, .author = author, .item = item, .cursor = cursor};
     struct tally tally = {.hour = (uint32_t)(head->arrived_ms / HOUR_MS),
                           .author = author_of(tallies, author),
@@ -186,11 +186,12 @@ static struct tally tally_of(struct engine *engine, const struct page_head *head
 
 /* Which of its items are copies is known once the block is stored: until then they are noted only. */
 static void runs_count(struct engine *engine) {
-    struct tallies *tallies = engine->tallies;
+    struct tallies *tallies = tallies_of(engine);
     for (size_t i = 0; i < tallies->run_count; i++) {
         struct run *run = &tallies->runs[i];
         uint32_t count = run->tally.count;
-        for (uint32_t k = 0; engine->owed->count > 0 && k < count; k++) run->tally.count -= owed_is_copy(engine, run->cursor + k);
+        for (uint32_t k = 0; owed_of(engine)->count > 0 && k < count; k++)
+            run->tally.count -= owed_is_copy(engine, run->cursor + k);
         if (run->tally.count > 0) row_add(tallies, &run->tally);
     }
     tallies->run_count = 0;
@@ -199,7 +200,7 @@ static void runs_count(struct engine *engine) {
 static void item_note(struct engine *engine, const struct page_head *head, uint64_t cursor, const struct item *item, bool sums) {
     static struct item original;
     static struct share_facts facts;
-    struct tallies *tallies = engine->tallies;
+    struct tallies *tallies = tallies_of(engine);
     const uint8_t *author = head->agency_id;
     if (bytes_equal_text(item->type, SHARE_TYPE)) {
         if (share_read(&facts, &original, item->text) != OK) return;
@@ -220,11 +221,11 @@ static void item_note(struct engine *engine, const struct page_head *head, uint6
 }
 
 void tallies_note(struct engine *engine, const struct page_head *head, uint32_t index, const struct item *item) {
-    if (engine->tallies) item_note(engine, head, head->cursor + index, item, true);
+    if (tallies_of(engine)) item_note(engine, head, head->cursor + index, item, true);
 }
 
 void tallies_withdrawn(struct engine *engine, struct store_batch *batch, const struct withdrawn *object) {
-    struct tallies *tallies = engine->tallies;
+    struct tallies *tallies = tallies_of(engine);
     (void)batch;
     if (!tallies || statement_is(object->item->type)) return;
     runs_count(engine);
@@ -244,11 +245,11 @@ static void walk_begin(struct engine *engine, struct tallies *tallies, bool sums
     tallies->walk_at = before + 1;
     tallies->walk_end = store_cursor_next(engine->store);
     tallies->walk_sums = sums;
-    tallies->concerns.stamp = engine->neverblock->stamp;
+    tallies->concerns.stamp = neverblock_of(engine)->stamp;
 }
 
 bool tallies_begin(struct engine *engine) {
-    if (engine->tallies) return true;
+    if (tallies_of(engine)) return true;
     struct tallies *tallies = calloc(1, sizeof *tallies);
     if (tallies) tallies->rows = calloc(ROWS_FIRST, sizeof *tallies->rows);
     if (!tallies || !tallies->rows) {
@@ -258,7 +259,7 @@ bool tallies_begin(struct engine *engine) {
     tallies->capacity = ROWS_FIRST;
     tallies->hour = (uint32_t)(engine_wall_ms(engine) / HOUR_MS);
     walk_begin(engine, tallies, true);
-    engine->tallies = tallies;
+    tallies_set(engine, tallies);
     return true;
 }
 
@@ -268,23 +269,23 @@ enum err tallies_load(struct engine *engine) {
 }
 
 void tallies_free(struct engine *engine) {
-    if (!engine->tallies) return;
-    buf_free(&engine->tallies->marks);
-    concerns_free(&engine->tallies->concerns);
-    free(engine->tallies->rows);
-    free(engine->tallies);
-    engine->tallies = NULL;
+    if (!tallies_of(engine)) return;
+    buf_free(&tallies_of(engine)->marks);
+    concerns_free(&tallies_of(engine)->concerns);
+    free(tallies_of(engine)->rows);
+    free(tallies_of(engine));
+    tallies_set(engine, NULL);
 }
 
 bool tallies_busy(const struct engine *engine) {
-    const struct tallies *tallies = engine->tallies;
+    const struct tallies *tallies = tallies_of(engine);
     return tallies && tallies->walk_at < tallies->walk_end && tallies->walk_at < store_cursor_end(engine->store);
 }
 
 /* What is damaged is passed over. Returns how many items were looked at. */
 static uint32_t page_count(struct engine *engine) {
     static struct item item;
-    struct tallies *tallies = engine->tallies;
+    struct tallies *tallies = tallies_of(engine);
     struct page page;
     struct bytes encoded;
     enum err err = store_page_from(engine->store, tallies->walk_at, &page);
@@ -304,7 +305,7 @@ static uint32_t page_count(struct engine *engine) {
 }
 
 void tallies_work(struct engine *engine) {
-    struct tallies *tallies = engine->tallies;
+    struct tallies *tallies = tallies_of(engine);
     if (!tallies) return;
     runs_count(engine);
     uint32_t hour = (uint32_t)(engine_wall_ms(engine) / HOUR_MS);
@@ -312,7 +313,7 @@ void tallies_work(struct engine *engine) {
         tallies->hour = hour;
         if (!table_again(tallies)) engine_notice(engine, "the console's counts take more memory than there is");
     }
-    if (tallies->concerns.stamp != engine->neverblock->stamp && !tallies_busy(engine)) {
+    if (tallies->concerns.stamp != neverblock_of(engine)->stamp && !tallies_busy(engine)) {
         concerns_free(&tallies->concerns); /* the operator names other things now */
         walk_begin(engine, tallies, false);
     }
@@ -320,10 +321,10 @@ void tallies_work(struct engine *engine) {
     runs_count(engine);
 }
 
-const struct concerns *tallies_concerns(const struct engine *engine) { return &engine->tallies->concerns; }
+const struct concerns *tallies_concerns(const struct engine *engine) { return &tallies_of(engine)->concerns; }
 
 void tallies_each(struct engine *engine, tally_visit *visit, void *context) {
-    const struct tallies *tallies = engine->tallies;
+    const struct tallies *tallies = tallies_of(engine);
     runs_count(engine);
     for (uint32_t i = 0; i < tallies->capacity; i++)
         if (tallies->rows[i].count > 0 && tallies->rows[i].hour + TALLIES_HOURS > tallies->hour) visit(context, &tallies->rows[i]);

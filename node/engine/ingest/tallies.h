@@ -6,6 +6,7 @@
 
 #include "gossip/item.h"
 #include "node/store/store.h"
+#include "node/engine/runtime/state.h"
 
 #define TALLIES_HOURS    336
 #define TALLIES_ROWS_MAX (1u << 18) /* beyond, further authors are counted as one */
@@ -13,7 +14,7 @@
 struct client;
 struct engine;
 struct frame;
-struct tallies; /* engine->tallies; null: nobody asked yet */
+struct tallies; /* tallies_of(engine); null: nobody asked yet */
 struct withdrawn;
 
 enum err tallies_load(struct engine *engine) MUST_USE;
@@ -45,5 +46,7 @@ const struct concerns *tallies_concerns(const struct engine *engine);
 const uint8_t *tallies_author(const struct engine *engine, uint16_t author); /* null: several that did not fit in */
 const uint8_t *tallies_group(const struct engine *engine, uint16_t group);
 const char *tallies_kind(const struct engine *engine, uint8_t kind); /* "domain", "malware" */
+
+MODULE_LATE_STATE(tallies);
 
 #endif

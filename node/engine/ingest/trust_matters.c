@@ -33,7 +33,7 @@ static void node_tell(const struct engine *engine, const struct matter_visitor *
 }
 
 void trust_matters(struct engine *engine, const struct matter_visitor *visitor) {
-    const struct foreign_records *records = engine->foreign_records;
+    const struct foreign_records *records = foreign_records_of(engine);
     for (size_t i = 0; i < records->count; i++)
         if (records->list[i].text[0]) foreign_tell(visitor, &records->list[i]);
     for (size_t i = 1; i < gossip_agency_count(engine->gossip); i++) {

@@ -87,7 +87,7 @@ void trust_changed(struct engine *engine, const char *name) {
     store_wait(engine->store); /* what came in before an agency was unpinned may be on its way to the disk */
     if (pinned) logs_load_known(engine, name ? id : NULL);
     if (name && pinned) grants_pinned(engine, id);
-    engine->grants->heirs = true; /* a node that follows a lost one may be confirmed now */
+    grants_of(engine)->heirs = true; /* a node that follows a lost one may be confirmed now */
     outbox_again(engine);
     statement_again(engine);
     group_history_again(engine, NULL);

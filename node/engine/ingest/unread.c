@@ -36,7 +36,7 @@ bool unread_keep(struct unread *unread, struct store_batch *batch, const uint8_t
 }
 
 void unread_tell(struct engine *engine) {
-    struct unread *unread = &engine->reader->unread;
+    struct unread *unread = &reader_of(engine)->unread;
     for (size_t i = 0; i < unread->count; i++) {
         struct event event = {.kind = EVENT_LACKING,
                               .lacking = {.node_id = unread->blocks[i].node_id,
@@ -73,7 +73,7 @@ static bool row_load(void *context, const char *key, struct bytes value) {
         return true;
     }
     loading->count++;
-    return add(&loading->engine->reader->unread, &block);
+    return add(&reader_of(loading->engine)->unread, &block);
 }
 
 size_t unread_load(struct engine *engine, const uint8_t *node_id) {

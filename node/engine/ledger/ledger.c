@@ -89,12 +89,12 @@ static void policy_look(const struct engine *engine, uint8_t out[static HASH_BYT
     buf_free(&file);
 }
 
-void ledger_policy(struct engine *engine) { policy_look(engine, engine->ledger->policy_hash); }
+void ledger_policy(struct engine *engine) { policy_look(engine, ledger_of(engine)->policy_hash); }
 
 bool ledger_policy_changed(const struct engine *engine) {
     uint8_t now[HASH_BYTES];
     policy_look(engine, now);
-    return memcmp(now, engine->ledger->policy_hash, HASH_BYTES) != 0;
+    return memcmp(now, ledger_of(engine)->policy_hash, HASH_BYTES) != 0;
 }
 
 /* Who is pinned and which policy holds at a start: what was changed while the node did not run shows here. */
@@ -102,7 +102,7 @@ static void start_row(struct engine *engine, struct store_batch *batch) {
     struct buf details = {0};
     size_t pinned = gossip_agency_count(engine->gossip) - 1;
     static const uint8_t zeros[HASH_BYTES] = {0};
-    bool policy = memcmp(engine->ledger->policy_hash, zeros, sizeof zeros) != 0;
+    bool policy = memcmp(ledger_of(engine)->policy_hash, zeros, sizeof zeros) != 0;
     pack_write_map(&details, 7);
     document_keys(&details, KEY("about", ""), KEY("act", "start"));
     document_put_bin(&details, "node", engine->node_id, NODE_ID_BYTES);
@@ -110,7 +110,7 @@ static void start_row(struct engine *engine, struct store_batch *batch) {
     key_put(&details, "pinned");
     pack_write_array(&details, (uint32_t)pinned);
     for (size_t i = 1; i <= pinned; i++) pack_write_bin(&details, bytes_of(gossip_agency(engine->gossip, i)->id, AGENCY_ID_BYTES));
-    document_put_bin(&details, "policy", engine->ledger->policy_hash, policy ? HASH_BYTES : 0);
+    document_put_bin(&details, "policy", ledger_of(engine)->policy_hash, policy ? HASH_BYTES : 0);
     document_put_uint(&details, "uid", (uint64_t)geteuid());
     row_add(engine, batch, DISCLOSURE_ACT, &details);
 }
@@ -128,22 +128,22 @@ enum err ledger_open(struct engine *engine) {
     if (store_disclosure_last(engine->store, hash) == 0) begin_row(engine, batch);
     start_row(engine, batch);
     store_commit(engine->store, batch, 0);
-    engine->ledger->signed_ms = engine_monotonic_ms(engine);
+    ledger_of(engine)->signed_ms = engine_monotonic_ms(engine);
     ledger_witness_load(engine);
-    engine->ledger->due_ms = engine->ledger->sessions_due_ms = UINT64_MAX;
-    return store_disclosure_heads(engine->store, 0, head_last, engine->ledger);
+    ledger_of(engine)->due_ms = ledger_of(engine)->sessions_due_ms = UINT64_MAX;
+    return store_disclosure_heads(engine->store, 0, head_last, ledger_of(engine));
 }
 
 /* --- the signed end --- */
 
 static void head_ask(struct engine *engine) {
     struct sign_subject subject;
-    disclosure_head_subject(&subject, &engine->ledger->head, engine->agency_id);
+    disclosure_head_subject(&subject, &ledger_of(engine)->head, engine->agency_id);
     engine_sign(engine, key_tag(KEY_TAG_LEDGER, 0), &subject);
 }
 
 void ledger_sign(struct engine *engine) {
-    struct ledger *ledger = engine->ledger;
+    struct ledger *ledger = ledger_of(engine);
     struct disclosure_head *head = &ledger->head;
     if (ledger->asked) return;
     head->number = store_disclosure_last(engine->store, head->row_hash);
@@ -157,7 +157,7 @@ void ledger_sign(struct engine *engine) {
 
 /* Kept behind the rows that it vouches for: commits keep their order. */
 void ledger_signed(struct engine *engine, const uint8_t *signature) {
-    struct ledger *ledger = engine->ledger;
+    struct ledger *ledger = ledger_of(engine);
     struct store_batch *batch = signature ? store_batch_new(engine->store) : NULL;
     ledger->asked = false;
     if (!batch) {
@@ -172,11 +172,11 @@ void ledger_signed(struct engine *engine, const uint8_t *signature) {
 }
 
 void ledger_key_restarted(struct engine *engine) {
-    if (engine->ledger->asked) head_ask(engine);
+    if (ledger_of(engine)->asked) head_ask(engine);
 }
 
 void ledger_stored(struct engine *engine, uint64_t ticket) {
-    struct ledger *ledger = engine->ledger;
+    struct ledger *ledger = ledger_of(engine);
     if (ticket >> 61 != 1) return;
     ledger->tickets_durable = ticket & ~LEDGER_TICKET;
     ledger_ask_signed(engine, OK);
@@ -185,7 +185,7 @@ void ledger_stored(struct engine *engine, uint64_t ticket) {
 }
 
 void ledger_tick(struct engine *engine, uint64_t monotonic_ms) {
-    struct ledger *ledger = engine->ledger;
+    struct ledger *ledger = ledger_of(engine);
     uint8_t hash[HASH_BYTES];
     if (monotonic_ms >= ledger->sessions_due_ms) ledger->sessions_due_ms = ledger_sessions_tick(engine, monotonic_ms);
     uint64_t rows = store_disclosure_last(engine->store, hash) - ledger->signed_number;

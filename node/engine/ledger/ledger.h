@@ -10,6 +10,7 @@
 #include "gossip/policy.h"
 #include "node/engine/runtime/principal.h"
 #include "node/store/store.h"
+#include "node/engine/runtime/state.h"
 
 #define LEDGER_RULES_MAX   8 /* told for one block; what it says of labels is complete */
 #define LEDGER_RULE_BYTES  64
@@ -95,6 +96,7 @@ struct ledger {
     struct ledger_session sessions[LEDGER_SESSIONS_MAX];
     uint64_t sessions_due_ms; /* monotonic: one may be over then */
 };
+MODULE_STATE(ledger);
 
 /* What a client asked in this turn and saw of it: one row. */
 struct ledger_access {
@@ -122,6 +124,7 @@ struct ledger_client {
     uint64_t sign_number; /* waits for the ledger's end, signed at or behind this row */
     bool sign_waits;
 };
+CLIENT_STATE(ledger_client);
 void ledger_left(struct engine *engine, struct client *client);
 
 /* --- ledger_witness.c --- */

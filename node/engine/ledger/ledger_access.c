@@ -9,7 +9,7 @@
 #include <string.h>
 
 void ledger_access(struct engine *engine, struct client *client, const char *command) {
-    struct ledger_access *look = &client->ledger->look;
+    struct ledger_access *look = &ledger_client_of(client)->look;
     if (strcmp(look->command, command) != 0 || look->asked.size >= LEDGER_ASKED_MAX * DISCLOSURE_ASKED_BYTES)
         ledger_access_end(engine, client);
     if (look->questions++ > 0) return;
@@ -19,9 +19,9 @@ void ledger_access(struct engine *engine, struct client *client, const char *com
 
 void ledger_access_asked(struct engine *engine, struct client *client, uint8_t kind, struct bytes value) {
     uint8_t asked[DISCLOSURE_ASKED_BYTES];
-    disclosure_asked(asked, client->ledger->look.salt, kind, value);
-    buf_put_raw(&client->ledger->look.asked, asked, sizeof asked);
-    if (client->ledger->look.asked.failed) engine_fail(engine, 5, "out of memory for a row of the ledger");
+    disclosure_asked(asked, ledger_client_of(client)->look.salt, kind, value);
+    buf_put_raw(&ledger_client_of(client)->look.asked, asked, sizeof asked);
+    if (ledger_client_of(client)->look.asked.failed) engine_fail(engine, 5, "out of memory for a row of the ledger");
 }
 
 static void details_put(struct buf *out, const struct ledger_access *look, const struct ledger_asker *asker) {
@@ -33,7 +33,7 @@ static void details_put(struct buf *out, const struct ledger_access *look, const
 }
 
 static bool under_way(const struct engine *engine, const struct ledger_access *look) {
-    return look->ticket > engine->ledger->tickets_durable;
+    return look->ticket > ledger_of(engine)->tickets_durable;
 }
 
 void ledger_access_put(struct engine *engine, const struct ledger_access *look, const struct ledger_asker *asker, uint64_t ticket) {
@@ -51,10 +51,10 @@ void ledger_access_put(struct engine *engine, const struct ledger_access *look, 
 }
 
 static void row_write(struct engine *engine, struct client *client) {
-    struct ledger_access *look = &client->ledger->look;
+    struct ledger_access *look = &ledger_client_of(client)->look;
     bool alone = look->questions == 1 && !under_way(engine, look);
     look->ahead = under_way(engine, look) ? look->ahead + look->questions : look->questions;
-    look->ticket = ++engine->ledger->tickets;
+    look->ticket = ++ledger_of(engine)->tickets;
     if (alone || look->ahead > LEDGER_AHEAD_MAX) look->hold = look->ticket;
     const struct ledger_asker asker = {client->pid, client->uid, client->principal};
     ledger_access_put(engine, look, &asker, LEDGER_TICKET | look->ticket);
@@ -64,20 +64,20 @@ static void row_write(struct engine *engine, struct client *client) {
 }
 
 void ledger_access_end(struct engine *engine, struct client *client) {
-    if (client->ledger->look.questions > 0) row_write(engine, client);
+    if (ledger_client_of(client)->look.questions > 0) row_write(engine, client);
 }
 
 void ledger_left(struct engine *engine, struct client *client) {
     ledger_access_end(engine, client);
-    buf_free(&client->ledger->look.asked);
+    buf_free(&ledger_client_of(client)->look.asked);
 }
 
 void ledger_access_turn(struct engine *engine, struct client *client) {
-    const struct ledger_access *look = &client->ledger->look;
+    const struct ledger_access *look = &ledger_client_of(client)->look;
     if (look->questions == 0) return;
     if (!under_way(engine, look) || look->ahead + look->questions > LEDGER_AHEAD_MAX) row_write(engine, client);
 }
 
 bool ledger_access_holds(const struct engine *engine, const struct client *client) {
-    return client->ledger->look.hold > engine->ledger->tickets_durable;
+    return ledger_client_of(client)->look.hold > ledger_of(engine)->tickets_durable;
 }

@@ -15,7 +15,7 @@
 /* --- rows, signed ends, own blocks --- */
 
 enum err ledger_ask(struct engine *engine, struct client *client, const struct frame *frame) {
-    struct ledger_walk *walk = &client->ledger->walk;
+    struct ledger_walk *walk = &ledger_client_of(client)->walk;
     const struct ask_ledger *ask = frame->record;
     uint8_t hash[HASH_BYTES];
     store_wait(engine->store); /* what was committed is read, and a walk has an end */
@@ -40,13 +40,13 @@ static bool row_answer(void *context, uint64_t number, const struct disclosure_r
                                          .salt = bytes_of(record->salt, details ? sizeof record->salt : 0),
                                          .details = bytes_of(record->details.data, details ? record->details.size : 0)};
     server_record(client, FRAME_ANSWER_LEDGER, client->tag, told_ledger_row_schema(), &told);
-    client->ledger->walk.next = number + 1;
-    client->ledger->walk.count++;
+    ledger_client_of(client)->walk.next = number + 1;
+    ledger_client_of(client)->walk.count++;
     return true;
 }
 
 static enum err rows_pump(struct engine *engine, struct client *client) {
-    const struct ledger_walk *walk = &client->ledger->walk;
+    const struct ledger_walk *walk = &ledger_client_of(client)->walk;
     if (walk->next > walk->until) return OK;
     uint64_t until = walk->until - walk->next >= LEDGER_RUN_ROWS ? walk->next + LEDGER_RUN_ROWS - 1 : walk->until;
     return store_disclosures(engine->store, walk->next, until, row_answer, client);
@@ -58,7 +58,7 @@ static bool head_answer(void *context, const struct disclosure_head *head) {
     disclosure_head_write(bytes, head);
     const struct told_ledger_head told = {bytes_of(bytes, head->number ? sizeof bytes : 0)};
     server_record(client, FRAME_ANSWER_LEDGER, client->tag, told_ledger_head_schema(), &told);
-    client->ledger->walk.count++;
+    ledger_client_of(client)->walk.count++;
     return true;
 }
 
@@ -70,7 +70,7 @@ struct blocks_walk {
 
 static bool block_answer(void *context, uint64_t seq, bool verified, struct bytes bytes) {
     struct blocks_walk *blocks = context;
-    struct ledger_walk *walk = &blocks->client->ledger->walk;
+    struct ledger_walk *walk = &ledger_client_of(blocks->client)->walk;
     struct entry entry;
     struct told_ledger_block told = {.seq = seq};
     (void)verified;
@@ -87,7 +87,7 @@ static bool block_answer(void *context, uint64_t seq, bool verified, struct byte
 }
 
 void ledger_ask_pump(struct engine *engine, struct client *client) {
-    struct ledger_walk *walk = &client->ledger->walk;
+    struct ledger_walk *walk = &ledger_client_of(client)->walk;
     struct blocks_walk blocks = {.client = client};
     enum err err = OK;
     bool more = true;
@@ -110,9 +110,9 @@ void ledger_ask_pump(struct engine *engine, struct client *client) {
 /* --- the signed end --- */
 
 static void sign_answer(struct engine *engine, struct client *client, enum err err) {
-    client->ledger->sign_waits = false;
+    ledger_client_of(client)->sign_waits = false;
     if (err == OK)
-        server_counts(client, client->tag, (uint64_t[]){engine->ledger->signed_number, 0}, 2);
+        server_counts(client, client->tag, (uint64_t[]){ledger_of(engine)->signed_number, 0}, 2);
     else
         server_error(client, client->tag, err, "the key process did not sign the ledger's end: see the node's log");
 }
@@ -125,21 +125,21 @@ enum err ledger_ask_sign(struct engine *engine, struct client *client, const str
     snprintf(about, sizeof about, "%.*s", (int)text.size, (const char *)text.data);
     ledger_act(engine, NULL, client, "ledger export", about);
     server_later(client, frame->tag, NULL);
-    client->ledger->sign_waits = true;
+    ledger_client_of(client)->sign_waits = true;
     ledger_sign(engine);
-    client->ledger->sign_number = store_disclosure_last(engine->store, hash);
+    ledger_client_of(client)->sign_number = store_disclosure_last(engine->store, hash);
     return OK;
 }
 
 void ledger_ask_signed(struct engine *engine, enum err err) {
-    const struct ledger *ledger = engine->ledger;
+    const struct ledger *ledger = ledger_of(engine);
     bool durable = ledger->tickets_durable >= ledger->head_ticket;
     for (size_t i = 0; i < CONTROL_CLIENTS_MAX; i++) {
         struct client *client = &engine->clients[i];
-        if (!client->used || !client->ledger->sign_waits) continue;
-        if (err != OK || (durable && ledger->signed_number >= client->ledger->sign_number))
+        if (!client->used || !ledger_client_of(client)->sign_waits) continue;
+        if (err != OK || (durable && ledger->signed_number >= ledger_client_of(client)->sign_number))
             sign_answer(engine, client, err);
-        else if (ledger->signed_number < client->ledger->sign_number)
+        else if (ledger->signed_number < ledger_client_of(client)->sign_number)
             ledger_sign(engine); /* the signature was for an earlier end */
     }
 }
@@ -213,7 +213,7 @@ enum err ledger_ask_subject(struct engine *engine, struct client *client, const 
         full |= hits == HITS_MAX;
         for (size_t j = 0; j < hits; j++) count += held_answer(engine, client, frame->tag, cursors[j], values[i]);
     }
-    client->ledger->look.shown += count;
+    ledger_client_of(client)->look.shown += count;
     return ledger_asked_done(engine, client, frame->tag, (uint64_t[]){count, full}, 2);
 }
 

@@ -102,7 +102,7 @@ void ledger_scan_looked(struct engine *engine, struct client *client, const char
     if (scan->found == 0) return;
     ledger_access(engine, client, command);
     ledger_access_asked(engine, client, OBSERVABLE_TEXT, scan->value);
-    client->ledger->look.shown += scan->found;
+    ledger_client_of(client)->look.shown += scan->found;
 }
 
 /* --- what is held about a person: everything, whoever may read it --- */

@@ -35,7 +35,7 @@ static bool over(const struct ledger_session *session, uint64_t now_ms) {
 /* The one that goes on; else a free place, or that of whoever asked longest ago, whose session ends. */
 static struct ledger_session *session_place(struct engine *engine, const struct client *client, enum policy_exit exit,
                                             const char *who) {
-    struct ledger_session *sessions = engine->ledger->sessions, *place = &sessions[0];
+    struct ledger_session *sessions = ledger_of(engine)->sessions, *place = &sessions[0];
     for (size_t i = 0; i < LEDGER_SESSIONS_MAX; i++) {
         if (same(&sessions[i], client, exit, who)) return &sessions[i];
         if (place->used && (!sessions[i].used || sessions[i].asked_ms < place->asked_ms)) place = &sessions[i];
@@ -54,13 +54,13 @@ static struct ledger_session *session_go_on(struct engine *engine, struct client
                                            .exit = exit,
                                            .asker = {client->pid, client->uid, client->principal},
                                            .began_ms = now_ms,
-                                           .ticket = ++engine->ledger->tickets};
+                                           .ticket = ++ledger_of(engine)->tickets};
         snprintf(session->who, sizeof session->who, "%s", who);
         row_write(engine, session, 1, false, session->ticket);
     }
-    if (engine->ledger->sessions_due_ms == UINT64_MAX) engine->ledger->sessions_due_ms = now_ms + LEDGER_SESSION_IDLE_MS;
+    if (ledger_of(engine)->sessions_due_ms == UINT64_MAX) ledger_of(engine)->sessions_due_ms = now_ms + LEDGER_SESSION_IDLE_MS;
     session->asked_ms = now_ms;
-    if (session->ticket > client->ledger->look.hold) client->ledger->look.hold = session->ticket;
+    if (session->ticket > ledger_client_of(client)->look.hold) ledger_client_of(client)->look.hold = session->ticket;
     return session;
 }
 
@@ -75,7 +75,7 @@ void ledger_session_shown(struct engine *engine, struct client *client, enum pol
 uint64_t ledger_sessions_tick(struct engine *engine, uint64_t monotonic_ms) {
     uint64_t due_ms = UINT64_MAX;
     for (size_t i = 0; i < LEDGER_SESSIONS_MAX; i++) {
-        struct ledger_session *session = &engine->ledger->sessions[i];
+        struct ledger_session *session = &ledger_of(engine)->sessions[i];
         if (over(session, monotonic_ms)) session_end(engine, session);
         if (session->used) due_ms = monotonic_ms + LEDGER_SESSION_IDLE_MS;
     }
@@ -83,5 +83,5 @@ uint64_t ledger_sessions_tick(struct engine *engine, uint64_t monotonic_ms) {
 }
 
 void ledger_sessions_end(struct engine *engine) {
-    for (size_t i = 0; i < LEDGER_SESSIONS_MAX; i++) session_end(engine, &engine->ledger->sessions[i]);
+    for (size_t i = 0; i < LEDGER_SESSIONS_MAX; i++) session_end(engine, &ledger_of(engine)->sessions[i]);
 }

@@ -7,14 +7,14 @@
 #define EVERY_MS 3600000ull
 
 void ledger_witness_load(struct engine *engine) {
-    struct ledger *ledger = engine->ledger;
+    struct ledger *ledger = ledger_of(engine);
     uint64_t last[2];
     if (meta_numbers(engine->store, LEDGER_WITNESS_KEY, last, 2) == OK)
         ledger->witness_ms = last[0], ledger->witness_number = last[1];
 }
 
 bool ledger_witness_due(const struct engine *engine) {
-    const struct ledger *ledger = engine->ledger;
+    const struct ledger *ledger = ledger_of(engine);
     uint64_t now_ms = engine_wall_ms(engine);
     bool hour = now_ms >= ledger->witness_ms + EVERY_MS || now_ms + EVERY_MS < ledger->witness_ms;
     return hour && gossip_own_ready(engine->gossip) == GOSSIP_OWN_READY;

@@ -9,7 +9,7 @@
 void ledger_look_begin(const struct engine *engine, struct ledger_look *look) {
     ledger_check_init(&look->check, NULL);
     look->part = LEDGER_BLOCKS, look->next = 1, look->last = 0;
-    look->last_entry = engine->publisher->durable;
+    look->last_entry = publisher_of(engine)->durable;
 }
 
 struct entries {

@@ -51,11 +51,11 @@ uint64_t question_version_mark(const struct item *item) {
 }
 
 struct looks *questions_looks(const struct engine *engine) {
-    return engine->questions->looks;
+    return questions_of(engine)->looks;
 }
 
 enum err questions_load(struct engine *engine) {
-    struct questions *questions = engine->questions = calloc(1, sizeof *questions);
+    struct questions *questions = questions_set(engine, calloc(1, sizeof *questions));
     if (questions) questions->looks = looks_new();
     return questions && questions->looks ? erasures_load(engine, &questions->erasures) : ERR_MEMORY;
 }
@@ -74,13 +74,13 @@ static void question_end(struct questions *questions, size_t index) {
 }
 
 void questions_free(struct engine *engine) {
-    struct questions *questions = engine->questions;
+    struct questions *questions = questions_of(engine);
     if (!questions) return;
     while (questions->count > 0) question_end(questions, 0);
     looks_free(questions->looks);
     erasures_free(questions->erasures);
     free(questions);
-    engine->questions = NULL;
+    questions_set(engine, NULL);
 }
 
 enum err nodes_say(struct engine *engine, struct store_batch *batch, const char *type, const struct schema *schema,
@@ -112,7 +112,7 @@ void node_question_take(struct engine *engine, struct store_batch *batch, const 
                               .value = question.value,
                               .reason = question.reason};
     memcpy(erasure.id, question.id, sizeof erasure.id), memcpy(erasure.node_id, seen->node_id, sizeof erasure.node_id);
-    enum err err = question.what == QUESTION_ERASE ? erasure_take(engine, batch, engine->questions->erasures, &erasure)
+    enum err err = question.what == QUESTION_ERASE ? erasure_take(engine, batch, questions_of(engine)->erasures, &erasure)
                                                    : looks_add(engine, batch, seen->node_id, &question);
     if (err != OK) engine_notice(engine, "a question of another node of this agency is not answered: %s", err_text(err));
 }
@@ -131,8 +131,8 @@ static struct asked *asked_find(struct questions *questions, const uint8_t *id, 
 void node_answer_take(struct engine *engine, struct store_batch *batch, const struct statement_seen *seen) {
     struct node_answer answer;
     if (memcmp(seen->agency_id, engine->agency_id, AGENCY_ID_BYTES) != 0 || !node_answer_read(&answer, seen->item->text)) return;
-    if (answer.parts > 0) erasure_done(engine, batch, engine->questions->erasures, answer.id, seen->node_id);
-    struct asked *asked = asked_find(engine->questions, answer.id, seen->node_id);
+    if (answer.parts > 0) erasure_done(engine, batch, questions_of(engine)->erasures, answer.id, seen->node_id);
+    struct asked *asked = asked_find(questions_of(engine), answer.id, seen->node_id);
     if (!asked || asked->over) return;
     if (!asked->begun) asked->due_ms = engine_monotonic_ms(engine) + ANSWER_MS;
     asked->begun = true;
@@ -217,7 +217,7 @@ static struct client *client_of(struct engine *engine, uint64_t number) {
 }
 
 void questions_work(struct engine *engine) {
-    struct questions *questions = engine->questions;
+    struct questions *questions = questions_of(engine);
     for (size_t i = questions->count; i-- > 0;) {
         const struct question *question = &questions->list[i];
         struct client *client = client_of(engine, question->client);
@@ -231,11 +231,11 @@ void questions_work(struct engine *engine) {
 }
 
 void questions_matters(struct engine *engine, const struct matter_visitor *visitor) {
-    erasures_matters(engine, engine->questions->erasures, visitor);
+    erasures_matters(engine, questions_of(engine)->erasures, visitor);
 }
 
 uint64_t questions_due_ms(const struct engine *engine) {
-    const struct questions *questions = engine->questions;
+    const struct questions *questions = questions_of(engine);
     if (!questions) return UINT64_MAX;
     if (looks_busy(questions->looks)) return 0;
     uint64_t due_ms = erasures_due_ms(questions->erasures);
@@ -251,7 +251,7 @@ uint64_t questions_due_ms(const struct engine *engine) {
 /* The first release knows no questions: such a node is told of at once. */
 static bool knows_questions(const struct engine *engine, const uint8_t *node_id) {
     uint32_t features;
-    return !announced_find(engine->announced, node_id, &features) || (features & FEATURE_SAY) != 0;
+    return !announced_find(announced_of(engine), node_id, &features) || (features & FEATURE_SAY) != 0;
 }
 
 static void nodes_add(struct engine *engine, struct question *question, struct client *client) {
@@ -284,13 +284,13 @@ static enum err nodes_tell(struct engine *engine, struct store_batch *batch, con
     }
     memcpy(erasure.id, told->id, sizeof erasure.id), memcpy(erasure.node_id, engine->node_id, sizeof erasure.node_id);
     erasure.left = bytes_of_buf(&left);
-    if (err == OK && erase && left.size > 0) err = erasure_begin(engine, batch, engine->questions->erasures, &erasure);
+    if (err == OK && erase && left.size > 0) err = erasure_begin(engine, batch, questions_of(engine)->erasures, &erasure);
     buf_free(&left);
     return err;
 }
 
 static enum err nodes_ask(struct engine *engine, struct client *client, const struct frame *frame, struct node_question told) {
-    struct questions *questions = engine->questions;
+    struct questions *questions = questions_of(engine);
     struct question question = {.client = client->number, .tag = frame->tag};
     char by[PRINCIPAL_TEXT_BYTES];
     if (questions->count == QUESTIONS_MAX)

@@ -7,6 +7,7 @@
 #include "gossip/schema.h"
 #include "node/engine/ownlog/statement.h"
 #include "node/engine/runtime/answer.h"
+#include "node/engine/runtime/state.h"
 
 #define QUESTION_ID_BYTES  16
 #define QUESTION_KNOWN_MAX 512        /* versions of objects that the asking node has itself */
@@ -72,5 +73,7 @@ bool looks_busy(const struct looks *looks);
 /* The asking node hears that there will be an answer. ERR_FULL: too many are asked. */
 enum err looks_add(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES],
                    const struct node_question *question) MUST_USE;
+
+MODULE_LATE_STATE(questions);
 
 #endif

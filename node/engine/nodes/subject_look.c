@@ -43,7 +43,7 @@ struct subject_look *subject_look_new(struct engine *engine, struct bytes value,
 
 void subject_look_free(struct subject_look *look) {
     if (!look) return;
-    buf_free(&look->client.channel.out), buf_free(&look->client.ledger->look.asked);
+    buf_free(&look->client.channel.out), buf_free(&ledger_client_of(&look->client)->look.asked);
     modules_client_end(look->modules, &look->client);
     buf_free(&look->value), buf_free(&look->cursors), buf_free(&look->blocks);
     arena_free(&look->arena);
@@ -161,7 +161,7 @@ static void kept_visit(void *context, uint64_t cursor, const struct evidence_cop
 }
 
 static void kept_turn(struct engine *engine, struct subject_look *look) {
-    const struct records *records = &engine->recalls->holds;
+    const struct records *records = &recalls_of(engine)->holds;
     struct keeping keeping = {engine, look};
     for (size_t i = 0; i < records->count && look->err == OK; i++)
         look->err = hold_copies(engine, records->rows[i].number, kept_visit, &keeping);
@@ -171,7 +171,7 @@ static void kept_turn(struct engine *engine, struct subject_look *look) {
 /* The walk stops when so much waits, as for any client. */
 static void rows_turn(struct engine *engine, struct subject_look *look) {
     uint64_t counts[2];
-    if (look->client.ledger->walk.part == 0) {
+    if (ledger_client_of(&look->client)->walk.part == 0) {
         const struct ask_ledger ask = {.part = LEDGER_ROWS};
         look->err = ledger_ask(engine, &look->client, &(struct frame){.type = FRAME_ASK_LEDGER, .record = &ask, .fd = -1});
     } else {
@@ -188,5 +188,8 @@ enum err subject_look_turn(struct engine *engine, struct subject_look *look) {
     case SUBJECT_ROWS: rows_turn(engine, look); break;
     }
     if (look->err != OK) return look->err;
-    return look->part != SUBJECT_ROWS || look->client.ledger->walk.part == 0 || look->client.ledger->walk.active ? ERR_BUSY : OK;
+    return look->part != SUBJECT_ROWS || ledger_client_of(&look->client)->walk.part == 0 ||
+                   ledger_client_of(&look->client)->walk.active
+               ? ERR_BUSY
+               : OK;
 }

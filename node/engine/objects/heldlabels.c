@@ -57,7 +57,7 @@ static void ahead_write(struct heldlabels *held) {
     }
 }
 
-unsigned heldlabels_of(struct heldlabels *held, struct observable observable) {
+unsigned heldlabels_lookup(struct heldlabels *held, struct observable observable) {
     uint8_t room[ITEM_VALUE_BYTES_MAX];
     ahead_write(held);
     uint64_t hash = hash_of_value(held, sought_same(observable, room));

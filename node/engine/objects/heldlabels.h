@@ -5,6 +5,7 @@
 #define NODE_HELDLABELS_H
 
 #include "gossip/item.h"
+#include "node/engine/runtime/state.h"
 
 #define HELDLABELS_PLACES_GREEN (1u << 23) /* 1 MB: of a million values one in nine more is looked up */
 #define HELDLABELS_PLACES       (1u << 26) /* 8 MB for each other label, once something has it */
@@ -22,10 +23,11 @@ struct heldlabels {
     } ahead[HELDLABELS_AHEAD]; /* noted, and not written yet: their memory is on its way to the processor */
     unsigned ahead_next;
 };
+MODULE_STATE(heldlabels);
 
 void heldlabels_free(struct heldlabels *held);
 void heldlabels_note(struct heldlabels *held, const struct item *item);
 /* Bits of enum tlp, TLP:GREEN and above. */
-unsigned heldlabels_of(struct heldlabels *held, struct observable observable);
+unsigned heldlabels_lookup(struct heldlabels *held, struct observable observable);
 
 #endif

@@ -105,7 +105,7 @@ bool revocation_doubts(const struct engine *engine, const struct tombstone_cut_k
 }
 
 bool revocation_hides(const struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq) {
-    const struct node_cuts *cuts = engine->cuts;
+    const struct node_cuts *cuts = node_cuts_of(engine);
     struct gossip_log_view log;
     if (gossip_retracted(engine->gossip, node_id, seq)) return true;
     for (size_t i = 0; i < cuts->count; i++) {

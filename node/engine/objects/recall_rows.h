@@ -6,6 +6,7 @@
 #include "node/engine/objects/recall_text.h"
 #include "node/engine/ownlog/epochs.h"
 #include "node/store/store.h"
+#include "node/engine/runtime/state.h"
 
 struct engine;
 
@@ -66,6 +67,7 @@ struct node_cuts {
     struct tombstone_cut_known *list;
     size_t count;
 };
+MODULE_STATE(node_cuts);
 /* Is this entry past the cut of its node? gossip_retracted, and it stays so when the agency is no longer pinned: then nobody else knows. */
 bool revocation_doubts(const struct engine *engine, const struct tombstone_cut_known *cut, uint64_t seq); /* is it recent? */
 bool revocation_hides(const struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq);

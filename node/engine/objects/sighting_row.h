@@ -3,7 +3,10 @@
 #define NODE_SIGHTING_ROW_H
 
 #include "gossip/sighting.h"
+#include "node/engine/runtime/state.h"
 
 SCHEMA_AS(sighting_row, sighting_told);
+
+MODULE_STATE_AS(sighting_rows, records);
 
 #endif

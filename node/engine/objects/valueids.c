@@ -82,7 +82,7 @@ static enum err page_put(struct valueids *ids, const struct page *page) {
 
 /* Goes on to the end of what is stored. */
 static enum err go_on(struct engine *engine) {
-    struct valueids *ids = engine->valueids;
+    struct valueids *ids = valueids_of(engine);
     for (uint64_t looked = 0; looked < TURN_ITEMS;) {
         struct page page;
         enum err err = store_page_from(engine->store, ids->at, &page);
@@ -98,7 +98,7 @@ static enum err go_on(struct engine *engine) {
 }
 
 enum err valueids_find(struct engine *engine, struct bytes id, uint64_t *cursor) {
-    struct valueids *ids = engine->valueids;
+    struct valueids *ids = valueids_of(engine);
     enum err err = go_on(engine);
     ids->going_on = err == ERR_BUSY;
     if (err != OK) return err;

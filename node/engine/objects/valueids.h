@@ -4,6 +4,7 @@
 #define NODE_VALUEIDS_H
 
 #include "gossip/item.h"
+#include "node/engine/runtime/state.h"
 
 #define VALUEIDS_MAX (4u * 1024 * 1024) /* 128 MB */
 
@@ -18,6 +19,7 @@ struct valueids {
     bool going_on; /* somebody waits */
     uint8_t key[16];
 };
+MODULE_STATE(valueids);
 
 void valueids_free(struct valueids *ids);
 /* The cursor of an item that tells of the value. ERR_NOT_FOUND; ERR_BUSY: ask again, it goes on with every question; ERR_LIMIT: too many values are

@@ -21,7 +21,7 @@ void versions_note(struct engine *engine, const struct item *item) {
     static struct item original;
     struct share_facts facts;
     bool passed_on = bytes_equal_text(item->type, SHARE_TYPE) && share_read(&facts, &original, item->text) == OK;
-    heldlabels_note(engine->held, passed_on ? &original : item);
+    heldlabels_note(heldlabels_of(engine), passed_on ? &original : item);
     if (!engine->ids.once) return;
     if (passed_on) idset_note(&engine->ids, store_id_mark(engine->store, original.id));
     idset_note(&engine->ids, store_id_mark(engine->store, item->id));
@@ -34,18 +34,18 @@ void versions_begin(struct engine *engine) {
 }
 
 enum err versions_init(struct engine *engine) {
-    random_bytes(&engine->random, (uint8_t *)&engine->held->key, sizeof engine->held->key);
-    random_bytes(&engine->random, engine->valueids->key, sizeof engine->valueids->key);
+    random_bytes(&engine->random, (uint8_t *)&heldlabels_of(engine)->key, sizeof heldlabels_of(engine)->key);
+    random_bytes(&engine->random, valueids_of(engine)->key, sizeof valueids_of(engine)->key);
     return OK;
 }
 
 void versions_free(struct engine *engine) {
-    heldlabels_free(engine->held);
-    valueids_free(engine->valueids);
+    heldlabels_free(heldlabels_of(engine));
+    valueids_free(valueids_of(engine));
 }
 
 void versions_start(struct engine *engine) {
-    engine->held->before = store_cursor_next(engine->store);
+    heldlabels_of(engine)->before = store_cursor_next(engine->store);
     if (store_cursor_next(engine->store) > EARLY_ITEMS) versions_begin(engine);
 }
 

@@ -10,8 +10,8 @@
 #define PREFIX "announced/"
 
 void announced_free(struct engine *engine) {
-    free(engine->announced->nodes);
-    *engine->announced = (struct announced){0};
+    free(announced_of(engine)->nodes);
+    *announced_of(engine) = (struct announced){0};
 }
 
 static struct announced_node *find(const struct announced *announced, const uint8_t *node_id) {
@@ -28,7 +28,7 @@ bool announced_find(const struct announced *announced, const uint8_t node_id[sta
 
 /* True when it says something else than before. */
 static bool put(struct engine *engine, const uint8_t *node_id, uint32_t features) {
-    struct announced *announced = engine->announced;
+    struct announced *announced = announced_of(engine);
     struct announced_node *node = find(announced, node_id);
     if (node && node->features == features) return false;
     if (!node) {
@@ -83,7 +83,7 @@ bool announced_agency(const struct engine *engine, const struct agency *agency, 
     uint32_t features;
     for (size_t i = 0; i < agency->node_count; i++) {
         if (agency->nodes[i].revoked) continue;
-        (void)announced_find(engine->announced, agency->nodes[i].id, &features);
+        (void)announced_find(announced_of(engine), agency->nodes[i].id, &features);
         if (needed & ~features) return false;
     }
     return true;

@@ -6,6 +6,7 @@
 #include "crypto/agency.h"
 #include "gossip/item.h"
 #include "gossip/policy.h"
+#include "node/engine/runtime/state.h"
 
 struct engine;
 
@@ -18,6 +19,7 @@ struct announced {
     struct announced_node *nodes;
     size_t count, capacity;
 };
+MODULE_STATE(announced);
 
 void announced_free(struct engine *engine);
 enum err announced_load(struct engine *engine) MUST_USE;

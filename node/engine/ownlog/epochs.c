@@ -12,7 +12,7 @@
 #define NOBODYS 0 /* instead of the number: its entry was dropped while the key process looked at it */
 
 enum err epochs_init(struct engine *engine) {
-    struct epochs *epochs = engine->epochs;
+    struct epochs *epochs = epochs_of(engine);
     epochs->table = secret_new(EPOCHS_HELD * sizeof *epochs->table);
     if (!epochs->table) return ERR_MEMORY;
     memset(epochs->table, 0, EPOCHS_HELD * sizeof *epochs->table);
@@ -20,8 +20,8 @@ enum err epochs_init(struct engine *engine) {
 }
 
 void epochs_free(struct engine *engine) {
-    free(engine->epochs->postponed);
-    secret_free(engine->epochs->table);
+    free(epochs_of(engine)->postponed);
+    secret_free(epochs_of(engine)->table);
 }
 
 static struct epoch *epoch_find(struct epochs *epochs, const uint8_t *node_id, uint64_t seq) {
@@ -54,7 +54,7 @@ static void epoch_ask(struct engine *engine, const struct epoch *epoch, struct b
     preshared_give(engine, epoch->agency_id, &frame);
     buf_put(&frame, body);
     if (!frame.failed)
-        engine_to_key(engine, FRAME_KEY_OPEN, key_tag(KEY_TAG_EPOCH, (uint64_t)(epoch - engine->epochs->table)),
+        engine_to_key(engine, FRAME_KEY_OPEN, key_tag(KEY_TAG_EPOCH, (uint64_t)(epoch - epochs_of(engine)->table)),
                       bytes_of_buf(&frame));
     if (frame.size > 0) secret_wipe(frame.data, frame.size);
     buf_free(&frame);
@@ -86,14 +86,14 @@ static bool secret_known(struct engine *engine, struct epoch *epoch) {
 
 /* Null: there is no room for it now. */
 static struct epoch *epoch_begin(struct engine *engine, const struct entry *entry) {
-    if (pending_of(engine->epochs, entry->agency_id) >= EPOCHS_PENDING_EACH) return NULL;
-    struct epoch *epoch = epoch_place(engine->epochs);
+    if (pending_of(epochs_of(engine), entry->agency_id) >= EPOCHS_PENDING_EACH) return NULL;
+    struct epoch *epoch = epoch_place(epochs_of(engine));
     if (!epoch) return NULL;
     epoch->state = EPOCH_PENDING;
     memcpy(epoch->agency_id, entry->agency_id, AGENCY_ID_BYTES);
     memcpy(epoch->node_id, entry->node_id, NODE_ID_BYTES);
     epoch->seq = entry->seq;
-    epoch->used = ++engine->epochs->clock;
+    epoch->used = ++epochs_of(engine)->clock;
     if (secret_known(engine, epoch))
         epoch->state = EPOCH_OURS;
     else
@@ -103,7 +103,7 @@ static struct epoch *epoch_begin(struct engine *engine, const struct entry *entr
 
 /* An epoch for which there was no room: the store has its entry, or will in a moment. */
 static void postpone(struct engine *engine, const struct entry *entry) {
-    struct epochs *epochs = engine->epochs;
+    struct epochs *epochs = epochs_of(engine);
     for (size_t i = 0; i < epochs->postponed_count; i++) {
         struct postponed *postponed = &epochs->postponed[i];
         if (memcmp(postponed->node_id, entry->node_id, NODE_ID_BYTES) != 0) continue;
@@ -165,7 +165,7 @@ void epochs_own(struct engine *engine, struct store_batch *batch, uint64_t seq, 
 static enum ours verdict_of(struct engine *engine, const uint8_t *node_id, uint64_t seq, bool *asked) {
     char name[96];
     struct buf verdict = {0};
-    const struct epoch *epoch = epoch_find(engine->epochs, node_id, seq);
+    const struct epoch *epoch = epoch_find(epochs_of(engine), node_id, seq);
     *asked = epoch != NULL;
     if (epoch && epoch->state != EPOCH_PENDING) return epoch->state == EPOCH_OURS ? OURS_YES : OURS_NO;
     if (epoch) return OURS_UNKNOWN;
@@ -216,7 +216,7 @@ void epochs_truncate(struct engine *engine, struct store_batch *batch, const uin
     char prefix[64];
     struct forgetting forgetting = {batch, seq};
     for (size_t i = 0; i < EPOCHS_HELD; i++) {
-        struct epoch *epoch = &engine->epochs->table[i];
+        struct epoch *epoch = &epochs_of(engine)->table[i];
         if (epoch->state == EPOCH_EMPTY || epoch->seq < seq || memcmp(epoch->node_id, node_id, NODE_ID_BYTES) != 0) continue;
         /* One that is being opened keeps its place for the answer, which is nobody's then. */
         if (epoch->state == EPOCH_PENDING)
@@ -232,7 +232,7 @@ void epochs_truncate(struct engine *engine, struct store_batch *batch, const uin
 /* --- epochs met --- */
 
 void epochs_arrived(struct engine *engine, const struct entry *entry) {
-    if (!epoch_find(engine->epochs, entry->node_id, entry->seq)) epoch_want(engine, entry);
+    if (!epoch_find(epochs_of(engine), entry->node_id, entry->seq)) epoch_want(engine, entry);
 }
 
 void epochs_seen(struct engine *engine, struct bytes bytes) {
@@ -244,7 +244,7 @@ const struct epoch *epochs_of_block(struct engine *engine, const uint8_t node_id
                                     uint64_t epoch_seq, bool *busy) {
     struct entry entry;
     bool verified = false;
-    struct epoch *epoch = epoch_find(engine->epochs, node_id, epoch_seq);
+    struct epoch *epoch = epoch_find(epochs_of(engine), node_id, epoch_seq);
     *busy = false;
     if (epoch) return epoch;
     buf_clear(&engine->scratch_entry);
@@ -280,7 +280,7 @@ static bool resume_visit(void *context, uint64_t seq, bool verified, struct byte
 }
 
 void epochs_resume(struct engine *engine) {
-    struct epochs *epochs = engine->epochs;
+    struct epochs *epochs = epochs_of(engine);
     for (size_t i = 0; i < epochs->postponed_count;) {
         struct postponed *postponed = &epochs->postponed[i];
         if (pending_of(epochs, postponed->agency_id) > EPOCHS_PENDING_EACH / 2) {
@@ -314,7 +314,7 @@ static void known(struct engine *engine, const struct epoch *epoch) {
 
 void epochs_opened(struct engine *engine, uint64_t which, const uint8_t *secret, enum err why) {
     if (which >= EPOCHS_HELD) return;
-    struct epoch *epoch = &engine->epochs->table[which];
+    struct epoch *epoch = &epochs_of(engine)->table[which];
     if (epoch->state != EPOCH_PENDING) return;
     if (epoch->seq == NOBODYS) {
         secret_wipe(epoch, sizeof *epoch);
@@ -348,11 +348,11 @@ enum err epochs_grant(struct engine *engine, const uint8_t node_id[static NODE_I
                       const uint8_t secret[static EPOCH_SECRET_BYTES]) {
     uint8_t agency_id[AGENCY_ID_BYTES];
     enum err err = epochs_fit(engine, node_id, seq, secret, agency_id);
-    struct epoch *epoch = err == OK ? epoch_find(engine->epochs, node_id, seq) : NULL;
+    struct epoch *epoch = err == OK ? epoch_find(epochs_of(engine), node_id, seq) : NULL;
     if (epoch && epoch->state == EPOCH_PENDING) err = ERR_BUSY;
-    if (err == OK && !epoch && !(epoch = epoch_place(engine->epochs))) err = ERR_BUSY;
+    if (err == OK && !epoch && !(epoch = epoch_place(epochs_of(engine)))) err = ERR_BUSY;
     if (err == OK && epoch->state != EPOCH_OURS) {
-        epoch->state = EPOCH_OURS, epoch->seq = seq, epoch->used = ++engine->epochs->clock;
+        epoch->state = EPOCH_OURS, epoch->seq = seq, epoch->used = ++epochs_of(engine)->clock;
         memcpy(epoch->agency_id, agency_id, AGENCY_ID_BYTES), memcpy(epoch->node_id, node_id, NODE_ID_BYTES);
         memcpy(epoch->secret, secret, EPOCH_SECRET_BYTES);
         known(engine, epoch);
@@ -365,7 +365,7 @@ void epochs_key_restarted(struct engine *engine) {
     bool verified = false;
     store_wait(engine->store);
     for (size_t i = 0; i < EPOCHS_HELD; i++) {
-        struct epoch *epoch = &engine->epochs->table[i];
+        struct epoch *epoch = &epochs_of(engine)->table[i];
         if (epoch->state != EPOCH_PENDING) continue;
         if (epoch->seq == NOBODYS) secret_wipe(epoch, sizeof *epoch); /* its answer will not come */
         if (epoch->state == EPOCH_EMPTY) continue;

@@ -9,6 +9,7 @@
 #include "crypto/epoch.h"
 #include "gossip/entry.h"
 #include "node/store/store.h"
+#include "node/engine/runtime/state.h"
 
 #define EPOCHS_HELD         512
 #define EPOCHS_PENDING_EACH 32            /* of one agency that wait for the key process: it fills no places of others */
@@ -39,6 +40,7 @@ struct epochs {
     size_t postponed_count, postponed_capacity;
     char swept[STORE_META_KEY_BYTES_MAX + 1]; /* the row that was looked at last */
 };
+MODULE_STATE(epochs);
 
 /* Does a row say that the epoch is sealed to this node? */
 static inline bool epochs_row_ours(struct bytes row) { return row.size > 0 && row.data[0] == '1'; }

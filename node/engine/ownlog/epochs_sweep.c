@@ -94,8 +94,8 @@ static void row_look(struct engine *engine, const struct row *row, uint64_t now_
 }
 
 void epochs_sweep(struct engine *engine, uint64_t now_ms) {
-    struct rows rows = {.after = engine->epochs->swept};
+    struct rows rows = {.after = epochs_of(engine)->swept};
     if (store_meta_each(engine->store, EPOCHS_OURS_PREFIX "/", row_visit, &rows) != OK) return;
     for (size_t i = 0; i < rows.count; i++) row_look(engine, &rows.list[i], now_ms);
-    snprintf(engine->epochs->swept, sizeof engine->epochs->swept, "%s", rows.count == EACH ? rows.list[EACH - 1].name : "");
+    snprintf(epochs_of(engine)->swept, sizeof epochs_of(engine)->swept, "%s", rows.count == EACH ? rows.list[EACH - 1].name : "");
 }

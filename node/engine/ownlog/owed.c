@@ -36,11 +36,11 @@ static struct owed_list *list_find(const struct owed *owed, const uint8_t *agenc
 }
 
 const struct owed_list *owed_list_of(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]) {
-    return list_find(engine->owed, agency_id);
+    return list_find(owed_of(engine), agency_id);
 }
 
 static struct owed_list *list_make(struct engine *engine, const uint8_t *agency_id) {
-    struct owed *owed = engine->owed;
+    struct owed *owed = owed_of(engine);
     struct owed_list *list = list_find(owed, agency_id);
     if (list) return list;
     struct owed_list *grown = array_room(owed->lists, owed->count, &owed->capacity, sizeof *grown);
@@ -58,12 +58,12 @@ bool owed_is_set(const struct owed_list *list) {
 }
 
 bool owed_has(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES], uint64_t cursor) {
-    const struct owed_list *list = list_find(engine->owed, agency_id);
+    const struct owed_list *list = list_find(owed_of(engine), agency_id);
     return list && spans_has(&list->spans, cursor);
 }
 
 bool owed_is_copy(const struct engine *engine, uint64_t cursor) {
-    const struct owed *owed = engine->owed;
+    const struct owed *owed = owed_of(engine);
     return owed->count > 0 && spans_has(&owed->lists->spans, cursor);
 }
 
@@ -110,7 +110,7 @@ static bool row_grow(struct owed_list *list, unsigned flags, const struct span *
 
 void owed_add(struct engine *engine, struct store_batch *batch, const uint8_t agency_id[static AGENCY_ID_BYTES], unsigned flags,
               struct bytes word, const struct span *runs, size_t count) {
-    struct owed *owed = engine->owed;
+    struct owed *owed = owed_of(engine);
     struct owed_list *list = list_make(engine, agency_id);
     bool held = list != NULL;
     if (count == 0) return;
@@ -136,7 +136,7 @@ void owed_left(struct engine *engine, struct store_batch *batch, uint64_t number
     char name[STORE_META_KEY_BYTES_MAX + 1];
     struct owed_row owed;
     if (!owed_row_read(&owed, row)) return;
-    struct owed_list *list = list_find(engine->owed, owed.agency_id);
+    struct owed_list *list = list_find(owed_of(engine), owed.agency_id);
     if (!list) return;
     if (count > 0) {
         row_keep(engine, batch, list, number, owed.flags, owed.word, runs, count);
@@ -153,7 +153,7 @@ void owed_left(struct engine *engine, struct store_batch *batch, uint64_t number
 
 static bool row_load(void *context, const char *key, struct bytes value) {
     struct engine *engine = context;
-    struct owed *owed = engine->owed;
+    struct owed *owed = owed_of(engine);
     struct owed_row row;
     uint64_t number = strtoull(key + strlen(key) - 16, NULL, 16);
     if (number >= owed->next) owed->next = number + 1;
@@ -175,13 +175,13 @@ static bool row_load(void *context, const char *key, struct bytes value) {
 }
 
 enum err owed_load(struct engine *engine) {
-    engine->owed->next = 1;
+    owed_of(engine)->next = 1;
     if (!list_make(engine, OWED_COPIES)) return ERR_MEMORY;
     return store_meta_each(engine->store, PREFIX, row_load, engine);
 }
 
 void owed_free(struct engine *engine) {
-    struct owed *owed = engine->owed;
+    struct owed *owed = owed_of(engine);
     for (size_t i = 0; i < owed->count; i++) spans_free(&owed->lists[i].spans);
     free(owed->lists);
     publisher_drop(engine, &owed->sending.publication);
@@ -197,7 +197,7 @@ void owed_free(struct engine *engine) {
 
 /* Items that moved here are owed to whom they were owed in their old places. */
 static void moved(struct engine *engine, struct store_batch *batch, const struct draft *draft, uint64_t from, uint64_t until) {
-    const struct owed *owed = engine->owed;
+    const struct owed *owed = owed_of(engine);
     struct bytes none = {0};
     for (size_t i = 0; i * 8 < draft->moved.size && from + i < until; i++) {
         uint64_t before = get_be64(draft->moved.data + i * 8);

@@ -15,6 +15,7 @@
 #include "crypto/agency.h"
 #include "node/engine/ownlog/publisher.h"
 #include "node/base/spans.h"
+#include "node/engine/runtime/state.h"
 
 #define OWED_NAMED       1   /* its recipients were named, and not "all" */
 #define OWED_ANEW        2   /* its block was sealed to the agency, which may never have fetched it */
@@ -77,6 +78,7 @@ struct owed {
     uint64_t look_ms; /* monotonic: when it is looked again who can be sealed to */
     struct owed_sending sending;
 };
+MODULE_STATE(owed);
 
 enum err owed_load(struct engine *engine) MUST_USE; /* once the store is open */
 void owed_free(struct engine *engine);

@@ -56,7 +56,7 @@ static bool row_load(void *context, const char *key, struct bytes value) {
     uint8_t node_id[NODE_ID_BYTES];
     bool good = value.size == SECRET_BYTES && memcmp(value.data + 4 + 32, engine->node_id, NODE_ID_BYTES) == 0 &&
                 hex_decode(node_id, sizeof node_id, bytes_of_text(key + strlen(SECRETS)));
-    struct pair_row *row = good ? row_get(engine->pairs, node_id) : NULL;
+    struct pair_row *row = good ? row_get(pairs_of(engine), node_id) : NULL;
     if (!row) return true;
     row->prekey_id = get_be32(value.data);
     memcpy(row->secret, value.data + 4, sizeof row->secret);
@@ -65,16 +65,16 @@ static bool row_load(void *context, const char *key, struct bytes value) {
 
 static void key_note(struct engine *engine, const uint8_t *node_id, uint32_t prekey_id) {
     size_t at = 0;
-    while (at < engine->kem_keys->count && memcmp(engine->kem_keys->list[at].node_id, node_id, NODE_ID_BYTES) != 0) at++;
-    struct pair_key *grown = array_room(engine->kem_keys->list, at, &engine->kem_keys->capacity, sizeof *grown);
+    while (at < kem_keys_of(engine)->count && memcmp(kem_keys_of(engine)->list[at].node_id, node_id, NODE_ID_BYTES) != 0) at++;
+    struct pair_key *grown = array_room(kem_keys_of(engine)->list, at, &kem_keys_of(engine)->capacity, sizeof *grown);
     if (!grown) {
         engine_fail(engine, 5, "out of memory for partners' ML-KEM keys");
         return;
     }
-    engine->kem_keys->list = grown;
-    engine->kem_keys->count += at == engine->kem_keys->count;
-    memcpy(engine->kem_keys->list[at].node_id, node_id, NODE_ID_BYTES);
-    engine->kem_keys->list[at].prekey_id = prekey_id;
+    kem_keys_of(engine)->list = grown;
+    kem_keys_of(engine)->count += at == kem_keys_of(engine)->count;
+    memcpy(kem_keys_of(engine)->list[at].node_id, node_id, NODE_ID_BYTES);
+    kem_keys_of(engine)->list[at].prekey_id = prekey_id;
     engine->facts_changes++;
 }
 
@@ -96,7 +96,7 @@ static bool kem_key(struct engine *engine, const struct epoch_reader *reader, st
 
 enum err pairs_share(struct engine *engine, struct audience *audience, struct buf *body, struct buf *kept) {
     static struct buf keys[PAIR_TEXTS_MAX];
-    struct pairs *pairs = engine->pairs;
+    struct pairs *pairs = pairs_of(engine);
     struct pair fresh[PAIR_TEXTS_MAX];
     struct epoch_author self;
     size_t count = 0;
@@ -144,8 +144,8 @@ void pairs_keep(const struct engine *engine, struct store_batch *batch, struct b
 
 size_t pairs_count(const struct engine *engine) {
     size_t count = 0;
-    for (size_t i = 0; i < engine->pairs->count; i++) {
-        const struct pair_row *row = &engine->pairs->rows[i];
+    for (size_t i = 0; i < pairs_of(engine)->count; i++) {
+        const struct pair_row *row = &pairs_of(engine)->rows[i];
         const struct prekey *prekey = gossip_prekey(engine->gossip, row->node_id);
         count += prekey && row->prekey_id == prekey->id;
     }
@@ -184,7 +184,7 @@ static bool key_told(struct engine *engine, uint32_t prekey_id) {
 }
 
 bool pairs_look(struct engine *engine, uint64_t now_ms) {
-    struct pairs *pairs = engine->pairs;
+    struct pairs *pairs = pairs_of(engine);
     const struct prekey *newest = gossip_prekey(engine->gossip, engine->node_id);
     uint8_t body[4];
     if (clock_check(engine)->clocks.confirmed && now_ms >= pairs->forget_ms) {
@@ -204,7 +204,7 @@ bool pairs_look(struct engine *engine, uint64_t now_ms) {
 }
 
 void pairs_key(struct engine *engine, uint32_t prekey_id, struct bytes body) {
-    struct pairs *pairs = engine->pairs;
+    struct pairs *pairs = pairs_of(engine);
     pairs->asked = false;
     if (body.size != 4 + MLKEM_PUBLIC_BYTES)
         pairs->without = prekey_id;
@@ -293,14 +293,14 @@ static bool asked_again(void *context, const char *key, struct bytes value) {
 }
 
 void pairs_key_restarted(struct engine *engine) {
-    engine->pairs->asked = false;
+    pairs_of(engine)->asked = false;
     if (store_meta_each(engine->store, ASKED, asked_again, engine) != OK)
         engine_event(engine, LOG_STORE_DAMAGED, NULL, "what authors share with this node cannot be read");
 }
 
 enum err pairs_load(struct engine *engine) {
-    engine->pairs->rows = secret_new(PAIRS_MAX * sizeof *engine->pairs->rows);
-    if (!engine->pairs->rows) return ERR_MEMORY;
+    pairs_of(engine)->rows = secret_new(PAIRS_MAX * sizeof *pairs_of(engine)->rows);
+    if (!pairs_of(engine)->rows) return ERR_MEMORY;
     enum err err = store_meta_each(engine->store, SECRETS, row_load, engine);
     if (err == OK) err = store_meta_each(engine->store, KEYS, key_load, engine);
     if (err == OK) pairs_key_restarted(engine);
@@ -308,6 +308,6 @@ enum err pairs_load(struct engine *engine) {
 }
 
 void pairs_free(struct engine *engine) {
-    secret_free(engine->pairs->rows);
-    free(engine->kem_keys->list);
+    secret_free(pairs_of(engine)->rows);
+    free(kem_keys_of(engine)->list);
 }

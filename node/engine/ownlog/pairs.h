@@ -9,6 +9,7 @@
 
 #include "gossip/audience.h"
 #include "gossip/entry.h"
+#include "node/engine/runtime/state.h"
 
 #define PAIRS_MAX 2048 /* readers with whom a secret is shared; of more, the rest is sealed to with X25519 alone */
 
@@ -27,6 +28,7 @@ struct pairs {
     uint32_t told, without; /* the own prekey whose key was told; one that has none: a released version made it */
     uint64_t forget_ms;
 };
+MODULE_STATE(pairs);
 
 enum err pairs_load(struct engine *engine) MUST_USE;
 void pairs_free(struct engine *engine);

@@ -16,10 +16,10 @@
 
 static bool reseals(const struct engine *engine, const uint8_t *node_id) {
     uint32_t features;
-    if (announced_find(engine->announced, node_id, &features)) return (features & FEATURE_SAY) != 0;
+    if (announced_find(announced_of(engine), node_id, &features)) return (features & FEATURE_SAY) != 0;
     /* There never was a link to it. The first release tells no ML-KEM key. */
-    for (size_t i = 0; i < engine->kem_keys->count; i++)
-        if (memcmp(engine->kem_keys->list[i].node_id, node_id, NODE_ID_BYTES) == 0) return true;
+    for (size_t i = 0; i < kem_keys_of(engine)->count; i++)
+        if (memcmp(kem_keys_of(engine)->list[i].node_id, node_id, NODE_ID_BYTES) == 0) return true;
     return false;
 }
 
@@ -42,7 +42,7 @@ static uint64_t every_ms(const struct engine *engine) {
 }
 
 bool prekeys_due(struct engine *engine, const struct prekey *newest, uint64_t now_ms) {
-    const struct prekeys *prekeys = engine->prekeys;
+    const struct prekeys *prekeys = prekeys_of(engine);
     if (!newest || prekey_rotate_due(newest, now_ms)) return true;
     if (now_ms < newest->created_ms + every_ms(engine) || prekeys->counted_ms == 0) return false;
     /* The key file has eight places. */
@@ -50,7 +50,7 @@ bool prekeys_due(struct engine *engine, const struct prekey *newest, uint64_t no
 }
 
 static void save(struct engine *engine) {
-    struct prekeys *prekeys = engine->prekeys;
+    struct prekeys *prekeys = prekeys_of(engine);
     struct store_batch *batch = store_batch_new(engine->store);
     struct buf value = {0};
     if (!batch) return; /* the next minute does it */
@@ -65,7 +65,7 @@ static void save(struct engine *engine) {
 
 /* Since when there is a newer one than those before it. */
 static bool newest_note(struct engine *engine) {
-    struct prekeys *prekeys = engine->prekeys;
+    struct prekeys *prekeys = prekeys_of(engine);
     const struct prekey *newest = gossip_prekey(engine->gossip, engine->node_id);
     if (!newest || (prekeys->count > 0 && prekeys->noted[prekeys->count - 1].id >= newest->id)) return false;
     if (prekeys->count == PREKEYS_NOTED) memmove(prekeys->noted, prekeys->noted + 1, --prekeys->count * sizeof *prekeys->noted);
@@ -75,7 +75,7 @@ static bool newest_note(struct engine *engine) {
 }
 
 uint32_t prekeys_minute(struct engine *engine, uint64_t monotonic_ms, bool together) {
-    struct prekeys *prekeys = engine->prekeys;
+    struct prekeys *prekeys = prekeys_of(engine);
     /* A machine that stood still for longer than that was not linked all the time. */
     uint64_t passed_ms = together && prekeys->counted_ms ? monotonic_ms - prekeys->counted_ms : 0;
     prekeys->together_ms += passed_ms <= STILL_MS ? passed_ms : 0;
@@ -89,7 +89,7 @@ uint32_t prekeys_minute(struct engine *engine, uint64_t monotonic_ms, bool toget
 }
 
 enum err prekeys_load(struct engine *engine) {
-    struct prekeys *prekeys = engine->prekeys;
+    struct prekeys *prekeys = prekeys_of(engine);
     struct buf value = {0};
     enum err err = store_meta(engine->store, KEY, &value);
     struct cursor cursor = cursor_of(bytes_of_buf(&value));

@@ -5,6 +5,7 @@
 #define NODE_PREKEYS_H
 
 #include "crypto/prekey.h"
+#include "node/engine/runtime/state.h"
 
 #define PREKEYS_NOTED 16
 
@@ -22,6 +23,7 @@ struct prekeys {
     size_t count;
     uint32_t over; /* those below this id may go; 0: none */
 };
+MODULE_STATE(prekeys);
 
 enum err prekeys_load(struct engine *engine) MUST_USE;
 /* Is a new one due? */

@@ -14,8 +14,8 @@
 #define KEYS_ALL   (PRESHARED_BYTES * (1 + PRESHARED_FORMER))
 
 static struct preshared_key *key_find(const struct engine *engine, const uint8_t *agency_id) {
-    for (size_t i = 0; i < engine->preshared->count; i++)
-        if (memcmp(engine->preshared->keys[i].agency_id, agency_id, AGENCY_ID_BYTES) == 0) return &engine->preshared->keys[i];
+    for (size_t i = 0; i < preshared_of(engine)->count; i++)
+        if (memcmp(preshared_of(engine)->keys[i].agency_id, agency_id, AGENCY_ID_BYTES) == 0) return &preshared_of(engine)->keys[i];
     return NULL;
 }
 
@@ -27,13 +27,13 @@ const uint8_t *preshared_with(const struct engine *engine, const uint8_t agency_
 /* --- what partners' nodes say --- */
 
 struct preshared_told *preshared_told_by(const struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES]) {
-    for (size_t i = 0; i < engine->preshared->told_count; i++)
-        if (memcmp(engine->preshared->told[i].node_id, node_id, NODE_ID_BYTES) == 0) return &engine->preshared->told[i];
+    for (size_t i = 0; i < preshared_of(engine)->told_count; i++)
+        if (memcmp(preshared_of(engine)->told[i].node_id, node_id, NODE_ID_BYTES) == 0) return &preshared_of(engine)->told[i];
     return NULL;
 }
 
 static struct preshared_told *told_get(struct engine *engine, const uint8_t *node_id) {
-    struct preshared *preshared = engine->preshared;
+    struct preshared *preshared = preshared_of(engine);
     struct preshared_told *told = preshared_told_by(engine, node_id);
     if (told || preshared->told_count == PRESHARED_TOLD) return told;
     if (preshared->told_count % 64 == 0) {
@@ -121,7 +121,7 @@ static void key_keep(struct store_batch *batch, const struct preshared_key *key)
 }
 
 enum err preshared_set(struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES], struct bytes wanted) {
-    struct preshared *preshared = engine->preshared;
+    struct preshared *preshared = preshared_of(engine);
     struct preshared_key *key = key_find(engine, agency_id), before;
     if (!key && wanted.size == 0) return ERR_NOT_FOUND;
     if (!key && preshared->count == PRESHARED_MAX) return ERR_FULL;
@@ -150,7 +150,7 @@ enum err preshared_set(struct engine *engine, const uint8_t agency_id[static AGE
 }
 
 void preshared_work(struct engine *engine) {
-    struct preshared *preshared = engine->preshared;
+    struct preshared *preshared = preshared_of(engine);
     if (!preshared->due) return;
     preshared->due = false;
     for (size_t i = 0; i < preshared->count; i++) {
@@ -170,7 +170,7 @@ void preshared_work(struct engine *engine) {
 /* --- the start and the end --- */
 
 static bool key_load(void *context, const char *name, struct bytes value) {
-    struct preshared *preshared = ((struct engine *)context)->preshared;
+    struct preshared *preshared = preshared_of(context);
     (void)name;
     if (preshared->count == PRESHARED_MAX) return false;
     if (value.size == sizeof *preshared->keys) memcpy(&preshared->keys[preshared->count++], value.data, value.size);
@@ -189,7 +189,7 @@ static bool told_load(void *context, const char *name, struct bytes value) {
 }
 
 enum err preshared_load(struct engine *engine) {
-    struct preshared *preshared = engine->preshared;
+    struct preshared *preshared = preshared_of(engine);
     preshared->keys = secret_new(PRESHARED_MAX * sizeof *preshared->keys);
     if (!preshared->keys) return ERR_MEMORY;
     preshared->due = true;
@@ -198,7 +198,7 @@ enum err preshared_load(struct engine *engine) {
 }
 
 void preshared_free(struct engine *engine) {
-    secret_free(engine->preshared->keys);
-    free(engine->preshared->told);
-    *engine->preshared = (struct preshared){0};
+    secret_free(preshared_of(engine)->keys);
+    free(preshared_of(engine)->told);
+    *preshared_of(engine) = (struct preshared){0};
 }

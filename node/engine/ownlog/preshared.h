@@ -9,6 +9,7 @@
 #include "crypto/pair.h"
 #include "gossip/preshared.h"
 #include "node/engine/ownlog/statement.h"
+#include "node/engine/runtime/state.h"
 
 #define PRESHARED_MAX    256  /* partners with one */
 #define PRESHARED_FORMER 3    /* keys that are kept besides */
@@ -35,6 +36,7 @@ struct preshared {
     size_t told_count;
     bool due;
 };
+MODULE_STATE(preshared);
 
 enum err preshared_load(struct engine *engine) MUST_USE;
 void preshared_free(struct engine *engine);

@@ -14,7 +14,7 @@
 /* From items to own entries: policy, blocks, epochs, and the line of drafts that wait for their signature and then for the disk. */
 
 enum err publisher_init(struct engine *engine) {
-    struct publisher *publisher = engine->publisher;
+    struct publisher *publisher = publisher_of(engine);
     publisher->author = secret_new(sizeof *publisher->author);
     if (!publisher->author) return ERR_MEMORY;
     memset(publisher->author, 0, sizeof *publisher->author);
@@ -23,7 +23,7 @@ enum err publisher_init(struct engine *engine) {
 }
 
 void publisher_free(struct engine *engine) {
-    struct publisher *publisher = engine->publisher;
+    struct publisher *publisher = publisher_of(engine);
     for (size_t i = 0; i < PUBLISHER_DRAFTS_MAX; i++) {
         struct draft *draft = &publisher->drafts[i];
         buf_free(&draft->entry), buf_free(&draft->payload), buf_free(&draft->readers), buf_free(&draft->recipients);
@@ -37,14 +37,14 @@ void publisher_free(struct engine *engine) {
 }
 
 struct block *publisher_block_take(struct engine *engine) {
-    struct publisher *publisher = engine->publisher;
+    struct publisher *publisher = publisher_of(engine);
     struct block *block = publisher->pool_count ? publisher->pool[--publisher->pool_count] : block_new(engine->codec);
     publisher->blocks_out += block != NULL;
     return block;
 }
 
 void publisher_block_give(struct engine *engine, struct block *block) {
-    struct publisher *publisher = engine->publisher;
+    struct publisher *publisher = publisher_of(engine);
     if (!block) return;
     publisher->blocks_out--;
     block_reset(block);
@@ -69,7 +69,7 @@ static void draft_sign(struct engine *engine, const struct draft *draft) {
 }
 
 static struct draft *draft_new(struct engine *engine, enum entry_type type, struct bytes body) {
-    struct publisher *publisher = engine->publisher;
+    struct publisher *publisher = publisher_of(engine);
     if (publisher->count == 0) publisher->head = gossip_own_next(engine->gossip, publisher->head_id) - 1;
     struct draft *draft = draft_at(publisher, publisher->count);
     struct entry fields = {.type = type, .seq = publisher->head + 1, .time_ms = engine_wall_ms(engine), .body = body};
@@ -93,13 +93,13 @@ static struct draft *draft_new(struct engine *engine, enum entry_type type, stru
 enum err publisher_room(struct engine *engine, size_t drafts) {
     const char *why;
     if (gossip_own_ready(engine->gossip) == GOSSIP_OWN_FORKED) return ERR_FORK;
-    if (engine->publisher->count + drafts > PUBLISHER_DRAFTS_MAX || !publisher_open(engine, &why)) return ERR_BUSY;
+    if (publisher_of(engine)->count + drafts > PUBLISHER_DRAFTS_MAX || !publisher_open(engine, &why)) return ERR_BUSY;
     return OK;
 }
 
 enum err publisher_entry(struct engine *engine, enum entry_type type, struct bytes body) {
     if (gossip_own_ready(engine->gossip) != GOSSIP_OWN_READY) return ERR_BUSY;
-    if (engine->publisher->count + 1 > PUBLISHER_DRAFTS_MAX) return ERR_BUSY;
+    if (publisher_of(engine)->count + 1 > PUBLISHER_DRAFTS_MAX) return ERR_BUSY;
     struct draft *draft = draft_new(engine, type, body);
     if (!draft) return ERR_MEMORY;
     draft_sign(engine, draft);
@@ -109,7 +109,7 @@ enum err publisher_entry(struct engine *engine, enum entry_type type, struct byt
 /* Entries with what is shared with readers who are new; the epoch and its block have to fit behind them. ERR_BUSY: the other readers need room that drafts
    have yet to leave. */
 static enum err secrets_share(struct engine *engine, struct audience *audience) {
-    struct publisher *publisher = engine->publisher;
+    struct publisher *publisher = publisher_of(engine);
     enum err err = OK;
     for (bool more = true; more && err == OK;) {
         if (publisher->count + 3 > PUBLISHER_DRAFTS_MAX) return ERR_BUSY;
@@ -129,7 +129,7 @@ static enum err secrets_share(struct engine *engine, struct audience *audience) 
 
 /* The epoch of an audience, with an EPOCH entry in front if a new one is due. */
 static enum err epoch_get(struct engine *engine, struct audience *audience, struct author_epoch **out) {
-    struct publisher *publisher = engine->publisher;
+    struct publisher *publisher = publisher_of(engine);
     uint64_t now_ms = engine_wall_ms(engine);
     struct epoch_author self;
     struct buf body = {0};
@@ -212,7 +212,7 @@ void publisher_drop(struct engine *engine, struct publication *publication) {
     for (int carriage = CARRIAGE_RELAY; carriage <= CARRIAGE_DIRECT; carriage++) {
         struct builder *builder = &publication->builders[carriage];
         for (size_t at = 0; at < builder->recent.size; at += 8)
-            inflight_remove(&engine->publisher->inflight, get_be64(builder->recent.data + at));
+            inflight_remove(&publisher_of(engine)->inflight, get_be64(builder->recent.data + at));
         buf_free(&builder->recent), buf_free(&builder->narrowed), buf_free(&builder->moved);
         publisher_block_give(engine, builder->block);
     }
@@ -229,7 +229,7 @@ void publisher_drop(struct engine *engine, struct publication *publication) {
 
 /* Once nothing is in flight the index knows all that was published. */
 static void inflight_settle(struct engine *engine) {
-    struct publisher *publisher = engine->publisher;
+    struct publisher *publisher = publisher_of(engine);
     if (publisher->inflight.count == 0 || publisher->count > 0 || publisher->blocks_out > 0) return;
     inflight_clear(&publisher->inflight);
 }
@@ -298,7 +298,7 @@ static enum err publish_event(struct engine *engine, struct draft *draft, struct
 
 /* What the drafts given so far put into their batch, and the event of each. */
 static void joined_commit(struct engine *engine, struct store_batch *batch) {
-    struct publisher *publisher = engine->publisher;
+    struct publisher *publisher = publisher_of(engine);
     for (size_t i = 0; i < publisher->joined_count; i++) {
         if (i > 0 && !(batch = store_batch_new(engine->store))) {
             engine_fail(engine, 5, "out of memory for own entries");
@@ -312,7 +312,7 @@ static void joined_commit(struct engine *engine, struct store_batch *batch) {
 /* Signed drafts to the core, those that are stored together in one batch. A peer may claim entries of this log at any moment: they then wait
    until that is settled. */
 static void give(struct engine *engine, size_t index, size_t count) {
-    struct publisher *publisher = engine->publisher;
+    struct publisher *publisher = publisher_of(engine);
     struct store_batch *batch = store_batch_new(engine->store);
     struct draft *draft = NULL;
     enum err err = batch ? OK : ERR_MEMORY;
@@ -333,7 +333,7 @@ static void give(struct engine *engine, size_t index, size_t count) {
 }
 
 void publisher_signed(struct engine *engine, uint64_t seq, const uint8_t *signature) {
-    struct publisher *publisher = engine->publisher;
+    struct publisher *publisher = publisher_of(engine);
     for (size_t i = 0; i < publisher->count; i++) {
         struct draft *draft = draft_at(publisher, i);
         if (draft->seq != seq || draft->given || draft->waits) continue;
@@ -359,7 +359,7 @@ static size_t joined_ready(struct publisher *publisher, size_t index) {
 }
 
 void publisher_go_on(struct engine *engine) {
-    struct publisher *publisher = engine->publisher;
+    struct publisher *publisher = publisher_of(engine);
     for (size_t i = 0; i < publisher->count && !engine->stopping;) {
         enum gossip_own ready = gossip_own_ready(engine->gossip);
         size_t count = draft_at(publisher, i)->given ? 0 : joined_ready(publisher, i);
@@ -375,13 +375,13 @@ void publisher_go_on(struct engine *engine) {
 }
 
 void publisher_join(struct engine *engine, uint64_t seq) {
-    struct publisher *publisher = engine->publisher;
+    struct publisher *publisher = publisher_of(engine);
     for (size_t i = 0; i + 1 < publisher->count; i++)
         if (draft_at(publisher, i)->seq >= seq) draft_at(publisher, i)->joined = true;
 }
 
 void publisher_stop(struct engine *engine) {
-    struct publisher *publisher = engine->publisher;
+    struct publisher *publisher = publisher_of(engine);
     while (publisher->count > 0) {
         struct draft *draft = draft_at(publisher, publisher->count - 1);
         if (draft->given) break;
@@ -393,7 +393,7 @@ void publisher_stop(struct engine *engine) {
 }
 
 void publisher_key_restarted(struct engine *engine) {
-    struct publisher *publisher = engine->publisher;
+    struct publisher *publisher = publisher_of(engine);
     struct gossip_log_view own;
     uint8_t floor[8];
     if (!gossip_log_find(engine->gossip, engine->node_id, &own)) return;
@@ -410,7 +410,7 @@ static struct draft *draft_find(struct publisher *publisher, uint64_t seq) {
 }
 
 struct draft *publisher_store_payload(struct engine *engine, const struct action *action, struct page_head *out) {
-    struct draft *draft = draft_find(engine->publisher, action->store_payload.seq);
+    struct draft *draft = draft_find(publisher_of(engine), action->store_payload.seq);
     if (!draft || !draft->batch) {
         engine_fail(engine, 5, "an own payload without its draft");
         return NULL;
@@ -425,7 +425,7 @@ struct draft *publisher_store_payload(struct engine *engine, const struct action
 }
 
 const struct draft *publisher_store_entries(struct engine *engine, const struct action *action, struct store_batch **batch) {
-    struct publisher *publisher = engine->publisher;
+    struct publisher *publisher = publisher_of(engine);
     struct entry entry;
     char name[64], hex[2 * NODE_ID_BYTES + 1];
     if (entry_parse(&entry, action->store_entries.entries) != OK) return NULL;
@@ -469,7 +469,7 @@ static void audience_tell(struct engine *engine, const struct draft *draft) {
 }
 
 bool publisher_stored(struct engine *engine, uint64_t ticket, enum entry_type *type) {
-    struct publisher *publisher = engine->publisher;
+    struct publisher *publisher = publisher_of(engine);
     if (ticket == 0 || publisher->count == 0) return false;
     struct draft *draft = draft_at(publisher, 0);
     if (!draft->given || draft->ticket != ticket) return false;

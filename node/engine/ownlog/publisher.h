@@ -14,6 +14,7 @@
 #include "node/engine/ownlog/inflight.h"
 #include "node/engine/runtime/counters.h"
 #include "node/engine/ledger/ledger.h"
+#include "node/engine/runtime/state.h"
 
 struct engine;
 struct client;
@@ -148,6 +149,7 @@ struct publisher {
     } readers[PUBLISHER_READERS_MAX]; /* of own blocks looked up lately, the next one in turn makes room */
     size_t readers_next;
 };
+MODULE_STATE(publisher);
 
 /* A block for own items, empty. Null: out of memory. */
 struct block *publisher_block_take(struct engine *engine);

@@ -9,7 +9,7 @@
 /* Was this object published before, and who has it? */
 
 void publisher_known_free(struct engine *engine) {
-    struct publisher *publisher = engine->publisher;
+    struct publisher *publisher = publisher_of(engine);
     free(publisher->hits_all);
     buf_free(&publisher->same);
     for (size_t i = 0; i < PUBLISHER_READERS_MAX; i++) buf_free(&publisher->readers[i].node_ids);
@@ -30,7 +30,7 @@ static enum err epoch_find(struct engine *engine, uint64_t block, uint64_t *epoc
 /* The place of an own block's readers among those looked up lately; SIZE_MAX: they cannot be read. Many objects in a row stand in the same few
    blocks. */
 static size_t readers_of(struct engine *engine, uint64_t block) {
-    struct publisher *publisher = engine->publisher;
+    struct publisher *publisher = publisher_of(engine);
     char name[STORE_META_KEY_BYTES_MAX + 1];
     for (size_t i = 0; i < PUBLISHER_READERS_MAX; i++)
         if (publisher->readers[i].block == block) return i;
@@ -50,7 +50,7 @@ static bool same_version(struct engine *engine, const struct item *held, const s
     if (flags & (CONTROL_ITEM_GENERATED | CONTROL_ITEM_CONVERTED)) return restated_same(held->text, item->text, true);
     if (held->modified_ms != item->modified_ms) return false;
     bool same = restated_same(held->text, item->text, false);
-    if (!same && item->modified_ms != 0) engine->publisher->unmarked_change = true;
+    if (!same && item->modified_ms != 0) publisher_of(engine)->unmarked_change = true;
     return same;
 }
 
@@ -70,7 +70,7 @@ static bool same_marks(struct bytes a, struct bytes b) {
 }
 
 void publisher_find(struct engine *engine, const struct item *item) {
-    struct publisher *publisher = engine->publisher;
+    struct publisher *publisher = publisher_of(engine);
     free(publisher->hits_all);
     publisher->hits_all = NULL;
     publisher->hits = publisher->hits_few;
@@ -87,7 +87,7 @@ void publisher_find(struct engine *engine, const struct item *item) {
 /* The next own item that says the same, from the newest to the oldest; `left` begins with hit_count. */
 static bool same_next(struct engine *engine, const struct item *item, unsigned flags, size_t *left) {
     static struct item held;
-    struct publisher *publisher = engine->publisher;
+    struct publisher *publisher = publisher_of(engine);
     while (*left > 0) {
         struct page_head head;
         struct bytes encoded;
@@ -111,15 +111,15 @@ static bool same_next(struct engine *engine, const struct item *item, unsigned f
 }
 
 void publisher_same(struct engine *engine, const struct item *item) {
-    buf_clear(&engine->publisher->same);
+    buf_clear(&publisher_of(engine)->same);
     publisher_find(engine, item);
-    size_t left = engine->publisher->hit_count;
+    size_t left = publisher_of(engine)->hit_count;
     while (same_next(engine, item, 0, &left)) {
     }
 }
 
 bool publisher_reads(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], bool copies) {
-    const struct publisher *publisher = engine->publisher;
+    const struct publisher *publisher = publisher_of(engine);
     for (size_t at = publisher->same.size; at > 0; at -= 16) {
         if (copies && !owed_is_copy(engine, get_be64(publisher->same.data + at - 16))) continue;
         size_t place = readers_of(engine, get_be64(publisher->same.data + at - 8));
@@ -132,7 +132,7 @@ bool publisher_reads(struct engine *engine, const uint8_t node_id[static NODE_ID
 
 /* Is one of the items that say the same on its way to this agency alone (or in this set)? */
 static bool is_owed(const struct engine *engine, const uint8_t *agency_id) {
-    const struct buf *same = &engine->publisher->same;
+    const struct buf *same = &publisher_of(engine)->same;
     for (size_t at = 0; at < same->size; at += 16)
         if (owed_has(engine, agency_id, get_be64(same->data + at))) return true;
     return false;
@@ -171,17 +171,17 @@ static bool all_have(struct engine *engine, struct publication *publication) {
 }
 
 void publisher_known_none(struct engine *engine) {
-    buf_clear(&engine->publisher->same);
-    engine->publisher->before = 0;
-    engine->publisher->unmarked_change = false;
-    engine->publisher->hit_count = 0;
+    buf_clear(&publisher_of(engine)->same);
+    publisher_of(engine)->before = 0;
+    publisher_of(engine)->unmarked_change = false;
+    publisher_of(engine)->hit_count = 0;
 }
 
 bool publisher_known(struct engine *engine, struct publication *publication, const struct item *item, unsigned flags) {
-    struct buf *same = &engine->publisher->same;
+    struct buf *same = &publisher_of(engine)->same;
     publisher_known_none(engine);
     publisher_find(engine, item);
-    size_t left = engine->publisher->hit_count;
+    size_t left = publisher_of(engine)->hit_count;
     while (same_next(engine, item, flags, &left) && !all_have(engine, publication)) {
     }
     if (same->size == 0) return false;

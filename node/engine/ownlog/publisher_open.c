@@ -32,7 +32,7 @@ static const char *log_barred(const struct engine *engine) {
 
 const char *publisher_barred(const struct engine *engine) {
     const char *why = log_barred(engine);
-    return why ? why : engine->agreements->awaited ? AGREEMENTS_AWAITED : NULL;
+    return why ? why : agreements_of(engine)->awaited ? AGREEMENTS_AWAITED : NULL;
 }
 
 bool publisher_open(const struct engine *engine, const char **why) {

@@ -46,7 +46,7 @@ static struct say_queue *queue_of(struct says *says, const uint8_t *node_id) {
 
 static bool only_reads_logs(const struct engine *engine, const uint8_t *node_id) {
     uint32_t features;
-    return announced_find(engine->announced, node_id, &features) && (features & FEATURE_SAY) == 0;
+    return announced_find(announced_of(engine), node_id, &features) && (features & FEATURE_SAY) == 0;
 }
 
 /* The nodes of this agency that are in force, this one left out. False: one of them only reads logs. */
@@ -64,20 +64,20 @@ static bool nodes_add(const struct engine *engine, struct buf *nodes, const uint
 
 static enum err node_keep(struct engine *engine, struct store_batch *batch, const uint8_t *node_id, struct bytes record) {
     char name[STORE_META_KEY_BYTES_MAX + 1];
-    struct say_queue *queue = queue_of(engine->says, node_id);
+    struct say_queue *queue = queue_of(says_of(engine), node_id);
     if (!queue) return ERR_MEMORY;
     if (queue->next - queue->first >= WAITING_MAX) return ERR_FULL;
     if (queue->tries == 0) queue->due_ms = 0;
     name_of(name, node_id, queue->next++);
     store_batch_meta(batch, name, record);
-    engine->says->due_ms = 0;
+    says_of(engine)->due_ms = 0;
     return OK;
 }
 
 bool say_keep(struct engine *engine, struct store_batch *batch, const struct statement *statement, struct bytes record,
               enum err *err) {
     struct buf nodes = {0};
-    bool all = statement->text.size < LIMIT_SAY_BYTES / 2 && engine->says;
+    bool all = statement->text.size < LIMIT_SAY_BYTES / 2 && says_of(engine);
     for (size_t i = 0; all && i < statement->agency_count; i++)
         all = nodes_add(engine, &nodes, statement->agencies + i * AGENCY_ID_BYTES, statement->node_id);
     if (all) all = nodes_add(engine, &nodes, engine->agency_id, statement->node_id);
@@ -175,7 +175,7 @@ static void queue_work(struct engine *engine, struct say_queue *queue, uint64_t 
 }
 
 void say_work(struct engine *engine) {
-    struct says *says = engine->says;
+    struct says *says = says_of(engine);
     uint64_t now_ms = engine_monotonic_ms(engine), due_ms = UINT64_MAX;
     size_t kept = 0;
     if (!says || says->count == 0 || now_ms < says->due_ms) return;
@@ -191,15 +191,15 @@ void say_work(struct engine *engine) {
 }
 
 void say_linked(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES]) {
-    struct say_queue *queue = engine->says ? queue_find(engine->says, node_id) : NULL;
-    if (engine->says) say_session_again(engine, node_id);
+    struct say_queue *queue = says_of(engine) ? queue_find(says_of(engine), node_id) : NULL;
+    if (says_of(engine)) say_session_again(engine, node_id);
     if (!queue) return;
     queue->due_ms = queue->answer_ms = 0, queue->tries = 0, queue->alive_ms = 0, queue->head = 0;
-    engine->says->due_ms = 0;
+    says_of(engine)->due_ms = 0;
 }
 
 void say_confirmed(struct engine *engine, const struct action *action) {
-    struct say_queue *queue = engine->says ? queue_find(engine->says, action->said.node_id) : NULL;
+    struct say_queue *queue = says_of(engine) ? queue_find(says_of(engine), action->said.node_id) : NULL;
     uint64_t number = action->said.number;
     char name[STORE_META_KEY_BYTES_MAX + 1];
     if (!queue || number < queue->first || number >= queue->at || (queue->open & 1ull << (number - queue->first)) == 0) return;
@@ -209,14 +209,14 @@ void say_confirmed(struct engine *engine, const struct action *action) {
     store_batch_meta_delete(batch, name);
     store_commit(engine->store, batch, 0);
     queue->open &= ~(1ull << (number - queue->first));
-    if (queue->open == 0) queue->due_ms = 0, engine->says->due_ms = 0;
+    if (queue->open == 0) queue->due_ms = 0, says_of(engine)->due_ms = 0;
 }
 
 /* --- hearing --- */
 
 static void item_take(struct engine *engine, const uint8_t *node_id, uint64_t number, struct bytes encoded) {
     static struct item item;
-    struct says *says = engine->says;
+    struct says *says = says_of(engine);
     struct gossip_log_view log;
     if (says->heard_count == SAY_HEARD_MAX || !gossip_log_find(engine->gossip, node_id, &log)) return;
     struct store_batch *batch = store_batch_new(engine->store);
@@ -240,7 +240,7 @@ static enum err message_take(struct engine *engine, const uint8_t *node_id, uint
 }
 
 void say_heard(struct engine *engine, const struct action *action) {
-    struct says *says = engine->says;
+    struct says *says = says_of(engine);
     if (!says || message_take(engine, action->said.node_id, action->said.number, action->said.item) != ERR_BUSY) return;
     if (says->waiting_count == SAY_WAITING_MAX) return;
     struct say_waiting *waiting = &says->waiting[says->waiting_count++];
@@ -250,7 +250,7 @@ void say_heard(struct engine *engine, const struct action *action) {
 }
 
 void say_answered(struct engine *engine, uint64_t which, const struct frame *frame) {
-    struct says *says = engine->says;
+    struct says *says = says_of(engine);
     bool ready = false;
     const uint8_t *node_id = say_session_answered(engine, which, frame, &ready);
     struct say_queue *queue = node_id ? queue_find(says, node_id) : NULL;
@@ -271,7 +271,7 @@ void say_answered(struct engine *engine, uint64_t which, const struct frame *fra
 }
 
 void say_stored(struct engine *engine, uint64_t ticket) {
-    struct says *says = engine->says;
+    struct says *says = says_of(engine);
     if (ticket >> 59 != 1) return;
     size_t kept = 0, count = says->heard_count;
     for (size_t i = 0; i < count; i++) {
@@ -304,19 +304,19 @@ static bool queue_load(void *context, const char *key, struct bytes value) {
 }
 
 enum err say_load(struct engine *engine) {
-    engine->says = calloc(1, sizeof *engine->says);
-    if (engine->says) engine->says->sessions = secret_new(SAY_SESSIONS_MAX * sizeof *engine->says->sessions);
-    if (!engine->says || !engine->says->sessions) return ERR_MEMORY;
-    memset(engine->says->sessions, 0, SAY_SESSIONS_MAX * sizeof *engine->says->sessions);
-    return store_meta_each(engine->store, PREFIX, queue_load, engine->says);
+    says_set(engine, calloc(1, sizeof *says_of(engine)));
+    if (says_of(engine)) says_of(engine)->sessions = secret_new(SAY_SESSIONS_MAX * sizeof *says_of(engine)->sessions);
+    if (!says_of(engine) || !says_of(engine)->sessions) return ERR_MEMORY;
+    memset(says_of(engine)->sessions, 0, SAY_SESSIONS_MAX * sizeof *says_of(engine)->sessions);
+    return store_meta_each(engine->store, PREFIX, queue_load, says_of(engine));
 }
 
 void say_free(struct engine *engine) {
-    struct says *says = engine->says;
+    struct says *says = says_of(engine);
     if (!says) return;
     for (size_t i = 0; i < says->waiting_count; i++) buf_free(&says->waiting[i].sealed);
     secret_free(says->sessions);
     free(says->queues);
     free(says);
-    engine->says = NULL;
+    says_set(engine, NULL);
 }

@@ -5,6 +5,7 @@
 
 #include "node/engine/ownlog/say_session.h"
 #include "node/store/store.h"
+#include "node/engine/runtime/state.h"
 
 struct action;
 struct engine;
@@ -50,6 +51,7 @@ struct says {
     size_t heard_count;
     uint64_t tickets;
 };
+MODULE_LATE_STATE(says);
 
 /* Keeps the statement for each node that it is for. False: one of them only reads logs, so that it has to go there; nothing was kept. */
 bool say_keep(struct engine *engine, struct store_batch *batch, const struct statement *statement, struct bytes record,

@@ -17,10 +17,10 @@
 
 static struct say_session *session_find(struct engine *engine, const uint8_t *node_id, bool out) {
     for (size_t i = 0; i < SAY_SESSIONS_MAX; i++) {
-        struct say_session *session = &engine->says->sessions[i];
+        struct say_session *session = &says_of(engine)->sessions[i];
         if (session->state == SAY_SESSION_NONE || session->out != out || memcmp(session->node_id, node_id, NODE_ID_BYTES) != 0)
             continue;
-        session->used = ++engine->says->clock;
+        session->used = ++says_of(engine)->clock;
         return session;
     }
     return NULL;
@@ -28,20 +28,20 @@ static struct say_session *session_find(struct engine *engine, const uint8_t *no
 
 /* A free place, or that of the session used longest ago. */
 static struct say_session *session_place(struct engine *engine, const uint8_t *node_id, bool out) {
-    struct say_session *place = engine->says->sessions;
+    struct say_session *place = says_of(engine)->sessions;
     for (size_t i = 0; i < SAY_SESSIONS_MAX && place->state != SAY_SESSION_NONE; i++) {
-        struct say_session *session = &engine->says->sessions[i];
+        struct say_session *session = &says_of(engine)->sessions[i];
         if (session->state == SAY_SESSION_NONE || session->used < place->used) place = session;
     }
     secret_wipe(place, sizeof *place);
-    place->out = out, place->used = place->serial = ++engine->says->clock;
+    place->out = out, place->used = place->serial = ++says_of(engine)->clock;
     memcpy(place->node_id, node_id, NODE_ID_BYTES);
     return place;
 }
 
 /* The key process returns it with its answer. */
 static uint64_t tag_of(const struct engine *engine, const struct say_session *session) {
-    return key_tag(KEY_TAG_SAY, session->serial * SAY_SESSIONS_MAX + (uint64_t)(session - engine->says->sessions));
+    return key_tag(KEY_TAG_SAY, session->serial * SAY_SESSIONS_MAX + (uint64_t)(session - says_of(engine)->sessions));
 }
 
 /* What is signed: the opening, and for whom it is. */
@@ -54,7 +54,7 @@ static void subject_of(struct sign_subject *subject, const uint8_t *agency_id, c
 /* --- to a node --- */
 
 /* The node as a reader, with what the two share by ML-KEM already. */
-static enum err reader_of(struct engine *engine, const uint8_t *node_id, struct epoch_reader *out) {
+static enum err epoch_reader_of(struct engine *engine, const uint8_t *node_id, struct epoch_reader *out) {
     struct audience all = {0};
     struct gossip_log_view log;
     enum err err = gossip_log_find(engine->gossip, node_id, &log) ? ERR_NO_PREKEY : ERR_NOT_FOUND;
@@ -67,8 +67,8 @@ static enum err reader_of(struct engine *engine, const uint8_t *node_id, struct 
         break;
     }
     audience_free(&all);
-    for (size_t i = 0; err == OK && i < engine->pairs->count; i++) {
-        const struct pair_row *row = &engine->pairs->rows[i];
+    for (size_t i = 0; err == OK && i < pairs_of(engine)->count; i++) {
+        const struct pair_row *row = &pairs_of(engine)->rows[i];
         if (row->prekey_id == out->prekey_id && memcmp(row->node_id, node_id, NODE_ID_BYTES) == 0)
             memcpy(out->pair_secret, row->secret, sizeof out->pair_secret);
     }
@@ -111,7 +111,7 @@ enum err say_seal(struct engine *engine, const uint8_t node_id[static NODE_ID_BY
     bool old = session && (now_ms - session->created_ms >= SAY_SESSION_MS || !prekey || prekey->id != session->prekey_id);
     if (!session || old) {
         struct epoch_reader reader = {0};
-        enum err err = reader_of(engine, node_id, &reader);
+        enum err err = epoch_reader_of(engine, node_id, &reader);
         if (session) secret_wipe(session, sizeof *session);
         if (err == OK) err = session_make(engine, node_id, &reader);
         secret_wipe(&reader, sizeof reader);
@@ -191,14 +191,14 @@ void say_session_again(struct engine *engine, const uint8_t node_id[static NODE_
 
 /* What was asked gets no answer: it is asked again with the next statement. */
 void say_key_restarted(struct engine *engine) {
-    for (size_t i = 0; engine->says && i < SAY_SESSIONS_MAX; i++) {
-        struct say_session *session = &engine->says->sessions[i];
+    for (size_t i = 0; says_of(engine) && i < SAY_SESSIONS_MAX; i++) {
+        struct say_session *session = &says_of(engine)->sessions[i];
         if (session->state == SAY_SESSION_ASKED) secret_wipe(session, sizeof *session);
     }
 }
 
 const uint8_t *say_session_answered(struct engine *engine, uint64_t which, const struct frame *frame, bool *ready) {
-    struct say_session *session = engine->says ? &engine->says->sessions[which % SAY_SESSIONS_MAX] : NULL;
+    struct say_session *session = says_of(engine) ? &says_of(engine)->sessions[which % SAY_SESSIONS_MAX] : NULL;
     if (!session || session->state != SAY_SESSION_ASKED || session->serial != which / SAY_SESSIONS_MAX) return NULL;
     bool good = *ready = frame->type == (session->out ? FRAME_KEY_SIGNED : FRAME_KEY_OPENED);
     if (good && session->out) memcpy(session->opening + EPOCH_BYTES, frame->body.data, SIGN_BYTES);

@@ -87,7 +87,7 @@ static bool sound(const struct statement *statement) {
 }
 
 enum err statement_again_publish(struct engine *engine, struct store_batch *batch, struct bytes record) {
-    struct statements *waiting = engine->statements;
+    struct statements *waiting = statements_of(engine);
     char name[40];
     if (waiting->next - waiting->first >= STATEMENT_WAITING_MAX || waiting->bytes >= STATEMENT_BYTES_MAX) return ERR_FULL;
     record_name(name, waiting->next++);
@@ -134,7 +134,7 @@ static bool record_count(void *context, const char *key, struct bytes value) {
 }
 
 enum err statement_load(struct engine *engine) {
-    struct statements *waiting = engine->statements;
+    struct statements *waiting = statements_of(engine);
     waiting->first = waiting->next = 1;
     enum err err = store_meta_each(engine->store, PREFIX, record_count, waiting);
     waiting->at = waiting->first;
@@ -142,9 +142,9 @@ enum err statement_load(struct engine *engine) {
 }
 
 void statement_free(struct engine *engine) {
-    publisher_drop(engine, &engine->statements->publication);
-    buf_free(&engine->statements->record);
-    buf_free(&engine->statements->readers);
+    publisher_drop(engine, &statements_of(engine)->publication);
+    buf_free(&statements_of(engine)->record);
+    buf_free(&statements_of(engine)->readers);
 }
 
 /* --- out --- */
@@ -191,7 +191,7 @@ static void number_taken(struct statements *waiting) { waiting->taken[waiting->t
 
 /* Puts the record at `at` into the block under way, or opens one for it. False: not now. */
 static bool record_put(struct engine *engine) {
-    struct statements *waiting = engine->statements;
+    struct statements *waiting = statements_of(engine);
     struct record record;
     if (!record_read(&record, bytes_of_buf(&waiting->record)) ||
         record.head.created_ms + STATEMENT_WAIT_MS < engine_wall_ms(engine)) {
@@ -223,7 +223,7 @@ static bool record_put(struct engine *engine) {
 
 /* The record at `at`; false when there is none, or none yet. */
 static bool record_next(struct engine *engine) {
-    struct statements *waiting = engine->statements;
+    struct statements *waiting = statements_of(engine);
     char name[40];
     for (unsigned looks = 0; waiting->at < waiting->next && looks < LOOKS_MAX; looks++) {
         record_name(name, waiting->at);
@@ -240,7 +240,7 @@ static bool record_next(struct engine *engine) {
 }
 
 static void taken_forget(struct engine *engine) {
-    struct statements *waiting = engine->statements;
+    struct statements *waiting = statements_of(engine);
     struct store_batch *batch = store_batch_new(engine->store);
     char name[40];
     if (!batch) return; /* the next round tries again */
@@ -257,7 +257,7 @@ static void taken_forget(struct engine *engine) {
 
 /* One block is under way at a time: what comes meanwhile goes into the next one together. */
 void statement_drain(struct engine *engine) {
-    struct statements *waiting = engine->statements;
+    struct statements *waiting = statements_of(engine);
     const char *why;
     if (waiting->first == waiting->next) waiting->bytes = 0;
     if (waiting->at == waiting->next && waiting->taken_count == 0) {
@@ -270,12 +270,12 @@ void statement_drain(struct engine *engine) {
         }
     if (waiting->taken_count == 0) return;
     if (publisher_flush(engine, &waiting->publication) != OK) return;
-    if (waiting->publication.last_seq > engine->publisher->durable) return;
+    if (waiting->publication.last_seq > publisher_of(engine)->durable) return;
     taken_forget(engine);
 }
 
 void statement_again(struct engine *engine) {
-    struct statements *waiting = engine->statements;
+    struct statements *waiting = statements_of(engine);
     waiting->again_ms = 0;
     if (!waiting->open || waiting->publication.last_seq > 0) return;
     publisher_drop(engine, &waiting->publication);

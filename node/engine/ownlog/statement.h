@@ -12,6 +12,7 @@
 #include "gossip/entry.h"
 #include "gossip/item.h"
 #include "node/store/store.h"
+#include "node/engine/runtime/state.h"
 
 #define STATEMENT_TEXT_BYTES_MAX (64 * 1024)
 #define STATEMENT_AGENCIES_MAX   1024
@@ -87,5 +88,6 @@ struct statements {
     uint64_t taken[STATEMENT_BATCH_MAX];
     size_t taken_count;
 };
+MODULE_STATE(statements);
 
 #endif

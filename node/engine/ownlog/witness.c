@@ -7,7 +7,7 @@
    asked today gets that entry back from them. */
 
 void witness_work(struct engine *engine) {
-    struct ledger *ledger = engine->ledger;
+    struct ledger *ledger = ledger_of(engine);
     uint8_t body[LEDGER_CHECKPOINT_BYTES] = {1};
     bool ended = !ledger->asked && ledger->head.number > 0 && ledger->head.number == ledger->signed_number;
     if (!ended || ledger->head.number == ledger->witness_number || !ledger_witness_due(engine)) return;

@@ -25,7 +25,7 @@ struct accounts {
 
 /* What cannot be read lets nobody in. */
 static void file_read(struct engine *engine) {
-    struct accounts *accounts = engine->accounts;
+    struct accounts *accounts = accounts_of(engine);
     struct buf file = {0};
     size_t line = 0;
     users_free(&accounts->users);
@@ -46,7 +46,7 @@ static void session_keep(struct engine *engine, struct session *session) {
     struct store_batch *batch = store_batch_new(engine->store);
     char key[STORE_META_KEY_BYTES_MAX + 1];
     struct buf row = {0};
-    snprintf(key, sizeof key, PREFIX "%03zx", (size_t)(session - engine->accounts->sessions));
+    snprintf(key, sizeof key, PREFIX "%03zx", (size_t)(session - accounts_of(engine)->sessions));
     session->kept_ms = session->asked_ms;
     if (batch && session->number == 0)
         store_batch_meta_delete(batch, key);
@@ -74,7 +74,7 @@ static bool session_take(void *context, const char *key, struct bytes value) {
 static void sessions_look(struct engine *engine) {
     const struct users *users = accounts_users(engine);
     for (size_t i = 0; users && i < ACCOUNTS_SESSIONS_MAX; i++) {
-        struct session *session = &engine->accounts->sessions[i];
+        struct session *session = &accounts_of(engine)->sessions[i];
         const struct user *user = session->number != 0 ? users_of_name(users, bytes_of_text(session->user)) : NULL;
         if (session->number == 0 || (user && sodium_memcmp(session->key, user->key, HASH_BYTES) == 0)) continue;
         *session = (struct session){0};
@@ -83,42 +83,42 @@ static void sessions_look(struct engine *engine) {
 }
 
 enum err accounts_load(struct engine *engine) {
-    engine->accounts = calloc(1, sizeof *engine->accounts);
-    if (!engine->accounts) return ERR_MEMORY;
+    accounts_set(engine, calloc(1, sizeof *accounts_of(engine)));
+    if (!accounts_of(engine)) return ERR_MEMORY;
     file_read(engine);
-    enum err err = store_meta_each(engine->store, PREFIX, session_take, engine->accounts);
+    enum err err = store_meta_each(engine->store, PREFIX, session_take, accounts_of(engine));
     if (err == OK) sessions_look(engine);
     return err;
 }
 
 void accounts_again(struct engine *engine) {
-    if (!engine->accounts) return;
+    if (!accounts_of(engine)) return;
     file_read(engine);
     sessions_look(engine);
 }
 
 void accounts_free(struct engine *engine) {
-    if (!engine->accounts) return;
-    users_free(&engine->accounts->users);
-    sodium_memzero(engine->accounts, sizeof *engine->accounts);
-    free(engine->accounts);
-    engine->accounts = NULL;
+    if (!accounts_of(engine)) return;
+    users_free(&accounts_of(engine)->users);
+    sodium_memzero(accounts_of(engine), sizeof *accounts_of(engine));
+    free(accounts_of(engine));
+    accounts_set(engine, NULL);
 }
 
 struct users *accounts_users(struct engine *engine) {
-    return engine->accounts && !engine->accounts->unreadable ? &engine->accounts->users : NULL;
+    return accounts_of(engine) && !accounts_of(engine)->unreadable ? &accounts_of(engine)->users : NULL;
 }
 
 struct session *accounts_sessions(struct engine *engine) {
-    return engine->accounts->sessions;
+    return accounts_of(engine)->sessions;
 }
 struct login_limits *accounts_limits(struct engine *engine) {
-    return &engine->accounts->limits;
+    return &accounts_of(engine)->limits;
 }
 
 enum err accounts_save(struct engine *engine) {
     struct buf file = {0};
-    users_write(&file, &engine->accounts->users);
+    users_write(&file, &accounts_of(engine)->users);
     enum err err = buf_result(&file);
     if (err == OK) err = dir_write(engine->settings.dir, DIR_USERS, bytes_of_buf(&file), 0600);
     if (file.data) sodium_memzero(file.data, file.size);
@@ -138,7 +138,7 @@ const struct user *accounts_session(struct engine *engine, const uint8_t hash[st
     uint64_t now_ms = engine_wall_ms(engine);
     struct session *found = NULL;
     for (size_t i = 0; users && i < ACCOUNTS_SESSIONS_MAX; i++) {
-        struct session *session = &engine->accounts->sessions[i];
+        struct session *session = &accounts_of(engine)->sessions[i];
         if (session->number != 0 && sodium_memcmp(session->hash, hash, HASH_BYTES) == 0) found = session;
     }
     if (!found || accounts_session_over(found, now_ms)) return NULL;
@@ -150,10 +150,10 @@ const struct user *accounts_session(struct engine *engine, const uint8_t hash[st
 
 void accounts_look(struct engine *engine, struct client *client, const char *command) {
     uint64_t now_ms = engine_wall_ms(engine), number = client->principal.session;
-    struct session *session = engine->accounts ? engine->accounts->sessions : NULL;
+    struct session *session = accounts_of(engine) ? accounts_of(engine)->sessions : NULL;
     size_t at = 0, oldest = 0;
     for (size_t i = 0; session && i < ACCOUNTS_SESSIONS_MAX && session->number != number; i++) session++;
-    if (number == 0 || !session || session == engine->accounts->sessions + ACCOUNTS_SESSIONS_MAX) return;
+    if (number == 0 || !session || session == accounts_of(engine)->sessions + ACCOUNTS_SESSIONS_MAX) return;
     for (; at < ACCOUNTS_NOTED_MAX && session->noted[at].command != command; at++)
         if (session->noted[at].at_ms < session->noted[oldest].at_ms) oldest = at;
     if (at == ACCOUNTS_NOTED_MAX) {
@@ -186,8 +186,8 @@ static struct session *place_for(struct accounts *accounts, const char *user, ui
 void accounts_session_begin(struct engine *engine, const struct user *user, struct bytes address,
                             uint8_t secret[static USERS_SECRET_BYTES]) {
     uint64_t now_ms = engine_wall_ms(engine);
-    struct session *session = place_for(engine->accounts, user->name, now_ms);
-    *session = (struct session){.number = ++engine->accounts->numbers, .began_ms = now_ms, .asked_ms = now_ms};
+    struct session *session = place_for(accounts_of(engine), user->name, now_ms);
+    *session = (struct session){.number = ++accounts_of(engine)->numbers, .began_ms = now_ms, .asked_ms = now_ms};
     random_bytes(&engine->random, secret, USERS_SECRET_BYTES);
     user_session_hash(session->hash, secret);
     snprintf(session->user, sizeof session->user, "%s", user->name);
@@ -200,7 +200,7 @@ void accounts_session_begin(struct engine *engine, const struct user *user, stru
 size_t accounts_sessions_end(struct engine *engine, const char *user, uint64_t number) {
     size_t ended = 0;
     for (size_t i = 0; i < ACCOUNTS_SESSIONS_MAX; i++) {
-        struct session *session = &engine->accounts->sessions[i];
+        struct session *session = &accounts_of(engine)->sessions[i];
         if (session->number == 0 || (number != 0 && session->number != number) || strcmp(session->user, user) != 0) continue;
         ended += !accounts_session_over(session, engine_wall_ms(engine));
         *session = (struct session){0};

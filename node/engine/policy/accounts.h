@@ -6,6 +6,7 @@
 
 #include "gossip/schema.h"
 #include "node/access/users.h"
+#include "node/engine/runtime/state.h"
 
 #define ACCOUNTS_SESSIONS_MAX      1024
 #define ACCOUNTS_SESSIONS_MAX_EACH 16 /* of one user: beyond, the oldest ends */
@@ -34,7 +35,7 @@ struct session {
 };
 SCHEMA_FOR(session);
 
-struct accounts; /* engine->accounts */
+struct accounts; /* accounts_of(engine) */
 
 enum err accounts_load(struct engine *engine) MUST_USE;
 void accounts_free(struct engine *engine);
@@ -58,5 +59,7 @@ size_t accounts_sessions_end(struct engine *engine, const char *user, uint64_t n
 enum err accounts_save(struct engine *engine) MUST_USE;
 /* Another node of this agency changed something, and the file says so now. */
 void accounts_again(struct engine *engine);
+
+MODULE_LATE_STATE(accounts);
 
 #endif

@@ -21,15 +21,15 @@ static enum err known_end(struct agreement_known **known, enum err err) {
 }
 
 void agreements_free(struct engine *engine) {
-    for (size_t i = 0; i < engine->agreements->count; i++) known_free(engine->agreements->list[i]);
-    engine->agreements->count = 0;
+    for (size_t i = 0; i < agreements_of(engine)->count; i++) known_free(agreements_of(engine)->list[i]);
+    agreements_of(engine)->count = 0;
 }
 
 enum err agreements_named(const struct engine *engine, struct bytes digits, struct agreement_known **out) {
     size_t count = 0;
-    for (size_t i = 0; i < engine->agreements->count; i++) {
-        if (!meta_id_begins(engine->agreements->list[i]->id, digits)) continue;
-        *out = engine->agreements->list[i];
+    for (size_t i = 0; i < agreements_of(engine)->count; i++) {
+        if (!meta_id_begins(agreements_of(engine)->list[i]->id, digits)) continue;
+        *out = agreements_of(engine)->list[i];
         count++;
     }
     return count == 0 ? ERR_NOT_FOUND : count == 1 ? OK : ERR_EXISTS;
@@ -50,7 +50,7 @@ static enum err text_take(struct agreement_known *known) {
 }
 
 static enum err list_add(struct engine *engine, struct agreement_known *known) {
-    struct agreements *agreements = engine->agreements;
+    struct agreements *agreements = agreements_of(engine);
     size_t of_one = 0;
     for (size_t i = 0; i < agreements->count; i++)
         of_one += memcmp(agreements->list[i]->introducer, known->introducer, AGENCY_ID_BYTES) == 0;
@@ -93,8 +93,8 @@ enum err agreements_load(struct engine *engine) { return meta_load(engine->store
 /* --- said and heard --- */
 
 struct agreement_known *agreements_find(const struct engine *engine, const uint8_t id[static HASH_BYTES]) {
-    for (size_t i = 0; i < engine->agreements->count; i++)
-        if (memcmp(engine->agreements->list[i]->id, id, HASH_BYTES) == 0) return engine->agreements->list[i];
+    for (size_t i = 0; i < agreements_of(engine)->count; i++)
+        if (memcmp(agreements_of(engine)->list[i]->id, id, HASH_BYTES) == 0) return agreements_of(engine)->list[i];
     return NULL;
 }
 
@@ -147,8 +147,8 @@ size_t agreements_facts(struct engine *engine, unsigned slot, const uint8_t agen
     size_t count = 0;
     /* Those that are over count where none has taken their place. */
     for (int over = 0; over <= 1 && count == 0; over++)
-        for (size_t i = 0; i < engine->agreements->count && count < AGREEMENTS_OF_PAIR_MAX; i++) {
-            const struct agreement_known *known = engine->agreements->list[i];
+        for (size_t i = 0; i < agreements_of(engine)->count && count < AGREEMENTS_OF_PAIR_MAX; i++) {
+            const struct agreement_known *known = agreements_of(engine)->list[i];
             int own = agreement_party(&known->agreement, engine->agency_id), other = agreement_party(&known->agreement, agency_id);
             if (own < 0 || other < 0 || own == other) continue;
             bool counts = over ? lapsed_is(engine, known, now_ms)

@@ -8,6 +8,7 @@
 #include "node/base/frame.h"
 #include "node/engine/runtime/answer.h"
 #include "node/engine/runtime/module.h"
+#include "node/engine/runtime/state.h"
 
 #define AGREEMENTS_TYPE        "comity-agreement"
 #define AGREEMENTS_PREFIX      "secret/agreement/" /* then 16 bytes of the id, in hexadecimal */
@@ -34,6 +35,7 @@ struct agreements {
     uint64_t lapse_since_ms;        /* those that end from then on close what they covered (lapsed.h) */
     bool awaited;                   /* this node is new and does not know yet what its agency has settled: nothing is published */
 };
+MODULE_STATE(agreements);
 /* It is also a notice, and those are cut at 159 bytes. */
 #define AGREEMENTS_AWAITED                                                                                                         \
     "a new node: its agency's agreements, groups and partners have not arrived. If no other node will come, stop this one and "    \

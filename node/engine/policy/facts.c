@@ -19,8 +19,8 @@ static bool ml_kem_reaches(const struct engine *engine, const uint8_t *agency_id
         const struct prekey *prekey = agency->nodes[i].revoked ? NULL : gossip_prekey(engine->gossip, node_id);
         if (!prekey || memcmp(node_id, engine->node_id, NODE_ID_BYTES) == 0) continue;
         nodes++;
-        for (size_t k = 0; k < engine->kem_keys->count; k++) {
-            const struct pair_key *key = &engine->kem_keys->list[k];
+        for (size_t k = 0; k < kem_keys_of(engine)->count; k++) {
+            const struct pair_key *key = &kem_keys_of(engine)->list[k];
             reached += memcmp(key->node_id, node_id, NODE_ID_BYTES) == 0 && key->prekey_id == prekey->id;
         }
     }

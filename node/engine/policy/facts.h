@@ -5,6 +5,7 @@
 
 #include "gossip/item.h"
 #include "gossip/policy.h"
+#include "node/engine/runtime/state.h"
 
 struct engine;
 
@@ -41,5 +42,6 @@ struct kem_keys {
     struct pair_key *list; /* what "kem/NODE" in the store says (ownlog/pairs.c) */
     size_t count, capacity;
 };
+MODULE_STATE(kem_keys);
 
 #endif

@@ -34,9 +34,10 @@ size_t groups_facts(struct engine *engine, enum policy_exit exit, const uint8_t 
                     const struct policy_group **out) {
     static struct policy_group facts[LIMIT_GROUPS]; /* one thread */
     bool reads_here = exit != POLICY_PUBLISH && exit != POLICY_RESHARE;
-    for (size_t i = 0; i < engine->groups->count; i++) fact_of(&facts[i], engine, engine->groups->list[i], reads_here, agency_id);
+    for (size_t i = 0; i < groups_of(engine)->count; i++)
+        fact_of(&facts[i], engine, groups_of(engine)->list[i], reads_here, agency_id);
     *out = facts;
-    return engine->groups->count;
+    return groups_of(engine)->count;
 }
 
 bool groups_shut_out(const struct engine *engine, struct bytes group_id, const uint8_t author_id[static AGENCY_ID_BYTES],

@@ -60,7 +60,7 @@ static struct group_meaning *row_add(struct group_names *names, uint64_t mark) {
 
 /* Null group: the next one of that name. */
 static void bind(struct engine *engine, uint64_t mark, const struct group_known *known) {
-    struct group_names *names = &engine->groups->names;
+    struct group_names *names = &groups_of(engine)->names;
     char key[sizeof GROUP_NAMES_PREFIX + MARK_DIGITS];
     struct group_meaning *row = row_find(names, mark);
     if (!row) row = row_add(names, mark);
@@ -78,14 +78,14 @@ static void bind(struct engine *engine, uint64_t mark, const struct group_known 
 static bool row_load(void *context, const char *key, struct bytes value) {
     struct engine *engine = context;
     uint64_t mark = strtoull(key + sizeof GROUP_NAMES_PREFIX - 1, NULL, 16);
-    struct group_meaning *row = value.size == HASH_BYTES ? row_add(&engine->groups->names, mark) : NULL;
+    struct group_meaning *row = value.size == HASH_BYTES ? row_add(&groups_of(engine)->names, mark) : NULL;
     if (row) memcpy(row->id, value.data, HASH_BYTES);
     return true;
 }
 
 void group_names_free(struct engine *engine) {
-    free(engine->groups->names.rows);
-    engine->groups->names = (struct group_names){0};
+    free(groups_of(engine)->names.rows);
+    groups_of(engine)->names = (struct group_names){0};
 }
 
 /* --- meaning --- */
@@ -106,7 +106,7 @@ static const struct group_known *at_work(const struct engine *engine, struct byt
    that had it. */
 static void settle(struct engine *engine, group_owner owner, struct bytes text, bool before) {
     uint64_t mark = mark_of(owner, text);
-    if (row_find(&engine->groups->names, mark)) return;
+    if (row_find(&groups_of(engine)->names, mark)) return;
     struct group_known *last = NULL;
     const struct group_known *known = at_work(engine, text);
     if (!known && before && groups_named(engine, text, &last) != ERR_NOT_FOUND) known = last;
@@ -116,7 +116,7 @@ static void settle(struct engine *engine, group_owner owner, struct bytes text, 
 bool group_meant(struct engine *engine, group_owner owner, struct bytes text, const struct group_known *known) {
     if (owner == 0) return group_is_named(known, text);
     uint64_t mark = mark_of(owner, text);
-    const struct group_meaning *row = row_find(&engine->groups->names, mark);
+    const struct group_meaning *row = row_find(&groups_of(engine)->names, mark);
     if (row && !unbound(row)) return memcmp(row->id, known->id, HASH_BYTES) == 0;
     if (!group_is_named(known, text) || at_work(engine, text) != known) return false;
     bind(engine, mark, known);
@@ -158,8 +158,8 @@ static void tokens_settle(struct engine *engine, bool before) {
 void group_names_tokens(struct engine *engine) { tokens_settle(engine, false); }
 
 void group_names_filter(struct engine *engine, group_owner owner, const struct filter *filter, bool before) {
-    for (size_t i = 0; filter_asks_group(filter) && i < engine->groups->count; i++)
-        settle(engine, owner, bytes_of_text(group_name(engine->groups->list[i])), before);
+    for (size_t i = 0; filter_asks_group(filter) && i < groups_of(engine)->count; i++)
+        settle(engine, owner, bytes_of_text(group_name(groups_of(engine)->list[i])), before);
 }
 
 enum err group_names_load(struct engine *engine) {

@@ -20,9 +20,9 @@ void group_known_free(struct group_known *known) {
 }
 
 void groups_free(struct engine *engine) {
-    for (size_t i = 0; i < engine->groups->count; i++) group_known_free(engine->groups->list[i]);
-    engine->groups->count = 0;
-    buf_free(&engine->groups->marked);
+    for (size_t i = 0; i < groups_of(engine)->count; i++) group_known_free(groups_of(engine)->list[i]);
+    groups_of(engine)->count = 0;
+    buf_free(&groups_of(engine)->marked);
     group_names_free(engine);
 }
 
@@ -78,7 +78,7 @@ uint64_t group_agreed_ms(const struct group_known *known, const uint8_t agency_i
 /* --- the list --- */
 
 enum err groups_add(struct engine *engine, struct group_known *known) {
-    struct groups *groups = engine->groups;
+    struct groups *groups = groups_of(engine);
     size_t of_one = 0;
     for (size_t i = 0; i < groups->count; i++)
         of_one += memcmp(groups->list[i]->introducer, known->introducer, AGENCY_ID_BYTES) == 0;
@@ -90,8 +90,8 @@ enum err groups_add(struct engine *engine, struct group_known *known) {
 }
 
 struct group_known *groups_find(const struct engine *engine, const uint8_t id[static HASH_BYTES]) {
-    for (size_t i = 0; i < engine->groups->count; i++)
-        if (memcmp(engine->groups->list[i]->id, id, HASH_BYTES) == 0) return engine->groups->list[i];
+    for (size_t i = 0; i < groups_of(engine)->count; i++)
+        if (memcmp(groups_of(engine)->list[i]->id, id, HASH_BYTES) == 0) return groups_of(engine)->list[i];
     return NULL;
 }
 
@@ -101,13 +101,13 @@ bool group_is_named(const struct group_known *known, struct bytes name) {
 
 enum err groups_named(const struct engine *engine, struct bytes name, struct group_known **out) {
     size_t count = 0, running = 0;
-    for (size_t i = 0; i < engine->groups->count && name.size == 2 * HASH_BYTES; i++) {
-        if (!meta_id_begins(engine->groups->list[i]->id, name)) continue;
-        *out = engine->groups->list[i];
+    for (size_t i = 0; i < groups_of(engine)->count && name.size == 2 * HASH_BYTES; i++) {
+        if (!meta_id_begins(groups_of(engine)->list[i]->id, name)) continue;
+        *out = groups_of(engine)->list[i];
         return OK;
     }
-    for (size_t i = 0; i < engine->groups->count; i++) {
-        struct group_known *known = engine->groups->list[i];
+    for (size_t i = 0; i < groups_of(engine)->count; i++) {
+        struct group_known *known = groups_of(engine)->list[i];
         if (!group_is_named(known, name)) continue;
         bool over = group_phase(known, engine_wall_ms(engine)) == ROSTER_OVER;
         running += !over;
@@ -213,8 +213,8 @@ static enum err more_load(void *context, const char *key, struct bytes value) {
     struct group_more more;
     uint8_t id[KEY_ID_BYTES];
     if (!hex_decode(id, sizeof id, bytes_of_text(key + strlen(MORE_PREFIX))) || !group_more_read(&more, value)) return ERR_FORMAT;
-    for (size_t i = 0; i < engine->groups->count; i++) {
-        struct group_known *known = engine->groups->list[i];
+    for (size_t i = 0; i < groups_of(engine)->count; i++) {
+        struct group_known *known = groups_of(engine)->list[i];
         if (memcmp(known->id, id, sizeof id) != 0) continue;
         known->left_ms = more.left_ms;
         known->linked_ms = more.linked_ms;

@@ -12,6 +12,7 @@
 #include "node/engine/runtime/answer.h"
 #include "node/engine/policy/group_names.h"
 #include "node/engine/runtime/module.h"
+#include "node/engine/runtime/state.h"
 
 #define GROUPS_TYPE       "comity-group"
 #define GROUPS_PREFIX     "secret/group/" /* then 16 bytes of the id, in hexadecimal */
@@ -68,6 +69,7 @@ struct groups {
     uint64_t look_due_ms; /* when ends are looked for next */
     struct group_names names;
 };
+MODULE_STATE(groups);
 
 enum err groups_load(struct engine *engine) MUST_USE; /* once the store is open */
 void groups_free(struct engine *engine);

@@ -28,17 +28,17 @@ static bool ended(const struct engine *engine, const struct agreement_known *kno
 
 bool lapsed_is(const struct engine *engine, const struct agreement_known *known, uint64_t now_ms) {
     uint64_t until_ms = known->agreement.until_ms;
-    return until_ms != 0 && until_ms <= now_ms && until_ms >= engine->agreements->lapse_since_ms && !ended(engine, known) &&
+    return until_ms != 0 && until_ms <= now_ms && until_ms >= agreements_of(engine)->lapse_since_ms && !ended(engine, known) &&
            signed_by_all(known) && !policy_follows(&known->agreement);
 }
 
 enum err lapsed_load(struct engine *engine) {
     uint64_t now_ms = engine_wall_ms(engine);
-    enum err err = meta_numbers(engine->store, SINCE_KEY, &engine->agreements->lapse_since_ms, 1);
+    enum err err = meta_numbers(engine->store, SINCE_KEY, &agreements_of(engine)->lapse_since_ms, 1);
     if (err != ERR_NOT_FOUND) return err;
-    engine->agreements->lapse_since_ms = now_ms;
-    for (size_t i = 0; i < engine->agreements->count; i++) {
-        const struct agreement_known *known = engine->agreements->list[i];
+    agreements_of(engine)->lapse_since_ms = now_ms;
+    for (size_t i = 0; i < agreements_of(engine)->count; i++) {
+        const struct agreement_known *known = agreements_of(engine)->list[i];
         char id[9];
         if (known->agreement.until_ms == 0 || known->agreement.until_ms > now_ms || !signed_by_all(known)) continue;
         hex_encode(id, bytes_of(known->id, 4));

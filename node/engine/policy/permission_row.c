@@ -13,7 +13,7 @@ SCHEMA(permission_row, IS(1), BOOL(head.of_us), UINT(head.state, PERMISSION_ASKE
 
 size_t permission_facts(const struct engine *engine, struct policy_permission *out, size_t max, const uint8_t *leaf,
                         const uint8_t author[static AGENCY_ID_BYTES], const uint8_t reader[static AGENCY_ID_BYTES]) {
-    const struct records *records = engine->permissions;
+    const struct records *records = permission_rows_of(engine);
     size_t count = 0;
     for (size_t i = 0; i < records->count && count < max; i++) {
         struct permission_row row;

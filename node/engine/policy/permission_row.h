@@ -4,6 +4,7 @@
 
 #include "gossip/permit.h"
 #include "node/engine/runtime/topic_head.h"
+#include "node/engine/runtime/state.h"
 
 enum permission_state {
     PERMISSION_ASKED = 1,
@@ -20,5 +21,7 @@ struct permission_row {
         permit; /* node, number and index are zero where only the leaf is known; the reason is that of the asking, or of the denial */
 };
 SCHEMA_FOR(permission_row);
+
+MODULE_STATE_AS(permission_rows, records);
 
 #endif

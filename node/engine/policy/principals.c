@@ -24,18 +24,18 @@ struct principals {
 /* --- the files --- */
 
 static struct principals *known(struct engine *engine) {
-    if (!engine->principals) engine->principals = calloc(1, sizeof *engine->principals);
-    if (!engine->principals) engine_fail(engine, 5, "out of memory for tokens");
-    return engine->principals;
+    if (!principals_of(engine)) principals_set(engine, calloc(1, sizeof *principals_of(engine)));
+    if (!principals_of(engine)) engine_fail(engine, 5, "out of memory for tokens");
+    return principals_of(engine);
 }
 
 void principals_free(struct engine *engine) {
-    if (!engine->principals) return;
-    tokens_free(&engine->principals->tokens);
-    live_clients_free(&engine->principals->clients);
-    hook_file_free(&engine->principals->hooks);
-    free(engine->principals);
-    engine->principals = NULL;
+    if (!principals_of(engine)) return;
+    tokens_free(&principals_of(engine)->tokens);
+    live_clients_free(&principals_of(engine)->clients);
+    hook_file_free(&principals_of(engine)->hooks);
+    free(principals_of(engine));
+    principals_set(engine, NULL);
 }
 
 static void file_read(struct engine *engine, const char *name, size_t bytes_max, struct buf *out) {
@@ -107,8 +107,8 @@ static void name_take(struct principal *out, struct bytes name) {
 /* The groups at work that the token names and this agency is a member of. */
 static void groups_take(struct engine *engine, struct scope *out, const struct token *token, group_owner owner) {
     uint64_t now_ms = engine_wall_ms(engine);
-    for (size_t i = 0; i < engine->groups->count && out->count < TOKENS_GROUPS_MAX; i++) {
-        const struct group_known *group = engine->groups->list[i];
+    for (size_t i = 0; i < groups_of(engine)->count && out->count < TOKENS_GROUPS_MAX; i++) {
+        const struct group_known *group = groups_of(engine)->list[i];
         struct bytes rest = token->scope, text;
         bool meant = false;
         if (group_standing(engine, group, engine->agency_id) != ROSTER_MEMBER || group_phase(group, now_ms) == ROSTER_OVER)
@@ -119,7 +119,7 @@ static void groups_take(struct engine *engine, struct scope *out, const struct t
 }
 
 static const struct token *token_of(const struct engine *engine, struct bytes proof) {
-    const struct principals *principals = engine->principals;
+    const struct principals *principals = principals_of(engine);
     if (proof.size != TOKEN_PROOF_BYTES) return NULL;
     const struct token *token = proof.data[0] == TOKEN_PROOF_HASH ? tokens_of_hash(&principals->tokens, proof.data + 1)
                                 : proof.data[0] == TOKEN_PROOF_CERTIFICATE
@@ -149,7 +149,7 @@ static void user_take(struct engine *engine, struct principal *out, const struct
 }
 
 static const struct live_client *client_of(const struct engine *engine, struct bytes key) {
-    const struct principals *principals = engine->principals;
+    const struct principals *principals = principals_of(engine);
     const struct live_client *client = key.size == CURVE_KEY_BYTES ? live_clients_of_key(&principals->clients, key.data) : NULL;
     return client && (client->expires_ms == 0 || client->expires_ms > engine_wall_ms(engine)) ? client : NULL;
 }
@@ -199,10 +199,10 @@ bool principal_takes(const struct engine *engine, const struct client *client, s
     if (principal->role == BY_LOGIN) return true;
     if (principal->role == BY_TOKEN) return exit == POLICY_LIVE;
     if (principal->role == BY_CLIENT) {
-        const struct live_client *reader = live_clients_of_name(&engine->principals->clients, own);
+        const struct live_client *reader = live_clients_of_name(&principals_of(engine)->clients, own);
         return reader && live_client_follows(reader, name);
     }
-    const struct hook *hook = principal->role == BY_HOOK ? hook_of(engine->principals, own) : NULL;
+    const struct hook *hook = principal->role == BY_HOOK ? hook_of(principals_of(engine), own) : NULL;
     if (!hook) return false;
     if (hook->subscription) return bytes_equal_text(name, hook->subscription);
     size_t prefix = sizeof HOOK_PLACE_PREFIX - 1;
@@ -238,7 +238,7 @@ const char *principal_sends(const struct engine *engine, const struct client *cl
                             size_t count, enum tlp tlp) {
     const struct principal *principal = &client->principal;
     if (principal->role == BY_LOGIN) return NULL;
-    const struct token *token = token_named(&engine->principals->tokens, principal);
+    const struct token *token = token_named(&principals_of(engine)->tokens, principal);
     if (!token || !token->write) return "this token may not write";
     if (tlp > token->label_max) return "its label is stricter than this token's";
     bool all = bytes_equal_text(token->recipients, "*");

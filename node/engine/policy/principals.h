@@ -4,6 +4,7 @@
 #define NODE_PRINCIPALS_H
 
 #include "node/engine/runtime/principal.h"
+#include "node/engine/runtime/state.h"
 
 struct engine;
 struct client;
@@ -33,5 +34,7 @@ const char *principal_sends(const struct engine *engine, const struct client *cl
 /* May it see this item of the node's own, and so take it back? */
 struct item;
 bool principal_sees(const struct principal *principal, const struct item *item);
+
+MODULE_LATE_STATE(principals);
 
 #endif

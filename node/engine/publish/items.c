@@ -38,7 +38,7 @@ static void judge(struct engine *engine, struct publication *publication, struct
         refuse(verdict, ERR_DENIED, decision->rule, decision->reason);
     else if (known)
         refuse(verdict, ERR_EXISTS, "known", "published before, to these recipients");
-    else if (engine->publisher->unmarked_change && engine->publisher->same.size == 0)
+    else if (publisher_of(engine)->unmarked_change && publisher_of(engine)->same.size == 0)
         refuse(verdict, ERR_DENIED, "modified",
                "it differs from what was published under this id and `modified`, so that readers would keep the old one: set "
                "`modified` to "
@@ -79,8 +79,8 @@ void items_judge(struct engine *engine, struct publication *publication, struct 
 static enum err item_put(struct engine *engine, struct publication *publication, const struct item *item, struct bytes encoded,
                          unsigned flags, enum carriage carriage, struct item_verdict *verdict) {
     struct builder *builder = &publication->builders[carriage];
-    uint64_t mark = inflight_mark(&engine->publisher->inflight, item, flags, publication->audience.key);
-    if (!inflight_add(&engine->publisher->inflight, mark)) {
+    uint64_t mark = inflight_mark(&publisher_of(engine)->inflight, item, flags, publication->audience.key);
+    if (!inflight_add(&publisher_of(engine)->inflight, mark)) {
         refuse(verdict, ERR_EXISTS, "known", "published before, to these recipients");
         return OK;
     }
@@ -90,7 +90,7 @@ static enum err item_put(struct engine *engine, struct publication *publication,
         ledger_basis_add(&builder->cause, NULL, verdict->rule);
         ledger_clauses_join(builder->cause.clauses, publication->decision.clauses);
     } else {
-        inflight_remove(&engine->publisher->inflight, mark);
+        inflight_remove(&publisher_of(engine)->inflight, mark);
     }
     if (err != ERR_TOO_BIG) return err;
     refuse(verdict, err, "size", "the object does not fit into a block of 256 KiB when packed");
@@ -102,7 +102,7 @@ static void version_begin(struct engine *engine, struct buf *out, struct item *i
     static struct item before;
     struct page_head head;
     struct bytes held;
-    if (store_item(engine->store, engine->publisher->before, &head, &before, &held) != OK) return;
+    if (store_item(engine->store, publisher_of(engine)->before, &head, &before, &held) != OK) return;
     buf_put(out, encoded);
     if (out->failed || item_decode(item, bytes_of_buf(out)) != OK) return;
     restated_begin(out->data + (item->text.data - out->data), item->text.size, before.text);
@@ -126,12 +126,12 @@ enum err items_publish(struct engine *engine, struct publication *publication, s
     if (verdict->err != OK) return verdict->err == ERR_BUSY ? ERR_BUSY : OK;
     if (publication->lacks.size > 0) return OK;
     struct buf version = {0};
-    if ((flags & CONTROL_ITEM_GENERATED) && engine->publisher->before != 0) version_begin(engine, &version, &item, encoded);
+    if ((flags & CONTROL_ITEM_GENERATED) && publisher_of(engine)->before != 0) version_begin(engine, &version, &item, encoded);
     err = item_put(engine, publication, &item, version.size > 0 ? bytes_of_buf(&version) : encoded, flags, carriage, verdict);
     if (err == OK && verdict->err == OK) {
         struct builder *builder = &publication->builders[carriage];
         items_answer(publication, verdict, &builder->cause);
-        if (engine->publisher->hit_count > 0 && !publication->copy)
+        if (publisher_of(engine)->hit_count > 0 && !publication->copy)
             narrow_note(engine, publication, &item, flags, &builder->narrowed);
         ledger_basis_answer(&builder->cause, publication->answers);
     }

@@ -16,7 +16,7 @@ static void deny(struct item_verdict *verdict, const char *rule, const char *rea
 void items_look(struct engine *engine, struct publication *publication, const struct item *item, unsigned flags,
                 struct item_verdict *verdict) {
     static char reason[ORIGIN_REASON_BYTES > STRICTER_REASON_BYTES ? ORIGIN_REASON_BYTES : STRICTER_REASON_BYTES];
-    const struct publisher *publisher = engine->publisher;
+    const struct publisher *publisher = publisher_of(engine);
     const char *relied = publication->user.relied;
     bool busy;
     if (!publication->user.set) return;
@@ -44,9 +44,9 @@ void items_answer(const struct publication *publication, const struct item_verdi
 }
 
 void items_source(struct engine *engine, struct client *client) {
-    struct sender *user = &client->publishing->publication.user;
+    struct sender *user = &publishing_of(client)->publication.user;
     char about[SENDER_SOURCE_BYTES + TOKENS_NAME_BYTES_MAX + 16];
-    if (!user->relied || user->relied == user->told || client->publishing->publication.lint) return;
+    if (!user->relied || user->relied == user->told || publishing_of(client)->publication.lint) return;
     snprintf(about, sizeof about, user->who[0] ? "%s (token %s)" : "%s%s", user->relied, user->who);
     ledger_act(engine, NULL, client, "own source", about);
     user->told = user->relied;

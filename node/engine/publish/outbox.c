@@ -66,14 +66,14 @@ static bool record_count(void *context, const char *key, struct bytes value) {
 }
 
 enum err outbox_load(struct engine *engine) {
-    engine->outbox->first = engine->outbox->next = 1;
-    enum err err = store_meta_each(engine->store, PREFIX, record_count, engine->outbox);
+    outbox_of(engine)->first = outbox_of(engine)->next = 1;
+    enum err err = store_meta_each(engine->store, PREFIX, record_count, outbox_of(engine));
     return err == OK ? owed_load(engine) : err;
 }
 
 void outbox_free(struct engine *engine) {
-    publisher_drop(engine, &engine->outbox->publication);
-    buf_free(&engine->outbox->record);
+    publisher_drop(engine, &outbox_of(engine)->publication);
+    buf_free(&outbox_of(engine)->record);
     owed_free(engine);
 }
 
@@ -83,7 +83,7 @@ bool outbox_takes(const struct engine *engine) {
     if (publisher_barred(engine)) return false;
     /* Behind what waits already, so that the order of a client's publications stays. */
     return gossip_own_ready(engine->gossip) != GOSSIP_OWN_READY || engine->signing_away ||
-           engine->outbox->first < engine->outbox->next;
+           outbox_of(engine)->first < outbox_of(engine)->next;
 }
 
 enum err outbox_item(struct engine *engine, struct publication *publication, struct bytes encoded, unsigned flags,
@@ -109,7 +109,7 @@ enum err outbox_item(struct engine *engine, struct publication *publication, str
 }
 
 enum err outbox_put(struct engine *engine, struct publication *publication) {
-    struct outbox *outbox = engine->outbox;
+    struct outbox *outbox = outbox_of(engine);
     struct buf value = {0};
     char name[40];
     struct outbox_record record = {.version = VERSION,
@@ -140,16 +140,16 @@ enum err outbox_put(struct engine *engine, struct publication *publication) {
 }
 
 void outbox_commit(struct engine *engine, struct publication *publication, struct store_batch *batch) {
-    publication->box_ticket = ++engine->outbox->tickets;
+    publication->box_ticket = ++outbox_of(engine)->tickets;
     store_commit(engine->store, batch, TICKET | publication->box_ticket);
 }
 
 bool outbox_durable(const struct engine *engine, const struct publication *publication) {
-    return engine->outbox->tickets_durable >= publication->box_ticket;
+    return outbox_of(engine)->tickets_durable >= publication->box_ticket;
 }
 
 void outbox_stored(struct engine *engine, uint64_t ticket) {
-    if (ticket & TICKET) engine->outbox->tickets_durable = ticket & ~TICKET;
+    if (ticket & TICKET) outbox_of(engine)->tickets_durable = ticket & ~TICKET;
 }
 
 /* --- out --- */
@@ -186,7 +186,7 @@ static void audience_again(struct engine *engine, struct publication *publicatio
 }
 
 static void record_forget(struct engine *engine) {
-    struct outbox *outbox = engine->outbox;
+    struct outbox *outbox = outbox_of(engine);
     struct store_batch *batch = store_batch_new(engine->store);
     char name[40];
     if (!batch) return; /* the next round tries again */
@@ -208,7 +208,7 @@ static void record_forget(struct engine *engine) {
 
 /* False: there is none, or it cannot be read (and is passed over). */
 static bool record_open(struct engine *engine) {
-    struct outbox *outbox = engine->outbox;
+    struct outbox *outbox = outbox_of(engine);
     struct outbox_record record;
     char name[40];
     if (outbox->open) return true;
@@ -241,7 +241,7 @@ static bool record_open(struct engine *engine) {
 
 /* True when all of the record's items stand in drafts. */
 static bool record_feed(struct engine *engine) {
-    struct outbox *outbox = engine->outbox;
+    struct outbox *outbox = outbox_of(engine);
     while (outbox->items_left.left > 0) {
         struct cursor before = outbox->items_left;
         struct item_verdict verdict;
@@ -259,12 +259,12 @@ static bool record_feed(struct engine *engine) {
 }
 
 void outbox_drain(struct engine *engine) {
-    struct outbox *outbox = engine->outbox;
+    struct outbox *outbox = outbox_of(engine);
     const char *why;
     while (outbox->first < outbox->next && publisher_open(engine, &why)) {
         if (!prekey_fresh(engine) || !record_open(engine)) return;
         if (!record_feed(engine)) return;
-        if (outbox->publication.last_seq > engine->publisher->durable) return;
+        if (outbox->publication.last_seq > publisher_of(engine)->durable) return;
         /* Behind what its objects are owed to: in the order of commits. */
         record_forget(engine);
     }
@@ -289,7 +289,7 @@ static uint64_t items_keep(struct buf *out, struct bytes items, const struct obs
 
 enum err outbox_erase(struct engine *engine, struct store_batch *batch, const struct observable *asked, size_t asked_count,
                       struct buf *ids, uint64_t *dropped) {
-    struct outbox *outbox = engine->outbox;
+    struct outbox *outbox = outbox_of(engine);
     struct buf value = {0}, kept = {0};
     enum err err = OK;
     *dropped = 0;
@@ -324,7 +324,7 @@ enum err outbox_erase(struct engine *engine, struct store_batch *batch, const st
 }
 
 uint64_t outbox_drop(struct engine *engine) {
-    struct outbox *outbox = engine->outbox;
+    struct outbox *outbox = outbox_of(engine);
     struct store_batch *batch = store_batch_new(engine->store);
     uint64_t items = outbox->items;
     char name[40];
@@ -343,7 +343,7 @@ uint64_t outbox_drop(struct engine *engine) {
 }
 
 void outbox_again(struct engine *engine) {
-    struct outbox *outbox = engine->outbox;
+    struct outbox *outbox = outbox_of(engine);
     owed_again(engine);
     if (!outbox->open) return;
     publisher_drop(engine, &outbox->publication);

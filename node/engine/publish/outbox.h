@@ -7,6 +7,7 @@
 #include "node/engine/ownlog/owed.h"
 #include "node/engine/ownlog/publisher.h"
 #include "node/engine/ownlog/statement.h"
+#include "node/engine/runtime/state.h"
 
 struct outbox {
     uint64_t first, next;  /* numbers of the records that wait; none when equal */
@@ -20,6 +21,7 @@ struct outbox {
     const char *refused_why;
     struct publication publication;
 };
+MODULE_STATE(outbox);
 
 enum err outbox_load(struct engine *engine) MUST_USE; /* once store and core are open */
 void outbox_free(struct engine *engine);

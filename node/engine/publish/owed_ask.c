@@ -46,7 +46,7 @@ enum err owed_ask(struct engine *engine, struct client *client, const struct fra
     const uint64_t objects = everybody_add(engine, batch, agency_id);
     store_commit(engine->store, batch, 0);
     store_wait(engine->store);
-    engine->owed->look_ms = 0;
+    owed_of(engine)->look_ms = 0;
     ledger_act(engine, NULL, client, "history", engine_agency_name(engine, agency_id));
     return server_counts(client, frame->tag, &objects, 1);
 }
@@ -69,7 +69,7 @@ static void row_put(struct telling *telling, const char *name, const char *away,
 }
 
 void owed_status(const struct engine *engine, struct buf *out) {
-    const struct owed *owed = engine->owed;
+    const struct owed *owed = owed_of(engine);
     struct telling telling = {0};
     for (size_t i = 1; i < gossip_agency_count(engine->gossip); i++) {
         const uint8_t *id = gossip_agency(engine->gossip, i)->id;

@@ -38,6 +38,6 @@ enum err owed_keep(struct engine *engine, struct publication *publication) {
     if (!batch) return ERR_MEMORY;
     while (publication->owing.size > 0 && !engine->stopping) notes_take(engine, batch, publication);
     outbox_commit(engine, publication, batch);
-    engine->owed->look_ms = 0;
+    owed_of(engine)->look_ms = 0;
     return OK;
 }

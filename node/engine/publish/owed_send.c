@@ -35,7 +35,7 @@ static bool readers_resolve(struct engine *engine, struct owed_sending *sending)
 
 /* The next agency that is owed something and can be sealed to. */
 static bool session_begin(struct engine *engine) {
-    struct owed *owed = engine->owed;
+    struct owed *owed = owed_of(engine);
     struct owed_sending *sending = &owed->sending;
     uint64_t now_ms = engine_monotonic_ms(engine);
     size_t before = 0;
@@ -59,7 +59,7 @@ static bool session_begin(struct engine *engine) {
 }
 
 static void session_end(struct engine *engine) {
-    struct owed_sending *sending = &engine->owed->sending;
+    struct owed_sending *sending = &owed_of(engine)->sending;
     const char *name = engine_agency_name(engine, sending->agency_id);
     if (sending->refused > 0)
         engine_event(engine, LOG_OUTBOX_DROPPED, LOG_FIELDS(LOG_TEXT("agency", name), LOG_NUMBER("objects", sending->refused)),
@@ -69,23 +69,23 @@ static void session_end(struct engine *engine) {
         log_info("%llu object%s that waited for %s %s sealed to it", (unsigned long long)sending->sent,
                  sending->sent == 1 ? "" : "s", name, sending->sent == 1 ? "is" : "are");
     /* There may be others; but what cannot be read or sealed now is not tried without a pause. */
-    if (sending->rows > 0) engine->owed->look_ms = 0;
+    if (sending->rows > 0) owed_of(engine)->look_ms = 0;
     publisher_drop(engine, &sending->publication);
     sending->sent = sending->refused = sending->rows = sending->number = 0;
     sending->active = sending->open = sending->flushing = false;
 }
 
 void owed_again(struct engine *engine) {
-    struct owed_sending *sending = &engine->owed->sending;
+    struct owed_sending *sending = &owed_of(engine)->sending;
     if (sending->active) session_end(engine);
-    engine->owed->look_ms = 0;
+    owed_of(engine)->look_ms = 0;
 }
 
 /* --- a part of a row --- */
 
 /* The next objects go to these readers, as far as they lack them. */
 static bool part_begin(struct engine *engine, unsigned flags, struct bytes word) {
-    struct owed_sending *sending = &engine->owed->sending;
+    struct owed_sending *sending = &owed_of(engine)->sending;
     struct publication *publication = &sending->publication;
     publisher_drop(engine, publication);
     if (!readers_resolve(engine, sending)) return false;
@@ -97,7 +97,7 @@ static bool part_begin(struct engine *engine, unsigned flags, struct bytes word)
     buf_put(&publication->withheld, word);
     if (publication->agencies.failed || publication->withheld.failed)
         engine_fail(engine, 5, "out of memory for what an agency is owed");
-    sending->last = engine->publisher->count > 0 ? engine->publisher->head : engine->publisher->durable;
+    sending->last = publisher_of(engine)->count > 0 ? publisher_of(engine)->head : publisher_of(engine)->durable;
     sending->taken = 0;
     sending->flushing = false;
     return true;
@@ -131,7 +131,7 @@ static bool row_read(struct owed_sending *sending, struct owed_row *row) {
 
 /* The agency's first row that is not done. False: there is none, or the agency can't be sealed to any more. */
 static bool row_open(struct engine *engine) {
-    struct owed_sending *sending = &engine->owed->sending;
+    struct owed_sending *sending = &owed_of(engine)->sending;
     char prefix[STORE_META_KEY_BYTES_MAX + 1];
     struct owed_row row;
     bool readable = false;
@@ -162,14 +162,14 @@ static void self_add(struct engine *engine, struct audience *audience) {
 }
 
 static bool reader_lacks(struct engine *engine, const uint8_t *node_id) {
-    bool anew = engine->owed->sending.flags & OWED_ANEW;
+    bool anew = owed_of(engine)->sending.flags & OWED_ANEW;
     return memcmp(node_id, engine->node_id, NODE_ID_BYTES) != 0 && !publisher_reads(engine, node_id, anew);
 }
 
 /* The blocks go to those nodes of the agency that lack the object which publisher_same was asked about; mostly the same as before. ERR_NOT_FOUND:
    none does. ERR_BUSY: what goes to others is on its way into a block. */
 static enum err readers_choose(struct engine *engine) {
-    struct owed_sending *sending = &engine->owed->sending;
+    struct owed_sending *sending = &owed_of(engine)->sending;
     struct audience chosen = {0};
     bool same = sending->publication.audience.count > 0;
     size_t count = 0;
@@ -200,7 +200,7 @@ static enum err readers_choose(struct engine *engine) {
 
 static enum err item_send(struct engine *engine, struct bytes encoded) {
     static struct item item;
-    struct owed_sending *sending = &engine->owed->sending;
+    struct owed_sending *sending = &owed_of(engine)->sending;
     struct item_verdict verdict;
     if (item_decode(&item, encoded) != OK || statement_is(item.type) || lifetime_over(&item, engine_wall_ms(engine))) return OK;
     publisher_same(engine, &item);
@@ -216,7 +216,7 @@ static enum err item_send(struct engine *engine, struct bytes encoded) {
 
 /* The own items of a page, from the place on where it stands. */
 static enum err page_send(struct engine *engine, const struct page *page, uint64_t until) {
-    struct owed_sending *sending = &engine->owed->sending;
+    struct owed_sending *sending = &owed_of(engine)->sending;
     uint64_t cursor = page->head.cursor;
     struct bytes encoded;
     buf_clear(&sending->page);
@@ -232,7 +232,7 @@ static enum err page_send(struct engine *engine, const struct page *page, uint64
 
 /* ERR_BUSY: no block can be made now. ERR_LIMIT: enough for this part. ERR_NOT_FOUND: the row is at its end. */
 static enum err row_walk(struct engine *engine) {
-    struct owed_sending *sending = &engine->owed->sending;
+    struct owed_sending *sending = &owed_of(engine)->sending;
     for (size_t pages = 0; pages < PAGES_MAX && !engine->stopping; pages++) {
         const struct span *run = &sending->runs[sending->run];
         struct page page;
@@ -258,7 +258,7 @@ static enum err row_walk(struct engine *engine) {
 /* Who recalls an object finds its copies by its id; not those that were on their way to the disk. */
 static void copies_recall(struct engine *engine, uint64_t from, uint64_t until) {
     static struct item item;
-    struct recalls *recalls = engine->recalls;
+    struct recalls *recalls = recalls_of(engine);
     struct recall_task task = {.active = true, .cause = RECALL_BY_AUTHOR};
     for (uint64_t cursor = from; cursor < until; cursor++) {
         struct page_head head;
@@ -279,8 +279,8 @@ static void copies_recall(struct engine *engine, uint64_t from, uint64_t until) 
 }
 
 static void part_check(struct engine *engine) {
-    struct owed_sending *sending = &engine->owed->sending;
-    if (engine->recalls->returning.count == 0) return;
+    struct owed_sending *sending = &owed_of(engine)->sending;
+    if (recalls_of(engine)->returning.count == 0) return;
     for (uint64_t seq = sending->last + 1; seq <= sending->publication.last_seq; seq++) {
         uint64_t cursor;
         uint32_t items;
@@ -293,7 +293,7 @@ static void part_check(struct engine *engine) {
 
 /* What was taken is on the disk: the row says what is left. */
 static void part_end(struct engine *engine, bool over) {
-    struct owed_sending *sending = &engine->owed->sending;
+    struct owed_sending *sending = &owed_of(engine)->sending;
     struct store_batch *batch = store_batch_new(engine->store);
     struct owed_row row;
     if (!batch) return; /* the next round tries again */
@@ -308,7 +308,7 @@ static void part_end(struct engine *engine, bool over) {
 
 /* True when it can go on at once. */
 static bool go_on(struct engine *engine) {
-    struct owed_sending *sending = &engine->owed->sending;
+    struct owed_sending *sending = &owed_of(engine)->sending;
     if (!sending->open && !row_open(engine)) {
         session_end(engine);
         return false;
@@ -325,7 +325,7 @@ static bool go_on(struct engine *engine) {
         sending->flushing = true;
     }
     if (publisher_flush(engine, &sending->publication) != OK) return false;
-    if (sending->publication.last_seq > engine->publisher->durable) return false;
+    if (sending->publication.last_seq > publisher_of(engine)->durable) return false;
     part_check(engine);
     part_end(engine, sending->run == sending->run_count);
     return true;
@@ -338,13 +338,13 @@ static bool any_waits(const struct owed *owed) {
 }
 
 void owed_pump(struct engine *engine) {
-    struct owed *owed = engine->owed;
+    struct owed *owed = owed_of(engine);
     const char *why;
     if (!any_waits(owed)) return;
     uint64_t due_ms = engine_monotonic_ms(engine) + LOOK_MS;
-    bool ready = publisher_open(engine, &why) && !engine->recalls->writing;
+    bool ready = publisher_open(engine, &why) && !recalls_of(engine)->writing;
     if (ready && (owed->sending.active || session_begin(engine)) && outbox_durable(engine, &owed->sending.publication) &&
         go_on(engine))
         due_ms = 0;
-    if (engine->recalls->due_ms > due_ms) engine->recalls->due_ms = due_ms;
+    if (recalls_of(engine)->due_ms > due_ms) recalls_of(engine)->due_ms = due_ms;
 }

@@ -4,6 +4,7 @@
 
 #include "node/base/frame.h"
 #include "node/engine/ownlog/publisher.h"
+#include "node/engine/runtime/state.h"
 
 struct publishing {
     struct publication publication;
@@ -16,6 +17,7 @@ struct publishing {
     uint32_t answer_count;
     uint64_t frame_accepted, frame_known, frame_refused;
 };
+CLIENT_STATE(publishing);
 
 void publish_left(struct engine *engine, struct client *client);
 /* Ends the client's publication where the facts by which its recipients were chosen have changed: it is to begin again. */

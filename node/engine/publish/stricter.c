@@ -42,13 +42,13 @@ struct look {
 /* --- what is held --- */
 
 static bool held_known(const struct engine *engine) {
-    return engine->held->before <= 1 || (engine->ids.once && engine->ids_at >= engine->ids_end);
+    return heldlabels_of(engine)->before <= 1 || (engine->ids.once && engine->ids_at >= engine->ids_end);
 }
 
 /* Labels above the item's that anything held here has, as far as the user may know. */
 static unsigned labels_above(const struct engine *engine, const struct publication *publication, const struct item *item) {
     unsigned above = publication->user.labels & ~((2u << item->tlp) - 1);
-    return held_known(engine) ? above & engine->held->labels : above;
+    return held_known(engine) ? above & heldlabels_of(engine)->labels : above;
 }
 
 /* Does the object count? Not one that a later version replaced, nor a catalogue's, nor the item itself under the label that its author, this
@@ -82,7 +82,7 @@ static bool value_held(const struct look *look, struct observable value, struct 
     uint8_t room[ITEM_VALUE_BYTES_MAX];
     const struct observable same = sought_same(value, room);
     if (!strictest_tells(value)) return false;
-    if (held_known(look->engine) && (heldlabels_of(look->engine->held, value) & look->above) == 0) return false;
+    if (held_known(look->engine) && (heldlabels_lookup(heldlabels_of(look->engine), value) & look->above) == 0) return false;
     return value_found(look, value, out) || (!bytes_equal(same.value, value.value) && value_found(look, same, out));
 }
 
@@ -152,7 +152,7 @@ static const char *valueid_judge(const struct look *look, struct bytes id, bool 
     *busy = err == ERR_BUSY;
     if (err == ERR_BUSY || err == ERR_NOT_FOUND) return NULL;
     if (err == OK && object_view_at(look->engine, &view, cursor) != OK) {
-        valueids_again(look->engine->valueids);
+        valueids_again(valueids_of(look->engine));
         *busy = true;
         return NULL;
     }

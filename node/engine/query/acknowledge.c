@@ -7,7 +7,7 @@
 
 /* A position that the withdrawal list does not reach any more, of another store, or of wider terms: its consumer began anew, and says where. */
 static bool lost(const struct engine *engine, const struct subscription *subscription) {
-    const struct tombstones *gone = engine->tombstones;
+    const struct tombstones *gone = tombstones_of(engine);
     bool other = subscription->at.cursor > last_cursor(engine) || subscription->at.gone > gone->last;
     enum policy_exit exit = subscription->taken_exit ? subscription->taken_exit : subscription->exit;
     if (other || subscription->high == 0) return other;
@@ -48,7 +48,7 @@ enum err acknowledge_ask(struct engine *engine, struct client *client, const str
     struct subscription *subscription = subscription_find(engine, taken->subscription);
     if (!subscription || !principal_takes(engine, client, taken->subscription, subscription->exit))
         return server_refuse(client, ERR_NOT_FOUND, "no subscription has this name: `comity subscription list` shows them");
-    if (taken->at.cursor > last_cursor(engine) || taken->at.gone > engine->tombstones->last)
+    if (taken->at.cursor > last_cursor(engine) || taken->at.gone > tombstones_of(engine)->last)
         return server_refuse(client, ERR_RANGE, "this position is ahead of all that was ever told");
     struct store_batch *batch = store_batch_new(engine->store);
     if (!batch) {
@@ -56,13 +56,13 @@ enum err acknowledge_ask(struct engine *engine, struct client *client, const str
         return OK;
     }
     acknowledge_move(engine, subscription, taken->at);
-    count(engine->subscriptions, subscription, &client->fetch->tally, taken->delivered);
+    count(subscriptions_of(engine), subscription, &fetch_client_of(client)->tally, taken->delivered);
     subscription->taken_ms = engine_wall_ms(engine);
     subscription_put(batch, subscription);
     subscription_claimed(engine, subscription);
     server_later(client, frame->tag, NULL);
-    client->fetch->taken_ticket = FETCH_TICKET | ++engine->subscriptions->tickets;
-    store_commit(engine->store, batch, client->fetch->taken_ticket);
+    fetch_client_of(client)->taken_ticket = FETCH_TICKET | ++subscriptions_of(engine)->tickets;
+    store_commit(engine->store, batch, fetch_client_of(client)->taken_ticket);
     return OK;
 }
 
@@ -70,8 +70,8 @@ void acknowledge_stored(struct engine *engine, uint64_t ticket) {
     if ((ticket & FETCH_TICKET) == 0) return;
     for (size_t i = 0; i < CONTROL_CLIENTS_MAX; i++) {
         struct client *client = &engine->clients[i];
-        if (!client->used || client->fetch->taken_ticket != ticket) continue;
-        client->fetch->taken_ticket = 0;
+        if (!client->used || fetch_client_of(client)->taken_ticket != ticket) continue;
+        fetch_client_of(client)->taken_ticket = 0;
         server_counts(client, client->tag, NULL, 0);
     }
 }

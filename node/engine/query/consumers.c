@@ -131,8 +131,8 @@ static enum err row_set(struct consumers *all, struct store_batch *batch, const 
 }
 
 enum err consumers_fence(struct engine *engine, struct store_batch *batch, const struct consumer_stand *stands, size_t count) {
-    struct consumers *all = engine->consumers;
-    uint64_t fence = tombstones_number(engine->tombstones);
+    struct consumers *all = consumers_of(engine);
+    uint64_t fence = tombstones_number(tombstones_of(engine));
     enum err err = OK;
     for (size_t i = 0; err == OK && i < count; i++) {
         const struct consumer_row row = {stands[i], fence};
@@ -157,9 +157,9 @@ static enum err one_load(void *context, const char *key, struct bytes value) {
     return OK;
 }
 
-enum err consumers_load(struct engine *engine) { return meta_load(engine->store, PREFIX, one_load, engine->consumers); }
+enum err consumers_load(struct engine *engine) { return meta_load(engine->store, PREFIX, one_load, consumers_of(engine)); }
 
 void consumers_free(struct engine *engine) {
-    free(engine->consumers->rows);
-    *engine->consumers = (struct consumers){0};
+    free(consumers_of(engine)->rows);
+    *consumers_of(engine) = (struct consumers){0};
 }

@@ -18,6 +18,7 @@
 
 #include "node/store/store.h"
 #include "node/control/fetch_wire.h"
+#include "node/engine/runtime/state.h"
 
 #define CONSUMERS_MAX        65536
 #define CONSUMERS_HASH_BYTES 16
@@ -40,6 +41,7 @@ struct consumers {
     struct consumer_row *rows; /* by key */
     size_t count, capacity;
 };
+MODULE_STATE(consumers);
 
 /* Pure. Of who asks; false: nobody in particular (the node's own user), who has no terms of its own. */
 bool consumer_of(struct consumer_stand *out, const struct fetch_question *question);

@@ -100,7 +100,7 @@ enum err disclosed_ask(struct engine *engine, struct client *client, const struc
     enum err err = disclosing.next <= until ? store_disclosures(engine->store, disclosing.next, until, row_tell, &disclosing) : OK;
     if (ask->from <= 1 || disclosing.shown > 0) {
         ledger_access(engine, client, "ledger objects");
-        client->ledger->look.shown += disclosing.shown;
+        ledger_client_of(client)->look.shown += disclosing.shown;
     }
     if (err == OK) return server_counts(client, frame->tag, (uint64_t[]){disclosing.next <= last ? disclosing.next : 0, last}, 2);
     return server_refuse(client, err, "the ledger cannot be read: %s", err_text(err));

@@ -26,7 +26,7 @@
 /* --- answers --- */
 
 void fetch_end(struct client *client) {
-    struct fetch_state *take = &client->fetch->take;
+    struct fetch_state *take = &fetch_client_of(client)->take;
     selection_free(&take->selection);
     buf_free(&take->out), buf_free(&take->copy);
     *take = (struct fetch_state){0};
@@ -34,14 +34,14 @@ void fetch_end(struct client *client) {
 
 /* The ledger tells of who takes by sessions, of which one begins with the first thing shown: who waits for news asks every moment. */
 static void look(struct engine *engine, struct client *client) {
-    struct fetch_state *take = &client->fetch->take;
+    struct fetch_state *take = &fetch_client_of(client)->take;
     if (take->count > 0 && take->told == 0) ledger_session_look(engine, client, take->exit, take->who);
     if (take->count > take->told) ledger_session_shown(engine, client, take->exit, take->who, take->count - take->told);
     take->told = take->count;
 }
 
 static void out_send(struct engine *engine, struct client *client) {
-    struct fetch_state *take = &client->fetch->take;
+    struct fetch_state *take = &fetch_client_of(client)->take;
     look(engine, client);
     if (take->out.size > 0) server_answer(client, FRAME_ANSWER_PAGE, client->tag, bytes_of_buf(&take->out));
     buf_clear(&take->out);
@@ -49,8 +49,8 @@ static void out_send(struct engine *engine, struct client *client) {
 
 /* What one connection took of a subscription counts together, until it says how far it came. */
 static void tally_add(struct client *client) {
-    const struct fetch_state *take = &client->fetch->take;
-    struct fetch_tally *tally = &client->fetch->tally;
+    const struct fetch_state *take = &fetch_client_of(client)->take;
+    struct fetch_tally *tally = &fetch_client_of(client)->tally;
     if (tally->number != take->number) *tally = (struct fetch_tally){.number = take->number};
     tally->looked += take->looked;
     tally->matched += take->matched;
@@ -58,7 +58,7 @@ static void tally_add(struct client *client) {
 }
 
 static void done(struct engine *engine, struct client *client) {
-    struct fetch_state *take = &client->fetch->take;
+    struct fetch_state *take = &fetch_client_of(client)->take;
     const uint64_t counts[] = {take->count, take->looked, take->matched, take->refused, take->began};
     const struct fetch_end end = {
         .count = take->count, .at = take->at, .more = take->more, .terms = take->terms, .until_ms = take->until_ms};
@@ -73,7 +73,7 @@ static void done(struct engine *engine, struct client *client) {
 
 /* The consumer's position is none of this list and these pages: it has to begin anew. */
 static void reset(struct engine *engine, struct client *client) {
-    const struct fetch_end end = {.at.gone = engine->tombstones->last, .more = true, .reset = true};
+    const struct fetch_end end = {.at.gone = tombstones_of(engine)->last, .more = true, .reset = true};
     engine->counters.consumers_reset++;
     server_record(client, FRAME_ANSWER_DONE, client->tag, fetch_end_schema(), &end);
     fetch_end(client);
@@ -81,7 +81,7 @@ static void reset(struct engine *engine, struct client *client) {
 
 /* All but the author's name, which is the engine's. */
 static void record_put(struct engine *engine, struct client *client, const uint8_t *author_id, struct page_record record) {
-    struct fetch_state *take = &client->fetch->take;
+    struct fetch_state *take = &fetch_client_of(client)->take;
     record.author = bytes_of_text(engine_agency_name(engine, author_id));
     if (take->out.size > 0 && take->out.size + page_record_bytes(&record) > FRAME_BYTES) out_send(engine, client);
     page_record_write(&take->out, &record);
@@ -117,7 +117,7 @@ static void tombstone_put(struct engine *engine, struct client *client, const st
                    (struct page_record){.cursor = row->cursor,
                                         .added_us = row->number,
                                         .tlp = row->tlp,
-                                        .versions = CONTROL_VERSION_GONE | held | asserted_of(&client->fetch->take, row),
+                                        .versions = CONTROL_VERSION_GONE | held | asserted_of(&fetch_client_of(client)->take, row),
                                         .encoded = bytes_of_buf(&encoded)});
     buf_free(&text);
     buf_free(&encoded);
@@ -132,7 +132,7 @@ struct tombstone_walk {
 
 static bool on_gone(void *context, const struct tombstone_row *row) {
     struct tombstone_walk *walk = context;
-    struct fetch_state *take = &walk->client->fetch->take;
+    struct fetch_state *take = &fetch_client_of(walk->client)->take;
     if (take->looked >= walk->turn || full(take)) {
         walk->stopped = true;
         return false;
@@ -169,7 +169,7 @@ static void newer_tell(struct engine *engine, struct client *client, const struc
                        const struct object_view *newest) {
     static struct object_view other;
     uint64_t cursors[HITS_MAX];
-    struct fetch_state *take = &client->fetch->take;
+    struct fetch_state *take = &fetch_client_of(client)->take;
     struct tombstone_row row = {.time_ms = newest->item.modified_ms, .cause = TOMBSTONE_NEWER, .tlp = newest->item.tlp};
     memcpy(row.author, newest->author, AGENCY_ID_BYTES);
     memcpy(row.id, newest->item.id.data, newest->item.id.size);
@@ -195,7 +195,7 @@ static bool item_later(struct engine *engine, const struct object_view *view, bo
 }
 
 static void object_put(struct engine *engine, struct client *client, const struct object_view *view) {
-    struct fetch_state *take = &client->fetch->take;
+    struct fetch_state *take = &fetch_client_of(client)->take;
     if (take->test || take->as_objects) {
         if (take->count >= take->limit) return;
         take->count++, take->bytes += view->encoded.size;
@@ -217,7 +217,7 @@ static void object_put(struct engine *engine, struct client *client, const struc
 static bool item_take(struct engine *engine, struct client *client, const struct policy_facts *facts, const struct page_head *head,
                       uint64_t cursor, struct bytes encoded) {
     static struct object_view view;
-    struct fetch_state *take = &client->fetch->take;
+    struct fetch_state *take = &fetch_client_of(client)->take;
     const char *why;
     bool single;
     if (!take->test && full(take)) return false;
@@ -246,7 +246,7 @@ static bool item_take(struct engine *engine, struct client *client, const struct
 /* The items of the page behind the position. The page was copied: looks at other versions move it out of the cache. */
 static bool page_take(struct engine *engine, struct client *client, const struct policy_facts *facts,
                       const struct page_head *head) {
-    struct fetch_state *take = &client->fetch->take;
+    struct fetch_state *take = &fetch_client_of(client)->take;
     struct cursor walk = cursor_of(bytes_of_buf(&take->copy));
     struct bytes encoded;
     for (uint64_t cursor = head->cursor; block_frame_next(&walk, &encoded); cursor++) {
@@ -283,11 +283,11 @@ static struct subscription *through(struct engine *engine, const struct fetch_st
 
 /* Are the terms under which it is asked those that are on disk, with their fence in take->fence? Else a fence goes up for them first. */
 static bool terms_stand(struct engine *engine, struct fetch_state *take) {
-    if (consumers_agree(engine->consumers, take->stands, take->stand_count, &take->fence))
-        return take->fence <= engine->tombstones->last;
-    if (engine->recalls->writing) return false;
+    if (consumers_agree(consumers_of(engine), take->stands, take->stand_count, &take->fence))
+        return take->fence <= tombstones_of(engine)->last;
+    if (recalls_of(engine)->writing) return false;
     bool own = take->stand_count > (take->name[0] ? 1 : 0);
-    const struct consumer_row *row = own ? consumers_find(engine->consumers, &take->stands[0]) : NULL;
+    const struct consumer_row *row = own ? consumers_find(consumers_of(engine), &take->stands[0]) : NULL;
     if (row && memcmp(row->stand.terms, take->stands[0].terms, CONSUMERS_HASH_BYTES) != 0)
         log_event(LOG_CONSUMER_ANEW, LOG_FIELDS(LOG_TEXT("consumer", take->who)),
                   "what %s may have has changed: it is told to forget what it was told of, and gets what it may have", take->who);
@@ -303,7 +303,7 @@ static bool terms_stand(struct engine *engine, struct fetch_state *take) {
 /* Does the position belong to these pages and this list, and to the terms of now? One that the node keeps may be behind what its consumer was
    given by a node that was lost, also at the start. */
 static bool reaches(const struct engine *engine, const struct fetch_state *take) {
-    const struct tombstones *gone = engine->tombstones;
+    const struct tombstones *gone = tombstones_of(engine);
     if (take->at.cursor > last_cursor(engine) || take->at.gone > gone->last) return false;
     if (take->stored && !tombstones_same_life(gone, take->at.gone)) return false;
     return (take->seen == 0 && !take->holds) ||
@@ -325,18 +325,18 @@ static void place_keep(struct engine *engine, const struct subscription *subscri
 /* Where it is taken from. Nobody was ever given anything from a place that is new; of one that came from a backup nobody knows. */
 static void place_find(struct engine *engine, struct fetch_state *take, struct subscription *subscription) {
     bool fresh =
-        take->fresh || (take->stored && !subscription->told && tombstones_same_life(engine->tombstones, subscription->at.gone));
+        take->fresh || (take->stored && !subscription->told && tombstones_same_life(tombstones_of(engine), subscription->at.gone));
     if (take->stored) {
         take->holds = subscription->told; /* perhaps what it did not say that it has */
         subscription->rewound = false, subscription->taken_exit = take->exit;
-        if (fresh) subscription->at.gone = engine->tombstones->last;
+        if (fresh) subscription->at.gone = tombstones_of(engine)->last;
         subscription->told = true;
         if (fresh) place_keep(engine, subscription);
         take->at = subscription->at;
     }
     take->seen = take->at.cursor;
     if (take->stored && subscription->high > take->seen) take->seen = subscription->high;
-    if (fresh) take->at.gone = engine->tombstones->last;
+    if (fresh) take->at.gone = tombstones_of(engine)->last;
 }
 
 static void keep_begin(struct engine *engine, struct fetch_state *take, const struct subscription *subscription) {
@@ -348,7 +348,7 @@ static void keep_begin(struct engine *engine, struct fetch_state *take, const st
 
 /* The terms stand: from where, or is it to begin anew? False: it was answered. */
 static bool place_take(struct engine *engine, struct client *client) {
-    struct fetch_state *take = &client->fetch->take;
+    struct fetch_state *take = &fetch_client_of(client)->take;
     struct subscription *subscription = through(engine, take);
     take->placed = true;
     if (take->name[0] && !subscription) {
@@ -359,7 +359,7 @@ static bool place_take(struct engine *engine, struct client *client) {
     uint64_t asked = take->at.gone;
     if (take->keeps) keep_begin(engine, take, subscription);
     place_find(engine, take, subscription);
-    take->tombstone_last = engine->tombstones->last;
+    take->tombstone_last = tombstones_of(engine)->last;
     if (!reaches(engine, take)) {
         /* Who was told so, and comes again without a position of its own, goes on from the start, also after a restart. */
         if (subscription && subscription->at.cursor > 0 && (take->stored || subscription->at.gone < take->fence)) {
@@ -371,7 +371,7 @@ static bool place_take(struct engine *engine, struct client *client) {
     }
     if (take->seen == 0) take->at.gone = take->tombstone_last; /* it has seen nothing that could be gone */
     take->began = take->at.cursor;
-    if (take->stored) client->fetch->tally = (struct fetch_tally){0};
+    if (take->stored) fetch_client_of(client)->tally = (struct fetch_tally){0};
     /* It is told where it begins before it is told of anything: what it is told of, it keeps with its position. */
     if (!take->holds && take->at.gone != asked) {
         take->more = true;
@@ -385,7 +385,7 @@ static bool place_take(struct engine *engine, struct client *client) {
 /* --- turns --- */
 
 static void tombstone_go_on(struct engine *engine, struct client *client, uint64_t turn) {
-    struct fetch_state *take = &client->fetch->take;
+    struct fetch_state *take = &fetch_client_of(client)->take;
     struct tombstone_walk walk = {.engine = engine, .client = client, .turn = turn, .now_ms = engine_wall_ms(engine)};
     take->err = tombstones_each(engine, take->at.gone, on_gone, &walk);
     /* Rows that are missing, as after a tidying up, are passed over. */
@@ -396,7 +396,7 @@ static void tombstone_go_on(struct engine *engine, struct client *client, uint64
 
 void fetch_pump(struct engine *engine, struct client *client) {
     static struct policy_facts facts; /* of the exit: the same for all objects of a turn */
-    struct fetch_state *take = &client->fetch->take;
+    struct fetch_state *take = &fetch_client_of(client)->take;
     uint64_t turn = take->looked + TURN_ITEMS;
     bool more = true;
     if (channel_backlog(&client->channel) >= TURNS_BACKLOG_BYTES) return;
@@ -424,7 +424,7 @@ void fetch_pump(struct engine *engine, struct client *client) {
 
 static enum err begin(struct engine *engine, struct client *client, const struct fetch_question *question,
                       struct subscription *subscription) {
-    struct fetch_state *take = &client->fetch->take;
+    struct fetch_state *take = &fetch_client_of(client)->take;
     take->selection.labels &= question->labels;
     take->as_objects = question->as_objects;
     take->scope = question->scope;
@@ -469,7 +469,7 @@ static bool narrow(const struct engine *engine, const struct client *client, str
 
 enum err fetch_ask(struct engine *engine, struct client *client, const struct frame *frame) {
     struct fetch_question question;
-    struct fetch_state *take = &client->fetch->take;
+    struct fetch_state *take = &fetch_client_of(client)->take;
     struct subscription *subscription = NULL;
     fetch_end(client);
     server_later(client, frame->tag, NULL);
@@ -490,7 +490,7 @@ enum err fetch_ask(struct engine *engine, struct client *client, const struct fr
 
 enum err fetch_test(struct engine *engine, struct client *client, uint64_t tag, const struct subscription *subscription,
                     struct bytes text, uint64_t limit) {
-    struct fetch_state *take = &client->fetch->take;
+    struct fetch_state *take = &fetch_client_of(client)->take;
     uint64_t last = last_cursor(engine);
     *take = (struct fetch_state){.test = true, .limit = limit, .exit = POLICY_LOCAL, .scope.any = true};
     server_later(client, tag, NULL);

@@ -8,6 +8,7 @@
 #include "node/engine/query/consumers.h"
 #include "node/engine/query/selection.h"
 #include "node/access/tokens.h"
+#include "node/engine/runtime/state.h"
 
 #define FETCH_TICKET        (1ull << 60) /* of commits that move a position; no other ticket has this bit alone */
 #define FETCH_LIMIT_DEFAULT 1000
@@ -56,6 +57,7 @@ struct fetch_client {
     struct fetch_tally tally;
     uint64_t taken_ticket; /* its position is on the way to the disk; 0: none is */
 };
+CLIENT_STATE(fetch_client);
 
 /* ["test", ...] of FRAME_ASK_SUBSCRIPTION: the newest objects that the filter would take, as a feed has them. */
 enum err fetch_test(struct engine *engine, struct client *client, uint64_t tag, const struct subscription *subscription,

@@ -45,8 +45,8 @@ static bool decided_there(const struct engine *engine, const struct quarantine_e
 
 /* The first entry that another node decided about otherwise; 0: there is none. */
 static uint32_t entry_due(const struct engine *engine, enum quarantine_decision *decision) {
-    for (size_t i = 0; i < engine->quarantine->count; i++) {
-        const struct quarantine_source *source = engine->quarantine->sources[i];
+    for (size_t i = 0; i < quarantine_of(engine)->count; i++) {
+        const struct quarantine_source *source = quarantine_of(engine)->sources[i];
         for (size_t j = 0; j < source->count; j++)
             if (decided_there(engine, &source->entries[j], decision)) return source->entries[j].number;
     }
@@ -56,7 +56,7 @@ static uint32_t entry_due(const struct engine *engine, enum quarantine_decision 
 void held_share(struct engine *engine) {
     static struct quarantine_entry entry;
     enum quarantine_decision decision;
-    engine->quarantine->decided = decided_here;
+    quarantine_of(engine)->decided = decided_here;
     for (uint32_t number; (number = entry_due(engine, &decision)) != 0;)
         if (quarantine_decide(engine, NULL, number, decision, &entry) != OK) return;
 }

@@ -102,7 +102,7 @@ enum err people_ask_value(struct engine *engine, struct client *client, const st
     if (err != OK) return err;
     ledger_access(engine, client, "search");
     values_look(&looking, values, count);
-    client->ledger->look.shown += looking.shown;
+    ledger_client_of(client)->look.shown += looking.shown;
     if (store_find_result(engine->store) != OK)
         return server_refuse(client, ERR_CORRUPT, "the index cannot be read: stop the node and run `comity rebuild`");
     return server_counts(client, frame->tag, &looking.found, 1);

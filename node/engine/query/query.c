@@ -134,7 +134,7 @@ enum err query_search(struct engine *engine, struct client *client, const struct
                 answered[answered_count++] = cursors[j];
         }
     }
-    client->ledger->look.shown += answered_count;
+    ledger_client_of(client)->look.shown += answered_count;
     return ledger_asked_done(engine, client, frame->tag, &answered_count, 1);
 }
 
@@ -151,7 +151,7 @@ enum err query_get(struct engine *engine, struct client *client, const struct fr
     size_t hits = store_find_id(engine->store, ask->id, cursors, QUERY_HITS_MAX);
     for (size_t i = 0; i < hits; i++)
         count += hit_answer(engine, client, frame->tag, cursors[i], NULL, ask->id, ask->author.data ? from : NULL, &newest);
-    client->ledger->look.shown += count;
+    ledger_client_of(client)->look.shown += count;
     return ledger_asked_done(engine, client, frame->tag, &count, 1);
 }
 
@@ -161,17 +161,17 @@ enum err query_get(struct engine *engine, struct client *client, const struct fr
 /* A row: "feed", or the exit that it goes to; and how many objects were shown so far. */
 static void feed_look(struct engine *engine, struct client *client, const char *how) {
     char command[LEDGER_COMMAND_MAX];
-    const struct feed_state *feed = &client->query->feed;
+    const struct feed_state *feed = &query_client_of(client)->feed;
     snprintf(command, sizeof command, "%s%s", feed->exit == POLICY_LOCAL ? "feed" : policy_exit_name(feed->exit), how);
     ledger_access(engine, client, command);
-    client->ledger->look.shown += feed->count;
+    ledger_client_of(client)->look.shown += feed->count;
     ledger_access_end(engine, client);
 }
 
 void query_feed_end(struct engine *engine, struct client *client) {
-    if (!client->query->feed.active) return;
-    client->query->feed.active = false;
-    selection_free(&client->query->feed.selection);
+    if (!query_client_of(client)->feed.active) return;
+    query_client_of(client)->feed.active = false;
+    selection_free(&query_client_of(client)->feed.selection);
     feed_look(engine, client, " ended");
 }
 
@@ -183,7 +183,7 @@ static bool is_kind_of_value(struct bytes type) {
 }
 
 enum err query_feed(struct engine *engine, struct client *client, const struct frame *frame) {
-    struct feed_state *feed = &client->query->feed;
+    struct feed_state *feed = &query_client_of(client)->feed;
     const struct ask_feed *ask = frame->record;
     query_feed_end(engine, client);       /* one before it that was not read to its end */
     if (ask->after > last_cursor(engine)) /* it would pass over what comes next */
@@ -232,7 +232,7 @@ static bool feed_takes(struct engine *engine, struct feed_state *feed, const str
 
 static bool feed_page(struct engine *engine, struct client *client, const struct policy_facts *facts, const struct page *page) {
     static struct object_view view;
-    struct feed_state *feed = &client->query->feed;
+    struct feed_state *feed = &query_client_of(client)->feed;
     const char *why;
     /* A look at other versions may move the page out of the cache. */
     buf_clear(&engine->scratch_page);
@@ -263,7 +263,7 @@ static bool feed_waits(struct engine *engine, const struct feed_state *feed) {
 }
 
 void query_feed_pump(struct engine *engine, struct client *client) {
-    struct feed_state *feed = &client->query->feed;
+    struct feed_state *feed = &query_client_of(client)->feed;
     static struct policy_facts facts;
     struct page page;
     bool more = true;

@@ -7,6 +7,7 @@
 #include "node/engine/blocking/neverblock.h"
 #include "node/engine/objects/object.h"
 #include "node/engine/query/selection.h"
+#include "node/engine/runtime/state.h"
 
 struct client;
 struct engine;
@@ -55,6 +56,7 @@ struct query_client {
     struct feed_state feed;
     struct page_state page;
 };
+CLIENT_STATE(query_client);
 
 /* The body of FRAME_ANSWER_OBJECT. `counted`: with what others said of it, which takes longer. */
 void query_object_body(struct engine *engine, struct buf *body, const struct object_view *view, bool counted);

@@ -18,8 +18,8 @@ enum err query_groups(struct engine *engine, struct client *client, const struct
     struct buf body = {0}, rows = {0};
     const struct principal *principal = &client->principal;
     uint32_t count = 0;
-    for (size_t i = 0; i < engine->groups->count; i++) {
-        const struct group_known *known = engine->groups->list[i];
+    for (size_t i = 0; i < groups_of(engine)->count; i++) {
+        const struct group_known *known = groups_of(engine)->list[i];
         bool member = group_standing(engine, known, engine->agency_id) == ROSTER_MEMBER;
         if (!member || group_phase(known, engine_wall_ms(engine)) == ROSTER_OVER) continue;
         if (!scope_takes(&principal->scope, bytes_of(known->id, HASH_BYTES))) continue;

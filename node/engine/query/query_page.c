@@ -52,25 +52,27 @@ static void record_put(struct engine *engine, struct page_state *page, uint64_t 
 
 /* At once, if it may be shown: whoever asked reads the first objects while the next ones are looked for. */
 static void out_send(struct engine *engine, struct client *client) {
-    struct page_state *page = &client->query->page;
+    struct page_state *page = &query_client_of(client)->page;
     if (page->out.size > 0) server_answer(client, FRAME_ANSWER_PAGE, client->tag, bytes_of_buf(&page->out));
     buf_clear(&page->out);
     if (!ledger_access_holds(engine, client) && channel_flush(&client->channel) != OK) client->closing = true;
 }
 
 void query_page_end(struct client *client) {
-    free(client->query->page.hits);
-    buf_free(&client->query->page.out);
-    buf_free(&client->query->page.copy);
-    client->query->page = (struct page_state){0};
+    free(query_client_of(client)->page.hits);
+    buf_free(&query_client_of(client)->page.out);
+    buf_free(&query_client_of(client)->page.copy);
+    query_client_of(client)->page = (struct page_state){0};
 }
 
 static void page_done(struct engine *engine, struct client *client, bool more) {
-    const struct told_page_end end = {client->query->page.count, client->query->page.after, more};
-    if (client->query->page.shown_key)
-        shown_note(engine, client->query->page.shown_key, client->query->page.began, client->query->page.after);
-    if (client->query->page.versions != CONTROL_VERSION_GONE)
-        ledger_session_shown(engine, client, client->query->page.exit, client->query->page.who, client->query->page.count);
+    const struct told_page_end end = {query_client_of(client)->page.count, query_client_of(client)->page.after, more};
+    if (query_client_of(client)->page.shown_key)
+        shown_note(engine, query_client_of(client)->page.shown_key, query_client_of(client)->page.began,
+                   query_client_of(client)->page.after);
+    if (query_client_of(client)->page.versions != CONTROL_VERSION_GONE)
+        ledger_session_shown(engine, client, query_client_of(client)->page.exit, query_client_of(client)->page.who,
+                             query_client_of(client)->page.count);
     out_send(engine, client);
     server_record(client, FRAME_ANSWER_DONE, client->tag, told_page_end_schema(), &end);
     query_page_end(client);
@@ -79,7 +81,7 @@ static void page_done(struct engine *engine, struct client *client, bool more) {
 /* Answers one item, or passes it over. False: it does not fit any more, so that there is more. */
 static bool item_take(struct engine *engine, struct client *client, const struct policy_facts *facts, uint64_t cursor,
                       const struct page_head *head, const struct item *item, struct bytes encoded) {
-    struct page_state *page = &client->query->page;
+    struct page_state *page = &query_client_of(client)->page;
     unsigned versions = 0;
     if (((page->labels >> item->tlp) & 1) == 0 || !types_take(page, item->type) || !ids_take(page, item->id)) return true;
     if (owed_is_copy(engine, cursor)) return true;
@@ -101,7 +103,7 @@ static bool item_take(struct engine *engine, struct client *client, const struct
 /* A page from the store; its items behind `after`. False: there is more than fits. */
 static bool page_take(struct engine *engine, struct client *client, const struct policy_facts *facts, const struct page *stored) {
     static struct item item;
-    struct page_state *page = &client->query->page;
+    struct page_state *page = &query_client_of(client)->page;
     struct page_head head = stored->head;
     bool retracted = revocation_hides(engine, head.node_id, head.seq);
     struct cursor walk = cursor_of(bytes_of_buf(&page->copy));
@@ -154,16 +156,16 @@ static void tombstone_put(struct engine *engine, struct client *client, const st
                                        .versions = CONTROL_VERSION_GONE,
                                        .author = bytes_of_text(engine_agency_name(engine, row->author)),
                                        .encoded = bytes_of_buf(&encoded)};
-    if (client->query->page.out.size + page_record_bytes(&record) > FRAME_BYTES) out_send(engine, client);
-    page_record_write(&client->query->page.out, &record);
-    client->query->page.count++;
+    if (query_client_of(client)->page.out.size + page_record_bytes(&record) > FRAME_BYTES) out_send(engine, client);
+    page_record_write(&query_client_of(client)->page.out, &record);
+    query_client_of(client)->page.count++;
     buf_free(&text);
     buf_free(&encoded);
 }
 
 static bool on_tombstone(void *context, const struct tombstone_row *row) {
     struct tombstone_walk *walk = context;
-    struct page_state *page = &walk->client->query->page;
+    struct page_state *page = &query_client_of(walk->client)->page;
     walk->full = page->count == page->limit || page->looked == walk->turn;
     if (walk->full) return false;
     bool shown = ((page->labels >> row->tlp) & 1) != 0 && ((row->exits >> page->exit) & 1) != 0;
@@ -176,7 +178,7 @@ static bool on_tombstone(void *context, const struct tombstone_row *row) {
 
 /* A turn of the withdrawals behind number `after`. */
 static void tombstones_pump(struct engine *engine, struct client *client) {
-    struct page_state *page = &client->query->page;
+    struct page_state *page = &query_client_of(client)->page;
     struct tombstone_walk walk = {.engine = engine, .client = client, .turn = page->looked + TURN_ITEMS};
     enum err err = tombstones_each(engine, page->after, on_tombstone, &walk);
     if (err != OK) {
@@ -215,11 +217,11 @@ static uint64_t next_cursor(struct page_state *page) {
 /* With ids, only the items that have them. */
 static bool hit_take(struct engine *engine, struct client *client, const struct policy_facts *facts, uint64_t cursor) {
     static struct item item;
-    struct buf *copy = &client->query->page.copy;
+    struct buf *copy = &query_client_of(client)->page.copy;
     struct page_head head;
     struct bytes encoded;
     bool fits = true;
-    client->query->page.looked++;
+    query_client_of(client)->page.looked++;
     if (store_item(engine->store, cursor, &head, &item, &encoded) == OK && !revocation_hides(engine, head.node_id, head.seq)) {
         buf_clear(copy);
         buf_put(copy, encoded);
@@ -227,14 +229,14 @@ static bool hit_take(struct engine *engine, struct client *client, const struct 
         if (!copy->failed && item_decode(&item, encoded) == OK)
             fits = item_take(engine, client, facts, cursor, &head, &item, encoded);
     }
-    if (fits) client->query->page.after = cursor;
+    if (fits) query_client_of(client)->page.after = cursor;
     return fits;
 }
 
 /* A turn of it: others come in between. */
 void query_page_pump(struct engine *engine, struct client *client) {
     static struct policy_facts facts; /* of the exit: the same for all objects of a turn */
-    struct page_state *page = &client->query->page;
+    struct page_state *page = &query_client_of(client)->page;
     uint64_t turn = page->looked + TURN_ITEMS;
     bool fits = true;
     enum err err = OK;
@@ -332,7 +334,7 @@ static uint64_t shown_key(const struct page_state *page) {
 }
 
 enum err query_page(struct engine *engine, struct client *client, const struct frame *frame) {
-    struct page_state *page = &client->query->page;
+    struct page_state *page = &query_client_of(client)->page;
     const struct ask_page *ask = frame->record;
     const uint64_t after_us = ask->after_us;
     uint64_t cursor = 0;

@@ -69,7 +69,7 @@ static void commit(struct engine *engine, struct store_batch *batch, enum err er
 static bool former_heed(struct engine *engine, struct subscription *made) {
     struct consumer_stand stand;
     consumer_of_subscription(&stand, made);
-    if (!consumers_find(engine->consumers, &stand)) return false;
+    if (!consumers_find(consumers_of(engine), &stand)) return false;
     made->told = true;
     made->high = last_cursor(engine);
     return true;
@@ -80,7 +80,7 @@ static bool former_heed(struct engine *engine, struct subscription *made) {
 static void made_keep(struct engine *engine, struct store_batch *batch, const struct subscription *made, bool former) {
     struct consumer_stand stand;
     enum err err = subscription_put_all(batch, made);
-    former = former && !engine->recalls->writing;
+    former = former && !recalls_of(engine)->writing;
     consumer_of_subscription(&stand, made);
     if (err == OK && former) err = consumers_fence(engine, batch, &stand, 1);
     if (err == OK && former)
@@ -116,7 +116,7 @@ enum err subscription_ask_add(struct engine *engine, struct client *client, cons
     if (batch) {
         made->tlp_max = ask->tlp_max, made->exit = ask->exit;
         made->created_ms = engine_wall_ms(engine);
-        made->at = (struct fetch_position){ask->from_start ? 0 : last_cursor(engine), engine->tombstones->last};
+        made->at = (struct fetch_position){ask->from_start ? 0 : last_cursor(engine), tombstones_of(engine)->last};
         made->high = made->at.cursor;
         err = subscription_insert(engine, &made);
     }
@@ -138,9 +138,9 @@ enum err subscription_ask_list(struct engine *engine, struct client *client, con
     const struct ask_subscription_list *ask = frame->record;
     struct document_rows rows = {0};
     size_t at = ask->after.size > 0 ? subscriptions_behind(engine, ask->after) : 0;
-    for (; at < engine->subscriptions->count && rows.values.size < LIST_BYTES_MAX; at++, rows.count++)
-        row_put(engine, &rows.values, engine->subscriptions->list[at]);
-    reply(client, frame, KEY("more", (bool)(at < engine->subscriptions->count)), KEY("subscriptions", &rows));
+    for (; at < subscriptions_of(engine)->count && rows.values.size < LIST_BYTES_MAX; at++, rows.count++)
+        row_put(engine, &rows.values, subscriptions_of(engine)->list[at]);
+    reply(client, frame, KEY("more", (bool)(at < subscriptions_of(engine)->count)), KEY("subscriptions", &rows));
     buf_free(&rows.values);
     return OK;
 }

@@ -42,7 +42,7 @@ static void place_write(struct engine *engine, const struct subscription *subscr
 
 /* What its consumer holds was told by another node: no place of this one counts. */
 static void place_void(const struct engine *engine, struct subscription *subscription) {
-    subscription->at.gone = tombstones_elsewhere(engine->tombstones);
+    subscription->at.gone = tombstones_elsewhere(tombstones_of(engine));
     subscription->told = true;
 }
 
@@ -68,7 +68,7 @@ static void made_here(struct engine *engine, const struct kept_subscription *kep
     if (!made) return;
     made->tlp_max = kept->tlp_max, made->exit = kept->exit, made->created_ms = kept->created_ms;
     if (store_cursor_at(engine->store, kept->created_ms * 1000, &before) != OK) before = 0;
-    made->at = (struct fetch_position){before, engine->tombstones->last};
+    made->at = (struct fetch_position){before, tombstones_of(engine)->last};
     made->high = before;
     if (access_said(engine, ACCESS_TAKER, kept->name, &taker) && taker.text.size > 0) place_void(engine, made);
     if (subscription_insert(engine, &made) != OK) return;
@@ -91,7 +91,7 @@ void subscriptions_share(struct engine *engine) {
     history_tell(engine);
     if (!access_due(engine)) return;
     if (!access_said(engine, ACCESS_SUBSCRIPTION, begun, &mark)) {
-        for (size_t i = 0; i < engine->subscriptions->count; i++) tell(engine, engine->subscriptions->list[i], false, true);
+        for (size_t i = 0; i < subscriptions_of(engine)->count; i++) tell(engine, subscriptions_of(engine)->list[i], false, true);
         access_say(engine, ACCESS_SUBSCRIPTION, begun, bytes_of_text("1"), true);
     }
     access_do(engine, ACCESS_SUBSCRIPTION, subscription_heard);
@@ -111,6 +111,7 @@ void subscription_groups(struct engine *engine, const struct subscription *subsc
 }
 
 enum err subscriptions_groups_load(struct engine *engine) {
-    for (size_t i = 0; i < engine->subscriptions->count; i++) subscription_groups(engine, engine->subscriptions->list[i], true);
+    for (size_t i = 0; i < subscriptions_of(engine)->count; i++)
+        subscription_groups(engine, subscriptions_of(engine)->list[i], true);
     return OK;
 }

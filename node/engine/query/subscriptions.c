@@ -33,13 +33,13 @@ static size_t place_of(const struct subscriptions *all, struct bytes name, bool 
 
 struct subscription *subscription_find(struct engine *engine, struct bytes name) {
     bool found;
-    size_t at = place_of(engine->subscriptions, name, &found);
-    return found ? engine->subscriptions->list[at] : NULL;
+    size_t at = place_of(subscriptions_of(engine), name, &found);
+    return found ? subscriptions_of(engine)->list[at] : NULL;
 }
 
 size_t subscriptions_behind(const struct engine *engine, struct bytes name) {
     bool found;
-    size_t at = place_of(engine->subscriptions, name, &found);
+    size_t at = place_of(subscriptions_of(engine), name, &found);
     return found ? at + 1 : at;
 }
 
@@ -49,7 +49,7 @@ static void one_free(struct subscription *subscription) {
 }
 
 void subscriptions_free(struct engine *engine) {
-    struct subscriptions *all = engine->subscriptions;
+    struct subscriptions *all = subscriptions_of(engine);
     for (size_t i = 0; i < all->count; i++) one_free(all->list[i]);
     free(all->list);
     *all = (struct subscriptions){0};
@@ -69,7 +69,7 @@ struct subscription *subscription_new(struct bytes name, struct bytes filter) {
 }
 
 enum err subscription_insert(struct engine *engine, struct subscription **made) {
-    struct subscriptions *all = engine->subscriptions;
+    struct subscriptions *all = subscriptions_of(engine);
     bool found;
     size_t at = place_of(all, bytes_of_text((*made)->name), &found);
     enum err err = found ? ERR_EXISTS : all->count >= SUBSCRIPTIONS_MAX ? ERR_FULL : OK;
@@ -124,7 +124,7 @@ enum err subscription_put_all(struct store_batch *batch, const struct subscripti
 }
 
 void subscription_remove(struct engine *engine, struct store_batch *batch, struct subscription *subscription) {
-    struct subscriptions *all = engine->subscriptions;
+    struct subscriptions *all = subscriptions_of(engine);
     char key[KEY_BYTES];
     bool found;
     size_t at = place_of(all, bytes_of_text(subscription->name), &found);
@@ -168,14 +168,14 @@ static enum err one_load(void *context, const char *key, struct bytes value) {
 }
 
 enum err subscriptions_load(struct engine *engine) {
-    engine->subscriptions->next = 1;
+    subscriptions_of(engine)->next = 1;
     return meta_load(engine->store, SUBSCRIPTION_PREFIX, one_load, engine);
 }
 
 uint64_t subscriptions_heard(const struct engine *engine) {
     uint64_t heard = UINT64_MAX;
-    for (size_t i = 0; i < engine->subscriptions->count; i++) {
-        const struct subscription *subscription = engine->subscriptions->list[i];
+    for (size_t i = 0; i < subscriptions_of(engine)->count; i++) {
+        const struct subscription *subscription = subscriptions_of(engine)->list[i];
         bool fresh = subscription->at.cursor == 0 && subscription->high == 0; /* it has seen nothing that could be gone */
         if (!fresh && subscription->at.gone < heard) heard = subscription->at.gone;
     }

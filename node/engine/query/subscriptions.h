@@ -12,6 +12,7 @@
 #include "node/store/store.h"
 #include "node/control/fetch_wire.h"
 #include "node/engine/runtime/answer.h"
+#include "node/engine/runtime/state.h"
 
 #define SUBSCRIPTIONS_MAX           50000
 #define SUBSCRIPTION_NAME_BYTES_MAX FIELDS_NAME_BYTES_MAX
@@ -63,6 +64,7 @@ struct subscriptions {
     uint64_t tickets;
     struct subscription_counts counts; /* of all, those that were removed included, since the start */
 };
+MODULE_STATE(subscriptions);
 
 enum err subscriptions_load(struct engine *engine) MUST_USE;
 void subscriptions_free(struct engine *engine);

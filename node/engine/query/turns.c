@@ -6,19 +6,19 @@
 #include "node/engine/query/query.h"
 
 static bool asks_long(const struct client *client) {
-    return client->used &&
-           (client->query->feed.active || client->ledger->walk.active || client->query->page.active || client->fetch->take.active);
+    return client->used && (query_client_of(client)->feed.active || ledger_client_of(client)->walk.active ||
+                            query_client_of(client)->page.active || fetch_client_of(client)->take.active);
 }
 
 static void turn_take(struct engine *engine, struct client *client) {
-    if (client->query->feed.active) query_feed_pump(engine, client);
-    if (client->ledger->walk.active) ledger_ask_pump(engine, client);
-    if (client->query->page.active) query_page_pump(engine, client);
-    if (client->fetch->take.active) fetch_pump(engine, client);
+    if (query_client_of(client)->feed.active) query_feed_pump(engine, client);
+    if (ledger_client_of(client)->walk.active) ledger_ask_pump(engine, client);
+    if (query_client_of(client)->page.active) query_page_pump(engine, client);
+    if (fetch_client_of(client)->take.active) fetch_pump(engine, client);
 }
 
 void turns_take(struct engine *engine) {
-    struct turns *turns = engine->turns;
+    struct turns *turns = turns_of(engine);
     uint64_t end_ns = engine_monotonic_ns(engine) + TURNS_MS * 1000000ull;
     size_t first = turns->first;
     turns->left = false;
@@ -34,12 +34,12 @@ void turns_take(struct engine *engine) {
 }
 
 bool turns_busy(const struct engine *engine) {
-    bool busy = engine->turns->left;
+    bool busy = turns_of(engine)->left;
     for (size_t i = 0; i < CONTROL_CLIENTS_MAX && !busy; i++) {
         const struct client *client = &engine->clients[i];
         bool reads = channel_backlog(&client->channel) < TURNS_BACKLOG_BYTES;
-        busy = client->used && ((client->query->feed.active && client->query->feed.going) ||
-                                ((client->query->page.active || client->fetch->take.active) && reads));
+        busy = client->used && ((query_client_of(client)->feed.active && query_client_of(client)->feed.going) ||
+                                ((query_client_of(client)->page.active || fetch_client_of(client)->take.active) && reads));
     }
     return busy;
 }

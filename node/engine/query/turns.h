@@ -4,6 +4,8 @@
 #ifndef NODE_TURNS_H
 #define NODE_TURNS_H
 
+#include "node/engine/runtime/state.h"
+
 #include <stdbool.h>
 #include <stddef.h>
 
@@ -16,6 +18,7 @@ struct turns {
     size_t first; /* the client that begins */
     bool left;    /* somebody did not get a turn: the next round comes at once */
 };
+MODULE_STATE(turns);
 
 void turns_take(struct engine *engine);
 /* Does somebody go on without waiting for anything? */

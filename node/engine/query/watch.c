@@ -21,25 +21,27 @@ static void file_send(struct engine *engine, struct client *client, enum frame_t
                       void (*read)(struct engine *engine, struct buf *told)) {
     struct buf file = {0};
     read(engine, &file);
-    server_answer(client, type, client->watch->tag, file.failed ? bytes_of(NULL, 0) : bytes_of_buf(&file));
+    server_answer(client, type, watching_of(client)->tag, file.failed ? bytes_of(NULL, 0) : bytes_of_buf(&file));
     buf_free(&file);
-    client->watch->unsaid += (client->watch->files & CONTROL_WATCH_SAYS) != 0;
+    watching_of(client)->unsaid += (watching_of(client)->files & CONTROL_WATCH_SAYS) != 0;
 }
 
 static void files_send(struct engine *engine, struct client *client, unsigned files) {
-    if (files & client->watch->files & CONTROL_WATCH_TOKENS) file_send(engine, client, FRAME_ANSWER_TOKENS, principals_tokens);
-    if (files & client->watch->files & CONTROL_WATCH_CLIENTS) file_send(engine, client, FRAME_ANSWER_CLIENTS, principals_clients);
+    if (files & watching_of(client)->files & CONTROL_WATCH_TOKENS)
+        file_send(engine, client, FRAME_ANSWER_TOKENS, principals_tokens);
+    if (files & watching_of(client)->files & CONTROL_WATCH_CLIENTS)
+        file_send(engine, client, FRAME_ANSWER_CLIENTS, principals_clients);
 }
 
 /* The objects that can be read, and the withdrawals that can be heard of. */
 static void newest_send(struct engine *engine, struct client *client) {
-    struct told_newest newest = {.gone = engine->tombstones->last};
+    struct told_newest newest = {.gone = tombstones_of(engine)->last};
     uint64_t end = store_cursor_end(engine->store);
     if (store_newest(engine->store, &newest.cursor, &newest.added_us) != OK) return;
     if (shown_matters(engine)) newest.added_us = UINT64_MAX;
-    server_record(client, FRAME_ANSWER_WATCH, client->watch->tag, told_newest_schema(), &newest);
-    client->watch->end = end;
-    client->watch->gone = newest.gone;
+    server_record(client, FRAME_ANSWER_WATCH, watching_of(client)->tag, told_newest_schema(), &newest);
+    watching_of(client)->end = end;
+    watching_of(client)->gone = newest.gone;
 }
 
 enum err watch_begin(struct engine *engine, struct client *client, const struct frame *frame) {
@@ -47,9 +49,9 @@ enum err watch_begin(struct engine *engine, struct client *client, const struct 
     unsigned files = CONTROL_WATCH_SAYS; /* each process gets the file of its own users only */
     if (client->principal.role == BY_WEB) files |= CONTROL_WATCH_TOKENS;
     if (client->principal.role == BY_LIVE) files |= CONTROL_WATCH_CLIENTS;
-    client->watch->on = true;
-    client->watch->files = (unsigned)ask->files & files;
-    client->watch->tag = frame->tag;
+    watching_of(client)->on = true;
+    watching_of(client)->files = (unsigned)ask->files & files;
+    watching_of(client)->tag = frame->tag;
     files_send(engine, client, CONTROL_WATCH_TOKENS | CONTROL_WATCH_CLIENTS);
     newest_send(engine, client);
     versions_begin(engine);
@@ -58,13 +60,14 @@ enum err watch_begin(struct engine *engine, struct client *client, const struct 
 
 static void news_tell(struct engine *engine, struct client *client) {
     /* A slow watcher hears of the newest only. */
-    bool news = store_cursor_end(engine->store) != client->watch->end || engine->tombstones->last != client->watch->gone;
+    bool news =
+        store_cursor_end(engine->store) != watching_of(client)->end || tombstones_of(engine)->last != watching_of(client)->gone;
     if (channel_backlog(&client->channel) == 0 && news) newest_send(engine, client);
 }
 
 static void files_send_all(struct engine *engine, unsigned files) {
     for (size_t i = 0; i < CONTROL_CLIENTS_MAX; i++)
-        if (engine->clients[i].used && engine->clients[i].watch->on) files_send(engine, &engine->clients[i], files);
+        if (engine->clients[i].used && watching_of(&engine->clients[i])->on) files_send(engine, &engine->clients[i], files);
 }
 
 void watch_files(struct engine *engine, unsigned changed) {
@@ -73,9 +76,9 @@ void watch_files(struct engine *engine, unsigned changed) {
 }
 
 static enum err files_go_on(struct engine *engine, struct client *client) {
-    bool unsaid = false, due = engine_monotonic_ms(engine) >= client->watch->files_due_ms;
+    bool unsaid = false, due = engine_monotonic_ms(engine) >= watching_of(client)->files_due_ms;
     for (size_t i = 0; i < CONTROL_CLIENTS_MAX; i++)
-        unsaid |= engine->clients[i].used && engine->clients[i].watch->on && engine->clients[i].watch->unsaid > 0;
+        unsaid |= engine->clients[i].used && watching_of(&engine->clients[i])->on && watching_of(&engine->clients[i])->unsaid > 0;
     if (unsaid && !due) return OK;
     if (unsaid) return server_refuse(client, ERR_BUSY, "a process that lets clients in has not said that it holds the change");
     return server_counts(client, client->tag, NULL, 0);
@@ -88,13 +91,13 @@ static enum err files_again(struct engine *engine, struct client *client, const 
     files_send_all(engine, files);
     access_changed(engine);
     server_later(client, frame->tag, files_go_on);
-    client->watch->files_due_ms = engine_monotonic_ms(engine) + FILES_MS;
+    watching_of(client)->files_due_ms = engine_monotonic_ms(engine) + FILES_MS;
     return OK;
 }
 
 enum err watch_held(struct engine *engine, struct client *client, const struct frame *frame) {
     (void)engine, (void)frame;
-    client->watch->unsaid -= client->watch->unsaid > 0;
+    watching_of(client)->unsaid -= watching_of(client)->unsaid > 0;
     return OK;
 }
 
@@ -107,8 +110,8 @@ enum err watch_clients(struct engine *engine, struct client *client, const struc
     const bool live = client->principal.role == BY_LIVE;
     char about[ACT_BYTES_MAX];
     struct ask_name act;
-    if (live && told_counts_read(client->watch->live.counts, CONTROL_LIVE_COUNT, frame->body)) {
-        client->watch->live.told = true;
+    if (live && told_counts_read(watching_of(client)->live.counts, CONTROL_LIVE_COUNT, frame->body)) {
+        watching_of(client)->live.told = true;
         return server_counts(client, frame->tag, NULL, 0);
     }
     if (live || !ask_name_read(&act, frame->body) || act.name.size >= sizeof about)
@@ -120,11 +123,11 @@ enum err watch_clients(struct engine *engine, struct client *client, const struc
 
 void watch_work(struct engine *engine) {
     for (size_t i = 0; i < CONTROL_CLIENTS_MAX; i++)
-        if (engine->clients[i].used && engine->clients[i].watch->on) news_tell(engine, &engine->clients[i]);
+        if (engine->clients[i].used && watching_of(&engine->clients[i])->on) news_tell(engine, &engine->clients[i]);
 }
 
 const struct live_counts *watch_live(const struct engine *engine) {
     for (size_t i = 0; i < CONTROL_CLIENTS_MAX; i++)
-        if (engine->clients[i].used && engine->clients[i].watch->live.told) return &engine->clients[i].watch->live;
+        if (engine->clients[i].used && watching_of(&engine->clients[i])->live.told) return &watching_of(&engine->clients[i])->live;
     return NULL;
 }

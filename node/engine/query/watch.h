@@ -3,6 +3,7 @@
 #define NODE_WATCH_H
 
 #include "node/control/metrics.h"
+#include "node/engine/runtime/state.h"
 
 struct client;
 struct engine;
@@ -21,6 +22,7 @@ struct watching {
     uint64_t files_due_ms;   /* whoever changed such a file is answered when nobody has an older one, or then */
     struct live_counts live; /* what the live process told of itself */
 };
+CLIENT_STATE(watching);
 
 void watch_work(struct engine *engine);                    /* tells of what is new */
 void watch_files(struct engine *engine, unsigned changed); /* a bit for each enum access_file: they are sent again */

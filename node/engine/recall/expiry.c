@@ -20,7 +20,7 @@ struct touched {
 
 /* Items of an own page that are over are recalled too, so that what stays of their block reaches those who were away. */
 static void own_recall(struct engine *engine, const struct page_head *head, uint32_t index) {
-    struct recall_task *task = &engine->recalls->expired;
+    struct recall_task *task = &recalls_of(engine)->expired;
     if (memcmp(head->node_id, engine->node_id, NODE_ID_BYTES) != 0) return;
     if (task->reason.size == 0) buf_put_text(&task->reason, "expired");
     task->cause = RECALL_BY_EXPIRY;
@@ -88,11 +88,11 @@ static bool page_expire(struct engine *engine, struct store_batch *batch, struct
     if (marked->map_bytes == 0) return true;
     touched->pages[touched->count++] = head.cursor;
     /* One of the page will do: when its block is sealed again, all that is over is left out. */
-    size_t before = engine->recalls->expired.item_count;
-    for (uint32_t i = 0; i < head.item_count && engine->recalls->expired.item_count == before; i++)
+    size_t before = recalls_of(engine)->expired.item_count;
+    for (uint32_t i = 0; i < head.item_count && recalls_of(engine)->expired.item_count == before; i++)
         if (recall_marked(marked, head.item_first + i)) own_recall(engine, &head, i);
     place = (struct recall_place){.holder = head.seq, .cursor = head.cursor, .items = head.item_count, .own = true};
-    engine->recalls->items_expired +=
+    recalls_of(engine)->items_expired +=
         withdraw_items(engine, batch, &place, marked, over.early ? TOMBSTONE_RETENTION : TOMBSTONE_EXPIRY);
     prove_withdraw(engine, batch, head.node_id, head.seq, 0);
     if (over.early) withdraw_bar(engine, batch, head.node_id, head.agency_id, head.seq, marked);
@@ -102,7 +102,7 @@ static bool page_expire(struct engine *engine, struct store_batch *batch, struct
 static void sweep(struct engine *engine, uint64_t now_ms) {
     static struct store_due due[EXPIRY_PAGES_MAX];
     static struct touched touched;
-    struct recalls *recalls = engine->recalls;
+    struct recalls *recalls = recalls_of(engine);
     if (recalls->expired_until_ms > now_ms) recalls->expired_until_ms = 0;
     size_t count = store_due(engine->store, recalls->expired_until_ms, now_ms, due, EXPIRY_PAGES_MAX);
     bool buckets = count == 0 && store_buckets_over(engine->store, now_ms);
@@ -127,7 +127,7 @@ static void sweep(struct engine *engine, uint64_t now_ms) {
 }
 
 void expiry_pump(struct engine *engine) {
-    struct recalls *recalls = engine->recalls;
+    struct recalls *recalls = recalls_of(engine);
     struct recall_task *task = &recalls->expired;
     if (!recalls->writing && engine_monotonic_ms(engine) >= recalls->sweep_due_ms) {
         /* What is over by this clock is shown to nobody in any case; erased and recalled it is only when the clock is right. */

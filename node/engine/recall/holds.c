@@ -15,7 +15,7 @@ SCHEMA(hold, IS(1), STR(id, 1, ITEM_ID_BYTES_MAX), STR(order, 1, HOLD_ORDER_BYTE
        UINT(since_ms));
 SCHEMA(evidence_copy, IS(1), FIXED(agency_id), FIXED(via), UINT(received_ms), BIN(proof), STR(problem), BIN(item), BIN(permission));
 
-static struct records *holds(const struct engine *engine) { return (struct records *)(uintptr_t)&engine->recalls->holds; }
+static struct records *holds(const struct engine *engine) { return (struct records *)(uintptr_t)&recalls_of(engine)->holds; }
 
 /* --- copies --- */
 
@@ -170,7 +170,7 @@ static void kept_name(char out[static STORE_META_KEY_BYTES_MAX + 1], const uint8
 
 void holds_keep(struct engine *engine, struct store_batch *batch, const struct recall_place *place, const struct recall *marked,
                 enum tombstone_cause cause) {
-    struct buf *keeping = &engine->recalls->keeping;
+    struct buf *keeping = &recalls_of(engine)->keeping;
     struct page_head head;
     buf_clear(keeping);
     if (holds(engine)->count == 0 || store_page_head(engine->store, place->cursor, &head) != OK) return;
@@ -215,7 +215,7 @@ static bool kept_before(void *context, const char *key, struct bytes value) {
 
 void holds_recalled(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES], uint64_t block,
                     uint64_t holder, const struct recall *marked) {
-    const struct buf *keeping = &engine->recalls->keeping;
+    const struct buf *keeping = &recalls_of(engine)->keeping;
     struct numbers numbers = {.marked = marked};
     char name[STORE_META_KEY_BYTES_MAX + 1];
     if (holds(engine)->count == 0) return;

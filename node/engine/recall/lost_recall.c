@@ -91,7 +91,7 @@ static void waiting_put(struct engine *engine, struct store_batch *batch, const 
     else
         store_batch_meta(batch, name, bytes_of_buf(&value));
     buf_free(&value);
-    engine->recalls->lost_due = true;
+    recalls_of(engine)->lost_due = true;
 }
 
 /* The marked items of one block. */
@@ -165,17 +165,17 @@ struct looking {
 };
 
 static void wait_for(struct engine *engine, const uint8_t *node_id, uint64_t block) {
-    struct buf *blocks = &engine->recalls->lost_blocks;
+    struct buf *blocks = &recalls_of(engine)->lost_blocks;
     buf_put_raw(blocks, node_id, NODE_ID_BYTES), buf_put_u64(blocks, block);
     if (blocks->failed) engine_fail(engine, 5, "out of memory for a recall");
 }
 
 void lost_recall_came(struct engine *engine, const struct page_head *head) {
-    const struct buf *blocks = &engine->recalls->lost_blocks;
+    const struct buf *blocks = &recalls_of(engine)->lost_blocks;
     for (size_t at = 0; at < blocks->size; at += BLOCK_KEY)
         if (get_be64(blocks->data + at + NODE_ID_BYTES) == head->seq &&
             memcmp(blocks->data + at, head->node_id, NODE_ID_BYTES) == 0)
-            engine->recalls->lost_due = true;
+            recalls_of(engine)->lost_due = true;
 }
 
 /* Is the block over? Then nothing can be taken out of it any more. Its entry is in engine->scratch_entry since recall_reads. */
@@ -231,7 +231,7 @@ static bool row_look(void *context, const char *key, struct bytes value) {
 }
 
 void lost_recall_work(struct engine *engine) {
-    struct recalls *recalls = engine->recalls;
+    struct recalls *recalls = recalls_of(engine);
     struct looking looking = {.engine = engine};
     uint64_t now_ms = engine_monotonic_ms(engine);
     if (recalls->lost_blocks.size > 0 && now_ms >= recalls->lost_again_ms) recalls->lost_due = true;
@@ -247,9 +247,9 @@ void lost_recall_work(struct engine *engine) {
     recalls->lost_due = false, recalls->lost_again_ms = now_ms + AGAIN_MS;
 }
 
-bool lost_recall_waits(const struct engine *engine) { return engine->recalls->lost_due; }
+bool lost_recall_waits(const struct engine *engine) { return recalls_of(engine)->lost_due; }
 
 enum err lost_recall_load(struct engine *engine) {
-    engine->recalls->lost_due = true;
+    recalls_of(engine)->lost_due = true;
     return OK;
 }

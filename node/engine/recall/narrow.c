@@ -44,7 +44,7 @@ static bool epoch_left_out(struct engine *engine, const struct publication *publ
 
 /* Many objects in a row come from the same few blocks, and from fewer epochs. */
 static bool block_left_out(struct engine *engine, const struct publication *publication, uint64_t block) {
-    struct narrowing *narrowing = engine->narrowing;
+    struct narrowing *narrowing = narrowing_of(engine);
     struct block_body body;
     struct entry entry;
     bool verified, same = memcmp(narrowing->asked_audience, publication->audience.key, HASH_BYTES) == 0;
@@ -62,10 +62,10 @@ static bool block_left_out(struct engine *engine, const struct publication *publ
 void narrow_note(struct engine *engine, const struct publication *publication, const struct item *item, unsigned flags,
                  struct buf *out) {
     static struct item held;
-    const uint64_t *cursors = engine->publisher->hits;
+    const uint64_t *cursors = publisher_of(engine)->hits;
     /* The times of what is made of a list of values say when it was read: the same list for another partner is no newer version. */
     if (flags & CONTROL_ITEM_GENERATED) return;
-    for (size_t i = 0; i < engine->publisher->hit_count; i++) {
+    for (size_t i = 0; i < publisher_of(engine)->hit_count; i++) {
         struct page_head head;
         struct bytes encoded;
         if (store_item(engine->store, cursors[i], &head, &held, &encoded) != OK || !bytes_equal(held.id, item->id)) continue;
@@ -117,7 +117,7 @@ void narrow_keep(struct engine *engine, struct store_batch *batch, uint64_t bloc
     if (narrowed.size == 0) return;
     name_of(name, block);
     store_batch_meta(batch, name, narrowed);
-    engine->narrowing->blocks++;
+    narrowing_of(engine)->blocks++;
 }
 
 static bool count_one(void *context, const char *key, struct bytes value) {
@@ -127,13 +127,13 @@ static bool count_one(void *context, const char *key, struct bytes value) {
     return true;
 }
 
-enum err narrow_load(struct engine *engine) { return store_meta_each(engine->store, PREFIX, count_one, engine->narrowing); }
+enum err narrow_load(struct engine *engine) { return store_meta_each(engine->store, PREFIX, count_one, narrowing_of(engine)); }
 
-void narrow_free(struct engine *engine) { recall_task_free(&engine->narrowing->task); }
+void narrow_free(struct engine *engine) { recall_task_free(&narrowing_of(engine)->task); }
 
 static bool task_begin(void *context, const char *key, struct bytes value) {
     struct engine *engine = context;
-    struct narrowing *narrowing = engine->narrowing;
+    struct narrowing *narrowing = narrowing_of(engine);
     struct recall_task *task = &narrowing->task;
     uint64_t block = strtoull(key + sizeof PREFIX - 1, NULL, 16);
     if (block <= narrowing->block) return true; /* it is done, and its record on the way out */
@@ -153,7 +153,7 @@ static bool task_begin(void *context, const char *key, struct bytes value) {
 }
 
 static void task_end(struct engine *engine) {
-    struct narrowing *narrowing = engine->narrowing;
+    struct narrowing *narrowing = narrowing_of(engine);
     char name[STORE_META_KEY_BYTES_MAX + 1];
     struct store_batch *batch = store_batch_new(engine->store);
     if (!batch) return; /* the next round tries again */
@@ -171,7 +171,7 @@ static void task_end(struct engine *engine) {
 }
 
 void narrow_pump(struct engine *engine) {
-    struct narrowing *narrowing = engine->narrowing;
+    struct narrowing *narrowing = narrowing_of(engine);
     if (narrowing->blocks == 0 || publisher_barred(engine)) return;
     if (!narrowing->task.active) {
         enum err err = store_meta_each(engine->store, PREFIX, task_begin, engine);

@@ -7,6 +7,7 @@
 #define NODE_NARROW_H
 
 #include "node/engine/recall/recalls.h"
+#include "node/engine/runtime/state.h"
 
 struct engine;
 struct publication;
@@ -20,6 +21,7 @@ struct narrowing {
     uint8_t asked_audience[HASH_BYTES];
     bool left_out;
 };
+MODULE_STATE(narrowing);
 
 enum err narrow_load(struct engine *engine) MUST_USE;
 void narrow_free(struct engine *engine);

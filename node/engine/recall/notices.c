@@ -13,7 +13,7 @@
 SCHEMA(object_notice, IS(1), STR(id, 1, ITEM_ID_BYTES_MAX), FIXED(agency_id), UINT(cause, RECALL_BY_AUTHOR, RECALL_BY_ERASURE),
        UINT(time_ms), STR(reason, 0, RECALL_REASON_BYTES_MAX));
 
-static struct records *notices(const struct engine *engine) { return (struct records *)(uintptr_t)&engine->recalls->notices; }
+static struct records *notices(const struct engine *engine) { return (struct records *)(uintptr_t)&recalls_of(engine)->notices; }
 
 static bool over(const void *context, struct bytes value) {
     const uint64_t *now_ms = context;
@@ -64,8 +64,8 @@ void notices_take(struct engine *engine, struct store_batch *batch, const struct
         if (told.id.size > 0) keep(engine, batch, &told);
     }
     /* Older versions may wait for the date of their own recall. */
-    for (size_t i = 0; i < engine->recalls->count; i++) {
-        struct recall_waiting *waiting = &engine->recalls->waiting[i];
+    for (size_t i = 0; i < recalls_of(engine)->count; i++) {
+        struct recall_waiting *waiting = &recalls_of(engine)->waiting[i];
         struct gossip_log_view log;
         if (waiting->dated_ms != 0 && gossip_log_find(engine->gossip, waiting->node_id, &log) &&
             memcmp(log.agency_id, head->agency_id, AGENCY_ID_BYTES) == 0)

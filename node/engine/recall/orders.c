@@ -41,7 +41,7 @@ static void join(struct buf *out, struct bytes one, struct bytes other) {
     }
 }
 
-static struct records *orders(const struct engine *engine) { return (struct records *)(uintptr_t)&engine->recalls->orders; }
+static struct records *orders(const struct engine *engine) { return (struct records *)(uintptr_t)&recalls_of(engine)->orders; }
 
 static size_t find(const struct engine *engine, struct bytes object_id, struct order *out) {
     const struct records *records = orders(engine);
@@ -58,12 +58,12 @@ static bool over(const void *context, struct bytes value) {
 
 static enum err keep(struct engine *engine, struct store_batch *batch, size_t at, const struct order *order) {
     const struct records_cause cause = {engine->agency_id, over, NULL};
-    engine->recalls->orders_due = engine->recalls->orders_told = true;
+    recalls_of(engine)->orders_due = recalls_of(engine)->orders_told = true;
     return records_keep(orders(engine), batch, at, order_schema(), order, &cause);
 }
 
 enum err orders_load(struct engine *engine) {
-    engine->recalls->orders_due = true;
+    recalls_of(engine)->orders_due = true;
     return records_load(orders(engine), engine->store, PREFIX, engine->agency_id);
 }
 
@@ -150,7 +150,7 @@ static enum err copies_add(struct engine *engine, const struct order *order, str
 
 /* True: this node has no copy left that the order is about. */
 static bool carry_out(struct engine *engine, const struct order *order) {
-    struct recalls *recalls = engine->recalls;
+    struct recalls *recalls = recalls_of(engine);
     struct recall_task task = {.cause = order->cause == RECALL_BY_ERASURE ? RECALL_BY_ERASURE : RECALL_BY_AUTHOR};
     struct buf noted = {0};
     enum err err = copies_add(engine, order, &task, &noted);
@@ -169,7 +169,7 @@ static bool carry_out(struct engine *engine, const struct order *order) {
 
 bool orders_pump(struct engine *engine) {
     struct records *records = orders(engine);
-    struct recalls *recalls = engine->recalls;
+    struct recalls *recalls = recalls_of(engine);
     size_t looked = 0;
     if (!recalls->orders_due) return true;
     if (recalls->left_count > 0 || recalls->writing || withdraw_waits(engine) || store_pending(engine->store) > 0) return false;

@@ -66,7 +66,7 @@ static enum err object_add(struct engine *engine, struct client *client, struct 
         if (!chosen(asked, cursors[i])) continue;
         if (store_item(engine->store, cursors[i], &head, &item, &encoded) != OK || !bytes_equal(item.id, id)) continue;
         if (statement_is(item.type) && !bytes_equal_text(item.type, INQUIRY_TYPE)) continue;
-        enum err err = recall_task_add(engine, client->recall, cursors[i]);
+        enum err err = recall_task_add(engine, recall_task_of(client), cursors[i]);
         bool sister = err == ERR_DENIED && of_sister(engine, &head),
              lost = err == ERR_DENIED && lost_recall_of(engine, head.node_id);
         if (err == OK || lost) returning_note(engine, &noting->returning, &item);
@@ -78,7 +78,7 @@ static enum err object_add(struct engine *engine, struct client *client, struct 
         memcpy(agency_id, head.agency_id, AGENCY_ID_BYTES);
     }
     free(cursors);
-    client->recall->objects += own;
+    recall_task_of(client)->objects += own;
     if (own) return OK;
     int shown = (int)(id.size < ITEM_ID_BYTES_MAX ? id.size : ITEM_ID_BYTES_MAX);
     if (foreign && memcmp(agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0)
@@ -107,7 +107,7 @@ static uint64_t blocks_of(const struct recall_task *task) {
 }
 
 static enum err task_answer(struct client *client, uint64_t tag, bool dry) {
-    struct recall_task *task = client->recall;
+    struct recall_task *task = recall_task_of(client);
     struct buf body = {0};
     document_map(&body, KEY("blocks", blocks_of(task)), KEY("dry_run", dry), KEY("objects", task->objects),
                  KEY("versions", task->item_count));
@@ -116,7 +116,7 @@ static enum err task_answer(struct client *client, uint64_t tag, bool dry) {
 }
 
 enum err recall_ask_go_on(struct engine *engine, struct client *client) {
-    struct recall_task *task = client->recall;
+    struct recall_task *task = recall_task_of(client);
     const char *why = publisher_barred(engine);
     recall_task_go_on(engine, task);
     const bool done = recall_task_done(engine, task);
@@ -129,20 +129,20 @@ enum err recall_ask_go_on(struct engine *engine, struct client *client) {
 }
 
 void recall_ask_leave(struct engine *engine, struct client *client) {
-    struct recalls *recalls = engine->recalls;
-    bool unfinished = client->recall->active && client->recall->at < client->recall->item_count;
+    struct recalls *recalls = recalls_of(engine);
+    bool unfinished = recall_task_of(client)->active && recall_task_of(client)->at < recall_task_of(client)->item_count;
     if (unfinished && recalls->left_count < RECALLS_LEFT_MAX) {
-        recalls->left[recalls->left_count++] = *client->recall;
-        *client->recall = (struct recall_task){0};
+        recalls->left[recalls->left_count++] = *recall_task_of(client);
+        *recall_task_of(client) = (struct recall_task){0};
     } else if (unfinished) {
         engine_event(engine, LOG_RECALL_FAILED, NULL,
                      "a recall stopped half way with its client, because too many are under way: ask for it again");
     }
-    recall_task_free(client->recall);
+    recall_task_free(recall_task_of(client));
 }
 
 void recall_ask_pump(struct engine *engine) {
-    struct recalls *recalls = engine->recalls;
+    struct recalls *recalls = recalls_of(engine);
     narrow_pump(engine);
     size_t kept = 0;
     for (size_t i = 0; i < recalls->left_count; i++) {
@@ -179,7 +179,7 @@ static bool permitted(struct engine *engine, const struct principal *principal, 
 }
 
 enum err recall_ask(struct engine *engine, struct client *client, const struct frame *frame) {
-    struct recall_task *task = client->recall;
+    struct recall_task *task = recall_task_of(client);
     const struct ask_recall *ask = frame->record;
     char first[ITEM_ID_BYTES_MAX + 1] = "";
     struct noting noting = {0};

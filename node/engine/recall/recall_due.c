@@ -14,7 +14,7 @@
 #define AGAIN_EACH 256
 
 void recall_due_add(struct engine *engine, uint64_t block, uint64_t noted_ms, bool before) {
-    struct recalls *recalls = engine->recalls;
+    struct recalls *recalls = recalls_of(engine);
     if (recalls->due_count == recalls->due_capacity) {
         size_t capacity = recalls->due_capacity ? 2 * recalls->due_capacity : 64;
         struct recall_due *grown = capacity <= RECALL_DUE_MAX ? realloc(recalls->due, capacity * sizeof *grown) : NULL;
@@ -32,7 +32,7 @@ static void look_later(struct recalls *recalls, struct recall_due *due, uint64_t
 }
 
 void recall_due_again(struct engine *engine, uint64_t block) {
-    struct recalls *recalls = engine->recalls;
+    struct recalls *recalls = recalls_of(engine);
     for (size_t i = 0; i < recalls->due_count; i++)
         if (recalls->due[i].block == block) look_later(recalls, &recalls->due[i], engine_monotonic_ms(engine) + STORED_MS);
 }
@@ -96,7 +96,7 @@ static void some_again(struct recalls *recalls, uint64_t monotonic_ms) {
 }
 
 void recall_due_pump(struct engine *engine) {
-    struct recalls *recalls = engine->recalls;
+    struct recalls *recalls = recalls_of(engine);
     uint64_t now_ms = engine_wall_ms(engine), monotonic_ms = engine_monotonic_ms(engine);
     size_t kept = 0, looked = 0;
     some_again(recalls, monotonic_ms);
@@ -118,8 +118,8 @@ void recall_due_pump(struct engine *engine) {
 struct recall_dues recall_due_count(const struct engine *engine) {
     struct recall_dues out = {0};
     uint64_t now_ms = engine_wall_ms(engine);
-    for (size_t i = 0; i < engine->recalls->due_count; i++) {
-        const struct recall_due *due = &engine->recalls->due[i];
+    for (size_t i = 0; i < recalls_of(engine)->due_count; i++) {
+        const struct recall_due *due = &recalls_of(engine)->due[i];
         out.waiting += due->waiting > 0;
         out.receipts += due->waiting;
         out.overdue += due->waiting > 0 && now_ms >= due->noted_ms + RECALL_OVERDUE_MS;

@@ -16,7 +16,7 @@
 /* --- rows --- */
 
 static struct recall_waiting *waiting_new(struct engine *engine) {
-    struct recalls *recalls = engine->recalls;
+    struct recalls *recalls = recalls_of(engine);
     struct recall_waiting *grown = array_room(recalls->waiting, recalls->count, &recalls->capacity, sizeof *grown);
     if (!grown) {
         engine_fail(engine, 5, "out of memory for a recall");
@@ -114,7 +114,7 @@ static uint64_t ahead_ms(struct engine *engine, const uint8_t *node_id, uint64_t
 /* A notice was read: its author took the objects back, and they are not over by a wrong clock. */
 static void meant_note(struct engine *engine, struct store_batch *batch, const struct page_head *head,
                        const struct recall_notice *notice) {
-    struct recalls *recalls = engine->recalls;
+    struct recalls *recalls = recalls_of(engine);
     char name[RECALL_META_BYTES];
     uint64_t earliest_ms = clock_earliest_ms(engine), came_ms = head->arrived_ms < earliest_ms ? head->arrived_ms : earliest_ms;
     if (notice->cause == RECALL_BY_EXPIRY || ahead_ms(engine, head->node_id, head->seq, came_ms, 1) == 0) return;
@@ -124,7 +124,7 @@ static void meant_note(struct engine *engine, struct store_batch *batch, const s
 }
 
 bool recall_waits(struct engine *engine, struct recall_waiting *waiting) {
-    struct recalls *recalls = engine->recalls;
+    struct recalls *recalls = recalls_of(engine);
     uint64_t monotonic_ms = engine_monotonic_ms(engine);
     struct recall_row row;
     struct buf value = {0};
@@ -184,7 +184,7 @@ static bool row_load(void *context, const char *key, struct bytes value) {
     waiting->dated_ms = dated_ms;
     waiting->withdrawn = row.state == RECALL_WITHDRAWN;
     /* Nobody remembers what exactly was to be rewritten. */
-    if (waiting->withdrawn) store_erase_all(engine->store), engine->recalls->round_due_ms = 1;
+    if (waiting->withdrawn) store_erase_all(engine->store), recalls_of(engine)->round_due_ms = 1;
     return true;
 }
 
@@ -212,15 +212,15 @@ enum err recalls_load(struct engine *engine) {
 
 void recalls_free(struct engine *engine) {
     returning_free(engine);
-    free(engine->recalls->waiting);
-    free(engine->recalls->due);
-    recall_task_free(&engine->recalls->expired);
-    for (size_t i = 0; i < engine->recalls->left_count; i++) recall_task_free(&engine->recalls->left[i]);
-    engine->recalls->left_count = 0;
-    records_free(&engine->recalls->orders);
-    records_free(&engine->recalls->holds);
-    records_free(&engine->recalls->notices);
-    buf_free(&engine->recalls->keeping), buf_free(&engine->recalls->lost_blocks);
+    free(recalls_of(engine)->waiting);
+    free(recalls_of(engine)->due);
+    recall_task_free(&recalls_of(engine)->expired);
+    for (size_t i = 0; i < recalls_of(engine)->left_count; i++) recall_task_free(&recalls_of(engine)->left[i]);
+    recalls_of(engine)->left_count = 0;
+    records_free(&recalls_of(engine)->orders);
+    records_free(&recalls_of(engine)->holds);
+    records_free(&recalls_of(engine)->notices);
+    buf_free(&recalls_of(engine)->keeping), buf_free(&recalls_of(engine)->lost_blocks);
 }
 
 struct dropping {
@@ -270,7 +270,7 @@ void recall_alias_ahead(struct engine *engine, struct store_batch *batch, const 
 
 /* Something of this log is noted as recalled, and it is not noted yet where what stays of it stands. */
 static bool withdrawing(const struct engine *engine, const uint8_t *node_id) {
-    const struct recalls *recalls = engine->recalls;
+    const struct recalls *recalls = recalls_of(engine);
     for (size_t i = 0; i < recalls->count; i++) {
         const struct recall_waiting *waiting = &recalls->waiting[i];
         bool now = !waiting->withdrawn && !waiting->traced;
@@ -280,7 +280,7 @@ static bool withdrawing(const struct engine *engine, const uint8_t *node_id) {
 }
 
 void recall_came(struct engine *engine, const struct page_head *head) {
-    struct recalls *recalls = engine->recalls;
+    struct recalls *recalls = recalls_of(engine);
     for (size_t i = 0; i < recalls->count; i++) {
         struct recall_waiting *waiting = &recalls->waiting[i];
         if (waiting->block != head->seq || memcmp(waiting->node_id, head->node_id, NODE_ID_BYTES) != 0) continue;

@@ -129,7 +129,7 @@ static void asked_note(struct making *making, const struct item *item) {
     struct buf key = {0};
     bool share = bytes_equal_text(item->type, SHARE_TYPE);
     buf_put_u8(&key, (uint8_t)item->tlp);
-    buf_put_u64(&key, making->engine->agreements->count > 0 ? item->valid_until_ms : 0);
+    buf_put_u64(&key, agreements_of(making->engine)->count > 0 ? item->valid_until_ms : 0);
     buf_put_u16(&key, (uint16_t)item->type.size);
     buf_put(&key, item->type);
     buf_put(&key, item->marks);
@@ -165,7 +165,7 @@ static void audience_again(struct making *making, struct audience *audience) {
     audience_seal(audience);
     buf_free(&readers);
     /* What replaces the block opens with another secret, so that the readers can let go of the one that opens what is recalled. */
-    author_epoch_close(engine->publisher->author, making->body.epoch_seq);
+    author_epoch_close(publisher_of(engine)->author, making->body.epoch_seq);
 }
 
 /* One item that stands in a page: it stays, or it goes. What is gone already, an earlier notice, and what is over does not stay. */
@@ -333,7 +333,7 @@ static enum err entries_draft(struct making *making) {
     struct buf rest = {0}, body = {0};
     enum err err = OK;
     uint8_t previous[HASH_BYTES];
-    uint64_t first = (engine->publisher->count ? engine->publisher->head : gossip_own_next(engine->gossip, previous) - 1) + 1;
+    uint64_t first = (publisher_of(engine)->count ? publisher_of(engine)->head : gossip_own_next(engine->gossip, previous) - 1) + 1;
     struct builder *builder = &publication.builders[making->body.carriage];
     audience_again(making, &publication.audience);
     exclusion_of(engine->store, making->place.holder, &publication.withheld);
@@ -352,7 +352,7 @@ static enum err entries_draft(struct making *making) {
     if (err == OK) err = publisher_flush(engine, &publication);
     /* A replacement whose block is not recalled, or a recall before what did not fit stands elsewhere, would be half of it for ever. */
     publisher_join(engine, first);
-    making->task->last_seq = engine->recalls->made_seq = engine->publisher->head;
+    making->task->last_seq = recalls_of(engine)->made_seq = publisher_of(engine)->head;
     publisher_drop(engine, &publication);
     buf_free(&rest);
     buf_free(&body);
@@ -389,8 +389,8 @@ out:
 /* May the next block be recalled now? Pages are read that a recall under way may be changing. */
 static bool ready(const struct engine *engine) {
     const char *why;
-    return !engine->recalls->writing && engine->recalls->made_seq <= engine->publisher->durable && publisher_open(engine, &why) &&
-           engine->publisher->count + DRAFTS_MAX <= PUBLISHER_DRAFTS_MAX;
+    return !recalls_of(engine)->writing && recalls_of(engine)->made_seq <= publisher_of(engine)->durable &&
+           publisher_open(engine, &why) && publisher_of(engine)->count + DRAFTS_MAX <= PUBLISHER_DRAFTS_MAX;
 }
 
 void recall_task_go_on(struct engine *engine, struct recall_task *task) {
@@ -412,5 +412,5 @@ void recall_task_go_on(struct engine *engine, struct recall_task *task) {
 }
 
 bool recall_task_done(const struct engine *engine, const struct recall_task *task) {
-    return task->at == task->item_count && task->last_seq <= engine->publisher->durable;
+    return task->at == task->item_count && task->last_seq <= publisher_of(engine)->durable;
 }

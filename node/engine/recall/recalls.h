@@ -19,6 +19,7 @@
 #include "node/engine/recall/returning.h"
 #include "node/engine/runtime/records.h"
 #include "node/engine/ownlog/statement.h"
+#include "node/engine/runtime/state.h"
 
 #define RECALL_TICKET    (1ull << 62) /* no ticket of the core or the outbox has this bit alone */
 #define RECALL_IDS_MAX   4096         /* objects in one request */
@@ -61,6 +62,7 @@ struct recall_task {
     uint64_t objects, last_seq;
     uint64_t tag; /* of the client that waits */
 };
+CLIENT_STATE(recall_task);
 
 /* What a reader said of a recalled block. */
 struct receipt {
@@ -110,6 +112,7 @@ struct recalls {
     struct buf lost_blocks; /* of which something is to be taken out when they come: node 16, block 8 */
     uint64_t lost_again_ms; /* when to look for them again, although none came */
 };
+MODULE_STATE(recalls);
 
 /* --- recall_entry.c --- */
 enum err recalls_load(struct engine *engine) MUST_USE; /* at the start, once logs are in the core */

@@ -43,8 +43,8 @@ static enum err row_put(struct returning *returning, const struct returning_row 
 }
 
 void returning_free(struct engine *engine) {
-    free(engine->recalls->returning.rows);
-    engine->recalls->returning = (struct returning){0};
+    free(recalls_of(engine)->returning.rows);
+    recalls_of(engine)->returning = (struct returning){0};
 }
 
 /* --- what an item says --- */
@@ -73,7 +73,7 @@ static void keep(struct engine *engine, struct store_batch *batch, const struct 
     put_be64(value + 8, row->said);
     snprintf(key, sizeof key, PREFIX "%016llx", (unsigned long long)row->mark);
     store_batch_meta(batch, key, bytes_of(value, row->barred ? sizeof value : 0));
-    if (row_put(&engine->recalls->returning, row) != OK) engine_fail(engine, 5, "out of memory for what was recalled");
+    if (row_put(&recalls_of(engine)->returning, row) != OK) engine_fail(engine, 5, "out of memory for what was recalled");
 }
 
 void returning_note(const struct engine *engine, struct buf *items, const struct item *item) {
@@ -83,7 +83,7 @@ void returning_note(const struct engine *engine, struct buf *items, const struct
 }
 
 void returning_bar(struct engine *engine, struct store_batch *batch, const struct buf *items) {
-    const struct returning *returning = &engine->recalls->returning;
+    const struct returning *returning = &recalls_of(engine)->returning;
     struct cursor walk = cursor_of(bytes_of_buf(items));
     if (items->failed) engine_fail(engine, 5, "out of memory for what was recalled");
     while (walk.left > 0) {
@@ -108,7 +108,7 @@ void returning_keep(struct engine *engine, struct buf *items) {
 }
 
 bool returning_barred(const struct engine *engine, const struct item *item, unsigned flags) {
-    const struct returning *returning = &engine->recalls->returning;
+    const struct returning *returning = &recalls_of(engine)->returning;
     if (returning->count == 0) return false;
     const struct returning_row *row = place_of(returning, mark_of(engine, item->id));
     if (!row->barred) return false;
@@ -117,7 +117,7 @@ bool returning_barred(const struct engine *engine, const struct item *item, unsi
 }
 
 void returning_lift(struct engine *engine, struct bytes id) {
-    const struct returning *returning = &engine->recalls->returning;
+    const struct returning *returning = &recalls_of(engine)->returning;
     struct returning_row row = {.mark = mark_of(engine, id)};
     if (returning->count == 0 || !place_of(returning, row.mark)->barred) return;
     struct store_batch *batch = store_batch_new(engine->store);
@@ -135,7 +135,7 @@ static bool row_load(void *context, const char *key, struct bytes value) {
     struct engine *engine = context;
     struct returning_row row = {.mark = strtoull(key + strlen(PREFIX), NULL, 16), .barred = value.size == VALUE_BYTES};
     if (row.barred) row.modified_ms = get_be64(value.data), row.said = get_be64(value.data + 8);
-    if (row.mark != 0 && row_put(&engine->recalls->returning, &row) != OK)
+    if (row.mark != 0 && row_put(&recalls_of(engine)->returning, &row) != OK)
         engine_fail(engine, 5, "out of memory for what was recalled");
     return !engine->stopping;
 }

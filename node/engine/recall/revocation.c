@@ -56,8 +56,9 @@ static enum err cut_load(void *context, const char *key, struct bytes value) {
 }
 
 enum err revocation_load(struct engine *engine) {
-    enum err err = meta_load(engine->store, DOUBT, cut_load, engine->cuts);
-    return err == OK ? meta_load(engine->store, CUT, cut_load, engine->cuts) : err; /* where both are, root keys decided since */
+    enum err err = meta_load(engine->store, DOUBT, cut_load, node_cuts_of(engine));
+    return err == OK ? meta_load(engine->store, CUT, cut_load, node_cuts_of(engine))
+                     : err; /* where both are, root keys decided since */
 }
 
 /* --- telling --- */
@@ -109,7 +110,7 @@ struct finding {
 
 /* The first revoked node of which nothing was told yet, or less. */
 static bool doubt_find(struct finding *finding, const struct agency_node *node) {
-    const struct tombstone_cut_known *known = cut_known(finding->engine->cuts, node->id);
+    const struct tombstone_cut_known *known = cut_known(node_cuts_of(finding->engine), node->id);
     uint64_t now_ms = engine_wall_ms(finding->engine);
     if (known && known->after <= node->suspended_seq) return true;
     *finding->cut = (struct tombstone_cut){.active = true, .after = node->suspended_seq, .until = UINT64_MAX, .cursor = 1};
@@ -163,7 +164,7 @@ static bool walk(struct engine *engine, struct tombstone_cut *cut, struct store_
 
 /* Root keys overruled a revocation: what the node wrote is shown again. */
 static void cuts_lift(struct engine *engine) {
-    struct node_cuts *cuts = engine->cuts;
+    struct node_cuts *cuts = node_cuts_of(engine);
     for (size_t i = 0; i < cuts->count; i++) {
         const struct agency_node *node = NULL;
         char key[KEY_BYTES];
@@ -181,25 +182,25 @@ static void cuts_lift(struct engine *engine) {
 }
 
 static void cut_go_on(struct engine *engine) {
-    struct tombstone_cut *cut = &engine->tombstones->cut;
+    struct tombstone_cut *cut = &tombstones_of(engine)->cut;
     struct store_batch *batch = store_batch_new(engine->store);
     if (!batch) return;
     if (walk(engine, cut, batch)) {
         char key[KEY_BYTES];
         key_of(key, cut->since_ms > 0 ? DOUBT : CUT, cut->node_id);
         meta_numbers_put(batch, key, (uint64_t[]){cut->after, cut->since_ms}, cut->since_ms > 0 ? 2 : 1);
-        if (cut_keep(engine->cuts, cut->node_id, cut->after, cut->since_ms) != OK)
+        if (cut_keep(node_cuts_of(engine), cut->node_id, cut->after, cut->since_ms) != OK)
             engine_fail(engine, 5, "out of memory for a revocation");
         cut->active = false;
     }
-    if (store_batch_bytes(batch) > 0 || engine->tombstones->next > engine->tombstones->last + 1)
+    if (store_batch_bytes(batch) > 0 || tombstones_of(engine)->next > tombstones_of(engine)->last + 1)
         withdraw_commit(engine, batch);
     else
         store_batch_free(batch);
 }
 
 void revocation_pump(struct engine *engine) {
-    struct tombstones *gone = engine->tombstones;
+    struct tombstones *gone = tombstones_of(engine);
     uint64_t now = engine_monotonic_ms(engine), sum = 0;
     if (!gone->cut.active && now >= gone->cuts_due_ms) {
         struct finding finding = {engine, &gone->cut};
@@ -209,7 +210,7 @@ void revocation_pump(struct engine *engine) {
         if (!gone->cut.active) gone->cuts_told = sum;
     }
     if (!gone->cut.active) return;
-    if (!engine->recalls->writing) cut_go_on(engine);
+    if (!recalls_of(engine)->writing) cut_go_on(engine);
     uint64_t due = gone->cut.active ? now + SOON_MS : gone->cuts_due_ms;
-    if (engine->recalls->due_ms > due) engine->recalls->due_ms = due;
+    if (recalls_of(engine)->due_ms > due) recalls_of(engine)->due_ms = due;
 }

@@ -69,7 +69,7 @@ static void ends_put(struct store_batch *batch, uint64_t first, uint64_t last) {
 }
 
 enum err tombstones_load(struct engine *engine) {
-    struct tombstones *gone = engine->tombstones;
+    struct tombstones *gone = tombstones_of(engine);
     struct buf value = {0};
     uint64_t ends[2] = {1, 0};
     enum err err = meta_numbers(engine->store, ENDS_KEY, ends, 2);
@@ -91,7 +91,7 @@ static uint64_t life_next(const struct engine *engine, uint64_t life) {
 }
 
 void tombstones_anew(struct engine *engine, struct store_batch *batch) {
-    struct tombstones *gone = engine->tombstones;
+    struct tombstones *gone = tombstones_of(engine);
     gone->last = life_next(engine, gone->last / LIFE_ROWS) * LIFE_ROWS;
     gone->first = gone->next = gone->last + 1;
     ends_put(batch, gone->first, gone->last);
@@ -104,11 +104,11 @@ bool tombstones_same_life(const struct tombstones *gone, uint64_t at) { return a
 uint64_t tombstones_elsewhere(const struct tombstones *gone) { return gone->last + LIFE_ROWS; }
 
 void tombstones_free(struct engine *engine) {
-    buf_free(&engine->tombstones->rows);
-    buf_free(&engine->tombstones->terms);
-    buf_free(&engine->tombstones->awaited);
-    free(engine->cuts->list);
-    *engine->cuts = (struct node_cuts){0};
+    buf_free(&tombstones_of(engine)->rows);
+    buf_free(&tombstones_of(engine)->terms);
+    buf_free(&tombstones_of(engine)->awaited);
+    free(node_cuts_of(engine)->list);
+    *node_cuts_of(engine) = (struct node_cuts){0};
 }
 
 /* --- noting --- */
@@ -139,7 +139,7 @@ static unsigned exits_ask(struct engine *engine, const struct item *item, const 
 unsigned tombstones_exits(struct engine *engine, const struct page_head *head, const struct item *item, const uint8_t *author,
                           const struct permit *grant) {
     static struct marks marks;
-    struct tombstones *gone = engine->tombstones;
+    struct tombstones *gone = tombstones_of(engine);
     bool foreign = memcmp(author, engine->agency_id, AGENCY_ID_BYTES) != 0;
     if (marks_decode(&marks, item->marks) != OK || groups_shut_out(engine, marks.group, author, head->arrived_ms)) return 0;
     if (reading_facts_needed(&marks)) return exits_ask(engine, item, author, grant); /* its author counts, too */
@@ -158,7 +158,7 @@ unsigned tombstones_exits(struct engine *engine, const struct page_head *head, c
 }
 
 static void rows_put(struct engine *engine, struct store_batch *batch) {
-    struct tombstones *gone = engine->tombstones;
+    struct tombstones *gone = tombstones_of(engine);
     char key[KEY_BYTES];
     if (gone->rows.size == 0 && !gone->rows.failed) return;
     if (gone->rows.failed) engine_fail(engine, 5, "out of memory while objects are taken out");
@@ -178,7 +178,7 @@ void tombstones_note(struct engine *engine, struct store_batch *batch, const str
     static struct share_facts facts;
     static struct item original;
     struct tombstone_row row = {.cursor = cursor, .time_ms = engine_wall_ms(engine), .cause = cause};
-    struct buf *rows = &engine->tombstones->rows;
+    struct buf *rows = &tombstones_of(engine)->rows;
     const uint8_t *author = head->agency_id;
     if (bytes_equal_text(item->type, SHARE_TYPE)) {
         if (share_read(&facts, &original, item->text) != OK) return;
@@ -201,22 +201,22 @@ void tombstones_note(struct engine *engine, struct store_batch *batch, const str
     buf_put_u16(rows, 0);
     tombstone_row_write(rows, &row);
     if (!rows->failed) put_be16(rows->data + at, (uint16_t)(rows->size - at - 2));
-    engine->tombstones->next++;
+    tombstones_of(engine)->next++;
     if (rows->size >= ROWS_BYTES || rows->failed) rows_put(engine, batch);
 }
 
 void tombstones_seal(struct engine *engine, struct store_batch *batch) {
-    const struct tombstones *gone = engine->tombstones;
+    const struct tombstones *gone = tombstones_of(engine);
     rows_put(engine, batch);
     if (gone->next > gone->last + 1) ends_put(batch, gone->first, gone->next - 1);
 }
 
 void tombstones_dropped(struct engine *engine) {
-    engine->tombstones->next = engine->tombstones->last + 1;
-    buf_clear(&engine->tombstones->rows);
+    tombstones_of(engine)->next = tombstones_of(engine)->last + 1;
+    buf_clear(&tombstones_of(engine)->rows);
 }
 
-void tombstones_stored(struct engine *engine) { engine->tombstones->last = engine->tombstones->next - 1; }
+void tombstones_stored(struct engine *engine) { tombstones_of(engine)->last = tombstones_of(engine)->next - 1; }
 
 /* --- fences --- */
 
@@ -226,7 +226,7 @@ uint64_t tombstones_number(struct tombstones *gone) {
 }
 
 void tombstones_fence(struct engine *engine, struct store_batch *batch, unsigned exits) {
-    struct tombstones *gone = engine->tombstones;
+    struct tombstones *gone = tombstones_of(engine);
     uint64_t number = tombstones_number(gone);
     for (int exit = 0; exit < POLICY_EXIT_END; exit++)
         if ((exits >> exit) & 1) gone->fences[exit] = number;
@@ -275,10 +275,11 @@ static bool rows_visit(void *context, const char *key, struct bytes value) {
 }
 
 enum err tombstones_each(struct engine *engine, uint64_t after, tombstone_visit *visit, void *context) {
-    if (after + 1 < engine->tombstones->first) after = engine->tombstones->first - 1; /* what stands before is of another life */
-    struct walk walk = {.visit = visit, .context = context, .after = after, .last = engine->tombstones->last};
+    if (after + 1 < tombstones_of(engine)->first)
+        after = tombstones_of(engine)->first - 1; /* what stands before is of another life */
+    struct walk walk = {.visit = visit, .context = context, .after = after, .last = tombstones_of(engine)->last};
     char key[KEY_BYTES];
-    if (after >= engine->tombstones->last) return OK;
+    if (after >= tombstones_of(engine)->last) return OK;
     key_of(key, after + 1);
     enum err err = store_meta_from(engine->store, PREFIX, key, rows_visit, &walk);
     return err == OK ? walk.err : err;
@@ -325,11 +326,11 @@ static bool rows_prune(void *context, const char *key, struct bytes value) {
 }
 
 void tombstones_tick(struct engine *engine, uint64_t now_ms, uint64_t heard) {
-    struct tombstones *gone = engine->tombstones;
+    struct tombstones *gone = tombstones_of(engine);
     struct pruning pruning = {.now_ms = now_ms, .floor = gone->last > TOMBSTONE_ROWS_MAX ? gone->last - TOMBSTONE_ROWS_MAX : 0};
     bool early = now_ms < gone->prune_due_ms && gone->prune_due_ms - now_ms <= TOMBSTONE_DAY_MS;
     /* Not while rows are being written: both would say where the list begins and ends. */
-    if (engine->recalls->writing || gone->first > gone->last || (early && gone->first > pruning.floor)) return;
+    if (recalls_of(engine)->writing || gone->first > gone->last || (early && gone->first > pruning.floor)) return;
     pruning.heard = heard;
     pruning.batch = store_batch_new(engine->store);
     if (!pruning.batch) return;

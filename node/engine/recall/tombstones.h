@@ -17,6 +17,7 @@
 #include "gossip/policy_facts.h"
 #include "node/formats/uuid.h"
 #include "node/store/store.h"
+#include "node/engine/runtime/state.h"
 
 #define TOMBSTONE_DAY_MS   (24ull * 3600 * 1000)
 #define TOMBSTONE_KEEP_MS  (30 * TOMBSTONE_DAY_MS)
@@ -88,6 +89,7 @@ struct tombstones {
     bool terms_read;
     uint64_t terms_due_ms;
 };
+MODULE_STATE(tombstones);
 
 enum err tombstones_load(struct engine *engine) MUST_USE; /* once the store is open */
 void tombstones_free(struct engine *engine);

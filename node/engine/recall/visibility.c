@@ -149,7 +149,7 @@ static bool present_make(const struct engine *engine, struct present *out) {
     visibility_exits(&out->exits, engine->policy.exits);
     visibility_rest(out->terms.rest, &engine->policy);
     agencies_put(engine, &out->agencies);
-    for (size_t i = 0; i < engine->groups->count; i++) group_put(engine, &out->groups, engine->groups->list[i]);
+    for (size_t i = 0; i < groups_of(engine)->count; i++) group_put(engine, &out->groups, groups_of(engine)->list[i]);
     out->terms.exits = bytes_of_buf(&out->exits);
     out->terms.agencies = bytes_of_buf(&out->agencies);
     out->terms.groups = bytes_of_buf(&out->groups);
@@ -219,7 +219,7 @@ static size_t awaited_at(const struct buf *awaited, const uint8_t *id) {
 }
 
 void visibility_await(struct engine *engine, struct store_batch *batch, const uint8_t id[static HASH_BYTES]) {
-    struct buf *awaited = &engine->tombstones->awaited;
+    struct buf *awaited = &tombstones_of(engine)->awaited;
     if (awaited->size == (size_t)AWAITED_MAX * HASH_BYTES || awaited_at(awaited, id) != SIZE_MAX) return;
     buf_put_raw(awaited, id, HASH_BYTES);
     if (awaited->failed)
@@ -238,7 +238,7 @@ void visibility_arrived(struct engine *engine, struct store_batch *batch, struct
 
 /* It came. Was anything waiting for it? */
 static bool awaited_take(struct engine *engine, struct store_batch *batch, const uint8_t *id) {
-    struct buf *awaited = &engine->tombstones->awaited;
+    struct buf *awaited = &tombstones_of(engine)->awaited;
     size_t at = awaited_at(awaited, id);
     if (at == SIZE_MAX) return awaited->size == (size_t)AWAITED_MAX * HASH_BYTES;
     memmove(awaited->data + at, awaited->data + at + HASH_BYTES, awaited->size - at - HASH_BYTES);
@@ -286,7 +286,7 @@ static unsigned changed(struct engine *engine, struct store_batch *batch, struct
 }
 
 static void tell(struct engine *engine, struct present *present) {
-    struct tombstones *gone = engine->tombstones;
+    struct tombstones *gone = tombstones_of(engine);
     struct bytes told = bytes_of_buf(&gone->terms);
     char text[TEXT_BYTES];
     struct store_batch *batch = store_batch_new(engine->store);
@@ -311,7 +311,7 @@ static void tell(struct engine *engine, struct present *present) {
 }
 
 enum err visibility_load(struct engine *engine) {
-    struct buf *awaited = &engine->tombstones->awaited;
+    struct buf *awaited = &tombstones_of(engine)->awaited;
     enum err err = store_meta(engine->store, AWAITED_KEY, awaited);
     if (err == OK && (awaited->size % HASH_BYTES != 0 || awaited->size > (size_t)AWAITED_MAX * HASH_BYTES)) err = ERR_CORRUPT;
     return err == ERR_NOT_FOUND ? OK : err;
@@ -319,7 +319,7 @@ enum err visibility_load(struct engine *engine) {
 
 /* What stands on disk, once. */
 static bool told_read(struct engine *engine) {
-    struct tombstones *gone = engine->tombstones;
+    struct tombstones *gone = tombstones_of(engine);
     if (gone->terms_read) return true;
     enum err err = store_meta(engine->store, TERMS_KEY, &gone->terms);
     gone->terms_read = err == OK || err == ERR_NOT_FOUND;
@@ -328,14 +328,14 @@ static bool told_read(struct engine *engine) {
 }
 
 void visibility_pump(struct engine *engine) {
-    struct tombstones *gone = engine->tombstones;
+    struct tombstones *gone = tombstones_of(engine);
     uint64_t now = engine_monotonic_ms(engine);
     struct present present;
-    if (now >= gone->terms_due_ms && !engine->recalls->writing && told_read(engine)) {
+    if (now >= gone->terms_due_ms && !recalls_of(engine)->writing && told_read(engine)) {
         gone->terms_due_ms = now + EVERY_MS;
         if (present_make(engine, &present) && !bytes_equal(bytes_of_buf(&gone->terms), bytes_of_buf(&present.written)))
             tell(engine, &present);
         present_free(&present);
     }
-    if (engine->recalls->due_ms > gone->terms_due_ms) engine->recalls->due_ms = gone->terms_due_ms;
+    if (recalls_of(engine)->due_ms > gone->terms_due_ms) recalls_of(engine)->due_ms = gone->terms_due_ms;
 }

@@ -75,7 +75,7 @@ size_t withdraw_items(struct engine *engine, struct store_batch *batch, const st
 }
 
 void withdraw_commit(struct engine *engine, struct store_batch *batch) {
-    struct recalls *recalls = engine->recalls;
+    struct recalls *recalls = recalls_of(engine);
     tombstones_seal(engine, batch);
     recalls->writing = true;
     recalls->ticket = RECALL_TICKET | ++recalls->tickets;
@@ -83,7 +83,7 @@ void withdraw_commit(struct engine *engine, struct store_batch *batch) {
 }
 
 void withdraw_stored(struct engine *engine, uint64_t ticket) {
-    struct recalls *recalls = engine->recalls;
+    struct recalls *recalls = recalls_of(engine);
     if (ticket == 0) return;
     if (recalls->writing && ticket == recalls->ticket) {
         recalls->writing = false;
@@ -96,7 +96,7 @@ void withdraw_stored(struct engine *engine, uint64_t ticket) {
 }
 
 bool withdraw_waits(const struct engine *engine) {
-    const struct recalls *recalls = engine->recalls;
+    const struct recalls *recalls = recalls_of(engine);
     if (recalls->writing) return true;
     for (size_t i = 0; i < recalls->count; i++)
         if (!recalls->waiting[i].withdrawn && memcmp(recalls->waiting[i].node_id, engine->node_id, NODE_ID_BYTES) == 0) return true;
@@ -263,8 +263,8 @@ static void payload_ends(struct engine *engine, struct store_batch *batch, const
    payloads go now, and their pages later. */
 static void payloads_before(struct engine *engine, struct store_batch *batch, const struct recall_waiting *of) {
     uint64_t block = of->block;
-    for (size_t i = engine->recalls->count; i-- > 0;) {
-        const struct recall_waiting each = engine->recalls->waiting[i];
+    for (size_t i = recalls_of(engine)->count; i-- > 0;) {
+        const struct recall_waiting each = recalls_of(engine)->waiting[i];
         struct recall_row row;
         if (each.withdrawn || each.dated_ms == 0 || each.replacement != block) continue;
         if (memcmp(each.node_id, of->node_id, NODE_ID_BYTES) != 0) continue;
@@ -340,7 +340,7 @@ static bool erased(struct engine *engine, struct store_batch *batch, const struc
 
 /* The last round left old files: nothing of it counts as erased, and another one follows. */
 static void round_again(struct engine *engine) {
-    struct recalls *recalls = engine->recalls;
+    struct recalls *recalls = recalls_of(engine);
     if (!store_erase_unfinished(engine->store)) return;
     if (recalls->round_due_ms == 0) {
         recalls->round_due_ms = engine_monotonic_ms(engine) + RECALL_AGAIN_MS;
@@ -353,7 +353,7 @@ static void round_again(struct engine *engine) {
 }
 
 static void round_finish(struct engine *engine) {
-    struct recalls *recalls = engine->recalls;
+    struct recalls *recalls = recalls_of(engine);
     uint64_t finished = store_erased(engine->store), gone = 0;
     struct store_batch *batch = NULL;
     size_t kept = 0;
@@ -381,7 +381,7 @@ static void round_finish(struct engine *engine) {
 }
 
 static void round_begin(struct engine *engine) {
-    struct recalls *recalls = engine->recalls;
+    struct recalls *recalls = recalls_of(engine);
     uint64_t now = engine_monotonic_ms(engine);
     if (recalls->writing || store_erasing(engine->store)) return;
     if (recalls->round_due_ms > now) {
@@ -462,7 +462,7 @@ static void trace(struct engine *engine, struct recall_waiting *waiting) {
     if (waiting->came && found && store_newest(engine->store, &newest, &added_us) != OK) newest = UINT64_MAX;
     if (waiting->came && (found ? newest < place.cursor : store_pending(engine->store) > 0)) { /* nobody can read its pages yet */
         const uint64_t soon_ms = engine_monotonic_ms(engine) + SOON_MS;
-        if (engine->recalls->due_ms > soon_ms) engine->recalls->due_ms = soon_ms;
+        if (recalls_of(engine)->due_ms > soon_ms) recalls_of(engine)->due_ms = soon_ms;
         return;
     }
     waiting->traced = true, waiting->came = false;
@@ -479,7 +479,7 @@ static void trace(struct engine *engine, struct recall_waiting *waiting) {
 }
 
 void withdraw_pump(struct engine *engine) {
-    struct recalls *recalls = engine->recalls;
+    struct recalls *recalls = recalls_of(engine);
     recalls->due_ms = UINT64_MAX;
     for (size_t i = 0; i < recalls->count && !recalls->writing && !engine->stopping; i++) {
         struct recall_waiting *waiting = &recalls->waiting[i];

@@ -23,7 +23,7 @@ SCHEMA(retro_settings, IS(1), STR(purpose, 0, OBSERVED_PURPOSE_BYTES), UINT(days
 uint32_t retro_today(const struct engine *engine) { return (uint32_t)(engine_wall_ms(engine) / OBSERVED_DAY_MS); }
 
 void retro_again(struct engine *engine, uint64_t monotonic_ms) {
-    if (engine->recalls->due_ms > monotonic_ms) engine->recalls->due_ms = monotonic_ms;
+    if (recalls_of(engine)->due_ms > monotonic_ms) recalls_of(engine)->due_ms = monotonic_ms;
 }
 
 /* --- days --- */
@@ -51,7 +51,7 @@ static void day_name(char out[static STORE_META_KEY_BYTES_MAX], uint32_t day) {
 }
 
 struct retro_day *retro_day_open(struct engine *engine, uint32_t day) {
-    struct retro *retro = engine->retro;
+    struct retro *retro = retro_of(engine);
     struct retro_day *found = retro_day_find(retro, day);
     uint32_t today = retro_today(engine);
     if (found || day > today || day + retro->window <= today) return found;
@@ -76,7 +76,7 @@ void retro_path(const struct engine *engine, char out[static 1100], uint32_t day
 }
 
 void retro_day_end(struct engine *engine, struct store_batch *batch, size_t index) {
-    struct retro *retro = engine->retro;
+    struct retro *retro = retro_of(engine);
     struct retro_day *day = &retro->days[index];
     char path[1100], name[STORE_META_KEY_BYTES_MAX];
     for (size_t i = 0; i < day->count; i++) {
@@ -90,7 +90,7 @@ void retro_day_end(struct engine *engine, struct store_batch *batch, size_t inde
     store_batch_erase_meta(batch, name);
     sodium_memzero(day->key, sizeof day->key);
     memmove(day, day + 1, (--retro->day_count - index) * sizeof *day);
-    if (engine->recalls->round_due_ms == 0) engine->recalls->round_due_ms = engine_monotonic_ms(engine) + RECALL_ROUND_MS;
+    if (recalls_of(engine)->round_due_ms == 0) recalls_of(engine)->round_due_ms = engine_monotonic_ms(engine) + RECALL_ROUND_MS;
 }
 
 /* --- the start: keys from the store, then the files that they open --- */
@@ -121,7 +121,7 @@ static void names_read(struct engine *engine, DIR *folder) {
         char *end;
         uint32_t day = (uint32_t)strtoul(entry->d_name, &end, 10), from = 0;
         if (*end == '-') from = (uint32_t)strtoul(end + 1, &end, 16);
-        struct retro_day *known = from > 0 && *end == '-' ? retro_day_find(engine->retro, day) : NULL;
+        struct retro_day *known = from > 0 && *end == '-' ? retro_day_find(retro_of(engine), day) : NULL;
         uint32_t to = known ? (uint32_t)strtoul(end + 1, &end, 16) : 0;
         if (to >= from && known && !*end) part_add(known, from, to);
     }
@@ -133,8 +133,8 @@ static void leftovers_remove(struct engine *engine, DIR *folder) {
     while ((entry = readdir(folder)) != NULL) {
         char path[1100], name[300];
         bool known = entry->d_name[0] == '.';
-        for (size_t d = 0; d < engine->retro->day_count && !known; d++) {
-            const struct retro_day *day = &engine->retro->days[d];
+        for (size_t d = 0; d < retro_of(engine)->day_count && !known; d++) {
+            const struct retro_day *day = &retro_of(engine)->days[d];
             for (size_t i = 0; i < day->count && !known; i++) {
                 snprintf(name, sizeof name, "%05u-%08x-%08x", (unsigned)day->day, (unsigned)day->parts[i].from,
                          (unsigned)day->parts[i].to);
@@ -147,8 +147,8 @@ static void leftovers_remove(struct engine *engine, DIR *folder) {
 }
 
 static void files_open(struct engine *engine) {
-    for (size_t d = 0; d < engine->retro->day_count; d++) {
-        struct retro_day *day = &engine->retro->days[d];
+    for (size_t d = 0; d < retro_of(engine)->day_count; d++) {
+        struct retro_day *day = &retro_of(engine)->days[d];
         size_t kept = 0;
         for (size_t i = 0; i < day->count; i++) {
             char path[1100];
@@ -170,7 +170,7 @@ enum err retro_load(struct engine *engine) {
     struct buf value = {0};
     char path[1100];
     if (!retro) return ERR_MEMORY;
-    engine->retro = retro;
+    retro_set(engine, retro);
     retro->seen.each_max = OBSERVED_SEEN_MAX / 4, retro->seen.max = OBSERVED_SEEN_MAX;
     enum err err = store_meta(engine->store, SETTINGS_KEY, &value);
     if (err == OK && schema_read(&settings, retro_settings_schema(), bytes_of_buf(&value)) == OK) {
@@ -201,7 +201,7 @@ enum err retro_load(struct engine *engine) {
 }
 
 void retro_free(struct engine *engine) {
-    struct retro *retro = engine->retro;
+    struct retro *retro = retro_of(engine);
     if (!retro) return;
     retro_write_end(engine);
     for (size_t d = 0; d < retro->day_count; d++)
@@ -210,14 +210,14 @@ void retro_free(struct engine *engine) {
     buf_free(&retro->page);
     sodium_memzero(retro, sizeof *retro);
     free(retro);
-    engine->retro = NULL;
+    retro_set(engine, NULL);
 }
 
 /* --- from time to time --- */
 
 /* Days, and what was seen on them, go when their time is over. */
 void retro_sweep(struct engine *engine) {
-    struct retro *retro = engine->retro;
+    struct retro *retro = retro_of(engine);
     uint32_t today = retro_today(engine);
     if (retro->swept_day == today) return;
     retro_write_settle(engine);
@@ -236,7 +236,7 @@ void retro_sweep(struct engine *engine) {
 }
 
 void retro_work(struct engine *engine) {
-    const struct retro *retro = engine->retro;
+    const struct retro *retro = retro_of(engine);
     if (!retro || (retro->window == 0 && retro->day_count == 0 && !retro->job.started)) return;
     retro_write_work(engine);
     retro_sweep(engine);
@@ -244,7 +244,7 @@ void retro_work(struct engine *engine) {
 }
 
 void retro_metrics(const struct engine *engine, struct metrics *out) {
-    const struct retro *retro = engine->retro;
+    const struct retro *retro = retro_of(engine);
     uint64_t values = 0, bytes = 0;
     if (!retro) return;
     for (size_t d = 0; d < retro->day_count; d++)

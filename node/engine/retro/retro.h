@@ -19,6 +19,7 @@
 #include "node/engine/runtime/answer.h"
 #include "node/formats/fingerprint.h"
 #include "node/store/observed_file.h"
+#include "node/engine/runtime/state.h"
 
 #include <pthread.h>
 #include <stdatomic.h>
@@ -120,6 +121,7 @@ struct retro {
     uint64_t swept_day;
     struct buf page; /* the one whose indicators are looked up */
 };
+MODULE_LATE_STATE(retro);
 
 enum err retro_load(struct engine *engine) MUST_USE;
 void retro_free(struct engine *engine);

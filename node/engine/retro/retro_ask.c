@@ -23,7 +23,7 @@
 #define TELL_MAX     64 /* objects about one value */
 
 static void settings_set(struct engine *engine, const struct client *client, const char *act, struct bytes purpose, uint64_t days) {
-    struct retro *retro = engine->retro;
+    struct retro *retro = retro_of(engine);
     const struct retro_settings settings = {purpose, days, days > 0 ? engine_wall_ms(engine) : 0};
     struct store_batch *batch = store_batch_new(engine->store);
     struct buf row = {0};
@@ -68,7 +68,7 @@ enum err retro_ask_stop(struct engine *engine, struct client *client, const stru
 
 enum err retro_ask_erase(struct engine *engine, struct client *client, const struct frame *frame) {
     const struct ask_verb_number *ask = frame->record;
-    struct retro *retro = engine->retro;
+    struct retro *retro = retro_of(engine);
     uint32_t day = (uint32_t)ask->number;
     const struct retro_day *found = retro_day_find(retro, day);
     struct store_batch *batch = found ? store_batch_new(engine->store) : NULL;
@@ -83,7 +83,7 @@ enum err retro_ask_erase(struct engine *engine, struct client *client, const str
 }
 
 enum err retro_ask_show(struct engine *engine, struct client *client, const struct frame *frame) {
-    const struct retro *retro = engine->retro;
+    const struct retro *retro = retro_of(engine);
     struct buf document = {0};
     pack_write_map(&document, 5);
     document_keys(&document, KEY("days", retro->window), KEY("purpose", bytes_of_text(retro->purpose)));
@@ -126,11 +126,11 @@ enum err retro_ask_look(struct engine *engine, struct client *client, const stru
 enum err retro_ask_begin(struct engine *engine, struct client *client, const struct frame *frame) {
     const struct ask_verb_number *ask = frame->record;
     uint32_t day = (uint32_t)ask->number;
-    if (engine->retro->window == 0) return server_refuse(client, ERR_DENIED, "%s", OFF);
+    if (retro_of(engine)->window == 0) return server_refuse(client, ERR_DENIED, "%s", OFF);
     const struct retro_day *found = retro_day_open(engine, day ? day : retro_today(engine));
     if (!found)
         return server_refuse(client, ERR_RANGE, "this node remembers the last %llu days only",
-                             (unsigned long long)engine->retro->window);
+                             (unsigned long long)retro_of(engine)->window);
     struct told_observed_day told = {.day = found->day};
     memcpy(told.key, found->hash_key, sizeof told.key);
     server_record(client, FRAME_ANSWER_DONE, frame->tag, told_observed_day_schema(), &told);
@@ -140,7 +140,7 @@ enum err retro_ask_begin(struct engine *engine, struct client *client, const str
 /* Into the thread's queue; it is answered once it is on the disk. */
 enum err retro_ask_put(struct engine *engine, struct client *client, const struct frame *frame) {
     const struct ask_observed_put *ask = frame->record;
-    struct retro *retro = engine->retro;
+    struct retro *retro = retro_of(engine);
     uint32_t day = (uint32_t)ask->day;
     const struct bytes given = ask->fingerprints;
     struct retro_given part = {.day = day, .client = client->number, .tag = frame->tag, .count = given.size / 8};

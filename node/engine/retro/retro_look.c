@@ -25,7 +25,7 @@ SCHEMA(retro_seen, IS(1), STR(object_id), STR(value), FIXED(author), FIXED(group
 /* --- one value --- */
 
 enum err retro_look(const struct engine *engine, struct observable value, struct retro_sum *out) {
-    const struct retro *retro = engine->retro;
+    const struct retro *retro = retro_of(engine);
     *out = (struct retro_sum){0};
     for (size_t d = 0; d < retro->day_count; d++) {
         const struct retro_day *day = &retro->days[d];
@@ -92,7 +92,7 @@ static bool known(struct retro *retro, uint64_t mark, struct bytes id) {
 static void seen_add(struct looking *looking, const struct object_view *view, struct observable value,
                      const struct retro_sum *sum) {
     struct engine *engine = looking->engine;
-    struct records *rows = &engine->retro->seen;
+    struct records *rows = &retro_of(engine)->seen;
     static struct marks marks;
     struct buf text = {0}, row = {0};
     char about[ITEM_ID_BYTES_MAX + 1];
@@ -122,7 +122,7 @@ static void seen_add(struct looking *looking, const struct object_view *view, st
         rows->rows[rows->count - 1].mark = store_id_mark(engine->store, view->item.id);
         snprintf(about, sizeof about, "%.*s", (int)view->item.id.size, (const char *)view->item.id.data);
         ledger_act(engine, looking->batch, NULL, "observed seen", about);
-        engine->retro->seen_total++;
+        retro_of(engine)->seen_total++;
     }
     buf_free(&text), buf_free(&row);
 }
@@ -139,7 +139,7 @@ static void indicator_look(struct looking *looking, const struct object_view *vi
         if (neverblock_judge(engine, value).word == LISTS_STOPPED || retro_look(engine, value, &sum) != OK) continue;
         if (sum.times > best.times) best = sum, which = i;
     }
-    if (best.days == 0 || known(engine->retro, store_id_mark(engine->store, view->item.id), view->item.id)) return;
+    if (best.days == 0 || known(retro_of(engine), store_id_mark(engine->store, view->item.id), view->item.id)) return;
     seen_add(looking, view, view->item.observables[which], &best);
 }
 
@@ -147,7 +147,7 @@ static void indicator_look(struct looking *looking, const struct object_view *vi
 static bool page_look(struct looking *looking, const struct page_head *head, uint64_t end_ms) {
     static struct object_view view;
     struct engine *engine = looking->engine;
-    struct retro *retro = engine->retro;
+    struct retro *retro = retro_of(engine);
     struct cursor walk = cursor_of(bytes_of_buf(&retro->page));
     struct bytes encoded;
     for (uint64_t cursor = head->cursor; block_frame_next(&walk, &encoded); cursor++) {
@@ -163,7 +163,7 @@ static bool page_look(struct looking *looking, const struct page_head *head, uin
 
 static void note(struct looking *looking, uint64_t now_ms) {
     struct engine *engine = looking->engine;
-    struct retro *retro = engine->retro;
+    struct retro *retro = retro_of(engine);
     bool due = retro->at != retro->noted_at && now_ms >= retro->note_due_ms;
     if (due && !looking->batch) looking->batch = store_batch_new(engine->store);
     if (!looking->batch) return;
@@ -173,7 +173,7 @@ static void note(struct looking *looking, uint64_t now_ms) {
 }
 
 void retro_look_work(struct engine *engine) {
-    struct retro *retro = engine->retro;
+    struct retro *retro = retro_of(engine);
     struct looking looking = {.engine = engine};
     uint64_t now_ms = engine_monotonic_ms(engine);
     bool more = true;
@@ -204,7 +204,7 @@ void retro_look_work(struct engine *engine) {
 /* --- what becomes of them --- */
 
 void retro_withdrawn(struct engine *engine, struct store_batch *batch, const struct withdrawn *withdrawn) {
-    struct retro *retro = engine->retro;
+    struct retro *retro = retro_of(engine);
     if (!retro || retro->seen.count == 0) return;
     uint64_t mark = store_id_mark(engine->store, withdrawn->item->id);
     for (size_t i = retro->seen.count; i > 0; i--)
@@ -212,7 +212,7 @@ void retro_withdrawn(struct engine *engine, struct store_batch *batch, const str
 }
 
 void retro_matters(struct engine *engine, const struct matter_visitor *visitor) {
-    const struct retro *retro = engine->retro;
+    const struct retro *retro = retro_of(engine);
     const struct records *rows = retro ? &retro->seen : NULL;
     for (size_t i = 0; rows && i < rows->count; i++) {
         struct retro_seen seen;

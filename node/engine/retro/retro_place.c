@@ -23,7 +23,7 @@ static size_t place_find(const struct retro *retro, struct bytes start, struct r
 }
 
 enum err retro_places_load(struct engine *engine) {
-    struct records *places = &engine->retro->places;
+    struct records *places = &retro_of(engine)->places;
     struct retro_place place;
     enum err err = records_load(places, engine->store, "secret/observed/place/", engine->agency_id);
     for (size_t i = 0; i < places->count && err == OK; i++)
@@ -42,7 +42,7 @@ enum err retro_ask_place(struct engine *engine, struct client *client, const str
     struct retro_place place = {0};
     const struct bytes start = ((const struct ask_observed_place *)frame->record)->start;
     uint64_t at = 0;
-    if (start.size == HASH_BYTES && place_find(engine->retro, start, &place) != SIZE_MAX) at = place.at;
+    if (start.size == HASH_BYTES && place_find(retro_of(engine), start, &place) != SIZE_MAX) at = place.at;
     return server_counts(client, frame->tag, &at, 1);
 }
 
@@ -53,7 +53,7 @@ static bool any_may_go(const void *context, struct bytes value) {
 
 enum err retro_ask_read(struct engine *engine, struct client *client, const struct frame *frame) {
     const struct ask_observed_read *ask = frame->record;
-    struct retro *retro = engine->retro;
+    struct retro *retro = retro_of(engine);
     struct retro_place place = {.day = (uint32_t)ask->day, .at = ask->at}, before = {0};
     const struct bytes start = ask->start;
     struct store_batch *batch =

@@ -12,7 +12,7 @@
 #define AGAIN_MS 60000  /* after a failure */
 
 bool retro_busy(const struct engine *engine) {
-    return engine->retro && engine->retro->job.started && !atomic_load(&engine->retro->job.done);
+    return retro_of(engine) && retro_of(engine)->job.started && !atomic_load(&retro_of(engine)->job.done);
 }
 
 static void *job_run(void *context) {
@@ -23,7 +23,7 @@ static void *job_run(void *context) {
 }
 
 static void job_start(struct engine *engine, const struct retro_day *day) {
-    struct retro_job *job = &engine->retro->job;
+    struct retro_job *job = &retro_of(engine)->job;
     sigset_t all, before;
     retro_path(engine, job->path, job->day, job->from, job->to);
     memcpy(job->key, day->key, sizeof job->key);
@@ -74,7 +74,7 @@ static void parts_replace(struct engine *engine, struct retro_day *day, const st
 }
 
 static void job_end(struct engine *engine) {
-    struct retro *retro = engine->retro;
+    struct retro *retro = retro_of(engine);
     struct retro_job *job = &retro->job;
     struct retro_day *day = retro_day_find(retro, job->day);
     struct retro_part made = {job->from, job->to, NULL};
@@ -98,7 +98,7 @@ static void job_end(struct engine *engine) {
 }
 
 void retro_write_settle(struct engine *engine) {
-    struct retro_job *job = &engine->retro->job;
+    struct retro_job *job = &retro_of(engine)->job;
     if (!job->started) return;
     if (!job->given.entries) atomic_store(&job->stop, true); /* a part takes some milliseconds, and its client waits */
     job_end(engine);
@@ -107,7 +107,7 @@ void retro_write_settle(struct engine *engine) {
 /* --- what is written next --- */
 
 static void given_start(struct engine *engine) {
-    struct retro *retro = engine->retro;
+    struct retro *retro = retro_of(engine);
     struct retro_job *job = &retro->job;
     struct retro_given given = retro->waiting[0];
     memmove(retro->waiting, retro->waiting + 1, --retro->waiting_count * sizeof given);
@@ -138,7 +138,7 @@ static size_t joined(const struct retro_day *day, bool over) {
 }
 
 static void join_start(struct engine *engine, const struct retro_day *day, size_t count, bool over) {
-    struct retro_job *job = &engine->retro->job;
+    struct retro_job *job = &retro_of(engine)->job;
     const struct retro_part *first = &day->parts[day->count - count];
     for (size_t i = 0; i < count; i++) job->files[i] = first[i].file;
     job->err = OK;
@@ -149,7 +149,7 @@ static void join_start(struct engine *engine, const struct retro_day *day, size_
 }
 
 void retro_write_work(struct engine *engine) {
-    struct retro *retro = engine->retro;
+    struct retro *retro = retro_of(engine);
     uint64_t now_ms = engine_monotonic_ms(engine);
     if (retro->job.started && atomic_load(&retro->job.done)) job_end(engine);
     if (!retro->job.started && retro->waiting_count > 0) given_start(engine);
@@ -164,7 +164,7 @@ void retro_write_work(struct engine *engine) {
 }
 
 void retro_write_end(struct engine *engine) {
-    struct retro *retro = engine->retro;
+    struct retro *retro = retro_of(engine);
     retro_write_settle(engine);
     for (size_t i = 0; i < retro->waiting_count; i++) free(retro->waiting[i].entries);
 }

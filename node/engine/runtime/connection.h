@@ -6,6 +6,7 @@
 #include "node/base/frame.h"
 #include "node/base/role.h"
 #include "node/engine/runtime/principal.h"
+#include "node/engine/runtime/state.h"
 
 struct engine;
 
@@ -14,6 +15,7 @@ struct engine;
 #define CLIENT_WORDS_BYTES 512 /* of an ERROR */
 
 struct client {
+    struct states states; /* of the modules, for this connection; must be first (state.h) */
     bool used;
     uint32_t uid, pid;          /* of the process at the other end */
     enum role process;          /* which of the node's own it is; 0: none */
@@ -28,17 +30,7 @@ struct client {
     client_go_on *go_on;
     char words[CLIENT_WORDS_BYTES]; /* in which it is told why its request fails (server_refuse); empty: those of the error */
     bool closing;
-    /* The state that each part of the engine keeps of the connection, as its own header defines it: zeros at first (module.h). */
-    struct erasure_asked *erasing;
-    struct fetch_client *fetch;
-    struct hook_client *hook;
-    struct ledger_client *ledger;
-    struct post_waiting *post;
-    struct publishing *publishing;
-    struct query_client *query;
-    struct recall_task *recall; /* that this client asked for */
-    struct verifying *verify;
-    struct watching *watch;
 };
+static_assert(offsetof(struct client, states) == 0, "state.h finds the states there");
 
 #endif

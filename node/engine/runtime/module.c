@@ -10,14 +10,21 @@ static const struct module *first(const struct engine *engine) {
     return engine->modules ? engine->modules->list : &none;
 }
 
-static void **state_of(struct engine *engine, const struct module *module) {
-    return (void **)(void *)((uint8_t *)engine + module->state);
+/* The states of a row have the slot with the row's number, counted from 1. */
+static enum err state_new(struct states *states, const struct module_state *state, size_t slot) {
+    if (state->slot) *state->slot = slot;
+    return state->bytes == 0 || (states->slots[slot] = calloc(1, state->bytes)) ? OK : ERR_MEMORY;
+}
+
+static void state_free(struct states *states, const struct module_state *state) {
+    if (state->bytes > 0) free(states->slots[*state->slot]), states->slots[*state->slot] = NULL;
 }
 
 enum err modules_new(struct engine *engine, const struct modules *modules) {
-    for (const struct module *module = modules->list; module->name; module++)
-        if (module->state_bytes > 0 && !(*state_of(engine, module) = calloc(1, module->state_bytes))) return ERR_MEMORY;
-    return OK;
+    enum err err = OK;
+    for (size_t row = 0; modules->list[row].name && err == OK; row++)
+        err = state_new(&engine->states, &modules->list[row].state, row + 1);
+    return err;
 }
 
 enum err modules_prepare(struct engine *engine) {
@@ -40,23 +47,18 @@ void modules_free(struct engine *engine) {
 }
 
 void modules_end(struct engine *engine, const struct modules *modules) {
-    for (const struct module *module = modules->list; module->name; module++)
-        if (module->state_bytes > 0) free(*state_of(engine, module)), *state_of(engine, module) = NULL;
-}
-
-static void **client_state_of(struct client *client, const struct module *module) {
-    return (void **)(void *)((uint8_t *)client + module->client);
+    for (const struct module *module = modules->list; module->name; module++) state_free(&engine->states, &module->state);
 }
 
 enum err modules_client_new(const struct modules *modules, struct client *client) {
-    for (const struct module *module = modules->list; module->name; module++)
-        if (module->client_bytes > 0 && !(*client_state_of(client, module) = calloc(1, module->client_bytes))) return ERR_MEMORY;
-    return OK;
+    enum err err = OK;
+    for (size_t row = 0; modules->list[row].name && err == OK; row++)
+        err = state_new(&client->states, &modules->list[row].client, row + 1);
+    return err;
 }
 
 void modules_client_end(const struct modules *modules, struct client *client) {
-    for (const struct module *module = modules->list; module->name; module++)
-        if (module->client_bytes > 0) free(*client_state_of(client, module)), *client_state_of(client, module) = NULL;
+    for (const struct module *module = modules->list; module->name; module++) state_free(&client->states, &module->client);
 }
 
 void modules_client_left(struct engine *engine, struct client *client) {

@@ -24,9 +24,15 @@ struct withdrawn {
     const struct item *item;
 };
 
+/* A struct that a module declares by state.h. */
+struct module_state {
+    size_t *slot; /* null: the module has none */
+    size_t bytes; /* 0: the module allocates and frees it */
+};
+
 struct module {
     const char *name;
-    size_t state, state_bytes;                              /* its own struct: where struct engine points to it, and its size */
+    struct module_state state;                              /* in the engine */
     enum err (*prepare)(struct engine *engine);             /* at the start: what needs more than the sandbox allows */
     enum err (*load)(struct engine *engine);                /* at the start: the store is open, the core knows its logs */
     void (*free)(struct engine *engine);                    /* also without load */
@@ -36,8 +42,8 @@ struct module {
     /* A recall of objects in a block of this node was carried out. */
     void (*recalled)(struct engine *engine, struct store_batch *batch, const uint8_t *node_id, const struct recall *recall);
     void (*epoch_known)(struct engine *engine, const struct epoch *epoch); /* it can be read here, or not */
-    size_t client, client_bytes; /* what it remembers of each connection to the control socket: likewise in struct client */
-    void (*left)(struct engine *engine, struct client *client); /* that connection is gone */
+    struct module_state client;                                            /* in each connection to the control socket */
+    void (*left)(struct engine *engine, struct client *client);            /* that connection is gone */
     /* Tells of all that waits for a person, from the module's own state (matter.h). Asked often: a look at memory, not at the disk. */
     void (*matters)(struct engine *engine, const struct matter_visitor *visitor);
 };
@@ -60,7 +66,7 @@ struct modules {
     const struct message_type *messages;
 };
 
-/* Makes the state of each, all zeros. */
+/* Numbers the slots and allocates each state, zeroed. */
 enum err modules_new(struct engine *engine, const struct modules *modules) MUST_USE;
 /* Both stop at the first that fails. */
 enum err modules_prepare(struct engine *engine) MUST_USE;

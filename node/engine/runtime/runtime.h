@@ -1,6 +1,5 @@
-/* runtime: the engine's state, which the parts share, each of which has its own header: epochs.h (whose blocks can be read), reader.h
-   (payloads to pages), publisher.h (items to blocks), outbox.h (what waits), recalls.h (what is taken back), connection.h (local clients).
-   engine.c starts and loops, engine_frames.c hears the other processes, engine_act.c carries out what the core says. */
+/* runtime: the state and services that all modules of the engine share. Each module's own state is declared in its header (state.h).
+   engine.c starts the engine and runs its loop, engine_frames.c handles the other processes' frames, engine_act.c carries out the core's actions. */
 #ifndef NODE_RUNTIME_H
 #define NODE_RUNTIME_H
 
@@ -66,6 +65,7 @@ struct follow_up {
 };
 
 struct engine {
+    struct states states; /* of the modules; must be first (state.h) */
     struct proc_child child;
     const struct clock *clock;                /* null: the system's; read it by engine_wall_ms and the functions beside it */
     const struct modules *modules;            /* modules.c */
@@ -104,50 +104,6 @@ struct engine {
     const char *recipients_changed;
     struct room room;
     struct clock_check clock_check; /* is the time right by which objects are erased? */
-    /* The state of each module, as its own header defines it: made by modules_new, all zeros, before anything of the module runs. */
-    struct agreements *agreements;
-    struct announced *announced;
-    struct consumers *consumers;
-    struct node_cuts *cuts; /* of revoked nodes: objects/recall_rows.h */
-    struct epochs *epochs;
-    struct exchanges *exchanges;
-    struct foreign_records *foreign_records; /* of the own agency's chain */
-    struct grants *grants;
-    struct group_errands *group_errands;
-    struct groups *groups;
-    struct heldlabels *held;
-    struct hook_desk *hooks;
-    struct kem_keys *kem_keys;
-    struct ledger *ledger;
-    struct narrowing *narrowing;
-    struct neverblock *neverblock;
-    struct owed *owed;
-    struct outbox *outbox;
-    struct pairs *pairs;
-    struct post_store *posts;
-    struct prekeys *prekeys;
-    struct preshared *preshared;
-    struct publisher *publisher;
-    struct quarantine *quarantine;
-    struct reader *reader;
-    struct recalls *recalls;
-    struct statements *statements;
-    struct subscriptions *subscriptions;
-    struct tombstones *tombstones;
-    struct turns *turns;
-    struct valueids *valueids;
-    /* Rows of all that agencies settle about single objects (sharing/exchange.h), and of the partners and users that this agency's nodes have in common. */
-    struct records *permissions, *shares, *sightings, *inquiries, *alerts, *noted, *pins, *access;
-    /* Made by the module itself, when it is needed: null before. */
-    struct accounts *accounts;
-    struct introductions *introductions;
-    struct invitation *invitation;
-    struct principals *principals;
-    struct questions *questions;
-    struct retro *retro;
-    struct says *says;
-    struct sources *sources;
-    struct tallies *tallies;
 
     int listener;
     struct client clients[CONTROL_CLIENTS_MAX];
@@ -174,6 +130,7 @@ struct engine {
     int landlock_abi; /* what the kernel offers, asked before the sandbox closes */
     int exit_code;
 };
+static_assert(offsetof(struct engine, states) == 0, "state.h finds the states there");
 
 /* The engine's time: nothing in node/engine reads another clock. */
 static inline uint64_t engine_wall_ms(const struct engine *engine) { return clock_wall_ms_of(engine->clock); }

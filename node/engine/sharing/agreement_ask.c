@@ -71,8 +71,8 @@ static enum err known_send(struct engine *engine, struct client *client, const s
 
 enum err agreement_ask_list(struct engine *engine, struct client *client, const struct frame *frame) {
     struct document_rows agreements = {0};
-    for (size_t i = 0; i < engine->agreements->count; i++) {
-        const struct agreement_known *known = engine->agreements->list[i];
+    for (size_t i = 0; i < agreements_of(engine)->count; i++) {
+        const struct agreement_known *known = agreements_of(engine)->list[i];
         size_t count = 0;
         for (size_t k = 0; k < known->agreement.party_count; k++) count += known->state.signed_ms[k] != 0;
         document_row(&agreements, KEY_HEX("id", known->id, HASH_BYTES), KEY("parties", known->agreement.party_count),
@@ -104,7 +104,7 @@ static enum err say(struct engine *engine, struct client *client, const struct f
     const struct agreement_said said = {.word = word, .text = text, .time_ms = engine_wall_ms(engine)};
     struct agreement_known *known = NULL;
     /* A new node whose agency lost the others signs again what its partners tell it of. */
-    const char *why = engine->agreements->awaited ? NULL : publisher_barred(engine);
+    const char *why = agreements_of(engine)->awaited ? NULL : publisher_barred(engine);
     if (why) return server_refuse(client, ERR_DENIED, "%s; nothing was changed", why);
     struct store_batch *batch = store_batch_new(engine->store);
     enum err err = batch ? agreements_take(engine, batch, engine->agency_id, &said, &known) : ERR_MEMORY;
@@ -148,7 +148,7 @@ static void record_answer(void *context, unsigned kind, struct bytes value, stru
 
 /* For `comity node add`: the new node begins with all that this one knows of what the agency has settled. */
 enum err agreement_ask_copy(struct engine *engine, struct client *client, const struct frame *frame) {
-    if (engine->agreements->awaited) return server_refuse(client, ERR_BUSY, "%s", AGREEMENTS_AWAITED);
+    if (agreements_of(engine)->awaited) return server_refuse(client, ERR_BUSY, "%s", AGREEMENTS_AWAITED);
     struct copying copying = {client, frame->tag, OK};
     common_records_each(engine, record_answer, &copying);
     return copying.err == OK ? server_counts(client, frame->tag, NULL, 0) : copying.err;

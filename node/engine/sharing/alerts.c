@@ -50,7 +50,7 @@ static const struct topic_message messages[] = {{ALERT_RECEIPT_TYPE, alert_recei
 
 const struct topic topic_alerts = {
     .prefix = "secret/alert-receipt/",
-    .records = offsetof(struct engine, alerts),
+    .records = alert_rows_of,
     .row = alert_row_schema,
     .keys = keys,
     .newer = newer,
@@ -86,7 +86,7 @@ void alert_withdrawn(struct engine *engine, struct store_batch *batch, const str
     memcpy(row.receipt.author, object->author, AGENCY_ID_BYTES);
     if (!bytes_equal_text(object->item->type, ALERT_TYPE)) return;
     for (size_t at = 0; (at = topic_next(engine, &topic_alerts, at, &row, 2, &held)) != SIZE_MAX;)
-        records_drop(engine->alerts, batch, at);
+        records_drop(alert_rows_of(engine), batch, at);
 }
 
 /* A person has the alert in front of it. Answers {alert, author, seen_ms}. */
@@ -128,7 +128,7 @@ SCHEMA_FOR(alert_noted);
 SCHEMA(alert_noted, UINT(cursor), BOOL(urgent));
 
 enum err alerts_load(struct engine *engine) {
-    struct records *noted = engine->noted;
+    struct records *noted = noted_alert_rows_of(engine);
     noted->each_max = ALERT_EACH_MAX, noted->max = RECORDS_MAX;
     return records_load(noted, engine->store, "secret/alert/", engine->agency_id);
 }
@@ -163,7 +163,8 @@ void alert_arrived(struct engine *engine, struct store_batch *batch, const struc
     if ((!alert && !task_for_us(engine, item)) || memcmp(page->agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0) return;
     const struct alert_noted noted = {cursor, urgent(item->text)};
     const struct records_cause cause = {page->agency_id, may_go, NULL};
-    exchange_kept(engine, page->agency_id, records_keep(engine->noted, batch, SIZE_MAX, alert_noted_schema(), &noted, &cause));
+    exchange_kept(engine, page->agency_id,
+                  records_keep(noted_alert_rows_of(engine), batch, SIZE_MAX, alert_noted_schema(), &noted, &cause));
     if (alert) alert_receive(engine, batch, page->agency_id, item);
 }
 
@@ -196,7 +197,7 @@ static void alert_tell(const struct engine *engine, const struct matter_visitor 
 
 void alert_matters(struct engine *engine, const struct matter_visitor *visitor) {
     static struct object_view view;
-    const struct records *records = engine->noted;
+    const struct records *records = noted_alert_rows_of(engine);
     struct alert_noted noted;
     for (size_t i = records->count > ALERT_READ_MAX ? records->count - ALERT_READ_MAX : 0; i < records->count; i++)
         if (alert_noted_read(&noted, records_at(records, i)) && object_view_at(engine, &view, noted.cursor) == OK &&

@@ -104,8 +104,8 @@ static void records_each(struct engine *engine, bool news, common_record_visit *
     struct each each = {visit, context, KIND_GROUP};
     const struct copy_visitor visitor = {each_visit, &each};
     struct buf value = {0};
-    for (size_t i = 0; i < engine->agreements->count; i++) {
-        struct agreement_known agreement = *engine->agreements->list[i]; /* borrowed; who told of it first differs */
+    for (size_t i = 0; i < agreements_of(engine)->count; i++) {
+        struct agreement_known agreement = *agreements_of(engine)->list[i]; /* borrowed; who told of it first differs */
         memcpy(agreement.introducer, agreement.agreement.parties[0], AGENCY_ID_BYTES);
         buf_clear(&value);
         if (agreement_kept_write(&value, &agreement) == OK)
@@ -208,7 +208,7 @@ static void record_put(void *context, unsigned kind, struct bytes value, struct 
     struct buf record = {0};
     hash_note(telling, one);
     if (telling->sums && telling->sums[one % SUMS] == telling->ours[one % SUMS]) return;
-    if (telling->unheard && heard_of(telling->engine->agreements->records, one)) return;
+    if (telling->unheard && heard_of(agreements_of(telling->engine)->records, one)) return;
     common_record_write(&record, kind, value);
     bool fits = telling->page_count > 0 && telling->pages[telling->page_count - 1].size + record.size < PAGE_BYTES;
     if (!fits && telling->page_count < PAGES_MAX && telling->pages) telling->page_count++;
@@ -264,7 +264,7 @@ static enum err pages_say(struct engine *engine, struct store_batch *batch, stru
 
 /* The other nodes hear what this one has learned since the last look. The first look only notes what is there. */
 static void news_tell(struct engine *engine, bool alone) {
-    struct common_records *records = engine->agreements->records;
+    struct common_records *records = agreements_of(engine)->records;
     struct telling telling = {.unheard = records->begun};
     if (telling_begin(&telling, engine)) records_each(engine, true, record_put, &telling);
     if (records->begun && !alone && telling.page_count > 0 && pages_say(engine, NULL, &telling) != OK)
@@ -281,7 +281,7 @@ static void news_tell(struct engine *engine, bool alone) {
 
 /* A partner has a new node: it hears again what this agency said to that partner. */
 static enum err repeat(struct engine *engine, struct store_batch *batch, const uint8_t *agency_id) {
-    const struct agreements *agreements = engine->agreements;
+    const struct agreements *agreements = agreements_of(engine);
     enum err err = OK;
     for (size_t i = 0; i < agreements->count && err == OK; i++) {
         const struct agreement_known *known = agreements->list[i];
@@ -305,7 +305,7 @@ static void ask_back(struct common_records *records, uint64_t now_ms) {
 }
 
 static enum err answer(struct engine *engine, struct store_batch *batch, const struct common_ask *asked, const uint8_t *asker) {
-    struct common_records *records = engine->agreements->records;
+    struct common_records *records = agreements_of(engine)->records;
     uint64_t theirs[SUMS], now_ms = engine_monotonic_ms(engine);
     struct telling telling = {.sums = theirs, .asker = asker};
     for (size_t i = 0; i < SUMS; i++) theirs[i] = get_be64(asked->sums + 8 * i);
@@ -322,11 +322,11 @@ static enum err answer(struct engine *engine, struct store_batch *batch, const s
 }
 
 void common_hear_ask(struct engine *engine, struct store_batch *batch, const struct statement_seen *seen) {
-    struct common_records *records = engine->agreements->records;
+    struct common_records *records = agreements_of(engine)->records;
     struct common_ask asked;
     uint64_t now_ms = engine_monotonic_ms(engine);
     bool own = memcmp(seen->agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0;
-    if (memcmp(seen->node_id, engine->node_id, NODE_ID_BYTES) == 0 || engine->agreements->awaited) return;
+    if (memcmp(seen->node_id, engine->node_id, NODE_ID_BYTES) == 0 || agreements_of(engine)->awaited) return;
     if (!own && records->partner_answered_ms != 0 && now_ms - records->partner_answered_ms < ANSWER_MS) return;
     enum err err = OK;
     if (own) {
@@ -363,7 +363,7 @@ void common_hear_records(struct engine *engine, struct store_batch *batch, const
         if (err != OK && err != ERR_VERSION)
             engine_notice(engine, "what another node of this agency told was not taken: %s", err_text(err));
     }
-    if ((uint32_t)page.answer == asker_mark(engine->node_id)) page_note(engine->agreements->records, &page);
+    if ((uint32_t)page.answer == asker_mark(engine->node_id)) page_note(agreements_of(engine)->records, &page);
     common_records_again(engine);
 }
 
@@ -379,8 +379,8 @@ static void joined_forget(struct engine *engine) {
         engine_notice(engine, "the file \"" DIR_JOINED "\" cannot be removed: %s", err_text(err));
         return;
     }
-    if (engine->agreements->awaited) engine_notice(engine, "what this agency has settled has arrived: publications go out");
-    engine->agreements->awaited = false;
+    if (agreements_of(engine)->awaited) engine_notice(engine, "what this agency has settled has arrived: publications go out");
+    agreements_of(engine)->awaited = false;
 }
 
 /* What cannot be read counts as not told. */
@@ -399,13 +399,13 @@ static bool joined_take(struct engine *engine, struct bytes file) {
 }
 
 enum err common_records_load(struct engine *engine) {
-    struct common_records *records = engine->agreements->records = calloc(1, sizeof *records);
+    struct common_records *records = agreements_of(engine)->records = calloc(1, sizeof *records);
     struct buf file = {0};
     enum err err = records ? shown_load(engine, &records->shown) : ERR_MEMORY;
     if (err == OK) err = orders_load(engine);
     if (err == OK) err = sister_blocks_load(engine);
     if (err != OK) return err;
-    engine->agreements->awaited = records->joined = dir_read(&file, engine->settings.dir, DIR_JOINED, FILE_MAX) != ERR_NOT_FOUND;
+    agreements_of(engine)->awaited = records->joined = dir_read(&file, engine->settings.dir, DIR_JOINED, FILE_MAX) != ERR_NOT_FOUND;
     records->again = true, records->pause_ms = ASK_BACK_MS;
     buf_free(&file);
     return OK;
@@ -414,26 +414,26 @@ enum err common_records_load(struct engine *engine) {
 /* Once all parts of the engine are there that keep records. */
 static void joined_look(struct engine *engine) {
     struct buf file = {0};
-    engine->agreements->records->joined = false;
+    agreements_of(engine)->records->joined = false;
     if (dir_read(&file, engine->settings.dir, DIR_JOINED, FILE_MAX) == OK && joined_take(engine, bytes_of_buf(&file))) {
-        engine->agreements->awaited = false;
+        agreements_of(engine)->awaited = false;
         joined_forget(engine);
     }
-    if (engine->agreements->awaited) engine_notice(engine, "%s", AGREEMENTS_AWAITED);
+    if (agreements_of(engine)->awaited) engine_notice(engine, "%s", AGREEMENTS_AWAITED);
     buf_free(&file);
 }
 
 struct shown *agency_shown(const struct engine *engine) {
-    return engine->agreements->records->shown;
+    return agreements_of(engine)->records->shown;
 }
 
 void common_records_free(struct engine *engine) {
-    struct common_records *records = engine->agreements->records;
+    struct common_records *records = agreements_of(engine)->records;
     if (!records) return;
     shown_free(records->shown);
     free(records->known);
     free(records);
-    engine->agreements->records = NULL;
+    agreements_of(engine)->records = NULL;
 }
 
 /* --- from time to time --- */
@@ -447,7 +447,7 @@ static void ask(struct engine *engine) {
                                   .carriage = CARRIAGE_RELAY,
                                   .agencies = partners[0]};
     uint64_t sums[SUMS] = {0};
-    struct common_ask asked = {.fresh = engine->agreements->awaited};
+    struct common_ask asked = {.fresh = agreements_of(engine)->awaited};
     struct buf text = {0};
     common_records_each(engine, sum_visit, sums);
     for (size_t i = 0; i < SUMS; i++) put_be64(asked.sums + 8 * i, sums[i]);
@@ -455,7 +455,7 @@ static void ask(struct engine *engine) {
     if (err == OK) err = say(engine, NULL, COMMON_ASK_TYPE, &text);
     for (size_t i = 1; i < gossip_agency_count(engine->gossip) && statement.agency_count < STATEMENT_AGENCIES_MAX; i++)
         memcpy(partners[statement.agency_count++], gossip_agency(engine->gossip, i)->id, AGENCY_ID_BYTES);
-    if (err == OK && engine->agreements->awaited && statement.agency_count > 0) err = recipients_say(engine, NULL, &statement);
+    if (err == OK && agreements_of(engine)->awaited && statement.agency_count > 0) err = recipients_say(engine, NULL, &statement);
     if (err != OK) engine_notice(engine, "this agency's other nodes cannot be asked for what it has settled: %s", err_text(err));
     buf_free(&text);
 }
@@ -474,12 +474,12 @@ static size_t others(const struct engine *engine, bool *known) {
 }
 
 void common_records_again(struct engine *engine) {
-    if (engine->agreements->records) engine->agreements->records->again = true;
+    if (agreements_of(engine)->records) agreements_of(engine)->records->again = true;
 }
 
 /* Has this node published a `direct` block since that others are to serve? */
 static bool direct_news(const struct engine *engine) {
-    const struct common_records *records = engine->agreements->records;
+    const struct common_records *records = agreements_of(engine)->records;
     struct gossip_direct_view newest;
     uint64_t forgotten;
     size_t count = records->alone ? 0 : gossip_direct_count(engine->gossip, &forgotten);
@@ -489,35 +489,35 @@ static bool direct_news(const struct engine *engine) {
 }
 
 bool common_records_due(const struct engine *engine) {
-    const struct common_records *records = engine->agreements->records;
-    if (records->again || records->facts_seen != engine->facts_changes || engine->recalls->orders_told || access_due(engine))
+    const struct common_records *records = agreements_of(engine)->records;
+    if (records->again || records->facts_seen != engine->facts_changes || recalls_of(engine)->orders_told || access_due(engine))
         return true;
     return direct_news(engine) && engine_monotonic_ms(engine) >= records->looked_ms + LOOK_MS;
 }
 
 void common_records_begin(struct engine *engine) {
-    const struct common_records *records = engine->agreements->records;
+    const struct common_records *records = agreements_of(engine)->records;
     if (!records->begun && !records->joined) news_tell(engine, true);
 }
 
 bool common_records_tick(struct engine *engine, uint64_t monotonic_ms) {
-    struct common_records *records = engine->agreements->records;
+    struct common_records *records = agreements_of(engine)->records;
     const char *why;
     bool known, alone = others(engine, &known) == 0;
     records->alone = alone;
     if (records->joined) joined_look(engine);
     if (common_records_due(engine)) {
-        records->again = engine->recalls->orders_told = false;
+        records->again = recalls_of(engine)->orders_told = false;
         records->facts_seen = engine->facts_changes, records->looked_ms = monotonic_ms;
-        if (direct_news(engine)) records->direct_seen = engine->publisher->durable;
+        if (direct_news(engine)) records->direct_seen = publisher_of(engine)->durable;
         news_tell(engine, alone);
     }
-    if (engine->agreements->awaited && records->complete && store_pending(engine->store) == 0) joined_forget(engine);
-    if (alone && !engine->agreements->awaited) return true;
-    if (records->ask_due_ms > monotonic_ms) return !engine->agreements->awaited && !direct_news(engine);
+    if (agreements_of(engine)->awaited && records->complete && store_pending(engine->store) == 0) joined_forget(engine);
+    if (alone && !agreements_of(engine)->awaited) return true;
+    if (records->ask_due_ms > monotonic_ms) return !agreements_of(engine)->awaited && !direct_news(engine);
     if (!publisher_open(engine, &why) || (!known && monotonic_ms - engine->started_monotonic_ms < ASK_WAIT_MS)) return false;
     records->asked_ms = monotonic_ms;
-    records->ask_due_ms = monotonic_ms + (engine->agreements->awaited ? ASK_NEW_MS : ASK_EVERY_MS);
+    records->ask_due_ms = monotonic_ms + (agreements_of(engine)->awaited ? ASK_NEW_MS : ASK_EVERY_MS);
     ask(engine);
-    return !engine->agreements->awaited;
+    return !agreements_of(engine)->awaited;
 }

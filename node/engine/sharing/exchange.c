@@ -7,23 +7,25 @@
 #include "node/engine/sharing/topic.h"
 #include "node/engine/ownlog/recipients.h"
 #include "node/formats/stixid.h"
+#include "node/engine/objects/sighting_row.h"
+#include "node/engine/policy/permission_row.h"
 
 #include <string.h>
 
 enum err exchange_load(struct engine *engine) {
-    engine->exchanges->withdrawing = engine->exchanges->telling = true; /* it is not known yet */
-    engine->exchanges->access_changed = engine->exchanges->access_waits = true;
-    enum err err = records_load(engine->shares, engine->store, "secret/share/", engine->agency_id);
+    exchanges_of(engine)->withdrawing = exchanges_of(engine)->telling = true; /* it is not known yet */
+    exchanges_of(engine)->access_changed = exchanges_of(engine)->access_waits = true;
+    enum err err = records_load(share_rows_of(engine), engine->store, "secret/share/", engine->agency_id);
     if (err == OK) err = alerts_load(engine);
     if (err == OK) err = lapsed_load(engine);
     return err == OK ? topic_load(engine) : err;
 }
 
 void exchange_free(struct engine *engine) {
-    struct exchanges *exchanges = engine->exchanges;
-    records_free(engine->permissions), records_free(engine->shares), records_free(engine->noted), records_free(engine->pins),
-        records_free(engine->access);
-    records_free(engine->sightings), records_free(engine->inquiries), records_free(engine->alerts);
+    struct exchanges *exchanges = exchanges_of(engine);
+    records_free(permission_rows_of(engine)), records_free(share_rows_of(engine)), records_free(noted_alert_rows_of(engine)),
+        records_free(pin_rows_of(engine)), records_free(access_rows_of(engine));
+    records_free(sighting_rows_of(engine)), records_free(inquiry_rows_of(engine)), records_free(alert_rows_of(engine));
     recall_task_free(&exchanges->withdrawn);
     buf_free(&exchanges->withdrawn_rows);
     recall_task_free(&exchanges->words), buf_free(&exchanges->words_of);
@@ -35,7 +37,7 @@ void exchange_kept(struct engine *engine, const uint8_t agency_id[static AGENCY_
         engine_fail(engine, 5, "out of memory for what another agency said");
         return;
     }
-    engine->exchanges->full++;
+    exchanges_of(engine)->full++;
     engine_notice(engine, "%s has said more about single objects than is kept of one agency: some of it was passed over",
                   engine_agency_name(engine, agency_id));
 }

@@ -12,6 +12,7 @@
 #include "node/engine/runtime/records.h"
 #include "node/engine/runtime/answer.h"
 #include "node/engine/ownlog/statement.h"
+#include "node/engine/runtime/state.h"
 
 struct client;
 struct engine;
@@ -33,6 +34,7 @@ struct exchanges {
     bool access_changed, access_waits, access_begun, access_noted;
     uint64_t full; /* statements that were passed over, because their author's places are taken */
 };
+MODULE_STATE(exchanges);
 
 enum err exchange_load(struct engine *engine) MUST_USE; /* once the store is open */
 void exchange_free(struct engine *engine);
@@ -95,5 +97,12 @@ enum err exchange_object(struct engine *engine, struct client *client, struct by
 /* Adds the ids of agencies that a client's list names, each once, until there are `max`. */
 enum err exchange_agencies(struct engine *engine, struct client *client, const struct schema_list *names, enum err unknown,
                            uint8_t (*out)[AGENCY_ID_BYTES], size_t max, size_t *count) MUST_USE;
+
+MODULE_STATE_AS(share_rows, records);
+MODULE_STATE_AS(inquiry_rows, records);
+MODULE_STATE_AS(alert_rows, records);
+MODULE_STATE_AS(noted_alert_rows, records);
+MODULE_STATE_AS(pin_rows, records);
+MODULE_STATE_AS(access_rows, records);
 
 #endif

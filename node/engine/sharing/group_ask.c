@@ -240,8 +240,8 @@ enum err group_ask_close(struct engine *engine, struct client *client, const str
 
 enum err group_ask_list(struct engine *engine, struct client *client, const struct frame *frame) {
     struct document_rows groups = {0};
-    for (size_t i = 0; i < engine->groups->count; i++) {
-        const struct group_known *each = engine->groups->list[i];
+    for (size_t i = 0; i < groups_of(engine)->count; i++) {
+        const struct group_known *each = groups_of(engine)->list[i];
         if (group_belongs(engine, each))
             document_row(&groups, KEY_HEX("id", each->id, HASH_BYTES),
                          KEY("membership", places[group_standing(engine, each, engine->agency_id)]), KEY("name", group_name(each)),

@@ -4,6 +4,7 @@
 
 #include "node/engine/ownlog/publisher.h"
 #include "node/engine/recall/recalls.h"
+#include "node/engine/runtime/state.h"
 
 struct group_errands {
     struct group_known *purging; /* what went to it is being taken back; null: none */
@@ -12,5 +13,6 @@ struct group_errands {
     struct group_known *serving; /* whose newcomers are given its history; null: none */
     struct publication history;  /* to them */
 };
+MODULE_STATE(group_errands);
 
 #endif

@@ -81,7 +81,7 @@ static enum err page_serve(struct engine *engine, struct group_known *known, con
     for (uint64_t cursor = page->head.cursor; err == OK && block_frame_next(&walk, &encoded); cursor++) {
         struct item_verdict verdict;
         if (cursor < known->history_cursor || !belongs(known, encoded)) continue;
-        err = items_publish(engine, &engine->group_errands->history, encoded, false, &verdict);
+        err = items_publish(engine, &group_errands_of(engine)->history, encoded, false, &verdict);
         if (err == OK) known->history_cursor = cursor + 1;
     }
     buf_free(&copy);
@@ -106,21 +106,21 @@ static enum err walk(struct engine *engine, struct group_known *known) {
 }
 
 static void done(struct engine *engine, struct group_known *known) {
-    publisher_drop(engine, &engine->group_errands->history);
-    engine->group_errands->serving = NULL;
+    publisher_drop(engine, &group_errands_of(engine)->history);
+    group_errands_of(engine)->serving = NULL;
     known->newcomer_count = 0;
     group_keep_now(engine, known);
 }
 
 /* False: there is nobody to walk for. */
 static bool walk_begin(struct engine *engine, struct group_known *known, size_t alone) {
-    publisher_drop(engine, &engine->group_errands->history);
+    publisher_drop(engine, &group_errands_of(engine)->history);
     known->history_alone = alone;
     known->history_begun = true;
     known->history_over = false;
     known->history_cursor = 1;
     if (alone == 0) known->history_until = store_cursor_next(engine->store), known->history_apart = false;
-    return audience_open(engine, known, &engine->group_errands->history);
+    return audience_open(engine, known, &group_errands_of(engine)->history);
 }
 
 /* The walk is over, and so is all of it, unless some were left for walks of their own. */
@@ -133,9 +133,9 @@ static bool walk_next(struct engine *engine, struct group_known *known) {
 /* True when there is nothing left to do for this group. */
 static bool serve(struct engine *engine, struct group_known *known) {
     const char *why;
-    if (!publisher_open(engine, &why) || engine->recalls->writing) return false;
-    if (engine->group_errands->serving != known || !known->history_begun) {
-        engine->group_errands->serving = known;
+    if (!publisher_open(engine, &why) || recalls_of(engine)->writing) return false;
+    if (group_errands_of(engine)->serving != known || !known->history_begun) {
+        group_errands_of(engine)->serving = known;
         if (!walk_begin(engine, known, 0) || group_phase(known, engine_wall_ms(engine)) != ROSTER_RUNNING) return true;
     }
     if (!known->history_over) {
@@ -145,23 +145,23 @@ static bool serve(struct engine *engine, struct group_known *known) {
         if (err != ERR_NOT_FOUND)
             engine_notice(engine, "group %s: newcomers get a part of its history only: %s", group_name(known), err_text(err));
     }
-    if (publisher_flush(engine, &engine->group_errands->history) != OK) return false;
-    return engine->group_errands->history.last_seq <= engine->publisher->durable && walk_next(engine, known);
+    if (publisher_flush(engine, &group_errands_of(engine)->history) != OK) return false;
+    return group_errands_of(engine)->history.last_seq <= publisher_of(engine)->durable && walk_next(engine, known);
 }
 
 /* Another roster took its place, or trust changed: whom it is sealed to is found anew. */
 void group_history_again(struct engine *engine, const struct group_known *known) {
-    if (!engine->group_errands->serving || (known && engine->group_errands->serving != known)) return;
-    engine->group_errands->serving->history_begun = false;
-    publisher_drop(engine, &engine->group_errands->history);
-    engine->group_errands->serving = NULL;
+    if (!group_errands_of(engine)->serving || (known && group_errands_of(engine)->serving != known)) return;
+    group_errands_of(engine)->serving->history_begun = false;
+    publisher_drop(engine, &group_errands_of(engine)->history);
+    group_errands_of(engine)->serving = NULL;
 }
 
 bool group_history_pump(struct engine *engine) {
-    struct groups *groups = engine->groups;
+    struct groups *groups = groups_of(engine);
     for (size_t i = 0; i < groups->count; i++) {
         if (groups->list[i]->newcomer_count == 0 ||
-            (engine->group_errands->serving && engine->group_errands->serving != groups->list[i]))
+            (group_errands_of(engine)->serving && group_errands_of(engine)->serving != groups->list[i]))
             continue;
         if (serve(engine, groups->list[i])) done(engine, groups->list[i]);
         return true;
@@ -170,6 +170,6 @@ bool group_history_pump(struct engine *engine) {
 }
 
 void group_history_free(struct engine *engine) {
-    recall_task_free(&engine->group_errands->purge);
-    publisher_drop(engine, &engine->group_errands->history);
+    recall_task_free(&group_errands_of(engine)->purge);
+    publisher_drop(engine, &group_errands_of(engine)->history);
 }

@@ -115,7 +115,7 @@ static void walk(struct passing *passing) {
 }
 
 bool group_pass_pump(struct engine *engine) {
-    struct groups *groups = engine->groups;
+    struct groups *groups = groups_of(engine);
     uint64_t next = store_cursor_next(engine->store);
     bool more = false;
     for (size_t i = 0; i < groups->count && !more; i++) {

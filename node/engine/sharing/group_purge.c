@@ -77,7 +77,7 @@ static void page_purge(struct engine *engine, struct store_batch *batch, struct 
     uint64_t first = page->head.cursor;
     uint32_t index = page->head.item_first, count = page->head.item_count;
     for (uint32_t i = 0; i < count; i++)
-        if (recall_marked(marked, index + i) && recall_task_add(engine, &engine->group_errands->purge, first + i) == ERR_MEMORY)
+        if (recall_marked(marked, index + i) && recall_task_add(engine, &group_errands_of(engine)->purge, first + i) == ERR_MEMORY)
             engine_fail(engine, 5, "out of memory while a group is taken back");
 }
 
@@ -106,32 +106,33 @@ static bool walk(struct engine *engine, struct group_known *known) {
 }
 
 static void task_begin(struct engine *engine, const struct group_known *known) {
-    struct recall_task *task = &engine->group_errands->purge;
+    struct recall_task *task = &group_errands_of(engine)->purge;
     recall_task_free(task);
     buf_put_format(&task->reason, "the group %s is over", group_name(known));
     task->cause = RECALL_BY_AUTHOR;
 }
 
 static void purge(struct engine *engine, struct group_known *known) {
-    if (engine->group_errands->purging != known) {
-        engine->group_errands->purging = known;
+    if (group_errands_of(engine)->purging != known) {
+        group_errands_of(engine)->purging = known;
         known->purge_cursor = known->purge_from;
-        engine->group_errands->purge_until = store_cursor_next(engine->store);
+        group_errands_of(engine)->purge_until = store_cursor_next(engine->store);
         task_begin(engine, known);
     }
-    if (!engine->group_errands->purge.active) {
+    if (!group_errands_of(engine)->purge.active) {
         /* What came before the walk began and is still on its way to the disk is looked at, too; what came since begins another walk. */
-        bool all_there = store_cursor_end(engine->store) >= engine->group_errands->purge_until;
-        if (engine->recalls->writing || !store_terms_ready(engine->store) || !walk(engine, known) || !all_there) return;
-        engine->group_errands->purge.active = true;
+        bool all_there = store_cursor_end(engine->store) >= group_errands_of(engine)->purge_until;
+        if (recalls_of(engine)->writing || !store_terms_ready(engine->store) || !walk(engine, known) || !all_there) return;
+        group_errands_of(engine)->purge.active = true;
     }
-    recall_task_go_on(engine, &engine->group_errands->purge);
-    if (!recall_task_done(engine, &engine->group_errands->purge)) return;
-    if (engine->group_errands->purge.item_count > 0 || !known->purged)
+    recall_task_go_on(engine, &group_errands_of(engine)->purge);
+    if (!recall_task_done(engine, &group_errands_of(engine)->purge)) return;
+    if (group_errands_of(engine)->purge.item_count > 0 || !known->purged)
         engine_notice(engine, "group %s is over: %zu own object%s taken back", group_name(known),
-                      engine->group_errands->purge.item_count, engine->group_errands->purge.item_count == 1 ? " was" : "s were");
-    recall_task_free(&engine->group_errands->purge);
-    engine->group_errands->purging = NULL;
+                      group_errands_of(engine)->purge.item_count,
+                      group_errands_of(engine)->purge.item_count == 1 ? " was" : "s were");
+    recall_task_free(&group_errands_of(engine)->purge);
+    group_errands_of(engine)->purging = NULL;
     known->purged = true;
     known->purge_from = known->purge_late;
     known->purge_late = 0;
@@ -153,7 +154,7 @@ void groups_arrived(struct engine *engine, struct store_batch *batch, uint64_t c
     static struct marks marks;
     struct bytes encoded = item->marks;
     visibility_arrived(engine, batch, item->marks);
-    if (engine->groups->over == 0) return;
+    if (groups_of(engine)->over == 0) return;
     if (bytes_equal_text(item->type, SHARE_TYPE) && share_read(&facts, &original, item->text) == OK) encoded = original.marks;
     if (encoded.size == 0 || marks_decode(&marks, encoded) != OK || marks.group.size == 0) return;
     struct group_known *known = groups_find(engine, marks.group.data);
@@ -162,7 +163,7 @@ void groups_arrived(struct engine *engine, struct store_batch *batch, uint64_t c
 
 static void over(struct engine *engine, struct group_known *known) {
     known->over = true;
-    engine->groups->over++;
+    groups_of(engine)->over++;
     known->purge_from = 1;
     known->changes++;
     engine->facts_changes++;
@@ -170,7 +171,7 @@ static void over(struct engine *engine, struct group_known *known) {
 }
 
 void groups_pump(struct engine *engine) {
-    struct groups *groups = engine->groups;
+    struct groups *groups = groups_of(engine);
     uint64_t monotonic_ms = engine_monotonic_ms(engine);
     if (monotonic_ms >= groups->look_due_ms) {
         /* What is taken back does not return: a group whose time is over waits for a clock that is confirmed, a closed one does not. */
@@ -182,7 +183,7 @@ void groups_pump(struct engine *engine) {
     bool busy = false;
     for (size_t i = 0; i < groups->count && !busy; i++) {
         if (groups->list[i]->purge_from == 0 ||
-            (engine->group_errands->purging && engine->group_errands->purging != groups->list[i]))
+            (group_errands_of(engine)->purging && group_errands_of(engine)->purging != groups->list[i]))
             continue;
         busy = true;
         purge(engine, groups->list[i]);
@@ -190,5 +191,5 @@ void groups_pump(struct engine *engine) {
     busy = group_history_pump(engine) || busy;
     busy = group_pass_pump(engine) || busy;
     uint64_t due_ms = busy ? monotonic_ms + 50 : groups->look_due_ms;
-    if (groups->count > 0 && engine->recalls->due_ms > due_ms) engine->recalls->due_ms = due_ms;
+    if (groups->count > 0 && recalls_of(engine)->due_ms > due_ms) recalls_of(engine)->due_ms = due_ms;
 }

@@ -131,7 +131,8 @@ void group_reply_matter(const struct engine *engine, const struct matter_visitor
     struct matter matter = {.tlp = TLP_AMBER_STRICT, .since_ms = row ? row->since_ms : known->membership.standing.time_ms};
     char hash[9];
     bool made_here = memcmp(known->introducer, engine->agency_id, AGENCY_ID_BYTES) == 0;
-    if (made_here || group_agreed_ms(known, engine->agency_id) != 0 || matter.since_ms < engine->agreements->lapse_since_ms) return;
+    if (made_here || group_agreed_ms(known, engine->agency_id) != 0 || matter.since_ms < agreements_of(engine)->lapse_since_ms)
+        return;
     if (group_standing(engine, known, engine->agency_id) != ROSTER_MEMBER) return;
     if (group_phase(known, visitor->now_ms) == ROSTER_OVER) return;
     memcpy(matter.agency_id, known->introducer, AGENCY_ID_BYTES);

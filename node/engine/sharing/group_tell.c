@@ -256,14 +256,14 @@ enum err group_begin(struct engine *engine, struct store_batch *batch, const str
 /* Who becomes an admin of a hidden group learns its roster, in place of what it was told. Not by one admin's word where several must agree. */
 static enum err standing_replace(struct engine *engine, struct store_batch *batch, const struct statement_seen *seen,
                                  struct group_known *told, struct bytes first, struct bytes version) {
-    struct groups *groups = engine->groups;
+    struct groups *groups = groups_of(engine);
     const struct standing *standing = &told->membership.standing;
     if (!standing_admin(standing, seen->agency_id) || standing->threshold > 1) return ERR_DENIED;
     struct group_known *known;
     enum err err = group_begin(engine, batch, seen, first, version, &known);
     if (err != OK) return err;
     group_history_again(engine, told);
-    if (engine->group_errands->purging == told) engine->group_errands->purging = NULL;
+    if (group_errands_of(engine)->purging == told) group_errands_of(engine)->purging = NULL;
     for (size_t i = 0; i < groups->count; i++) {
         if (groups->list[i] != told) continue;
         groups->list[i] = groups->list[--groups->count];
@@ -398,8 +398,8 @@ static void copy_tell(const struct copy_visitor *visitor, bool hidden, const uin
 
 /* A roster's versions with each of their signers; of a hidden group that this agency does not administer, what it believes. */
 void group_copies(const struct engine *engine, const struct copy_visitor *visitor) {
-    for (size_t i = 0; i < engine->groups->count; i++) {
-        const struct group_known *known = engine->groups->list[i];
+    for (size_t i = 0; i < groups_of(engine)->count; i++) {
+        const struct group_known *known = groups_of(engine)->list[i];
         const struct group *group = known->group;
         struct buf saved = {0};
         if (group) copy_tell(visitor, false, group->roster.originator, bytes_of(NULL, 0), bytes_of_buf(&group->first));

@@ -137,7 +137,7 @@ static void put(const struct engine *engine, struct buf *out, const void *from) 
 
 const struct topic topic_inquiries = {
     .prefix = "secret/inquiry/",
-    .records = offsetof(struct engine, inquiries),
+    .records = inquiry_rows_of,
     .row = inquiry_row_schema,
     .keys = keys,
     .states = states,

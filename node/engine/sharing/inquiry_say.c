@@ -80,7 +80,7 @@ static enum err send(struct engine *engine, struct client *client, const struct 
     if (err == OK) err = topic_keep(engine, batch, &topic_inquiries, SIZE_MAX, engine->agency_id, row);
     err = topic_done(engine, client, batch, err, "the request was not sent");
     buf_free(&said.encoded);
-    return err == OK ? inquiry_answer(engine, client, frame, engine->inquiries->count - 1) : err;
+    return err == OK ? inquiry_answer(engine, client, frame, inquiry_rows_of(engine)->count - 1) : err;
 }
 
 enum err inquiry_send(struct engine *engine, struct client *client, const struct frame *frame) {
@@ -133,7 +133,7 @@ void inquiry_withdrawn(struct engine *engine, struct store_batch *batch, const s
     size_t at = row_of(engine, object->item, object->author, &row);
     if (at == SIZE_MAX) return;
     inquiry_words_recall(engine, row.inquiry.id);
-    records_drop(engine->inquiries, batch, at);
+    records_drop(inquiry_rows_of(engine), batch, at);
 }
 
 /* Messages about a request later on: states, reasons, that a person has seen it, and how much longer it takes. Somebody's words pass the policy under
@@ -202,7 +202,7 @@ enum err inquiry_extend(struct engine *engine, struct client *client, const stru
 /* --- with the request its words go --- */
 
 void inquiry_words_recall(struct engine *engine, const uint8_t id[static INQUIRY_ID_BYTES]) {
-    buf_put_raw(&engine->exchanges->words_of, id, INQUIRY_ID_BYTES);
+    buf_put_raw(&exchanges_of(engine)->words_of, id, INQUIRY_ID_BYTES);
 }
 
 /* Messages of all these types have the id of what they tell of. */
@@ -217,17 +217,17 @@ static void words_find(struct engine *engine, const uint8_t *id) {
         snprintf(name, sizeof name, "%s--%s", types[type], text);
         if (store_find_id_all(engine->store, bytes_of_text(name), &cursors, &count) != OK) count = 0;
         for (size_t i = 0; i < count; i++)
-            if (recall_task_add(engine, &engine->exchanges->words, cursors[i]) == ERR_MEMORY)
+            if (recall_task_add(engine, &exchanges_of(engine)->words, cursors[i]) == ERR_MEMORY)
                 engine_fail(engine, 5, "out of memory for a recall");
         free(cursors);
     }
 }
 
 void inquiry_words_pump(struct engine *engine) {
-    struct recall_task *task = &engine->exchanges->words;
-    struct buf *waiting = &engine->exchanges->words_of;
+    struct recall_task *task = &exchanges_of(engine)->words;
+    struct buf *waiting = &exchanges_of(engine)->words_of;
     const char *why;
-    if (!task->active && (waiting->size == 0 || engine->recalls->writing || !publisher_open(engine, &why))) return;
+    if (!task->active && (waiting->size == 0 || recalls_of(engine)->writing || !publisher_open(engine, &why))) return;
     if (!task->active) {
         for (size_t at = 0; at + INQUIRY_ID_BYTES <= waiting->size; at += INQUIRY_ID_BYTES) words_find(engine, waiting->data + at);
         buf_free(waiting);

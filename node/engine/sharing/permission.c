@@ -90,7 +90,7 @@ static const struct topic_message messages[] = {
 
 const struct topic topic_permissions = {
     .prefix = "secret/permission/",
-    .records = offsetof(struct engine, permissions),
+    .records = permission_rows_of,
     .row = permission_row_schema,
     .keys = keys,
     .states = states,

@@ -37,7 +37,7 @@ SCHEMA(share_row, FIXED(leaf), FIXED(author), FIXED(node_id), UINT(seq), UINT(in
 
 /* Was this version passed on to that reader already? It is known by its leaf, and where it was sealed again by its place. */
 static bool passed(const struct engine *engine, const struct proof_facts *facts, uint32_t index, const uint8_t *reader) {
-    const struct records *records = engine->shares;
+    const struct records *records = share_rows_of(engine);
     struct share_row row;
     for (size_t i = 0; i < records->count; i++) {
         if (!share_row_read(&row, records_at(records, i)) || row.gone || memcmp(row.reader, reader, AGENCY_ID_BYTES) != 0) continue;
@@ -73,9 +73,9 @@ static void own_take(struct engine *engine, struct store_batch *batch, const str
         memcpy(row.reader, grant.reader, AGENCY_ID_BYTES);
     /* It was taken back while the share waited to go out: nobody will say so again. */
     row.gone = reshare_was_recalled(engine, row.node_id, row.seq, row.index);
-    if (row.gone) engine->exchanges->withdrawing = true;
+    if (row.gone) exchanges_of(engine)->withdrawing = true;
     const struct records_cause cause = {engine->agency_id, NULL, NULL};
-    enum err err = records_keep(engine->shares, batch, SIZE_MAX, share_row_schema(), &row, &cause);
+    enum err err = records_keep(share_rows_of(engine), batch, SIZE_MAX, share_row_schema(), &row, &cause);
     exchange_kept(engine, engine->agency_id, err);
 }
 
@@ -106,14 +106,14 @@ void reshare_take(struct engine *engine, struct store_batch *batch, const struct
 
 void reshare_recalled(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES],
                       const struct recall *recall) {
-    struct records *records = engine->shares;
+    struct records *records = share_rows_of(engine);
     for (size_t i = 0; i < records->count; i++) {
         struct share_row row;
         if (!share_row_read(&row, records_at(records, i)) || row.gone || row.seq != recall->block) continue;
         if (memcmp(row.node_id, node_id, NODE_ID_BYTES) != 0) continue;
         row.gone = recall_marked(recall, row.index);
         if (!row.gone && recall->replacement == 0) continue;
-        if (row.gone) engine->exchanges->withdrawing = true;
+        if (row.gone) exchanges_of(engine)->withdrawing = true;
         if (!row.gone) row.index = recall_index_behind(recall, row.index), row.seq = recall->replacement;
         exchange_kept(engine, engine->agency_id, records_keep(records, batch, i, share_row_schema(), &row, NULL));
     }
@@ -139,8 +139,8 @@ static enum err carrier_add(struct engine *engine, struct recall_task *task, con
 
 /* Of those whose recall is made, the rows go. */
 static void tombstone_forget(struct engine *engine) {
-    struct records *records = engine->shares;
-    struct buf *numbers = &engine->exchanges->withdrawn_rows;
+    struct records *records = share_rows_of(engine);
+    struct buf *numbers = &exchanges_of(engine)->withdrawn_rows;
     struct store_batch *batch = store_batch_new(engine->store);
     if (!batch) return; /* they are recalled once more: nothing is left to recall then */
     for (size_t at = 0; at < numbers->size; at += 8)
@@ -155,8 +155,8 @@ static void tombstone_forget(struct engine *engine) {
 
 /* All that are to be recalled now, as one task; false: there are none. */
 static bool tombstone_begin(struct engine *engine) {
-    const struct records *records = engine->shares;
-    struct exchanges *exchanges = engine->exchanges;
+    const struct records *records = share_rows_of(engine);
+    struct exchanges *exchanges = exchanges_of(engine);
     struct share_row row;
     engine_settle(engine); /* what carries it may have gone out a moment ago */
     buf_clear(&exchanges->withdrawn_rows);
@@ -175,8 +175,8 @@ static bool tombstone_begin(struct engine *engine) {
 }
 
 void reshare_pump(struct engine *engine) {
-    struct recall_task *task = &engine->exchanges->withdrawn;
-    if (!task->active && (!engine->exchanges->withdrawing || !tombstone_begin(engine))) return;
+    struct recall_task *task = &exchanges_of(engine)->withdrawn;
+    if (!task->active && (!exchanges_of(engine)->withdrawing || !tombstone_begin(engine))) return;
     recall_task_go_on(engine, task);
     if (!recall_task_done(engine, task)) return;
     recall_task_free(task);
@@ -320,7 +320,7 @@ enum err reshare_ask(struct engine *engine, struct client *client, const struct 
     const struct ask_share *ask = frame->record;
     struct proof_facts facts;
     uint32_t index;
-    if (engine->agreements->awaited) return server_refuse(client, ERR_BUSY, "%s; nothing was passed on", AGREEMENTS_AWAITED);
+    if (agreements_of(engine)->awaited) return server_refuse(client, ERR_BUSY, "%s; nothing was passed on", AGREEMENTS_AWAITED);
     engine_settle(engine); /* a permission that is listed is one that can be proved */
     enum err err = exchange_object(engine, client, ask->object, ask->author, &view);
     if (err != OK) return err;

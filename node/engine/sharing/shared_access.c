@@ -30,7 +30,7 @@ static bool row_next(const struct engine *engine, uint64_t file, bool due, size_
 
 /* Over the row at `index`, or (SIZE_MAX) as a new one. */
 static enum err row_put(struct engine *engine, struct store_batch *batch, size_t index, const struct access_line *line) {
-    engine->exchanges->access_noted = true;
+    exchanges_of(engine)->access_noted = true;
     return topic_keep(engine, batch, &topic_access, index, engine->agency_id, line);
 }
 
@@ -72,9 +72,10 @@ static bool copied(struct engine *engine, struct store_batch *batch, const void 
     (void)held;
     if (said->key.size == 0 || (!kind && !plain)) return false; /* of a later version */
     /* Before lines were shared, who was let in was each node's own matter: nobody gets in by an upgrade. */
-    if (said->generation == 0 && said->text.size > 0 && !engine->agreements->awaited) return false;
+    if (said->generation == 0 && said->text.size > 0 && !agreements_of(engine)->awaited) return false;
     said->due = true;
-    engine->exchanges->access_changed |= !plain, engine->exchanges->access_waits |= plain, engine->exchanges->access_noted = true;
+    exchanges_of(engine)->access_changed |= !plain, exchanges_of(engine)->access_waits |= plain,
+        exchanges_of(engine)->access_noted = true;
     return !kind || !kind->second_once || rivals_settle(engine, batch, said) == OK;
 }
 
@@ -95,7 +96,7 @@ static const struct topic_message messages[] = {{0}};
 
 const struct topic topic_access = {
     .prefix = "secret/access/",
-    .records = offsetof(struct engine, access),
+    .records = access_rows_of,
     .max = ROWS_MAX,
     .row = access_line_schema,
     .keys = keys,
@@ -130,7 +131,7 @@ bool access_said(const struct engine *engine, uint64_t file, struct bytes key, s
 
 void access_do(struct engine *engine, uint64_t file, access_act *act) {
     struct access_line line;
-    struct store_batch *batch = engine->exchanges->access_waits ? store_batch_new(engine->store) : NULL;
+    struct store_batch *batch = exchanges_of(engine)->access_waits ? store_batch_new(engine->store) : NULL;
     enum err err = OK;
     if (!batch) return;
     for (size_t i = 0; err == OK && row_next(engine, file, true, &i, &line); i++) {
@@ -236,18 +237,18 @@ static bool file_look(struct looking *looking, const struct access_kind *kind) {
     return written;
 }
 
-void access_changed(struct engine *engine) { engine->exchanges->access_changed = true; }
+void access_changed(struct engine *engine) { exchanges_of(engine)->access_changed = true; }
 
-bool access_due(const struct engine *engine) { return engine->exchanges->access_changed || engine->exchanges->access_waits; }
+bool access_due(const struct engine *engine) { return exchanges_of(engine)->access_changed || exchanges_of(engine)->access_waits; }
 
 bool access_done(struct engine *engine) {
-    bool first = !engine->exchanges->access_begun;
-    engine->exchanges->access_waits = false;
-    return engine->exchanges->access_begun = true, first;
+    bool first = !exchanges_of(engine)->access_begun;
+    exchanges_of(engine)->access_waits = false;
+    return exchanges_of(engine)->access_begun = true, first;
 }
 
 unsigned access_look(struct engine *engine) {
-    struct exchanges *exchanges = engine->exchanges;
+    struct exchanges *exchanges = exchanges_of(engine);
     int held;
     unsigned written = 0;
     if (!exchanges->access_changed || access_hold(&held, engine->settings.dir, false) != OK)

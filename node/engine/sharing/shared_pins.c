@@ -29,7 +29,7 @@ static bool copied(struct engine *engine, struct store_batch *batch, const void 
     (void)batch;
     said->due = true;
     /* Before pins were shared a removal was an operator's matter at each node: nobody comes back by an upgrade. */
-    if (held || said->generation > 0 || engine->agreements->awaited) return true;
+    if (held || said->generation > 0 || agreements_of(engine)->awaited) return true;
     if (said->pinned && !engine_agency(engine, said->agency_id))
         engine_notice(engine,
                       "another node of this agency has pinned '%.*s', which is not pinned here: `comity trust list` at both",
@@ -42,7 +42,7 @@ static const struct topic_message messages[] = {{0}};
 
 const struct topic topic_pins = {
     .prefix = "secret/pinned/",
-    .records = offsetof(struct engine, pins),
+    .records = pin_rows_of,
     .row = pin_schema,
     .keys = keys,
     .newer = newer,

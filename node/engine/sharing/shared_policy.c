@@ -56,7 +56,7 @@ static void heard(struct engine *engine, const struct access_line *line) {
     enum err err = dir_read(&file, engine->settings.dir, DIR_POLICY, FILE_BYTES);
     if (!told_read(&told, line->text)) return;
     file_hash(here, bytes_of_buf(&file)), file_hash(there, told.file);
-    bool fresh = err == ERR_NOT_FOUND && engine->agreements->awaited;
+    bool fresh = err == ERR_NOT_FOUND && agreements_of(engine)->awaited;
     buf_free(&file);
     if (memcmp(here, there, HASH_BYTES) == 0) return;
     if (!fresh && !replaces(&told, here)) {

@@ -88,7 +88,7 @@ static enum err row_tell(struct engine *engine, struct store_batch *batch, const
 /* Tells of the rows that wait; true: of all of them. */
 static bool rows_tell(struct engine *engine, struct store_batch *batch) {
     size_t told = 0;
-    for (size_t i = 0; i < engine->sightings->count; i++) {
+    for (size_t i = 0; i < sighting_rows_of(engine)->count; i++) {
         struct sighting_told row;
         if (!topic_at(engine, &topic_sightings, i, &row) || !row.tell) continue;
         if (told++ == TELL_MAX) return false;
@@ -105,7 +105,7 @@ static bool rows_tell(struct engine *engine, struct store_batch *batch) {
 }
 
 void sightings_pump(struct engine *engine) {
-    struct exchanges *exchanges = engine->exchanges;
+    struct exchanges *exchanges = exchanges_of(engine);
     uint64_t now_ms = engine_monotonic_ms(engine);
     if (!exchanges->telling) return;
     if (now_ms >= exchanges->tell_due_ms && store_terms_ready(engine->store)) {
@@ -116,5 +116,6 @@ void sightings_pump(struct engine *engine) {
         }
         exchanges->tell_due_ms = now_ms + TELL_EVERY_MS;
     }
-    if (exchanges->telling && engine->recalls->due_ms > exchanges->tell_due_ms) engine->recalls->due_ms = exchanges->tell_due_ms;
+    if (exchanges->telling && recalls_of(engine)->due_ms > exchanges->tell_due_ms)
+        recalls_of(engine)->due_ms = exchanges->tell_due_ms;
 }

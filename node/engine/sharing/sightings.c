@@ -50,7 +50,7 @@ static bool plain(void *row) { return ((struct sighting_told *)row)->tell = fals
 
 static void kept(struct engine *engine, struct store_batch *batch, size_t index, const struct topic_heard *heard) {
     (void)batch, (void)index, (void)heard;
-    engine->exchanges->telling = true;
+    exchanges_of(engine)->telling = true;
 }
 
 static const struct topic_message messages[] = {{SIGHTING_TYPE, sighting_schema, .into = offsetof(struct sighting_told, sighting),
@@ -61,7 +61,7 @@ static const struct topic_message messages[] = {{SIGHTING_TYPE, sighting_schema,
 /* Readers that block what they are told of see a great deal. */
 const struct topic topic_sightings = {
     .prefix = "secret/sighting/",
-    .records = offsetof(struct engine, sightings),
+    .records = sighting_rows_of,
     .each_max = 16384,
     .max = 65536,
     .row = sighting_row_schema,
@@ -202,7 +202,7 @@ enum err sighting_count(struct engine *engine, const struct object_view *view, e
     enum err err = id.failed ? ERR_MEMORY : marks_take(&marks, &view->item);
     if (err == OK) err = topic_say(engine, batch, &said);
     if (err == OK) err = topic_keep(engine, batch, &topic_sightings, at, engine->agency_id, &row);
-    engine->exchanges->telling = engine->exchanges->telling || row.tell;
+    exchanges_of(engine)->telling = exchanges_of(engine)->telling || row.tell;
     buf_free(&id), buf_free(&said.encoded);
     return topic_commit(engine, batch, err);
 }
@@ -239,7 +239,7 @@ void sighting_withdrawn(struct engine *engine, struct store_batch *batch, const 
         sighting_uuid(uuid, &row.sighting, row.node_id);
         inquiry_words_recall(engine, uuid);
     }
-    records_drop(engine->sightings, batch, at);
+    records_drop(sighting_rows_of(engine), batch, at);
 }
 
 /* --- local clients --- */

@@ -36,8 +36,8 @@ static void agreement_tell(const struct engine *engine, const struct matter_visi
 }
 
 void agreement_matters(struct engine *engine, const struct matter_visitor *visitor) {
-    for (size_t i = 0; i < engine->agreements->count; i++) {
-        const struct agreement_known *known = engine->agreements->list[i];
+    for (size_t i = 0; i < agreements_of(engine)->count; i++) {
+        const struct agreement_known *known = agreements_of(engine)->list[i];
         const struct agreement *agreement = &known->agreement;
         int own = agreement_party(agreement, engine->agency_id);
         enum agreement_phase phase = agreement_phase(&known->state, agreement, visitor->now_ms);
@@ -77,8 +77,8 @@ static void version_tell(const struct engine *engine, const struct matter_visito
 /* Changes that wait for this agency's signature, and its own ones that will never be in force. */
 void group_matters(struct engine *engine, const struct matter_visitor *visitor) {
     struct group_change *change = malloc(sizeof *change);
-    for (size_t i = 0; change && i < engine->groups->count; i++) {
-        const struct group_known *known = engine->groups->list[i];
+    for (size_t i = 0; change && i < groups_of(engine)->count; i++) {
+        const struct group_known *known = groups_of(engine)->list[i];
         const struct group *group = known->group;
         group_reply_matter(engine, visitor, known);
         group_link_matter(engine, visitor, known);
@@ -98,8 +98,8 @@ void group_matters(struct engine *engine, const struct matter_visitor *visitor) 
 
 /* Is another one in force with a party of this one? */
 static bool followed(const struct engine *engine, const struct agreement *over, uint64_t now_ms) {
-    for (size_t i = 0; i < engine->agreements->count; i++) {
-        const struct agreement_known *known = engine->agreements->list[i];
+    for (size_t i = 0; i < agreements_of(engine)->count; i++) {
+        const struct agreement_known *known = agreements_of(engine)->list[i];
         if (agreement_phase(&known->state, &known->agreement, now_ms) != AGREEMENT_IN_FORCE) continue;
         for (size_t k = 0; k < over->party_count; k++)
             if (memcmp(over->parties[k], engine->agency_id, AGENCY_ID_BYTES) != 0 &&
@@ -111,8 +111,8 @@ static bool followed(const struct engine *engine, const struct agreement *over, 
 }
 
 void lapsed_matters(struct engine *engine, const struct matter_visitor *visitor) {
-    for (size_t i = 0; i < engine->agreements->count; i++) {
-        const struct agreement_known *known = engine->agreements->list[i];
+    for (size_t i = 0; i < agreements_of(engine)->count; i++) {
+        const struct agreement_known *known = agreements_of(engine)->list[i];
         const struct agreement *agreement = &known->agreement;
         struct matter matter = {.tlp = TLP_AMBER_STRICT, .since_ms = agreement->until_ms};
         char id[9];

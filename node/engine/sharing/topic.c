@@ -18,7 +18,7 @@ static const struct topic *const topics[] = {&topic_permissions, &topic_inquirie
 /* --- rows --- */
 
 struct records *topic_records(const struct engine *engine, const struct topic *topic) {
-    return *(struct records *const *)(const void *)((const uint8_t *)engine + topic->records);
+    return topic->records(engine);
 }
 
 bool topic_at(const struct engine *engine, const struct topic *topic, size_t index, void *row) {

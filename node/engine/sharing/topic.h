@@ -63,9 +63,9 @@ struct topic_key {
     { offsetof(struct T, m), sizeof((struct T *)0)->m, _Generic(((struct T *)0)->m, struct bytes : true, default : false) }
 
 struct topic {
-    const char *prefix;   /* of its rows in the store */
-    size_t records;       /* where struct engine points to them */
-    size_t each_max, max; /* as in struct records; 0: the usual bounds */
+    const char *prefix;                                      /* of its rows in the store */
+    struct records *(*records)(const struct engine *engine); /* the state that holds them */
+    size_t each_max, max;                                    /* as in struct records; 0: the usual bounds */
     const struct schema *(*row)(void);
     const struct topic_key *keys; /* to one without a size; rows are looked for by the first of them, or by more */
     /* To one without a name; rows begin with a struct topic_head. Null: they do not, and `newer` decides. */

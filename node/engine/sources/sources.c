@@ -12,6 +12,7 @@
 #include "node/formats/reliability.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/sharing/exchange.h"
+#include "node/engine/objects/sighting_row.h"
 
 #include <math.h>
 #include <pthread.h>
@@ -69,7 +70,7 @@ struct sources {
 };
 
 const struct source_record *sources_record(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]) {
-    const struct sources *sources = engine->sources;
+    const struct sources *sources = sources_of(engine);
     for (size_t i = 0; sources && i < sources->record_count; i++)
         if (memcmp(sources->records[i].agency_id, agency_id, AGENCY_ID_BYTES) == 0) return &sources->records[i];
     return NULL;
@@ -87,7 +88,7 @@ static uint32_t agency_number(struct sources *sources, const uint8_t *agency_id)
 }
 
 uint32_t sources_number(struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]) {
-    return agency_number(engine->sources, agency_id);
+    return agency_number(sources_of(engine), agency_id);
 }
 
 /* Of too many values half are passed over from now on, whoever speaks of them. */
@@ -154,12 +155,12 @@ static bool recall_hear(void *context, const struct tombstone_row *row) {
 
 static void walk_begin(struct engine *engine, struct sources *sources, uint64_t now_ms) {
     sources->at = 0, sources->end = last_cursor(engine);
-    sources->seen_cursor = sources->end, sources->seen_sightings = engine->sightings->next;
+    sources->seen_cursor = sources->end, sources->seen_sightings = sighting_rows_of(engine)->next;
     sources->began_ms = now_ms;
     sources->word_count = 0, sources->mask = 0, sources->agency_count = 0;
     memset(sources->sighted, 0, sizeof sources->sighted);
-    for (size_t i = 0; i < engine->sightings->count; i++) {
-        uint64_t mark = engine->sightings->rows[i].mark % SIGHTED_BITS;
+    for (size_t i = 0; i < sighting_rows_of(engine)->count; i++) {
+        uint64_t mark = sighting_rows_of(engine)->rows[i].mark % SIGHTED_BITS;
         sources->sighted[mark / 8] |= (uint8_t)(1u << mark % 8);
     }
     misreports_begin(engine, sources->misreports);
@@ -283,7 +284,7 @@ static void estimate_end(struct sources *sources) {
 enum err sources_load(struct engine *engine) {
     struct sources *sources = calloc(1, sizeof *sources);
     if (!sources) return ERR_MEMORY;
-    engine->sources = sources;
+    sources_set(engine, sources);
     sources->key = random_u64(&engine->random);
     sources->words = malloc(VOTES_MAX * sizeof *sources->words);
     sources->votes = malloc(VOTES_MAX * sizeof *sources->votes);
@@ -294,18 +295,18 @@ enum err sources_load(struct engine *engine) {
 }
 
 void sources_free(struct engine *engine) {
-    struct sources *sources = engine->sources;
+    struct sources *sources = sources_of(engine);
     if (!sources) return;
     if (sources->estimating) estimate_end(sources);
     free(sources->records), free(sources->words), free(sources->votes), free(sources->agencies), free(sources->taken_back);
     misreports_free(sources->misreports);
     buf_free(&sources->page);
     free(sources);
-    engine->sources = NULL;
+    sources_set(engine, NULL);
 }
 
 bool sources_busy(const struct engine *engine) {
-    const struct sources *sources = engine->sources;
+    const struct sources *sources = sources_of(engine);
     return sources && sources->estimating && !atomic_load(&sources->done);
 }
 
@@ -329,7 +330,7 @@ static uint64_t turn(struct engine *engine, struct sources *sources, uint64_t no
     }
     if (gives_way(engine, sources, now_ms)) return now_ms + PAUSE_MS;
     if (sources->end == 0) {
-        bool news = last_cursor(engine) != sources->seen_cursor || engine->sightings->next != sources->seen_sightings;
+        bool news = last_cursor(engine) != sources->seen_cursor || sighting_rows_of(engine)->next != sources->seen_sightings;
         if (!news) return UINT64_MAX;
         walk_begin(engine, sources, now_ms);
     }
@@ -340,20 +341,20 @@ static uint64_t turn(struct engine *engine, struct sources *sources, uint64_t no
 }
 
 void sources_work(struct engine *engine) {
-    struct sources *sources = engine->sources;
+    struct sources *sources = sources_of(engine);
     uint64_t now_ms = engine_monotonic_ms(engine);
     if (!sources || engine->replaying) return;
     if (now_ms >= sources->due_ms) sources->due_ms = turn(engine, sources, now_ms);
     if (sources->due_ms == UINT64_MAX)
         sources->due_ms = now_ms;
-    else if (engine->recalls->due_ms > sources->due_ms)
-        engine->recalls->due_ms = sources->due_ms;
+    else if (recalls_of(engine)->due_ms > sources->due_ms)
+        recalls_of(engine)->due_ms = sources->due_ms;
 }
 
 /* The others that count as one voice with it. */
 static void one_voice_put(const struct engine *engine, struct document_rows *out, const struct source_record *record) {
-    for (size_t i = 0; record->voice && i < engine->sources->record_count; i++) {
-        const struct source_record *other = &engine->sources->records[i];
+    for (size_t i = 0; record->voice && i < sources_of(engine)->record_count; i++) {
+        const struct source_record *other = &sources_of(engine)->records[i];
         if (other == record || other->voice != record->voice) continue;
         pack_write_str(&out->values, bytes_of_text(engine_agency_name(engine, other->agency_id)));
         out->count++;
@@ -363,8 +364,8 @@ static void one_voice_put(const struct engine *engine, struct document_rows *out
 enum err sources_ask(struct engine *engine, struct client *client, const struct frame *frame) {
     struct document_rows rows = {0};
     struct buf document = {0};
-    for (size_t i = 0; i < engine->sources->record_count; i++) {
-        const struct source_record *record = &engine->sources->records[i];
+    for (size_t i = 0; i < sources_of(engine)->record_count; i++) {
+        const struct source_record *record = &sources_of(engine)->records[i];
         struct document_rows others = {0};
         one_voice_put(engine, &others, record);
         document_row(&rows, agency_key(engine, "agency", record->agency_id), KEY("confirmed", record->right),

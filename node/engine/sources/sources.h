@@ -9,6 +9,7 @@
 #include "crypto/agency.h"
 #include "gossip/item.h"
 #include "node/engine/runtime/module.h"
+#include "node/engine/runtime/state.h"
 
 #define SOURCES_TRUST_LEAST 25 /* percent that the reports of any source keep */
 
@@ -37,5 +38,7 @@ bool sources_busy(const struct engine *engine); /* the thread estimates: for tes
 bool sources_harmless(const struct item *item);
 /* For the parts of this folder, during the walk over all objects: numbers of agencies that say something; UINT32_MAX: there are too many. */
 uint32_t sources_number(struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]);
+
+MODULE_LATE_STATE(sources);
 
 #endif

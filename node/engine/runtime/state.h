@@ -1,0 +1,46 @@
+/* state: gives a module its own struct in each engine, or in each connection to the control socket, without a member of struct engine or
+   struct client. The module declares the state in its header, and its row in node/engine/modules.c names it:
+
+       struct turns { ... };
+       MODULE_STATE(turns);                     declares  struct turns *turns_of(engine)
+       {.name = "turns", STATE(turns)},         in modules.c: allocated and zeroed before the module runs
+
+   The slot of a state is the number of that row, so it is the same in all engines of a process. */
+#ifndef NODE_ENGINE_STATE_H
+#define NODE_ENGINE_STATE_H
+
+#include <assert.h>
+#include <stddef.h>
+
+#define STATE_SLOTS 128 /* modules.c checks that its rows fit */
+
+struct client;
+struct engine;
+
+/* The first member of struct engine and of struct client. Slot 0 belongs to no row and stays null. */
+struct states {
+    void *slots[STATE_SLOTS];
+};
+
+#define MODULE_STATE(T) STATE_ACCESSOR(engine, T, T)
+#define CLIENT_STATE(T) STATE_ACCESSOR(client, T, T)
+/* For a struct that several modules use: MODULE_STATE_AS(share_rows, records) declares struct records *share_rows_of(engine). */
+#define MODULE_STATE_AS(name, T) STATE_ACCESSOR(engine, name, T)
+/* For a struct that the module allocates and frees itself, with T_set(engine, state); null until then. Its row says LATE_STATE(T). */
+#define MODULE_LATE_STATE(T)                                                                                                       \
+    MODULE_STATE(T);                                                                                                               \
+    static inline struct T *T##_set(struct engine *engine, struct T *state) {                                                      \
+        assert(T##_slot != 0);                                                                                                     \
+        return ((struct states *)(void *)engine)->slots[T##_slot] = state;                                                         \
+    }                                                                                                                              \
+    struct T
+
+/* The slot is weak, so that the header can define it. */
+#define STATE_ACCESSOR(owner, name, T)                                                                                             \
+    __attribute__((weak)) size_t name##_slot;                                                                                      \
+    static inline struct T *name##_of(const struct owner *holder) {                                                                \
+        return ((const struct states *)(const void *)holder)->slots[name##_slot];                                                  \
+    }                                                                                                                              \
+    struct T
+
+#endif
