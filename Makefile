@@ -51,7 +51,7 @@ HARDEN   = -fstack-protector-strong $(if $(SAN),-fno-pie,-fPIE -D_FORTIFY_SOURCE
 # GCC turns comparisons of a few bytes into code that AddressSanitizer does not see. Warnings are for the plain build: they depend on optimisation.
 SANFLAGS = $(if $(SAN),-fsanitize=address$(,)undefined -fno-sanitize-recover=all -fno-omit-frame-pointer -fno-builtin-memcmp -w)
 , := ,
-ALL_CFLAGS  = -std=gnu11 -I. -MMD -MP $(WARNINGS) $(HARDEN) $(SANFLAGS) $(PKG_CFLAGS) $(CFLAGS)
+ALL_CFLAGS  = -std=gnu11 -I. -Ibuild/generated -MMD -MP $(WARNINGS) $(HARDEN) $(SANFLAGS) $(PKG_CFLAGS) $(CFLAGS)
 ALL_LDFLAGS = $(if $(SAN),-no-pie,-pie) -Wl,-z,relro,-z,now $(SANFLAGS) $(LDFLAGS)
 
 LIBS_CRYPTO = -lsodium -lzstd
@@ -114,6 +114,13 @@ $(B)/tests/%: ALL_LDFLAGS += $(if $(shell command -v ld.gold),-fuse-ld=gold)
 $(B)/helpers.a: $(TEST_HELPERS)
 $(B)/tests/unit/%: $(B)/tests/unit/%.o $(B)/helpers.a $(ARCHIVES)
 	$(Q)$(CC) $(ALL_LDFLAGS) $< $(STAND_IN) $(B)/helpers.a $(ARCHIVES) $(LIBS_NODE) $(LIBS_GOSSIP) $(LIBS_CRYPTO) -lcmocka -o $@
+
+# Every table of fields is tested and fuzzed: their list is made from the sources, and replaced only when it changes.
+SCHEMAS_FOUND = build/generated/tests/unit/schemas_found.h
+$(SCHEMAS_FOUND): tests/unit/schemas.sh $(wildcard gossip/*.[ch] node/*.[ch] node/*/*.[ch] node/*/*/*.[ch])
+	@mkdir -p $(@D)
+	$(Q)sh $^ >$@.$$$$ && if cmp -s $@.$$$$ $@; then rm $@.$$$$; else mv $@.$$$$ $@; fi
+$(B)/tests/unit/test_schema.o build-fuzz/tests/fuzz/fuzz_schema.o: $(SCHEMAS_FOUND)
 
 # Thousands of chains: with signatures that cost nothing.
 $(B)/tests/unit/test_thefts $(B)/tests/unit/test_introducers: STAND_IN = $(B)/tests/sim/fake_sign.o
@@ -222,7 +229,7 @@ demo:
 # --- fuzzing: make fuzz [SECONDS=600] [TARGETS="fuzz_wire fuzz_card"] runs every target that long; see tests/fuzz/ ---
 FUZZ_B       = build-fuzz
 FUZZ_SOURCES = $(wildcard tests/fuzz/fuzz_*.c)
-FUZZ_FLAGS   = -std=gnu11 -I. -O1 -g -fsanitize=address$(,)undefined -fno-sanitize-recover=all -fno-omit-frame-pointer $(PKG_CFLAGS)
+FUZZ_FLAGS   = -std=gnu11 -I. -Ibuild/generated -O1 -g -fsanitize=address$(,)undefined -fno-sanitize-recover=all -fno-omit-frame-pointer $(PKG_CFLAGS)
 TARGETS     ?= $(notdir $(basename $(FUZZ_SOURCES)))
 SECONDS     ?= 600
 

@@ -15,6 +15,18 @@
 #define SCHEMA_STRUCT_SOUND(T, ...)                                                                                                \
     bool T##_sound(const void *record);                                                                                            \
     SCHEMA_STRUCT_OF(T, SCHEMA_ARRAY, 0, T##_sound, __VA_ARGS__)
+/* With a condition between the fields, as an expression over the record `it`. `least` 0: all fields must be there; otherwise as _SHORT. */
+#define SCHEMA_STRUCT_WHERE(T, least, condition, ...)                                                                              \
+    static inline bool T##_sound(const void *record);                                                                              \
+    SCHEMA_STRUCT_OF(T, (least) ? SCHEMA_SHORT : SCHEMA_ARRAY, least, T##_sound, __VA_ARGS__);                                     \
+    static inline bool T##_sound(const void *record) {                                                                             \
+        const struct T *it = record;                                                                                               \
+        return condition;                                                                                                          \
+    }                                                                                                                              \
+    struct T
+/* Only the table `name`, over a struct T that is declared by hand: one with nested structs, or with several tables. */
+#define SCHEMA_FIELDS(name, T, ...)              SCHEMA_FIELDS_OF(name, T, SCHEMA_ARRAY, 0, NULL, __VA_ARGS__)
+#define SCHEMA_FIELDS_SHORT(name, T, least, ...) SCHEMA_FIELDS_OF(name, T, SCHEMA_SHORT, least, NULL, __VA_ARGS__)
 
 /* --- words: the member, and the field in the table --- */
 #define SCHEMA_AS_IS(pick, number)    pick(, SCHEMA_VALUE(SCHEMA_IS, .limits = {number, number}))
@@ -77,8 +89,10 @@
     struct T {                                                                                                                     \
         SCHEMA_EACH(SCHEMA_MEMBER, __VA_ARGS__)                                                                                    \
     };                                                                                                                             \
-    static inline SCHEMA_TABLE(T, T, form, least, check, SCHEMA_EACH(SCHEMA_ROW, __VA_ARGS__));                                    \
-    SCHEMA_FOR(T)
+    SCHEMA_FIELDS_OF(T, T, form, least, check, __VA_ARGS__)
+#define SCHEMA_FIELDS_OF(name, T, form, least, check, ...)                                                                         \
+    static inline SCHEMA_TABLE(name, T, form, least, check, SCHEMA_EACH(SCHEMA_ROW, __VA_ARGS__));                                 \
+    SCHEMA_AS(name, T)
 
 /* Calls `do` with each of these lists of arguments, up to 20: the preprocessor looks again at what is left. */
 #define SCHEMA_EACH(do, ...) __VA_OPT__(SCHEMA_AGAIN(SCHEMA_NEXT(do, __VA_ARGS__)))

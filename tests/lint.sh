@@ -45,7 +45,7 @@ flags=$(pkg-config --cflags libczmq libzmq msgpack gnutls libsystemd 2>/dev/null
 
 # The analyzer does not know that a failed assertion of cmocka ends a test: it judges the product alone.
 # shellcheck disable=SC2016 # the inner shell expands them
-tidy='flags=$1 checks=$2; shift 2; clang-tidy --quiet --config-file=tests/clang-tidy.yaml --checks="$checks" "$@" -- -std=gnu11 -I. $flags'
+tidy='flags=$1 checks=$2; shift 2; clang-tidy --quiet --config-file=tests/clang-tidy.yaml --checks="$checks" "$@" -- -std=gnu11 -I. -Ibuild/generated $flags'
 # The analyzer follows at most a ninth of its usual number of paths through a function, in a fifth of the time: a fault that only a longer search finds
 # stays unseen. Without $paths it follows all.
 paths="-Xclang -analyzer-config -Xclang max-nodes=25000"

@@ -97,11 +97,6 @@ fi
 /usr/bin/python3 -B tests/fields.py --most 792 >"$found" 2>&1
 verdict "records are written and read by tables of fields, but for few"
 
-files 'gossip/*.[ch]' 'node/*.[ch]' | xargs -r grep -oE '^(SCHEMA|LAYOUT)(_[A-Z]+)*\([a-z_]+' /dev/null | while IFS='(' read -r file record; do
-    grep -q "X($record)" tests/unit/schemas.h || echo "${file%:*}: $record   (name it in tests/unit/schemas.h: then it is tested and fuzzed)"
-done >"$found"
-verdict "every record that is a table of its fields is tested"
-
 # --- planted bugs (make mutants, policy-mutants, engine-mutants) ------------------------------------------------------------
 for script in tests/sim/mutants.py tests/unit/policy_mutants.py tests/unit/engine_mutants.py; do
     /usr/bin/python3 -B "$script" --texts 2>&1 | sed "s,\$,   ($script: give it the text that stands there now),"

@@ -81,7 +81,6 @@ enum frame_type {
 #define VERBS(number, type)        FRAME_##type = number,
 #define VERB(...)
 #include "node/control/requests.h"
-#include "node/control/requests_evidence.h"
 #undef REQUEST
 #undef VERBS
 #undef VERB

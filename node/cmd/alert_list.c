@@ -1,8 +1,8 @@
 #include "node/cmd/alert_list.h"
 
 #include "gossip/alert.h"
-#include "node/control/bodies.h"
-#include "node/control/bodies_sharing.h"
+#include "node/control/requests/objects.h"
+#include "node/control/requests/sharing.h"
 #include "node/base/log.h"
 #include "node/cmd/client_objects.h"
 #include "node/cmd/object_texts.h"

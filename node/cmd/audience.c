@@ -2,7 +2,7 @@
 #include "node/formats/document_map.h"
 
 #include "node/control/audience_rows.h"
-#include "node/control/bodies.h"
+#include "node/control/requests/publish.h"
 #include "gossip/setexpr.h"
 #include "node/base/log.h"
 #include "node/cmd/dealing.h"

@@ -2,8 +2,7 @@
 
 #include "node/cmd/setup.h"
 #include "node/control/answer.h"
-#include "node/control/bodies.h"
-#include "node/control/bodies_node.h"
+#include "node/control/requests/node.h"
 #include "node/formats/document.h"
 
 #include "gossip/pack.h"

@@ -10,7 +10,7 @@
 #include "node/cmd/recall_notice.h"
 #include "node/cmd/setup.h"
 #include "node/control/answer.h"
-#include "node/control/bodies.h"
+#include "node/control/requests/objects.h"
 #include "node/formats/document.h"
 #include "node/formats/document_map.h"
 #include "node/formats/json_out.h"

@@ -1,5 +1,5 @@
 /* comity export: what this node holds, as a file that another tool loads. The file is whole at any time. */
-#include "node/control/bodies.h"
+#include "node/control/requests/objects.h"
 #include "node/control/fetch_wire.h"
 #include "gossip/policy_facts.h"
 #include "node/cmd/answer_pipe.h"

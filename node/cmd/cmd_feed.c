@@ -1,7 +1,7 @@
 /* comity feed, comity get: objects in the order of their arrival, or by their id. */
 #include "gossip/label.h"
 #include "gossip/policy_facts.h"
-#include "node/control/bodies.h"
+#include "node/control/requests/objects.h"
 #include "node/cmd/client_objects.h"
 #include "node/cmd/cmd.h"
 #include "node/cmd/cmd_feed.h"

@@ -1,5 +1,5 @@
 /* comity feed --subscription NAME: what a subscription has not been given yet, once; and --withdrawn: a feed that tells what is gone, too. */
-#include "node/control/bodies.h"
+#include "node/control/requests/processes.h"
 #include "node/cmd/cmd_feed.h"
 #include "node/cmd/client.h"
 #include "node/control/answer.h"

@@ -5,8 +5,8 @@
 #include "node/cmd/group_conflict.h"
 #include "node/cmd/group_task.h"
 #include "node/cmd/print.h"
-#include "node/control/bodies.h"
-#include "node/control/bodies_sharing.h"
+#include "node/control/requests/objects.h"
+#include "node/control/requests/sharing.h"
 #include "node/base/clock.h"
 #include "node/formats/when.h"
 

@@ -1,7 +1,7 @@
 /* comity held: what waits for a decision before it may block, and the decisions. */
 #include "gossip/pack.h"
 #include "node/cmd/client.h"
-#include "node/control/bodies_node.h"
+#include "node/control/requests/node.h"
 #include "node/cmd/cmd.h"
 #include "node/cmd/human.h"
 #include "node/formats/document.h"

@@ -1,7 +1,7 @@
 /* comity hook: the programs and files that a node's news go to: list, check, run. */
 #include "gossip/pack.h"
 #include "node/cmd/client.h"
-#include "node/control/bodies.h"
+#include "node/control/requests/processes.h"
 #include "node/cmd/cmd.h"
 #include "node/cmd/setup.h"
 #include "node/formats/document.h"

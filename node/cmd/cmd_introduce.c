@@ -4,8 +4,7 @@
 #include "node/cmd/cmd.h"
 #include "node/cmd/dealing.h"
 #include "node/cmd/partner_names.h"
-#include "node/control/bodies.h"
-#include "node/control/bodies_node.h"
+#include "node/control/requests/node.h"
 
 #include <string.h>
 

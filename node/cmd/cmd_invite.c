@@ -4,7 +4,7 @@
 #include "node/cmd/dealing.h"
 #include "node/cmd/newcomer.h"
 #include "node/cmd/partner_names.h"
-#include "node/control/bodies_node.h"
+#include "node/control/requests/node.h"
 #include "node/formats/document.h"
 #include "node/identity/trust_files.h"
 

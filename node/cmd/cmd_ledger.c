@@ -7,6 +7,7 @@
 #include "node/engine/ledger/ledger_check.h"
 #include "node/formats/document.h"
 #include "node/formats/moment.h"
+#include "node/control/requests/ledger.h"
 
 #include <inttypes.h>
 #include <stdio.h>

@@ -9,6 +9,7 @@
 #include "node/engine/runtime/records.h"
 #include "node/formats/moment.h"
 #include "node/formats/observable.h"
+#include "node/control/requests/ledger.h"
 
 #include <inttypes.h>
 #include <string.h>

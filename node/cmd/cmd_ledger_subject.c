@@ -4,7 +4,7 @@
 #include "node/cmd/subject.h"
 
 #include "gossip/marks.h"
-#include "node/control/bodies.h"
+#include "node/control/requests/ledger.h"
 #include "node/control/answer.h"
 #include "node/engine/ledger/ledger_details.h"
 #include "node/engine/ledger/ledger_scan.h"

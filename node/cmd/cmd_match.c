@@ -10,7 +10,7 @@
 #include "node/cmd/match_scan.h"
 #include "node/cmd/match_tell.h"
 #include "node/cmd/setup.h"
-#include "node/control/bodies_common.h"
+#include "node/control/bodies.h"
 #include "node/formats/document_map.h"
 #include "node/formats/json_out.h"
 #include "node/formats/observable.h"

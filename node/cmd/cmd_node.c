@@ -12,6 +12,7 @@
 #include "node/cmd/ownchain.h"
 #include "node/cmd/setup.h"
 #include "node/cmd/token_key.h"
+#include "node/control/requests/node.h"
 
 #include <errno.h>
 #include <inttypes.h>

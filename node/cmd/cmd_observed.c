@@ -4,8 +4,7 @@
 #include "node/cmd/cmd.h"
 #include "node/cmd/day_option.h"
 #include "node/cmd/human.h"
-#include "node/control/bodies.h"
-#include "node/control/bodies_node.h"
+#include "node/control/requests/observed.h"
 #include "node/formats/document.h"
 #include "node/formats/observable.h"
 

@@ -2,7 +2,7 @@
 #include "node/cmd/cmd.h"
 #include "node/cmd/dealing.h"
 #include "node/cmd/print.h"
-#include "node/control/bodies_sharing.h"
+#include "node/control/requests/sharing.h"
 
 #include <string.h>
 

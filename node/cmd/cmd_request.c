@@ -6,7 +6,7 @@
 #include "node/cmd/marking_options.h"
 #include "node/cmd/print.h"
 #include "node/cmd/request_copy.h"
-#include "node/control/bodies_sharing.h"
+#include "node/control/requests/sharing.h"
 #include "node/formats/uuid.h"
 #include "node/formats/when.h"
 

@@ -2,7 +2,7 @@
 #include "node/base/fields.h"
 #include "node/cmd/cmd.h"
 #include "node/cmd/dealing.h"
-#include "node/control/bodies_sharing.h"
+#include "node/control/requests/sharing.h"
 
 static enum outcome run(const struct invocation *invocation) {
     const char *count_text = command_value(invocation, "count"), *opinion_text = command_value(invocation, "opinion");

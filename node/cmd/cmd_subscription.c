@@ -1,5 +1,5 @@
 /* comity subscription: named, durable consumers of what arrives, each with a filter and a place of its own. */
-#include "node/control/bodies.h"
+#include "node/control/requests/objects.h"
 #include "gossip/policy_facts.h"
 #include "node/cmd/client_objects.h"
 #include "node/cmd/cmd.h"

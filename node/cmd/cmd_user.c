@@ -5,7 +5,7 @@
 #include "node/cmd/client.h"
 #include "node/cmd/cmd.h"
 #include "node/cmd/setup.h"
-#include "node/control/bodies_people.h"
+#include "node/control/requests/console.h"
 #include "node/formats/document_map.h"
 #include "node/formats/json_out.h"
 

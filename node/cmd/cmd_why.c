@@ -4,7 +4,7 @@
 #include "node/cmd/cmd.h"
 #include "node/formats/document.h"
 #include "node/base/log.h"
-#include "node/control/bodies.h"
+#include "node/control/requests/objects.h"
 
 static void put_safe(struct buf *out, struct bytes text) {
     char safe[2048];

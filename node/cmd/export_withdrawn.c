@@ -1,6 +1,6 @@
 #include "node/cmd/export_withdrawn.h"
 
-#include "node/control/bodies.h"
+#include "node/control/requests/objects.h"
 #include "node/formats/said.h"
 
 #include <stdlib.h>

@@ -3,7 +3,7 @@
 #include "node/cmd/private_file.h"
 #include "node/identity/trust_files.h"
 #include "node/control/answer.h"
-#include "node/control/bodies.h"
+#include "node/control/requests/objects.h"
 #include "node/formats/json_out.h"
 #include "node/formats/jsonwalk.h"
 #include "node/formats/uuid.h"

@@ -2,7 +2,7 @@
 
 #include "node/cmd/cmd.h"
 #include "node/cmd/dealing.h"
-#include "node/control/bodies_sharing.h"
+#include "node/control/bodies.h"
 #include "node/formats/document.h"
 #include "node/identity/passphrase.h"
 

@@ -3,7 +3,7 @@
 #include "gossip/alert.h"
 #include "node/cmd/client_objects.h"
 #include "node/cmd/object_texts.h"
-#include "node/control/bodies.h"
+#include "node/control/requests/objects.h"
 
 static void plan_words(struct buf *out, const struct answer *answer) {
     static const char *const shown[][2] = {{"action_at", "  ACTION AT "}, {"for", "  for "},     {"due", "  until "},

@@ -5,7 +5,7 @@
 #include "node/cmd/cmd_publish.h"
 #include "node/cmd/dealing.h"
 #include "node/cmd/own_object.h"
-#include "node/control/bodies_sharing.h"
+#include "node/control/bodies.h"
 #include "node/identity/trust_files.h"
 #include "node/formats/document.h"
 

@@ -1,7 +1,7 @@
 #include "node/cmd/lastentry.h"
 
 #include "crypto/secret.h"
-#include "node/control/bodies_node.h"
+#include "node/control/requests/node.h"
 #include "node/cmd/client.h"
 #include "node/base/clock.h"
 #include "node/base/dir.h"

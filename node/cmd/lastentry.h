@@ -5,7 +5,7 @@
 
 #include "crypto/agency.h"
 #include "node/cmd/command.h"
-#include "node/control/bodies_node.h"
+#include "node/control/requests/node.h"
 
 /* Entry `seq` of the node's log, or with `last` the last one held: out->seq 0: nothing is. `node_id` null: this directory's own node. */
 enum outcome lastentry_find(const struct invocation *invocation, const uint8_t *node_id, bool last, uint64_t seq,

@@ -3,7 +3,7 @@
 
 #include "crypto/secret.h"
 #include "gossip/entry.h"
-#include "node/control/bodies.h"
+#include "node/control/requests/ledger.h"
 #include "node/base/clock.h"
 #include "node/base/dir.h"
 #include "node/engine/ledger/ledger.h"

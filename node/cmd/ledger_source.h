@@ -3,7 +3,7 @@
 #define NODE_LEDGER_SOURCE_H
 
 #include "node/cmd/client.h"
-#include "node/control/bodies.h"
+#include "node/control/requests/ledger.h"
 #include "node/identity/trust_files.h"
 #include "node/store/store.h"
 

@@ -4,7 +4,7 @@
 #include "gossip/pack.h"
 #include "node/base/clock.h"
 #include "node/cmd/human.h"
-#include "node/control/bodies.h"
+#include "node/control/requests/objects.h"
 #include "node/formats/document_map.h"
 #include "node/formats/json_out.h"
 

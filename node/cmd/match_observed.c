@@ -6,7 +6,7 @@
 #include "node/cmd/client.h"
 #include "node/cmd/human.h"
 #include "node/control/answer.h"
-#include "node/control/bodies.h"
+#include "node/control/requests/objects.h"
 #include "node/formats/json_out.h"
 #include "node/formats/pattern_match.h"
 

@@ -1,5 +1,5 @@
 #include "node/cmd/match_place.h"
-#include "node/control/bodies_node.h"
+#include "node/control/requests/observed.h"
 
 #include "crypto/hash.h"
 #include "gossip/pack.h"

@@ -2,7 +2,7 @@
 
 #include "gossip/pack.h"
 #include "node/base/clock.h"
-#include "node/control/bodies_node.h"
+#include "node/control/requests/observed.h"
 
 #include <stdlib.h>
 

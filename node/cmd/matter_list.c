@@ -1,7 +1,7 @@
 #include "node/cmd/matter_list.h"
 
 #include "node/base/log.h"
-#include "node/control/bodies_node.h"
+#include "node/control/requests/node.h"
 #include "node/engine/runtime/matter.h"
 #include "node/formats/document.h"
 #include "node/formats/moment.h"

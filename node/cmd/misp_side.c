@@ -1,7 +1,7 @@
 #include "node/cmd/misp_side.h"
 #include "node/formats/document_map.h"
 
-#include "node/control/bodies.h"
+#include "node/control/requests/publish.h"
 #include "node/engine/objects/recall_text.h"
 #include "node/engine/recall/recalls.h"
 

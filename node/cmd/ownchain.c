@@ -5,7 +5,7 @@
 #include "node/base/dir.h"
 #include "node/cmd/setup.h"
 #include "node/cmd/signer.h"
-#include "node/control/bodies_node.h"
+#include "node/control/requests/node.h"
 
 #include "gossip/pack.h"
 

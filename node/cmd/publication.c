@@ -1,6 +1,6 @@
 #include "node/cmd/publication.h"
 
-#include "node/control/bodies.h"
+#include "node/control/requests/publish.h"
 #include "node/control/items_body.h"
 #include "node/formats/references.h"
 

@@ -1,6 +1,6 @@
 #include "node/cmd/related_look.h"
 
-#include "node/control/bodies.h"
+#include "node/control/requests/objects.h"
 #include "node/formats/observable.h"
 #include "node/formats/refers.h"
 #include "node/formats/uuid.h"

@@ -2,12 +2,11 @@
 
 #include "node/cmd/human.h"
 #include "node/cmd/print.h"
-#include "node/control/bodies.h"
+#include "node/control/requests/sharing.h"
 #include "node/engine/ledger/ledger_scan.h"
 #include "node/formats/observable.h"
 #include "node/formats/person.h"
 #include "node/formats/refers.h"
-#include "node/control/bodies_sharing.h"
 #include "node/formats/document_put.h"
 
 #define SHOWN_MAX 1000 /* of more the words are too common */

@@ -2,9 +2,8 @@
 
 #include "gossip/marks.h"
 #include "gossip/proof.h"
-#include "node/control/bodies.h"
+#include "node/control/requests/ledger.h"
 #include "node/control/answer.h"
-#include "node/control/bodies_node.h"
 #include "node/engine/ledger/ledger.h"
 #include "node/engine/ledger/ledger_details.h"
 #include "node/engine/ledger/ledger_scan.h"

@@ -8,8 +8,7 @@
 #include "node/cmd/print.h"
 #include "node/cmd/private_file.h"
 #include "node/cmd/setup.h"
-#include "node/control/bodies.h"
-#include "node/control/bodies_node.h"
+#include "node/control/requests/node.h"
 #include "node/formats/document.h"
 
 #include <sodium.h>

@@ -3,7 +3,7 @@
 #ifndef NODE_LINK_H
 #define NODE_LINK_H
 
-#include "node/control/bodies_common.h"
+#include "node/control/bodies.h"
 #include "node/control/page_record.h"
 
 #define LINK_WHY_BYTES 512

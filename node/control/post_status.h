@@ -4,7 +4,7 @@
 #define NODE_POST_STATUS_H
 
 #include "gossip/schema_struct.h"
-#include "node/control/bodies_common.h"
+#include "node/control/bodies.h"
 
 /* What became of one object. */
 struct post_row {

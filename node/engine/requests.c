@@ -1,11 +1,8 @@
-/* requests: the control socket's requests with the functions that answer them. The rows stand in node/control/requests.h. */
+/* requests: the control socket's requests with the functions that answer them. The rows are in node/control/requests.h. */
 #include "node/engine/requests.h"
 
-#include "node/control/bodies.h"
-#include "node/control/bodies_sharing.h"
-#include "node/control/bodies_node.h"
-#include "node/control/bodies_people.h"
 #include "node/control/fetch_wire.h"
+#include "node/control/requests.h" /* the bodies; below, the rows */
 #include "node/engine/runtime/request_answers.h"
 
 #define SHOWS   REQUEST_SHOWS
@@ -23,7 +20,5 @@
 
 const struct request requests[] = {
 #include "node/control/requests.h"
-#include "node/control/requests_evidence.h"
-#include "node/control/requests_acts.h"
     {0},
 };

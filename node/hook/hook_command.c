@@ -3,7 +3,7 @@
    at least once, and twice only when the node, or the program, ended in between. */
 #include "node/hook/hook_state.h"
 
-#include "node/control/bodies.h"
+#include "node/control/requests/objects.h"
 #include "node/formats/document_map.h"
 #include "node/formats/json_out.h"
 #include "node/formats/moment.h"

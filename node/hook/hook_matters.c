@@ -1,5 +1,5 @@
 /* hook_matters: open matters as lines for a command: {"matter": {...}}, as `comity matter --json` has them. */
-#include "node/control/bodies_node.h"
+#include "node/control/requests/node.h"
 #include "node/hook/hook_state.h"
 
 #include "node/formats/document.h"

@@ -1,5 +1,5 @@
 /* live_links: what the live process asks the engine: one question at a time on each connection, without waiting for its answer. */
-#include "node/control/bodies.h"
+#include "node/control/requests/objects.h"
 #include "node/formats/document.h"
 #include "node/live/live_state.h"
 

@@ -4,6 +4,7 @@
 #include "node/live/live_state.h"
 #include "node/live/live_topic.h"
 #include "node/base/log_event.h"
+#include "node/control/requests/objects.h"
 
 #include <errno.h>
 #include <stdio.h>

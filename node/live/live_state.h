@@ -4,7 +4,7 @@
 #define NODE_LIVE_STATE_H
 
 #include "node/curve/curve_listener.h"
-#include "node/control/bodies.h"
+#include "node/control/requests/objects.h"
 #include "node/control/fetch_wire.h"
 #include "node/control/link_pool.h"
 #include "node/live/live.h"

@@ -11,6 +11,7 @@
 #include "node/web/taxii_media.h"
 #include "node/web/taxii_page.h"
 #include "node/web/web_state.h"
+#include "node/control/requests/objects.h"
 
 #include <stdio.h>
 #include <stdlib.h>

@@ -3,7 +3,7 @@
 #include "crypto/hash.h"
 #include "crypto/secret.h"
 #include "crypto/selftest.h"
-#include "node/control/bodies.h"
+#include "node/control/requests/processes.h"
 #include "node/base/clock.h"
 #include "node/control/protocol.h"
 #include "node/neverblock/suffixes.h"

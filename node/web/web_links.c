@@ -1,6 +1,7 @@
 /* web_links: what the web process asks the engine: pages of objects, for TAXII, lists and feeds, and what belongs to them. */
 #include "node/control/fetch_wire.h"
 #include "node/web/web_state.h"
+#include "node/control/requests/objects.h"
 
 #include <stdlib.h>
 

@@ -5,6 +5,7 @@
 #include "node/control/protocol.h"
 #include "node/export/export_misp.h"
 #include "node/formats/said.h"
+#include "node/control/requests/objects.h"
 
 #include <stdio.h>
 #include <stdlib.h>

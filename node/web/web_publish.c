@@ -1,7 +1,7 @@
 /* web_publish: what clients post, published by one thread of its own, in order, through the engine's usual door; and the status
    resources that tell what became of it. The engine keeps them: before a POST is answered one that tells what holds if this process is
    ended before it is published, and then what became of it. */
-#include "node/control/bodies.h"
+#include "node/control/requests/publish.h"
 #include "node/control/items_body.h"
 #include "node/base/clock.h"
 #include "node/control/post_status.h"

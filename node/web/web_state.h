@@ -7,7 +7,7 @@
 #ifndef NODE_WEB_STATE_H
 #define NODE_WEB_STATE_H
 
-#include "node/control/bodies.h"
+#include "node/control/requests/objects.h"
 #include "node/control/link_pool.h"
 #include "node/formats/moment.h"
 #include "node/base/log_event.h"

@@ -1,6 +1,6 @@
 /* What became of posts: kept a day and not longer, told to their own user only, there again after a restart, and bounded. */
 #include "node/engine/runtime/request_answers.h"
-#include "node/control/bodies.h"
+#include "node/control/requests/processes.h"
 #include "node/engine/runtime/runtime.h"
 #include "tests/unit/store_fixture.h"
 #include "tests/unit/fixture_engine.h"

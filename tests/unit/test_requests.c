@@ -1,7 +1,7 @@
 /* The control socket's requests: each role may ask what stands here and nothing else; bodies are what their rows say; and whoever asks for somebody
    sees no more than that one may. */
 #include "node/base/dir.h"
-#include "node/control/bodies.h"
+#include "node/control/requests/objects.h"
 #include "node/control/link.h"
 #include "node/curve/curve_key.h"
 #include "node/engine/policy/principals.h"

@@ -1,6 +1,6 @@
 #include "tests/world/consumers.h"
 
-#include "node/control/bodies.h"
+#include "node/control/requests/objects.h"
 #include "node/control/link.h"
 
 #include <setjmp.h>

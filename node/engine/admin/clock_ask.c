@@ -1,4 +1,4 @@
-#include "node/control/bodies_common.h"
+#include "node/control/bodies.h"
 #include "node/engine/runtime/clock_check.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/document_map.h"

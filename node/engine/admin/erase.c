@@ -11,6 +11,7 @@
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/admin/erase.h"
 #include "node/engine/recall/recalls.h"
+#include "node/control/requests/ledger.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -1,6 +1,6 @@
 /* The engine's desk for the hook process: it keeps what that told last, and passes questions on. No object goes through it. A reload is asked of
    the parent, which reads the file by itself: what this process says of hooks starts no program. */
-#include "node/control/bodies.h"
+#include "node/control/requests/processes.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/admin/hooks.h"
 #include "node/engine/runtime/request_answers.h"

@@ -1,4 +1,4 @@
-#include "node/control/bodies_common.h"
+#include "node/control/bodies.h"
 #include "node/engine/admin/missing.h"
 
 #include "gossip/limits.h"

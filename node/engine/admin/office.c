@@ -1,5 +1,5 @@
 #define _GNU_SOURCE /* memmem */
-#include "node/control/bodies_people.h"
+#include "node/control/requests/console.h"
 #include "node/engine/admin/office.h"
 
 #include "node/engine/ledger/ledger_details.h"

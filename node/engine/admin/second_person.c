@@ -1,5 +1,5 @@
-#include "node/control/bodies.h"
-#include "node/control/bodies_sharing.h"
+#include "node/control/requests/ledger.h"
+#include "node/control/requests/sharing.h"
 #include "node/engine/admin/second_person.h"
 
 #include "gossip/schema_table.h"

@@ -1,5 +1,5 @@
 /* FRAME_ASK_QUARANTINE: what is held back, with examples from the pages, and the decisions about it. */
-#include "node/control/bodies_node.h"
+#include "node/control/requests/node.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/document_map.h"
 #include "node/formats/observable.h"

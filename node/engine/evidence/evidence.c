@@ -1,4 +1,4 @@
-#include "node/control/bodies_common.h"
+#include "node/control/bodies.h"
 #include "node/engine/evidence/evidence.h"
 
 #include "node/engine/blocking/egress.h"

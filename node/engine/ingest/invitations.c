@@ -3,7 +3,7 @@
 #include "crypto/secret.h"
 #include "node/base/dir.h"
 #include "node/base/endpoint.h"
-#include "node/control/bodies_node.h"
+#include "node/control/requests/node.h"
 #include "node/engine/ingest/introductions.h"
 #include "node/engine/ingest/pins.h"
 #include "node/engine/runtime/runtime.h"

@@ -1,6 +1,6 @@
 #include "crypto/agency_choice.h"
 #include "crypto/agency_record.h"
-#include "node/control/bodies_node.h"
+#include "node/control/requests/node.h"
 #include "node/base/dir.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/identity/newnode.h"

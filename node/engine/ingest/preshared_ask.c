@@ -1,4 +1,4 @@
-#include "node/control/bodies_node.h"
+#include "node/control/requests/node.h"
 #include "node/engine/ingest/preshared_ask.h"
 
 #include "node/engine/ownlog/preshared.h"

@@ -1,5 +1,5 @@
 /* What is new, out of the tallies: sums of what the one who asks may read. */
-#include "node/control/bodies_common.h"
+#include "node/control/bodies.h"
 #include "node/engine/ingest/concerns.h"
 #include "node/engine/policy/accounts.h"
 #include "node/engine/runtime/runtime.h"

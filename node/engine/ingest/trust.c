@@ -1,4 +1,4 @@
-#include "node/control/bodies_common.h"
+#include "node/control/bodies.h"
 #include "node/engine/ingest/introductions.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/identity/trust_origin.h"

@@ -1,5 +1,5 @@
 /* DIR/trust and what this agency's nodes tell each other of it (node/engine/sharing/shared_pins.h): each follows the other. */
-#include "node/control/bodies_node.h"
+#include "node/control/requests/node.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/sharing/common_records.h"

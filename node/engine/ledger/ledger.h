@@ -4,7 +4,7 @@
 #ifndef NODE_LEDGER_H
 #define NODE_LEDGER_H
 
-#include "node/control/bodies.h"
+#include "node/control/requests/ledger.h"
 #include "gossip/entry.h"
 #include "gossip/pack.h"
 #include "gossip/policy.h"

@@ -5,6 +5,7 @@
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/ledger/ledger.h"
 #include "node/formats/sought.h"
+#include "node/control/requests/ledger.h"
 
 #include <stdio.h>
 #include <string.h>

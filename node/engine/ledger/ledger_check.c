@@ -3,6 +3,7 @@
 #include "node/engine/ledger/ledger_details.h"
 #include "node/formats/document_map.h"
 #include "node/formats/document_put.h"
+#include "node/control/requests/ledger.h"
 
 #include <inttypes.h>
 #include <stdarg.h>

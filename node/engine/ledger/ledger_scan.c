@@ -6,6 +6,7 @@
 #include "node/formats/person.h"
 #include "node/engine/ledger/ledger.h"
 #include "node/engine/runtime/records.h"
+#include "node/control/requests/ledger.h"
 
 #include <string.h>
 

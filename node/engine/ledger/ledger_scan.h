@@ -3,7 +3,7 @@
 #ifndef NODE_LEDGER_SCAN_H
 #define NODE_LEDGER_SCAN_H
 
-#include "node/control/bodies_common.h"
+#include "node/control/bodies.h"
 #include "node/store/store.h"
 
 /* How the question for values (ASK_SUBJECT) asks for a turn: as a value of this kind, which is no observable's. Its value: the cursor to begin with (8

@@ -1,7 +1,7 @@
 /* FRAME_ASK_MATTER: what waits for a person, in parts; one matter; and a person's word that it was seen. */
 #include "node/engine/matters/matters.h"
 #include "node/access/access_files.h"
-#include "node/control/bodies_node.h"
+#include "node/control/requests/node.h"
 #include "node/engine/policy/accounts.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/sharing/shared_access.h"

@@ -5,7 +5,7 @@
 #include "node/engine/nodes/subject_look.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/runtime/request_answers.h"
-#include "node/control/bodies.h"
+#include "node/control/requests/ledger.h"
 #include "node/engine/admin/erase.h"
 #include "node/engine/recall/recalls.h"
 

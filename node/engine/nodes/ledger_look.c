@@ -2,6 +2,7 @@
 
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/ownlog/publisher.h"
+#include "node/control/requests/ledger.h"
 
 #define ENTRIES_MAX 4096 /* in one turn */
 #define ROWS_MAX    2048

@@ -3,6 +3,7 @@
 #define NODE_LEDGER_LOOK_H
 
 #include "node/engine/ledger/ledger_check.h"
+#include "node/control/requests/ledger.h"
 
 struct engine;
 

@@ -5,6 +5,7 @@
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/document_map.h"
 #include "node/engine/ledger/ledger.h"
+#include "node/control/requests/ledger.h"
 
 #include <stdio.h>
 #include <stdlib.h>

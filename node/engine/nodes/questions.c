@@ -1,4 +1,4 @@
-#include "node/control/bodies_node.h"
+#include "node/control/requests/ledger.h"
 #include "node/engine/nodes/questions.h"
 
 #include "gossip/schema_table.h"

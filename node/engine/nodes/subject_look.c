@@ -8,6 +8,7 @@
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/ledger/ledger.h"
 #include "node/engine/recall/recalls.h"
+#include "node/control/requests/ledger.h"
 
 #include <stdio.h>
 #include <stdlib.h>

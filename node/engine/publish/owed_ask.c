@@ -1,4 +1,4 @@
-#include "node/control/bodies_common.h"
+#include "node/control/bodies.h"
 #include "node/engine/ownlog/owed.h"
 
 #include "node/engine/runtime/runtime.h"

@@ -2,6 +2,7 @@
 
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/blocking/egress.h"
+#include "node/control/requests/publish.h"
 
 #include <string.h>
 

@@ -4,7 +4,7 @@
 #define NODE_SENDER_H
 
 #include "node/engine/ownlog/publisher.h"
-#include "node/control/bodies.h"
+#include "node/control/requests/publish.h"
 #include "node/engine/objects/object.h"
 #include "node/engine/runtime/principal.h"
 

@@ -1,6 +1,6 @@
 /* What an operator asks of accounts, and what a user asks of its own. */
 #include "node/base/dir.h"
-#include "node/control/bodies_people.h"
+#include "node/control/requests/console.h"
 #include "node/engine/query/accounts_ask.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/sharing/shared_access.h"

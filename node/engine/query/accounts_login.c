@@ -2,7 +2,7 @@
    does not spare, and shows the key. Of a name that nobody has it gets a salt as well, and the same answer as for a wrong passphrase. */
 #include "node/access/login_limits.h"
 #include "node/base/dir.h"
-#include "node/control/bodies_people.h"
+#include "node/control/requests/console.h"
 #include "node/engine/query/accounts_ask.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/runtime/request_answers.h"

@@ -1,5 +1,5 @@
 /* The objects that own blocks carried, and their recipients: rows of the disclosure ledger, joined with what is still held of their blocks. */
-#include "node/control/bodies.h"
+#include "node/control/requests/ledger.h"
 #include "node/engine/ledger/ledger.h"
 #include "node/engine/ledger/ledger_details.h"
 #include "node/engine/objects/recall_rows.h"

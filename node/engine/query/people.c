@@ -1,4 +1,4 @@
-#include "node/control/bodies_people.h"
+#include "node/control/requests/console.h"
 #include "node/engine/query/people.h"
 
 #include "node/engine/blocking/egress.h"

@@ -1,6 +1,6 @@
 #include "node/base/clock.h"
 #include "node/engine/runtime/runtime.h"
-#include "node/control/bodies.h"
+#include "node/control/requests/objects.h"
 #include "node/control/fetch_wire.h"
 #include "node/engine/ledger/ledger_scan.h"
 #include "node/engine/objects/newest.h"

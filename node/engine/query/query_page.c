@@ -2,7 +2,7 @@
    CONTROL_VERSION_GONE alone as versions: what was withdrawn in the last month, behind the number that stands for the cursor. */
 #include "node/base/clock.h"
 #include "node/engine/runtime/runtime.h"
-#include "node/control/bodies.h"
+#include "node/control/requests/objects.h"
 #include "node/control/page_record.h"
 #include "node/engine/blocking/egress.h"
 #include "node/engine/sharing/shown.h"

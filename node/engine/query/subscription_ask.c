@@ -1,7 +1,7 @@
 /* Subscriptions as clients ask for them: add, list, show, test, rewind, remove. */
 #include "node/engine/query/fetch.h"
 
-#include "node/control/bodies.h"
+#include "node/control/requests/objects.h"
 #include "node/engine/policy/principals.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/sharing/shown.h"

@@ -1,5 +1,5 @@
 /* Who watches: the web process and the live feed's learn at once what is new, and who may use them. */
-#include "node/control/bodies.h"
+#include "node/control/requests/processes.h"
 #include "node/engine/policy/principals.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/sharing/shared_access.h"

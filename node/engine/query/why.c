@@ -1,4 +1,4 @@
-#include "node/control/bodies.h"
+#include "node/control/requests/objects.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/objects/newest.h"
 #include "node/formats/moment.h"

@@ -1,6 +1,6 @@
 #include "gossip/inquiry.h"
 #include "node/base/clock.h"
-#include "node/control/bodies.h"
+#include "node/control/requests/publish.h"
 #include "node/engine/policy/principals.h"
 #include "node/engine/recall/holds.h"
 #include "node/engine/recall/lost_recall.h"

@@ -1,5 +1,5 @@
 /* What `comity observed` and `comity match` ask: FRAME_ASK_OBSERVED. */
-#include "node/control/bodies_node.h"
+#include "node/control/requests/observed.h"
 #include "node/engine/retro/retro.h"
 
 #include "gossip/pack.h"

@@ -1,6 +1,6 @@
 /* How far `comity match --remember` has read each log, so that what it reads again is not counted twice. A log is known by a hash of its start, and forgotten with the
    day that its last lines were remembered for. */
-#include "node/control/bodies_node.h"
+#include "node/control/requests/observed.h"
 #include "node/engine/retro/retro.h"
 
 #include "gossip/pack.h"

@@ -1,7 +1,7 @@
 #include "node/engine/runtime/answer.h"
 
 #include "gossip/pack.h"
-#include "node/control/bodies_common.h"
+#include "node/control/bodies.h"
 #include "node/engine/runtime/connection.h"
 
 #include <stdarg.h>

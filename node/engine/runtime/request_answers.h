@@ -8,8 +8,6 @@
 #define VERBS(number, type)
 #define VERB(type, verb, name, body, roles, flags, function) request_answer function;
 #include "node/control/requests.h"
-#include "node/control/requests_acts.h"
-#include "node/control/requests_evidence.h"
 #undef REQUEST
 #undef VERBS
 #undef VERB

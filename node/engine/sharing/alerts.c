@@ -2,7 +2,7 @@
 #include "gossip/alert.h"
 
 #include "gossip/schema_table.h"
-#include "node/control/bodies_sharing.h"
+#include "node/control/requests/sharing.h"
 #include "node/engine/objects/object.h"
 #include "node/engine/policy/groups.h"
 #include "node/engine/runtime/request_answers.h"

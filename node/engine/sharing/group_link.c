@@ -1,6 +1,6 @@
 #include "gossip/group_reply.h"
 
-#include "node/control/bodies_sharing.h"
+#include "node/control/requests/sharing.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/sharing/group_change.h"
 #include "node/engine/ownlog/recipients.h"

@@ -1,7 +1,7 @@
 #include "node/engine/sharing/inquiry_row.h"
 
 #include "gossip/schema_table.h"
-#include "node/control/bodies_sharing.h"
+#include "node/control/requests/sharing.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/sharing/reply.h"
 #include "node/formats/conditions.h"

@@ -1,6 +1,6 @@
 #include "gossip/features.h"
 
-#include "node/control/bodies_sharing.h"
+#include "node/control/requests/sharing.h"
 #include "node/engine/ownlog/announced.h"
 #include "node/engine/ownlog/publisher.h"
 #include "node/engine/runtime/request_answers.h"

@@ -1,7 +1,7 @@
 #include "node/engine/runtime/runtime.h"
 
 #include "node/control/answer.h"
-#include "node/control/bodies_sharing.h"
+#include "node/control/requests/sharing.h"
 #include "node/engine/objects/object.h"
 #include "node/engine/objects/sighting_row.h"
 #include "node/engine/ownlog/recipients.h"

@@ -1,7 +1,7 @@
 #include "node/engine/sharing/topic.h"
 
 #include "node/engine/ledger/ledger.h"
-#include "node/control/bodies_common.h"
+#include "node/control/bodies.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/sharing/reply.h"

@@ -2,7 +2,7 @@
 #include "node/web/console/console.h"
 
 #include "node/access/users.h"
-#include "node/control/bodies_people.h"
+#include "node/control/requests/console.h"
 #include "node/formats/document_map.h"
 #include "node/formats/json_out.h"
 

@@ -3,8 +3,7 @@
 
 #include "node/base/clock.h"
 #include "node/control/answer_score.h"
-#include "node/control/bodies.h"
-#include "node/control/bodies_people.h"
+#include "node/control/requests/console.h"
 #include "node/formats/document_map.h"
 #include "node/formats/json_out.h"
 #include "node/formats/observable.h"

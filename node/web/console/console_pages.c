@@ -1,7 +1,7 @@
 /* console_pages: what the pages show, as the engine tells it to this user. */
-#include "node/control/bodies.h"
-#include "node/control/bodies_node.h"
-#include "node/control/bodies_people.h"
+#include "node/control/requests/console.h"
+#include "node/control/requests/node.h"
+#include "node/control/requests/objects.h"
 #include "node/web/console/console.h"
 
 #include "node/formats/document.h"
