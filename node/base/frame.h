@@ -104,7 +104,7 @@ enum frame_type {
     FRAME_ANSWER_CLIENTS = 146,
     FRAME_ANSWER_HOOK = 147,
     FRAME_ANSWER_CARD = 148,
-    FRAME_CLIENT_LAST = 159
+    FRAME_CLIENT_LAST = 255
 };
 
 /* A received frame; `body` is borrowed until the next call on the same channel. `fd` is -1 unless one came along. */

@@ -6,7 +6,7 @@
        VERBS(number, type)                                        one type for several requests, whose bodies begin with a word or a number:
        VERB(type, verb, name, body, roles, flags, function)
 
-   number    the frame type FRAME_<type> (node/base/frame.h): 80 to 99, 109 to 139 or 145 to 159. A number never changes its meaning.
+   number    the frame type FRAME_<type> (node/base/frame.h): a new one is the next free number from 156 to 255. A number never changes its meaning.
    name      appears in the log and in the ledger
    body      TABLE(T): the engine decodes a struct T (gossip/schema_struct.h; node/control/bodies.h has the common ones). ANY: the function checks it.
    roles     enum principal_role; flags: enum request_flags (node/engine/runtime/request.h)

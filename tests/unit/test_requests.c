@@ -121,6 +121,19 @@ static void every_request_with_every_role(void **state) {
     assert_true(count > 60);
 }
 
+/* Rows are spread over several files, so two could take the same number and verb: the second would never be found. */
+static void rows_are_distinct(void **state) {
+    (void)state;
+    for (const struct request *row = requests; row->type != 0; row++) {
+        assert_in_range(row->type, FRAME_ASK_PUBLISH, FRAME_CLIENT_LAST);
+        assert_true(row->type != FRAME_ASK_AS && row->type != FRAME_ANSWER_DONE && row->type != FRAME_ANSWER_ERROR);
+        for (const struct request *other = requests; other < row; other++)
+            if (strcmp(other->name, row->name) == 0 ||
+                (other->type == row->type && (!other->verb || !row->verb || strcmp(other->verb, row->verb) == 0)))
+                fail_msg("'%s' and '%s' have the same name, or the same number and verb", other->name, row->name);
+    }
+}
+
 /* --- bodies --- */
 
 static bool fits(const char *name, const char *hex) {
@@ -274,6 +287,7 @@ int main(void) {
     log_open("test", LOG_LEVEL_FATAL);
     const struct CMUnitTest tests[] = {
         cmocka_unit_test_setup_teardown(every_request_with_every_role, setup, teardown),
+        cmocka_unit_test(rows_are_distinct),
         cmocka_unit_test(bodies),
         cmocka_unit_test_setup_teardown(too_long, setup, teardown),
         cmocka_unit_test_setup_teardown(in_order, setup, teardown),
