@@ -9,8 +9,15 @@ import re
 import subprocess
 import sys
 
-# From bottom to top: a folder uses those before it.
-FOLDERS = ["runtime", "ledger", "policy", "ownlog", "objects", "recall", "blocking", "publish", "sharing", "sources", "retro", "ingest", "query", "evidence", "matters", "admin", "nodes"]
+
+def folders():
+    """The engine's folders from bottom to top, as the table in node/README.md lists them."""
+    with open(os.path.join("node", "README.md"), encoding="utf-8") as file:
+        table = file.read().split("| folder of `engine/` |")[1].split("\n\n")[0]
+    return re.findall(r"^\| `(\w+)/` \|", table, re.M)
+
+
+FOLDERS = folders()
 
 
 def objects(root):
@@ -43,7 +50,7 @@ def main():
     sources = dict(objects(sys.argv[1]))
     for source in sources.values():
         if height(source) < 0:
-            print("%s   (name the folder in tests/layers.py, at its height)" % source)
+            print("%s   (name the folder in node/README.md, at its height)" % source)
     for line in subprocess.run(["nm", "-A"] + list(sources), check=True, capture_output=True, text=True).stdout.splitlines():
         source = sources[line.split(":")[0]]
         kind, name = line.split()[-2:]
