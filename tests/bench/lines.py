@@ -21,7 +21,7 @@ RECORDS, TABLES, REQUESTS, TOPICS = "records, field by field", "tables, and the 
 FILES = {  # where the parts stand, before and now
     TABLES: "gossip/schema* crypto/layout.*",
     REQUESTS: """node/engine/server.* node/ledger/ledger_acts.* node/engine/requests.* node/engine/runtime/request* node/engine/runtime/answer.*
-        node/control/requests* node/control/bodies* node/control/link* node/control/connect.c node/cmd/client* node/cmd/control_client.c
+        node/control/requests* node/control/bodies* node/control/scope.c node/control/link* node/control/connect.c node/cmd/client* node/cmd/control_client.c
         node/hook/hook_links.c node/live/live_links.c node/web/web_links.c""",
     TOPICS: """gossip/permit.* gossip/sighting.* gossip/agreement.* gossip/inquiry.* node/sharing/permission* node/sharing/sighting* node/sharing/inquir*
         node/sharing/agreement* node/sharing/dealings.* node/engine/sharing/topic* node/engine/runtime/topic_head.h node/engine/sharing/exchange*
@@ -36,7 +36,7 @@ MOVED = """audience_agency audience_named on_publish item_counted item_told item
 LATER_FILES = """*/neverblock/* */retro/* */matters/* */nodes/* */blocking/* */sources/* */evidence/* */console/* */exchange_matters.c */topic_copy.c */topic_gate.c
     */sighting_word.h */common_records.* */shared_* */sister_blocks.* */accounts* */second_person.* */holds.* */lost_* */notices.* */orders.* */owed* */forked.*
     */stricter.c */origin.c */introductions.* gossip/heir.* gossip/introduction.* gossip/invitation.* gossip/preshared.* */tokend.* */observed_file.c */meaning.c
-    */explain.c */bodies_people.*""".split()
+    */explain.c */requests/console.h */requests/evidence.h */requests/observed.h""".split()
 LATER = """sighting_each sighting_confirmed marks_take sighting_uuid take_back sighting_withdrawn inquiry_due_ms INQUIRY_SPAN_MS INQUIRY_KIND_PERSON term_take late
     begun_find mark_text purposes_add marks_of reads_kind row_of reason_forget inquiry_withdrawn inquiry_show inquiry_extend inquiry_words_recall words_find
     inquiry_words_pump withdrawal_take agreements_merge AGREEMENTS_AWAITED copying record_answer agreement_ask_copy server_login second_person_ask looks reason_tell
@@ -78,6 +78,10 @@ def rows(path, types):
     return sum(row.count("\n") + 1 for row in later), bodies(later) - bodies(row for row in found if row not in later)
 
 
+def later_file(path):
+    return any(fnmatch.fnmatch(path, pattern) for pattern in LATER_FILES)
+
+
 def measure(tree, types):
     """Lines by (part, whether they came later)."""
     parts, later_bodies = collections.Counter(), set()
@@ -86,7 +90,8 @@ def measure(tree, types):
     for path in paths:
         if fnmatch.fnmatch(path, "node/control/requests*.h"):
             count, bodies = rows(os.path.join(tree, path), types)
-            parts[REQUESTS, True], parts[REQUESTS, False] = parts[REQUESTS, True] + count, parts[REQUESTS, False] - count
+            if not later_file(path):  # such a file is counted whole below
+                parts.update({(REQUESTS, True): count, (REQUESTS, False): -count})
             later_bodies |= bodies
     for path in paths:
         part = next((part for part, patterns in FILES.items() if any(fnmatch.fnmatch(path, pattern) for pattern in patterns.split())), None)
@@ -98,7 +103,7 @@ def measure(tree, types):
                 kind = RECORDS
             else:
                 kind = None if name in MOVED else part
-            later = name in LATER or any(fnmatch.fnmatch(path, pattern) for pattern in LATER_FILES) or bool(table and table.group(3) in later_bodies)
+            later = name in LATER or later_file(path) or bool(table and table.group(3) in later_bodies)
             parts[kind, later] += len(block)
     return parts
 
