@@ -34,7 +34,7 @@ void server_record(struct client *client, enum frame_type type, uint64_t tag, co
     if (schema_write(&body, schema, record) == OK)
         server_answer(client, type, tag, bytes_of_buf(&body));
     else
-        client->closing = true; /* without memory, or for a fault of ours: whoever asked is not left waiting */
+        client->closing = true; /* out of memory, or an internal error: do not leave the client waiting */
     buf_free(&body);
 }
 
@@ -60,7 +60,7 @@ void server_error(struct client *client, uint64_t tag, enum err err, const char 
     va_start(arguments, format);
     vsnprintf(text, sizeof text, format, arguments);
     va_end(arguments);
-    pack_utf8_mend(text); /* what a user wrote may have been cut in the middle of a character */
+    pack_utf8_mend(text); /* user text may have been truncated in the middle of a character */
     server_record(client, FRAME_ANSWER_ERROR, tag, told_error_schema(), &(struct told_error){err, bytes_of_text(text)});
 }
 
@@ -73,5 +73,5 @@ void server_words(struct client *client, const char *format, ...) {
 
 void server_end(struct client *client, uint64_t tag, enum err err) {
     if (err != OK) server_error(client, tag, err, "%s", client->words[0] ? client->words : err_text(err));
-    client->words[0] = '\0'; /* of what was refused on the way, too */
+    client->words[0] = '\0'; /* also discards the message of a refusal that did not end the request */
 }

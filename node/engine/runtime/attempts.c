@@ -16,7 +16,7 @@ const struct attempt *attempts_find(const struct attempts *attempts, const uint8
     return NULL;
 }
 
-/* Null without memory: then nothing is told of this node. */
+/* Returns null if memory runs out; then nothing is reported about this node. */
 static struct attempt *take(struct attempts *attempts, const uint8_t *curve_public) {
     for (size_t i = 0; i < attempts->count; i++)
         if (memcmp(attempts->list[i].curve_public, curve_public, CURVE_KEY_BYTES) == 0) return &attempts->list[i];
@@ -67,7 +67,7 @@ static void ended(struct attempts *attempts, uint32_t link, enum reach reach, st
         bool was_open = attempt->open == link;
         if (!was_open && attempt->trying != link) continue;
         was_open ? (attempt->open = 0) : (attempt->trying = 0);
-        if (attempt->open) return; /* one link too many went */
+        if (attempt->open) return; /* a redundant link ended */
         attempt->ended = was_open;
         attempt->ended_ms = now_ms;
         attempt->reach = reach;
@@ -80,7 +80,7 @@ void attempts_close(struct attempts *attempts, uint32_t link, const char *why, u
     bool up = true;
     for (size_t i = 0; i < attempts->count; i++)
         if (attempts->list[i].trying == link) up = attempts->list[i].up;
-    /* A dial is given up for one reason only. */
+    /* A dial is abandoned for one reason only: no answer. */
     ended(attempts, link, up ? REACH_UNKNOWN : REACH_SILENT, up ? bytes_of_text(why) : bytes_of(NULL, 0), now_ms);
 }
 

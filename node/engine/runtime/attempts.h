@@ -1,4 +1,4 @@
-/* attempts: what became of the last try to have a link with each node, for the operator. Kept by CURVE key, in memory. */
+/* attempts: the result of the last attempt to link with each node, for the operator. Kept in memory, by CURVE key. */
 #ifndef NODE_ATTEMPTS_H
 #define NODE_ATTEMPTS_H
 
@@ -7,12 +7,12 @@
 
 struct attempt {
     uint8_t curve_public[CURVE_KEY_BYTES];
-    uint32_t trying, open;                        /* numbers of the link under way and of the one that stands; 0: none */
-    bool up;                                      /* the one under way got as far as CURVE's handshake */
-    bool ended;                                   /* what is told below is how an open link ended, and not how a try did */
-    enum reach reach;                             /* what it came to; REACH_UNKNOWN: see `why` */
-    char why[96];                                 /* in words, when `reach` does not say it; "": nothing is known yet */
-    char endpoint[AGENCY_ENDPOINT_BYTES_MAX + 1]; /* that was dialled last, as the certificate names it; "": none was */
+    uint32_t trying, open;                        /* numbers of the link being set up and of the open link; 0: none */
+    bool up;                                      /* the link being set up has completed the CURVE handshake */
+    bool ended;                                   /* the fields below describe the end of an open link, not of an attempt */
+    enum reach reach;                             /* the result; REACH_UNKNOWN: see `why` */
+    char why[96];                                 /* the reason as text, if `reach` does not give it; "": not known yet */
+    char endpoint[AGENCY_ENDPOINT_BYTES_MAX + 1]; /* last dialled, as the certificate names it; "": none */
     uint64_t ended_ms;                            /* monotonic; 0: nothing has ended */
 };
 
@@ -22,17 +22,17 @@ struct attempts {
 };
 
 void attempts_free(struct attempts *attempts);
-/* Null when nothing was tried. */
+/* Returns null if no attempt was made. */
 const struct attempt *attempts_find(const struct attempts *attempts, const uint8_t curve_public[static CURVE_KEY_BYTES]);
 
 /* A dial begins; the endpoint is as the certificate names it. */
 void attempts_dial(struct attempts *attempts, uint32_t link, const uint8_t curve_public[static CURVE_KEY_BYTES],
                    const char *endpoint);
-/* CURVE's handshake is done, whoever dialled. */
+/* The CURVE handshake is complete, on an inbound or outbound link. */
 void attempts_up(struct attempts *attempts, uint32_t link, const uint8_t curve_public[static CURVE_KEY_BYTES]);
-/* The link is open: both sides have shown who they are. */
+/* The link is open: both sides have authenticated. */
 void attempts_open(struct attempts *attempts, uint32_t link, const uint8_t curve_public[static CURVE_KEY_BYTES]);
-/* A link or a dial ended: by this node, or as the network process tells. What is said first counts. */
+/* A link or a dial ended: this node closed it, or the network process reported it down. The first reason given is kept. */
 void attempts_close(struct attempts *attempts, uint32_t link, const char *why, uint64_t now_ms);
 void attempts_down(struct attempts *attempts, uint32_t link, struct bytes why, uint64_t now_ms);
 

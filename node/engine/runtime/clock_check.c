@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* When it was confirmed last: how, by the clock, by the monotonic one; how long it has waited since: 1 + 8 + 8 + 8 bytes. */
+/* 1 + 8 + 8 + 8 bytes: how the clock was last confirmed, the wall time and monotonic time of that, and the time waited since. */
 #define META_KEY  "clock-check"
 #define LOOK_MS   1000
 #define KEEP_MS   600000
@@ -31,7 +31,7 @@ static void reason_write(struct clock_check *check) {
     clock_apart_text(apart, sizeof apart, -clocks->partners_ms);
     switch (clocks->why) {
     case CLOCKS_SILENT:
-        snprintf(check->reason, sizeof check->reason, "%u partners have told their time since the start, which is too few",
+        snprintf(check->reason, sizeof check->reason, "%u partners have reported their time since the start, which is too few",
                  clocks->told);
         break;
     case CLOCKS_APART:
@@ -39,10 +39,12 @@ static void reason_write(struct clock_check *check) {
                  clocks->told);
         break;
     case CLOCKS_AGREED:
-        snprintf(check->reason, sizeof check->reason, "%u of %u partners that tell their time agree with it",
+        snprintf(check->reason, sizeof check->reason, "%u of %u partners that report their time agree with it",
                  clocks->told - clocks->differ, clocks->told);
         break;
-    case CLOCKS_STEADY: snprintf(check->reason, sizeof check->reason, "it has gone on for a day, and nobody else can tell"); break;
+    case CLOCKS_STEADY:
+        snprintf(check->reason, sizeof check->reason, "it has run steadily for a day, and partners cannot confirm it");
+        break;
     case CLOCKS_SETTLED:
         snprintf(check->reason, sizeof check->reason, "it was confirmed before, and nobody has set it since");
         break;
@@ -64,8 +66,8 @@ static void last_load(struct engine *engine, struct clock_check *check, struct c
 
 static void last_keep(struct engine *engine, struct clock_check *check, uint64_t wall_ms, uint64_t monotonic_ms) {
     struct store_batch *batch = store_batch_new(engine->store);
-    if (!batch) return; /* the next time */
-    /* A clock that is wrong for a while does not undo what was right. */
+    if (!batch) return; /* retried at the next check */
+    /* A temporarily wrong clock does not erase the last confirmation. */
     if (check->clocks.confirmed) {
         check->kept[0] = check->clocks.by_person ? KEPT_BY_PERSON : KEPT_CONFIRMED;
         put_be64(check->kept + 1, wall_ms);
@@ -80,12 +82,12 @@ static void last_keep(struct engine *engine, struct clock_check *check, uint64_t
 static void tell(struct engine *engine, struct clock_check *check) {
     const struct clocks *clocks = &check->clocks;
     if (!clocks->confirmed && !check->told && clocks->why == CLOCKS_APART)
-        engine_notice(engine, "this node's clock is not confirmed: %s. Nothing that is over is erased until it is", check->reason);
+        engine_notice(engine, "this node's clock is not confirmed: %s. Expired data is not erased until it is", check->reason);
     if (clocks->confirmed && check->told) engine_notice(engine, "this node's clock is confirmed again: %s", check->reason);
     check->told = !clocks->confirmed && (check->told || clocks->why == CLOCKS_APART);
 }
 
-/* Whose clock is wrong? While ours is confirmed, theirs. */
+/* While this node's clock is confirmed, a partner's clock that differs counts as wrong. */
 static void tell_partners(struct engine *engine, struct clock_check *check) {
     for (size_t i = 0; i < check->clocks.word_count; i++) {
         const struct clocks_word *word = &check->clocks.words[i];
@@ -145,7 +147,7 @@ uint64_t clock_erase_ms(struct engine *engine) {
 
 uint64_t clock_earliest_ms(struct engine *engine) {
     uint64_t wall_ms = engine_wall_ms(engine), monotonic_ms = engine_monotonic_ms(engine);
-    (void)clock_check(engine); /* the core hears what was confirmed before the start */
+    (void)clock_check(engine); /* gives the core the confirmation stored before the start */
     return clocks_earliest_ms(gossip_clocks(engine->gossip, wall_ms, monotonic_ms), wall_ms, monotonic_ms);
 }
 

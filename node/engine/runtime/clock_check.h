@@ -1,5 +1,5 @@
-/* clock_check: is this node's clock confirmed? The core judges (gossip/clocks.h); here it is asked, told to the operator, and kept over a
-   restart. */
+/* clock_check: whether this node's clock is confirmed. The core decides (gossip/clocks.h). This module queries the core, reports
+   the result to the operator, and keeps it across restarts. */
 #ifndef NODE_CLOCK_CHECK_H
 #define NODE_CLOCK_CHECK_H
 
@@ -8,32 +8,33 @@
 #define CLOCK_REASON_BYTES 256
 
 struct clock_check {
-    struct clocks clocks;            /* the core's, as it was then */
+    struct clocks clocks;            /* copy of the core's state at the last check */
     uint64_t looked_ms;              /* monotonic */
-    char reason[CLOCK_REASON_BYTES]; /* for people: why, or why not */
-    uint8_t kept[25];                /* as it is stored */
+    char reason[CLOCK_REASON_BYTES]; /* human-readable reason for the result */
+    uint8_t kept[25];                /* the stored form */
     uint64_t kept_ms;                /* monotonic */
     bool loaded, told;
-    bool wrong[CLOCKS_WORDS_MAX]; /* the operator was told of this word */
+    bool wrong[CLOCKS_WORDS_MAX]; /* this partner's wrong clock was reported to the operator */
 };
 
 struct engine;
 
-/* The answer of now; borrowed, until the next call. It is worked out anew once a second. */
+/* Returns the current result, borrowed until the next call. The result is recomputed once a second. */
 const struct clock_check *clock_check(struct engine *engine);
 
-/* FRAME_ASK_CLOCK: what this clock says, whether it is confirmed and why, and how far partners' clocks are from it. With `confirm` an operator
-   says that it is right, which counts until somebody sets it. */
+/* FRAME_ASK_CLOCK: this node's time, whether the clock is confirmed and why, and the offsets of partners' clocks. With `confirm` an
+   operator declares the clock correct, which holds until the clock is set. */
 struct client;
 struct frame;
 
-/* Of the partners whose clocks are wrong, if this one is confirmed: "NAME 30 days ahead, ..."; empty: none. */
+/* Lists the partners whose clocks are wrong, if this node's clock is confirmed: "NAME 30 days ahead, ..."; empty: none. */
 void clock_wrong_text(struct engine *engine, char *out, size_t size);
 
-/* Up to when what is over may be erased by now; 0: nothing may. Whatever destroys by date goes by this and not by the clock itself. */
+/* The time up to which expired data may be erased now; 0: nothing may be erased. Code that destroys data by date must use this
+   time, not the clock itself. */
 uint64_t clock_erase_ms(struct engine *engine);
 
-/* The earliest that it can be: what is dated behind it may come from a clock that is ahead. 0: nobody can tell yet. */
+/* A lower bound for the true time: a later timestamp may come from a clock that is ahead. 0: not known yet. */
 uint64_t clock_earliest_ms(struct engine *engine);
 
 /* Pure, for tests: "30 days ahead", "12 minutes behind". */

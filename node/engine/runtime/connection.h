@@ -1,4 +1,4 @@
-/* connection: one at the control socket: who asks over it, and what each part of the engine remembers of it. */
+/* connection: one connection to the control socket: its principal, and the state that each engine module keeps for it. */
 #ifndef NODE_CONNECTION_H
 #define NODE_CONNECTION_H
 
@@ -10,25 +10,26 @@
 
 struct engine;
 
-/* Who answers in pieces stops when so much or more waits to be sent, and goes on when the client has read. */
+/* A handler that replies in parts pauses when at least this many bytes are queued, and continues when the client has read. */
 #define CLIENT_FULL_BYTES  (256 * 1024)
-#define CLIENT_WORDS_BYTES 512 /* of an ERROR */
+#define CLIENT_WORDS_BYTES 512 /* size of an ERROR's message */
 
 struct client {
     struct states states; /* of the modules, for this connection; must be first (state.h) */
     bool used;
     uint32_t uid, pid;          /* of the process at the other end */
-    enum role process;          /* which of the node's own it is; 0: none */
+    enum role process;          /* role of the node process at the other end; 0: not a node process */
     uint64_t number;            /* of the connection */
-    bool naming;                /* the parent was asked who logged in there */
-    struct principal principal; /* for whom it asks */
-    bool reasoned;              /* and the ledger knows why */
-    uint8_t erases[HASH_BYTES]; /* the value that it has confirmed as a second person: other nodes may be asked to erase it */
+    bool naming;                /* waiting for the parent to report the client's login user */
+    struct principal principal; /* on whose behalf the client makes requests */
+    bool reasoned;              /* the ledger has the client's reason for looking */
+    /* The value whose erasure the client confirmed as second person: other nodes may be asked to erase it. */
+    uint8_t erases[HASH_BYTES];
     struct channel channel;
-    bool later;   /* its question is answered in a later round (server_later): */
-    uint64_t tag; /* that question's */
+    bool later;   /* the request is answered in a later round (server_later) */
+    uint64_t tag; /* tag of that request */
     client_go_on *go_on;
-    char words[CLIENT_WORDS_BYTES]; /* in which it is told why its request fails (server_refuse); empty: those of the error */
+    char words[CLIENT_WORDS_BYTES]; /* error message for the request (server_refuse); empty: the error's default text */
     bool closing;
 };
 static_assert(offsetof(struct client, states) == 0, "state.h finds the states there");

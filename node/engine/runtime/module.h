@@ -1,6 +1,6 @@
-/* module: one part of the engine. modules.c lists all of them, and is the only file that names them all: the loop, the start and the end walk
-   over that list. A folder of the engine calls only folders below it; where something below has to reach a module above, it announces an event
-   here. Every member is optional; modules are called in the order of the list. */
+/* module: one part of the engine. modules.c is the only file that lists all modules; the main loop, start-up and shutdown iterate
+   over that list. A folder of the engine calls only folders below it. To reach a module above, lower code announces an event here.
+   Every member is optional. Modules are called in list order. */
 #ifndef NODE_MODULE_H
 #define NODE_MODULE_H
 
@@ -16,7 +16,7 @@ struct recall;
 struct statement_seen;
 struct store_batch;
 
-/* An object is leaving the pages with this batch. `author`: of the object, which may have come by way of another agency. */
+/* An object that this batch removes from the pages. `author` is the object's author, even if another agency passed it on. */
 struct withdrawn {
     const struct page_head *head;
     const uint8_t *author;
@@ -33,31 +33,31 @@ struct module_state {
 struct module {
     const char *name;
     struct module_state state;                              /* in the engine */
-    enum err (*prepare)(struct engine *engine);             /* at the start: what needs more than the sandbox allows */
-    enum err (*load)(struct engine *engine);                /* at the start: the store is open, the core knows its logs */
-    void (*free)(struct engine *engine);                    /* also without load */
+    enum err (*prepare)(struct engine *engine);             /* at start-up: work that the sandbox would not allow */
+    enum err (*load)(struct engine *engine);                /* at start-up: the store is open, the core knows its logs */
+    void (*free)(struct engine *engine);                    /* called even if load was not */
     void (*work)(struct engine *engine);                    /* once a round of the loop: a bounded piece of work, if there is any */
     void (*stored)(struct engine *engine, uint64_t ticket); /* this commit is durable */
     void (*withdrawn)(struct engine *engine, struct store_batch *batch, const struct withdrawn *object);
-    /* A recall of objects in a block of this node was carried out. */
+    /* A recall of objects in a block of node `node_id` was carried out. */
     void (*recalled)(struct engine *engine, struct store_batch *batch, const uint8_t *node_id, const struct recall *recall);
-    void (*epoch_known)(struct engine *engine, const struct epoch *epoch); /* it can be read here, or not */
+    void (*epoch_known)(struct engine *engine, const struct epoch *epoch); /* it is now known whether the epoch is readable here */
     struct module_state client;                                            /* in each connection to the control socket */
     void (*left)(struct engine *engine, struct client *client);            /* that connection is gone */
-    /* Tells of all that waits for a person, from the module's own state (matter.h). Asked often: a look at memory, not at the disk. */
+    /* Reports all open matters from the module's own state (matter.h). Called often: it must read only memory, not the disk. */
     void (*matters)(struct engine *engine, const struct matter_visitor *visitor);
 };
 
-/* Called once for each, on the engine's thread, while the batch that stores its page is made: what the handler puts into `batch` becomes
-   durable with the page, or not at all. It must not commit the batch nor wait for the store; what was put into it is not read back
-   before the commit has completed. It may call statement_publish with this batch. */
+/* Called once for each statement, on the engine's thread, while the batch that stores the statement's page is built. The handler's
+   writes to `batch` become durable with the page, or not at all. The handler must not commit the batch or wait for the store. Its
+   writes cannot be read back until the commit has completed. It may call statement_publish with this batch. */
 typedef void statement_handler(struct engine *engine, struct store_batch *batch, const struct statement_seen *seen);
 
-/* A signed message between nodes (ownlog/statement.h), and the function that takes it. */
+/* A type of signed message between nodes (ownlog/statement.h), and its handler. */
 struct message_type {
     const char *type;
     statement_handler *take;
-    bool over_link; /* it may come over a link, without a signature of its own (ownlog/say.h) */
+    bool over_link; /* may arrive over a link, without its own signature (ownlog/say.h) */
 };
 
 /* Both lists end with a row without a name or type. */
@@ -68,16 +68,16 @@ struct modules {
 
 /* Numbers the slots and allocates each state, zeroed. */
 enum err modules_new(struct engine *engine, const struct modules *modules) MUST_USE;
-/* Both stop at the first that fails. */
+/* Both functions stop at the first module that fails. */
 enum err modules_prepare(struct engine *engine) MUST_USE;
 enum err modules_load(struct engine *engine) MUST_USE;
-void modules_free(struct engine *engine);                               /* what they hold */
-void modules_end(struct engine *engine, const struct modules *modules); /* what modules_new made */
-/* A connection begins: the module's structs of it; and ends. */
+void modules_free(struct engine *engine);                               /* frees the modules' resources */
+void modules_end(struct engine *engine, const struct modules *modules); /* frees the states from modules_new */
+/* Allocate the modules' states for a new connection, and free them at its end. */
 enum err modules_client_new(const struct modules *modules, struct client *client) MUST_USE;
 void modules_client_end(const struct modules *modules, struct client *client);
 void modules_client_left(struct engine *engine, struct client *client);
-void modules_work(struct engine *engine); /* until the engine stops */
+void modules_work(struct engine *engine); /* skips the rest once the engine is stopping */
 void modules_stored(struct engine *engine, uint64_t ticket);
 void modules_withdrawn(struct engine *engine, struct store_batch *batch, const struct withdrawn *object);
 void modules_recalled(struct engine *engine, struct store_batch *batch, const uint8_t *node_id, const struct recall *recall);

@@ -4,12 +4,12 @@
 #include <stdio.h>
 #include <string.h>
 
-/* What the engine tells its operator. */
+/* The engine's messages to its operator. */
 
 void engine_fail(struct engine *engine, int exit_code, const char *format, ...) {
     char text[512];
     va_list arguments;
-    if (engine->stopping) return; /* the first reason is the one that counts */
+    if (engine->stopping) return; /* only the first reason is reported */
     va_start(arguments, format);
     vsnprintf(text, sizeof text, format, arguments);
     va_end(arguments);
@@ -17,13 +17,13 @@ void engine_fail(struct engine *engine, int exit_code, const char *format, ...) 
     engine->stopping = true;
 }
 
-/* `listed`: also in what status shows. */
+/* `listed`: also add the notice to the list that status shows. */
 static void notice_say(struct engine *engine, enum log_event event, const struct log_field *fields, bool listed, const char *format,
                        va_list arguments) {
     char text[sizeof engine->last_notices[0]];
     vsnprintf(text, sizeof text, format, arguments);
     enum log_limit_verdict verdict = log_limit_judge(&engine->log_limit, text, engine_monotonic_ms(engine));
-    const char *more = verdict == LOG_LIMIT_SAY_LAST ? " (and more of this kind, not said for a minute)" : "";
+    const char *more = verdict == LOG_LIMIT_SAY_LAST ? " (and more of this kind, muted for a minute)" : "";
     if (verdict == LOG_LIMIT_SILENT) {
         log_event_silent(event);
         return;

@@ -28,7 +28,7 @@ void principal_text(char out[static PRINCIPAL_TEXT_BYTES], const struct principa
         snprintf(out, PRINCIPAL_TEXT_BYTES, "%s%s%s", role, principal->name[0] ? " " : "", principal->name);
 }
 
-/* Only groups that stand in both. */
+/* Keeps only the groups that are in both scopes. */
 static void scope_narrow(struct scope *asked, const struct scope *allowed) {
     asked->only = asked->only || allowed->only;
     if (allowed->any) return;

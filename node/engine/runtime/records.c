@@ -5,7 +5,7 @@
 #include <string.h>
 
 #define META_NUMBERS_MAX 16
-#define META_ID_BYTES    16 /* of an id, in a name */
+#define META_ID_BYTES    16 /* bytes of an id used in a meta key */
 #define META_DIGITS_MIN  8
 
 static void name_of(char out[static STORE_META_KEY_BYTES_MAX + 1], const struct records *records, uint64_t number) {
@@ -106,7 +106,7 @@ enum err records_add(struct records *records, struct store_batch *batch, const u
 enum err records_change(struct records *records, struct store_batch *batch, size_t index, struct bytes value) {
     struct records_row *row = &records->rows[index];
     struct buf changed = {0};
-    buf_put(&changed, value); /* which may be a view into the old one */
+    buf_put(&changed, value); /* copied first: `value` may be a view into the old value */
     enum err err = buf_result(&changed);
     if (err != OK) return err;
     buf_free(&row->value);

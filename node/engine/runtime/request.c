@@ -6,7 +6,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#define RECORD_BYTES_MAX 4096 /* of the struct of any body */
+#define RECORD_BYTES_MAX 4096 /* limit for the struct of any body */
 
 bool request_record(const struct request *request, struct frame *frame) {
     static _Alignas(max_align_t) uint8_t record[RECORD_BYTES_MAX];
@@ -41,7 +41,7 @@ const struct request *request_find(const struct request *table, const struct fra
     return NULL;
 }
 
-/* As much of a name as fits, whole characters only. */
+/* Appends as much of a name as fits, whole characters only. */
 static void about_add(char out[static REQUEST_ABOUT_BYTES], struct bytes text) {
     size_t at = strlen(out), room = REQUEST_ABOUT_BYTES - at;
     if (text.size == 0 || room < 2) return;

@@ -1,5 +1,5 @@
-/* request: one thing that may be asked over the control socket: who may ask it, what its body is, and the function that answers it. A request is a
-   row of node/control/requests.h. */
+/* request: one kind of request on the control socket: the roles that may make it, its body, and its handler. Each request is a row
+   of node/control/requests.h. */
 #ifndef NODE_ENGINE_REQUEST_H
 #define NODE_ENGINE_REQUEST_H
 
@@ -13,27 +13,28 @@ struct client;
 struct frame;
 
 enum request_flags {
-    REQUEST_SHOWS = 1,   /* objects: refused until a restored node has heard what was recalled since its backup */
-    REQUEST_CHANGES = 2, /* something that the node is set to: the ledger tells who asked, whether or not it was then allowed; */
-    REQUEST_NAME = 4,    /* and the name behind the verb, or at the start, */
-    REQUEST_NAMES = 8,   /* or all texts there */
+    REQUEST_SHOWS = 1,   /* shows objects: refused until a restored node has received the recalls since its backup */
+    REQUEST_CHANGES = 2, /* changes a setting of the node: the ledger records the requester, even if the request is then refused */
+    REQUEST_NAME = 4,    /* the ledger also records the name after the verb, or at the start of the body */
+    REQUEST_NAMES = 8,   /* the ledger also records all texts at that position */
 };
 
 struct request {
     enum frame_type type; /* 0 ends a table */
-    const char *verb; /* what the body begins with ("add", or a number: "2"), where one type has several requests; null: anything */
-    const char *name; /* for log and ledger: "group add" */
-    const struct schema *(*table)(void); /* the body; null: it is no record, and the function checks it */
-    unsigned roles;                      /* enum principal_role: who may ask */
+    const char *verb;     /* first field of the body ("add", or a number: "2") if one type has several requests; null: any */
+    const char *name;     /* for log and ledger: "group add" */
+    const struct schema *(*table)(void); /* the body's schema; null: not a record, so the handler checks the body */
+    unsigned roles;                      /* enum principal_role: the permitted roles */
     unsigned flags;                      /* enum request_flags */
     request_answer *answer;
 };
 
-/* The row for this frame; null: there is none. */
+/* Returns the row for this frame, or null. */
 const struct request *request_find(const struct request *table, const struct frame *frame);
-/* Is the body what the row says? A TABLE's record is then frame->record, until the next request: the function that answers need not read the body. */
+/* Checks the body against the row's schema. For a TABLE body, frame->record then points to the decoded record until the next
+   request, so the handler need not parse the body. */
 bool request_record(const struct request *request, struct frame *frame) MUST_USE;
-/* What the ledger tells that a request is about: names, with blanks between. */
+/* The subject of a request, for the ledger: names separated by spaces. */
 #define REQUEST_ABOUT_BYTES 160
 void request_about(char out[static REQUEST_ABOUT_BYTES], const struct request *request, struct bytes body);
 

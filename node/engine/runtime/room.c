@@ -3,9 +3,9 @@
 #include "node/engine/runtime/runtime.h"
 
 #define LOW_BYTES      (512ull << 20)
-#define LOW_DISK_BYTES (10ull << 30) /* with more than that free, a small part is enough */
+#define LOW_DISK_BYTES (10ull << 30) /* more free space than this is never low, however large the disk */
 #define LOW_PART       20
-#define TOLD_MS        3600000 /* said once an hour */
+#define TOLD_MS        3600000 /* the warning repeats once an hour */
 
 uint64_t room_needed(uint64_t size_bytes, bool full) {
     uint64_t needed = size_bytes / ROOM_PART < ROOM_BYTES ? size_bytes / ROOM_PART : ROOM_BYTES;
@@ -19,7 +19,7 @@ static void low_tell(struct engine *engine, uint64_t free_bytes, uint64_t size_b
     if (!room->low || (room->told_ms != 0 && monotonic_ms - room->told_ms < TOLD_MS)) return;
     room->told_ms = monotonic_ms;
     engine_event(engine, LOG_DISK_LOW, LOG_FIELDS(LOG_NUMBER("free_bytes", free_bytes), LOG_NUMBER("size_bytes", size_bytes)),
-                 "%llu MiB are free where the store stands: below %llu MiB nothing is published and no payload taken",
+                 "%llu MiB are free on the store's disk: below %llu MiB publications are refused and payloads wait",
                  (unsigned long long)(free_bytes >> 20), (unsigned long long)(room_needed(size_bytes, false) >> 20));
 }
 
@@ -37,7 +37,7 @@ void room_look(struct engine *engine) {
     store_growth(engine->store, !full);
     engine_event(engine, full ? LOG_DISK_FULL : LOG_DISK_ROOM, LOG_FIELDS(LOG_NUMBER("free_bytes", room->free_bytes)),
                  full ? "the disk is nearly full (%llu MiB are free): publications are refused and payloads wait; reading goes on"
-                      : "the disk has room again (%llu MiB are free): publications and payloads are taken",
+                      : "the disk has room again (%llu MiB are free): publications and payloads are accepted",
                  (unsigned long long)(room->free_bytes >> 20));
 }
 

@@ -24,9 +24,9 @@
 #include "node/store/labelmap.h"
 #include "node/store/store.h"
 
-#define CHAIN_NAME_BYTES 24 /* of an agency's id, in hexadecimal behind "chain/": all of it does not fit into a name */
+#define CHAIN_NAME_BYTES 24 /* bytes of the agency id, in hexadecimal after "chain/": the whole id does not fit into a key */
 
-/* What the tag of a frame to the key process is for: its highest byte; the rest says which one. */
+/* The purpose of a frame to the key process, in the highest byte of its tag. The other bytes identify the request. */
 enum key_tag {
     KEY_TAG_LINK = 1,
     KEY_TAG_EPOCH = 2,
@@ -37,7 +37,7 @@ enum key_tag {
     KEY_TAG_KEM = 7,
     KEY_TAG_PAIR = 8,
     KEY_TAG_SAY = 9,
-    /* No answer: the PKCS#11 token with the signing key went away (refused), or is back: node/process/tokend.h */
+    /* Not a reply: the PKCS#11 token with the signing key was removed (sent as a refusal), or is back: node/process/tokend.h */
     KEY_TAG_TOKEN = 10
 };
 static inline uint64_t key_tag(enum key_tag purpose, uint64_t which) { return (uint64_t)purpose << 56 | which; }
@@ -46,7 +46,7 @@ struct name_of_agency {
     uint8_t agency_id[AGENCY_ID_BYTES];
     char name[TRUST_NAME_BYTES_MAX + 1];
     unsigned address_kinds; /* node/net/address_kind.h: of the addresses in the card that an operator pinned */
-    bool by_policy;         /* it was introduced, and no person has accepted it yet */
+    bool by_policy;         /* the agency was introduced, and no person has accepted it yet */
 };
 
 struct link_address {
@@ -54,12 +54,12 @@ struct link_address {
     char text[96];
 };
 
-/* What the core asked for that is answered by a further event. */
+/* An action of the core that the engine answers with a further event. */
 struct follow_up {
     enum action_kind kind;
     uint64_t ticket;
     uint8_t node_id[NODE_ID_BYTES];
-    uint8_t agency_id[AGENCY_ID_BYTES]; /* whose chain grew */
+    uint8_t agency_id[AGENCY_ID_BYTES]; /* the agency whose chain grew */
     uint64_t seq;
     size_t size_max;
 };
@@ -67,10 +67,10 @@ struct follow_up {
 struct engine {
     struct states states; /* of the modules; must be first (state.h) */
     struct proc_child child;
-    const struct clock *clock;                /* null: the system's; read it by engine_wall_ms and the functions beside it */
+    const struct clock *clock;                /* null: the system clock; read it through engine_wall_ms and related functions */
     const struct modules *modules;            /* modules.c */
-    void (*act)(struct engine *engine);       /* engine_act.c: carries out what the core asked for */
-    void (*completed)(struct engine *engine); /* engine.c: does what follows from commits that have ended */
+    void (*act)(struct engine *engine);       /* engine_act.c: carries out the core's actions */
+    void (*completed)(struct engine *engine); /* engine.c: handles completed commits */
     struct engine_settings settings;
     struct store *store;
     struct gossip *gossip;
@@ -85,8 +85,8 @@ struct engine {
     uint8_t agency_id[AGENCY_ID_BYTES];
     uint8_t node_id[NODE_ID_BYTES];
     char own_name[AGENCY_NAME_BYTES_MAX + 1];
-    struct buf own_prekeys; /* PREKEY entries of the own agency's nodes, as the card tells them */
-    uint32_t own_records;   /* of the chain that the card tells */
+    struct buf own_prekeys; /* PREKEY entries of this agency's nodes, as in the card */
+    uint32_t own_records;   /* number of chain records in the card */
     struct buf renew_draft; /* the certificate that the key process is asked to sign */
     bool renew_asked;
     uint64_t renew_noticed_ms;
@@ -94,40 +94,40 @@ struct engine {
     size_t name_count;
 
     struct labelmap labels;
-    struct idset ids;         /* of all items, once ids_at has come to ids_end */
-    uint64_t ids_at, ids_end; /* noting those that were there when it was begun */
-    uint64_t labels_from;     /* every item from here on was noted in it */
-    uint64_t added_next_us;   /* the next item is added then, or later */
-    uint64_t
-        facts_changes; /* what the policy looks at has changed that often: a decision holds for the number under which it was made */
-    uint64_t recipients_changes; /* likewise for what publications were resolved from: those that are open end, with this reason */
+    struct idset ids;         /* ids of all items, once ids_at has reached ids_end */
+    uint64_t ids_at, ids_end; /* progress of the scan over the items stored before it began */
+    uint64_t labels_from;     /* every item from this cursor on is recorded in `labels` */
+    uint64_t added_next_us;   /* the earliest time for the next added item */
+    uint64_t facts_changes;   /* counts changes to the policy's facts: a decision is valid only while this count is unchanged */
+    /* Counts changes to the data that recipients are resolved from: a change ends open publications, with the reason below. */
+    uint64_t recipients_changes;
     const char *recipients_changed;
     struct room room;
-    struct clock_check clock_check; /* is the time right by which objects are erased? */
+    struct clock_check clock_check; /* whether the time used to erase objects is correct */
 
     int listener;
     struct client clients[CONTROL_CLIENTS_MAX];
 
-    char last_notices[16][320]; /* what the operator should see, newest last */
+    char last_notices[16][320]; /* notices for the operator, newest last */
     uint64_t notices_ms[16];    /* wall clock */
     uint64_t notice_count;
     struct counters counters;
     struct attempts attempts;
     struct log_limit log_limit;
-    struct bytes heard; /* the partner's message that the core looks at now: for notices about it */
+    struct bytes heard; /* the partner's message that the core is processing: for notices about it */
     struct net_counts net_counts;
     uint64_t started_ms, started_monotonic_ms;
     uint64_t upkeep_due_ms, upkeep_minute_ms;
     bool prekey_asked;
     bool signing_away;          /* the token with this node's signing key was pulled out */
-    bool replaying;             /* DIR/restored is there: nothing is shown */
-    uint64_t replay_payloads;   /* so many were still asked for, */
-    uint64_t replay_moved_ms;   /* since then; monotonic */
-    uint64_t replay_settled_ms; /* monotonic; since then all that was heard of is here; 0: it is not */
-    uint64_t verify_numbers;    /* given to questions of completeness so far */
+    bool replaying;             /* DIR/restored exists: no objects are shown */
+    uint64_t replay_payloads;   /* number of payloads that were still requested */
+    uint64_t replay_moved_ms;   /* monotonic: when that number last changed */
+    uint64_t replay_settled_ms; /* monotonic: since when all announced data is here; 0: some is missing */
+    uint64_t verify_numbers;    /* numbers assigned to consistency checks so far */
     bool stopping;
-    bool emptied;     /* a client took all that waited for it: the next round is due */
-    int landlock_abi; /* what the kernel offers, asked before the sandbox closes */
+    bool emptied;     /* a client read its whole backlog: the next round is due */
+    int landlock_abi; /* the kernel's Landlock version, queried before entering the sandbox */
     int exit_code;
 };
 static_assert(offsetof(struct engine, states) == 0, "state.h finds the states there");
@@ -145,34 +145,35 @@ static inline uint64_t last_cursor(const struct engine *engine) {
 
 /* notice.c */
 void engine_fail(struct engine *engine, int exit_code, const char *format, ...) __attribute__((format(printf, 3, 4)));
-/* For the log and for the list that status shows; the same a few times a minute only. */
+/* Writes to the log and to the notice list that status shows. A repeated message is limited to a few times a minute. */
 void engine_notice(struct engine *engine, const char *format, ...) __attribute__((format(printf, 2, 3)));
-/* The same with the event's id; `fields` may be null. */
+/* Like engine_notice, with an event id; `fields` may be null. */
 void engine_event(struct engine *engine, enum log_event event, const struct log_field *fields, const char *format, ...)
     __attribute__((format(printf, 4, 5)));
-/* For the log only; likewise the same a few times a minute: of what a partner can bring about at any rate. */
+/* Writes to the log only, with the same rate limit. For events that a partner can trigger at any rate. */
 void engine_tell(struct engine *engine, enum log_event event, const struct log_field *fields, const char *format, ...)
     __attribute__((format(printf, 4, 5)));
 
-/* The local name, or the id in hexadecimal when it is not pinned: a key of a map (node/formats/document_map.h). */
+/* The agency's local name, or its id in hexadecimal if it is not pinned, as a key of a map (node/formats/document_map.h). */
 struct document_key agency_key(const struct engine *engine, const char *key, const uint8_t agency_id[static AGENCY_ID_BYTES]);
 /* step.c */
-/* Sends an event through the core and carries out what comes of it. Not from within itself: follow-ups are queued. */
+/* Sends an event through the core and carries out the resulting actions. Not reentrant: follow-ups are queued. */
 enum err engine_step(struct engine *engine, struct event *event);
-void engine_must_step(struct engine *engine, struct event *event); /* without memory the node ends */
-/* Waits until all that is under way to the disk is there and found, and does what follows from that. Rows (records.h) tell of what came at
-   once, pages and index when it is stored: for who needs both, and is asked seldom. Not from within a step, or while a batch is filled. */
+void engine_must_step(struct engine *engine, struct event *event); /* stops the node if memory runs out */
+/* Waits until all pending writes are on disk and searchable, then handles their completion. Rows (records.h) reflect new data at
+   once, but pages and the index only once it is stored. This function is for rare requests that need both. Do not call it within a
+   step or while a batch is being filled. */
 void engine_settle(struct engine *engine);
 void engine_to_key(struct engine *engine, enum frame_type type, uint64_t tag, struct bytes body);
-void engine_sign(struct engine *engine, uint64_t tag, const struct sign_subject *subject); /* its agency is this one */
+void engine_sign(struct engine *engine, uint64_t tag, const struct sign_subject *subject); /* signs for this node's agency */
 void engine_to_net(struct engine *engine, enum frame_type type, uint64_t tag, struct bytes body);
 void engine_follow_up(struct engine *engine, const struct follow_up *follow_up);
 
 /* names.c: agencies by id and by the name under which they are pinned */
 const char *engine_agency_name(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]);
-/* Pinned, or the own one; null: neither. Borrowed until the next step. */
+/* Returns a pinned agency or this node's own, else null. Borrowed until the next step. */
 const struct agency *engine_agency(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]);
-/* Was it introduced, and accepted by the policy file alone? */
+/* Was the agency introduced, and accepted by the policy file alone? */
 bool engine_agency_by_policy(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]);
 bool engine_agency_of_name(const struct engine *engine, struct bytes name, uint8_t agency_id[static AGENCY_ID_BYTES]);
 

@@ -1,4 +1,4 @@
-/* settings: what the engine is started with, as the parent sends it (FRAME_SETTINGS). */
+/* settings: the engine's start-up settings, as the parent sends them (FRAME_SETTINGS). */
 #ifndef NODE_ENGINE_SETTINGS_H
 #define NODE_ENGINE_SETTINGS_H
 
@@ -12,10 +12,10 @@ struct engine_settings {
     uint64_t cache_bytes;
     uint64_t payload_quota_bytes;
     char dir[512];
-    /* Where partners reach this node, as comity.yaml says; empty: it only dials out. */
+    /* The endpoint at which partners reach this node, from comity.yaml; empty: the node only dials out. */
     char advertise[AGENCY_ENDPOINT_BYTES_MAX + 1];
-    uint64_t web_ends_ms;  /* when the certificate that the web process shows ends; 0: it shows none */
-    enum tlp live_pub_max; /* what the live feed's publisher shows at most; TLP_NONE: there is none */
+    uint64_t web_ends_ms;  /* expiry of the web process's certificate; 0: it has none */
+    enum tlp live_pub_max; /* the strictest label that the live feed's publisher shows; TLP_NONE: no publisher */
 };
 SCHEMA_FOR(engine_settings);
 void engine_settings_of_config(struct engine_settings *out, const struct config *config, const char *dir);

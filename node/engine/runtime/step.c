@@ -33,7 +33,8 @@ void engine_settle(struct engine *engine) {
     engine->completed(engine);
 }
 
-/* A peer process that went away comes back as FRAME_PEER; what was meant for it meanwhile is dropped and asked for again then. */
+/* A restarted peer process is announced by FRAME_PEER. Frames for it are dropped until then, and the requests are repeated
+   afterwards. */
 static void to_peer(struct engine *engine, enum role role, enum frame_type type, uint64_t tag, struct bytes body) {
     struct channel *channel = &engine->child.peers[role];
     if (channel->fd >= 0 && channel_queue(channel, type, tag, body) != OK) channel_close(channel);

@@ -1,4 +1,5 @@
-/* topic_head: how a row begins that tells of something which this agency settles with another one (node/engine/sharing/topic.h). */
+/* topic_head: the first fields of a row about a topic that this agency settles with another agency
+   (node/engine/sharing/topic.h). */
 #ifndef NODE_TOPIC_HEAD_H
 #define NODE_TOPIC_HEAD_H
 
@@ -6,9 +7,9 @@
 
 struct topic_head {
     bool of_us;                     /* the other agency asked this one; false: this one asked */
-    unsigned state;                 /* of the topic's states */
+    unsigned state;                 /* one of the topic's states */
     uint8_t other[AGENCY_ID_BYTES]; /* the other agency */
-    uint64_t at_ms;                 /* when the state was said */
+    uint64_t at_ms;                 /* when the state was declared */
 };
 
 #endif
