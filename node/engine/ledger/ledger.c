@@ -76,7 +76,7 @@ static void begin_row(struct engine *engine, struct store_batch *batch) {
     pack_write_map(&details, 3);
     document_put_bin(&details, "agency", engine->agency_id, AGENCY_ID_BYTES);
     document_put_bin(&details, "node", engine->node_id, NODE_ID_BYTES);
-    key_put(&details, "seq"); /* of the last entry that no row tells of */
+    key_put(&details, "seq"); /* of the last entry that no row records */
     pack_write_uint(&details, gossip_own_next(engine->gossip, previous) - 1);
     row_add(engine, batch, DISCLOSURE_BEGIN, &details);
 }
@@ -97,7 +97,7 @@ bool ledger_policy_changed(const struct engine *engine) {
     return memcmp(now, ledger_of(engine)->policy_hash, HASH_BYTES) != 0;
 }
 
-/* Who is pinned and which policy holds at a start: what was changed while the node did not run shows here. */
+/* Records the pinned agencies and the policy at start-up, so that changes made while the node was stopped are visible. */
 static void start_row(struct engine *engine, struct store_batch *batch) {
     struct buf details = {0};
     size_t pinned = gossip_agency_count(engine->gossip) - 1;
@@ -155,7 +155,7 @@ void ledger_sign(struct engine *engine) {
     head_ask(engine);
 }
 
-/* Kept behind the rows that it vouches for: commits keep their order. */
+/* The signature is stored after the rows that it covers, because commits keep their order. */
 void ledger_signed(struct engine *engine, const uint8_t *signature) {
     struct ledger *ledger = ledger_of(engine);
     struct store_batch *batch = signature ? store_batch_new(engine->store) : NULL;

@@ -1,5 +1,5 @@
-/* ledger: who looked. One row for what one client asked in one turn, or while its row before was on its way to the disk: so
-   searching in bulk costs a hash each, and a row a sync. */
+/* ledger: access records. One row covers a client's queries of one turn, or those made while its previous row was being written. So
+   a bulk search costs one hash a query and one sync a row. */
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/document_map.h"
 #include "node/formats/document_put.h"

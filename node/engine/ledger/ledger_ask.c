@@ -1,4 +1,4 @@
-/* ledger: what local commands ask of it, over the control socket. Rows are handed out as they stand; the command judges them. */
+/* ledger: requests of local commands, over the control socket. Rows are sent as stored; the command verifies them. */
 #include "node/engine/ledger/ledger_scan.h"
 #include "node/engine/ledger/ledger_check.h"
 #include "node/engine/runtime/runtime.h"
@@ -19,7 +19,7 @@ enum err ledger_ask(struct engine *engine, struct client *client, const struct f
     struct ledger_walk *walk = &ledger_client_of(client)->walk;
     const struct ask_ledger *ask = frame->record;
     uint8_t hash[HASH_BYTES];
-    store_wait(engine->store); /* what was committed is read, and a walk has an end */
+    store_wait(engine->store); /* so that the walk sees all committed rows and has a fixed end */
     uint64_t last = store_disclosure_last(engine->store, hash);
     if (ask->part != LEDGER_ROWS) last = UINT64_MAX;
     if (ask->part == LEDGER_ROWS) ledger_access(engine, client, "ledger");
@@ -100,7 +100,7 @@ void ledger_ask_pump(struct engine *engine, struct client *client) {
             err = store_entries(engine->store, engine->node_id, walk->next, block_answer, &blocks);
         more = walk->part == LEDGER_ROWS ? walk->next <= walk->until : blocks.more;
     }
-    if (more && err == OK) return; /* goes on when the client has read */
+    if (more && err == OK) return; /* continues when the client has read */
     walk->active = false;
     if (err == OK)
         server_counts(client, client->tag, (uint64_t[]){walk->count, walk->part == LEDGER_ROWS ? walk->until : walk->next - 1}, 2);
@@ -145,7 +145,7 @@ void ledger_ask_signed(struct engine *engine, enum err err) {
     }
 }
 
-/* --- what is held about a value --- */
+/* --- stored data about a value --- */
 
 bool ledger_asked_tells(const struct item *item, struct observable asked) {
     if (asked.kind == 0) return bytes_equal(item->id, asked.value);
@@ -196,7 +196,7 @@ size_t ledger_asked_find(struct store *store, struct observable asked, uint64_t 
     return asked.kind == 0 ? store_find_id(store, asked.value, cursors, max) : store_find_value(store, asked, cursors, max);
 }
 
-/* All versions, expired and withdrawn ones too: whoever is told what is held is told everything. */
+/* Includes all versions, also expired and withdrawn ones: a report of the stored data must be complete. */
 enum err ledger_ask_subject(struct engine *engine, struct client *client, const struct frame *frame) {
     const struct ask_values *ask = frame->record;
     static uint64_t cursors[HITS_MAX];

@@ -4,9 +4,9 @@
 #include <stdio.h>
 #include <string.h>
 
-/* Why the items of a block may leave, collected item by item. */
+/* The disclosure basis of a block, collected item by item. */
 
-/* Into a list of texts that has each once; what does not fit is left out. */
+/* Adds a text to a list without duplicates. Text that does not fit is left out. */
 static void text_add(char *list, size_t count, size_t each, struct bytes text) {
     if (text.size >= each) text.size = each - 1;
     for (size_t i = 0; text.size > 0 && i < count; i++, list += each) {
@@ -67,7 +67,7 @@ void ledger_basis_join(struct ledger_basis *into, const struct ledger_basis *fro
         text_add(into->clauses[0], LEDGER_CLAUSES_MAX, LEDGER_CLAUSE_BYTES, bytes_of_text(from->clauses[i]));
 }
 
-/* --- kept: count of personal items 4, labels 1, then purposes, rules, clauses, legal bases and cases: count 1, each: length 1, text --- */
+/* --- stored form: count of personal items 4, labels 1, then purposes, rules, clauses, legal bases and cases: count 1, each: length 1, text --- */
 
 static void texts_write(struct buf *out, const char *list, size_t count, size_t each) {
     uint8_t used = 0;

@@ -58,8 +58,8 @@ void ledger_check_head(struct ledger_check *check, const struct disclosure_head 
     }
     enum err err = disclosure_head_verify(head, check->agency);
     if (err != OK) {
-        fault(check, head->number, "signature", "the signature over the ledger up to row %" PRIu64 " is not good: %s", head->number,
-              err == ERR_NOT_FOUND ? "by no node of this agency" : err_text(err));
+        fault(check, head->number, "signature", "the signature over the ledger up to row %" PRIu64 " is not valid: %s",
+              head->number, err == ERR_NOT_FOUND ? "not made by a node of this agency" : err_text(err));
         return;
     }
     struct disclosure_head *grown = more(check, check->heads, check->head_count, &check->head_capacity, sizeof *grown);
@@ -93,8 +93,7 @@ void ledger_check_witness(struct ledger_check *check, uint64_t seq, const uint8_
         if (memcmp(expected, said, HASH_BYTES) == 0) return;
     }
     fault(check, check->head_count > 0 ? check->heads[check->head_count - 1].number : 0, "witness",
-          "entry %" PRIu64
-          " of the own log, which partners hold, tells of an end that this ledger does not have: rows were taken out",
+          "entry %" PRIu64 " of this node's log, which partners hold, names an end that this ledger lacks: rows were taken out",
           seq);
 }
 
@@ -119,8 +118,8 @@ static void out_row(struct ledger_check *check, uint64_t number, struct bytes de
     if (seq > check->blocks[check->block_count - 1].seq) return; /* written since the log was read */
     struct ledger_block *block = block_find(check, seq);
     if (!block || !bytes_equal(root, bytes_of(block->root, HASH_BYTES)))
-        fault(check, number, "entry", "the row tells of entry %" PRIu64 ", and the own log %s", seq,
-              block ? "has another content there" : "has no such block");
+        fault(check, number, "entry", "the row records entry %" PRIu64 ", but this node's log %s", seq,
+              block ? "has different content there" : "has no such block");
     else
         block->told = true;
 }
@@ -180,13 +179,13 @@ void ledger_check_row(struct ledger_check *check, uint64_t number, const struct 
     }
     bool known = record->details_state == DISCLOSURE_GOOD;
     bool changed = known && memcmp(record->row, record->written, DISCLOSURE_ROW_BYTES) != 0;
-    /* What stands behind a changed row is judged by what that row was. */
+    /* Later rows are checked against the original content of a changed row. */
     const uint8_t *bytes = changed ? record->written : record->row;
     enum err err = disclosure_row_read(&row, bytes_of(bytes, DISCLOSURE_ROW_BYTES));
     if (changed)
         fault(check, number, "row", "the row was changed after it was written");
     else if (err != OK)
-        fault(check, number, "row", "this is no row: %s", err_text(err));
+        fault(check, number, "row", "the row is malformed: %s", err_text(err));
     else if (row.number != number)
         fault(check, number, "row", "the row says that its number is %" PRIu64, row.number);
     if (!changed && err != OK) return;
@@ -214,7 +213,7 @@ enum err ledger_check_end(struct ledger_check *check) {
             fault(check, check->erased[i], "details", "the row's details are gone, and no erasure names them");
     for (size_t i = 0; i < check->block_count; i++)
         if (!check->blocks[i].told && check->blocks[i].seq > check->exempt_seq)
-            fault(check, 0, "entry", "no row tells of entry %" PRIu64 " of the own log", check->blocks[i].seq);
+            fault(check, 0, "entry", "no row records entry %" PRIu64 " of this node's log", check->blocks[i].seq);
     if (check->head_count > 0 && check->heads[check->head_count - 1].number > check->last)
         fault(check, check->last + 1, "end", "the rows end here, and the node signed up to row %" PRIu64,
               check->heads[check->head_count - 1].number);

@@ -1,12 +1,12 @@
-/* ledger_check: does the disclosure ledger hold together, and if not, where is it broken? Pure: blocks, signed ends and rows are fed in
-   this order, and every fault names the row it is at and the check that found it. */
+/* ledger_check: verifies the disclosure ledger and locates any damage. Pure: the caller passes in blocks, signed ends and rows, in
+   this order. Every fault names its row and the check that found it. */
 #ifndef NODE_LEDGER_CHECK_H
 #define NODE_LEDGER_CHECK_H
 
 #include "node/control/requests/ledger.h"
 #include "node/store/store.h"
 
-#define LEDGER_FAULTS_MAX 100 /* told; all are counted */
+#define LEDGER_FAULTS_MAX 100 /* faults listed; all are counted */
 
 struct ledger_fault {
     uint64_t number;   /* of the row */
@@ -14,11 +14,11 @@ struct ledger_fault {
     char text[160];
 };
 
-/* A BLOCK entry of the own log. */
+/* A BLOCK entry of this node's log. */
 struct ledger_block {
     uint64_t seq;
     uint8_t root[HASH_BYTES];
-    bool told; /* a row tells of it */
+    bool told; /* a row records the block */
 };
 
 struct ledger_check {
@@ -40,29 +40,31 @@ struct ledger_check {
     bool memory_failed;
 };
 
-/* `agency` is borrowed: whose nodes may have signed. */
+/* `agency` is borrowed. Only its nodes are valid signers. */
 void ledger_check_init(struct ledger_check *check, const struct agency *agency);
 void ledger_check_free(struct ledger_check *check);
 
 void ledger_check_block(struct ledger_check *check, uint64_t seq, const uint8_t node_id[static NODE_ID_BYTES],
                         const uint8_t root[static HASH_BYTES]);
 void ledger_check_head(struct ledger_check *check, const struct disclosure_head *head);
-/* A CHECKPOINT of the own log, after the heads: partners hold it, so nobody takes it back with the store. */
+/* Checks a CHECKPOINT of this node's log; call after the heads. Partners hold the entry, so rolling back the store cannot remove
+   it. */
 void ledger_check_witness(struct ledger_check *check, uint64_t seq, const uint8_t said[static HASH_BYTES]);
 void ledger_check_row(struct ledger_check *check, uint64_t number, const struct disclosure_record *record);
-/* After the last row. ERR_MEMORY: the verdict is worth nothing. */
+/* Call after the last row. ERR_MEMORY: the verdict is not valid. */
 enum err ledger_check_end(struct ledger_check *check) MUST_USE;
 
-/* What a CHECKPOINT says of a signed end. Without the row's hash it tells nothing, not even how many rows there are. PROTOCOL.md 4.6 */
+/* The hash by which a CHECKPOINT commits to a signed end. Without the row's hash it reveals nothing, not even the number of rows.
+   PROTOCOL.md 4.6 */
 void ledger_witness_of(uint8_t out[static HASH_BYTES], const struct disclosure_head *head);
-/* What an own entry says, if it is one for this part: the root of a BLOCK, or the word of a CHECKPOINT. */
+/* Reads the hash from an own entry, if the entry belongs to this part: the root of a BLOCK, or the witness hash of a CHECKPOINT. */
 bool ledger_entry_read(uint8_t out[static HASH_BYTES], const struct entry *entry, enum ledger_part part);
 #define LEDGER_CHECKPOINT_BYTES 36 /* version 1, zeros 3, hash 32 */
 
 /* Appends the verdict as a document: {blocks, erased, fault_count, faults: [{check, row, text}...], rows, signatures, signed_to, whole}. */
 void ledger_check_document(struct buf *out, const struct ledger_check *check);
 
-/* The last row that a good signature vouches for; 0: none. */
+/* The last row that a valid signature covers; 0: none. */
 uint64_t ledger_check_signed(const struct ledger_check *check);
 
 #endif

@@ -60,7 +60,7 @@ bool ledger_details_asked(struct bytes details, const uint8_t salt[static DISCLO
     return false;
 }
 
-/* --- a line for people --- */
+/* --- a human-readable line --- */
 
 static bool is_array(const struct pack_reader *reader) {
     uint8_t first = reader->cursor.left ? *reader->cursor.at : 0;

@@ -1,13 +1,13 @@
-/* ledger_details: what rows of the disclosure ledger say in detail, read again. Pure. deploy/audit/LEDGER.md has the layouts. */
+/* ledger_details: reads the details of disclosure ledger rows. Pure. deploy/audit/LEDGER.md has the layouts. */
 #ifndef NODE_LEDGER_DETAILS_H
 #define NODE_LEDGER_DETAILS_H
 
 #include "gossip/disclosure.h"
 #include "gossip/pack.h"
 
-/* The value of one key of the details' map: a reader that stands in front of it. False: no such key, or no such map. */
+/* Positions a reader at the value of one key of the details map. False: no such key, or the details are not a map. */
 bool ledger_details_find(struct bytes details, const char *key, struct pack_reader *out);
-uint64_t ledger_details_uint(struct bytes details, const char *key); /* 0 when it is missing, or something else */
+uint64_t ledger_details_uint(struct bytes details, const char *key); /* 0 if the key is missing or has another type */
 struct bytes ledger_details_bin(struct bytes details, const char *key);
 struct bytes ledger_details_str(struct bytes details, const char *key);
 

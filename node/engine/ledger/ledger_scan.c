@@ -10,8 +10,8 @@
 
 #include <string.h>
 
-#define TURN_BYTES (2u << 20) /* of pages that one question reads, */
-#define TURN_FOUND 256        /* unless it finds so many before */
+#define TURN_BYTES (2u << 20) /* bytes of pages that one query reads, */
+#define TURN_FOUND 256        /* unless it finds this many matches first */
 
 static void word_put(struct buf *out, struct bytes word) {
     if (word.size > 0 && out->size > 0) buf_put_text(out, "; ");
@@ -95,7 +95,7 @@ enum err ledger_scan_turn(struct engine *engine, struct bytes question, struct l
 enum err ledger_scan_answer(struct client *client, uint64_t tag, const struct ledger_scan *scan, enum err err) {
     if (err == OK) return server_counts(client, tag, (uint64_t[]){scan->found, 0, scan->next, scan->read}, 4);
     if (err == ERR_FORMAT) return server_refuse(client, err, "the question is not well formed");
-    return server_refuse(client, err, "what is held cannot be read to its end (%s): stop the node and run `comity rebuild`",
+    return server_refuse(client, err, "the stored objects cannot all be read (%s): stop the node and run `comity rebuild`",
                          err_text(err));
 }
 
@@ -106,7 +106,7 @@ void ledger_scan_looked(struct engine *engine, struct client *client, const char
     ledger_client_of(client)->look.shown += scan->found;
 }
 
-/* --- what is held about a person: everything, whoever may read it --- */
+/* --- stored data about a person: all of it, regardless of who may read it --- */
 
 struct telling {
     struct engine *engine;

@@ -1,6 +1,7 @@
-/* ledger: the sessions of users of outer processes. Who goes through a million objects asks for a page a hundred times, and a poller every few
-   seconds: a row when the session begins, on disk before its first page is shown, tells that this user looks; one when it ends how often and
-   how much. A session ends when nothing was asked for LEDGER_SESSION_IDLE_MS, and after LEDGER_SESSION_MS in any case. */
+/* ledger: the sessions of users of outer processes. A client that reads a million objects requests a hundred pages, and a poller
+   makes a request every few seconds. So a session gets two rows. The first records the user's access, and is on disk before the
+   first page is shown. The second, at the end, records the number of requests and objects. A session ends after
+   LEDGER_SESSION_IDLE_MS without a request, and after LEDGER_SESSION_MS in any case. */
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/ledger/ledger.h"
 
@@ -32,7 +33,7 @@ static bool over(const struct ledger_session *session, uint64_t now_ms) {
            (now_ms - session->asked_ms >= LEDGER_SESSION_IDLE_MS || now_ms - session->began_ms >= LEDGER_SESSION_MS);
 }
 
-/* The one that goes on; else a free place, or that of whoever asked longest ago, whose session ends. */
+/* Returns the user's running session, else a free slot, else the slot of the session idle for longest, which is ended. */
 static struct ledger_session *session_place(struct engine *engine, const struct client *client, enum policy_exit exit,
                                             const char *who) {
     struct ledger_session *sessions = ledger_of(engine)->sessions, *place = &sessions[0];
@@ -44,7 +45,7 @@ static struct ledger_session *session_place(struct engine *engine, const struct 
     return place;
 }
 
-/* It goes on, or begins; the client's answers wait for the row of its begin. */
+/* Continues or starts the session. Replies to the client wait for the session's start row. */
 static struct ledger_session *session_go_on(struct engine *engine, struct client *client, enum policy_exit exit, const char *who) {
     uint64_t now_ms = engine_monotonic_ms(engine);
     struct ledger_session *session = session_place(engine, client, exit, who);

@@ -4,8 +4,8 @@
 
 #include <string.h>
 
-/* Which personal or police data a block disclosed, as salted marks: who asks for a value or an id finds the row, also when nothing is held any more, and
-   nobody reads a value out of it. */
+/* Records the personal or police data that a block disclosed, as salted marks. A search for a value or an id finds the row even
+   after the data is gone, but no value can be read from the row. */
 
 #define MARKS_MAX 2048 /* in one row */
 

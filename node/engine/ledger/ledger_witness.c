@@ -2,7 +2,7 @@
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/ledger/ledger.h"
 
-/* When partners are told next of a signed end of the ledger (node/engine/ownlog/witness.c). */
+/* Decides when a signed end of the ledger is next announced to partners (node/engine/ownlog/witness.c). */
 
 #define EVERY_MS 3600000ull
 
