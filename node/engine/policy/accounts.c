@@ -17,13 +17,13 @@ SCHEMA(session, IS(1), UINT(number), FIXED(hash), FIXED(key), CHARS(user), CHARS
 
 struct accounts {
     struct users users;
-    bool unreadable; /* DIR/web.users: it is neither used nor written over */
+    bool unreadable; /* DIR/web.users is unreadable: it is neither used nor overwritten */
     struct session sessions[ACCOUNTS_SESSIONS_MAX];
-    uint64_t numbers; /* given so far */
+    uint64_t numbers; /* session numbers assigned so far */
     struct login_limits limits;
 };
 
-/* What cannot be read lets nobody in. */
+/* If the file cannot be read, nobody can log in. */
 static void file_read(struct engine *engine) {
     struct accounts *accounts = accounts_of(engine);
     struct buf file = {0};
@@ -39,9 +39,9 @@ static void file_read(struct engine *engine) {
                      err_text(err));
 }
 
-/* --- sessions on the disk, each by its place --- */
+/* --- sessions on disk, by slot --- */
 
-/* It is written, or (number 0) gone. */
+/* Stores the session, or deletes it if its number is 0. */
 static void session_keep(struct engine *engine, struct session *session) {
     struct store_batch *batch = store_batch_new(engine->store);
     char key[STORE_META_KEY_BYTES_MAX + 1];
@@ -70,7 +70,7 @@ static bool session_take(void *context, const char *key, struct bytes value) {
     return true;
 }
 
-/* A session ends with the passphrase that it began with, wherever that was changed. */
+/* Ends the sessions whose user's passphrase has changed, at whichever node. */
 static void sessions_look(struct engine *engine) {
     const struct users *users = accounts_users(engine);
     for (size_t i = 0; users && i < ACCOUNTS_SESSIONS_MAX; i++) {
@@ -165,7 +165,7 @@ void accounts_look(struct engine *engine, struct client *client, const char *com
     ledger_access(engine, client, command);
 }
 
-/* A place for another one of this user: a free one, or that of the session that began first, of the user's own where it has all it may. */
+/* Returns a slot for a new session: the user's oldest if the user is at the limit, else a free slot, else the oldest session's. */
 static struct session *place_for(struct accounts *accounts, const char *user, uint64_t now_ms) {
     struct session *own = NULL, *oldest = &accounts->sessions[0], *open = NULL;
     size_t count = 0;

@@ -14,16 +14,16 @@
 struct work {
     struct agreement agreement;
     const char *names[LIMIT_AGREEMENT_PARTIES]; /* as the file calls the parties, in the order of agreement.parties */
-    bool policy_after;                          /* when its time is past, the policy file alone decides */
+    bool policy_after;                          /* after expiry, the policy file alone decides */
     agreement_file_name *resolve;
     void *context;
     struct buf *out;
-    enum err err; /* of writing it there */
+    enum err err; /* result of writing to `out` */
 };
 
 static bool time_read(struct yaml_tree *tree, const struct yaml_node *node, void *time_ms) {
     return moment_parse(time_ms, bytes_of_text(node->text)) ||
-           yaml_tree_refuse(tree, node, "\"%s\" is no time; write it in UTC: 2026-01-31T12:00:00Z", node->text);
+           yaml_tree_refuse(tree, node, "\"%s\" is not a time; write it in UTC: 2026-01-31T12:00:00Z", node->text);
 }
 
 /* Parties are kept in the order of their ids. */
@@ -55,7 +55,7 @@ static bool party_read(struct yaml_tree *tree, const struct yaml_node *node, voi
     if (strcmp(node->text, "any") == 0) return true;
     for (*party = 0; *party < work->agreement.party_count; ++*party)
         if (strcmp(node->text, work->names[*party]) == 0) return true;
-    return yaml_tree_refuse(tree, node, "\"%s\" is none of the parties; write one as it stands there, or any", node->text);
+    return yaml_tree_refuse(tree, node, "\"%s\" is none of the parties; write a name from parties, or any", node->text);
 }
 
 static int word_compare(const void *a, const void *b) { return bytes_compare(*(const struct bytes *)a, *(const struct bytes *)b); }
@@ -109,7 +109,7 @@ static bool agreement_whole(struct yaml_tree *tree, const struct yaml_node *map,
     const struct bytes name = bytes_of_text(AGREEMENT_ON_END), policy = bytes_of_text(AGREEMENT_ON_END_POLICY);
     if (work->policy_after) agreement->levels[agreement->level_count++] = (struct agreement_level){name, policy, name, policy};
     work->err = agreement_encode(work->out, agreement);
-    return work->err == OK || yaml_tree_refuse(tree, map, "this agreement is not taken: %s", err_text(work->err));
+    return work->err == OK || yaml_tree_refuse(tree, map, "this agreement is refused: %s", err_text(work->err));
 }
 
 static YAML_TABLE(agreement_table, work, "line in an agreement", agreement_whole,

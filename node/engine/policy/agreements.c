@@ -14,7 +14,7 @@ static void known_free(struct agreement_known *known) {
     free(known);
 }
 
-/* With an error the agreement goes. */
+/* Frees the agreement on an error. */
 static enum err known_end(struct agreement_known **known, enum err err) {
     if (err != OK) known_free(*known), *known = NULL;
     return err;
@@ -35,12 +35,12 @@ enum err agreements_named(const struct engine *engine, struct bytes digits, stru
     return count == 0 ? ERR_NOT_FOUND : count == 1 ? OK : ERR_EXISTS;
 }
 
-/* --- kept --- */
+/* --- storage --- */
 
 SCHEMA_OF(agreement_kept, agreement_known, IS(1), FIXED(introducer), BIN(text), UINT_ROWS(state.signed_ms, agreement.party_count),
           UINT(state.ended_ms), UINT(state.ended_by));
 
-/* Takes over the text, which it only borrows yet. */
+/* Copies the text, which is only borrowed until now. */
 static enum err text_take(struct agreement_known *known) {
     buf_put(&known->encoded, known->text);
     known->text = bytes_of_buf(&known->encoded);
@@ -87,10 +87,10 @@ static enum err load_one(void *context, const char *key, struct bytes value) {
     return err == OK ? known_end(&known, list_add(context, known)) : err;
 }
 
-/* An agreement that cannot be read would let pass what it forbids: the node does not start. */
+/* An unreadable agreement stops the start: ignoring it would allow sharing that it forbids. */
 enum err agreements_load(struct engine *engine) { return meta_load(engine->store, AGREEMENTS_PREFIX, load_one, engine); }
 
-/* --- said and heard --- */
+/* --- statements of the parties --- */
 
 struct agreement_known *agreements_find(const struct engine *engine, const uint8_t id[static HASH_BYTES]) {
     for (size_t i = 0; i < agreements_of(engine)->count; i++)
@@ -119,7 +119,7 @@ enum err agreements_take(struct engine *engine, struct store_batch *batch, const
     enum err err = *out ? agreement_take(&(*out)->state, &(*out)->agreement, said->word, author, said->time_ms)
                         : begin(engine, author, said, out);
     if (err == OK) err = keep(batch, *out);
-    /* What was decided a moment ago is decided anew. */
+    /* Invalidates earlier policy decisions. */
     if (err == OK) engine->facts_changes++;
     return err;
 }
@@ -145,7 +145,7 @@ size_t agreements_facts(struct engine *engine, unsigned slot, const uint8_t agen
     static struct policy_agreement facts[2][AGREEMENTS_OF_PAIR_MAX];
     uint64_t now_ms = engine_wall_ms(engine);
     size_t count = 0;
-    /* Those that are over count where none has taken their place. */
+    /* Lapsed agreements count only if no agreement is in force. */
     for (int over = 0; over <= 1 && count == 0; over++)
         for (size_t i = 0; i < agreements_of(engine)->count && count < AGREEMENTS_OF_PAIR_MAX; i++) {
             const struct agreement_known *known = agreements_of(engine)->list[i];

@@ -41,7 +41,7 @@ void policy_context_fill(struct policy_facts *out, struct engine *engine, enum p
         if (exit == POLICY_PUBLISH || exit == POLICY_RESHARE) reader->ml_kem = ml_kem_reaches(engine, agency_id);
         reader->agreement_count = agreements_facts(engine, SLOT_READER, agency_id, &reader->agreements);
     }
-    /* A group that this node has no roster of is no fact, and what belongs to it is refused. */
+    /* A group whose roster this node lacks is not in the facts, so its objects are refused. */
     reader->group_count = groups_facts(engine, exit, agency_id ? agency_id : engine->agency_id, &reader->groups);
 }
 
@@ -51,7 +51,7 @@ void policy_context_author(struct policy_facts *facts, struct engine *engine, co
     facts->serial = ++serials;
     context->author_agreement_count = agreements_facts(engine, SLOT_AUTHOR, author_id, &context->author_agreements);
     if (facts->reader.exit != POLICY_RESHARE) return;
-    /* That this author gave to this agency to pass something on to the reader: nobody else's word counts for its objects. */
+    /* The author's permissions for this agency to pass objects on to the reader. Only the author can give them for its objects. */
     context->permissions = permissions;
     context->permission_count = permission_facts(engine, permissions, PERMISSIONS_MAX, NULL, author_id, facts->reader.agency_id);
 }

@@ -24,7 +24,7 @@ static void fact_of(struct policy_group *out, const struct engine *engine, const
         out->starts_ms = standing->starts_ms, out->ends_ms = standing->ends_ms, out->closed = standing->closed;
         if (place == ROSTER_REMOVED) out->removed_ms = standing->time_ms;
     }
-    /* What an agency was given while it was a member it may go on reading. Removal is not dated by the reader's clock. */
+    /* A removed agency may still read the objects that it received as a member. The reader's clock does not delay a removal. */
     uint64_t now_ms = engine_wall_ms(engine);
     if (out->removed_ms > now_ms) out->removed_ms = now_ms;
     if (reads_here) out->removed_ms = 0;

@@ -27,7 +27,7 @@ static group_owner owner_of(const char *label, struct bytes a, struct bytes b) {
     return get_be64(hash) | 1; /* never 0 */
 }
 
-/* Where a mark stands, or would stand. */
+/* The index of a mark, or the index at which to insert it. */
 static size_t place_of(const struct group_names *names, uint64_t mark) {
     size_t low = 0, high = names->count;
     while (low < high) {
@@ -58,7 +58,7 @@ static struct group_meaning *row_add(struct group_names *names, uint64_t mark) {
     return &names->rows[at];
 }
 
-/* Null group: the next one of that name. */
+/* With a null group, the name is reserved for the next group that has it. */
 static void bind(struct engine *engine, uint64_t mark, const struct group_known *known) {
     struct group_names *names = &groups_of(engine)->names;
     char key[sizeof GROUP_NAMES_PREFIX + MARK_DIGITS];
@@ -66,7 +66,7 @@ static void bind(struct engine *engine, uint64_t mark, const struct group_known 
     if (!row) row = row_add(names, mark);
     struct store_batch *batch = row ? store_batch_new(engine->store) : NULL;
     if (!batch) {
-        engine_notice(engine, "the name of a group cannot be kept: who uses it for the first time sees nothing of that group");
+        engine_notice(engine, "the name of a group cannot be stored: a new user of the name sees nothing of that group");
         return;
     }
     if (known) memcpy(row->id, known->id, HASH_BYTES);
@@ -95,15 +95,15 @@ static bool unbound(const struct group_meaning *row) {
     return memcmp(row->id, nothing, HASH_BYTES) == 0;
 }
 
-/* The one group at work that this names; null: none, or several. */
+/* The only active group that `text` names; null: none, or several. */
 static const struct group_known *at_work(const struct engine *engine, struct bytes text) {
     struct group_known *found = NULL;
     if (groups_named(engine, text, &found) != OK) return NULL;
     return group_phase(found, engine_wall_ms(engine)) == ROSTER_OVER ? NULL : found;
 }
 
-/* Binds a name that has no row yet. `before`: it may have been used before names were kept: then it means no later group than the last
-   that had it. */
+/* Binds a name that has no row yet. `before`: the name may have been in use before bindings were stored, so it is bound to the last
+   group that had it, not to a later one. */
 static void settle(struct engine *engine, group_owner owner, struct bytes text, bool before) {
     uint64_t mark = mark_of(owner, text);
     if (row_find(&groups_of(engine)->names, mark)) return;
@@ -129,7 +129,7 @@ group_owner group_owner_token(const uint8_t token_hash[static HASH_BYTES]) {
     return owner_of("comity-group-token", bytes_of(token_hash, HASH_BYTES), bytes_of(NULL, 0));
 }
 
-/* A number may be given again when the last subscription was removed. */
+/* Includes the creation time, because a number may be reused after the last subscription was removed. */
 group_owner group_owner_subscription(uint64_t number, uint64_t created_ms) {
     uint8_t which[16];
     put_be64(which, number);

@@ -50,7 +50,7 @@ bool group_led(const struct engine *engine, const struct group_known *known) {
     return known->group && group_admin(known, engine->agency_id);
 }
 
-/* It left, and was not added again since. */
+/* Did this agency leave the group, without being added again since? */
 static bool has_left(const struct engine *engine, const struct group_known *known, const uint8_t *agency_id) {
     if (known->left_ms == 0 || memcmp(agency_id, engine->agency_id, AGENCY_ID_BYTES) != 0) return false;
     const struct roster_member *row = known->group ? roster_member(&known->group->roster, agency_id) : NULL;
@@ -64,7 +64,7 @@ enum roster_place group_standing(const struct engine *engine, const struct group
     const struct standing *standing = &known->membership.standing;
     if (memcmp(agency_id, engine->agency_id, AGENCY_ID_BYTES) != 0)
         return standing_admin(standing, agency_id) ? ROSTER_MEMBER : ROSTER_NEVER;
-    if (!membership_begun(&known->membership)) return ROSTER_NEVER; /* too few admins have said so */
+    if (!membership_begun(&known->membership)) return ROSTER_NEVER; /* too few admins have confirmed the membership */
     return standing->removed ? ROSTER_REMOVED : ROSTER_MEMBER;
 }
 
@@ -119,7 +119,7 @@ enum err groups_named(const struct engine *engine, struct bytes name, struct gro
     return count == 1 || running == 1 ? OK : ERR_EXISTS;
 }
 
-/* --- kept --- */
+/* --- storage --- */
 
 SCHEMA_SHORT(group_more, 4, NULL, IS(1), BIN(ending), UINT(left_ms), BIN(agreed), BIN(agreement, 0, HASH_BYTES),
              STR(case_ref, 0, MARKS_NAME_BYTES_MAX), UINT(linked_ms));
@@ -145,10 +145,10 @@ static enum err more_keep(struct store_batch *batch, const struct group_known *k
 }
 
 struct group_row {
-    bool roster; /* `part` is one, or else a membership */
+    bool roster; /* `part` is a roster; false: a membership */
     uint8_t introducer[AGENCY_ID_BYTES], told[HASH_BYTES];
     bool over;
-    uint64_t purge_from; /* a walk that is broken off begins again, and what came late lies behind */
+    uint64_t purge_from; /* an interrupted walk restarts here, which also covers late arrivals */
     uint64_t pass_cursor, pass_old_until;
     struct bytes newcomers, part;
 };
@@ -227,7 +227,7 @@ static enum err more_load(void *context, const char *key, struct bytes value) {
     return OK;
 }
 
-/* A roster that cannot be read would let in whom it shuts out: the node does not start. */
+/* An unreadable roster stops the start: ignoring it would admit agencies that it excludes. */
 enum err groups_load(struct engine *engine) {
     enum err err = meta_load(engine->store, GROUPS_PREFIX, known_load, engine);
     return err == OK ? meta_load(engine->store, MORE_PREFIX, more_load, engine) : err;

@@ -19,7 +19,7 @@ static bool policy_follows(const struct agreement *agreement) {
     return false;
 }
 
-/* A partner's word that it is over for good decides nothing here. */
+/* After expiry, a partner's statement that ends the agreement permanently has no effect here. */
 static bool ended(const struct engine *engine, const struct agreement_known *known) {
     const struct agreement_state *state = &known->state;
     if (state->ended_ms == 0) return false;
@@ -42,7 +42,7 @@ enum err lapsed_load(struct engine *engine) {
         char id[9];
         if (known->agreement.until_ms == 0 || known->agreement.until_ms > now_ms || !signed_by_all(known)) continue;
         hex_encode(id, bytes_of(known->id, 4));
-        engine_notice(engine, "agreement %s is over, and the policy file alone decides since: propose a new one, or leave it so",
+        engine_notice(engine, "agreement %s is over, so the policy file alone decides: propose a new agreement if you need one",
                       id);
     }
     struct store_batch *batch = store_batch_new(engine->store);

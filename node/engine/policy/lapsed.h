@@ -1,15 +1,17 @@
-/* lapsed: an agreement whose time is past closes what it covered until somebody decides what follows: a new agreement, another legal basis for a single
-   object, or its end for good. With `on_end: policy` its parties agreed that the policy file alone decides then. */
+/* lapsed: an expired agreement blocks the sharing that it covered until somebody decides how to continue: with a new agreement,
+   with another legal basis for a single object, or by ending the agreement permanently. With `on_end: policy` the parties agreed
+   that the policy file alone decides after expiry. */
 #ifndef NODE_LAPSED_H
 #define NODE_LAPSED_H
 
 #include "node/engine/policy/agreements.h"
 
-/* Under which an agreement keeps `on_end: policy`: as a row of its table of equal levels, which other versions keep and do not use. */
+/* An agreement stores `on_end: policy` under these names, as a row in its table of equivalent levels. Other versions keep the row
+   and ignore it. */
 #define AGREEMENT_ON_END        "comity:on-end"
 #define AGREEMENT_ON_END_POLICY "policy"
 
-/* Agreements that ended before the first start of a version that knows of this stay as they were: they are told of once. */
+/* Agreements that expired before the first start of a version with this rule do not block anything. They are reported once. */
 enum err lapsed_load(struct engine *engine) MUST_USE;
 
 bool lapsed_is(const struct engine *engine, const struct agreement_known *known, uint64_t now_ms);

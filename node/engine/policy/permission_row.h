@@ -1,4 +1,5 @@
-/* permission_row: one permission to pass an object on, as both sides keep it: who asked whom about which version, and what came of it. */
+/* permission_row: one permission to pass an object on, as both sides store it: the two agencies, the object's version, and the
+   outcome. */
 #ifndef NODE_PERMISSION_ROW_H
 #define NODE_PERMISSION_ROW_H
 
@@ -10,15 +11,15 @@ enum permission_state {
     PERMISSION_ASKED = 1,
     PERMISSION_GRANTED = 2,
     PERMISSION_DENIED = 3,
-    PERMISSION_WITHDRAWAL_SENT = 4, /* by the author, */
-    PERMISSION_WITHDRAWN = 5        /* and a node of the other agency has heard so */
+    PERMISSION_WITHDRAWAL_SENT = 4, /* the author has sent the withdrawal */
+    PERMISSION_WITHDRAWN = 5        /* a node of the other agency has received the withdrawal */
 };
 
 /* Views are borrowed from the row's bytes. */
 struct permission_row {
     struct topic_head head; /* of_us: the object is ours, and another agency asks */
     struct permit
-        permit; /* node, number and index are zero where only the leaf is known; the reason is that of the asking, or of the denial */
+        permit; /* node, number and index are zero if only the leaf is known; the reason is the request's or the denial's */
 };
 SCHEMA_FOR(permission_row);
 

@@ -7,9 +7,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* Authorities and agencies: whose levels are understood, and what is declared about whom. */
+/* The policy file's authorities and agencies: the accepted classification levels, and the declarations about each agency. */
 
-/* Rows that begin with their name: a map by names, for programs a list. */
+/* Writes rows that begin with their name: as a map by name in YAML, as a list in JSON. */
 static void named_write(struct json_out *json, const struct yaml_table *table, const void *rows, size_t size, size_t count,
                         bool yaml) {
     yaml ? json_out_object(json) : json_out_array(json);
@@ -25,7 +25,7 @@ static void named_write(struct json_out *json, const struct yaml_table *table, c
 
 /* --- authorities --- */
 
-/* The levels of an authority that every node knows by name, from the lowest, ended by null; null when it is none of them. */
+/* The levels of a built-in authority, lowest first, ended by null. Returns null for any other authority. */
 static const char *const *levels_known(const char *authority) {
     static const struct {
         const char *name, *levels[6];
@@ -72,7 +72,7 @@ static YAML_TABLE(authority_table, policy_authority, "setting of an authority", 
                       NAMES("caveats", caveats),
                   });
 
-/* Its levels alone, or a map with them. */
+/* Reads an authority: either its levels alone, or a map that contains them. */
 bool policy_authority_read(struct yaml_tree *tree, const struct yaml_node *node, void *record) {
     struct policy_settings *settings = record;
     struct policy_authority *authority = &settings->authorities[settings->authority_count];
@@ -92,7 +92,7 @@ void policy_authorities_write(struct json_out *json, const void *record, bool ya
 
 /* --- agencies --- */
 
-/* The agency of that name, which may be new. */
+/* Finds or adds the agency of that name. */
 static bool agency_get(struct yaml_tree *tree, const struct yaml_node *place, const char *name, struct policy_agency **out) {
     struct policy_settings *settings = tree->context;
     for (size_t i = 0; i < settings->agency_count; i++) {
@@ -100,7 +100,7 @@ static bool agency_get(struct yaml_tree *tree, const struct yaml_node *place, co
         if (strcmp((*out)->name, name) == 0) return true;
     }
     if (!trust_name_valid(name))
-        return yaml_tree_refuse(tree, place, "\"%s\" is no name of a pinned agency: they are 1 to 64 of A-Z a-z 0-9 . _ -", name);
+        return yaml_tree_refuse(tree, place, "\"%s\" is not a valid agency name: use 1 to 64 of A-Z a-z 0-9 . _ -", name);
     if (settings->agency_count == POLICY_FILE_AGENCIES_MAX)
         return yaml_tree_refuse(tree, place, "more than %d agencies", POLICY_FILE_AGENCIES_MAX);
     struct policy_agency *grown = realloc(settings->agencies, (settings->agency_count + 1) * sizeof *grown);
@@ -117,7 +117,7 @@ static bool nation_read(struct yaml_tree *tree, const struct yaml_node *node, vo
     for (char *at = member; *at; at++) {
         if (*at >= 'a' && *at <= 'z') *at = (char)(*at - 'a' + 'A');
         if (!(*at >= 'A' && *at <= 'Z') && !(*at >= '0' && *at <= '9') && !strchr(" -_", *at))
-            return yaml_tree_refuse(tree, node, "\"%s\" is no nation's code; write it as markings do, such as DE", node->text);
+            return yaml_tree_refuse(tree, node, "\"%s\" is not a nation code; write it as markings do, such as DE", node->text);
     }
     return true;
 }
@@ -212,7 +212,8 @@ void policy_communities_write(struct json_out *json, const void *record, bool ya
 
 /* --- introductions --- */
 
-/* "2 of [cert.a, cert.b]". Inside a map in braces such a list would end the value: policy_file.c has made "2 of (cert.a; cert.b)" of it. */
+/* Reads "2 of [cert.a, cert.b]". Inside a map in braces such a list would end the value, so policy_file.c has rewritten it as "2 of
+   (cert.a; cert.b)". */
 static bool quorum_read(struct yaml_tree *tree, const struct yaml_node *node, void *record) {
     struct policy_introductions *out = record;
     struct policy_names *by = &out->by;
@@ -221,7 +222,7 @@ static bool quorum_read(struct yaml_tree *tree, const struct yaml_node *node, vo
     const char *of = node->text + strspn(node->text, "0123456789");
     unsigned long count = strtoul(node->text, NULL, 10);
     if (count == 0 || (strncmp(of, " of [", 5) != 0 && strncmp(of, " of (", 5) != 0))
-        return yaml_tree_refuse(tree, node, "write how many of whom, as \"2 of [cert.a, cert.b]\"");
+        return yaml_tree_refuse(tree, node, "write a number and a list of agencies, as \"2 of [cert.a, cert.b]\"");
     snprintf(names, sizeof names, "%.*s", (int)strcspn(of + 5, ")]"), of + 5);
     for (const char *name = strtok_r(names, " ,;", &rest); name; name = strtok_r(NULL, " ,;", &rest)) {
         if (!agency_get(tree, node, name, &agency)) return false;
@@ -230,7 +231,7 @@ static bool quorum_read(struct yaml_tree *tree, const struct yaml_node *node, vo
         snprintf(by->names[by->count++], POLICY_NAME_BYTES, "%s", name);
     }
     out->accept = (unsigned)count;
-    return count <= by->count || yaml_tree_refuse(tree, node, "%lu of %zu agencies can never be", count, by->count);
+    return count <= by->count || yaml_tree_refuse(tree, node, "%lu of %zu agencies is impossible", count, by->count);
 }
 
 static void quorum_write(struct json_out *json, const void *record, bool yaml) {

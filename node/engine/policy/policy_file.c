@@ -12,11 +12,11 @@
 
 #define DAY_MS UINT64_C(86400000)
 
-/* --- exits and labels: what leaves at all, and under which conditions --- */
+/* --- exits and labels: which objects may leave, and under which conditions --- */
 
 static bool pap_read(struct yaml_tree *tree, const struct yaml_node *node, void *member) {
     return pap_parse(member, bytes_of_text(node->text)) ||
-           yaml_tree_refuse(tree, node, "\"%s\" is no PAP label; write PAP:CLEAR, PAP:GREEN, PAP:AMBER or PAP:RED", node->text);
+           yaml_tree_refuse(tree, node, "\"%s\" is not a PAP label; write PAP:CLEAR, PAP:GREEN, PAP:AMBER or PAP:RED", node->text);
 }
 
 static void pap_write(struct json_out *json, const void *member, bool yaml) {
@@ -51,7 +51,7 @@ static bool exits_whole(struct yaml_tree *tree, const struct yaml_node *map, voi
     const struct policy_settings *settings = record;
     return settings->exits[POLICY_BLOCKING].pap_max <= PAP_GREEN ||
            yaml_tree_refuse(tree, yaml_tree_find(yaml_tree_find(map, "export-blocking"), "pap_max"),
-                            "what is PAP:AMBER or PAP:RED never reaches rules that block; write PAP:GREEN or PAP:CLEAR");
+                            "PAP:AMBER or PAP:RED data never reaches rules that block; write PAP:GREEN or PAP:CLEAR");
 }
 
 #define EXIT(key, exit) OWN(key, exits[exit], .read = exit_read, .write = exit_write, .any = true)
@@ -94,7 +94,7 @@ static YAML_TABLE(labels_table, policy_settings, "label", labels_whole,
                       TABLE("TLP:RED", labels[TLP_RED], label_table),
                   });
 
-/* --- score (deploy/SCORE.md) and source_errors: how many false reports put all that a source publishes into the quarantine --- */
+/* --- score (deploy/SCORE.md) and source_errors: how many false reports put all of a source's objects into quarantine --- */
 
 static const struct policy_errors errors_defaults = {.reports = 20, .percent = 25, .sources = 3, .days = 7};
 
@@ -102,7 +102,7 @@ const struct policy_errors *policy_errors_of(const struct policy_settings *setti
     return settings->errors.given ? &settings->errors : &errors_defaults;
 }
 
-/* Kinds that age alike have one name. */
+/* Kinds with the same half-life share one name in the file. */
 static bool half_life_whole(struct yaml_tree *tree, const struct yaml_node *map, void *record) {
     unsigned *days = ((struct policy_score *)record)->half_life_days;
     (void)tree, (void)map;
@@ -147,7 +147,7 @@ static const char *folder_problem(const char *text) {
 static bool list_add(struct yaml_tree *tree, const struct yaml_node *node, struct policy_warninglists *out, bool refuses) {
     if (!yaml_tree_want(tree, node, YAML_VALUE)) return false;
     if (!node->text[0] || node->text[0] == '.' || strchr(node->text, '/') || strlen(node->text) >= POLICY_WARNINGLIST_NAME_BYTES)
-        return yaml_tree_refuse(tree, node, "\"%s\" is no name of a warninglist; write that of its folder, such as microsoft",
+        return yaml_tree_refuse(tree, node, "\"%s\" is not a warninglist name; write its folder's name, such as microsoft",
                                 node->text);
     for (size_t i = 0; i < out->count; i++)
         if (strcmp(out->lists[i].name, node->text) == 0)
@@ -171,7 +171,7 @@ static bool refuse_read(struct yaml_tree *tree, const struct yaml_node *node, vo
     return lists_read(tree, node, record, true);
 }
 
-/* Only that: a whole folder holds many a known attacker. */
+/* "all" is allowed only for flagging: the whole folder of lists contains many known attackers. */
 static bool flag_read(struct yaml_tree *tree, const struct yaml_node *node, void *record) {
     struct policy_warninglists *lists = record;
     lists->all = node->kind == YAML_VALUE && strcmp(node->text, "all") == 0;
@@ -214,14 +214,14 @@ static YAML_TABLE(never_block_table, policy_warninglists, "setting of the never-
 static const char *identity_problem(const char *text) {
     return bytes_equal_text(stixid_type(bytes_of_text(text)), "identity")
                ? NULL
-               : "this is no STIX identity, nor that of a MISP organisation";
+               : "this is not the id of a STIX identity or MISP organisation";
 }
 
-/* The name of the source behind a token or identity. */
+/* Reads the name of the source that a token or identity belongs to. */
 static bool source_read(struct yaml_tree *tree, const struct yaml_node *node, void *record) {
     struct policy_settings *settings = record;
     struct policy_names *names = &settings->own_sources, *texts = &settings->own_source_texts;
-    if (names->count == POLICY_NAMES_MAX) return yaml_tree_refuse_key(tree, node, "more than %d of them", POLICY_NAMES_MAX);
+    if (names->count == POLICY_NAMES_MAX) return yaml_tree_refuse_key(tree, node, "more than %d sources", POLICY_NAMES_MAX);
     if (strlen(node->key) >= POLICY_NAME_BYTES)
         return yaml_tree_refuse_key(tree, node, "a name has at most %d bytes", POLICY_NAME_BYTES - 1);
     snprintf(names->names[names->count++], POLICY_NAME_BYTES, "%s", node->key);
@@ -239,7 +239,7 @@ static void sources_write(struct json_out *json, const void *record, bool yaml) 
     json_out_object_end(json);
 }
 
-/* What the declarations of agencies and objects say must be among what the file knows. */
+/* If the file has a list of purposes, every purpose declared for an agency must be in that list. */
 static bool purposes_known(struct yaml_tree *tree, const struct yaml_node *root, const struct policy_settings *settings) {
     for (size_t i = 0; settings->purposes.count > 0 && i <= settings->agency_count; i++) {
         const struct policy_agency *agency = i < settings->agency_count ? &settings->agencies[i] : &settings->own;
@@ -258,12 +258,13 @@ static bool settings_whole(struct yaml_tree *tree, const struct yaml_node *root,
         const char *act = settings->two_persons.names[i];
         if (strcmp(act, "sign") != 0 && strcmp(act, "close") != 0 && strcmp(act, "erase") != 0)
             return yaml_tree_refuse(tree, yaml_tree_find(root, "two_persons"),
-                                    "\"%s\" is no act that can need a second person; write a list of sign, close and erase", act);
+                                    "\"%s\" is not an act that can need a second person; write a list of sign, close and erase",
+                                    act);
     }
     return purposes_known(tree, root, settings);
 }
 
-/* In the order in which they are read, whatever their order in the file: accreditations name levels of authorities. */
+/* Sections are read in this order, whatever their order in the file, because accreditations name levels of authorities. */
 YAML_TABLE(
     policy_table, policy_settings, "section", settings_whole,
     {
@@ -293,8 +294,8 @@ YAML_TABLE(
         TABLE("source_errors", errors, errors_table, .said_at = offsetof(record, errors.given), .defaults = &errors_defaults),
     });
 
-/* "{accept: 2 of [a, b]}": YAML ends a plain value at a bracket or comma inside braces. Other signs of the same length keep lines and columns true.
-   `text` ends with a zero. */
+/* Masks the list in "{accept: 2 of [a, b]}": inside braces, YAML ends a plain value at a bracket or comma. Replacing single
+   characters keeps line and column numbers correct. `text` is zero-terminated. */
 static void quorum_mask(char *text) {
     while ((text = strstr(text, "accept: ")) != NULL) {
         text += strlen("accept: ");

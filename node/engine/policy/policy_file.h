@@ -1,5 +1,5 @@
-/* policy_file: DIR/policy.yaml in, the settings of gossip/policy_facts.h out. Strict: what is not fully understood is refused, with
-   file, line, column and what to write instead. deploy/policies/POLICY.md is the manual of the language. */
+/* policy_file: parses DIR/policy.yaml into the settings of gossip/policy_facts.h. Strict: anything not fully understood is refused,
+   with file, line, column and a correction. deploy/policies/POLICY.md is the manual of the language. */
 #ifndef NODE_POLICY_FILE_H
 #define NODE_POLICY_FILE_H
 
@@ -9,23 +9,23 @@
 #define POLICY_FILE_ERROR_MAX    YAML_TREE_ERROR_MAX
 #define POLICY_FILE_AGENCIES_MAX 1024
 
-/* `out` is always set: to the defaults, and on OK to what the file says. Release it with policy_file_free. ERR_SYNTAX or ERR_TOO_BIG with
-   the message filled in; ERR_MEMORY. */
+/* `out` is always set: to the file's settings on OK, else to the defaults. Release it with policy_file_free. ERR_SYNTAX or
+   ERR_TOO_BIG with the message filled in; ERR_MEMORY. */
 enum err policy_file_parse(struct policy_settings *out, struct bytes yaml, const char *file_name,
                            char message[static POLICY_FILE_ERROR_MAX]) MUST_USE;
 void policy_file_free(struct policy_settings *settings);
 
-/* The table of the file, which also writes settings: as a policy file that parses to the same again, and as JSON. */
+/* The table that describes the file. It also writes settings, as JSON or as a policy file that parses to the same settings. */
 const struct yaml_table *policy_table(void); /* node/formats/yaml_table.h */
 
-/* The bounds for sources whose reports are false: of the file, or the defaults. */
+/* The limits for sources with false reports: from the file, or the defaults. */
 const struct policy_errors *policy_errors_of(const struct policy_settings *settings);
 
-/* Reads a policy file. As policy_file_parse, and ERR_DENIED, ERR_TOO_BIG, ERR_IO; ERR_NOT_FOUND leaves the defaults. The message tells a
-   person in every case. */
+/* Reads a policy file. As policy_file_parse, and ERR_DENIED, ERR_TOO_BIG, ERR_IO; ERR_NOT_FOUND leaves the defaults. Every error
+   sets a human-readable message. */
 enum err policy_file_read(struct policy_settings *out, const char *path, char message[static POLICY_FILE_ERROR_MAX]) MUST_USE;
 
-/* DIR/policy.yaml; a node without one has the defaults, which is no error: *found is false. */
+/* Reads DIR/policy.yaml. A missing file is not an error: the defaults apply, and *found is false. */
 enum err policy_file_read_dir(struct policy_settings *out, const char *dir, bool *found,
                               char message[static POLICY_FILE_ERROR_MAX]) MUST_USE;
 

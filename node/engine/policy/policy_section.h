@@ -1,4 +1,5 @@
-/* policy_section: inside policy_file: the tables of the policy file's sections. Their readers find the settings in tree->context. */
+/* policy_section: internal to policy_file: the tables of the policy file's sections. Their readers find the settings in
+   tree->context. */
 #ifndef NODE_POLICY_SECTION_H
 #define NODE_POLICY_SECTION_H
 

@@ -42,7 +42,7 @@ static void file_read(struct engine *engine, const char *name, size_t bytes_max,
     enum err err = dir_read(out, engine->settings.dir, name, bytes_max);
     if (err == OK || err == ERR_NOT_FOUND) return;
     buf_clear(out);
-    engine_event(engine, LOG_TOKENS_BAD, NULL, "%s cannot be read (%s): nobody who stands in it is let in", name, err_text(err));
+    engine_event(engine, LOG_TOKENS_BAD, NULL, "%s cannot be read (%s): nobody listed in it is let in", name, err_text(err));
 }
 
 void principals_tokens(struct engine *engine, struct buf *told) {
@@ -94,7 +94,7 @@ void principal_of_process(struct engine *engine, struct client *client) {
     struct principal *principal = &client->principal;
     *principal = (struct principal){.role = roles[client->process]};
     if (principal->role != BY_LIVE) return;
-    /* The publisher without clients. */
+    /* For itself, the live process has the rights of its publisher, which has no clients. */
     principal->labels = engine->settings.live_pub_max == TLP_NONE ? 0 : live_labels(engine->settings.live_pub_max);
     principal->exits = 1u << POLICY_LIVE;
     principal->scope.any = true;
@@ -104,7 +104,7 @@ static void name_take(struct principal *out, struct bytes name) {
     snprintf(out->name, sizeof out->name, "%.*s", (int)name.size, (const char *)name.data);
 }
 
-/* The groups at work that the token names and this agency is a member of. */
+/* Collects the active groups that the token names and this agency is a member of. */
 static void groups_take(struct engine *engine, struct scope *out, const struct token *token, group_owner owner) {
     uint64_t now_ms = engine_wall_ms(engine);
     for (size_t i = 0; i < groups_of(engine)->count && out->count < TOKENS_GROUPS_MAX; i++) {
@@ -139,7 +139,7 @@ static void token_take(struct engine *engine, struct principal *out, const struc
     if (groups && !out->scope.any) groups_take(engine, &out->scope, token, out->group_names);
 }
 
-/* A person: what a token with the same label and collections may see, by one exit. */
+/* A console user has the rights of a token with the same label and collections, but only the console exit. */
 static void user_take(struct engine *engine, struct principal *out, const struct user *user) {
     static const enum principal_role roles[USER_ROLE_COUNT] = {BY_READER, BY_ANALYST, BY_OFFICER, BY_OPERATOR};
     const struct token token = user_token(user);
@@ -169,7 +169,7 @@ static void reader_take(struct principal *out, enum principal_role role, struct 
 void principal_ask(struct engine *engine, struct client *client, const struct frame *frame) {
     const struct principals *principals = known(engine);
     struct principal *out = &client->principal;
-    ledger_access_end(engine, client); /* what was asked so far was asked by the one before */
+    ledger_access_end(engine, client); /* the queries so far belong to the previous principal */
     *out = (struct principal){0};
     if (!principals) return;
     if (frame->body.size == 0) {
@@ -191,7 +191,7 @@ void principal_ask(struct engine *engine, struct client *client, const struct fr
     }
 }
 
-/* --- what else it may --- */
+/* --- other permissions --- */
 
 bool principal_takes(const struct engine *engine, const struct client *client, struct bytes name, enum policy_exit exit) {
     const struct principal *principal = &client->principal;
@@ -210,7 +210,7 @@ bool principal_takes(const struct engine *engine, const struct client *client, s
            bytes_equal(own, bytes_of(name.data + prefix, name.size - prefix));
 }
 
-/* "group:ID", the id whole: the web process says so of what is posted to a group's collection. */
+/* Checks "group:ID" with a whole id: the web process names this recipient for a POST to a group's collection. */
 static bool group_reached(const struct scope *scope, struct bytes name) {
     uint8_t id[HASH_BYTES];
     size_t prefix = sizeof GROUP_PREFIX - 1;
@@ -225,7 +225,7 @@ static bool listed(struct bytes list, struct bytes name) {
     return false;
 }
 
-/* A name may have a token of each node of the agency: the one by which this principal came in. */
+/* Returns the token that authenticated this principal. One name may have a token from each node of the agency. */
 static const struct token *token_named(const struct tokens *tokens, const struct principal *principal) {
     for (size_t i = 0; i < tokens->count; i++)
         if (bytes_equal_text(tokens->items[i].name, principal->name) &&

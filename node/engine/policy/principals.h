@@ -1,5 +1,6 @@
-/* principals: from a process's word ("for the owner of this token") to what the node's own files say that one may see and do. The files are read
-   here, not in the process that asks: one that was taken over reaches what its tokens, clients or hooks may see, and nothing else. */
+/* principals: maps a process's claim ("for the owner of this token") to the rights that the node's own files grant. The engine
+   reads the files, not the requesting process. So a compromised process can reach only the data that its tokens, clients or hooks
+   may see. */
 #ifndef NODE_PRINCIPALS_H
 #define NODE_PRINCIPALS_H
 
@@ -10,28 +11,28 @@ struct engine;
 struct client;
 struct frame;
 
-/* What stands in DIR/web.tokens, in DIR/live.clients and in the hooks that run. */
+/* The contents of DIR/web.tokens and DIR/live.clients, and the running hooks. */
 struct principals;
 
 void principals_free(struct engine *engine);
-/* Reads the file again. `told`: as the web process gets it, with marks instead of hashes (token_mark): these let nobody in. What cannot be read
-   permits nobody. */
+/* Reads the file again. `told` receives the copy for the web process, with marks instead of hashes (token_mark); a mark grants no
+   access. An unreadable file permits nobody. */
 void principals_tokens(struct engine *engine, struct buf *told);
 void principals_clients(struct engine *engine, struct buf *told);
 /* The parent starts a hook process with these settings (node/config/hook_settings.h). */
 void principals_hooks(struct engine *engine, struct bytes settings);
 
-/* The process of this role has the other end of the connection. */
+/* Sets the client's principal to the process at the other end of the connection. */
 void principal_of_process(struct engine *engine, struct client *client);
-/* FRAME_ASK_AS: for whom it asks from now on. Who is not known here (any more) may ask nothing. */
+/* FRAME_ASK_AS: sets the principal for the following requests. An unknown or removed principal may make no request. */
 void principal_ask(struct engine *engine, struct client *client, const struct frame *frame);
 
-/* May the principal take from the subscription of this name, which is for this exit? */
+/* May the principal fetch from the subscription of this name, which is for this exit? */
 bool principal_takes(const struct engine *engine, const struct client *client, struct bytes name, enum policy_exit exit);
-/* May it publish to these, under a label up to this one? Null when it may; else why not. */
+/* May the principal publish to these recipients with labels up to `tlp`? Returns null if so, else the reason. */
 const char *principal_sends(const struct engine *engine, const struct client *client, bool to_all, const struct bytes *names,
                             size_t count, enum tlp tlp);
-/* May it see this item of the node's own, and so take it back? */
+/* May the principal see this item of this node, and therefore recall it? */
 struct item;
 bool principal_sees(const struct principal *principal, const struct item *item);
 
