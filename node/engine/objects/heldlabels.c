@@ -15,7 +15,7 @@ void heldlabels_free(struct heldlabels *held) {
 
 static uint32_t places_of(int tlp) { return tlp == TLP_GREEN ? HELDLABELS_PLACES_GREEN : HELDLABELS_PLACES; }
 
-/* Fast, and no more: whoever makes values fall together only has them looked up. */
+/* A fast hash, not a secure one: forced collisions only cause extra index look-ups. */
 static uint64_t hash_of_value(const struct heldlabels *held, struct observable observable) {
     const uint64_t odd = 0x9e3779b97f4a7c15u;
     uint64_t hash = (held->key ^ (uint64_t)observable.kind << 32 ^ observable.value.size) * odd, word = 0;

@@ -1,11 +1,11 @@
-/* newest: which version of an object counts, for a question that meets many versions of few objects. versions_superseded looks at all versions
-   for each of them, so that an object with a thousand versions costs a million looks; here they are looked at once. */
+/* newest: caches the newest version of each object, for a query that meets many versions of few objects. versions_superseded reads
+   all versions for each version, so an object with a thousand versions costs a million reads. This cache reads them once. */
 #ifndef NODE_NEWEST_H
 #define NODE_NEWEST_H
 
 #include "node/engine/objects/object.h"
 
-#define QUERY_NEWEST_MAX 1024 /* objects that are remembered; of further ones versions_superseded is asked */
+#define QUERY_NEWEST_MAX 1024 /* objects cached; further ones use versions_superseded */
 
 struct newest {
     uint64_t mark; /* of the id; 0: free */
@@ -14,14 +14,15 @@ struct newest {
     bool passed_on;
 };
 
-/* For one question, within one turn of the engine: query_newest_begin first. Zero-initialise. */
+/* Valid for one query, within one turn of the engine. Zero-initialise, and call query_newest_begin first. */
 struct query_newest {
     struct newest list[2 * QUERY_NEWEST_MAX];
     size_t count;
 };
 
 void query_newest_begin(struct query_newest *newest);
-/* Is there a later version of this object by the same agency? What the item points to may be gone afterwards: its page left the cache. */
+/* Is there a later version of this object by the same agency? The item's views may be invalid afterwards, because its page may
+   leave the cache. */
 bool query_newest_other(struct query_newest *newest, struct engine *engine, const struct object_view *view);
 
 #endif

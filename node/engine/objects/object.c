@@ -8,7 +8,7 @@
 
 #define HITS_MAX 256
 
-/* A share: the object inside takes its place, if its author is pinned here and allowed just this way. */
+/* Replaces a share with the object inside, if the object's author is pinned here and allowed this route. */
 static enum err unwrap(struct engine *engine, struct object_view *out, const char **why) {
     static struct item original, scratch;
     struct entry held;
@@ -22,7 +22,7 @@ static enum err unwrap(struct engine *engine, struct object_view *out, const cha
     struct share_way way = {out->head.agency_id, engine->agency_id, reshare_admitted(engine, out->head.agency_id, &original)};
     err = share_verify(&out->facts, &original, &scratch, out->item.text, author, &way, why);
     if (err != OK) return err;
-    /* What the author's log holds at that number is the author's word too. */
+    /* The entry must also match the one stored at that number in the author's log. */
     buf_clear(&engine->scratch_entry);
     err =
         store_entry(engine->store, out->facts.object.entry.node_id, out->facts.object.entry.seq, &engine->scratch_entry, &verified);
@@ -69,7 +69,8 @@ enum err object_view_at(struct engine *engine, struct object_view *out, uint64_t
 bool object_view_superseded(const struct object_view *view, const struct object_view *other) {
     if (other->item.modified_ms != view->item.modified_ms) return other->item.modified_ms > view->item.modified_ms;
     if ((other->via == NULL) != (view->via == NULL)) return other->via == NULL;
-    /* Of an author's own the last one counts; what several passed on is shown once, as it came first. */
+    /* Among the author's own copies the last one counts. An object that several agencies passed on is shown once, as the first
+       copy. */
     return view->via ? other->cursor < view->cursor : other->cursor > view->cursor;
 }
 
@@ -85,7 +86,7 @@ enum err object_view_newest(struct engine *engine, struct object_view *out, stru
         if (best != 0 && memcmp(other.author, best_author, AGENCY_ID_BYTES) != 0) return ERR_EXISTS;
         memcpy(best_author, other.author, AGENCY_ID_BYTES);
         if (best == 0 || object_view_superseded(out, &other)) {
-            /* What is compared further are its numbers only; it is read again at the end. */
+            /* Later comparisons use only the numeric fields; the object is read again at the end. */
             *out = other;
             best = cursors[i];
         }

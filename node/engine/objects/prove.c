@@ -8,7 +8,7 @@
 #include <stdio.h>
 #include <string.h>
 
-/* In meta under the block whose pages hold the items, sealed: block that proves them 8, the salts' key 32, count of its items 2, leaf of
+/* Sealed in meta, under the block whose pages hold the items: number of the proving block 8, salt key 32, its item count 2, leaf of
    its first item 32 (a replacement's notice, which no page holds). */
 #define LEAF_PREFIX       "secret/leaf/"
 #define LEAF_RECORD_BYTES (8 + HASH_BYTES + 2 + HASH_BYTES)
@@ -42,7 +42,7 @@ void prove_keep(struct store_batch *batch, const struct page_head *head, const s
 void prove_replace(struct store_batch *batch, const struct page_head *head, uint64_t holder, const struct block *block) {
     char name[STORE_META_KEY_BYTES_MAX + 1];
     leaf_name(name, head->node_id, holder);
-    store_batch_erase_meta(batch, name); /* no file keeps the key before */
+    store_batch_erase_meta(batch, name); /* the old key must not remain in any file */
     record_put(batch, head, holder, block);
 }
 
@@ -57,13 +57,13 @@ void prove_withdraw(struct engine *engine, struct store_batch *batch, const uint
     buf_free(&record);
 }
 
-/* One proof under way. */
+/* A proof being built. */
 struct making {
     struct engine *engine;
     uint8_t agency_id[AGENCY_ID_BYTES], node_id[NODE_ID_BYTES];
-    uint64_t seq;          /* of the block that proves it */
-    uint32_t held;         /* its place in the holder */
-    uint32_t index, count; /* and in the block that proves it, which has so many */
+    uint64_t seq;          /* of the proving block */
+    uint32_t held;         /* the item's index in the holder */
+    uint32_t index, count; /* the item's index in the proving block, and that block's item count */
     bool found;
     uint8_t leaf_key[HASH_BYTES];
     struct buf leaves, item, entries;
@@ -97,9 +97,9 @@ static void leaf_put(struct making *making, uint32_t index, struct bytes encoded
     block_leaf_salted(making->leaves.data + index * HASH_BYTES, salt, encoded);
 }
 
-/* Goes through the holder's pages; `place` says which of their items are those of the block, and in what order. */
+/* Reads the holder's pages; `place` says which of their items belong to the block, and in what order. */
 static enum err leaves_read(struct making *making, const struct recall_place *place) {
-    uint32_t next = place->own ? 0 : 1; /* of the block; its notice is known */
+    uint32_t next = place->own ? 0 : 1; /* index in the block; the notice's leaf is already known */
     uint64_t cursor = place->cursor, end = place->cursor + place->items;
     while (cursor < end && next < making->count) {
         struct page page;
@@ -111,7 +111,7 @@ static enum err leaves_read(struct making *making, const struct recall_place *pl
         for (; block_frame_next(&walk, &encoded) && next < making->count; held++) {
             uint32_t wanted;
             if (!recall_place_of(place, next, &wanted)) return ERR_NOT_FOUND;
-            if (held > wanted || (held == wanted && encoded.size == 0)) return ERR_NOT_FOUND; /* it was taken out */
+            if (held > wanted || (held == wanted && encoded.size == 0)) return ERR_NOT_FOUND; /* the item was removed */
             if (held < wanted) continue;
             leaf_put(making, next, encoded);
             if (held == making->held) {
@@ -126,7 +126,7 @@ static enum err leaves_read(struct making *making, const struct recall_place *pl
     return next == making->count && making->found ? buf_result(&making->item) : ERR_NOT_FOUND;
 }
 
-/* Where the item stands, and the leaves of the block that proves it. */
+/* Finds the item's location, and the leaves of the block that proves it. */
 static enum err block_read(struct making *making, uint64_t cursor) {
     static struct recall_place place;
     struct page page;
@@ -165,7 +165,7 @@ static enum err proof_put(struct making *making, struct buf *out, struct proof_f
     block_leaf_salt(proof.salt, making->leaf_key, making->index);
     buf_clear(out);
     err = proof_encode(out, &proof);
-    /* Nobody is given a proof that does not hold. */
+    /* The proof is verified before it is returned. */
     if (err == OK) err = proof_decode(&proof, bytes_of_buf(out));
     return err == OK ? proof_verify(facts, &proof, agency) : err;
 }

@@ -1,6 +1,6 @@
-/* prove: the proof of an item that this node holds. The salts' key of a block stands sealed in meta, so that any reader can make the proof
-   as long as it holds the block's items, after the epoch's secret and the payload are gone. Once an item was taken back, what stays
-   is proved by the block that replaces it: the old key goes, so that nobody tests a guess against what was erased. PROTOCOL.md 5.9 */
+/* prove: builds the proof of a stored item. A block's salt key is sealed in meta. So any reader can build the proof as long as it
+   holds the block's items, even after the epoch's secret and the payload are gone. After an item is recalled, the replacement block
+   proves the remaining items. The old key is erased, so that nobody can test a guess against the erased data. PROTOCOL.md 5.9 */
 #ifndef NODE_PROVE_H
 #define NODE_PROVE_H
 
@@ -9,17 +9,18 @@
 
 struct engine;
 
-/* Keeps what proofs of this block need, in the batch of its pages. `block` was closed or opened. */
+/* Stores the data that proofs of this block need, in the batch of its pages. `block` must have been closed or opened. */
 void prove_keep(struct store_batch *batch, const struct page_head *head, const struct block *block);
-/* The block of `head` replaces one whose items stand in the pages of block `holder`: they are proved by it from now on. */
+/* The block of `head` replaces a block whose items are in the pages of block `holder`, and proves those items from now on. */
 void prove_replace(struct store_batch *batch, const struct page_head *head, uint64_t holder, const struct block *block);
-/* Items in the pages of block `holder` go. Because block `recalled` was taken back: what replaced it is kept; 0: they are over. */
+/* Call when items in the pages of block `holder` are withdrawn. `recalled` is the recalled block, and the key of its replacement is
+   kept; 0: the items have expired. */
 void prove_withdraw(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES], uint64_t holder,
                     uint64_t recalled);
 
-/* Appends the proof of the item at `cursor` to `out` (cleared first), verified against its author's chain; `facts` has views into it.
-   ERR_NOT_FOUND: a part of its block is not held any more, or it came before such keys were kept. ERR_UNKNOWN_AUTHOR: its author is
-   not pinned. ERR_SIGNATURE, ERR_REVOKED: of the entry. ERR_CORRUPT, ERR_MEMORY. */
+/* Appends the proof of the item at `cursor` to `out` (cleared first), verified against its author's chain; `facts` has views into
+   `out`. ERR_NOT_FOUND: part of the item's block is no longer stored, or the block arrived before salt keys were kept.
+   ERR_UNKNOWN_AUTHOR: the author is not pinned. ERR_SIGNATURE, ERR_REVOKED: errors of the entry. ERR_CORRUPT, ERR_MEMORY. */
 enum err prove_item(struct engine *engine, uint64_t cursor, struct buf *out, struct proof_facts *facts) MUST_USE;
 
 #endif

@@ -129,7 +129,7 @@ bool reshare_was_recalled(struct engine *engine, const uint8_t node_id[static NO
     struct recall_row row;
     while (recall_row_get(engine, node_id, seq, &row) == OK) {
         if (recall_marked(&row.recall, index)) return true;
-        if (row.recall.replacement <= seq) return false; /* it only grows: this ends */
+        if (row.recall.replacement <= seq) return false; /* block numbers only grow, so the loop ends */
         index = recall_index_behind(&row.recall, index);
         seq = row.recall.replacement;
     }

@@ -1,5 +1,5 @@
-/* recall_text: the texts of the statements about recalls: the notice that stands first in a replacement, and the receipts of readers.
-   Canonical MessagePack. PROTOCOL.md 5.6 */
+/* recall_text: the texts of statements about recalls: the notice that is the first item of a replacement block, and the receipts of
+   readers. Canonical MessagePack. PROTOCOL.md 5.6 */
 #ifndef NODE_RECALL_TEXT_H
 #define NODE_RECALL_TEXT_H
 
@@ -18,13 +18,14 @@ struct recall_notice {
     uint64_t time_ms;
     struct bytes reason;      /* UTF-8, at most RECALL_REASON_BYTES_MAX */
     struct schema_list items; /* indexes, strictly rising, below BLOCK_ITEMS_MAX */
-    struct schema_list ids;   /* of the objects; a recall of very many leaves them out */
+    struct schema_list ids;   /* of the objects; omitted in a very large recall */
 };
 SCHEMA_FOR(recall_notice);
-/* The items of a notice: `marked` has a bit for each, as in a RECALL's map. Appended, and `out` keeps them. */
+/* Builds a notice's item list from `marked`, which has a bit for each item, as in a RECALL's map. The list is appended to `out`,
+   which holds it. */
 struct schema_list recall_items_pack(struct buf *out, const uint8_t *marked);
 
-/* In the store, under the mark of each object's id and the block: why it was taken back. */
+/* The reason for an object's recall. Stored under the mark of the object's id and the block. */
 struct recalled_object {
     uint64_t time_ms;
     enum recall_cause cause;
@@ -37,7 +38,7 @@ enum recall_state {
     RECALL_WITHDRAWN = 1,
     RECALL_ERASED = 2,
     RECALL_KEPT = 3
-}; /* kept: shown nowhere, and held as evidence by a court's order */
+}; /* kept: not shown, but held as evidence by a court order */
 enum recall_receipt_form { RECALL_RECEIPT = 1, RECALL_RECEIPT_PASSED_ON = 2 };
 struct recall_receipt {
     enum recall_receipt_form form;
@@ -46,9 +47,9 @@ struct recall_receipt {
     uint64_t count; /* of items that the reader held */
     enum recall_state state;
     uint64_t time_ms;
-    /* PASSED_ON: the reader got one object of the block from another agency: */
+    /* Only for PASSED_ON, where the reader received one object of the block from another agency: */
     uint8_t via[AGENCY_ID_BYTES];
-    uint32_t index; /* of that object in the block; both as the proof tells that came with it */
+    uint32_t index; /* of that object in the block; both fields come from the object's proof */
 };
 SCHEMA_FOR(recall_receipt);
 

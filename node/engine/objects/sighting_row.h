@@ -1,4 +1,4 @@
-/* sighting_row: what one node said of one object, as it is kept. */
+/* sighting_row: the stored form of one node's report on one object. */
 #ifndef NODE_SIGHTING_ROW_H
 #define NODE_SIGHTING_ROW_H
 

@@ -24,7 +24,7 @@ void valueids_again(struct valueids *ids) { valueids_free(ids); }
 
 bool valueids_busy(struct valueids *ids) {
     bool busy = ids->going_on;
-    ids->going_on = false; /* who asked may have left */
+    ids->going_on = false; /* the caller may have left */
     return busy;
 }
 
@@ -57,7 +57,7 @@ static enum err put(struct valueids *ids, uint64_t hash, uint64_t cursor) {
     return OK;
 }
 
-/* What was passed on tells of what is inside it. */
+/* For a share, the values of the object inside are added. */
 static enum err item_put(struct valueids *ids, const struct item *item, uint64_t cursor) {
     static struct item original;
     struct share_facts facts;
@@ -80,7 +80,7 @@ static enum err page_put(struct valueids *ids, const struct page *page) {
     return err;
 }
 
-/* Goes on to the end of what is stored. */
+/* Continues the scan towards the end of the store. */
 static enum err go_on(struct engine *engine) {
     struct valueids *ids = valueids_of(engine);
     for (uint64_t looked = 0; looked < TURN_ITEMS;) {

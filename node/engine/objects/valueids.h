@@ -1,5 +1,6 @@
-/* valueids: where a value is held, by the id that STIX gives its observable object (node/formats/scoid.h): from the id alone nobody can tell the value.
-   Made when somebody first refers to such an id, in turns, and kept up from then on at each question. Only what is held above TLP:CLEAR is in it. */
+/* valueids: finds a stored value by the STIX id of its observable object (node/formats/scoid.h), since the id alone does not reveal
+   the value. The table is built in turns when such an id is first referred to, and updated at each later query. It covers only
+   items above TLP:CLEAR. */
 #ifndef NODE_VALUEIDS_H
 #define NODE_VALUEIDS_H
 
@@ -15,19 +16,19 @@ struct valueids {
         uint64_t hash, cursor; /* cursor 0: free */
     } * slots;
     size_t count, capacity;
-    uint64_t at;   /* items below this cursor are in it */
-    bool going_on; /* somebody waits */
+    uint64_t at;   /* items below this cursor are in the table */
+    bool going_on; /* a caller is waiting */
     uint8_t key[16];
 };
 MODULE_STATE(valueids);
 
 void valueids_free(struct valueids *ids);
-/* The cursor of an item that tells of the value. ERR_NOT_FOUND; ERR_BUSY: ask again, it goes on with every question; ERR_LIMIT: too many values are
-   held; ERR_MEMORY; ERR_CORRUPT. */
+/* Finds the cursor of an item that contains the value. ERR_NOT_FOUND; ERR_BUSY: retry, each call continues to build the table;
+   ERR_LIMIT: too many values are stored; ERR_MEMORY; ERR_CORRUPT. */
 enum err valueids_find(struct engine *engine, struct bytes id, uint64_t *cursor) MUST_USE;
-/* An item that it named is gone: it begins anew. */
+/* Discards the table so that it is rebuilt, because an item that it points to is gone. */
 void valueids_again(struct valueids *ids);
-/* Has somebody to ask again since this was asked last? Then the engine does not wait for anything else. */
+/* Has a caller been told to retry since the last call? Then the engine does not wait for other events. */
 bool valueids_busy(struct valueids *ids);
 
 #endif

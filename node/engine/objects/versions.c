@@ -1,6 +1,6 @@
-/* Which version of its author's object an item is. Most ids stand once, which is known without the index as soon as all items were noted
-   once: those that were there when the web process, a long feed or a publication came, in turns, and those that arrive. A large store is noted as soon as the
-   node runs. */
+/* Determines which version of its author's object an item is. Most ids occur once, and this is known without the index once all
+   items have been recorded. Stored items are scanned in turns when the web process, a long feed or a publication first needs them;
+   new items are recorded as they arrive. A large store is scanned as soon as the node runs. */
 #include "node/control/page_record.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/objects/versions.h"
@@ -12,11 +12,11 @@
 
 #include <string.h>
 
-#define VERSIONS_MAX 4096 /* cursors of one id that are looked at */
+#define VERSIONS_MAX 4096 /* cursors examined for one id */
 #define TURN_ITEMS   4096
-#define EARLY_ITEMS  100000 /* so many that whoever asks first would feel the wait */
+#define EARLY_ITEMS  100000 /* with more items, the first query would wait noticeably */
 
-/* What was passed on stands in the index under the id of the object inside. */
+/* A re-shared object is indexed under the id of the object inside. */
 void versions_note(struct engine *engine, const struct item *item) {
     static struct item original;
     struct share_facts facts;
@@ -62,7 +62,7 @@ static uint64_t page_note(struct engine *engine, const struct page *page) {
         labelmap_note(&engine->labels, cursor, item.tlp);
         versions_note(engine, &item);
     }
-    /* All before is known but for the span that this page goes on with. */
+    /* All earlier labels are known, except for the span that this page continues. */
     labelmap_known(&engine->labels, engine->ids_at / LABELMAP_SPAN * LABELMAP_SPAN, page->head.cursor + page->head.item_count);
     return page->head.item_count;
 }
@@ -74,7 +74,7 @@ void versions_go_on(struct engine *engine) {
         enum err err = store_page_from(engine->store, engine->ids_at, &page);
         bool damaged = err == ERR_CORRUPT && page.head.item_count > 0;
         if (err != OK && !damaged) {
-            /* At the end nothing is left before it; what cannot be read leaves the look into the index for ever. */
+            /* At the end of the store, no earlier item is left. After a read error, every later query must use the index. */
             engine->ids_at = err == ERR_NOT_FOUND ? store_cursor_end(engine->store) : UINT64_MAX - 1;
             if (err != ERR_NOT_FOUND) engine->ids_end = UINT64_MAX;
             return;
