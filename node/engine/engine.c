@@ -43,11 +43,12 @@ static void follow_ups(struct engine *engine) {
     publisher_go_on(engine);
 }
 
-/* --- what comes in --- */
+/* --- input --- */
 
 typedef void frame_function(struct engine *engine, const struct frame *frame);
 
-/* `fresh`: there is something to read; otherwise only what start-up left in the buffer, which no poll would tell of. */
+/* `fresh`: the channel is readable. Otherwise only the frames that start-up left in the buffer are handled, which poll would not
+   report. */
 static void serve(struct engine *engine, struct channel *channel, frame_function *handle, bool parent, bool fresh) {
     struct frame frame;
     enum err err = fresh ? channel_fill(channel) : OK;
@@ -84,7 +85,7 @@ static void on_store(struct engine *engine) {
 
 /* --- the loop --- */
 
-#define ROUND_MS 60000 /* at most, without anything to do */
+#define ROUND_MS 60000 /* the longest wait when idle */
 
 enum { POLL_PARENT, POLL_NET, POLL_KEY, POLL_STORE, POLL_LISTENER, POLL_CLIENTS };
 
@@ -93,7 +94,7 @@ static void poll_channel(struct pollfd *out, const struct channel *channel) {
     if (channel_backlog(channel) > 0) out->events |= POLLOUT;
 }
 
-#define STORE_PENDING_MAX 8 /* commits under way; beyond, nothing more is taken from the network */
+#define STORE_PENDING_MAX 8 /* pending commits; above this, the network is not read */
 
 static void poll_fill(struct engine *engine, struct pollfd *fds) {
     poll_channel(&fds[POLL_PARENT], &engine->child.parent);
@@ -105,7 +106,7 @@ static void poll_fill(struct engine *engine, struct pollfd *fds) {
     for (size_t i = 0; i < CONTROL_CLIENTS_MAX; i++) {
         const struct client *client = &engine->clients[i];
         fds[POLL_CLIENTS + i] = (struct pollfd){.fd = -1};
-        if (!client->used || client->naming) continue; /* read later, so that a client that leaves at once is heard all the same */
+        if (!client->used || client->naming) continue; /* read later, so a client that exits at once is still served */
         poll_channel(&fds[POLL_CLIENTS + i], &client->channel);
         if (ledger_access_holds(engine, client)) fds[POLL_CLIENTS + i].events &= ~POLLOUT;
         if (publishing_of(client)->stalled || channel_backlog(&client->channel) > 1024 * 1024)
@@ -117,8 +118,8 @@ static void flush(struct channel *channel) {
     if (channel->fd >= 0 && channel_backlog(channel) > 0 && channel_flush(channel) != OK) channel_close(channel);
 }
 
-/* True when a client took all at once of so much that whoever answers it may have stopped for that: nothing would tell us to go on,
-   as a channel with nothing to send is not asked whether it can. */
+/* Returns true if a client's full backlog was sent in one go. Its handler may have paused for that backlog, and nothing would wake
+   it, because a channel with nothing to send is not polled for writing. */
 static bool flush_all(struct engine *engine) {
     bool emptied = false;
     flush(&engine->child.parent);
@@ -167,7 +168,7 @@ bool engine_round(struct engine *engine, int wait_ms) {
     struct pollfd fds[POLL_CLIENTS + CONTROL_CLIENTS_MAX];
     poll_fill(engine, fds);
     uint64_t now_ms = engine_monotonic_ms(engine), due_ms = engine_due_ms(engine);
-    (void)valueids_busy(valueids_of(engine)); /* asked for once */
+    (void)valueids_busy(valueids_of(engine)); /* clears the flag, so it forces only one round */
     if (due_ms <= now_ms)
         wait_ms = 0;
     else if (due_ms - now_ms < (uint64_t)wait_ms)
@@ -221,7 +222,7 @@ int engine_open(struct engine *engine, char why[static 256]) {
     engine->started_monotonic_ms = engine_monotonic_ms(engine);
     enum err err = upkeep_open(engine, why);
     if (err != OK) return err == ERR_BUSY || err == ERR_KEY ? 3 : 5;
-    publisher_key_restarted(engine); /* tells the key process how far the own log reaches */
+    publisher_key_restarted(engine); /* sends the end of this node's log to the key process */
     if (proc_child_ready(&engine->child) != OK) engine->stopping = true;
     serve(engine, &engine->child.parent, engine_on_parent, true, false);
     serve(engine, &engine->child.peers[ROLE_KEY], engine_on_key, false, false);

@@ -14,7 +14,7 @@
 #include <stdio.h>
 #include <string.h>
 
-/* Carrying out what the core asked for, in order. */
+/* Carries out the core's actions, in order. */
 
 static void later(struct engine *engine, const struct action *action) {
     struct follow_up follow_up = {.kind = action->kind};
@@ -44,7 +44,7 @@ static void own_payload_store(struct engine *engine, const struct action *action
     owed_block(engine, draft->batch, draft, first ? first : 1, store_cursor_next(engine->store));
 }
 
-/* What follows from an own entry is stored with it. */
+/* Stores an own entry and its effects in one batch. */
 static void own_entry_store(struct engine *engine, const struct action *action) {
     struct store_batch *batch;
     struct entry entry;
@@ -56,7 +56,8 @@ static void own_entry_store(struct engine *engine, const struct action *action) 
     recall_entry(engine, batch, &entry, draft->ticket);
 }
 
-/* Partners hold entries under this node's key that it does not know: the only sign of a copy that both can see before the log forks. */
+/* Partners hold entries under this node's key that this node does not know. This is the only sign of a cloned node that both copies
+   can see before the log forks. */
 static void own_from_others(struct engine *engine, const struct entry *last) {
     if (memcmp(last->node_id, engine->node_id, NODE_ID_BYTES) != 0) return;
     engine_notice(
@@ -90,7 +91,7 @@ static void entries_store(struct engine *engine, const struct action *action) {
     store_commit(engine->store, batch, action->store_entries.ticket);
 }
 
-/* A chain that grew, or one that contradicts it. */
+/* Stores a chain that grew, or a rival chain that contradicts it. */
 static void chain(struct engine *engine, const struct action *action) {
     char name[6 + 2 * CHAIN_NAME_BYTES + 1];
     snprintf(name, sizeof name, "%s", action->kind == ACTION_SPLIT ? "rival/" : "chain/");
@@ -101,14 +102,15 @@ static void chain(struct engine *engine, const struct action *action) {
     store_commit(engine->store, batch, 0);
     if (action->kind != ACTION_CHAIN) return;
     if (memcmp(action->chain.agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0)
-        engine->own_records = 0; /* the card tells another one */
-    /* It may name nodes whose logs are here already, since it was pinned with a longer chain before: before anything more is taken. */
+        engine->own_records = 0; /* the card has another chain */
+    /* The chain may name nodes whose logs are already stored, if the agency was pinned with a longer chain before. Load those logs
+       before accepting more entries. */
     struct follow_up follow_up = {.kind = ACTION_CHAIN};
     memcpy(follow_up.agency_id, action->chain.agency_id, AGENCY_ID_BYTES);
     engine_follow_up(engine, &follow_up);
 }
 
-/* A proof is kept for ever: it comes back with the log at every start. */
+/* A fork proof is kept permanently, and is loaded with the log at every start. */
 static void fork_keep(struct engine *engine, const struct action *action) {
     char name[5 + 2 * NODE_ID_BYTES + 1] = "fork/";
     if (action->fork.own) publisher_stop(engine);
@@ -131,7 +133,7 @@ static void fork_notice(struct engine *engine, const char *who, const uint8_t *n
     else
         engine_event(
             engine, LOG_LOG_FORKED, fields,
-            "%s's node signed two different entries number %llu, a fork: proven and passed on; its log is frozen in front of them "
+            "%s's node signed two different entries number %llu, a fork: proven and passed on; its log is frozen before them "
             "until its operators revoke that node",
             who, number);
 }
@@ -156,7 +158,7 @@ static void link_opened(struct engine *engine, const struct action *action) {
     if (node) attempts_open(&engine->attempts, action->notice.link, node->curve_public);
 }
 
-/* Which field of the message is wrong; where each can be read, why the whole was refused. */
+/* Reports which field of the message is wrong or, if all fields can be read, why the whole message was refused. */
 static void malformed(struct engine *engine, const struct log_field *fields, const char *who, enum err why) {
     struct buf lines = {0};
     struct explain explain = {.out = &lines};
@@ -201,7 +203,7 @@ static void notice(struct engine *engine, const struct action *action) {
         break;
     case NOTICE_LACKING:
         engine_notice(engine,
-                      "%s does not take or cannot read payloads of this agency (%llu so far): `comity verify --with` it says why",
+                      "%s does not take or cannot read payloads of this agency (%llu so far): `comity verify --with` shows why",
                       agency, (unsigned long long)action->notice.seq);
         break;
     case NOTICE_SPLIT:

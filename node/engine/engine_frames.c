@@ -14,11 +14,11 @@
 #include "node/engine/server.h"
 #include "node/engine/ownlog/epochs.h"
 
-/* What the other processes say: the parent, the network process, the key process. */
+/* Handles frames from the other processes: the parent, the network process and the key process. */
 
 _Static_assert(TOKEND_NEWS_TAG == (uint64_t)KEY_TAG_TOKEN << 56, "the key process hands it on");
 
-/* Below messages nobody but the network process sees what a peer does; who it was only the core knows. */
+/* Only the network process sees a peer's behaviour below the message layer, and only the core knows which peer it was. */
 static void link_cut(struct engine *engine, uint32_t number, struct bytes reason) {
     struct gossip_link_view view;
     char name[NODE_NAME_BYTES];
@@ -31,7 +31,7 @@ static void link_cut(struct engine *engine, uint32_t number, struct bytes reason
     }
 }
 
-/* Of a link that was open; one that never got so far is no news. */
+/* Logs the end of a link only if the link was open. */
 static void link_down(struct engine *engine, uint32_t number, struct bytes reason) {
     struct gossip_link_view view;
     char name[NODE_NAME_BYTES], hex[2 * NODE_ID_BYTES + 1];
@@ -125,7 +125,7 @@ void engine_on_key(struct engine *engine, const struct frame *frame) {
     if (frame->type == FRAME_KEY_OPENED) channel_wipe(&engine->child.peers[ROLE_KEY]);
 }
 
-/* The network process is new: all links are gone, and it must learn who may connect. */
+/* The network process restarted: all links are gone, and it needs the list of keys that may connect. */
 static void net_restarted(struct engine *engine) {
     struct event event = {.kind = EVENT_LINK_DOWN};
     struct gossip_link_view view;
@@ -153,7 +153,7 @@ static void on_resolved(struct engine *engine, const struct frame *frame) {
         return;
     }
     const uint8_t *key = gossip_dial_key(engine->gossip, (uint32_t)frame->tag);
-    if (!key) return; /* given up meanwhile */
+    if (!key) return; /* the dial was abandoned meanwhile */
     buf_put_raw(&body, key, CURVE_KEY_BYTES);
     buf_put_u8(&body, (uint8_t)trust_address_kinds(engine, key));
     buf_put(&body, endpoint);
@@ -190,7 +190,7 @@ void engine_on_parent(struct engine *engine, const struct frame *frame) {
             engine->prekey_asked = engine->renew_asked = false;
             engine_must_step(engine, &(struct event){.kind = EVENT_SIGNER_LOST});
             publisher_key_restarted(engine);
-            pairs_key_restarted(engine); /* before the epochs that need what it finds */
+            pairs_key_restarted(engine); /* first, because the epochs need its results */
             epochs_key_restarted(engine);
             say_key_restarted(engine);
             ledger_key_restarted(engine);

@@ -1,4 +1,4 @@
-/* modules: the list of the engine's modules and of the messages between nodes that they take. */
+/* modules: the list of the engine's modules and of the messages between nodes that they handle. */
 #ifndef NODE_MODULES_H
 #define NODE_MODULES_H
 

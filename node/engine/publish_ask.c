@@ -1,4 +1,4 @@
-/* Publications as clients ask for them: to whom, items, and that all is durable. */
+/* Clients' requests to publish: choose the recipients, send the items, and wait until all are durable. */
 #include "node/control/items_body.h"
 #include "node/engine/publish/marking_answers.h"
 #include "node/engine/policy/principals.h"
@@ -25,7 +25,7 @@ static enum err audience_agency(struct engine *engine, struct client *client, si
                          err_text(err));
 }
 
-/* For whom the client publishes, and what that user may learn of what is held here. */
+/* Determines the user for whom the client publishes, and which stored data that user may learn about. */
 static bool sender_of(struct sender *sender, const struct ask_publish *asked, const struct principal *principal) {
     if (!sender_take(sender, asked)) return false;
     principal_text(sender->by, principal);
@@ -49,7 +49,7 @@ static enum err audience_named(struct engine *engine, struct client *client, con
     return err == OK ? OK : server_refuse(client, err, "%s", problem);
 }
 
-/* For whom and to whom the client publishes, if anybody may now. */
+/* Sets the publication's sender and recipients, if publishing is possible now. */
 static enum err audience_take(struct engine *engine, struct client *client, const struct frame *frame, struct buf *rows) {
     const struct ask_publish *ask = frame->record;
     struct publication *publication = &publishing_of(client)->publication;
@@ -79,11 +79,11 @@ enum err publish_ask(struct engine *engine, struct client *client, const struct 
     publishing_of(client)->over = NULL;
     enum err err = audience_take(engine, client, frame, &rows);
     if (err == OK) {
-        versions_begin(engine); /* what is held, and what is new, is known sooner */
+        versions_begin(engine); /* speeds up the check for items that are already stored */
         audience_seal(&publication->audience);
         publication->open = publication->parts = true;
         publication->recipients_changes = engine->recipients_changes;
-        /* When all are away and the own prekey is due, a block has no reader at all: it waits until that one is renewed. */
+        /* If all recipients are away and this node's prekey is due, a block has no reader. It waits until the prekey is renewed. */
         publication->boxed = !publication->lint && (outbox_takes(engine) || publication->audience.count == 0);
         pack_write_array(&body, (uint32_t)publication->rows);
         buf_put(&body, bytes_of_buf(&rows));
@@ -110,7 +110,7 @@ static void item_counted(struct engine *engine, struct client *client, const str
         snprintf(publication->refused_rule, sizeof publication->refused_rule, "%s", verdict->rule ? verdict->rule : "");
 }
 
-/* What the owner of a token may not publish, whatever the web process let through. */
+/* Refuses an item that the token's owner may not publish, even if the web process let it through. */
 static bool item_barred(const struct engine *engine, const struct client *client, struct bytes encoded,
                         struct item_verdict *verdict) {
     static struct item item;
@@ -131,16 +131,17 @@ static void item_told(struct client *client, const struct item_verdict *verdict)
         publishing->frame_refused++;
 }
 
-/* --- a publication that ends before its client says so --- */
+/* --- a publication that ends before its client ends it --- */
 
-/* The connection stays: an outer process asks for others over it, too. What comes of the publication is refused. */
+/* Keeps the connection, because an outer process also uses it for other users. Further requests for this publication are
+   refused. */
 static void stop(struct engine *engine, struct client *client, const char *why) {
     publisher_drop(engine, &publishing_of(client)->publication);
     publishing_of(client)->stalled = false;
     publishing_of(client)->over = why;
 }
 
-/* Null: the recipients are still those that were chosen. */
+/* Returns why the chosen recipients are out of date, or null if they are still valid. */
 static const char *outdated(const struct engine *engine, const struct publication *publication) {
     if (!publication->open) return NULL;
     const struct group_known *group = publication->group_set ? groups_find(engine, publication->group_id) : NULL;
@@ -150,7 +151,7 @@ static const char *outdated(const struct engine *engine, const struct publicatio
                : NULL;
 }
 
-/* Is there one for this question? */
+/* Refuses the request unless a publication is open. */
 static enum err publication_open(struct engine *engine, struct client *client) {
     const struct publishing *publishing = publishing_of(client);
     const char *why = outdated(engine, &publishing->publication);
@@ -167,8 +168,9 @@ static enum err items_done(struct engine *engine, struct client *client) {
     struct publication *publication = &publishing->publication;
     enum err err = publication->boxed ? outbox_put(engine, publication) : owed_keep(engine, publication);
     if (err != OK) {
-        const char *full = "256 MB of publications wait until a partner can be reached, and no more can: publish the rest when "
-                           "`comity peers` shows a link";
+        const char *full =
+            "256 MB of publications wait until a partner can be reached, and the queue is full: publish the rest when "
+            "`comity peers` shows a link";
         stop(engine, client, STOPPED);
         return server_refuse(client, err, "%s", err == ERR_FULL ? full : err_text(err));
     }
@@ -297,7 +299,7 @@ void publish_look(struct engine *engine, struct client *client) {
     const char *why = outdated(engine, &publishing_of(client)->publication);
     const bool asked = client->go_on == items_go_on || client->go_on == commit_go_on;
     if (!why) return;
-    /* A user hears it at once, who may have nothing to send for long. */
+    /* Notifies a command-line user at once, because the user may have nothing to send for a long time. */
     if (asked || client->process == 0) server_error(client, asked ? client->tag : 0, ERR_CLOSED, "%s", why);
     stop(engine, client, why);
 }

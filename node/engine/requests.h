@@ -1,4 +1,4 @@
-/* requests: all that the control socket may be asked. */
+/* requests: the table of all requests of the control socket. */
 #ifndef NODE_REQUESTS_H
 #define NODE_REQUESTS_H
 

@@ -24,13 +24,13 @@
 #include <sys/un.h>
 #include <unistd.h>
 
-/* The control socket's server: who asks, and what may be asked (requests.c). */
+/* The control socket's server: identifies clients and checks their requests (requests.c). */
 
 enum err server_init(struct engine *engine) {
     struct sockaddr_un address = {.sun_family = AF_UNIX};
     int length = snprintf(address.sun_path, sizeof address.sun_path, "%s/%s", engine->settings.dir, CONTROL_SOCKET_NAME);
     if (length < 0 || (size_t)length >= sizeof address.sun_path) return ERR_TOO_BIG;
-    unlink(address.sun_path); /* a dead engine's: the directory's lock is held by our parent */
+    unlink(address.sun_path); /* left by a dead engine: our parent holds the directory's lock */
     engine->listener = socket(AF_UNIX, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
     if (engine->listener < 0) return ERR_IO;
     mode_t before = umask(0177);
@@ -80,7 +80,7 @@ void server_accept(struct engine *engine) {
     socklen_t size = sizeof peer;
     int fd = accept4(engine->listener, NULL, NULL, SOCK_NONBLOCK | SOCK_CLOEXEC);
     if (fd < 0) return;
-    /* A hook's program gets what its hook allows, and nothing else that is held here. */
+    /* A hook's program gets only the data that its hook allows, so it may not use this socket. */
     const bool own = getsockopt(fd, SOL_SOCKET, SO_PEERCRED, &peer, &size) == 0 && (peer.uid == geteuid() || peer.uid == 0);
     if (!own || program_marked(peer.pid)) {
         log_event(LOG_CONTROL_REFUSED, LOG_FIELDS(LOG_NUMBER("uid", peer.uid), LOG_NUMBER("pid", (uint64_t)peer.pid)),
@@ -94,7 +94,7 @@ void server_accept(struct engine *engine) {
     if (!client) return;
     put_be32(body, (uint32_t)peer.pid);
     put_be32(body + 4, peer.uid);
-    client->naming = true; /* nothing is answered before it is known who asks */
+    client->naming = true; /* no request is answered until the login user is known */
     if (channel_send(&engine->child.parent, FRAME_WHO, client->number, bytes_of(body, sizeof body)) != OK) client->closing = true;
 }
 
@@ -120,7 +120,7 @@ void server_link(struct engine *engine, const struct frame *frame) {
 
 /* --- frames --- */
 
-/* May it be asked by this principal, now, and is it well formed? */
+/* Checks that this principal may make the request now, and that the request is well formed. */
 static enum err request_good(struct engine *engine, struct client *client, struct frame *frame, const struct request *request) {
     char who[PRINCIPAL_TEXT_BYTES];
     principal_text(who, &client->principal);
@@ -198,7 +198,7 @@ static void frames_go_on(struct engine *engine, struct client *client) {
     if (err != OK && err != ERR_NOT_FOUND) client->closing = true;
 }
 
-/* What no row tells of yet is not said any more. */
+/* Sends the queued replies and closes. Replies whose ledger row is not yet on disk are dropped. */
 static void last_words(struct engine *engine, struct client *client) {
     bool said = client->channel.fd >= 0 && !ledger_access_holds(engine, client);
     if (said && channel_flush(&client->channel) != OK) log_debug("a client left before its answer");
@@ -207,7 +207,7 @@ static void last_words(struct engine *engine, struct client *client) {
 
 void server_client(struct engine *engine, struct client *client) {
     if (!publishing_of(client)->stalled && channel_fill(&client->channel) != OK) {
-        client_end(engine, client); /* what was not committed was not acknowledged */
+        client_end(engine, client); /* uncommitted items were never acknowledged */
         return;
     }
     frames_go_on(engine, client);
@@ -218,7 +218,7 @@ void server_progress(struct engine *engine) {
     outbox_drain(engine);
     statement_drain(engine);
     versions_go_on(engine);
-    turns_take(engine); /* before the frames that wait for its end */
+    turns_take(engine); /* before the frames that wait for a turn to end */
     for (size_t i = 0; i < CONTROL_CLIENTS_MAX && !engine->stopping; i++) {
         struct client *client = &engine->clients[i];
         if (!client->used) continue;

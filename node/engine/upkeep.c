@@ -25,12 +25,12 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* What is done at the start, and from time to time: logs, prekeys, the card. */
+/* Start-up and periodic tasks: logs, prekeys, the card. */
 
 #define UPKEEP_MS      60000
 #define UPKEEP_SOON_MS 1000
-/* The key process opens the key file first, and the passphrase's work takes minutes on a slow or crowded machine. One that dies is
-   noticed at once; the service manager gives a start five minutes. */
+/* The key process opens the key file first, and deriving the key from the passphrase takes minutes on a slow or busy machine. If
+   the key process dies, that is noticed at once. The service manager allows five minutes for a start. */
 #define STORE_KEY_MS 240000
 
 /* --- the start --- */
@@ -40,15 +40,15 @@ static bool chain_take(void *context, const char *key, struct bytes value) {
     struct event event = {.kind = EVENT_TRUST};
     uint8_t id[CHAIN_NAME_BYTES];
     if (!hex_decode(id, sizeof id, bytes_of_text(key + strlen("chain/")))) return true;
-    /* Only of agencies that are still pinned. */
+    /* Load only the chains of agencies that are still pinned. */
     for (size_t i = 0; i < gossip_agency_count(engine->gossip); i++) {
         if (memcmp(gossip_agency(engine->gossip, i)->id, id, sizeof id) != 0) continue;
         event.trust.chain = value;
         event.trust.stored = true;
         enum err err = engine_step(engine, &event);
-        /* One that a later card has ruled out or overruled is no news. */
+        /* A chain that a later card has ruled out or overruled needs no notice. */
         if (err != OK && err != ERR_SPLIT && err != ERR_CHAIN)
-            engine_notice(engine, "a stored agency chain was not taken: %s", err_text(err));
+            engine_notice(engine, "a stored agency chain was refused: %s", err_text(err));
         break;
     }
     return true;
@@ -63,7 +63,7 @@ static bool audience_take(void *context, const char *key, struct bytes value) {
     return true;
 }
 
-/* The first entry of a new log was made by `comity init` and stands in the own card. */
+/* The first entry of a new log was made by `comity init` and is in this agency's card. */
 static enum err genesis_take(struct engine *engine, const struct card *own) {
     for (size_t i = 0; i < own->prekey_count; i++) {
         const struct entry *entry = &own->prekey_entries[i];
@@ -91,13 +91,13 @@ static bool audience_drop(void *context, const char *key, struct bytes value) {
     return true;
 }
 
-/* Consumers go from one node of the agency to another: positions of all but the first one are marked. */
+/* Consumers can move between the agency's nodes, so every node but the first marks its positions. */
 static bool position_unmarked(const struct engine *engine) {
     const struct agency *own = gossip_agency(engine->gossip, 0);
     return !tombstones_marked(tombstones_of(engine)) && memcmp(own->nodes[0].id, engine->node_id, NODE_ID_BYTES) != 0;
 }
 
-/* A directory that got a new key has a new log: who read the epochs of the old one reads none of the new one's. */
+/* A directory with a new key has a new log. The readers stored for the old log's epochs do not apply to the new log. */
 static enum err own_node_check(struct engine *engine) {
     struct buf before = {0};
     enum err err = store_meta(engine->store, "own-node", &before);
@@ -144,7 +144,7 @@ static enum err core_open(struct engine *engine, const struct card *own) {
     return err;
 }
 
-/* The key process knows the keys of this directory: the store's, and whose node it is. */
+/* Asks the key process for this directory's store key and node identity. */
 static enum err store_key_get(struct engine *engine, uint8_t out[static 32]) {
     struct channel *key = &engine->child.peers[ROLE_KEY];
     struct frame frame;
@@ -164,7 +164,7 @@ enum err upkeep_open(struct engine *engine, char why[static 256]) {
         .cache_bytes = engine->settings.cache_bytes, .sync = engine->settings.sync, .now_ms = engine_wall_ms(engine)};
     char path[DIR_PATH_MAX];
     enum err err = dir_path(path, engine->settings.dir, DIR_CARD);
-    snprintf(why, 256, "the own card cannot be read");
+    snprintf(why, 256, "this agency's card cannot be read");
     if (err == OK) err = card_file_read(&own, path);
     if (err != OK) goto out;
     memcpy(engine->agency_id, own.card.agency.id, AGENCY_ID_BYTES);
@@ -178,7 +178,7 @@ enum err upkeep_open(struct engine *engine, char why[static 256]) {
     if (err == OK) err = store_open(&engine->store, &options, why, 256);
     explicit_bzero(options.store_key, sizeof options.store_key);
     if (err != OK) goto out;
-    snprintf(why, 256, "the own card names no node with the key of this directory");
+    snprintf(why, 256, "this agency's card names no node with the key of this directory");
     if (!agency_node_find(&own.card.agency, engine->node_id)) err = ERR_NOT_FOUND;
     if (err != OK) goto out;
     reader_count_load(engine);
@@ -202,7 +202,7 @@ void upkeep_key_file(struct engine *engine, struct bytes file) {
     if (err != OK) engine_fail(engine, 5, "the key file could not be rewritten: %s", err_text(err));
 }
 
-/* The private half is on disk before anybody hears of the public one. */
+/* The private key is on disk before the public key is published. */
 void upkeep_new_prekey(struct engine *engine, struct bytes body) {
     engine->prekey_asked = false;
     if (body.size <= PREKEY_BODY_BYTES) return;
@@ -219,7 +219,8 @@ void upkeep_prekey_stored(struct engine *engine) {
     log_event(LOG_PREKEY_NEW, NULL, "a new prekey was published, the card was rewritten");
 }
 
-/* A new prekey when the newest one is old; false when it is due and the own log cannot be written yet, or nobody knows the time. */
+/* Requests a new prekey when the newest one is old. Returns false if one is due but this node's log cannot be written yet, or if
+   the time is unknown. */
 static bool prekey_look(struct engine *engine, uint64_t now_ms) {
     const struct prekey *newest = gossip_prekey(engine->gossip, engine->node_id);
     const char *why;
@@ -234,15 +235,15 @@ static bool prekey_look(struct engine *engine, uint64_t now_ms) {
     return true;
 }
 
-/* What is done once a minute. */
+/* Tasks that run once a minute. */
 static void minute(struct engine *engine, uint64_t now_ms, uint64_t monotonic_ms) {
     uint8_t body[13];
     author_expire(publisher_of(engine)->author, now_ms);
-    if (!clock_check(engine)->clocks.confirmed) return; /* what follows throws away what is old */
+    if (!clock_check(engine)->clocks.confirmed) return; /* the code below deletes old data */
     post_store_forget(engine, now_ms);
     tombstones_tick(engine, now_ms, subscriptions_heard(engine));
     put_be64(body, now_ms);
-    /* "Caught up" is believed only of a node that has had somebody to hear it from for a while. */
+    /* "Caught up" is trusted only if the node has a link and has been running for a while. */
     body[8] = gossip_link_count(engine->gossip) > 0 && monotonic_ms - engine->started_monotonic_ms > 10 * UPKEEP_MS &&
               gossip_caught_up(engine->gossip);
     put_be32(body + 9, prekeys_minute(engine, monotonic_ms, body[8]));
@@ -255,13 +256,13 @@ void upkeep_tick(struct engine *engine) {
     own_chain_look(engine);
     ledger_tick(engine, monotonic_ms);
     room_look(engine);
-    if (common_records_due(engine)) engine->upkeep_due_ms = 0; /* other nodes of this agency hear of it at once */
+    if (common_records_due(engine)) engine->upkeep_due_ms = 0; /* send changes to this agency's other nodes at once */
     if (monotonic_ms < engine->upkeep_due_ms) return;
     if (monotonic_ms >= engine->upkeep_minute_ms) {
         engine->upkeep_minute_ms = monotonic_ms + UPKEEP_MS;
         minute(engine, now_ms, monotonic_ms);
     }
-    /* At a start the own log opens a little later than the node: a prekey that is due does not wait for the next minute. */
+    /* At start-up this node's log opens a little after the node. A prekey that is due must not wait for the next minute. */
     bool done = prekey_look(engine, now_ms) && pairs_look(engine, now_ms), certified = own_renew_tick(engine, now_ms);
     recovery_tick(engine, monotonic_ms);
     common_records_begin(engine);

@@ -1,4 +1,4 @@
-/* upkeep: what is done at the start and from time to time */
+/* upkeep: start-up and periodic tasks. */
 #ifndef NODE_UPKEEP_H
 #define NODE_UPKEEP_H
 
@@ -6,7 +6,8 @@
 
 struct engine;
 
-enum err upkeep_open(struct engine *engine, char why[static 256]) MUST_USE; /* store, chains, logs, epochs into the core */
+/* Opens the store; loads chains, logs and epochs into the core. */
+enum err upkeep_open(struct engine *engine, char why[static 256]) MUST_USE;
 void upkeep_tick(struct engine *engine);
 void upkeep_new_prekey(struct engine *engine, struct bytes body);
 void upkeep_key_file(struct engine *engine, struct bytes file);
