@@ -18,7 +18,7 @@
 #define SHOWN_BYTES      400
 #define CONDITIONS_BYTES 4096
 
-/* --- does the text say what the index says, and what does it ask to block? --- */
+/* --- comparing the text with the index, and finding the values to block --- */
 
 enum { EXPECT_NONE, EXPECT_ID, EXPECT_TYPE };
 
@@ -331,7 +331,7 @@ void answer_block(struct buf *out, const struct answer *answer) {
     put_safe(out, "arrived", bytes_of_text(moment));
     if (item->revoked) put_safe(out, "revoked", bytes_of_text("yes: its author withdrew it"));
     if (answer->counted && answer->sightings_to == SIGHTINGS_TO_AUDIENCE)
-        put_safe(out, "told to", bytes_of_text("its audience: what is seen and thought of it, and by which agency"));
+        put_safe(out, "told to", bytes_of_text("its audience: sightings and opinions, with the agency's name"));
     if (answer->sightings.agencies > 0) put_sightings(out, answer);
     if (answer->problem) put_safe(out, "BEWARE", bytes_of_text(answer->problem));
     buf_put_format(out, "%-10s%" PRIu64 "\n\n", "cursor", answer->cursor);

@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* --- the confidence that an object's text says --- */
+/* --- the confidence given in an object's text --- */
 
 struct saying {
     size_t depth;
@@ -69,7 +69,7 @@ static void text_copy(char *out, size_t size, struct bytes text) {
     snprintf(out, size, "%.*s", (int)text.size, text.size > 0 ? (const char *)text.data : "");
 }
 
-/* Agencies are named where the author lets all readers know; else one stands for all. */
+/* Sighting agencies are named only if the author allows all readers to know them. Otherwise they count as one. */
 static void sightings_add(struct answer_score *sum, const struct answer *answer) {
     uint64_t seen = 0, harmless = 0;
     struct pack_reader rows = pack_reader_of(answer->sightings.by.values);
@@ -94,7 +94,7 @@ bool answer_score_add(struct answer_score *sum, const struct answer *answer, boo
     struct score_report report = {
         .confidence = saying.confidence, .said = saying.said, .age_ms = sum->now_ms > said_ms ? sum->now_ms - said_ms : 0};
     text_copy(report.author, sizeof report.author, answer->author);
-    /* What others found of its author weighs as if the author were less sure (deploy/SOURCES.md). */
+    /* Low trust in the author, from others' reports, lowers the confidence (deploy/SOURCES.md). */
     if (answer->trust < 100) {
         unsigned confidence = report.said ? report.confidence : score_terms(&sum->score)->unsaid;
         report.confidence = (confidence * answer->trust + 50) / 100, report.said = true;

@@ -1,5 +1,5 @@
-/* answer_score: what an answered object adds to the score of a value. Commands and the engine both count with it, so that `comity search --explain`
-   and a filter's `score >= 60` mean the same number. */
+/* answer_score: an object's contribution to the score of a value. Commands and the engine both use this code, so that `comity
+   search --explain` and a filter's `score >= 60` mean the same number. */
 #ifndef NODE_ANSWER_SCORE_H
 #define NODE_ANSWER_SCORE_H
 
@@ -14,9 +14,9 @@ struct answer_score {
 
 enum err answer_score_init(struct answer_score *sum) MUST_USE; /* ERR_MEMORY */
 void answer_score_free(struct answer_score *sum);
-/* For the next value. `terms` of the policy, borrowed; null: the defaults. */
+/* Starts the score of the next value. `terms` is borrowed from the policy; null: the defaults. */
 void answer_score_begin(struct answer_score *sum, enum observable_kind kind, const struct policy_score *terms, uint64_t now_ms);
-/* *over: it has expired, or was revoked. False: its text is no JSON, and says nothing. */
+/* Adds an object. *over: the object has expired or was revoked. False: its text is not JSON, and it is not counted. */
 bool answer_score_add(struct answer_score *sum, const struct answer *answer, bool *over);
 
 #endif

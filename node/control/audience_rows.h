@@ -1,4 +1,5 @@
-/* audience_rows: whom a publication goes to, as the engine tells of it (ANSWER_AUDIENCE of node/control/requests.h). Views point into the answer. Pure. */
+/* audience_rows: the recipients of a publication, as the engine reports them (ANSWER_AUDIENCE of node/control/requests.h). Views
+   point into the answer. Pure. */
 #ifndef NODE_AUDIENCE_ROWS_H
 #define NODE_AUDIENCE_ROWS_H
 
@@ -9,13 +10,13 @@ struct audience_rows {
     uint32_t left; /* rows, the next one included */
 };
 struct audience_row {
-    struct bytes name, away; /* away: why nothing can be sealed to it now; no data: it can */
+    struct bytes name, away; /* away: why nothing can be sealed to the agency now; no data: sealing is possible */
     uint64_t nodes;
 };
 SCHEMA_FOR(audience_row);
 
 struct audience_rows audience_rows_of(struct bytes answer);
-/* False at the end, or when it is damaged from here on. */
+/* Returns false at the end, or if the rest is damaged. */
 bool audience_rows_next(struct audience_rows *rows, struct audience_row *out);
 
 #endif

@@ -6,7 +6,7 @@
 
 #include <string.h>
 
-/* --- the question --- */
+/* --- the request --- */
 
 static bool sound(const void *record) {
     const struct fetch_question *question = record;
@@ -26,7 +26,7 @@ bool fetch_question_read(struct fetch_question *out, struct bytes body) {
     return good;
 }
 
-/* --- its end --- */
+/* --- the last reply --- */
 
 SCHEMA_EITHER(fetch_end, 5, NULL, UINT(count), UINT(at.cursor), UINT(at.gone), BOOL(more), BOOL(reset), UINT(terms),
               UINT(until_ms));

@@ -1,5 +1,5 @@
-/* fetch_wire: the bodies of FRAME_ASK_TAKE and FRAME_ASK_TAKEN, and of what ends an answer to the first (node/control/protocol.h): the command
-   line, the web, live and hook processes write and read them on one side, the engine on the other. Pure. */
+/* fetch_wire: the bodies of FRAME_ASK_TAKE and FRAME_ASK_TAKEN, and of the last reply to FRAME_ASK_TAKE (node/control/protocol.h).
+   The command line and the web, live and hook processes use them on one side, the engine on the other. Pure. */
 #ifndef NODE_FETCH_WIRE_H
 #define NODE_FETCH_WIRE_H
 
@@ -7,66 +7,65 @@
 #include "node/control/scope.h"
 #include "node/neverblock/stops.h"
 
-/* How far a consumer came: all objects up to `cursor`, all rows of the withdrawal list up to `gone`. */
+/* A consumer's position: it has all objects up to `cursor`, and all rows of the withdrawal list up to `gone`. */
 struct fetch_position {
     uint64_t cursor, gone;
 };
 
-/* Whose terms hold, by the name in `who` (consumers.h). Numbers are stored, hashed. */
+/* The kind of consumer that `who` names, which selects its terms (consumers.h). These numbers go into stored hashes. */
 enum fetch_kind {
-    FETCH_KIND_NONE = 0,   /* the node's own user, who has none */
+    FETCH_KIND_NONE = 0,   /* the node's own user, who has no terms */
     FETCH_KIND_TOKEN = 1,  /* of the web process */
     FETCH_KIND_CLIENT = 2, /* of the live feed */
     FETCH_KIND_HOOK = 3,
-    FETCH_KIND_SUBSCRIPTION = 4, /* in no question: its name is another one's */
+    FETCH_KIND_SUBSCRIPTION = 4, /* never in a request: selects a subscription's own terms */
 };
 #define FETCH_TERMS_BYTES 32 /* a hash */
 
-/* What is new behind a position? */
+/* A request for the changes after a position. */
 struct fetch_question {
     struct bytes subscription; /* empty: none */
     enum policy_exit exit;     /* 0: the subscription's */
     struct bytes who;          /* for the ledger */
     unsigned labels;           /* bit n: enum tlp n */
     uint64_t limit;            /* of objects and withdrawals; 0: the engine's */
-    bool stored;               /* begin at the subscription's own position; otherwise at: */
+    bool stored;               /* begin at the subscription's stored position; otherwise at `at` */
     struct fetch_position at;
     struct bytes filter; /* empty: none */
     bool as_objects;     /* objects come as ANSWER_OBJECT */
-    struct scope scope;  /* of which groups; all zero: of none */
-    bool fresh;          /* `at` is where the consumer was let begin, not where it says that it stands: it was told of nothing */
+    struct scope scope;  /* the groups to show; all zero: none */
+    bool fresh;          /* `at` is an assigned start, not a position that the consumer reported: it has received nothing yet */
     enum fetch_kind kind;
-    struct bytes terms; /* what else the consumer's own permission says, hashed by who asks for it; empty: nothing */
-    bool keeps;         /* the consumer keeps what it was told, and has to hold at any time what it would be told from the start */
+    struct bytes terms; /* the consumer's further permissions, hashed by the requesting process; empty: none */
+    bool keeps;         /* the consumer keeps the objects, and its copy must always equal a fetch from the start */
 };
-#define FETCH_LABELS_ALL 0x3eu /* TLP:CLEAR to TLP:RED: the policy and the subscription say which */
+#define FETCH_LABELS_ALL 0x3eu /* TLP:CLEAR to TLP:RED: the policy and the subscription narrow this */
 
 const struct schema *fetch_question_schema(void);
-/* Views into the body. False: not well formed, or out of range. Who leaves out what stands behind `gone` asks for all groups. */
+/* Views point into the body. False: malformed or out of range. Omitting the fields after `gone` requests all groups. */
 bool fetch_question_read(struct fetch_question *out, struct bytes body) MUST_USE;
 
-/* Where the consumer stands after an answer. */
+/* The consumer's position after a reply. */
 struct fetch_end {
-    uint64_t count; /* objects and withdrawals told */
+    uint64_t count; /* objects and withdrawals sent */
     struct fetch_position at;
     bool more;
-    bool reset; /* nothing was told: the consumer drops what it has, and goes on at `at` */
-    /* Of a question that `keeps`, else zero: */
-    uint64_t terms; /* what decides which objects are told, whatever the objects are; another number: begin from the start */
-    uint64_t
-        until_ms; /* wall time from which on more or less may be told although nothing came or went; 1: at any time; 0: never */
+    bool reset; /* nothing was sent: the consumer drops its data and continues at `at` */
+    /* Set only for a request with `keeps`, else zero: */
+    uint64_t terms;    /* identifies the rules that select the objects; if it changes, fetch from the start */
+    uint64_t until_ms; /* wall time from which the result may change with no object added or withdrawn; 1: any time; 0: never */
 };
 SCHEMA_FOR(fetch_end);
 
 /* How a feed ended (ASK_FEED). */
 struct feed_end {
-    uint64_t count, after; /* objects told; the last cursor that was looked at */
+    uint64_t count, after; /* objects sent; the last cursor examined */
     uint64_t withheld;     /* by the policy */
-    struct stops stops;    /* on which lists the values stood that were left out */
+    struct stops stops;    /* the lists that contained the omitted values */
 };
 SCHEMA_FOR(feed_end);
 
-/* The consumer has all up to `at`, and `delivered` more were handed on; zeros in `at` move nothing. */
+/* The consumer has everything up to `at`, and `delivered` more were delivered. A zero in `at` leaves that position unchanged. */
 struct acknowledge_question {
     struct bytes subscription;
     struct fetch_position at;
@@ -76,6 +75,6 @@ SCHEMA_FOR(acknowledge_question);
 
 /* The text of a withdrawal's item: {"cause":"recall"}. */
 void fetch_cause_write(struct buf *out, const char *cause);
-struct bytes fetch_cause_read(struct bytes text); /* the word in it; empty: there is none */
+struct bytes fetch_cause_read(struct bytes text); /* returns the cause; empty: there is none */
 
 #endif

@@ -6,16 +6,16 @@
 
 #define ITEMS_PREFIX_BYTES 5 /* in front of each encoded item: flags 1, length 4 */
 
-/* Appends an item with its CONTROL_ITEM_ flags, what it refers to, and by which answers on its markings it may go; both empty: nothing. ERR_TOO_BIG: it
-   does not fit behind the others. After an error `out` is as it was. */
+/* Appends an item with its CONTROL_ITEM_ flags, its references, and the answers on its markings that allow it to be sent; both may
+   be empty. ERR_TOO_BIG: the item does not fit after the others. After an error `out` is unchanged. */
 enum err items_body_put(struct buf *out, unsigned flags, const struct item *item, struct bytes references,
                         struct bytes answers) MUST_USE;
 
 struct items_row {
-    unsigned flags; /* without those that tell of what follows */
+    unsigned flags; /* without the flags that announce references and answers */
     struct bytes encoded, references, answers;
 };
-/* The next item; views into the body. False: it is not well formed. */
+/* Reads the next item; views point into the body. False: the item is malformed. */
 bool items_body_next(struct items_row *out, struct cursor *in) MUST_USE;
 
 #endif

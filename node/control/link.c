@@ -16,7 +16,7 @@ enum err link_send(struct link *link, const struct link_question *question) {
     if (err == OK && body.size > FRAME_BODY_BYTES_MAX) err = ERR_TOO_BIG;
     if (err == OK && link->pool) err = channel_queue(&link->channel, FRAME_ASK_AS, 0, link->as);
     if (err == OK) err = channel_send(&link->channel, question->type, ++link->asked, body);
-    if (written.data) secret_wipe(written.data, written.size); /* keys, at times */
+    if (written.data) secret_wipe(written.data, written.size); /* the body may contain keys */
     buf_free(&written);
     return err;
 }
@@ -36,7 +36,7 @@ enum err link_answer(struct link *link, const struct link_question *question, st
     enum err err;
     while ((err = channel_wait(&link->channel, &frame, timeout_ms)) == OK) {
         if (frame.tag == 0 && frame.type == FRAME_ANSWER_ERROR) return refusal_read(end, frame.body); /* protocol.h */
-        if (frame.tag <= link->answered) continue; /* of a question that was given up */
+        if (frame.tag <= link->answered) continue; /* a reply to an abandoned request */
         if (frame.tag > link->asked || frame.tag != link->answered + 1) return ERR_FORMAT;
         if (frame.type == FRAME_ANSWER_DONE || frame.type == FRAME_ANSWER_ERROR) break;
         if (end->err == OK) end->err = question->part ? question->part(question->context, &frame) : ERR_FORMAT;
@@ -112,5 +112,5 @@ enum err link_once(const char *dir, const struct link_question *question, struct
     err = link_ask(&link, question, end);
     end->done = bytes_of(NULL, 0);
     channel_close(&link.channel);
-    return err == ERR_CLOSED ? ERR_IO : err; /* it does run */
+    return err == ERR_CLOSED ? ERR_IO : err; /* the node does run */
 }

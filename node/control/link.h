@@ -1,5 +1,5 @@
-/* link: a connection to the engine, and questions asked over it. The command line connects to DIR/control.sock; the web, live and hook processes have
-   connections that the parent made (link_pool.h). What may be asked stands in node/control/requests.h. */
+/* link: a connection to the engine, and requests over it. The command line connects to DIR/control.sock; the web, live and hook
+   processes have connections that the parent made (link_pool.h). node/control/requests.h lists the requests. */
 #ifndef NODE_LINK_H
 #define NODE_LINK_H
 
@@ -10,15 +10,15 @@
 
 struct link {
     struct channel channel;
-    uint64_t asked;         /* the tag of the last question */
-    uint64_t answered;      /* of the last one that was answered, or given up */
+    uint64_t asked;         /* the tag of the last request */
+    uint64_t answered;      /* the tag of the last request that was answered or abandoned */
     struct link_pool *pool; /* of an outer process; null: the command line's */
-    struct bytes as;        /* of an outer process: for whom it asks (FRAME_ASK_AS); empty: for itself */
-    bool busy;              /* somebody took it out of the pool */
+    struct bytes as;        /* in an outer process: the user it acts for (FRAME_ASK_AS); empty: itself */
+    bool busy;              /* taken from the pool */
 };
 
-/* An answer before the last one of a question. What it returns ends the question with that error; what else comes is read and dropped.
-   ERR_FORMAT: the engine said what it may not. */
+/* Handles each reply to a request except the last. An error ends the request, and further replies are read and dropped. ERR_FORMAT:
+   the engine sent an invalid reply. */
 typedef enum err link_part(void *context, const struct frame *frame);
 
 struct link_question {
@@ -26,10 +26,10 @@ struct link_question {
     const struct schema *schema; /* null: an empty array */
     const void *record;
     const struct buf *body; /* in place of a record; null: none */
-    int timeout_ms;         /* without an answer; 0: none, or the pool's */
+    int timeout_ms;         /* the longest wait for a reply; 0: no limit, or the pool's */
     link_part *part;        /* null: nothing may come before the last answer */
     void *context;
-    const struct schema *told_schema; /* null: the asker reads the body of DONE */
+    const struct schema *told_schema; /* null: the caller reads the body of DONE */
     void *told;
 };
 /* A request of node/control/requests.h with its record, among the fields of a question, and as a question of its own:
@@ -37,36 +37,39 @@ struct link_question {
        client_document(&client, QUESTION(STATUS, ask_nothing), &document); */
 #define ASK(TYPE, T, ...)      ASK_OF(TYPE, T, (&(const struct T){__VA_ARGS__}))
 #define QUESTION(TYPE, T, ...) (&(const struct link_question){ASK(TYPE, T, __VA_ARGS__)})
-/* The same of a record that stands there already; further fields may follow. */
+/* Like ASK and QUESTION, for an existing record; further fields may follow. */
 #define ASK_OF(TYPE, T, RECORD)           .type = FRAME_ASK_##TYPE, .schema = T##_schema(), .record = RECORD
 #define QUESTION_OF(TYPE, T, RECORD, ...) (&(const struct link_question){ASK_OF(TYPE, T, RECORD), __VA_ARGS__})
-/* The field that reads the body of DONE into a record, which may have no views. */
+/* The fields that read the body of DONE into a record. The record must not contain views. */
 #define TOLD(T, RECORD) .told_schema = T##_schema(), .told = RECORD
 
-/* How it ended: `err` is what the engine says, or `part`; or why nothing was asked, as the record or body is beyond its limits. OK: done. */
+/* The result of a request. `err` is OK, an error from the engine or from `part`, or the reason why nothing was sent: the record or
+   body exceeds its limits. */
 struct link_end {
     enum err err;
-    char why[LINK_WHY_BYTES]; /* in words; "" without any */
-    struct bytes done;        /* the body of DONE, until the next question */
+    char why[LINK_WHY_BYTES]; /* the error message; "": none */
+    struct bytes done;        /* the body of DONE, until the next request */
 };
 
-/* Asks, and reads answers until the last one. OK: `end` tells how it went. Else the connection is of no use any more, as what else comes over it
-   belongs to no question: ERR_CLOSED, ERR_TIMEOUT, ERR_FORMAT, ERR_MEMORY; a pool is told of it. */
+/* Sends a request and reads all its replies. OK: `end` has the result. After any other value (ERR_CLOSED, ERR_TIMEOUT, ERR_FORMAT,
+   ERR_MEMORY) the connection is unusable, because further frames would match no request; its pool, if any, is marked as broken. */
 enum err link_ask(struct link *link, const struct link_question *question, struct link_end *end) MUST_USE;
 
-/* Both halves of it, for questions on the way together, whose answers come in the same order, and for loops that may not wait. `end` begins as zeros.
-   ERR_TIMEOUT: the answer is not complete after so long without a frame; the next call goes on with it. -1: waits as long as it takes. */
+/* The two halves of link_ask, for pipelined requests (replies come in the same order) and for loops that must not block. Zero `end`
+   first. ERR_TIMEOUT: no frame arrived for `timeout_ms` and the reply is incomplete; the next call continues it. -1: no timeout. */
 enum err link_send(struct link *link, const struct link_question *question) MUST_USE;
 enum err link_answer(struct link *link, const struct link_question *question, struct link_end *end, int timeout_ms) MUST_USE;
 
-/* For a question without an end (FRAME_ASK_WATCH): waits so long for the next answer, and hands over all that are there. ERR_TIMEOUT: there was none. */
+/* For a request that never ends (FRAME_ASK_WATCH): waits up to `timeout_ms` for the next reply, then passes all available replies
+   to `part`. ERR_TIMEOUT: there was none. */
 enum err link_hear(struct link *link, link_part *part, void *context, int timeout_ms) MUST_USE;
 
-/* A `part` for answers of ANSWER_DOCUMENT: appended to the struct buf of the context, if there is one. */
+/* A `part` for ANSWER_DOCUMENT replies: appends them to `context`, a struct buf, unless it is null. */
 enum err link_document(void *context, const struct frame *frame);
-/* The same for answers that are just bytes (struct told_bytes). */
+/* A `part` for replies that are only bytes (struct told_bytes). */
 enum err link_bytes(void *out, const struct frame *frame);
-/* The same for answers of ANSWER_PAGE, with a struct link_records as the context: each record is visited, whose views live until the return. */
+/* link_page is a `part` for ANSWER_PAGE replies, with a struct link_records as the context. It visits each record; the record's
+   views are valid until the visit returns. */
 typedef enum err link_visit(void *context, const struct page_record *record);
 struct link_records {
     link_visit *visit;
@@ -74,8 +77,8 @@ struct link_records {
 };
 enum err link_page(void *records, const struct frame *frame);
 
-/* The whole of asking the node of DIR once, if it runs: connects, asks, and closes. ERR_CLOSED: no node runs there; ERR_IO: it
-   closed the connection; others as of control_connect and link_ask. end->done is gone. */
+/* Makes one request to the node in DIR, if it runs: connects, sends, and closes. ERR_CLOSED: no node runs there; ERR_IO: the node
+   closed the connection; other errors as for control_connect and link_ask. end->done is empty. */
 enum err link_once(const char *dir, const struct link_question *question, struct link_end *end) MUST_USE;
 
 #endif

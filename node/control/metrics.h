@@ -1,10 +1,8 @@
-/* metrics: the numbers that a monitoring system reads: families of samples, as the engine tells them over the control socket and as
+/* metrics: the numbers that a monitoring system reads: families of samples, as the engine sends them over the control socket and as
    Prometheus reads them (text format 0.0.4). Pure.
-
-   In MessagePack: an array of rows, each a family [type uint, name str, help str] or, behind its family, a sample
-   [suffix str, [[label str, value str]...], value uint, decimals uint]. Names and labels are our own, a-z 0-9 and _; the values of labels
-   come from small sets (rules, roles, petnames of pinned agencies, names of hooks and of some subscriptions), and are never anything that
-   stands in an object. */
+   In MessagePack: an array of rows, each a family [type uint, name str, help str] or, after its family, a sample [suffix str,
+   [[label str, value str]...], value uint, decimals uint]. Names and labels are our own, a-z 0-9 and _. Label values come from
+   small sets (rules, roles, petnames of pinned agencies, names of hooks and of some subscriptions), never from an object. */
 #ifndef NODE_METRICS_H
 #define NODE_METRICS_H
 
@@ -28,19 +26,19 @@ void metrics_put_decimals(struct metrics *out, uint64_t value, unsigned decimals
 void metrics_put_histogram(struct metrics *out, const struct histogram *histogram);
 /* A family of one sample without labels. */
 void metrics_one(struct metrics *out, enum metric_type type, const char *name, const char *help, uint64_t value);
-/* The whole, appended. */
+/* Appends all rows as one array. */
 void metrics_pack(struct buf *out, const struct metrics *figures);
 
-/* --- reading: views into what is read --- */
+/* --- reading: views into the input --- */
 struct metric_label {
     struct bytes name, value;
 };
 struct metric {
     enum metric_type type;
     struct bytes name, help; /* of its family */
-    bool family;             /* a family begins: the rest is not set */
+    bool family;             /* this row starts a family: the fields below are not set */
     struct bytes suffix;
-    struct schema_list label_list; /* of these: */
+    struct schema_list label_list; /* the packed form of `labels` */
     struct metric_label labels[METRIC_LABELS_MAX];
     size_t label_count;
     uint64_t value;

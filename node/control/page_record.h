@@ -1,5 +1,5 @@
-/* page_record: one object, or the news that one is gone, in the body of an ANSWER_PAGE (node/control/protocol.h): the engine writes records one
-   behind the other, its clients read them. Pure. */
+/* page_record: one object or one withdrawal in the body of an ANSWER_PAGE (node/control/protocol.h). The engine writes the records
+   one after the other, and its clients read them. Pure. */
 #ifndef NODE_PAGE_RECORD_H
 #define NODE_PAGE_RECORD_H
 
@@ -8,27 +8,27 @@
 #include "gossip/schema.h"
 #include "node/control/protocol.h"
 
-/* Beside the CONTROL_VERSION_ bits of an ASK_PAGE, for whoever asks with it: the same version of the object stands in the store several times, of one
-   agency or of several. */
+/* A bit in addition to the CONTROL_VERSION_ bits of an ASK_PAGE, reported only on request: the store holds the same version of the
+   object several times, from one agency or from several. */
 #define PAGE_RECORD_COPIED 128
 
 struct page_record {
-    uint64_t cursor, added_us; /* of a withdrawal added_us is the number of its row; 0: it has none */
+    uint64_t cursor, added_us; /* for a withdrawal, added_us is the number of its row; 0: it has none */
     enum tlp tlp;
     unsigned versions;            /* CONTROL_VERSION_ bits, PAGE_RECORD_COPIED */
     struct bytes author, encoded; /* the operator's name for the agency, at most 255 bytes; gossip/item.h */
 };
 SCHEMA_FOR(page_record);
 
-/* Of a withdrawal, as JSON: does another agency still say the same? Null: not known. */
+/* For a withdrawal, as JSON: does another agency still assert the same? Null: not known. */
 static inline const char *page_record_asserted(unsigned versions) {
     if (versions & CONTROL_VERSION_ASSERTED) return "true";
     return versions & CONTROL_VERSION_ALONE ? "false" : NULL;
 }
 static inline bool page_record_gone(const struct page_record *record) { return (record->versions & CONTROL_VERSION_GONE) != 0; }
 
-size_t page_record_bytes(const struct page_record *record); /* how many it takes */
-/* The next one of a body; views into it. False: this is not what the engine writes. */
+size_t page_record_bytes(const struct page_record *record); /* the encoded size */
+/* Reads the next record of a body; views point into the body. False: the record is not in the engine's format. */
 bool page_record_next(struct page_record *out, struct cursor *in) MUST_USE;
 
 #endif

@@ -6,7 +6,7 @@
 
 #include <string.h>
 
-#define ROW_BYTES_MAX 20 /* beside its texts */
+#define ROW_BYTES_MAX 20 /* besides its texts */
 
 SCHEMA(post_row, BIN(id), BIN(version), BIN_OR_NIL(message));
 SCHEMA_OF(post_status, post_status, IS(1), BOOL(complete), UINT(asked_ms), UINT(total), UINT(successes), UINT(failures),
@@ -32,7 +32,7 @@ static bool letter(uint8_t c) { return c >= 0x80 || (c >= '0' && c <= '9') || (c
 
 static uint8_t lower(uint8_t c) { return c >= 'A' && c <= 'Z' ? (uint8_t)(c - 'A' + 'a') : c; }
 
-/* Does `word` stand in the text, in either case, with no letter or digit around it? */
+/* Does the text contain `word`, ignoring case, with no letter or digit next to it? */
 static bool holds(struct bytes text, struct bytes word) {
     for (size_t at = 0; word.size > 0 && at + word.size <= text.size; at++) {
         size_t same = 0, end = at + word.size;
@@ -53,7 +53,7 @@ static bool row_names(const struct post_row *row, const struct post_subject *sub
     return false;
 }
 
-/* A refused object was never held: its id may be made of the value, and its reason may repeat it. */
+/* A refused object was never stored, but its id may be derived from the value, and its reason may repeat the value. */
 static bool row_tells(const struct post_row *row, struct observable value) {
     char id[SCOID_BYTES_MAX];
     struct buf text = {0};

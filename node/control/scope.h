@@ -1,5 +1,5 @@
-/* scope: of which groups objects are shown to one who asks. An object of a group is another matter than its label: who may not see the group
-   sees none of its objects, by whatever exit. */
+/* scope: the groups whose objects a requester may see. This is independent of labels: a requester who may not see a group sees none
+   of its objects, by any exit. */
 #ifndef NODE_SCOPE_H
 #define NODE_SCOPE_H
 
@@ -9,18 +9,18 @@
 
 #include <string.h>
 
-/* What stands behind "only bool, [group id bin...] or nil" in a question. */
+/* The decoded form of "only bool, [group id bin...] or nil" in a request. */
 struct scope {
-    bool any;  /* of all groups, and of none */
-    bool only; /* of nothing but these */
+    bool any;  /* the objects of all groups are allowed */
+    bool only; /* objects without a group are excluded */
     uint8_t groups[TOKENS_GROUPS_MAX][HASH_BYTES];
     size_t count;
 };
 
-/* The last of these two as a field of a record; `only` is one by itself. */
+/* The group list as a field of a record; `only` is a separate field. */
 extern const struct schema_own scope_own;
 
-/* `group` is its id, or empty: of none. */
+/* `group` is the id of the object's group, or empty if it has none. */
 static inline bool scope_takes(const struct scope *scope, struct bytes group) {
     if (group.size == 0) return !scope->only;
     for (size_t i = 0; i < scope->count; i++)
