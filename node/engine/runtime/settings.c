@@ -13,7 +13,7 @@ void engine_settings_of_config(struct engine_settings *out, const struct config 
                                     .live_pub_max = config->live_pub[0] ? config->live_pub_label_max : TLP_NONE};
     log_level_of(config->log_level, &out->log_level);
     snprintf(out->dir, sizeof out->dir, "%s", dir);
-    /* The configuration accepts no longer endpoint. */
+    /* The configuration rejects an endpoint that would not fit. */
     size_t size = strlen(config->advertise);
     if (size < sizeof out->advertise) memcpy(out->advertise, config->advertise, size);
 }
