@@ -1,5 +1,5 @@
-/* asserted: an object is being withdrawn; does another agency still say the same of its values? A firewall that hears of the withdrawal then
-   keeps its entry. */
+/* asserted: when an object is withdrawn, checks whether another agency still asserts the same values. If so, a firewall that
+   receives the withdrawal keeps its entry. */
 #ifndef NODE_ASSERTED_H
 #define NODE_ASSERTED_H
 
@@ -7,8 +7,9 @@
 
 struct engine;
 
-/* `cursor`: where the object stands that is withdrawn. The exits (bit n: enum policy_exit n) by which an object of another agency may be shown that has the same id or one of the same values, is not
-   over, belongs to no group, and is marked no stricter than this one: whoever was shown this one may know of it. */
+/* Returns the exits (bit n: enum policy_exit n) that may show a matching object of another agency. `cursor` is the cursor of the
+   withdrawn object. An object matches if it has the same id or one of the same values, has not expired, belongs to no group, and is
+   marked no stricter than the withdrawn one. So anyone who was shown the withdrawn object may know of the match. */
 unsigned asserted_exits(struct engine *engine, uint64_t cursor, const struct item *item, const uint8_t *author);
 
 #endif

@@ -5,20 +5,20 @@
 
 #include <string.h>
 
-/* What is over goes by itself: rows by time say which page has an item that expires next and which payload, so that the work is in
-   proportion to what expires; a bounded part of it is done in one go. */
+/* Expired objects are removed automatically. Rows sorted by time name the page or payload that expires next, so the work is
+   proportional to the amount that expires. Each pass does a bounded part of the work. */
 
 #define EXPIRY_EVERY_MS 1000
 #define EXPIRY_BACK_MS  60000
 #define VERSIONS_MAX    1024
 
-/* First cursors of the pages that a batch changes: none is changed twice from the same state. */
+/* The first cursors of the pages that a batch changes, so that no page is changed twice from the same state. */
 struct touched {
     uint64_t pages[EXPIRY_PAGES_MAX];
     size_t count;
 };
 
-/* Items of an own page that are over are recalled too, so that what stays of their block reaches those who were away. */
+/* This node also recalls its own expired items, so that the rest of their block reaches readers that were offline. */
 static void own_recall(struct engine *engine, const struct page_head *head, uint32_t index) {
     struct recall_task *task = &recalls_of(engine)->expired;
     if (memcmp(head->node_id, engine->node_id, NODE_ID_BYTES) != 0) return;
@@ -29,7 +29,7 @@ static void own_recall(struct engine *engine, const struct page_head *head, uint
     if (err == ERR_MEMORY) engine_fail(engine, 5, "out of memory while objects expire");
 }
 
-/* Older versions of what is over are over, too: they must not come to light again. */
+/* Older versions of an expired object expire too: they must not become visible again. */
 static void versions_end(struct engine *engine, struct store_batch *batch, uint64_t cursor, const struct page_head *head,
                          const struct item *item, uint64_t now_ms) {
     static struct item other;
@@ -44,19 +44,19 @@ static void versions_end(struct engine *engine, struct store_batch *batch, uint6
     }
 }
 
-/* Items of a page that are over. */
+/* The expired items of a page. */
 struct over {
     struct recall marked;
-    bool early; /* one by this node's policy, before it is for its author */
+    bool early; /* this node's policy ended one of them before its author's expiry date */
 };
 
-/* Marks the items of a page that are over by now, or `only` this one; returns when the next is. */
+/* Marks the expired items of a page, or just the item `only`. Returns the time at which the next item expires. */
 static uint64_t page_marks(struct engine *engine, struct store_batch *batch, const struct page *page, uint64_t only,
                            uint64_t now_ms, struct over *out) {
     static struct item item;
     struct bytes encoded;
     uint64_t next = 0;
-    /* A look at other versions may move the page out of the cache. */
+    /* Reading other versions may evict the page from the cache. */
     buf_clear(&engine->scratch_page);
     buf_put(&engine->scratch_page, page->plain);
     struct cursor walk = cursor_of(bytes_of_buf(&engine->scratch_page));
@@ -72,7 +72,8 @@ static uint64_t page_marks(struct engine *engine, struct store_batch *batch, con
     return next;
 }
 
-/* Takes out what is over of the page at `cursor`; with `only`, that item. False: the page was changed in this batch before. */
+/* Removes the expired items of the page at `cursor`; with `only`, just that item. False: this batch has already changed the
+   page. */
 static bool page_expire(struct engine *engine, struct store_batch *batch, struct touched *touched, uint64_t cursor, bool only,
                         uint64_t now_ms) {
     static struct recall_place place;
@@ -87,7 +88,7 @@ static bool page_expire(struct engine *engine, struct store_batch *batch, struct
     if (!only && next != 0) store_batch_due_page(batch, next, head.cursor);
     if (marked->map_bytes == 0) return true;
     touched->pages[touched->count++] = head.cursor;
-    /* One of the page will do: when its block is sealed again, all that is over is left out. */
+    /* One item of the page is enough: the replacement of its block leaves out all expired items. */
     size_t before = recalls_of(engine)->expired.item_count;
     for (uint32_t i = 0; i < head.item_count && recalls_of(engine)->expired.item_count == before; i++)
         if (recall_marked(marked, head.item_first + i)) own_recall(engine, &head, i);
@@ -109,7 +110,7 @@ static void sweep(struct engine *engine, uint64_t now_ms) {
     struct store_batch *batch = count > 0 || buckets ? store_batch_new(engine->store) : NULL;
     if (!batch) {
         recalls->sweep_due_ms = engine_monotonic_ms(engine) + EXPIRY_EVERY_MS;
-        /* What comes later falls due later; some room for a clock that is set back a little. */
+        /* Objects that arrive later are due later. The margin allows for a clock that is set back a little. */
         recalls->expired_until_ms = now_ms > EXPIRY_BACK_MS ? now_ms - EXPIRY_BACK_MS : 0;
         return;
     }
@@ -130,7 +131,8 @@ void expiry_pump(struct engine *engine) {
     struct recalls *recalls = recalls_of(engine);
     struct recall_task *task = &recalls->expired;
     if (!recalls->writing && engine_monotonic_ms(engine) >= recalls->sweep_due_ms) {
-        /* What is over by this clock is shown to nobody in any case; erased and recalled it is only when the clock is right. */
+        /* Objects that have expired by this clock are always hidden, but they are erased and recalled only when the clock is
+           right. */
         uint64_t erase_ms = clock_erase_ms(engine);
         if (erase_ms == 0)
             recalls->sweep_due_ms = engine_monotonic_ms(engine) + EXPIRY_EVERY_MS;
@@ -139,7 +141,7 @@ void expiry_pump(struct engine *engine) {
         else
             recalls->sweep_due_ms = engine_monotonic_ms(engine) + 50;
     }
-    /* While a commit is under way its end wakes the loop. */
+    /* If a commit is in progress, its completion wakes the loop. */
     if (!recalls->writing && recalls->due_ms > recalls->sweep_due_ms) recalls->due_ms = recalls->sweep_due_ms;
     if (!task->active) return;
     recall_task_go_on(engine, task);

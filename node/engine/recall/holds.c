@@ -19,7 +19,7 @@ static struct records *holds(const struct engine *engine) { return (struct recor
 
 /* --- copies --- */
 
-/* Of an object that came with its proof. */
+/* Fills the copy from a share, which contains the object's proof. */
 static enum err passed_on_copy(struct evidence_copy *copy, const struct item *item) {
     static struct share_facts facts;
     static struct item original;
@@ -108,7 +108,7 @@ bool hold_find(const struct engine *engine, struct bytes id, struct hold *out, u
     return at != SIZE_MAX;
 }
 
-/* The id of the object, also of one that was passed on. */
+/* Returns the object's id; for a share, the id of the object inside. */
 static struct bytes id_of(const struct item *item) {
     static struct share_facts facts;
     static struct item original;
@@ -138,14 +138,14 @@ enum err hold_set(struct engine *engine, struct store_batch *batch, const struct
     return err;
 }
 
-/* --- what leaves the pages --- */
+/* --- items that are removed from the pages --- */
 
 struct leaving {
     uint64_t cursor, number;
-    uint32_t index; /* of the holder */
+    uint32_t index; /* within the holder */
 };
 
-/* Those of the marked items that are on hold. */
+/* Collects the marked items that are on hold. */
 static void leaving_find(struct engine *engine, const struct recall_place *place, const struct recall *marked, struct buf *out) {
     static struct item item;
     struct page page;
@@ -192,11 +192,11 @@ void holds_keep(struct engine *engine, struct store_batch *batch, const struct r
     if (keeping->failed) engine_fail(engine, 5, "out of memory for evidence");
 }
 
-/* --- recalled blocks: what their authors hear --- */
+/* --- recalled blocks: the state that is reported to their authors --- */
 
 struct numbers {
     const struct recall *marked;
-    struct buf list; /* of 8 bytes each */
+    struct buf list; /* hold numbers, 8 bytes each */
 };
 
 static void number_add(struct buf *list, uint64_t number) {
@@ -226,7 +226,7 @@ void holds_recalled(struct engine *engine, struct store_batch *batch, const uint
     }
     kept_name(name, node_id, holder);
     if (store_meta_each(engine->store, name, kept_before, &numbers) != OK)
-        engine_notice(engine, "what is kept as evidence cannot be read");
+        engine_notice(engine, "the list of items kept as evidence cannot be read");
     recall_meta_name(name, "held", node_id, block);
     if (numbers.list.size > 0) store_batch_meta(batch, name, bytes_of_buf(&numbers.list));
     buf_free(&numbers.list);
@@ -263,7 +263,7 @@ static bool kept_drop(void *context, const char *key, struct bytes value) {
     return true;
 }
 
-/* Nothing of the block is kept any more: its author hears that once it is true. */
+/* No hold keeps items of the block any more. Its author receives "erased" once they are erased. */
 static void block_erase(const struct lifting *lifting, const uint8_t *node_id, uint64_t block) {
     struct recall_row row;
     if (recall_row_get(lifting->engine, node_id, block, &row) != OK) return;

@@ -1,8 +1,13 @@
-/* holds: a court's order to keep an object as evidence. Recalls, ends and erasures are carried out as ever, so that nobody uses the object any more; a sealed copy of it
-   stays, with its author's proof, until the hold is lifted. The author of a recalled object hears "kept" in place of "erased". PROTOCOL.md 5.6
+/* holds: a legal hold is a court order to keep an object as evidence. Recalls, expiry and erasures are carried out as usual, so
+   that nobody uses the object any more. A sealed copy with its author's proof stays until the hold is lifted. The author of a
+   recalled object receives "kept" instead of "erased". PROTOCOL.md 5.6
 
-   Meta: "secret/hold/NUMBER" the order; "secret/evidence/NUMBER/CURSOR" a copy, and "secret/gone/NUMBER/CURSOR" when and why the object left the pages;
-   "kept/NODE/HOLDER/INDEX" which hold keeps an item that left the pages of a block; "held/NODE/BLOCK" the holds that keep something of a recalled block. */
+   Meta keys:
+     "secret/hold/NUMBER": the court order.
+     "secret/evidence/NUMBER/CURSOR": a copy of the object.
+     "secret/gone/NUMBER/CURSOR": when and why the object was removed from the pages.
+     "kept/NODE/HOLDER/INDEX": the hold that keeps an item that was removed from a block's pages.
+     "held/NODE/BLOCK": the holds that keep items of a recalled block. */
 #ifndef NODE_HOLDS_H
 #define NODE_HOLDS_H
 
@@ -17,43 +22,43 @@ struct recall;
 struct recall_place;
 
 struct hold {
-    struct bytes id, order, by; /* of the object; the court's order, in the words of who set the hold; who that was */
+    struct bytes id, order, by; /* the object's id; the court order, as worded by the user who set the hold; that user */
     uint64_t since_ms;
 };
 SCHEMA_FOR(hold);
 
-/* A version of an object with all that proves it. */
+/* One version of an object, with its proofs. */
 struct evidence_copy {
     uint8_t agency_id[AGENCY_ID_BYTES]; /* of its author */
-    uint8_t via[AGENCY_ID_BYTES];       /* who passed it on; zeros: nobody */
+    uint8_t via[AGENCY_ID_BYTES];       /* the agency that passed it on; zeros: none */
     uint64_t received_ms;
-    struct bytes proof;      /* gossip/proof.h; empty: there is none, */
-    struct bytes problem;    /* because of that, */
-    struct bytes item;       /* and this is the encoded item */
-    struct bytes permission; /* the proof of the author's permission by which it was passed on; may be empty */
+    struct bytes proof;      /* gossip/proof.h; empty: no proof is available */
+    struct bytes problem;    /* without a proof: the reason */
+    struct bytes item;       /* without a proof: the encoded item */
+    struct bytes permission; /* the proof of the author's permission to pass it on; may be empty */
 };
 SCHEMA_FOR(evidence_copy);
-/* Of the item at `cursor`. */
+/* Appends the evidence copy of the item at `cursor` to `out`. */
 enum err evidence_copy_make(struct engine *engine, uint64_t cursor, struct buf *out) MUST_USE;
 
 enum err holds_load(struct engine *engine) MUST_USE;
 
-/* The hold of this object; false: there is none. Views are borrowed until a hold is set or lifted. */
+/* Finds the hold on this object; false: there is none. Views are valid until a hold is set or lifted. */
 bool hold_find(const struct engine *engine, struct bytes id, struct hold *out, uint64_t *number);
-/* Keeps every version that is there, and those that will come. ERR_EXISTS: it is on hold. ERR_FULL, ERR_MEMORY. */
+/* Keeps every stored and future version of the object. ERR_EXISTS: it is already on hold. ERR_FULL, ERR_MEMORY. */
 enum err hold_set(struct engine *engine, struct store_batch *batch, const struct hold *hold) MUST_USE;
-/* Drops the copies; authors of recalled objects will hear that they are erased. The batch goes to withdraw_commit. ERR_NOT_FOUND. */
+/* Deletes the copies; authors of recalled objects then receive "erased". Commit the batch with withdraw_commit. ERR_NOT_FOUND. */
 enum err hold_lift(struct engine *engine, struct store_batch *batch, struct bytes id) MUST_USE;
 
-/* The copies of a hold; `gone_ms` 0: the object still stands in the pages. */
+/* Visits the copies of a hold. `gone_ms` 0: the object is still in the pages. */
 typedef void hold_copy_visit(void *context, uint64_t cursor, const struct evidence_copy *copy, uint64_t gone_ms,
                              enum tombstone_cause cause);
 enum err hold_copies(struct engine *engine, uint64_t number, hold_copy_visit *visit, void *context) MUST_USE;
 
-/* For withdraw.c: the marked items are about to leave the pages. */
+/* Called by withdraw.c before the marked items are removed from the pages: copies the items that are on hold. */
 void holds_keep(struct engine *engine, struct store_batch *batch, const struct recall_place *place, const struct recall *marked,
                 enum tombstone_cause cause);
-/* The marked items were those of a recalled block: is something of it kept? */
+/* Records which holds, if any, keep some of the marked items of a recalled block. */
 void holds_recalled(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES], uint64_t block,
                     uint64_t holder, const struct recall *marked);
 bool holds_have(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t block);

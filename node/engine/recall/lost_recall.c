@@ -14,7 +14,7 @@
 #define MARK_BIT   (1ull << 63)
 #define NOTE_BYTES (NODE_ID_BYTES + 8 + 4 + 8) /* node, block, index of the item in it, mark of the object's id */
 #define BLOCK_KEY  (NODE_ID_BYTES + 8)
-#define AGAIN_MS   60000 /* what else is waited for, such as the lost node's revocation, comes by the mesh */
+#define AGAIN_MS   60000 /* retry interval: other preconditions, such as the lost node's revocation, arrive through the mesh */
 
 SCHEMA(lost_recall, IS(1), FIXED(node_id), UINT(cause, RECALL_BY_AUTHOR, RECALL_BY_ERASURE),
        BIN(recall, RECALL_HEAD_BYTES + 1, RECALL_BODY_BYTES_MAX));
@@ -23,7 +23,7 @@ static bool text_read(struct lost_recall *lost, struct recall *recall, struct by
     return lost_recall_read(lost, text) && recall_read(recall, INT64_MAX, lost->recall) == OK && recall->replacement == 0;
 }
 
-/* --- saying it --- */
+/* --- sending --- */
 
 static bool ended(const struct agency *agency, const uint8_t *node_id) {
     const struct agency_node *node = agency ? agency_node_find(agency, node_id) : NULL;
@@ -59,7 +59,7 @@ void lost_recall_note(struct buf *noted, const struct page_head *head, uint64_t 
 
 static int note_compare(const void *a, const void *b) { return memcmp(a, b, NOTE_BYTES); }
 
-/* All partners that know the statement: who read the block is not known here. */
+/* Sends the statement to all partners that support it, because the block's readers are not known here. */
 static enum err tell(struct engine *engine, struct store_batch *batch, struct bytes text) {
     struct buf agencies = {0};
     for (size_t i = 1; i < gossip_agency_count(engine->gossip); i++)
@@ -77,7 +77,7 @@ static enum err tell(struct engine *engine, struct store_batch *batch, struct by
     return err;
 }
 
-/* Of one block several statements may wait. */
+/* Several statements may wait for the same block. */
 static void waiting_put(struct engine *engine, struct store_batch *batch, const uint8_t *by, uint64_t seq,
                         const struct lost_recall *lost, uint64_t block, struct bytes text) {
     struct buf value = {0};
@@ -94,7 +94,7 @@ static void waiting_put(struct engine *engine, struct store_batch *batch, const 
     recalls_of(engine)->lost_due = true;
 }
 
-/* The marked items of one block. */
+/* Recalls the marked items of one block. */
 static enum err block_make(struct engine *engine, struct store_batch *batch, const uint8_t *node_id, const struct recall *recall,
                            enum recall_cause cause) {
     struct lost_recall lost = {.cause = cause};
@@ -114,7 +114,7 @@ static enum err block_make(struct engine *engine, struct store_batch *batch, con
     return err;
 }
 
-/* For `comity recall status`, as recall_make.c keeps it of own blocks. */
+/* Records the object for `comity recall status`, as recall_make.c does for this node's blocks. */
 static void object_keep(struct engine *engine, struct store_batch *batch, const uint8_t *note, uint64_t block,
                         struct bytes object) {
     char name[STORE_META_KEY_BYTES_MAX + 1];
@@ -140,18 +140,19 @@ void lost_recall_make(struct engine *engine, struct buf *noted, enum recall_caus
             object_keep(engine, batch, noted->data + i, recall.block, bytes_of_buf(&object));
     }
     if (batch) store_commit(engine->store, batch, 0);
-    if (err != OK) engine_event(engine, LOG_RECALL_FAILED, NULL, "not all partners are told of a recall: %s", err_text(err));
+    if (err != OK) engine_event(engine, LOG_RECALL_FAILED, NULL, "a recall could not be sent to all partners: %s", err_text(err));
     buf_free(noted), buf_free(&object);
 }
 
-/* --- doing it --- */
+/* --- carrying out --- */
 
 void lost_recall_take(struct engine *engine, struct store_batch *batch, const struct statement_seen *seen) {
     struct lost_recall lost;
     struct recall recall;
     struct gossip_log_view log;
     if (memcmp(seen->node_id, engine->node_id, NODE_ID_BYTES) == 0 || !text_read(&lost, &recall, seen->item->text)) return;
-    /* Only of its own agency's nodes; whether it may is looked at when all that came along with the statement is known. */
+    /* The sender may only name nodes of its own agency. Its authority is checked later, once everything that arrived with the
+       statement is known. */
     if (!gossip_log_find(engine->gossip, lost.node_id, &log) || memcmp(log.agency_id, seen->agency_id, AGENCY_ID_BYTES) != 0) {
         engine->counters.blocks_bad++;
         return;
@@ -161,7 +162,7 @@ void lost_recall_take(struct engine *engine, struct store_batch *batch, const st
 
 struct looking {
     struct engine *engine;
-    struct store_batch *batch; /* where a row was dealt with */
+    struct store_batch *batch; /* set when a row was handled */
 };
 
 static void wait_for(struct engine *engine, const uint8_t *node_id, uint64_t block) {
@@ -178,7 +179,7 @@ void lost_recall_came(struct engine *engine, const struct page_head *head) {
             recalls_of(engine)->lost_due = true;
 }
 
-/* Is the block over? Then nothing can be taken out of it any more. Its entry is in engine->scratch_entry since recall_reads. */
+/* Has the block expired? Then it has nothing left to remove. recall_reads has left its entry in engine->scratch_entry. */
 static bool over(const struct engine *engine) {
     struct entry entry;
     struct block_body body;
@@ -186,7 +187,7 @@ static bool over(const struct engine *engine) {
            block_body_read(&body, entry.body) == OK && body.expires_ms <= engine_wall_ms(engine);
 }
 
-/* Rows from before the entry's number was kept end with the text. */
+/* Older rows have no entry number and end with the text. */
 static bool row_read(struct lost_recall *lost, struct recall *recall, uint64_t *seq, struct bytes value) {
     const size_t size = value.size > NODE_ID_BYTES + 8 ? value.size - NODE_ID_BYTES : 0;
     *seq = size > 0 ? get_be64(value.data + value.size - 8) : 0;
@@ -214,7 +215,7 @@ static bool row_look(void *context, const char *key, struct bytes value) {
     bool done = !withdraw_today(engine, lost.node_id, &recall) ||
                 withdraw_for(engine, looking->batch, lost.node_id, log.agency_id, &recall, lost.cause);
     if (!done) {
-        /* A node of the agency may still be given what opens it (ingest/lost_epochs.h). */
+        /* A node of the same agency may still receive the secret that opens the block (ingest/lost_epochs.h). */
         bool sealed = recall_reads(engine, lost.node_id, recall.block) != OURS_NO ||
                       memcmp(log.agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0;
         done = engine->scratch_entry.size > 0 && (!sealed || over(engine));
@@ -236,10 +237,10 @@ void lost_recall_work(struct engine *engine) {
     uint64_t now_ms = engine_monotonic_ms(engine);
     if (recalls->lost_blocks.size > 0 && now_ms >= recalls->lost_again_ms) recalls->lost_due = true;
     if (!recalls->lost_due || recalls->writing || !store_terms_ready(engine->store)) return;
-    engine_settle(engine); /* pages of a block that has just come are seen only then */
+    engine_settle(engine); /* makes the pages of a block that has just arrived visible */
     buf_clear(&recalls->lost_blocks);
     if (store_meta_each(engine->store, WAITING, row_look, &looking) != OK)
-        engine_event(engine, LOG_STORE_DAMAGED, NULL, "what other nodes recalled of a lost one cannot be read");
+        engine_event(engine, LOG_STORE_DAMAGED, NULL, "the recalls of lost nodes' objects cannot be read");
     if (looking.batch) {
         withdraw_commit(engine, looking.batch);
         return;

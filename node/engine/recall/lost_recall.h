@@ -1,10 +1,13 @@
-/* lost recalls: an agency takes back what a lost node of it published. That node's log has ended, and only it could say so; so another node of the agency tells
-   all partners which items of which block they are to take out. Each does so as if the author had recalled them, and sends receipts. PROTOCOL.md 5.6
+/* lost recalls: an agency recalls objects that one of its lost nodes published. Only the lost node could write the RECALL entry,
+   but its log has ended. So another node of the agency tells all partners which items of which block to remove. Each partner
+   removes them as if the author had recalled them, and sends receipts. PROTOCOL.md 5.6
 
-   Such a block has a mark of its own here: a number above those of all entries, so that it can stand among own recalled blocks.
-   Meta: "lost/NODE/BLOCK/TEXT", what is to be taken out once it is here: the node that said so 16, the statement's text, the number of the entry in which
-   it said so 8; "lost-recalled/MARK", which block that is,
-   at the node that said it: node 16, block 8. */
+   Such a block gets a local mark: a number above all entry numbers, so that it can be listed among this node's recalled blocks.
+
+   Meta keys:
+     "lost/NODE/BLOCK/TEXT": items to remove once the block is here. Value: the sending node (16 bytes), the statement's text, the
+       number of the entry that carried the statement (8).
+     "lost-recalled/MARK": at the sending node, the block that has this mark. Value: node (16 bytes), block (8). */
 #ifndef NODE_LOST_RECALL_H
 #define NODE_LOST_RECALL_H
 
@@ -22,17 +25,17 @@ struct lost_recall {
 };
 SCHEMA_FOR(lost_recall);
 
-/* --- the node that says so --- */
+/* --- the sending node --- */
 
-/* Did a node of this agency publish it that can take back nothing any more? */
+/* Is this a node of this agency that can no longer recall anything itself? */
 bool lost_recall_of(const struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES]);
-/* Notes an item of such a node, which is in a page of this one. */
+/* Adds a lost node's item, which is in this node's pages, to `noted`. */
 void lost_recall_note(struct buf *noted, const struct page_head *head, uint64_t cursor, uint64_t id_mark);
-/* All that was noted is taken back, and `noted` freed. */
+/* Recalls all items in `noted`, and frees it. */
 void lost_recall_make(struct engine *engine, struct buf *noted, enum recall_cause cause, struct bytes reason);
-/* Does something that is to be taken out still stand in this node's pages? */
+/* May this node's pages still contain items that are to be removed? */
 bool lost_recall_waits(const struct engine *engine);
-/* The block with this mark; false: it is none. */
+/* Finds the block with this mark; false: there is none. */
 bool lost_recall_block(struct engine *engine, uint64_t mark, uint8_t node_id[static NODE_ID_BYTES], uint64_t *block);
 uint64_t lost_recall_mark(const struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t block);
 

@@ -15,9 +15,9 @@ static void name_of(char out[static STORE_META_KEY_BYTES_MAX + 1], uint64_t bloc
     snprintf(out, STORE_META_KEY_BYTES_MAX + 1, PREFIX "%016llx", (unsigned long long)block);
 }
 
-/* --- what is narrowed --- */
+/* --- finding the narrowed versions --- */
 
-/* Who is not pinned any more, or has no node left, is not left out by this publication. */
+/* An agency that is no longer pinned, or has no node left, does not count as left out by this publication. */
 static bool leaves_out(const struct engine *engine, const struct publication *publication, const uint8_t *node_id) {
     for (size_t index = 1; index < gossip_agency_count(engine->gossip); index++) {
         const struct agency *agency = gossip_agency(engine->gossip, index);
@@ -42,7 +42,7 @@ static bool epoch_left_out(struct engine *engine, const struct publication *publ
     return left_out;
 }
 
-/* Many objects in a row come from the same few blocks, and from fewer epochs. */
+/* Caches the last result: consecutive objects usually come from a few blocks, and from even fewer epochs. */
 static bool block_left_out(struct engine *engine, const struct publication *publication, uint64_t block) {
     struct narrowing *narrowing = narrowing_of(engine);
     struct block_body body;
@@ -63,7 +63,8 @@ void narrow_note(struct engine *engine, const struct publication *publication, c
                  struct buf *out) {
     static struct item held;
     const uint64_t *cursors = publisher_of(engine)->hits;
-    /* The times of what is made of a list of values say when it was read: the same list for another partner is no newer version. */
+    /* An object generated from a list of values is dated when the list was read. The same list for another partner is not a newer
+       version. */
     if (flags & CONTROL_ITEM_GENERATED) return;
     for (size_t i = 0; i < publisher_of(engine)->hit_count; i++) {
         struct page_head head;
@@ -76,10 +77,10 @@ void narrow_note(struct engine *engine, const struct publication *publication, c
     if (out->failed) engine_fail(engine, 5, "out of memory for a publication");
 }
 
-/* --- its recall --- */
+/* --- recalling them --- */
 
-/* What is older than the newer version stays where it is when its file is published again. What the text says does not matter: a later version
-   may say the same to others. */
+/* Keeps the older version from being republished with its file. The hash of the text is cleared, because a later version may send
+   the same text to other readers. */
 static void bar(struct engine *engine, struct buf *noted, uint64_t cursor) {
     static struct item item;
     struct page_head head;
@@ -89,8 +90,8 @@ static void bar(struct engine *engine, struct buf *noted, uint64_t cursor) {
     if (!noted->failed) put_be64(noted->data + noted->size - 8, 0);
 }
 
-/* Copies of it that were on their way to somebody (node/engine/ownlog/owed.h) when the newer version was published. Who is among its readers has that
-   one. */
+/* Adds the copies of the older version that were being sent to an agency (node/engine/ownlog/owed.h) when the newer version was
+   published. Readers of the newer version keep that version. */
 static void copies_add(struct engine *engine, struct recall_task *task, uint64_t cursor) {
     static struct item item, other;
     struct page_head head;
@@ -136,7 +137,7 @@ static bool task_begin(void *context, const char *key, struct bytes value) {
     struct narrowing *narrowing = narrowing_of(engine);
     struct recall_task *task = &narrowing->task;
     uint64_t block = strtoull(key + sizeof PREFIX - 1, NULL, 16);
-    if (block <= narrowing->block) return true; /* it is done, and its record on the way out */
+    if (block <= narrowing->block) return true; /* the block is done, and its record is being deleted */
     *task = (struct recall_task){.active = true, .cause = RECALL_BY_AUTHOR};
     struct buf noted = {0};
     buf_put_text(&task->reason, REASON);
@@ -162,7 +163,7 @@ static void task_end(struct engine *engine) {
     store_commit(engine->store, batch, 0);
     if (narrowing->task.failed)
         engine_event(engine, LOG_RECALL_FAILED, NULL,
-                     "older versions of objects that are for fewer readers now could not all be taken back: `comity recall ID`");
+                     "some objects now have fewer readers, and not all older versions could be recalled: `comity recall ID`");
     else if (narrowing->task.objects > 0)
         log_info("%llu older version%s taken back: the newer ones are for fewer readers",
                  (unsigned long long)narrowing->task.objects, narrowing->task.objects == 1 ? " is" : "s are");
@@ -176,7 +177,7 @@ void narrow_pump(struct engine *engine) {
     if (!narrowing->task.active) {
         enum err err = store_meta_each(engine->store, PREFIX, task_begin, engine);
         if (err != OK)
-            engine_event(engine, LOG_STORE_DAMAGED, NULL, "what newer versions narrow cannot be read: %s", err_text(err));
+            engine_event(engine, LOG_STORE_DAMAGED, NULL, "the list of older versions to recall cannot be read: %s", err_text(err));
         if (err != OK) narrowing->blocks = 0;
     }
     if (!narrowing->task.active) return;

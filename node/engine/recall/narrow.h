@@ -1,8 +1,9 @@
-/* narrow: a newer version of an own object is for fewer agencies than an older one was. Who is not among its readers would show the older one
-   for ever: so that one is recalled, once the newer one is on the disk. Its other readers keep the object, in its newer version.
+/* narrow: a newer version of one of this node's objects goes to fewer agencies than an older version did. The agencies that are
+   left out would show the older version for ever, so it is recalled once the newer version is on disk. The other readers keep the
+   object in its newer version.
 
-   Meta: "secret/narrowed/BLOCK" the cursors, 8 bytes each, of what the own block BLOCK narrows; written with that block, and gone when the
-   recalls are on the disk: a crash in between loses none of them. */
+   Meta key "secret/narrowed/BLOCK": the cursors (8 bytes each) of the older versions that this node's block BLOCK narrows. The key
+   is written with that block and deleted when the recalls are on disk, so a crash in between loses no recall. */
 #ifndef NODE_NARROW_H
 #define NODE_NARROW_H
 
@@ -13,10 +14,10 @@ struct engine;
 struct publication;
 
 struct narrowing {
-    size_t blocks; /* whose recalls are to be made */
+    size_t blocks; /* blocks whose recalls are still to be made */
     uint64_t block;
-    struct recall_task task; /* of this one */
-    /* The last answer: was the epoch of an own block for somebody whom a publication leaves out? */
+    struct recall_task task; /* the task for `block` */
+    /* The cached last result: did the epoch of this node's block include a reader that the publication leaves out? */
     uint64_t asked_block, asked_epoch;
     uint8_t asked_audience[HASH_BYTES];
     bool left_out;
@@ -25,11 +26,11 @@ MODULE_STATE(narrowing);
 
 enum err narrow_load(struct engine *engine) MUST_USE;
 void narrow_free(struct engine *engine);
-/* An item that was looked up last (publisher_find) went into a block of this publication: the cursors of older versions that it narrows are
-   appended to `out`, 8 bytes each. `flags`: CONTROL_ITEM_ bits. */
+/* Called when the item that was looked up last (publisher_find) has been added to a block of this publication. Appends the cursors
+   of the older versions that the item narrows to `out`, 8 bytes each. `flags`: CONTROL_ITEM_ bits. */
 void narrow_note(struct engine *engine, const struct publication *publication, const struct item *item, unsigned flags,
                  struct buf *out);
-/* The own block that carries the newer versions is being stored with this batch. */
+/* Adds `narrowed` to the batch that stores this node's block with the newer versions. */
 void narrow_keep(struct engine *engine, struct store_batch *batch, uint64_t block, struct bytes narrowed);
 void narrow_pump(struct engine *engine);
 

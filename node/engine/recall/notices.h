@@ -1,4 +1,5 @@
-/* notices: who took an object back, when and why: so that whoever looks for it hears that. Of the newest recalls of single objects, for a year. Meta "secret/notice/NUMBER". */
+/* notices: records which agency recalled an object, when and why, so that a lookup of the object can report it. The newest recalls
+   of single objects are kept, for a year. Meta key "secret/notice/NUMBER". */
 #ifndef NODE_NOTICES_H
 #define NODE_NOTICES_H
 
@@ -15,15 +16,15 @@ struct object_notice {
     uint8_t agency_id[AGENCY_ID_BYTES]; /* the author */
     enum recall_cause cause;
     uint64_t time_ms;
-    struct bytes reason; /* empty for an erasure: it may name whose data went */
+    struct bytes reason; /* empty for an erasure: the reason may name the person whose data was erased */
 };
 SCHEMA_FOR(object_notice);
 
 enum err notices_load(struct engine *engine) MUST_USE;
-/* A recall's notice came. */
+/* Stores a recall notice that has arrived. */
 void notices_take(struct engine *engine, struct store_batch *batch, const struct page_head *head,
                   const struct recall_notice *notice);
-/* The newest about this object; false: there is none. Views are borrowed until another notice comes. */
+/* Finds the newest notice about this object; false: there is none. Views are valid until the next notice arrives. */
 bool notices_find(const struct engine *engine, struct bytes id, struct object_notice *out);
 
 #endif

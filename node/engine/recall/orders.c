@@ -9,7 +9,7 @@
 #include <string.h>
 
 #define PREFIX    "secret/order/"
-#define LATE_MS   (10ull * 60 * 1000) /* a node that has not carried it out by then is named */
+#define LATE_MS   (10ull * 60 * 1000) /* a node that has not carried out an order by then is reported */
 #define IN_ONE_GO 64
 
 struct order {
@@ -17,7 +17,7 @@ struct order {
     uint64_t modified_ms;
     enum recall_cause cause;
     uint64_t given_ms;
-    struct bytes reason, done; /* done: ids of the nodes that have carried it out, in order */
+    struct bytes reason, done; /* done: sorted ids of the nodes that have carried out the order */
 };
 SCHEMA_FOR(order);
 
@@ -31,7 +31,7 @@ static bool has(struct bytes done, const uint8_t *node_id) {
     return false;
 }
 
-/* Both sets, in order. */
+/* Writes the sorted union of two sorted sets. */
 static void join(struct buf *out, struct bytes one, struct bytes other) {
     while (one.size > 0 || other.size > 0) {
         int order = one.size == 0 ? 1 : other.size == 0 ? -1 : memcmp(one.data, other.data, NODE_ID_BYTES);
@@ -80,10 +80,10 @@ void orders_give(struct engine *engine, struct store_batch *batch, struct bytes 
     size_t at = find(engine, object_id, &held);
     if (!orders_wanted(engine) || (at != SIZE_MAX && held.modified_ms >= modified_ms)) return;
     if (keep(engine, batch, at, &order) != OK)
-        engine_notice(engine, "other nodes of this agency are not told of a recall: recall the object there as well");
+        engine_notice(engine, "a recall was not sent to this agency's other nodes: recall the object there as well");
 }
 
-/* modified 8, size 2, id */
+/* Format: modified (8 bytes), size of the id (2), id. */
 void orders_note(struct buf *objects, const struct item *item) {
     buf_put_u64(objects, item->modified_ms), buf_put_u16(objects, (uint16_t)item->id.size);
     buf_put(objects, item->id);
@@ -127,9 +127,9 @@ enum err order_take(struct engine *engine, struct store_batch *batch, struct byt
     return err;
 }
 
-/* --- carried out here --- */
+/* --- carrying out orders at this node --- */
 
-/* Own copies of the object, up to the version that the order names, into a task. */
+/* Adds this node's copies of the object, up to the version that the order names, to the task. */
 static enum err copies_add(struct engine *engine, const struct order *order, struct recall_task *task, struct buf *noted) {
     static struct item item;
     uint64_t *cursors;
@@ -148,7 +148,7 @@ static enum err copies_add(struct engine *engine, const struct order *order, str
     return err;
 }
 
-/* True: this node has no copy left that the order is about. */
+/* True: this node has no copy left that the order covers. */
 static bool carry_out(struct engine *engine, const struct order *order) {
     struct recalls *recalls = recalls_of(engine);
     struct recall_task task = {.cause = order->cause == RECALL_BY_ERASURE ? RECALL_BY_ERASURE : RECALL_BY_AUTHOR};
@@ -192,7 +192,7 @@ bool orders_pump(struct engine *engine) {
     return looked == 0;
 }
 
-/* --- what is left --- */
+/* --- outstanding orders --- */
 
 bool orders_missing(const struct engine *engine, struct bytes object_id, order_missing *visit, void *context) {
     const struct agency *own = gossip_agency(engine->gossip, 0);
@@ -203,7 +203,7 @@ bool orders_missing(const struct engine *engine, struct bytes object_id, order_m
     return true;
 }
 
-/* One for each node, however many objects it has yet to take back. */
+/* Reports one matter for each node, however many objects it still has to recall. */
 void orders_matters(struct engine *engine, const struct matter_visitor *visitor) {
     const struct agency *own = gossip_agency(engine->gossip, 0);
     const struct records *records = orders(engine);

@@ -17,11 +17,11 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* comity recall: what clients ask of own recalls. */
+/* comity recall: handles client requests about this node's recalls. */
 
 /* --- recall --- */
 
-/* Was this version asked for? Without cursors every one is. */
+/* Does the request include this version? A request without cursors includes every version. */
 static bool chosen(const struct ask_recall *asked, uint64_t cursor) {
     struct pack_reader reader = pack_reader_of(asked->cursors.values);
     for (uint32_t i = 0; i < asked->cursors.count; i++)
@@ -29,24 +29,24 @@ static bool chosen(const struct ask_recall *asked, uint64_t cursor) {
     return !asked->cursors.values.data;
 }
 
-/* Did another node of this agency publish it, which can take it back? */
+/* Was the page published by another node of this agency that can still recall it? */
 static bool of_sister(const struct engine *engine, const struct page_head *head) {
     const struct agency_node *node = agency_node_find(gossip_agency(engine->gossip, 0), head->node_id);
     return node && !node->revoked;
 }
 
-/* Versions of the objects that this node did not publish itself. */
+/* Versions of the objects, collected for the modules that also handle their recall. */
 struct noting {
     struct buf returning; /* returning.h */
     struct buf ordered;   /* versions of this agency's other nodes: orders.h */
-    struct buf lost;      /* and of lost ones: lost_recall.h */
+    struct buf lost;      /* versions of lost nodes: lost_recall.h */
 };
 
 static void noting_free(struct noting *noting) {
     buf_free(&noting->returning), buf_free(&noting->ordered), buf_free(&noting->lost);
 }
 
-/* The chosen versions of the object that nodes of this agency published. */
+/* Adds the requested versions of the object that nodes of this agency published. */
 static enum err object_add(struct engine *engine, struct client *client, struct bytes id, const struct ask_recall *asked,
                            struct noting *noting) {
     static struct item item;
@@ -82,17 +82,18 @@ static enum err object_add(struct engine *engine, struct client *client, struct 
     if (own) return OK;
     int shown = (int)(id.size < ITEM_ID_BYTES_MAX ? id.size : ITEM_ID_BYTES_MAX);
     if (foreign && memcmp(agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0)
-        return server_refuse(client, ERR_DENIED,
-                             "%.*s was published by a revoked node of this agency. Others take it back once root keys have said "
-                             "so: `comity root charter`, with --confirm NODE if an ops key revoked it",
-                             shown, id.data);
+        return server_refuse(
+            client, ERR_DENIED,
+            "%.*s was published by a revoked node of this agency. Other nodes can recall it once root keys confirm "
+            "that: `comity root charter`, with --confirm NODE if an ops key revoked it",
+            shown, id.data);
     if (foreign)
         return server_refuse(client, ERR_DENIED, "%.*s is an object of %s: only its author can recall it", shown, id.data,
                              engine_agency_name(engine, agency_id));
     return server_refuse(client, ERR_NOT_FOUND,
                          stixid_type(id).size > 0
-                             ? "%.*s is not held here; `comity recall status` tells of what was recalled already"
-                             : "%.*s is no object's id; `comity search VALUE` shows the ids of what tells of a value",
+                             ? "%.*s is not held here; `comity recall status` shows objects that were already recalled"
+                             : "%.*s is no object's id; `comity search VALUE` shows the ids of objects with a value",
                          shown, id.data);
 }
 
@@ -124,7 +125,7 @@ enum err recall_ask_go_on(struct engine *engine, struct client *client) {
         return withdraw_waits(engine) || lost_recall_waits(engine) ? OK : task_answer(client, client->tag, false);
     if (!done && !why) return OK;
     recall_task_free(task);
-    return done ? server_refuse(client, ERR_CORRUPT, "some of it could not be recalled: `comity status` says why")
+    return done ? server_refuse(client, ERR_CORRUPT, "some objects could not be recalled: `comity status` says why")
                 : server_refuse(client, ERR_DENIED, "the recall stopped: %s", why);
 }
 
@@ -136,7 +137,7 @@ void recall_ask_leave(struct engine *engine, struct client *client) {
         *recall_task_of(client) = (struct recall_task){0};
     } else if (unfinished) {
         engine_event(engine, LOG_RECALL_FAILED, NULL,
-                     "a recall stopped half way with its client, because too many are under way: ask for it again");
+                     "a recall stopped half way when its client disconnected, because too many are in progress: repeat it");
     }
     recall_task_free(recall_task_of(client));
 }
@@ -156,7 +157,7 @@ void recall_ask_pump(struct engine *engine) {
         }
         if (!done || task.failed)
             engine_event(engine, LOG_RECALL_FAILED, NULL, "a recall whose client went away is not complete: %s",
-                         why ? why : "some of it could not be recalled");
+                         why ? why : "some objects could not be recalled");
         else
             log_info("a recall whose client went away is complete: %llu objects", (unsigned long long)task.objects);
         recall_task_free(&task);
@@ -164,7 +165,7 @@ void recall_ask_pump(struct engine *engine) {
     recalls->left_count = kept;
 }
 
-/* The owner of a token takes back versions that the same token is shown, and nothing else. One that is not there is no reason to refuse. */
+/* A token may recall only versions that it is allowed to see. A version that is not stored is no reason to refuse. */
 static bool permitted(struct engine *engine, const struct principal *principal, const struct ask_recall *asked) {
     static struct item item;
     struct pack_reader reader = pack_reader_of(asked->cursors.values);
@@ -184,7 +185,7 @@ enum err recall_ask(struct engine *engine, struct client *client, const struct f
     char first[ITEM_ID_BYTES_MAX + 1] = "";
     struct noting noting = {0};
     if (!permitted(engine, &client->principal, ask))
-        return server_refuse(client, ERR_DENIED, "this token may take back only what it is shown; nothing was recalled");
+        return server_refuse(client, ERR_DENIED, "this token may recall only objects that it can see; nothing was recalled");
     recall_task_free(task);
     task->cause = (enum recall_cause)(ask->cause & ~(unsigned)CONTROL_RECALL_BY_SOURCE);
     bool good = ask->ids.count > 0 && ask->ids.count <= RECALL_IDS_MAX && ask->cursors.count <= CONTROL_RECALL_COPIES_MAX &&
@@ -258,7 +259,7 @@ static void relayed_receipt_put(void *context, uint64_t block, const uint8_t *no
     row_put(context, block, node_id, receipt, false, true);
 }
 
-/* The readers of one recalled block. */
+/* Adds a row for each reader of one recalled block. */
 static void block_put(struct status *status, uint64_t block) {
     struct engine *engine = status->engine;
     struct recall_row row;
@@ -285,7 +286,7 @@ static bool recalled_visit(void *context, const char *key, struct bytes value) {
     return true;
 }
 
-/* A node of this agency that has yet to take back what it published of the object. */
+/* Adds a row for a node of this agency that has not yet recalled its copies of the object. */
 static void node_put(void *context, const uint8_t *node_id) { row_put(context, 0, node_id, &(struct receipt){0}, true, false); }
 
 enum err recall_status_ask(struct engine *engine, struct client *client, const struct frame *frame) {

@@ -4,12 +4,12 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* Own recalls that some reader has not answered yet: how many, since when. A receipt has its block looked at again; who is pinned no
-   more, or revoked, is not waited for, so all are looked at again in turns. */
+/* Tracks this node's recalls that some reader has not answered yet: how many, and since when. A receipt triggers a check of its
+   block. Readers that are revoked or no longer pinned are not waited for, so all blocks are also checked in turn. */
 
-#define LOOK_EACH  32 /* blocks in one go */
+#define LOOK_EACH  32 /* blocks checked in one pass */
 #define LOOK_MS    50
-#define STORED_MS  500 /* a receipt is on the disk by then; if not, its block's turn comes */
+#define STORED_MS  500 /* a receipt is on disk by then; if not, the periodic check finds it */
 #define AGAIN_MS   60000
 #define AGAIN_EACH 256
 
@@ -18,7 +18,7 @@ void recall_due_add(struct engine *engine, uint64_t block, uint64_t noted_ms, bo
     if (recalls->due_count == recalls->due_capacity) {
         size_t capacity = recalls->due_capacity ? 2 * recalls->due_capacity : 64;
         struct recall_due *grown = capacity <= RECALL_DUE_MAX ? realloc(recalls->due, capacity * sizeof *grown) : NULL;
-        if (!grown) return; /* a figure is lost, and nothing else */
+        if (!grown) return; /* only a metric is lost */
         recalls->due = grown, recalls->due_capacity = capacity;
     }
     recalls->due[recalls->due_count++] =
@@ -64,13 +64,13 @@ static void overdue_say(struct engine *engine, struct recall_due *due, uint64_t 
                  (unsigned long long)((now_ms - due->noted_ms) / 3600000));
 }
 
-/* True when nobody is waited for any more. */
+/* True when no receipt is outstanding any more. */
 static bool block_look(struct engine *engine, struct recall_due *due, uint64_t now_ms) {
     struct look look = {.engine = engine};
     struct recall_row row;
-    bool settled = store_pending(engine->store) == 0; /* before the look */
+    bool settled = store_pending(engine->store) == 0; /* must be read before the lookup */
     bool known = recall_row_get(engine, engine->node_id, due->block, &row) == OK;
-    if (!known && !settled) return false; /* on its way to the disk: a later look finds it */
+    if (!known && !settled) return false; /* still being written: a later check finds it */
     due->look_ms = 0;
     if (!known) return true; /* its branch of the log was dropped */
     recall_readers(engine, due->block, reader_look, &look);

@@ -7,9 +7,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* What RECALL entries say, kept and told to the core, and where the items of a block stand. */
+/* Stores RECALL entries and reports them to the core, and tracks which pages contain a block's items. */
 
-/* A recall that is dated ahead is looked at soon, for its notice is on the way, and then ever less often. */
+/* A future-dated recall is checked soon, because its notice is on the way, and then at growing intervals. */
 #define AHEAD_FIRST_MS 250
 #define AHEAD_LAST_MS  60000
 
@@ -40,7 +40,8 @@ enum ours recall_reads(struct engine *engine, const uint8_t node_id[static NODE_
     return epochs_ours(engine, node_id, body.epoch_seq);
 }
 
-/* Does this entry recall the block? What this node took out by itself (withdraw_bar) names one that does not. */
+/* Does entry `by` recall the block? If this node removed the block on its own (withdraw_bar), the row names an entry that does
+   not. */
 static bool by_author(struct engine *engine, const uint8_t *node_id, uint64_t by, uint64_t block) {
     struct recall recall;
     struct entry entry;
@@ -51,7 +52,8 @@ static bool by_author(struct engine *engine, const uint8_t *node_id, uint64_t by
            recall_read(&recall, entry.seq, entry.body) == OK && recall.block == block;
 }
 
-/* Did an earlier entry of the log say what is known? What this node took out by itself gives way to its author's word. */
+/* Did an earlier entry of the log already recall this block? A removal by this node alone does not count: the author's recall
+   replaces it. */
 static bool said_before(struct engine *engine, const struct entry *entry, uint64_t block) {
     struct recall_row held;
     if (recall_row_get(engine, entry->node_id, block, &held) != OK || held.by >= entry->seq) return false;
@@ -62,7 +64,7 @@ void recall_entry(struct engine *engine, struct store_batch *batch, const struct
     bool own = memcmp(entry->node_id, engine->node_id, NODE_ID_BYTES) == 0;
     struct recall_row row = {.by = entry->seq, .noted_ms = own ? engine_wall_ms(engine) : clock_earliest_ms(engine)};
     if (recall_read(&row.recall, entry->seq, entry->body) != OK) return;
-    /* A block is recalled once: another one changes nothing, and costs no round and no receipts. */
+    /* A block is recalled only once: a second recall changes nothing, and causes no erase round and no receipts. */
     if (said_before(engine, entry, row.recall.block)) return;
     memcpy(row.agency_id, entry->agency_id, AGENCY_ID_BYTES);
     struct recall_waiting *waiting = waiting_new(engine);
@@ -80,7 +82,7 @@ void recall_ended_tell(struct engine *engine, const uint8_t node_id[static NODE_
     struct event event = {.kind = EVENT_LACKING, .lacking = {.node_id = node_id, .seq = block, .why = LACK_ENDED}};
     struct entry entry;
     struct block_body body;
-    struct buf bytes = {0}; /* who calls may look at the engine's own one */
+    struct buf bytes = {0}; /* the caller may be using the engine's scratch buffer */
     bool verified;
     if (store_entry(engine->store, node_id, block, &bytes, &verified) == OK && entry_parse(&entry, bytes_of_buf(&bytes)) == OK &&
         entry.type == ENTRY_BLOCK && block_body_read(&body, entry.body) == OK) {
@@ -98,9 +100,10 @@ void recall_await_erased(struct engine *engine, const uint8_t node_id[static NOD
     waiting->withdrawn = true;
 }
 
-/* --- dated ahead --- */
+/* --- future-dated recalls --- */
 
-/* The date of another node's entry that lay ahead when it came; 0: it did not. `unknown`: what to say when it is not stored yet. */
+/* Returns the date of another node's entry if it was in the future on arrival, else 0. Returns `unknown` if the entry is not stored
+   yet. */
 static uint64_t ahead_ms(struct engine *engine, const uint8_t *node_id, uint64_t seq, uint64_t came_ms, uint64_t unknown) {
     struct entry entry;
     bool verified;
@@ -111,7 +114,7 @@ static uint64_t ahead_ms(struct engine *engine, const uint8_t *node_id, uint64_t
     return recall_ahead(entry.time_ms, came_ms) ? entry.time_ms : 0;
 }
 
-/* A notice was read: its author took the objects back, and they are not over by a wrong clock. */
+/* Records that a notice confirms the recall: the author recalled the objects, and they did not just expire by a wrong clock. */
 static void meant_note(struct engine *engine, struct store_batch *batch, const struct page_head *head,
                        const struct recall_notice *notice) {
     struct recalls *recalls = recalls_of(engine);
@@ -138,7 +141,7 @@ bool recall_waits(struct engine *engine, struct recall_waiting *waiting) {
         bool meant = store_meta(engine->store, name, &value) == OK;
         buf_free(&value);
         if (meant || recall_row_get(engine, waiting->node_id, waiting->block, &row) != OK) return false;
-        /* A reader whom the replacement is not for will never see a notice. */
+        /* A reader that cannot read the replacement will never see a notice. */
         bool told = row.recall.replacement != 0 && recall_reads(engine, waiting->node_id, row.recall.replacement) != OURS_NO;
         if (!told && recall_reads(engine, waiting->node_id, waiting->block) == OURS_YES) return false;
     }
@@ -146,9 +149,10 @@ bool recall_waits(struct engine *engine, struct recall_waiting *waiting) {
     return true;
 }
 
-/* --- the start --- */
+/* --- startup --- */
 
-/* Tells the core of a row; false: it is none that can be read. `dated_ms`: it is dated ahead, and the core does not hear of it before its payload is gone. */
+/* Reports a row to the core; false: the row cannot be read. `dated_ms` is set for a future-dated recall, which the core is not told
+   about until its payload is gone. */
 static bool row_tell(struct engine *engine, const char *key, struct bytes value, struct recall_row *row,
                      uint8_t node_id[static NODE_ID_BYTES], uint64_t *dated_ms) {
     struct event event = {.kind = EVENT_RECALL};
@@ -156,7 +160,7 @@ static bool row_tell(struct engine *engine, const char *key, struct bytes value,
     if (strlen(hex) != 2 * NODE_ID_BYTES + 17 || !hex_decode(node_id, NODE_ID_BYTES, bytes_of(hex, 2 * NODE_ID_BYTES)))
         return false;
     if (recall_row_read(row, value) != OK) {
-        engine_event(engine, LOG_STORE_DAMAGED, NULL, "what is known of a recall cannot be read");
+        engine_event(engine, LOG_STORE_DAMAGED, NULL, "the record of a recall cannot be read");
         return false;
     }
     event.recall.node_id = node_id;
@@ -183,7 +187,7 @@ static bool row_load(void *context, const char *key, struct bytes value) {
     waiting->block = row.recall.block, waiting->replacement = row.recall.replacement;
     waiting->dated_ms = dated_ms;
     waiting->withdrawn = row.state == RECALL_WITHDRAWN;
-    /* Nobody remembers what exactly was to be rewritten. */
+    /* After a restart it is not known which files had to be rewritten. */
     if (waiting->withdrawn) store_erase_all(engine->store), recalls_of(engine)->round_due_ms = 1;
     return true;
 }
@@ -241,12 +245,12 @@ void recall_truncate(struct engine *engine, struct store_batch *batch, const uin
     recall_meta_name(prefix, "recall", node_id, 0);
     prefix[strlen("recall/") + 2 * NODE_ID_BYTES + 1] = 0;
     if (store_meta_each(engine->store, prefix, row_drop, &dropping) != OK)
-        engine_event(engine, LOG_STORE_DAMAGED, NULL, "what was recalled cannot be read");
+        engine_event(engine, LOG_STORE_DAMAGED, NULL, "the list of recalled blocks cannot be read");
 }
 
-/* --- where items stand --- */
+/* --- positions of items --- */
 
-/* Block `seq` has what is not marked of the block in this place, behind a notice. */
+/* Records that block `seq` consists of a notice, followed by the unmarked items of the block at `place`. */
 static void alias_put(struct engine *engine, struct store_batch *batch, const uint8_t *node_id, uint64_t seq,
                       const struct recall_place *place, const struct recall *gone) {
     struct buf value = {0};
@@ -268,7 +272,7 @@ void recall_alias_ahead(struct engine *engine, struct store_batch *batch, const 
     alias_put(engine, batch, node_id, recall->replacement, place, recall);
 }
 
-/* Something of this log is noted as recalled, and it is not noted yet where what stays of it stands. */
+/* Does this log have a recalled block for which the positions of the remaining items are not recorded yet? */
 static bool withdrawing(const struct engine *engine, const uint8_t *node_id) {
     const struct recalls *recalls = recalls_of(engine);
     for (size_t i = 0; i < recalls->count; i++) {
@@ -288,7 +292,7 @@ void recall_came(struct engine *engine, const struct page_head *head) {
     }
 }
 
-/* The notice with which a replacement begins; false: this is none. */
+/* Reads the notice that begins a replacement; false: the item is not such a notice. */
 static bool notice_of(struct recall_notice *out, uint64_t seq, struct bytes first) {
     static struct item item;
     return item_decode(&item, first) == OK && bytes_equal_text(item.type, RECALL_NOTICE_TYPE) &&
@@ -313,7 +317,7 @@ bool recall_alias(struct engine *engine, struct store_batch *batch, const struct
     notices_take(engine, batch, head, &notice);
     if (!recall_place_find(engine, head->node_id, notice.block, &place)) {
         if (store_pending(engine->store) == 0) return false;
-        store_wait(engine->store); /* both come together: the block may be on its way to the disk */
+        store_wait(engine->store); /* both blocks may arrive together: the replaced one may still be being written */
         if (!recall_place_find(engine, head->node_id, notice.block, &place)) return false;
     }
     struct pack_reader items = pack_reader_of(notice.items.values);

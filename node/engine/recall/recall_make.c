@@ -13,10 +13,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* An author's recall: what stays of a block is sealed again behind a notice, then a RECALL entry takes the old block back. All of that is on
-   the disk at once, or none of it. */
+/* Makes a recall at the author's node: the block's remaining items are sealed again after a notice, then a RECALL entry recalls the
+   old block. All these entries are stored atomically. */
 
-#define DRAFTS_MAX 4 /* an epoch, the replacement, the recall, what did not fit */
+#define DRAFTS_MAX 4 /* an epoch, the replacement, the recall, a block for the items that did not fit */
 
 void recall_task_free(struct recall_task *task) {
     buf_free(&task->reason);
@@ -24,7 +24,7 @@ void recall_task_free(struct recall_task *task) {
     *task = (struct recall_task){0};
 }
 
-/* The block of this log that carries the holder's items today, and where they stand in it. */
+/* Finds the block of this log that now carries the holder's items, and their positions in it. */
 static bool today(struct engine *engine, uint64_t holder, uint64_t *block, struct recall_place *place) {
     char name[40];
     snprintf(name, sizeof name, "recall-now/%016llx", (unsigned long long)holder);
@@ -54,7 +54,7 @@ static int item_compare(const void *a, const void *b) {
 
 /* --- the replacement --- */
 
-/* An item that stays, in memory. */
+/* A remaining item, in memory. */
 struct recall_stay {
     uint32_t index; /* in the block */
     struct bytes encoded;
@@ -69,14 +69,14 @@ struct making {
     struct block_body body; /* of the block that is recalled */
     struct recall_place place;
     struct recall recall;
-    struct buf ids; /* of the objects taken back, as the notice has them */
+    struct buf ids; /* of the recalled objects, encoded as in the notice */
     uint32_t id_count;
-    struct buf versions; /* modified 8, of each of them */
+    struct buf versions; /* `modified` of each recalled object, 8 bytes each */
     struct buf stays;    /* struct recall_stay */
-    struct buf asked;    /* offsets 4 in it, of items that the policy may see otherwise than the one before */
-    struct buf alike;    /* what it looks at of the last of those */
+    struct buf asked; /* offsets in `stays` (4 bytes each) of items that the policy may judge differently from the previous item */
+    struct buf alike; /* the policy's inputs for the last of those items */
     bool stay[BLOCK_ITEMS_MAX];
-    struct ledger_basis cause; /* labels of what stays */
+    struct ledger_basis cause; /* labels of the remaining items */
 };
 
 static enum err body_read(struct making *making) {
@@ -89,7 +89,8 @@ static enum err body_read(struct making *making) {
     return err == OK ? block_body_read(&making->body, entry.body) : err;
 }
 
-/* A replacement reaches who never got the block: so each of its readers is asked about anew, by all that is known today. */
+/* A replacement can reach readers that never got the block, so the policy is checked again for each reader, with the current
+   facts. */
 static bool item_may_go(struct making *making, struct policy_facts *facts, const uint8_t *agency_id, struct bytes encoded) {
     static struct item item, inside;
     static struct marks marks;
@@ -103,7 +104,7 @@ static bool item_may_go(struct making *making, struct policy_facts *facts, const
         policy_decide(&verdict, &object, &facts->reader, &facts->context);
         return verdict.allow;
     }
-    /* What was passed on went under its author's permission; a group's roster counts all the same. */
+    /* A share was sent with its author's permission, but the roster of its group still applies. */
     if (!bytes_equal_text(item.type, SHARE_TYPE)) return true;
     if (share_read(&share, &inside, item.text) != OK || marks_decode(&marks, inside.marks) != OK) return false;
     if (marks.group.size == 0) return true;
@@ -124,7 +125,7 @@ static bool all_may_go(struct making *making, const uint8_t *agency_id) {
     return true;
 }
 
-/* Notes where the item stands, unless the policy sees in it what it saw in the one before. */
+/* Records the item's offset for a policy check, unless the policy's inputs equal those of the previous item. */
 static void asked_note(struct making *making, const struct item *item) {
     struct buf key = {0};
     bool share = bytes_equal_text(item->type, SHARE_TYPE);
@@ -139,7 +140,7 @@ static void asked_note(struct making *making, const struct item *item) {
     making->alike = key;
 }
 
-/* Whoever read the block, as far as it is still pinned, can be sealed to, and may read what stays. */
+/* Builds the audience: the block's readers that are still pinned, can be sealed to, and may read the remaining items. */
 static void audience_again(struct making *making, struct audience *audience) {
     struct engine *engine = making->engine;
     struct buf readers = {0};
@@ -159,16 +160,16 @@ static void audience_again(struct making *making, struct audience *audience) {
     if (left_out > 0)
         engine_notice(
             engine,
-            "%zu reader%s of a block that is recalled cannot be sealed to, or may not read it, now: what stays of it does not "
+            "%zu reader%s of a recalled block cannot be sealed to now, or may no longer read it: its remaining objects do not "
             "reach them",
             left_out, left_out == 1 ? "" : "s");
     audience_seal(audience);
     buf_free(&readers);
-    /* What replaces the block opens with another secret, so that the readers can let go of the one that opens what is recalled. */
+    /* The replacement uses another secret, so that readers can delete the secret that opens the recalled items. */
     author_epoch_close(publisher_of(engine)->author, making->body.epoch_seq);
 }
 
-/* One item that stands in a page: it stays, or it goes. What is gone already, an earlier notice, and what is over does not stay. */
+/* Decides whether one item of a page remains. Items that are already removed, an earlier notice and expired items do not remain. */
 static void item_sort(struct making *making, uint32_t index, struct bytes encoded, uint64_t now_ms) {
     static struct item item;
     if (item_decode(&item, encoded) != OK || bytes_equal_text(item.type, RECALL_NOTICE_TYPE)) return;
@@ -184,7 +185,7 @@ static void item_sort(struct making *making, uint32_t index, struct bytes encode
     recall_stay_write(&making->stays, &(struct recall_stay){index, encoded});
 }
 
-/* The holder's item as an item of the block; the map of a replacement rises. */
+/* Converts an index in the holder to an index in the block. The map of a replacement is in ascending order. */
 static bool index_of(const struct recall_place *place, uint32_t held, uint32_t *walk, uint32_t *index) {
     *index = held;
     if (place->own) return true;
@@ -193,7 +194,7 @@ static bool index_of(const struct recall_place *place, uint32_t held, uint32_t *
     return *walk < place->map_count && place->map[*walk] == held;
 }
 
-/* Sorts the block's items, page by page, into those that stay and those that go. */
+/* Sorts the block's items, page by page, into remaining and recalled ones. */
 static enum err items_sort(struct making *making) {
     struct engine *engine = making->engine;
     const struct recall_place *place = &making->place;
@@ -216,7 +217,7 @@ static enum err notice_encode(struct making *making, struct buf *out) {
     struct buf text = {0}, items = {0};
     notice.reason = bytes_of_buf(&making->task->reason);
     notice.items = recall_items_pack(&items, making->recall.map);
-    /* The ids are a service: a recall of very many objects leaves them out. */
+    /* The ids are optional: a recall of very many objects leaves them out. */
     if (making->ids.size < STATEMENT_TEXT_BYTES_MAX / 2)
         notice.ids = (struct schema_list){making->id_count, bytes_of_buf(&making->ids)};
     enum err err = items.failed ? ERR_MEMORY : recall_notice_write(&text, &notice);
@@ -227,7 +228,7 @@ static enum err notice_encode(struct making *making, struct buf *out) {
     return err;
 }
 
-/* The notice and what stays; ERR_FULL: from *full on it does not fit. */
+/* Adds the notice and the remaining items. ERR_FULL: the items from offset *full on do not fit. */
 static enum err block_fill(struct making *making, struct block *block, size_t *full) {
     struct buf notice = {0};
     enum err err = notice_encode(making, &notice);
@@ -242,7 +243,8 @@ static enum err block_fill(struct making *making, struct block *block, size_t *f
     return err;
 }
 
-/* What does not fit counts as taken back and comes as a block of its own; it moves to `rest`, which has the form of `stays`. */
+/* Items that do not fit count as recalled, and are published in a separate block. Moves them to `rest`, which has the format of
+   `stays`. */
 static void stays_cut(struct making *making, size_t at, struct buf *rest) {
     struct buf moved = {0};
     struct pack_reader walk = pack_reader_of(bytes_of(making->stays.data + at, making->stays.size - at));
@@ -255,7 +257,7 @@ static void stays_cut(struct making *making, size_t at, struct buf *rest) {
     making->stays.size = at;
 }
 
-/* The last item leaves as well, for the notice grows with what is taken back. */
+/* The loop may have to move further items out, because the notice grows with each recalled item. */
 static struct block *replacement_make(struct making *making, struct buf *rest, enum err *err) {
     size_t full = 0;
     for (;;) {
@@ -272,7 +274,8 @@ static struct block *replacement_make(struct making *making, struct buf *rest, e
 
 /* --- entries --- */
 
-/* What did not fit, into blocks behind the recall. Whoever is still to get it finds it in its new place. */
+/* Puts the items that did not fit into blocks after the RECALL entry. An agency that is still owed an item gets it from its new
+   position. */
 static enum err rest_put(struct making *making, struct publication *publication, struct bytes rest) {
     const struct recall_place *place = &making->place;
     struct pack_reader walk = pack_reader_of(rest);
@@ -285,7 +288,8 @@ static enum err rest_put(struct making *making, struct publication *publication,
     return err;
 }
 
-/* The other nodes of this agency take back their copies as well: up to the version that is taken back, and all of them when it is this node's newest. */
+/* Orders the other nodes of this agency to recall their copies too: up to the recalled version, or all versions if the recalled one
+   is this node's newest. */
 static void order(struct making *making, struct store_batch *batch, struct bytes id, uint64_t modified_ms) {
     static struct item item;
     struct engine *engine = making->engine;
@@ -306,7 +310,7 @@ static void order(struct making *making, struct store_batch *batch, struct bytes
                 bytes_of_buf(&making->task->reason));
 }
 
-/* The commitment: that this object was recalled, under a keyed hash of its id. */
+/* Records that each object was recalled, under a keyed hash of its id. */
 static void ids_keep(struct making *making) {
     struct engine *engine = making->engine;
     struct pack_reader walk = pack_reader_of(bytes_of_buf(&making->ids));
@@ -350,7 +354,8 @@ static enum err entries_draft(struct making *making) {
     if (err == OK) ids_keep(making);
     if (err == OK) err = rest_put(making, &publication, bytes_of_buf(&rest));
     if (err == OK) err = publisher_flush(engine, &publication);
-    /* A replacement whose block is not recalled, or a recall before what did not fit stands elsewhere, would be half of it for ever. */
+    /* Store the entries atomically. A replacement without its RECALL, or a RECALL without the items that did not fit, would leave
+       the recall incomplete for ever. */
     publisher_join(engine, first);
     making->task->last_seq = recalls_of(engine)->made_seq = publisher_of(engine)->head;
     publisher_drop(engine, &publication);
@@ -361,18 +366,18 @@ static enum err entries_draft(struct making *making) {
 
 /* --- tasks --- */
 
-/* The items of one holder, from task->at to `until`. */
+/* Recalls the items of one holder, from task->at to `until`. */
 static enum err block_recall(struct engine *engine, struct recall_task *task, size_t until) {
     struct making *making = calloc(1, sizeof *making);
     uint32_t walk = 0, index;
     if (!making) return ERR_MEMORY;
     *making = (struct making){.engine = engine, .task = task};
     enum err err = OK;
-    if (!today(engine, task->items[task->at].holder, &making->block, &making->place)) goto out; /* all of it is gone */
+    if (!today(engine, task->items[task->at].holder, &making->block, &making->place)) goto out; /* all its items are gone */
     for (size_t i = task->at; i < until; i++)
         if (index_of(&making->place, task->items[i].index, &walk, &index)) recall_mark(&making->recall, index);
     err = body_read(making);
-    /* A block that is over as a whole is dropped by everybody without a word. */
+    /* A block that has expired as a whole needs no recall: every node drops it. */
     bool whole = err == OK && task->cause == RECALL_BY_EXPIRY && making->body.expires_ms <= engine_wall_ms(engine);
     if (err != OK || whole || gossip_recalled(engine->gossip, engine->node_id, making->block)) goto out;
     err = items_sort(making);
@@ -386,7 +391,7 @@ out:
     return err;
 }
 
-/* May the next block be recalled now? Pages are read that a recall under way may be changing. */
+/* May the next block be recalled now? A recall reads pages that a recall in progress may be changing. */
 static bool ready(const struct engine *engine) {
     const char *why;
     return !recalls_of(engine)->writing && recalls_of(engine)->made_seq <= publisher_of(engine)->durable &&

@@ -7,10 +7,10 @@
 #include <stdio.h>
 #include <string.h>
 
-/* What readers said of own recalled blocks. */
+/* Stores the readers' receipts for blocks that this node recalled. */
 
-/* Receipts of a reader may come in any order, the second while the first is on its way to the disk. So each has a name of its own, and none is written
-   over the other: that it is erased under the bare name, that it was withdrawn or is kept behind it. */
+/* A reader's receipts may arrive in any order, and the second may arrive while the first is being written. So each state has its
+   own key, and none overwrites another: the bare key for "erased", and a suffix for "withdrawn" and "kept". */
 static const char *const suffixes[] = {[RECALL_WITHDRAWN] = "/w", [RECALL_ERASED] = "", [RECALL_KEPT] = "/k"};
 
 static void receipt_name(char out[static 72], uint64_t block, const uint8_t *node_id, enum recall_state state) {
@@ -28,7 +28,7 @@ static void relayed_receipt_name(char out[static 72], uint64_t block, const uint
 
 LAYOUT_WITH(receipt, 5, NULL, IS8(1), U8(state, 0, RECALL_KEPT), U64(count), U64(withdrawn_ms), U64(erased_ms), FIXED(via));
 
-/* What a reader's receipts say together. */
+/* Merges two receipts of one reader. */
 static void receipt_join(struct receipt *into, const struct receipt *from) {
     static const unsigned order[] = {[RECALL_NOTED] = 0, [RECALL_WITHDRAWN] = 1, [RECALL_KEPT] = 2, [RECALL_ERASED] = 3};
     if (order[into->state] < order[from->state]) into->state = from->state;
@@ -52,19 +52,20 @@ static void receipt_get(struct engine *engine, uint64_t block, const uint8_t *no
     }
 }
 
-/* Where the object was taken back that a third reader knows by its place in an earlier block. False: it was not. */
+/* A relayed receipt names an object by its position in an earlier block. Finds the block and index at which the object was
+   recalled. False: it was not recalled. */
 static bool relayed_receipt_place(struct engine *engine, uint64_t *block, uint32_t *index) {
     struct recall_row row;
     while (recall_row_get(engine, engine->node_id, *block, &row) == OK) {
         if (recall_marked(&row.recall, *index)) return true;
-        if (row.recall.replacement <= *block) return false; /* it only grows: this ends */
+        if (row.recall.replacement <= *block) return false; /* block numbers must increase, so the loop ends */
         *index = recall_index_behind(&row.recall, *index);
         *block = row.recall.replacement;
     }
     return false;
 }
 
-/* Did this node recall it? What it recalled for a lost node stands under its mark (lost_recall.h). */
+/* Did this node make the recall? A recall for a lost node is stored under the block's mark (lost_recall.h). */
 static bool asked_for(struct engine *engine, struct recall_receipt *said) {
     struct recall_row row;
     uint8_t node_id[NODE_ID_BYTES];
@@ -96,9 +97,9 @@ void recall_receipt_take(struct engine *engine, struct store_batch *batch, const
     recall_due_again(engine, said.block);
 }
 
-/* --- what is known of a recalled block --- */
+/* --- reading the receipts of a recalled block --- */
 
-/* The readers of a lost node's block are not known: all nodes were told, and answer. */
+/* The readers of a lost node's block are not known: all nodes were told of the recall, and all send receipts. */
 static void nodes_put(const struct engine *engine, struct buf *out) {
     for (size_t i = 0; i < gossip_agency_count(engine->gossip); i++) {
         const struct agency *agency = gossip_agency(engine->gossip, i);
@@ -124,15 +125,15 @@ void recall_readers(struct engine *engine, uint64_t block, recall_reader *visit,
     buf_free(&readers);
 }
 
-#define THIRD_READER_CHARS (sizeof "third/" - 1 + 17)                       /* before the reader in a name */
-#define THIRD_NAME_CHARS   (THIRD_READER_CHARS + 2 * NODE_ID_BYTES + 1 + 4) /* without what says the state */
+#define THIRD_READER_CHARS (sizeof "third/" - 1 + 17)                       /* characters before the reader's id in a key */
+#define THIRD_NAME_CHARS   (THIRD_READER_CHARS + 2 * NODE_ID_BYTES + 1 + 4) /* key length without the state suffix */
 
-/* The receipts of one reader and object follow each other. */
+/* The receipts for one reader and object have consecutive keys. */
 struct thirds {
     uint64_t block;
     recall_reader *visit;
     void *context;
-    char name[THIRD_NAME_CHARS + 1]; /* of those met last; empty: none yet */
+    char name[THIRD_NAME_CHARS + 1]; /* key of the receipts read last; empty: none yet */
     struct receipt receipt;
 };
 
@@ -160,6 +161,6 @@ void recall_thirds(struct engine *engine, uint64_t block, recall_reader *visit, 
     char prefix[64];
     snprintf(prefix, sizeof prefix, "third/%016llx/", (unsigned long long)block);
     if (store_meta_each(engine->store, prefix, relayed_receipt_join, &thirds) != OK)
-        engine_notice(engine, "the receipts of third readers cannot be read");
+        engine_notice(engine, "the relayed receipts cannot be read");
     relayed_receipt_visit(&thirds);
 }

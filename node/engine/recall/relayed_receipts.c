@@ -6,9 +6,11 @@
 #include <stdio.h>
 #include <string.h>
 
-/* Third readers: who got an object from another agency than its author (PROTOCOL.md 5.10) takes it out when that agency recalls its copy, and
-   then tells the author as well, whose proof it checked. Until it can say "erased", what was in the recalled block stands under
-   "secret/third/NODE/BLOCK": for each object author's agency 32, author's node 16, number of the author's block 8, index in it 4. */
+/* Relayed receipts. A node that got an object from an agency other than its author (PROTOCOL.md 5.10) removes the object when that
+   agency recalls its copy. The node then also sends a receipt to the author, whose proof it checked.
+
+   Until the node can report "erased", "secret/third/NODE/BLOCK" lists the objects of the recalled block. For each object: the
+   author's agency (32 bytes), the author's node (16), the number of the author's block (8), the index in that block (4). */
 
 #define ROW_BYTES (AGENCY_ID_BYTES + NODE_ID_BYTES + 8 + 4)
 
@@ -43,7 +45,7 @@ static void say(struct engine *engine, struct store_batch *batch, struct bytes r
         memcpy(receipt.via, via, AGENCY_ID_BYTES);
         enum err err = statement_publish(engine, batch, &statement);
         if (err != OK)
-            engine_notice(engine, "a receipt for a recall of %s cannot be said: %s", engine_agency_name(engine, statement.agencies),
+            engine_notice(engine, "a receipt for a recall of %s cannot be sent: %s", engine_agency_name(engine, statement.agencies),
                           err_text(err));
     }
 }

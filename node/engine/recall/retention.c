@@ -4,8 +4,9 @@
 
 #include <string.h>
 
-/* How long this node's policy lets it keep what others published: labels.LABEL.retention_max, from the arrival on. Pages of others say by
-   their due rows when to look; when the policy file has changed since the last start, they all get one. */
+/* Retention: the policy setting labels.LABEL.retention_max limits how long this node keeps other agencies' objects, counted from
+   their arrival. The due row of a page says when to check the page. If the limits have changed since the last start, every page of
+   another agency gets a due row. */
 
 #define META_KEY    "retention"
 #define BATCH_PAGES 4096
@@ -14,7 +15,7 @@ static bool foreign(const struct engine *engine, const struct page_head *head) {
     return memcmp(head->agency_id, engine->agency_id, AGENCY_ID_BYTES) != 0;
 }
 
-/* --- a block whose items stand in the pages of another one --- */
+/* --- a block whose items are in the pages of another block --- */
 
 void retention_alias(struct engine *engine, struct store_batch *batch, const struct page_head *head, uint64_t holder,
                      const struct block *block) {
@@ -24,7 +25,7 @@ void retention_alias(struct engine *engine, struct store_batch *batch, const str
     uint64_t arrived_ms = 0, end_ms = 0;
     struct bytes encoded;
     if (!foreign(engine, head)) return;
-    /* The pages may have gone already: then so must this. */
+    /* If the pages are already gone, this payload must be erased too. */
     if (recall_place_find(engine, head->node_id, holder, &place) && store_page_head(engine->store, place.cursor, &first) == OK &&
         first.seq == holder && memcmp(first.node_id, head->node_id, NODE_ID_BYTES) == 0)
         arrived_ms = first.arrived_ms;
@@ -49,14 +50,14 @@ void retention_payload(struct engine *engine, struct store_batch *batch, const u
                  entry_parse(&entry, bytes_of_buf(&engine->scratch_entry)) == OK && block_body_read(&body, entry.body) == OK &&
                  body.expires_ms > now_ms;
     if (early && recall_place_find(engine, node_id, seq, &place) && !place.own) {
-        recall_mark(&notice, 0); /* what it tells of the block before */
+        recall_mark(&notice, 0); /* the notice about the replaced block */
         withdraw_bar(engine, batch, node_id, entry.agency_id, seq, &notice);
     } else {
         withdraw_payload(engine, batch, node_id, seq);
     }
 }
 
-/* --- the start --- */
+/* --- startup --- */
 
 static uint64_t shortest_ms(const struct policy_settings *policy) {
     uint64_t shortest = 0;
@@ -67,7 +68,7 @@ static uint64_t shortest_ms(const struct policy_settings *policy) {
     return shortest;
 }
 
-/* True: they are what they were at the last start. Without a word of that, nothing had a maximum. */
+/* True if the limits are the same as at the last start. If none are stored, there were no limits. */
 static bool maxima_kept(struct engine *engine, struct bytes maxima) {
     struct buf before = {0};
     bool told = store_meta(engine->store, META_KEY, &before) == OK;
@@ -90,7 +91,7 @@ enum err retention_load(struct engine *engine) {
             store_batch_free(batch);
             return err;
         }
-        /* At the earliest moment at which one of its items can be over; then it is looked at, and told when the next is. */
+        /* Check the page at the earliest time at which one of its items can expire. That check schedules the next one. */
         if (foreign(engine, &head)) store_batch_due_page(batch, head.arrived_ms + shortest, head.cursor);
         if (++count % BATCH_PAGES != 0) continue;
         store_commit(engine->store, batch, 0);

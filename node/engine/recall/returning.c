@@ -47,15 +47,16 @@ void returning_free(struct engine *engine) {
     recalls_of(engine)->returning = (struct returning){0};
 }
 
-/* --- what an item says --- */
+/* --- the content of an item --- */
 
-/* Zero marks a free place. */
+/* Never returns zero, which marks a free slot. */
 static uint64_t mark_of(const struct engine *engine, struct bytes id) {
     uint64_t mark = store_id_mark(engine->store, id);
     return mark ? mark : 1;
 }
 
-/* All but when it was said, under the store's key: who has the files cannot try guesses. 0: no memory. */
+/* Hashes the item's text without its times. The hash uses the store's key, so someone with only the files cannot test guesses. 0:
+   out of memory. */
 static uint64_t said_by(const struct engine *engine, const struct item *item) {
     struct buf plain = {0};
     uint8_t hash[HASH_BYTES];
@@ -73,7 +74,8 @@ static void keep(struct engine *engine, struct store_batch *batch, const struct 
     put_be64(value + 8, row->said);
     snprintf(key, sizeof key, PREFIX "%016llx", (unsigned long long)row->mark);
     store_batch_meta(batch, key, bytes_of(value, row->barred ? sizeof value : 0));
-    if (row_put(&recalls_of(engine)->returning, row) != OK) engine_fail(engine, 5, "out of memory for what was recalled");
+    if (row_put(&recalls_of(engine)->returning, row) != OK)
+        engine_fail(engine, 5, "out of memory for the list of recalled objects");
 }
 
 void returning_note(const struct engine *engine, struct buf *items, const struct item *item) {
@@ -85,7 +87,7 @@ void returning_note(const struct engine *engine, struct buf *items, const struct
 void returning_bar(struct engine *engine, struct store_batch *batch, const struct buf *items) {
     const struct returning *returning = &recalls_of(engine)->returning;
     struct cursor walk = cursor_of(bytes_of_buf(items));
-    if (items->failed) engine_fail(engine, 5, "out of memory for what was recalled");
+    if (items->failed) engine_fail(engine, 5, "out of memory for the list of recalled objects");
     while (walk.left > 0) {
         struct returning_row row = {.mark = cursor_u64(&walk), .barred = true};
         row.modified_ms = cursor_u64(&walk);
@@ -102,7 +104,7 @@ void returning_keep(struct engine *engine, struct buf *items) {
         returning_bar(engine, batch, items);
         store_commit(engine->store, batch, 0);
     } else {
-        engine_fail(engine, 5, "out of memory for what was recalled");
+        engine_fail(engine, 5, "out of memory for the list of recalled objects");
     }
     buf_free(items);
 }
@@ -122,21 +124,21 @@ void returning_lift(struct engine *engine, struct bytes id) {
     if (returning->count == 0 || !place_of(returning, row.mark)->barred) return;
     struct store_batch *batch = store_batch_new(engine->store);
     if (!batch) {
-        engine_fail(engine, 5, "out of memory for what was recalled");
+        engine_fail(engine, 5, "out of memory for the list of recalled objects");
         return;
     }
     keep(engine, batch, &row);
     store_commit(engine->store, batch, 0);
 }
 
-/* --- the start --- */
+/* --- startup --- */
 
 static bool row_load(void *context, const char *key, struct bytes value) {
     struct engine *engine = context;
     struct returning_row row = {.mark = strtoull(key + strlen(PREFIX), NULL, 16), .barred = value.size == VALUE_BYTES};
     if (row.barred) row.modified_ms = get_be64(value.data), row.said = get_be64(value.data + 8);
     if (row.mark != 0 && row_put(&recalls_of(engine)->returning, &row) != OK)
-        engine_fail(engine, 5, "out of memory for what was recalled");
+        engine_fail(engine, 5, "out of memory for the list of recalled objects");
     return !engine->stopping;
 }
 
@@ -145,7 +147,8 @@ struct looking {
     struct store_batch *batch;
 };
 
-/* A recall from before there were rows: what was modified later than that is new. What a group's end took back may go elsewhere. */
+/* Imports a recall that is older than these rows: a version modified after the recall counts as new. Objects that were recalled
+   because their group ended may be published to others. */
 static bool old_take(void *context, const char *key, struct bytes value) {
     const struct looking *looking = context;
     struct recalled_object recalled;

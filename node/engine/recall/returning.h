@@ -1,14 +1,15 @@
-/* returning: own objects that were recalled and do not come back by themselves. A file that is published again and again still names what its
-   publisher has taken back; such an object is passed over until somebody publishes it on purpose (`comity publish --again ID`), or its author has
-   changed it since: a STIX object, or a part of a MISP event, with a higher `modified` that says something else is a new statement. What is
-   made of a list or a table has no versions, and stays recalled whatever its row says. What was recalled because a MISP event said that it is
-   deleted comes back with the event.
+/* returning: keeps objects that this node recalled from being republished automatically. A file that is published repeatedly still
+   contains the objects that its publisher has recalled. Such an object is skipped until somebody publishes it on purpose (`comity
+   publish --again ID`) or its author changes it. A STIX object or a part of a MISP event counts as changed if it has a later
+   `modified` and different content. An object generated from a list or a table has no versions, and stays recalled whatever its row
+   contains. An object that was recalled because a MISP event marked it as deleted comes back with the event.
 
-   This is remembered for as long as the store lives, since nobody can tell when a file will be published again. It costs 32 bytes an object, and
-   says nothing of it: a keyed hash of the id, and one of the text.
+   The records last as long as the store, because a file may be published again at any time. A record takes 32 bytes and reveals
+   nothing about the object: it has a keyed hash of the id and a keyed hash of the text.
 
-   Meta: "secret/returning/MARK": modified ms 8, hash of the text 8; empty: published again on purpose. "returning": recalls from before there were
-   such rows have been looked at. */
+   Meta keys:
+     "secret/returning/MARK": modified in ms (8 bytes), hash of the text (8). Empty: the object was published again on purpose.
+     "returning": recalls that are older than these records have been imported. */
 #ifndef NODE_RETURNING_H
 #define NODE_RETURNING_H
 
@@ -24,20 +25,21 @@ struct returning_row {
 };
 
 struct returning {
-    struct returning_row *rows; /* by mark, in the next free place behind it; a power of two */
+    struct returning_row *rows; /* hash table by mark, with linear probing; the capacity is a power of two */
     size_t count, capacity;
 };
 
 enum err returning_load(struct engine *engine) MUST_USE; /* once the store is open */
 void returning_free(struct engine *engine);
 
-/* An own item is to be recalled because somebody asked for it: noted in `items`, which returning_bar takes when it is recalled indeed. */
+/* Adds an item of this node to `items` when somebody has asked for its recall. Pass `items` to returning_bar when the recall is
+   made. */
 void returning_note(const struct engine *engine, struct buf *items, const struct item *item);
 void returning_bar(struct engine *engine, struct store_batch *batch, const struct buf *items);
-void returning_keep(struct engine *engine, struct buf *items); /* the same in a commit of its own; frees them */
-/* Was this object recalled, and does this item say nothing newer? `flags`: CONTROL_ITEM_ bits. */
+void returning_keep(struct engine *engine, struct buf *items); /* returning_bar in a commit of its own; frees `items` */
+/* Was this object recalled, and does this item contain nothing newer? `flags`: CONTROL_ITEM_ bits. */
 bool returning_barred(const struct engine *engine, const struct item *item, unsigned flags);
-/* It is published again on purpose. */
+/* Lifts the bar: the object is being published again on purpose. */
 void returning_lift(struct engine *engine, struct bytes id);
 
 #endif

@@ -1,6 +1,7 @@
-/* A node was revoked: what it wrote past the cut is shown nobody any more, though it stays in the pages. The withdrawal list tells of it, in a
-   walk over the heads of all pages that goes on in small parts; begun again after a crash it says some things twice.
-   A node that an ops key alone suspended keeps its past: past the cut only entries of the last days are hidden, until root keys decide. */
+/* Objects that a revoked node wrote after its cut are no longer shown, but they stay in the pages. A scan over the heads of all
+   pages adds them to the withdrawal list in small steps. After a crash the scan starts again, and may list some objects twice.
+   A node that was suspended with only an ops key keeps its history: after the cut, only the entries of the last few days are
+   hidden, until root keys decide. */
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/recall/recalls.h"
 
@@ -10,12 +11,13 @@
 
 #define EVERY_MS  1000
 #define SOON_MS   20
-#define HEADS_MAX 1024 /* looked at in one go */
-#define PAGES_MAX 64   /* opened in one go */
+#define HEADS_MAX 1024 /* page heads checked in one pass */
+#define PAGES_MAX 64   /* pages opened in one pass */
 #define KEY_BYTES 48
-#define CUT       "gone-cut/"   /* value: the last entry that counts, 8 */
-#define DOUBT     "gone-doubt/" /* of a suspended node: the same 8, and the date from which on later entries are hidden, ms, 8 */
-#define DOUBT_MS  (7 * 24ull * 3600 * 1000)
+#define CUT       "gone-cut/" /* value: the number of the last valid entry (8 bytes) */
+/* For a suspended node. Value: the same number, and the date in ms from which later entries are hidden (8 bytes). */
+#define DOUBT    "gone-doubt/"
+#define DOUBT_MS (7 * 24ull * 3600 * 1000)
 
 static void key_of(char out[static KEY_BYTES], const char *prefix, const uint8_t *node_id) {
     char hex[2 * NODE_ID_BYTES + 1];
@@ -23,7 +25,7 @@ static void key_of(char out[static KEY_BYTES], const char *prefix, const uint8_t
     snprintf(out, KEY_BYTES, "%s%s", prefix, hex);
 }
 
-/* --- all that were told of --- */
+/* --- the cuts that were reported to consumers --- */
 
 static struct tombstone_cut_known *cut_known(struct node_cuts *cuts, const uint8_t *node_id) {
     for (size_t i = 0; i < cuts->count; i++)
@@ -57,13 +59,13 @@ static enum err cut_load(void *context, const char *key, struct bytes value) {
 
 enum err revocation_load(struct engine *engine) {
     enum err err = meta_load(engine->store, DOUBT, cut_load, node_cuts_of(engine));
-    return err == OK ? meta_load(engine->store, CUT, cut_load, node_cuts_of(engine))
-                     : err; /* where both are, root keys decided since */
+    /* If a node has both keys, CUT wins: root keys have decided since. */
+    return err == OK ? meta_load(engine->store, CUT, cut_load, node_cuts_of(engine)) : err;
 }
 
-/* --- telling --- */
+/* --- reporting --- */
 
-/* The cut that all consumers were told of; UINT64_MAX: none. */
+/* Returns the cut that was reported to all consumers; UINT64_MAX: none. */
 static uint64_t cut_told(struct engine *engine, const uint8_t *node_id) {
     char key[KEY_BYTES];
     uint64_t cut;
@@ -73,7 +75,7 @@ static uint64_t cut_told(struct engine *engine, const uint8_t *node_id) {
 
 typedef bool cut_visit(void *context, const struct agency_node *node);
 
-/* Nodes that root keys overruled stand in no chain any more, and count as revoked whole. */
+/* Nodes that root keys overruled are no longer in any chain. Their whole log counts as revoked. */
 static bool overruled_each(const struct engine *engine, cut_visit *visit, void *context) {
     struct agency_node node = {.revoked = true};
     struct gossip_log_view log;
@@ -96,7 +98,7 @@ static void cuts_each(const struct engine *engine, cut_visit *visit, void *conte
     }
 }
 
-/* All that is known of revocations, as one number: while it stays, nobody needs to look. */
+/* Computes a checksum of all known revocations. While it is unchanged, no further check is needed. */
 static bool sum_add(void *context, const struct agency_node *node) {
     uint64_t *sum = context;
     *sum = *sum * 31 + node->revoked_seq + (node->suspended ? node->suspended_seq : 0) + get_be32(node->id) + 1;
@@ -108,7 +110,7 @@ struct finding {
     struct tombstone_cut *cut;
 };
 
-/* The first revoked node of which nothing was told yet, or less. */
+/* Stops at the first revoked node whose cut has not been reported, or only in part. */
 static bool doubt_find(struct finding *finding, const struct agency_node *node) {
     const struct tombstone_cut_known *known = cut_known(node_cuts_of(finding->engine), node->id);
     uint64_t now_ms = engine_wall_ms(finding->engine);
@@ -131,7 +133,7 @@ static bool cut_find(void *context, const struct agency_node *node) {
 
 static void page_note(struct engine *engine, struct store_batch *batch, const struct page *page) {
     static struct item item;
-    static struct buf copy; /* deciding may look at other pages */
+    static struct buf copy; /* the policy decision may read other pages */
     const struct page_head head = page->head;
     struct bytes encoded;
     buf_clear(&copy);
@@ -142,7 +144,7 @@ static void page_note(struct engine *engine, struct store_batch *batch, const st
             tombstones_note(engine, batch, &head, cursor, &item, TOMBSTONE_REVOKED);
 }
 
-/* True when all pages were looked at. */
+/* True when all pages have been checked. */
 static bool walk(struct engine *engine, struct tombstone_cut *cut, struct store_batch *batch) {
     size_t opened = 0;
     for (size_t heads = 0; heads < HEADS_MAX && opened < PAGES_MAX; heads++) {
@@ -162,7 +164,7 @@ static bool walk(struct engine *engine, struct tombstone_cut *cut, struct store_
     return false;
 }
 
-/* Root keys overruled a revocation: what the node wrote is shown again. */
+/* If root keys overruled a revocation, the node's objects are shown again. */
 static void cuts_lift(struct engine *engine) {
     struct node_cuts *cuts = node_cuts_of(engine);
     for (size_t i = 0; i < cuts->count; i++) {

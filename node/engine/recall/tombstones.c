@@ -20,11 +20,12 @@
 #define ENDS_KEY   "gone"
 #define FENCES_KEY "gone-fences"
 #define KEY_BYTES  40
-#define TICK_ROWS  16384       /* that go in one turn, about */
-#define ROWS_BYTES (32 * 1024) /* that stand together */
+#define TICK_ROWS  16384       /* approximate number of rows deleted in one tick */
+#define ROWS_BYTES (32 * 1024) /* size of a chunk of rows */
 #define HITS_MAX   256
-#define LIFE_ROWS  (1ull << 32) /* numbers of one life of a store */
-#define LIFE_MARKS (1ull << 16) /* of nodes, in the lower half of a life's number; the first node of an agency begins without one */
+#define LIFE_ROWS  (1ull << 32) /* row numbers in one life of a store */
+/* Node marks, in the lower half of a life's number. The first node of an agency starts without a mark. */
+#define LIFE_MARKS (1ull << 16)
 
 static const char *const cause_names[TOMBSTONE_CAUSE_END] = {
     [TOMBSTONE_RECALL] = "recall",   [TOMBSTONE_EXPIRY] = "expiry", [TOMBSTONE_RETENTION] = "retention",
@@ -36,7 +37,7 @@ const char *tombstone_cause_name(enum tombstone_cause cause) {
     return (unsigned)cause < TOMBSTONE_CAUSE_END ? cause_names[cause] : NULL;
 }
 
-/* --- a row: then, of what was published to a group, that one's id, and of what was made of a MISP event its UUID --- */
+/* --- a row: the fields below, then the id of the object's group and the UUID of its MISP event, if it has them --- */
 
 LAYOUT_OF(tombstone_row, tombstone_row, IS8(1), U8(cause, TOMBSTONE_RECALL, TOMBSTONE_CAUSE_END - 1), U8(tlp, 0, TLP_RED),
           U16(asserted), U16(exits), U64(time_ms), U64(cursor), FIXED(author), CHARS8(type), CHARS8(id));
@@ -53,7 +54,7 @@ enum err tombstone_row_read(struct tombstone_row *out, struct bytes value) {
     if (!schema_next(out, tombstone_row_schema(), &reader) || !out->type[0] || !out->id[0]) return ERR_FORMAT;
     out->grouped = in->left >= HASH_BYTES;
     if (out->grouped) cursor_copy(in, out->group, HASH_BYTES);
-    out->of_event = in->left > 0; /* rows from before this was noted have none */
+    out->of_event = in->left > 0; /* older rows have no event */
     if (out->of_event) cursor_copy(in, out->event, UUID_BYTES);
     return cursor_done(in) ? OK : ERR_FORMAT;
 }
@@ -82,7 +83,7 @@ enum err tombstones_load(struct engine *engine) {
     return err == OK ? revocation_load(engine) : err;
 }
 
-/* The next life of this node: no other node's, and later than the one before. */
+/* Returns this node's next life number: different from those of other nodes, and higher than the previous one. */
 static uint64_t life_next(const struct engine *engine, uint64_t life) {
     uint8_t hash[HASH_BYTES];
     hash_of(hash, "comity-position", bytes_of(engine->node_id, NODE_ID_BYTES), bytes_of(NULL, 0));
@@ -111,9 +112,9 @@ void tombstones_free(struct engine *engine) {
     *node_cuts_of(engine) = (struct node_cuts){0};
 }
 
-/* --- noting --- */
+/* --- adding rows --- */
 
-/* By which exits this object was shown: as if it still were within its time, and its group not over. */
+/* Returns the exits that showed this object. Decides as if the object had not expired and its group had not ended. */
 static unsigned exits_ask(struct engine *engine, const struct item *item, const uint8_t *author, const struct permit *grant) {
     const bool foreign = memcmp(author, engine->agency_id, AGENCY_ID_BYTES) != 0;
     static struct marks marks;
@@ -135,14 +136,14 @@ static unsigned exits_ask(struct engine *engine, const struct item *item, const 
     return exits;
 }
 
-/* Thousands that expire together are marked alike: the last decision stands for the next one of its kind. */
+/* Thousands of objects that expire together have the same markings, so the last decision is cached. */
 unsigned tombstones_exits(struct engine *engine, const struct page_head *head, const struct item *item, const uint8_t *author,
                           const struct permit *grant) {
     static struct marks marks;
     struct tombstones *gone = tombstones_of(engine);
     bool foreign = memcmp(author, engine->agency_id, AGENCY_ID_BYTES) != 0;
     if (marks_decode(&marks, item->marks) != OK || groups_shut_out(engine, marks.group, author, head->arrived_ms)) return 0;
-    if (reading_facts_needed(&marks)) return exits_ask(engine, item, author, grant); /* its author counts, too */
+    if (reading_facts_needed(&marks)) return exits_ask(engine, item, author, grant); /* the author matters too */
     if (gone->decision_set && gone->decision_tlp == item->tlp && gone->decision_foreign == foreign &&
         bytes_equal(bytes_of(gone->decision_marks, gone->decision_marks_bytes), item->marks))
         return gone->decided;
@@ -190,7 +191,7 @@ void tombstones_note(struct engine *engine, struct store_batch *batch, const str
     if (statement_is(item->type)) return;
     row.tlp = item->tlp;
     row.exits = tombstones_exits(engine, head, item, author, item == &original && facts.permitted ? &facts.grant : NULL);
-    if (row.exits == 0) return; /* nobody was shown it */
+    if (row.exits == 0) return; /* no exit showed it */
     row.asserted = TOMBSTONE_ASSERTED | asserted_exits(engine, cursor, item, author);
     group_put(&row, item);
     row.of_event = uuid_parse(row.event, said_event(item->text));
@@ -249,7 +250,7 @@ struct walk {
 
 static uint64_t number_of(const char *key) { return strtoull(key + sizeof PREFIX - 1, NULL, 16); }
 
-/* How many rows stand together; 0: they are not whole. */
+/* Counts the rows in a chunk; 0: the chunk is truncated. */
 static uint64_t rows_count(struct bytes value) {
     struct cursor in = cursor_of(value);
     uint64_t count = 0;
@@ -276,7 +277,7 @@ static bool rows_visit(void *context, const char *key, struct bytes value) {
 
 enum err tombstones_each(struct engine *engine, uint64_t after, tombstone_visit *visit, void *context) {
     if (after + 1 < tombstones_of(engine)->first)
-        after = tombstones_of(engine)->first - 1; /* what stands before is of another life */
+        after = tombstones_of(engine)->first - 1; /* earlier numbers belong to another life */
     struct walk walk = {.visit = visit, .context = context, .after = after, .last = tombstones_of(engine)->last};
     char key[KEY_BYTES];
     if (after >= tombstones_of(engine)->last) return OK;
@@ -296,16 +297,16 @@ bool tombstones_for_good(struct engine *engine, const struct tombstone_row *row)
     return true;
 }
 
-/* --- what is too old --- */
+/* --- deleting old rows --- */
 
 struct pruning {
     struct store_batch *batch;
     uint64_t now_ms, floor, heard, rows, until;
-    char first[KEY_BYTES], last[KEY_BYTES]; /* keys that go */
+    char first[KEY_BYTES], last[KEY_BYTES]; /* range of keys to erase */
     enum err err;
 };
 
-/* Rows that stand together go together, when the youngest may. */
+/* A chunk is deleted as a whole, when its newest row may be deleted. */
 static bool rows_prune(void *context, const char *key, struct bytes value) {
     struct pruning *pruning = context;
     struct tombstone_row row;
@@ -329,17 +330,17 @@ void tombstones_tick(struct engine *engine, uint64_t now_ms, uint64_t heard) {
     struct tombstones *gone = tombstones_of(engine);
     struct pruning pruning = {.now_ms = now_ms, .floor = gone->last > TOMBSTONE_ROWS_MAX ? gone->last - TOMBSTONE_ROWS_MAX : 0};
     bool early = now_ms < gone->prune_due_ms && gone->prune_due_ms - now_ms <= TOMBSTONE_DAY_MS;
-    /* Not while rows are being written: both would say where the list begins and ends. */
+    /* Do not prune while rows are being written: both commits would store the first and last row number. */
     if (recalls_of(engine)->writing || gone->first > gone->last || (early && gone->first > pruning.floor)) return;
     pruning.heard = heard;
     pruning.batch = store_batch_new(engine->store);
     if (!pruning.batch) return;
     enum err err = store_meta_each(engine->store, PREFIX, rows_prune, &pruning);
     bool good = err == OK && pruning.err == OK;
-    if (pruning.rows < TICK_ROWS) gone->prune_due_ms = now_ms + TOMBSTONE_DAY_MS; /* else the next minute goes on */
+    if (pruning.rows < TICK_ROWS) gone->prune_due_ms = now_ms + TOMBSTONE_DAY_MS; /* else continue in a minute */
     if (!good || pruning.rows == 0) {
         store_batch_free(pruning.batch);
-        if (!good) engine_notice(engine, "the list of what was withdrawn cannot be read: it is damaged on disk");
+        if (!good) engine_notice(engine, "the withdrawal list cannot be read: it is damaged on disk");
         return;
     }
     gone->first = pruning.until + 1;

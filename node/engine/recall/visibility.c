@@ -12,11 +12,11 @@
 #define TERMS_KEY   "gone-terms"
 #define AWAITED_KEY "gone-awaited"
 #define EVERY_MS    1000
-#define PAGES_MAX   4096 /* looked at for what came from a removed member; more may hold something */
+#define PAGES_MAX   4096 /* pages checked for objects of a removed member; if there are more, assume that some exist */
 #define TEXT_BYTES  200
-#define AWAITED_MAX 1024 /* ids; whatever comes once there are more counts as awaited */
+#define AWAITED_MAX 1024 /* ids; once the list is full, every id counts as awaited */
 
-/* Those by which consumers are told; the others lead to agencies, or show no object. */
+/* Does this exit serve consumers? The other exits lead to agencies, or show no objects. */
 static bool of_consumers(int exit) { return exit >= POLICY_LOCAL && exit <= POLICY_CONSOLE; }
 
 static unsigned all_exits(void) {
@@ -35,9 +35,9 @@ LAYOUT_OF(visibility_own, policy_agency, U8(label_max), FLAG(community), FLAG(cl
 
 struct visibility_group {
     uint8_t id[HASH_BYTES];
-    bool member;        /* is this agency */
-    uint32_t removed;   /* so many members were, */
-    uint64_t newest_ms; /* at last then */
+    bool member;        /* this agency is a member */
+    uint32_t removed;   /* number of removed members */
+    uint64_t newest_ms; /* time of the last removal */
 };
 LAYOUT_OF(visibility_group, visibility_group, FIXED(id), FLAG(member), U32(removed), U64(newest_ms));
 
@@ -51,14 +51,14 @@ enum err visibility_read(struct visibility *out, struct bytes value) {
     return good ? OK : ERR_FORMAT;
 }
 
-/* An exit that was not there yet was open for nothing. */
+/* An exit that did not exist yet allowed nothing. */
 static struct bytes exit_of(const struct visibility *terms, int exit) {
     static const uint8_t none[VISIBILITY_EXIT_BYTES];
     const size_t at = (size_t)exit * VISIBILITY_EXIT_BYTES;
     return bytes_of(at < terms->exits.size ? terms->exits.data + at : none, VISIBILITY_EXIT_BYTES);
 }
 
-/* The next id from *at on that stands in `ids` and not in `others`, both sorted; null: none. */
+/* Returns the next id from *at on that is in `ids` and not in `others`; null: none. Both lists are sorted. */
 static const uint8_t *agency_lone(struct bytes ids, struct bytes others, size_t *at) {
     for (size_t low = 0; *at < ids.size;) {
         const uint8_t *id = ids.data + *at;
@@ -72,15 +72,15 @@ static const uint8_t *agency_lone(struct bytes ids, struct bytes others, size_t 
 unsigned visibility_changed(const struct visibility *before, const struct visibility *now) {
     unsigned exits = 0;
     size_t at = 0;
-    /* What is understood of a marking, and what this agency is accredited for, counts at every exit. What an agency passed on is shown while
-       its author is pinned. */
+    /* The known markings and this agency's accreditations apply at every exit. An object that was passed on is shown only while its
+       author is pinned. */
     if (memcmp(before->rest, now->rest, HASH_BYTES) != 0 || agency_lone(before->agencies, now->agencies, &at)) return all_exits();
     for (int exit = 0; exit < POLICY_EXIT_END; exit++)
         if (of_consumers(exit) && !bytes_equal(exit_of(before, exit), exit_of(now, exit))) exits |= 1u << exit;
     return exits;
 }
 
-/* --- as they are --- */
+/* --- the current terms --- */
 
 static void text_put(struct buf *out, const char *text) {
     buf_put_text(out, text);
@@ -143,7 +143,7 @@ struct present {
     struct buf exits, agencies, groups, written;
 };
 
-/* False: without memory. */
+/* False: out of memory. */
 static bool present_make(const struct engine *engine, struct present *out) {
     *out = (struct present){0};
     visibility_exits(&out->exits, engine->policy.exits);
@@ -162,7 +162,7 @@ static void present_free(struct present *present) {
     buf_free(&present->written);
 }
 
-/* --- groups: what a removed member had sent after its removal was shown until that was heard of --- */
+/* --- groups: objects that a member sent after its removal were shown until this node learned of the removal --- */
 
 static bool came_since(struct engine *engine, const uint8_t *agency_id, uint64_t since_ms) {
     uint64_t cursor = 0;
@@ -182,7 +182,7 @@ static bool group_differs(struct engine *engine, struct bytes before, struct byt
         return true;
     if (was.member && !is.member) return true;
     const struct group_known *known = groups_find(engine, was.id);
-    if (is.removed < was.removed) return true; /* one of them is a member again, and what it sent meanwhile is shown */
+    if (is.removed < was.removed) return true; /* a removed member is back, so the objects that it sent meanwhile are shown */
     if (!known || !known->group || (is.removed == was.removed && is.newest_ms <= was.newest_ms)) return false;
     for (size_t i = 0; i < known->group->roster.member_count; i++) {
         const struct roster_member *row = &known->group->roster.members[i];
@@ -200,7 +200,7 @@ static struct bytes group_of(struct bytes groups, const uint8_t *id) {
 
 static bool group_member(struct bytes group) { return group.size > 0 && group.data[HASH_BYTES] != 0; }
 
-/* What belongs to a group that is not known is shown nobody. */
+/* Objects of an unknown group are not shown to anybody. */
 static bool groups_differ(struct engine *engine, struct bytes before, struct bytes now) {
     for (size_t i = 0; i < before.size; i += VISIBILITY_GROUP_BYTES) {
         struct bytes was = bytes_of(before.data + i, VISIBILITY_GROUP_BYTES), is = group_of(now, was.data);
@@ -209,9 +209,9 @@ static bool groups_differ(struct engine *engine, struct bytes before, struct byt
     return false;
 }
 
-/* --- what is held and shown nobody until an agency is pinned, or a group is heard of --- */
+/* --- stored objects that are hidden until an agency is pinned or a group is known --- */
 
-/* Where it stands; SIZE_MAX: it is not awaited. */
+/* Returns the offset of the id; SIZE_MAX: it is not awaited. */
 static size_t awaited_at(const struct buf *awaited, const uint8_t *id) {
     for (size_t i = 0; i < awaited->size; i += HASH_BYTES)
         if (memcmp(awaited->data + i, id, HASH_BYTES) == 0) return i;
@@ -223,7 +223,7 @@ void visibility_await(struct engine *engine, struct store_batch *batch, const ui
     if (awaited->size == (size_t)AWAITED_MAX * HASH_BYTES || awaited_at(awaited, id) != SIZE_MAX) return;
     buf_put_raw(awaited, id, HASH_BYTES);
     if (awaited->failed)
-        engine_fail(engine, 5, "out of memory for what waits for an agency or a group");
+        engine_fail(engine, 5, "out of memory for the list of awaited agencies and groups");
     else
         store_batch_meta(batch, AWAITED_KEY, bytes_of_buf(awaited));
 }
@@ -236,7 +236,7 @@ void visibility_arrived(struct engine *engine, struct store_batch *batch, struct
         visibility_await(engine, batch, read.group.data);
 }
 
-/* It came. Was anything waiting for it? */
+/* Removes the id of a new agency or group from the list. Returns whether objects were waiting for it. */
 static bool awaited_take(struct engine *engine, struct store_batch *batch, const uint8_t *id) {
     struct buf *awaited = &tombstones_of(engine)->awaited;
     size_t at = awaited_at(awaited, id);
@@ -247,7 +247,8 @@ static bool awaited_take(struct engine *engine, struct store_batch *batch, const
     return true;
 }
 
-/* Agencies and groups that came since, for which something was waiting; those that went are awaited from now on. */
+/* True if objects were waiting for an agency or group that has been added. Agencies and groups that were removed are awaited from
+   now on. */
 static bool came(struct engine *engine, struct store_batch *batch, const struct visibility *before, const struct visibility *now) {
     const uint8_t *id;
     bool any = false;
@@ -277,10 +278,10 @@ static void exits_text(char out[static TEXT_BYTES], unsigned exits) {
     }
 }
 
-/* Which exits show something else than when consumers were last told. */
+/* Returns the exits whose visible objects have changed since consumers were last notified. */
 static unsigned changed(struct engine *engine, struct store_batch *batch, struct bytes told, const struct visibility *now) {
     struct visibility before;
-    if (visibility_read(&before, told) != OK) return all_exits(); /* of another version: nothing is known */
+    if (visibility_read(&before, told) != OK) return all_exits(); /* written by another version: assume that all changed */
     if (came(engine, batch, &before, now) || groups_differ(engine, before.groups, now->groups)) return all_exits();
     return visibility_changed(&before, now);
 }
@@ -291,7 +292,7 @@ static void tell(struct engine *engine, struct present *present) {
     char text[TEXT_BYTES];
     struct store_batch *batch = store_batch_new(engine->store);
     if (!batch) return;
-    unsigned exits = told.size > 0 ? changed(engine, batch, told, &present->terms) : 0; /* at first nobody was told anything */
+    unsigned exits = told.size > 0 ? changed(engine, batch, told, &present->terms) : 0; /* no terms yet: no consumers */
     store_batch_meta(batch, TERMS_KEY, bytes_of_buf(&present->written));
     buf_free(&gone->terms);
     gone->terms = present->written;
@@ -302,11 +303,11 @@ static void tell(struct engine *engine, struct present *present) {
     }
     tombstones_fence(engine, batch, exits);
     withdraw_commit(engine, batch);
-    engine_settle(engine); /* who reads of it finds it so */
+    engine_settle(engine); /* the fence must be in effect before the log line appears */
     exits_text(text, exits);
     engine_event(
         engine, LOG_CONSUMERS_ANEW, LOG_FIELDS(LOG_TEXT("exits", text)),
-        "what may be shown has changed (%s): who was told of objects there is told to forget them, and gets what it may have",
+        "the set of visible objects has changed (%s): consumers there are reset and will receive the permitted objects again",
         text);
 }
 
@@ -317,13 +318,13 @@ enum err visibility_load(struct engine *engine) {
     return err == ERR_NOT_FOUND ? OK : err;
 }
 
-/* What stands on disk, once. */
+/* Loads the stored terms, once. */
 static bool told_read(struct engine *engine) {
     struct tombstones *gone = tombstones_of(engine);
     if (gone->terms_read) return true;
     enum err err = store_meta(engine->store, TERMS_KEY, &gone->terms);
     gone->terms_read = err == OK || err == ERR_NOT_FOUND;
-    if (!gone->terms_read) engine_fail(engine, 5, "under which terms consumers were told cannot be read: %s", err_text(err));
+    if (!gone->terms_read) engine_fail(engine, 5, "the stored visibility settings cannot be read: %s", err_text(err));
     return gone->terms_read;
 }
 

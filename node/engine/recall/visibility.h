@@ -1,16 +1,21 @@
-/* visibility: what decides which objects are shown here, whatever the objects are: the policy's exits and what it understands, which agencies
-   are pinned, who was removed from groups. When it becomes narrower, consumers hold what they may no longer have; when it becomes wider, what
-   they may have now stands behind their cursors, and would never come. Which objects these are nobody knows without looking at all of them,
-   twice, so a fence goes up instead: a number of the withdrawal list, and who stands before it at an exit that changed, and was told of
-   anything, is told to forget all and to begin anew (fetch.h). It costs nothing until a consumer comes by, and holds over restarts, and for
-   those that come back months later. (What a consumer's own token, key or subscription says is consumers.h's.)
+/* visibility: tracks the *terms*, the settings that decide which objects this node shows: the policy's exits, the markings that the
+   policy understands, the pinned agencies, and the members removed from groups. When the terms become narrower, consumers hold
+   objects that they may no longer have. When the terms become wider, the newly permitted objects are before the consumers' cursors
+   and would never be delivered.
 
-   A partner that is pinned and a group that is joined change nothing for consumers, as a rule: what is theirs comes afterwards. So a fence
-   goes up for them only where something was waiting: objects that others passed on of an agency that was not pinned, what came for a group
-   before this node heard of the group, and all of who was pinned, or a member, before.
+   Finding the affected objects would mean checking every object twice, so the node sets a *fence* instead: a number in the
+   withdrawal list. A consumer is reset if its position is before the fence, its exit changed, and it has received anything: it must
+   forget all objects and start over (fetch.h). A fence costs nothing until a consumer fetches, survives restarts, and also works
+   for consumers that return months later. (consumers.h handles changes to a consumer's own token, key or subscription.)
 
-   Meta: "gone-terms" the terms under which consumers were last told; "gone-fences" for each exit its newest fence; "gone-awaited" ids of
-   agencies and groups for which something waits. They change in one batch. */
+   Pinning a partner or joining a group usually changes nothing for consumers, because the objects arrive afterwards. So a fence is
+   set only if objects were waiting: objects of an unpinned agency that others passed on, objects for a group that this node did not
+   know yet, and everything of an agency that was pinned before or a group that this agency belonged to before.
+
+   Meta keys, which change in one batch:
+     "gone-terms": the terms when consumers were last notified.
+     "gone-fences": the newest fence of each exit.
+     "gone-awaited": ids of the agencies and groups for which objects are waiting. */
 #ifndef NODE_VISIBILITY_H
 #define NODE_VISIBILITY_H
 
@@ -25,23 +30,25 @@ struct engine;
 #define VISIBILITY_GROUP_BYTES (HASH_BYTES + 1 + 4 + 8)
 
 struct visibility {
-    struct bytes exits;       /* of each VISIBILITY_EXIT_BYTES: is it closed, for the world, its label and its PAP at most */
-    uint8_t rest[HASH_BYTES]; /* of what else the policy file says of an object that leaves by any exit */
-    struct bytes agencies;    /* ids of those that are pinned, sorted, one after the other */
-    struct bytes
-        groups; /* of each known one VISIBILITY_GROUP_BYTES: id, is this agency a member, how many were removed, the last time */
+    struct bytes exits;       /* VISIBILITY_EXIT_BYTES per exit: closed, open to the world, highest label, highest PAP */
+    uint8_t rest[HASH_BYTES]; /* hash of the other policy settings, which apply at every exit */
+    struct bytes agencies;    /* ids of the pinned agencies, sorted and concatenated */
+    /* VISIBILITY_GROUP_BYTES per known group: id, whether this agency is a member, number of removals, time of the last one. */
+    struct bytes groups;
 };
 
 enum err visibility_load(struct engine *engine) MUST_USE; /* called by tombstones_load */
-/* Goes on with it: looks once a second. */
+/* Checks once a second whether the terms have changed. */
 void visibility_pump(struct engine *engine);
 
-/* Something is held that is shown nobody until this agency is pinned, or this group heard of; with the batch that stores it. */
+/* Records that a stored object is hidden until this agency is pinned or this group is known. `batch`: the one that stores the
+   object. */
 void visibility_await(struct engine *engine, struct store_batch *batch, const uint8_t id[static HASH_BYTES]);
-/* An object with these marks is being stored: perhaps for a group that was not heard of. */
+/* Called when an object with these marks is stored: it may belong to a group that is not known yet. */
 void visibility_arrived(struct engine *engine, struct store_batch *batch, struct bytes marks);
 
-/* What the policy file says of any object at any exit: what it understands of markings, and what this agency is accredited for. */
+/* Hashes the policy settings that apply at every exit: the markings that the policy understands, and this agency's
+   accreditations. */
 void visibility_rest(uint8_t out[static HASH_BYTES], const struct policy_settings *policy);
 
 /* Pure; for tests. */
@@ -49,7 +56,8 @@ const struct schema *visibility_schema(void), *visibility_exit_schema(void);
 void visibility_exits(struct buf *out, const struct policy_exit_limits exits[static POLICY_EXIT_END]);
 /* Views into the value. ERR_FORMAT. */
 enum err visibility_read(struct visibility *out, struct bytes value) MUST_USE;
-/* Bit n: by the exit n something may have left that no longer may, or may leave that did not. Groups and what waits aside. */
+/* Bit n is set if exit n may have shown objects that it must now hide, or may show objects that it hid. Ignores groups and waiting
+   objects. */
 unsigned visibility_changed(const struct visibility *before, const struct visibility *now);
 
 #endif

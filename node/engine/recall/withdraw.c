@@ -9,11 +9,11 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* Taking items out: first nothing shows them any more (withdrawn), then no file holds them (erased); the author hears of both. One commit
-   that changes pages is under way at a time. */
+/* Removes items in two steps: first they are no longer shown (withdrawn), then no file contains them (erased). The author gets a
+   receipt for each step. Only one commit that changes pages is in progress at a time. */
 
 #define SOON_MS      50
-#define UNKNOWN_EACH 64 /* erased blocks looked at in one go whose epoch the key process has not opened yet */
+#define UNKNOWN_EACH 64 /* per pass: erased blocks that are checked although the key process has not opened their epoch yet */
 
 /* --- pages --- */
 
@@ -22,17 +22,17 @@ struct change {
     struct store_batch *batch;
     const struct recall *marked;
     enum tombstone_cause cause;
-    struct buf copy, plain; /* of the page, as it was and as it will be */
+    struct buf copy, plain; /* the page before and after the change */
     size_t removed;
 };
 
-/* The page with its marked items empty. */
+/* Rewrites the page with its marked items empty. */
 static void page_change(struct change *change, const struct page *page) {
     static struct item item;
     struct bytes encoded;
     size_t removed = 0, left = 0;
     buf_clear(&change->copy);
-    buf_put(&change->copy, page->plain); /* other pages are looked at meanwhile */
+    buf_put(&change->copy, page->plain); /* other pages are read during the loop */
     struct cursor walk = cursor_of(bytes_of_buf(&change->copy));
     buf_clear(&change->plain);
     for (uint32_t i = 0; block_frame_next(&walk, &encoded); i++) {
@@ -69,7 +69,7 @@ size_t withdraw_items(struct engine *engine, struct store_batch *batch, const st
     for (uint64_t cursor = place->cursor; !engine->stopping && recall_page_next(engine, place, &cursor, &page);)
         if (page.plain.size > 0 && page_marked(marked, &page.head)) page_change(&change, &page);
     buf_free(&change.copy), buf_free(&change.plain);
-    /* It may have waited in the outbox once, sealed under the store's key. */
+    /* An item may once have waited in the outbox, sealed with the store's key. */
     if (change.removed > 0) store_batch_erase_between(batch, "secret/", "secret/~");
     return change.removed;
 }
@@ -105,7 +105,7 @@ bool withdraw_waits(const struct engine *engine) {
 
 /* --- receipts --- */
 
-/* A reader that keeps something by a court's order tells that to nodes which know the word; others hear "erased" when the hold is lifted. */
+/* The state "kept" (by court order) is sent only to nodes that support it. Other nodes receive "erased" when the hold is lifted. */
 static bool kept_may_be_said(const struct engine *engine, const uint8_t *agency_id) {
     const struct agency *agency = engine_agency(engine, agency_id);
     return agency && announced_agency(engine, agency, FEATURE_KEPT);
@@ -135,13 +135,13 @@ static void receipt_say(struct engine *engine, struct store_batch *batch, const 
     statement.node_id = author && author->revoked ? NULL : waiting->node_id;
     enum err err = statement_publish(engine, batch, &statement);
     if (err != OK)
-        engine_event(engine, LOG_RECALL_FAILED, NULL, "a receipt for a recall of %s cannot be said: %s",
+        engine_event(engine, LOG_RECALL_FAILED, NULL, "a receipt for a recall of %s cannot be sent: %s",
                      engine_agency_name(engine, row->agency_id), err_text(err));
 }
 
 /* --- withdrawn --- */
 
-/* The block's marked items as items of the pages that hold them. */
+/* Converts the block's marked items to indexes in the holder's pages. */
 static void marks_of(const struct recall_place *place, const struct recall *recall, bool all, struct recall *out) {
     uint32_t held;
     *out = (struct recall){0};
@@ -160,7 +160,7 @@ void withdraw_payload(struct engine *engine, struct store_batch *batch, const ui
     if (!own && engine_step(engine, &event) != OK) engine_fail(engine, 5, "out of memory");
 }
 
-/* What is marked of a recalled block and was not taken back, as items of the block that replaced it. */
+/* Converts the marked items that `recall` did not recall to indexes in the replacement. */
 static void marks_behind(const struct recall *recall, struct recall *marked) {
     struct recall behind = {0};
     for (uint32_t i = 0; i < 8u * marked->map_bytes; i++)
@@ -249,7 +249,7 @@ void withdraw_none(struct engine *engine, struct store_batch *batch, const uint8
     receipt_say(engine, batch, &waiting, &row, RECALL_ERASED);
 }
 
-/* The recall of this block goes on waiting for its date, and its payload does not. */
+/* Drops the block's payload now, although its recall still waits for its date. */
 static void payload_ends(struct engine *engine, struct store_batch *batch, const struct recall_waiting *waiting,
                          struct recall_row *row) {
     struct event event = {.kind = EVENT_RECALL, .recall = {.node_id = waiting->node_id, .block = waiting->block, .by = row->by}};
@@ -259,8 +259,8 @@ static void payload_ends(struct engine *engine, struct store_batch *batch, const
     recall_row_put(batch, waiting->node_id, waiting->block, row);
 }
 
-/* The recalled objects also stand in the payloads of earlier blocks that this one replaced. The recalls of those blocks may still wait: their
-   payloads go now, and their pages later. */
+/* The recalled objects are also in the payloads of earlier blocks that this block replaced. If the recalls of those blocks are
+   still waiting, their payloads are dropped now, and their pages are changed later. */
 static void payloads_before(struct engine *engine, struct store_batch *batch, const struct recall_waiting *of) {
     uint64_t block = of->block;
     for (size_t i = recalls_of(engine)->count; i-- > 0;) {
@@ -284,8 +284,8 @@ static void withdraw(struct engine *engine, struct recall_waiting *waiting) {
     waiting->withdrawn = true;
     if (recall_row_get(engine, copy.node_id, copy.block, &row) != OK) return;
     struct event event = {.kind = EVENT_RECALL, .recall = {.node_id = copy.node_id, .block = copy.block, .by = row.by}};
-    engine_must_step(engine,
-                     &event); /* the core looked at the clock a moment before: the recall may have lain ahead for it alone */
+    /* The core read the clock a moment earlier, so it may still have treated the recall as future-dated. */
+    engine_must_step(engine, &event);
     struct store_batch *batch = store_batch_new(engine->store);
     if (!batch) {
         engine_fail(engine, 5, "out of memory for a recall");
@@ -295,7 +295,7 @@ static void withdraw(struct engine *engine, struct recall_waiting *waiting) {
     payloads_before(engine, batch, &copy);
     row.reader = recall_reads(engine, copy.node_id, copy.block);
     if (recall_place_find(engine, copy.node_id, copy.block, &place)) {
-        /* The replacement came first and has pages of its own: then all of this block goes. */
+        /* If the replacement arrived first and has its own pages, all items of this block are removed. */
         bool all = place.own && row.recall.replacement != 0 &&
                    store_block(engine->store, copy.node_id, row.recall.replacement, &cursor, &items);
         marks_of(&place, &row.recall, all, &marked);
@@ -323,7 +323,7 @@ static void withdraw(struct engine *engine, struct recall_waiting *waiting) {
 
 /* --- erased --- */
 
-/* False: not yet. Whether its author waits for a receipt is not known; the key process' answer has it looked at again. */
+/* False: it is not known yet whether the author expects a receipt. The block is checked again when the key process replies. */
 static bool erased(struct engine *engine, struct store_batch *batch, const struct recall_waiting *waiting) {
     struct recall_row row;
     if (recall_row_get(engine, waiting->node_id, waiting->block, &row) != OK) return true;
@@ -338,14 +338,14 @@ static bool erased(struct engine *engine, struct store_batch *batch, const struc
     return true;
 }
 
-/* The last round left old files: nothing of it counts as erased, and another one follows. */
+/* If the last round left old files, none of its blocks counts as erased, and another round is scheduled. */
 static void round_again(struct engine *engine) {
     struct recalls *recalls = recalls_of(engine);
     if (!store_erase_unfinished(engine->store)) return;
     if (recalls->round_due_ms == 0) {
         recalls->round_due_ms = engine_monotonic_ms(engine) + RECALL_AGAIN_MS;
         engine_event(engine, LOG_RECALL_FAILED, NULL,
-                     "recalled and expired objects are shown nowhere, but still stand in files: erasing them needs more free disk, "
+                     "recalled and expired objects are shown nowhere, but are still in files: erasing them needs more free disk, "
                      "128 MiB and the size of the store's largest part. "
                      "The node tries again every minute");
     }
@@ -388,7 +388,7 @@ static void round_begin(struct engine *engine) {
         if (recalls->due_ms > recalls->round_due_ms) recalls->due_ms = recalls->round_due_ms;
         return;
     }
-    /* Nothing was held of what was recalled: there is nothing to rewrite. */
+    /* If this node held none of the recalled items, there is nothing to rewrite. */
     uint64_t round = recalls->round_due_ms ? store_erase(engine->store) : 0;
     recalls->round_due_ms = 0;
     for (size_t i = 0; i < recalls->count; i++) {
@@ -397,11 +397,12 @@ static void round_begin(struct engine *engine) {
     }
 }
 
-/* Where a block that replaces this one came first and has pages of its own, what stays would stand twice, and the next recall would find it there alone: it goes out
-   of the pages of this one, in which only what was taken back is left. */
+/* If a replacement of this block arrived first and has its own pages, the remaining items would be stored twice, and the next
+   recall would find only the replacement's copies. So they are removed from this block's pages, which keep only the recalled
+   items. */
 static void twins_out(struct engine *engine, struct store_batch *batch, const uint8_t *node_id, const struct recall_place *place,
                       struct recall_row *row) {
-    static uint32_t index[BLOCK_ITEMS_MAX]; /* in the block that is looked at; UINT32_MAX: taken back in front of it */
+    static uint32_t index[BLOCK_ITEMS_MAX]; /* index in the current block; UINT32_MAX: recalled from an earlier block */
     struct recall twins = {0};
     uint64_t cursor;
     uint32_t items;
@@ -418,7 +419,7 @@ static void twins_out(struct engine *engine, struct store_batch *batch, const ui
     if (twins.map_bytes > 0) withdraw_items(engine, batch, place, &twins, TOMBSTONE_RECALL);
 }
 
-/* Did the author take this object back after it wrote this block? */
+/* Did the author recall this object after writing this block? */
 static bool taken_back(struct engine *engine, const struct recall_waiting *waiting, const struct recall_row *row, struct bytes id) {
     struct object_notice notice;
     struct entry entry;
@@ -431,8 +432,8 @@ static bool taken_back(struct engine *engine, const struct recall_waiting *waiti
     return later;
 }
 
-/* Objects that are over by their author's clock alone wait here for their date. When the author then takes back a newer version of one, the older one goes as well, and the
-   payload that holds it. */
+/* Objects that have expired only by their author's clock wait here for the date of their recall. If the author then recalls a newer
+   version of such an object, the older version is removed too, with the payload that contains it. */
 static void older_versions_out(struct engine *engine, struct store_batch *batch, const struct recall_waiting *waiting,
                                const struct recall_place *place, struct recall_row row) {
     static struct item item;
@@ -453,14 +454,16 @@ static void older_versions_out(struct engine *engine, struct store_batch *batch,
     withdraw_items(engine, batch, place, &gone, TOMBSTONE_RECALL);
 }
 
-/* A recall waits for its date, and the next one, of the block that replaces this one, may not: where its items stand is noted now. */
+/* A recall waits for its date, but the recall of its replacement may not have to wait. So the positions of the replacement's items
+   are recorded now. */
 static void trace(struct engine *engine, struct recall_waiting *waiting) {
     static struct recall_place place;
     struct recall_row row;
     const bool found = recall_place_find(engine, waiting->node_id, waiting->block, &place);
     uint64_t newest = 0, added_us;
     if (waiting->came && found && store_newest(engine->store, &newest, &added_us) != OK) newest = UINT64_MAX;
-    if (waiting->came && (found ? newest < place.cursor : store_pending(engine->store) > 0)) { /* nobody can read its pages yet */
+    /* The block's pages cannot be read yet. */
+    if (waiting->came && (found ? newest < place.cursor : store_pending(engine->store) > 0)) {
         const uint64_t soon_ms = engine_monotonic_ms(engine) + SOON_MS;
         if (recalls_of(engine)->due_ms > soon_ms) recalls_of(engine)->due_ms = soon_ms;
         return;
