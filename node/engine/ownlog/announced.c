@@ -26,7 +26,7 @@ bool announced_find(const struct announced *announced, const uint8_t node_id[sta
     return node != NULL;
 }
 
-/* True when it says something else than before. */
+/* True if the node's features have changed. */
 static bool put(struct engine *engine, const uint8_t *node_id, uint32_t features) {
     struct announced *announced = announced_of(engine);
     struct announced_node *node = find(announced, node_id);
@@ -34,7 +34,7 @@ static bool put(struct engine *engine, const uint8_t *node_id, uint32_t features
     if (!node) {
         struct announced_node *grown = array_room(announced->nodes, announced->count, &announced->capacity, sizeof *grown);
         if (!grown) {
-            engine_fail(engine, 5, "out of memory for what partners understand");
+            engine_fail(engine, 5, "out of memory for partners' features");
             return false;
         }
         announced->nodes = grown;
@@ -49,7 +49,7 @@ static void keep(struct engine *engine, const uint8_t *node_id, uint32_t feature
     char name[64], hex[2 * NODE_ID_BYTES + 1];
     uint8_t value[4];
     struct store_batch *batch = store_batch_new(engine->store);
-    if (!batch) return; /* it says so again on the next link */
+    if (!batch) return; /* the node announces them again on the next link */
     hex_encode(hex, bytes_of(node_id, NODE_ID_BYTES));
     snprintf(name, sizeof name, PREFIX "%s", hex);
     put_be32(value, features);

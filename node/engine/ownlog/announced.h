@@ -1,5 +1,6 @@
-/* announced: what each partner's node said last that it understands (gossip/features.h), kept over starts under "announced/": so an object of a
-   later form goes to nobody whose version cannot open it, linked or not. PROTOCOL.md 6.8 */
+/* announced: the features that each partner's node last announced (gossip/features.h). They are stored under "announced/" and
+   survive restarts. So an object in a newer format is never sent to a node that cannot open it, whether or not that node is linked.
+   PROTOCOL.md 6.8 */
 #ifndef NODE_ANNOUNCED_H
 #define NODE_ANNOUNCED_H
 
@@ -23,14 +24,15 @@ MODULE_STATE(announced);
 
 void announced_free(struct engine *engine);
 enum err announced_load(struct engine *engine) MUST_USE;
-/* A link to this node has opened. */
+/* Records the features of a node when a link to it has opened. */
 void announced_heard(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES]);
-/* False: it never had a link to this node. */
+/* False: there has never been a link to that node. */
 bool announced_find(const struct announced *announced, const uint8_t node_id[static NODE_ID_BYTES], uint32_t *features);
-/* Did all nodes of this agency that are in force announce these features? Who never said what it understands counts as the released version. */
+/* Did all unrevoked nodes of this agency announce these features? A node that never announced any counts as the released
+   version. */
 bool announced_agency(const struct engine *engine, const struct agency *agency, uint32_t needed);
-/* Can all nodes of these agencies (ids, one after the other) that are in force open the item? Otherwise *out refuses it, and names the first
-   agency that cannot. Who never said what it understands counts as the released version. */
+/* Can all unrevoked nodes of these agencies (concatenated ids) open the item? If not, *out is a refusal that names the first agency
+   that cannot. A node that never announced features counts as the released version. */
 bool announced_reads(struct engine *engine, struct bytes agencies, const struct item *item, struct verdict *out);
 
 #endif

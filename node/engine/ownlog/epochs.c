@@ -9,7 +9,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define NOBODYS 0 /* instead of the number: its entry was dropped while the key process looked at it */
+#define NOBODYS 0 /* replaces `seq` if the entry was dropped while the key process was opening it */
 
 enum err epochs_init(struct engine *engine) {
     struct epochs *epochs = epochs_of(engine);
@@ -34,7 +34,7 @@ static struct epoch *epoch_find(struct epochs *epochs, const uint8_t *node_id, u
     return NULL;
 }
 
-/* A free place, or that of the epoch used longest ago; one that waits for its answer is never given away. */
+/* Returns a free slot, or that of the least recently used epoch. An epoch that waits for the key process is never evicted. */
 static struct epoch *epoch_place(struct epochs *epochs) {
     struct epoch *oldest = NULL;
     for (size_t i = 0; i < EPOCHS_HELD; i++) {
@@ -60,7 +60,7 @@ static void epoch_ask(struct engine *engine, const struct epoch *epoch, struct b
     buf_free(&frame);
 }
 
-/* Epochs of this agency that wait for the key process. */
+/* Counts the epochs of this agency that wait for the key process. */
 static size_t pending_of(const struct epochs *epochs, const uint8_t *agency_id) {
     size_t count = 0;
     for (size_t i = 0; i < EPOCHS_HELD; i++) {
@@ -72,7 +72,7 @@ static size_t pending_of(const struct epochs *epochs, const uint8_t *agency_id) 
 
 static void verdict_name(char out[static 96], const uint8_t *node_id, uint64_t seq);
 
-/* It was opened before. */
+/* Loads the stored secret, if the epoch was opened before. */
 static bool secret_known(struct engine *engine, struct epoch *epoch) {
     char name[96];
     struct buf row = {0};
@@ -84,7 +84,7 @@ static bool secret_known(struct engine *engine, struct epoch *epoch) {
     return secret != NULL;
 }
 
-/* Null: there is no room for it now. */
+/* Null: there is no room for the epoch now. */
 static struct epoch *epoch_begin(struct engine *engine, const struct entry *entry) {
     if (pending_of(epochs_of(engine), entry->agency_id) >= EPOCHS_PENDING_EACH) return NULL;
     struct epoch *epoch = epoch_place(epochs_of(engine));
@@ -101,7 +101,7 @@ static struct epoch *epoch_begin(struct engine *engine, const struct entry *entr
     return epoch;
 }
 
-/* An epoch for which there was no room: the store has its entry, or will in a moment. */
+/* Remembers an epoch for which there was no room. Its entry is stored, or will be in a moment. */
 static void postpone(struct engine *engine, const struct entry *entry) {
     struct epochs *epochs = epochs_of(engine);
     for (size_t i = 0; i < epochs->postponed_count; i++) {
@@ -127,7 +127,7 @@ static void epoch_want(struct engine *engine, const struct entry *entry) {
     if (!epoch_begin(engine, entry)) postpone(engine, entry);
 }
 
-/* --- what is known over starts --- */
+/* --- state that survives restarts --- */
 
 static void log_prefix(char out[static 64], const uint8_t *node_id) {
     char hex[2 * NODE_ID_BYTES + 1];
@@ -161,7 +161,7 @@ void epochs_own(struct engine *engine, struct store_batch *batch, uint64_t seq, 
     row_put(batch, engine->node_id, seq, secret);
 }
 
-/* What is known by now: an answer that is on its way to the disk stands in the table. */
+/* Returns the current state. An answer that is still being written to disk is found in the table. */
 static enum ours verdict_of(struct engine *engine, const uint8_t *node_id, uint64_t seq, bool *asked) {
     char name[96];
     struct buf verdict = {0};
@@ -177,7 +177,7 @@ static enum ours verdict_of(struct engine *engine, const uint8_t *node_id, uint6
     return err == ERR_NOT_FOUND ? OURS_UNKNOWN : OURS_NO;
 }
 
-/* Does nobody know it, and is nobody asked? */
+/* True if the epoch's state is unknown and the key process has not been asked. */
 static bool open_question(struct engine *engine, const struct entry *entry) {
     bool asked;
     return verdict_of(engine, entry->node_id, entry->seq, &asked) == OURS_UNKNOWN && !asked;
@@ -218,7 +218,7 @@ void epochs_truncate(struct engine *engine, struct store_batch *batch, const uin
     for (size_t i = 0; i < EPOCHS_HELD; i++) {
         struct epoch *epoch = &epochs_of(engine)->table[i];
         if (epoch->state == EPOCH_EMPTY || epoch->seq < seq || memcmp(epoch->node_id, node_id, NODE_ID_BYTES) != 0) continue;
-        /* One that is being opened keeps its place for the answer, which is nobody's then. */
+        /* An epoch that is being opened keeps its slot until the reply arrives; the reply is then discarded. */
         if (epoch->state == EPOCH_PENDING)
             epoch->seq = NOBODYS;
         else
@@ -226,10 +226,10 @@ void epochs_truncate(struct engine *engine, struct store_batch *batch, const uin
     }
     log_prefix(prefix, node_id);
     if (store_meta_each(engine->store, prefix, verdict_forget, &forgetting) != OK)
-        engine_event(engine, LOG_STORE_DAMAGED, NULL, "what is known of an author's epochs cannot be read");
+        engine_event(engine, LOG_STORE_DAMAGED, NULL, "the records of an author's epochs cannot be read");
 }
 
-/* --- epochs met --- */
+/* --- epochs that arrive or are found --- */
 
 void epochs_arrived(struct engine *engine, const struct entry *entry) {
     if (!epoch_find(epochs_of(engine), entry->node_id, entry->seq)) epoch_want(engine, entry);
@@ -249,16 +249,16 @@ const struct epoch *epochs_of_block(struct engine *engine, const uint8_t node_id
     if (epoch) return epoch;
     buf_clear(&engine->scratch_entry);
     enum err err = store_entry(engine->store, node_id, epoch_seq, &engine->scratch_entry, &verified);
-    *busy = err == ERR_NOT_FOUND && epoch_seq < block; /* what stands in front of a block was taken before it */
+    *busy = err == ERR_NOT_FOUND && epoch_seq < block; /* entries before a block were accepted before it */
     if (err != OK || entry_parse(&entry, bytes_of_buf(&engine->scratch_entry)) != OK || entry.type != ENTRY_EPOCH) return NULL;
     epoch = epoch_begin(engine, &entry);
     *busy = epoch == NULL;
     return epoch;
 }
 
-/* --- epochs that had to wait --- */
+/* --- postponed epochs --- */
 
-#define RESUME_ENTRIES 1024 /* looked at in one go */
+#define RESUME_ENTRIES 1024 /* entries checked in one pass */
 
 struct resume {
     struct engine *engine;
@@ -298,7 +298,7 @@ void epochs_resume(struct engine *engine) {
     }
 }
 
-/* What follows when it is known whether an epoch is ours. */
+/* Stores and reports the result once it is known whether an epoch is ours. */
 static void known(struct engine *engine, const struct epoch *epoch) {
     struct event event = {.kind = EVENT_EPOCH};
     uint8_t node_id[NODE_ID_BYTES];

@@ -7,12 +7,13 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* Secrets of epochs that open nothing more. They go one by one, in turns: what was recalled, or is over, stays closed whatever is stolen later. */
+/* Deletes epoch secrets that are no longer needed, a few in each turn. Recalled and expired blocks then stay unreadable even if
+   keys are stolen later. */
 
 #define EACH       4                            /* rows in one turn */
-#define FRESH_MS   (7ull * 24 * 3600 * 1000)    /* blocks of a younger epoch are still to come */
+#define FRESH_MS   (7ull * 24 * 3600 * 1000)    /* blocks of a younger epoch may still arrive */
 #define BLOCKS_MS  (26ull * 3600 * 1000)        /* an epoch's last block follows it by a day at the most */
-#define BLOCKS_MAX (AUTHOR_EPOCH_BLOCKS + 4096) /* entries looked at behind it */
+#define BLOCKS_MAX (AUTHOR_EPOCH_BLOCKS + 4096) /* entries checked after the epoch's entry */
 
 struct looking {
     struct engine *engine;
@@ -55,7 +56,7 @@ static bool row_visit(void *context, const char *key, struct bytes value) {
     return rows->count < EACH;
 }
 
-/* Is anything that the epoch opens here, or can it still come? */
+/* Is any block of the epoch stored here, or can one still arrive? */
 static bool needed(struct engine *engine, const struct entry *epoch, uint64_t now_ms) {
     struct looking looking = {.engine = engine, .epoch_seq = epoch->seq, .epoch_ms = epoch->time_ms, .now_ms = now_ms};
     return store_entries(engine->store, epoch->node_id, epoch->seq + 1, entry_visit, &looking) != OK || looking.used;
@@ -88,7 +89,7 @@ static void row_look(struct engine *engine, const struct row *row, uint64_t now_
         store_batch_meta(batch, row->name, bytes_of_text("1"));
         store_commit(engine->store, batch, 0);
     }
-    /* A released version kept no secret: as long as a prekey opens the epoch, it is asked for. */
+    /* A released version stored no secret: request it while a prekey can still open the epoch. */
     if (use && !row->secret && memcmp(node_id, engine->node_id, NODE_ID_BYTES) != 0) epochs_arrived(engine, &entry);
     buf_free(&bytes);
 }

@@ -7,8 +7,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define KEPT 512 /* slots that stay when it is cleared */
-#define GONE 2   /* a slot that held a mark: look-ups go on past it (marks are odd) */
+#define KEPT 512 /* slots that stay allocated when the table is cleared */
+#define GONE 2   /* a slot whose mark was removed: lookups continue past it (marks are odd) */
 
 void inflight_free(struct inflight *inflight) {
     wide_free(inflight->slots, inflight->capacity * sizeof *inflight->slots);
@@ -63,7 +63,7 @@ void inflight_remove(struct inflight *inflight, uint64_t mark) {
 }
 
 void inflight_clear(struct inflight *inflight) {
-    /* A table that a bulk publication grew is not swept again for each single one after it. */
+    /* Free a table that a bulk publication enlarged, so that later small publications need not clear all of it. */
     if (inflight->capacity > KEPT)
         inflight_free(inflight);
     else if (inflight->capacity > 0)

@@ -1,5 +1,5 @@
-/* inflight: which items are on their way into blocks, as keyed hashes: what the index of the store does not know yet counts as published all
-   the same. Pure. */
+/* inflight: the items that are being put into blocks, as keyed hashes. They count as published although the store's index does not
+   contain them yet. Pure. */
 #ifndef NODE_INFLIGHT_H
 #define NODE_INFLIGHT_H
 
@@ -9,17 +9,17 @@
 /* A table with open addressing. Zero-initialise, then fill the key. */
 struct inflight {
     uint64_t *slots;
-    size_t count, capacity; /* slots in use, those of what was taken out among them; a power of two */
-    uint8_t key[16];        /* random: nobody can choose items whose hashes are the same */
+    size_t count, capacity; /* count: used slots, including those of removed items; capacity: a power of two */
+    uint8_t key[16];        /* random, so that nobody can choose items with colliding hashes */
 };
 
 void inflight_free(struct inflight *inflight);
-/* Of one version of an object for one audience; `flags`: CONTROL_ITEM_ bits of whoever publishes it. */
+/* Returns the mark of one version of an object for one audience. `flags`: the publisher's CONTROL_ITEM_ bits. */
 uint64_t inflight_mark(const struct inflight *inflight, const struct item *item, unsigned flags,
                        const uint8_t audience_key[static HASH_BYTES]);
-/* False: it is there already. Without memory it is added nowhere, and true. */
+/* False: the mark is already in the table. If memory runs out, adds nothing and returns true. */
 bool inflight_add(struct inflight *inflight, uint64_t mark);
 void inflight_remove(struct inflight *inflight, uint64_t mark);
-void inflight_clear(struct inflight *inflight); /* nothing is on its way any more */
+void inflight_clear(struct inflight *inflight); /* call when no item is in flight any more */
 
 #endif

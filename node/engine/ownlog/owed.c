@@ -8,9 +8,9 @@
 #include <string.h>
 
 #define PREFIX       "secret/owed/"
-#define NAME_ID      16 /* bytes of an agency's id in the name of a row */
+#define NAME_ID      16 /* bytes of an agency's id in a row's key */
 #define HEAD_BYTES   (1 + 1 + 4 + AGENCY_ID_BYTES)
-#define NOTES_LOOKED 64 /* back, for one that this one continues */
+#define NOTES_LOOKED 64 /* recent notes that are searched for a run to extend */
 
 const uint8_t OWED_EVERYBODY[AGENCY_ID_BYTES] = {0};
 const uint8_t OWED_COPIES[AGENCY_ID_BYTES] = {1};
@@ -90,11 +90,12 @@ static void row_keep(struct engine *engine, struct store_batch *batch, const str
     for (size_t i = 0; i < count; i++) buf_put_u64(&row, runs[i].from), buf_put_u64(&row, runs[i].until);
     name_of(name, list->agency_id, number);
     store_batch_meta(batch, name, bytes_of_buf(&row));
-    if (row.failed) engine_fail(engine, 5, "out of memory for what an agency is owed");
+    if (row.failed) engine_fail(engine, 5, "out of memory for the objects owed to an agency");
     buf_free(&row);
 }
 
-/* Publications follow each other: mostly the last run only grows. False: it is another kind of row, or full. */
+/* Extends the last row. Publications are consecutive, so usually its last run just grows. False: the row has other flags, or is
+   full. */
 static bool row_grow(struct owed_list *list, unsigned flags, const struct span *runs, size_t count) {
     if (list->number == 0 || list->flags != flags) return false;
     struct span *last = &list->runs[list->run_count - 1];
@@ -116,7 +117,7 @@ void owed_add(struct engine *engine, struct store_batch *batch, const uint8_t ag
     if (count == 0) return;
     for (size_t i = 0; i < count && held; i++) held = spans_add(&list->spans, runs[i].from, runs[i].until) == OK;
     if (!held) {
-        engine_fail(engine, 5, "out of memory for what an agency is owed");
+        engine_fail(engine, 5, "out of memory for the objects owed to an agency");
         return;
     }
     if (word.size == 0 && row_grow(list, flags, runs, count)) {
@@ -144,7 +145,8 @@ void owed_left(struct engine *engine, struct store_batch *batch, uint64_t number
     }
     while (owed.runs.left > 0) {
         uint64_t from = cursor_u64(&owed.runs), until = cursor_u64(&owed.runs);
-        if (spans_remove(&list->spans, from, until) != OK) engine_fail(engine, 5, "out of memory for what an agency is owed");
+        if (spans_remove(&list->spans, from, until) != OK)
+            engine_fail(engine, 5, "out of memory for the objects owed to an agency");
     }
     if (list->rows > 0) list->rows--;
     name_of(name, owed.agency_id, number);
@@ -158,7 +160,7 @@ static bool row_load(void *context, const char *key, struct bytes value) {
     uint64_t number = strtoull(key + strlen(key) - 16, NULL, 16);
     if (number >= owed->next) owed->next = number + 1;
     if (!owed_row_read(&row, value)) {
-        engine_event(engine, LOG_STORE_DAMAGED, NULL, "a row of what an agency is owed cannot be read");
+        engine_event(engine, LOG_STORE_DAMAGED, NULL, "a row in the list of objects owed to an agency cannot be read");
         return true;
     }
     struct owed_list *list = list_make(engine, row.agency_id);
@@ -170,7 +172,7 @@ static bool row_load(void *context, const char *key, struct bytes value) {
     if (held)
         list->rows++;
     else
-        engine_fail(engine, 5, "out of memory for what agencies are owed");
+        engine_fail(engine, 5, "out of memory for the objects owed to agencies");
     return held;
 }
 
@@ -193,9 +195,9 @@ void owed_free(struct engine *engine) {
     *owed = (struct owed){0};
 }
 
-/* --- what publications bring --- */
+/* --- updates from publications --- */
 
-/* Items that moved here are owed to whom they were owed in their old places. */
+/* Items that moved into this block stay owed to the agencies to which they were owed at their old cursors. */
 static void moved(struct engine *engine, struct store_batch *batch, const struct draft *draft, uint64_t from, uint64_t until) {
     const struct owed *owed = owed_of(engine);
     struct bytes none = {0};
@@ -216,7 +218,7 @@ static void moved(struct engine *engine, struct store_batch *batch, const struct
 void owed_block(struct engine *engine, struct store_batch *batch, const struct draft *draft, uint64_t from, uint64_t until) {
     struct span run = {from, until};
     struct bytes none = {0};
-    if (from >= until) return; /* it stands in the pages of another one */
+    if (from >= until) return; /* its items are in the pages of another block */
     moved(engine, batch, draft, from, until);
     if (draft->copy) owed_add(engine, batch, OWED_COPIES, 0, none, &run, 1);
     if (draft->everybody) owed_add(engine, batch, OWED_EVERYBODY, 0, none, &run, 1);

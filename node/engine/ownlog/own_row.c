@@ -1,4 +1,4 @@
-/* The ledger's row of an own block: who gets it, and why it may go to them. */
+/* The ledger row for a block of this node: its recipients, and why it may be sent to them. */
 #include "gossip/pack.h"
 #include "node/engine/ledger/ledger.h"
 #include "node/engine/ownlog/publisher.h"

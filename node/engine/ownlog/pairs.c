@@ -18,8 +18,8 @@
 #define ASKED        "pair-asked/"
 #define KEY_BYTES    96
 #define TEXT_BYTES   (8 + PAIR_GIVEN_BYTES)
-#define TEXTS_GIVEN  8             /* newest ciphertexts of one author that come with an epoch */
-#define FORGET_EVERY PREKEY_DAY_MS /* the prekeys that they were made for are gone by then */
+#define TEXTS_GIVEN  8             /* an author's newest ciphertexts that are passed to the key process with an epoch */
+#define FORGET_EVERY PREKEY_DAY_MS /* the prekeys that the ciphertexts were made for are deleted by then */
 #define FORGET_MS    (PREKEY_KEEP_MS + 2 * PREKEY_DAY_MS)
 
 static void key_of(char out[static KEY_BYTES], const char *prefix, const uint8_t *node_id) {
@@ -50,7 +50,7 @@ static struct pair_row *row_get(struct pairs *pairs, const uint8_t *node_id) {
     return row;
 }
 
-/* What an earlier key of this directory shared is not known under the new one: its readers look in the new log. */
+/* Ignores secrets that were shared under an earlier node key of this directory: readers search only the new log for them. */
 static bool row_load(void *context, const char *key, struct bytes value) {
     struct engine *engine = context;
     uint8_t node_id[NODE_ID_BYTES];
@@ -85,7 +85,7 @@ static bool key_load(void *context, const char *key, struct bytes value) {
     return true;
 }
 
-/* The key that a node told for this prekey. */
+/* Reads the ML-KEM key that a node published for this prekey. */
 static bool kem_key(struct engine *engine, const struct epoch_reader *reader, struct buf *out) {
     char key[KEY_BYTES];
     key_of(key, KEYS, reader->node_id);
@@ -152,7 +152,7 @@ size_t pairs_count(const struct engine *engine) {
     return count;
 }
 
-/* --- the own key --- */
+/* --- this node's key --- */
 
 struct forgetting {
     struct store_batch *batch;
@@ -256,7 +256,7 @@ static bool text_give(void *context, const char *key, struct bytes value) {
     struct buf *texts = context;
     (void)key;
     if (value.size != TEXT_BYTES) return true;
-    if (texts->size == TEXTS_GIVEN * PAIR_GIVEN_BYTES) { /* the oldest one goes */
+    if (texts->size == TEXTS_GIVEN * PAIR_GIVEN_BYTES) { /* drop the oldest one */
         memmove(texts->data, texts->data + PAIR_GIVEN_BYTES, texts->size - PAIR_GIVEN_BYTES);
         texts->size -= PAIR_GIVEN_BYTES;
     }
@@ -295,7 +295,7 @@ static bool asked_again(void *context, const char *key, struct bytes value) {
 void pairs_key_restarted(struct engine *engine) {
     pairs_of(engine)->asked = false;
     if (store_meta_each(engine->store, ASKED, asked_again, engine) != OK)
-        engine_event(engine, LOG_STORE_DAMAGED, NULL, "what authors share with this node cannot be read");
+        engine_event(engine, LOG_STORE_DAMAGED, NULL, "the list of pending ML-KEM ciphertexts cannot be read");
 }
 
 enum err pairs_load(struct engine *engine) {

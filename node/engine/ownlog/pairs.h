@@ -1,9 +1,12 @@
-/* pairs: the ML-KEM half of sealing: this node tells the key of its newest prekey, shares a secret with each reader whose key it knows, once for each
-   prekey, and finds the ciphertexts that others made for it. Beside X25519 alone there is nothing to do: who tells no key is sealed to as before.
-   PROTOCOL.md 5.15
+/* pairs: the ML-KEM half of sealing. This node publishes the ML-KEM key of its newest prekey. It shares a secret with each reader
+   whose key it knows, once per prekey, and finds the ciphertexts that other nodes made for it. A reader that publishes no key is
+   sealed to with X25519 alone. PROTOCOL.md 5.15
 
-   Meta: "kem/NODE", the newest key that a node told: prekey id 4, key. "secret/pair/NODE", of a reader: prekey id 4, secret 32, own node 16. "pair/NODE/NUMBER", of an
-   author: time of arrival 8, prekey id 4, ciphertext; NUMBER is that of its entry. "pair-asked/NODE/NUMBER": the key process is looking for one. */
+   Meta keys:
+     "kem/NODE": the newest key that a node published. Value: prekey id (4 bytes), key.
+     "secret/pair/NODE": the secret shared with a reader. Value: prekey id (4 bytes), secret (32), this node's id (16).
+     "pair/NODE/NUMBER": the ciphertext in an author's entry NUMBER. Value: arrival time (8 bytes), prekey id (4), ciphertext.
+     "pair-asked/NODE/NUMBER": the key process is searching that entry for a ciphertext. */
 #ifndef NODE_PAIRS_H
 #define NODE_PAIRS_H
 
@@ -11,7 +14,7 @@
 #include "gossip/entry.h"
 #include "node/engine/runtime/state.h"
 
-#define PAIRS_MAX 2048 /* readers with whom a secret is shared; of more, the rest is sealed to with X25519 alone */
+#define PAIRS_MAX 2048 /* readers with a shared secret; further readers are sealed to with X25519 alone */
 
 struct engine;
 struct store_batch;
@@ -24,8 +27,9 @@ struct pair_row {
 struct pairs {
     struct pair_row *rows; /* guarded */
     size_t count;
-    bool asked;             /* the key process, for the own key */
-    uint32_t told, without; /* the own prekey whose key was told; one that has none: a released version made it */
+    bool asked; /* the key process was asked for this node's key */
+    /* Ids of this node's prekeys: the one whose key was published; one from a released version, which has no key. */
+    uint32_t told, without;
     uint64_t forget_ms;
 };
 MODULE_STATE(pairs);
@@ -33,24 +37,24 @@ MODULE_STATE(pairs);
 enum err pairs_load(struct engine *engine) MUST_USE;
 void pairs_free(struct engine *engine);
 
-/* The key of the own newest prekey is told, if it was not; old ciphertexts go. False: it has to wait. */
+/* Publishes the key of this node's newest prekey if necessary, and deletes old ciphertexts. False: the key has to wait. */
 bool pairs_look(struct engine *engine, uint64_t now_ms);
-void pairs_key(struct engine *engine, uint32_t prekey_id, struct bytes body); /* the key process gave it; empty: there is none */
+void pairs_key(struct engine *engine, uint32_t prekey_id, struct bytes body); /* the key process replied; empty: no key */
 
-/* Gives each reader of an audience the secret that is shared with it. What is new goes into `body`, of an entry in front of the epoch's, and into `kept`, for
-   pairs_keep when that entry is stored. */
+/* Sets the shared secret of each reader in the audience. Ciphertexts for new secrets go into `body`, for an entry before the EPOCH
+   entry. The new secrets go into `kept`; pass it to pairs_keep when that entry is stored. */
 enum err pairs_share(struct engine *engine, struct audience *audience, struct buf *body, struct buf *kept) MUST_USE;
 void pairs_keep(const struct engine *engine, struct store_batch *batch, struct bytes kept);
 
-/* An entry of another node that is being stored. */
+/* Called when an entry of another node is stored. */
 void pairs_entry(struct engine *engine, struct store_batch *batch, const struct entry *entry);
 /* The key process found a ciphertext in the entry with this number; empty: none. */
 void pairs_found(struct engine *engine, uint64_t seq, struct bytes body);
 void pairs_key_restarted(struct engine *engine);
-/* Count 1 and ciphertexts of this author, as FRAME_KEY_OPEN takes them. */
+/* Appends a count (1 byte) and this author's ciphertexts, in the format of FRAME_KEY_OPEN. */
 void pairs_give(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], struct buf *out);
 
-/* With how many readers is a secret shared, for the prekeys that they are sealed to now? */
+/* Returns the number of readers with a shared secret for their current prekey. */
 size_t pairs_count(const struct engine *engine);
 
 #endif

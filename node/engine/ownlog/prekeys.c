@@ -12,12 +12,12 @@
 #define WEEK_MS    (7 * PREKEY_DAY_MS)
 #define SAVE_MS    (10ull * 60000)
 #define STILL_MS   (25ull * 3600 * 1000)
-#define NODES_EACH 100 /* a mesh of more nodes makes prekeys more seldom: each costs a ciphertext for every pair (5.15) */
+#define NODES_EACH 100 /* a mesh with more nodes makes prekeys less often: each costs a ciphertext for every pair (5.15) */
 
 static bool reseals(const struct engine *engine, const uint8_t *node_id) {
     uint32_t features;
     if (announced_find(announced_of(engine), node_id, &features)) return (features & FEATURE_SAY) != 0;
-    /* There never was a link to it. The first release tells no ML-KEM key. */
+    /* There has never been a link to the node. The first release publishes no ML-KEM key. */
     for (size_t i = 0; i < kem_keys_of(engine)->count; i++)
         if (memcmp(kem_keys_of(engine)->list[i].node_id, node_id, NODE_ID_BYTES) == 0) return true;
     return false;
@@ -35,7 +35,7 @@ const char *prekeys_kept_for(const struct engine *engine) {
     return NULL;
 }
 
-/* Days between two of them. */
+/* Returns the interval between two prekeys. */
 static uint64_t every_ms(const struct engine *engine) {
     uint64_t days = (gossip_log_count(engine->gossip) + NODES_EACH - 1) / NODES_EACH;
     return days < 1 ? PREKEY_DAY_MS : days * PREKEY_DAY_MS < PREKEY_ROTATE_MS ? days * PREKEY_DAY_MS : PREKEY_ROTATE_MS;
@@ -45,7 +45,7 @@ bool prekeys_due(struct engine *engine, const struct prekey *newest, uint64_t no
     const struct prekeys *prekeys = prekeys_of(engine);
     if (!newest || prekey_rotate_due(newest, now_ms)) return true;
     if (now_ms < newest->created_ms + every_ms(engine) || prekeys->counted_ms == 0) return false;
-    /* The key file has eight places. */
+    /* The key file has eight slots. */
     return newest->id - (prekeys->over > 0 ? prekeys->over - 1 : 0) < KEYFILE_PREKEYS_MAX && !prekeys_kept_for(engine);
 }
 
@@ -53,7 +53,7 @@ static void save(struct engine *engine) {
     struct prekeys *prekeys = prekeys_of(engine);
     struct store_batch *batch = store_batch_new(engine->store);
     struct buf value = {0};
-    if (!batch) return; /* the next minute does it */
+    if (!batch) return; /* retried in a minute */
     buf_put_u64(&value, prekeys->together_ms);
     for (size_t i = 0; i < prekeys->count; i++)
         buf_put_u32(&value, prekeys->noted[i].id), buf_put_u64(&value, prekeys->noted[i].at_ms);
@@ -63,7 +63,7 @@ static void save(struct engine *engine) {
     prekeys->kept_ms = prekeys->together_ms;
 }
 
-/* Since when there is a newer one than those before it. */
+/* Records the time at which a new prekey appeared. True if there is a new one. */
 static bool newest_note(struct engine *engine) {
     struct prekeys *prekeys = prekeys_of(engine);
     const struct prekey *newest = gossip_prekey(engine->gossip, engine->node_id);
@@ -76,7 +76,7 @@ static bool newest_note(struct engine *engine) {
 
 uint32_t prekeys_minute(struct engine *engine, uint64_t monotonic_ms, bool together) {
     struct prekeys *prekeys = prekeys_of(engine);
-    /* A machine that stood still for longer than that was not linked all the time. */
+    /* After a gap longer than STILL_MS, the machine cannot have been linked all the time. */
     uint64_t passed_ms = together && prekeys->counted_ms ? monotonic_ms - prekeys->counted_ms : 0;
     prekeys->together_ms += passed_ms <= STILL_MS ? passed_ms : 0;
     prekeys->counted_ms = together ? monotonic_ms : 0;

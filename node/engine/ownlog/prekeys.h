@@ -1,6 +1,7 @@
-/* prekeys: when this node makes a new prekey, and which old ones it may let go. Whoever steals its keys opens what is sealed to those that are there; so there is
-   a new one every day, and one goes when a newer one has been out for seven days. Only days count on which the node was linked and up to date: while it is
-   away, what partners seal to its last prekey waits for it. PROTOCOL.md 4.2 */
+/* prekeys: decides when this node makes a new prekey, and which old ones it may delete. Anyone who steals the node's keys can open
+   everything sealed to the prekeys that still exist. So the node makes a new prekey every day, and deletes a prekey once a newer
+   one has been published for seven days. Only time in which the node was linked and up to date counts, because objects sealed to
+   its last prekey wait for it while it is offline. PROTOCOL.md 4.2 */
 #ifndef NODE_PREKEYS_H
 #define NODE_PREKEYS_H
 
@@ -13,25 +14,25 @@ struct engine;
 
 /* Zero-initialise. */
 struct prekeys {
-    uint64_t together_ms; /* how long this node has been linked and up to date in all */
-    uint64_t counted_ms;  /* monotonic: up to when that was counted; 0: it was not, a minute ago */
-    uint64_t kept_ms;     /* of it, what stands in the store */
+    uint64_t together_ms; /* total time for which this node has been linked and up to date */
+    uint64_t counted_ms;  /* monotonic time up to which together_ms is counted; 0: nothing was counted a minute ago */
+    uint64_t kept_ms;     /* the stored value of together_ms */
     struct {
         uint32_t id;
         uint64_t at_ms;     /* together_ms when it was published */
-    } noted[PREKEYS_NOTED]; /* own prekeys, the newest last */
+    } noted[PREKEYS_NOTED]; /* this node's prekeys, the newest last */
     size_t count;
-    uint32_t over; /* those below this id may go; 0: none */
+    uint32_t over; /* prekeys below this id may be deleted; 0: none */
 };
 MODULE_STATE(prekeys);
 
 enum err prekeys_load(struct engine *engine) MUST_USE;
-/* Is a new one due? */
+/* Is a new prekey due? */
 bool prekeys_due(struct engine *engine, const struct prekey *newest, uint64_t now_ms);
-/* Once a minute. Returns which ones may go: those below this id. */
+/* Called once a minute. Prekeys below the returned id may be deleted. */
 uint32_t prekeys_minute(struct engine *engine, uint64_t monotonic_ms, bool together);
-/* The partner because of which a prekey is kept for 75 days: a node of it runs the first release, which cannot seal anew what it sealed to one that is gone.
-   Null: there is none. */
+/* Returns the name of a partner that forces this node to keep prekeys for 75 days; null: there is none. Such a partner has a node
+   that runs the first release, which cannot seal objects again after their prekey was deleted. */
 const char *prekeys_kept_for(const struct engine *engine);
 
 #endif

@@ -10,7 +10,7 @@
 
 #define KEYS       "secret/preshared/"
 #define TOLD       "secret/preshared-told/"
-#define NAME_BYTES 16 /* of an agency's id, in the names of its rows */
+#define NAME_BYTES 16 /* bytes of an agency's id in the keys of its rows */
 #define KEYS_ALL   (PRESHARED_BYTES * (1 + PRESHARED_FORMER))
 
 static struct preshared_key *key_find(const struct engine *engine, const uint8_t *agency_id) {
@@ -24,7 +24,7 @@ const uint8_t *preshared_with(const struct engine *engine, const uint8_t agency_
     return key && !sodium_is_zero(key->keys[0], PRESHARED_BYTES) ? key->keys[0] : NULL;
 }
 
-/* --- what partners' nodes say --- */
+/* --- announcements of partners' nodes --- */
 
 struct preshared_told *preshared_told_by(const struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES]) {
     for (size_t i = 0; i < preshared_of(engine)->told_count; i++)
@@ -52,7 +52,7 @@ bool preshared_same(const struct engine *engine, const struct preshared_told *to
     return sodium_memcmp(proof, told->proof, sizeof proof) == 0;
 }
 
-/* To all nodes of that agency; with a null batch at once. */
+/* Tells all nodes of that agency whether this node holds a key. With a null batch the statement is committed at once. */
 static enum err say(struct engine *engine, struct store_batch *batch, const uint8_t *agency_id, bool asks) {
     uint8_t proof[HASH_BYTES];
     const uint8_t *key = preshared_with(engine, agency_id);
@@ -77,7 +77,7 @@ void preshared_take(struct engine *engine, struct store_batch *batch, const stru
         return;
     }
     struct preshared_told *told = told_get(engine, seen->node_id);
-    if (!told) return; /* sealed to without the key, as before */
+    if (!told) return; /* the node is still sealed to without the key */
     memcpy(told->agency_id, seen->agency_id, AGENCY_ID_BYTES);
     memset(told->proof, 0, sizeof told->proof);
     if (word.proof.size > 0) memcpy(told->proof, word.proof.data, sizeof told->proof);
@@ -85,7 +85,7 @@ void preshared_take(struct engine *engine, struct store_batch *batch, const stru
     snprintf(name, sizeof name, TOLD "%s", hex);
     store_batch_meta(batch, name, bytes_of(told->agency_id, sizeof told->agency_id + sizeof told->proof));
     if (word.asks && say(engine, batch, seen->agency_id, false) != OK)
-        engine_notice(engine, "%s does not hear whether this node holds the pre-shared key",
+        engine_notice(engine, "%s could not be told whether this node holds the pre-shared key",
                       engine_agency_name(engine, seen->agency_id));
 }
 
@@ -108,7 +108,7 @@ void preshared_give(const struct engine *engine, const uint8_t agency_id[static 
     }
 }
 
-/* --- the own keys --- */
+/* --- this node's keys --- */
 
 static void key_keep(struct store_batch *batch, const struct preshared_key *key) {
     uint8_t value[sizeof *key];
@@ -133,7 +133,7 @@ enum err preshared_set(struct engine *engine, const uint8_t agency_id[static AGE
         memcpy(key->agency_id, agency_id, AGENCY_ID_BYTES);
     }
     before = *key;
-    /* The same key once more pushes no former one out. */
+    /* Setting the same key again does not push out a former key. */
     const bool same = wanted.size > 0 && sodium_memcmp(key->keys[0], wanted.data, PRESHARED_BYTES) == 0;
     if (!same && !sodium_is_zero(key->keys[0], PRESHARED_BYTES)) memmove(key->keys[1], key->keys[0], KEYS_ALL - PRESHARED_BYTES);
     memset(key->keys[0], 0, PRESHARED_BYTES);
@@ -157,7 +157,7 @@ void preshared_work(struct engine *engine) {
         struct preshared_key *key = &preshared->keys[i];
         if (memcmp(key->told_as, engine->node_id, NODE_ID_BYTES) == 0 || !engine_agency(engine, key->agency_id)) continue;
         struct store_batch *batch = store_batch_new(engine->store);
-        if (!batch) return; /* the next start does it */
+        if (!batch) return; /* retried at the next start */
         memcpy(key->told_as, engine->node_id, NODE_ID_BYTES);
         key_keep(batch, key);
         if (say(engine, batch, key->agency_id, true) == OK)
@@ -167,7 +167,7 @@ void preshared_work(struct engine *engine) {
     }
 }
 
-/* --- the start and the end --- */
+/* --- startup and shutdown --- */
 
 static bool key_load(void *context, const char *name, struct bytes value) {
     struct preshared *preshared = preshared_of(context);

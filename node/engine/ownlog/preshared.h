@@ -1,8 +1,11 @@
-/* preshared: a key that two agencies handed to each other by other means goes into what seals epochs between their nodes, beside X25519 and ML-KEM. Each
-   node tells the other agency that it holds the key: only then is anything sealed to it with that key. PROTOCOL.md 5.17
+/* preshared: a key that two agencies exchanged out of band is mixed into the sealing of epochs between their nodes, in addition to
+   X25519 and ML-KEM. Each node tells the other agency that it holds the key. Only then is the key used to seal to that node.
+   PROTOCOL.md 5.17
 
-   Meta: "secret/preshared/AGENCY" (16 bytes of its id), of a partner: its id 32, own node 16, the key in use 32 (zeros: none), former ones 32 each, the newest
-   first: they open what was on its way. "secret/preshared-told/NODE", of a partner's node: its agency 32, proof 32. */
+   Meta keys:
+     "secret/preshared/AGENCY" (16 bytes of a partner's id): the partner's id (32 bytes), this node's id (16), the key in use (32;
+       zeros: none), former keys (32 each, the newest first). Former keys open epochs that were still in transit.
+     "secret/preshared-told/NODE" (a partner's node): its agency (32 bytes), its proof (32). */
 #ifndef NODE_PRESHARED_H
 #define NODE_PRESHARED_H
 
@@ -11,19 +14,19 @@
 #include "node/engine/ownlog/statement.h"
 #include "node/engine/runtime/state.h"
 
-#define PRESHARED_MAX    256  /* partners with one */
-#define PRESHARED_FORMER 3    /* keys that are kept besides */
-#define PRESHARED_TOLD   4096 /* nodes that said something */
+#define PRESHARED_MAX    256  /* partners with a pre-shared key */
+#define PRESHARED_FORMER 3    /* former keys that are kept */
+#define PRESHARED_TOLD   4096 /* nodes whose announcement is kept */
 
 struct engine;
 
-/* Bytes alone, as its row has them. */
+/* Contains only bytes, so that it has the layout of its stored row. */
 struct preshared_key {
     uint8_t agency_id[AGENCY_ID_BYTES];
-    uint8_t told_as[NODE_ID_BYTES]; /* the own node that said so: a restored one has another id */
+    uint8_t told_as[NODE_ID_BYTES]; /* this node's id when it announced the key; a restored node has another id */
     uint8_t keys[1 + PRESHARED_FORMER][PRESHARED_BYTES];
 };
-/* What a partner's node said last. */
+/* The last announcement of a partner's node. */
 struct preshared_told {
     uint8_t node_id[NODE_ID_BYTES];
     uint8_t agency_id[AGENCY_ID_BYTES];
@@ -43,16 +46,17 @@ void preshared_free(struct engine *engine);
 void preshared_work(struct engine *engine);
 statement_handler preshared_take;
 
-/* Into the secret of a reader whose node holds the same key. */
+/* Mixes the pre-shared key into a reader's secret, if the reader's node holds the same key. */
 void preshared_mix(const struct engine *engine, struct epoch_reader *reader);
-/* Count 1 and the keys for this author's agency, as FRAME_KEY_OPEN takes them. */
+/* Appends a count (1 byte) and the keys for this author's agency, in the format of FRAME_KEY_OPEN. */
 void preshared_give(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES], struct buf *out);
 
 /* The key in use with this agency; null: there is none. */
 const uint8_t *preshared_with(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]);
-/* An empty key takes the place of the one in use. ERR_NOT_FOUND: there was none either. ERR_FULL, ERR_MEMORY, and what statement_publish says. */
+/* Replaces the key in use; an empty `wanted` leaves none in use. ERR_NOT_FOUND: `wanted` is empty and the agency had no key.
+   ERR_FULL, ERR_MEMORY, and the errors of statement_publish. */
 enum err preshared_set(struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES], struct bytes wanted) MUST_USE;
-/* Null: the node said nothing. */
+/* Returns the node's last announcement; null: it sent none. */
 struct preshared_told *preshared_told_by(const struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES]);
 /* Does that node hold this key? */
 bool preshared_same(const struct engine *engine, const struct preshared_told *told, const uint8_t key[static PRESHARED_BYTES]);

@@ -11,7 +11,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* From items to own entries: policy, blocks, epochs, and the line of drafts that wait for their signature and then for the disk. */
+/* Turns items into entries of this node's log: policy, blocks, epochs, and the queue of drafts that wait for their signature and
+   then for the disk. */
 
 enum err publisher_init(struct engine *engine) {
     struct publisher *publisher = publisher_of(engine);
@@ -106,8 +107,8 @@ enum err publisher_entry(struct engine *engine, enum entry_type type, struct byt
     return OK;
 }
 
-/* Entries with what is shared with readers who are new; the epoch and its block have to fit behind them. ERR_BUSY: the other readers need room that drafts
-   have yet to leave. */
+/* Drafts the entries that share secrets with new readers, leaving room for the epoch and its block. ERR_BUSY: the remaining readers
+   must wait for free drafts. */
 static enum err secrets_share(struct engine *engine, struct audience *audience) {
     struct publisher *publisher = publisher_of(engine);
     enum err err = OK;
@@ -127,7 +128,7 @@ static enum err secrets_share(struct engine *engine, struct audience *audience) 
     return err;
 }
 
-/* The epoch of an audience, with an EPOCH entry in front if a new one is due. */
+/* Returns the epoch of an audience. Drafts an EPOCH entry first if a new epoch is due. */
 static enum err epoch_get(struct engine *engine, struct audience *audience, struct author_epoch **out) {
     struct publisher *publisher = publisher_of(engine);
     uint64_t now_ms = engine_wall_ms(engine);
@@ -162,7 +163,7 @@ static enum err block_draft(struct engine *engine, struct publication *publicati
     uint64_t now_ms = engine_wall_ms(engine);
     body.epoch_seq = epoch->seq;
     body.index = author_block_index(epoch, now_ms);
-    /* By a clock that is months behind it would be over for everybody before it arrives. */
+    /* Use the best known time: with a clock that is months behind, the block would expire everywhere before it arrives. */
     body.expires_ms = clocks_best_ms(&clock_check(engine)->clocks, now_ms) + PUBLISHER_EXPIRE_MS;
     if (builder->valid_until_ms < body.expires_ms) body.expires_ms = builder->valid_until_ms;
     err = block_close(builder->block, &payload, &body.seal, epoch->secret, body.index, &engine->random);
@@ -207,7 +208,7 @@ enum err publisher_flush(struct engine *engine, struct publication *publication)
     return OK;
 }
 
-/* What a client left without committing was never published: it must not count as known when it comes again. */
+/* Items that a client did not commit were never published: they must not count as known when they are submitted again. */
 void publisher_drop(struct engine *engine, struct publication *publication) {
     for (int carriage = CARRIAGE_RELAY; carriage <= CARRIAGE_DIRECT; carriage++) {
         struct builder *builder = &publication->builders[carriage];
@@ -225,9 +226,9 @@ void publisher_drop(struct engine *engine, struct publication *publication) {
     *publication = (struct publication){0};
 }
 
-/* --- items that are on their way --- */
+/* --- items in flight --- */
 
-/* Once nothing is in flight the index knows all that was published. */
+/* Once nothing is in flight, the index contains everything that was published. */
 static void inflight_settle(struct engine *engine) {
     struct publisher *publisher = publisher_of(engine);
     if (publisher->inflight.count == 0 || publisher->count > 0 || publisher->blocks_out > 0) return;
@@ -296,7 +297,7 @@ static enum err publish_event(struct engine *engine, struct draft *draft, struct
     return err;
 }
 
-/* What the drafts given so far put into their batch, and the event of each. */
+/* Commits the batch of the drafts that were passed to the core, and produces one completion event for each draft. */
 static void joined_commit(struct engine *engine, struct store_batch *batch) {
     struct publisher *publisher = publisher_of(engine);
     for (size_t i = 0; i < publisher->joined_count; i++) {
@@ -304,13 +305,13 @@ static void joined_commit(struct engine *engine, struct store_batch *batch) {
             engine_fail(engine, 5, "out of memory for own entries");
             break;
         }
-        store_commit(engine->store, batch, publisher->joined_tickets[i]); /* all of it with the first */
+        store_commit(engine->store, batch, publisher->joined_tickets[i]); /* the first commit carries all the data */
     }
     publisher->joined_count = 0;
 }
 
-/* Signed drafts to the core, those that are stored together in one batch. A peer may claim entries of this log at any moment: they then wait
-   until that is settled. */
+/* Passes signed drafts to the core; joined drafts share one batch. A peer may claim to hold entries of this log at any moment: the
+   drafts then wait until that is resolved. */
 static void give(struct engine *engine, size_t index, size_t count) {
     struct publisher *publisher = publisher_of(engine);
     struct store_batch *batch = store_batch_new(engine->store);
@@ -348,7 +349,7 @@ void publisher_signed(struct engine *engine, uint64_t seq, const uint8_t *signat
     }
 }
 
-/* The drafts from this one on that are stored together; 0: some of them is not signed yet. */
+/* Returns the number of drafts from `index` on that are stored together; 0: one of them is not signed yet. */
 static size_t joined_ready(struct publisher *publisher, size_t index) {
     for (size_t count = 1; index + count <= publisher->count; count++) {
         const struct draft *draft = draft_at(publisher, index + count - 1);
@@ -412,7 +413,7 @@ static struct draft *draft_find(struct publisher *publisher, uint64_t seq) {
 struct draft *publisher_store_payload(struct engine *engine, const struct action *action, struct page_head *out) {
     struct draft *draft = draft_find(publisher_of(engine), action->store_payload.seq);
     if (!draft || !draft->batch) {
-        engine_fail(engine, 5, "an own payload without its draft");
+        engine_fail(engine, 5, "internal error: no draft for own payload");
         return NULL;
     }
     struct page_head head = {.seq = draft->seq, .arrived_ms = engine_wall_ms(engine), .expires_ms = draft->body.expires_ms};
@@ -431,7 +432,7 @@ const struct draft *publisher_store_entries(struct engine *engine, const struct 
     if (entry_parse(&entry, action->store_entries.entries) != OK) return NULL;
     struct draft *draft = draft_find(publisher, entry.seq);
     if (!draft || !draft->batch) {
-        engine_fail(engine, 5, "an own entry without its draft");
+        engine_fail(engine, 5, "internal error: no draft for own entry");
         return NULL;
     }
     store_batch_entry(draft->batch, &entry, true);
@@ -454,13 +455,13 @@ const struct draft *publisher_store_entries(struct engine *engine, const struct 
         if (epoch) epochs_own(engine, draft->batch, entry.seq, epoch->secret);
     }
     draft->ticket = action->store_entries.ticket;
-    publisher->joined_tickets[publisher->joined_count++] = draft->ticket; /* committed by give, with those that it is joined to */
+    publisher->joined_tickets[publisher->joined_count++] = draft->ticket; /* `give` commits it with the joined drafts */
     *batch = draft->batch;
     draft->batch = NULL;
     return draft;
 }
 
-/* Who reads an own epoch is told to the core once it is on disk, before anybody can ask. */
+/* Tells the core the readers of this node's epoch once the epoch is on disk, before any peer can ask for it. */
 static void audience_tell(struct engine *engine, const struct draft *draft) {
     struct event event = {.kind = EVENT_AUDIENCE};
     event.audience.epoch_seq = draft->seq;

@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* Was this object published before, and who has it? */
+/* Checks whether an object was published before, and which agencies have it. */
 
 void publisher_known_free(struct engine *engine) {
     struct publisher *publisher = publisher_of(engine);
@@ -27,8 +27,8 @@ static enum err epoch_find(struct engine *engine, uint64_t block, uint64_t *epoc
     return err;
 }
 
-/* The place of an own block's readers among those looked up lately; SIZE_MAX: they cannot be read. Many objects in a row stand in the same few
-   blocks. */
+/* Returns the cache slot with the readers of one of this node's blocks; SIZE_MAX: they cannot be read. The cache helps because
+   consecutive objects are usually in the same few blocks. */
 static size_t readers_of(struct engine *engine, uint64_t block) {
     struct publisher *publisher = publisher_of(engine);
     char name[STORE_META_KEY_BYTES_MAX + 1];
@@ -45,7 +45,7 @@ static size_t readers_of(struct engine *engine, uint64_t block) {
     return place;
 }
 
-/* Both have the same id, label and marks. */
+/* Both items have the same id, label and marks. */
 static bool same_version(struct engine *engine, const struct item *held, const struct item *item, unsigned flags) {
     if (flags & (CONTROL_ITEM_GENERATED | CONTROL_ITEM_CONVERTED)) return restated_same(held->text, item->text, true);
     if (held->modified_ms != item->modified_ms) return false;
@@ -54,7 +54,8 @@ static bool same_version(struct engine *engine, const struct item *held, const s
     return same;
 }
 
-/* But for the selector: once the label of the strictest part stands on the whole object, that part is not stricter any more. */
+/* Compares marks, ignoring the selector: once the whole object has the label of its strictest part, that part is no longer
+   stricter. */
 static bool same_marks(struct bytes a, struct bytes b) {
     static struct marks marks_a, marks_b;
     struct buf plain_a = {0}, plain_b = {0};
@@ -84,7 +85,7 @@ void publisher_find(struct engine *engine, const struct item *item) {
     if (!publisher->hits) publisher->hit_count = 0;
 }
 
-/* The next own item that says the same, from the newest to the oldest; `left` begins with hit_count. */
+/* Finds this node's next item with the same content, from the newest to the oldest. `left` starts at hit_count. */
 static bool same_next(struct engine *engine, const struct item *item, unsigned flags, size_t *left) {
     static struct item held;
     struct publisher *publisher = publisher_of(engine);
@@ -96,7 +97,7 @@ static bool same_next(struct engine *engine, const struct item *item, unsigned f
         if (memcmp(head.node_id, engine->node_id, NODE_ID_BYTES) != 0 || !bytes_equal(held.id, item->id)) continue;
         if (held.tlp != item->tlp || !same_marks(held.marks, item->marks)) continue;
         if (!same_version(engine, &held, item, flags)) {
-            /* Who takes back a correction says again what an older version said: that one is over. */
+            /* Undoing a correction repeats the content of an older version. That version is superseded, so the search stops. */
             bool newer = (flags & (CONTROL_ITEM_GENERATED | CONTROL_ITEM_CONVERTED)) && item->modified_ms > held.modified_ms;
             if (newer && publisher->before == 0) publisher->before = cursor;
             if (newer) *left = 0;
@@ -104,7 +105,7 @@ static bool same_next(struct engine *engine, const struct item *item, unsigned f
         }
         buf_put_u64(&publisher->same, cursor);
         buf_put_u64(&publisher->same, head.seq);
-        if (publisher->same.failed) engine_fail(engine, 5, "out of memory for what was published before");
+        if (publisher->same.failed) engine_fail(engine, 5, "out of memory for previously published items");
         return !publisher->same.failed;
     }
     return false;
@@ -130,7 +131,7 @@ bool publisher_reads(struct engine *engine, const uint8_t node_id[static NODE_ID
     return false;
 }
 
-/* Is one of the items that say the same on its way to this agency alone (or in this set)? */
+/* Is one of the items with the same content owed to this agency (or in this set)? */
 static bool is_owed(const struct engine *engine, const uint8_t *agency_id) {
     const struct buf *same = &publisher_of(engine)->same;
     for (size_t at = 0; at < same->size; at += 16)
@@ -145,7 +146,7 @@ static void lacks_add(const struct engine *engine, struct publication *publicati
     if (!is_owed(engine, agency_id)) buf_put_raw(lacks, agency_id, AGENCY_ID_BYTES);
 }
 
-/* Whom nothing can be sealed to now may have had it before. */
+/* An agency that cannot be sealed to now may have received the item earlier. */
 static bool away_has(struct engine *engine, const uint8_t *agency_id) {
     const struct agency *agency = engine_agency(engine, agency_id);
     for (size_t i = 0; agency && i < agency->node_count; i++)
@@ -153,7 +154,7 @@ static bool away_has(struct engine *engine, const uint8_t *agency_id) {
     return false;
 }
 
-/* Who of the publication reads none of the items found so far. True: all have it, and nothing has to be noted. */
+/* Finds the recipients that can read none of the items found so far. True: all have the object, and nothing has to be noted. */
 static bool all_have(struct engine *engine, struct publication *publication) {
     const struct audience *audience = &publication->audience;
     const struct buf *away = &publication->away;

@@ -2,7 +2,7 @@
 #include "node/engine/policy/agreements.h"
 #include "node/engine/ownlog/publisher.h"
 
-/* May the own log be written, and if not, why: what status tells and what a client is told. */
+/* Decides whether this node's log may be written. If not, gives the reason that `comity status` and clients show. */
 
 static const char *own_reason(enum gossip_own state) {
     switch (state) {
@@ -15,7 +15,7 @@ static const char *own_reason(enum gossip_own state) {
     return NULL;
 }
 
-/* Why nothing at all may be written into the own log. */
+/* Returns the reason why nothing at all may be written to this node's log. */
 static const char *log_barred(const struct engine *engine) {
     const struct agency_node *self = agency_node_find(gossip_agency(engine->gossip, 0), engine->node_id);
     if (self && self->suspended)
@@ -41,7 +41,7 @@ bool publisher_open(const struct engine *engine, const char **why) {
     enum gossip_own state = gossip_own_ready(engine->gossip);
     *why = own_reason(state);
     if (state != GOSSIP_OWN_READY) return false;
-    *why = "this node was restored, and has not heard yet what was recalled since its backup";
+    *why = "this node was restored, and has not yet received the recalls since its backup";
     if (engine->replaying) return false;
     *why = "this node has no usable prekey yet";
     if (!gossip_prekey(engine->gossip, engine->node_id)) return false;

@@ -23,7 +23,7 @@ static bool pinned(const struct engine *engine, const uint8_t *agency_id, size_t
     return false;
 }
 
-/* Why nothing can be sealed to the agency. */
+/* Returns the reason why nothing can be sealed to the agency. */
 static const char *away_reason(const struct agency *agency, enum err err) {
     bool revoked = err == ERR_NO_PREKEY && agency->node_count > 0;
     for (size_t i = 0; revoked && i < agency->node_count; i++) revoked = agency->nodes[i].revoked;
@@ -54,7 +54,7 @@ enum err recipients_add(struct engine *engine, struct publication *publication, 
     buf_put_raw(&publication->agencies, agency->id, AGENCY_ID_BYTES);
     if (away) buf_put_raw(&publication->away, agency->id, AGENCY_ID_BYTES);
     if (publication->agencies.failed || publication->away.failed) return ERR_MEMORY;
-    if (index == 0) return OK; /* the own agency's nodes are in every audience and need no naming */
+    if (index == 0) return OK; /* this agency's nodes are in every audience and are not listed */
     if (rows)
         row(publication, rows, bytes_of_text(engine_agency_name(engine, agency->id)), publication->audience.count - before,
             away ? away_reason(agency, err) : NULL);
@@ -64,8 +64,8 @@ enum err recipients_add(struct engine *engine, struct publication *publication, 
 
 /* --- expressions --- */
 
-/* The sets are over pinned agencies by their index, then over members of named groups who are not pinned here; the last stands for anybody
-   else. */
+/* A set contains the pinned agencies by their index, then the members of named groups that are not pinned here. The last element
+   represents every other agency. */
 #define ANYBODY (SETEXPR_SET_MAX - 1)
 struct resolving {
     struct engine *engine;
@@ -97,7 +97,7 @@ static bool put(struct resolving *resolving, struct setexpr_set *set, const uint
     return true;
 }
 
-/* Of a hidden group only the admins are known, and they pass it on. */
+/* Only the admins of a hidden group are known; they forward the objects to the members. */
 static bool members_put(struct resolving *resolving, struct setexpr_set *set, const struct group_known *known) {
     if (!known->group) {
         for (size_t i = 0; i < known->membership.standing.admin_count; i++)
@@ -116,8 +116,7 @@ static bool group_put(struct resolving *resolving, struct setexpr_set *set, stru
     struct group_known *known = NULL;
     enum err err = groups_named(resolving->engine, name, &known);
     if (err == ERR_EXISTS)
-        return fail(resolving, ERR_DENIED, "several groups are called", name,
-                    "here: write group: and the first digits of one's id");
+        return fail(resolving, ERR_DENIED, "several groups are called", name, "here: write group: and the first digits of its id");
     if (err != OK) return fail(resolving, ERR_NOT_FOUND, "group", name, "is not known here: `comity group list` shows them");
     if (resolving->supposed && memcmp(publication->group_id, known->id, HASH_BYTES) == 0) {
         memset(set, 0xff, sizeof *set);
@@ -133,10 +132,10 @@ static bool group_put(struct resolving *resolving, struct setexpr_set *set, stru
     if (phase != ROSTER_RUNNING)
         return fail(resolving, ERR_DENIED, "group", name,
                     phase == ROSTER_OVER ? "is over [group.ended]" : "has not begun yet [group.not-yet]");
-    /* Its admins pass on to every member what carries the group's mark: whom this node leaves out, they would not. */
+    /* The admins forward every object with the group's mark to all members, including those that this node would exclude. */
     if (!known->group && resolving->limits)
         return fail(resolving, ERR_DENIED, "group", name,
-                    "is hidden: its admins pass on to all members, so that nobody can be left out with '-' or '&'");
+                    "is hidden: its admins forward to all members, so nobody can be left out with '-' or '&'");
     if (!members_put(resolving, set, known))
         return fail(resolving, ERR_LIMIT, "group", name, "has too many members that are not pinned");
     if (!publication->group_set) memcpy(publication->group_id, known->id, HASH_BYTES), publication->group_changes = known->changes;
@@ -158,11 +157,11 @@ static bool atom(void *context, const struct setexpr_step *step, struct setexpr_
     if (!engine_agency_of_name(engine, step->name, id))
         return fail(resolving, ERR_NOT_FOUND, "recipient", step->name, "is not pinned here; `comity trust list` shows who is");
     if (!pinned(engine, id, &index))
-        return fail(resolving, ERR_NOT_FOUND, "recipient", step->name, "has a card that was not taken");
+        return fail(resolving, ERR_NOT_FOUND, "recipient", step->name, "has a card that was not accepted");
     return put(resolving, set, id);
 }
 
-/* The agencies of the set become readers; members of a group that nobody here can seal to are named, with no node. */
+/* Makes the agencies of the set readers. Group members that this node cannot seal to are listed with no nodes. */
 static enum err readers_add(struct resolving *resolving, const struct setexpr_set *set, struct buf *rows) {
     struct engine *engine = resolving->engine;
     struct publication *publication = resolving->publication;
@@ -183,8 +182,8 @@ static enum err readers_add(struct resolving *resolving, const struct setexpr_se
     return OK;
 }
 
-/* Whom the expressions leave out of the publication's group, whoever belongs to it one day: they are evaluated again as if everybody did.
-   False without memory. */
+/* Builds the exclusion list for the publication's group. To cover future members, the expressions are evaluated again as if every
+   agency were a member. False: out of memory. */
 static bool withheld_find(struct resolving *resolving, const struct bytes *expressions, size_t count) {
     static struct setexpr expression;
     struct buf *word = &resolving->publication->withheld;
@@ -205,7 +204,7 @@ static bool withheld_find(struct resolving *resolving, const struct bytes *expre
         if (setexpr_has(&all, i) != most) buf_put_raw(word, gossip_agency(engine->gossip, i)->id, AGENCY_ID_BYTES);
     for (size_t i = 0; i < resolving->stranger_count; i++)
         if (setexpr_has(&all, LIMIT_AGENCIES + i) != most) buf_put_raw(word, resolving->strangers[i], AGENCY_ID_BYTES);
-    if (most && word->size == 1) buf_clear(word); /* nobody */
+    if (most && word->size == 1) buf_clear(word); /* nobody is excluded */
     return !word->failed;
 }
 

@@ -11,12 +11,12 @@
 
 #define PREFIX      "secret/say/"
 #define TICKET      (1ull << 59) /* no other ticket has this bit alone */
-#define WINDOW      64           /* statements under way to one node */
+#define WINDOW      64           /* statements in flight to one node */
 #define WAITING_MAX 100000       /* for one node */
 #define ANSWER_MS   30000
-#define DIAL_MS     15000 /* between dials of a node for which something waits, doubled up to 32 times that */
+#define DIAL_MS     15000 /* between dials of a node with queued statements; doubles up to 32 times this value */
 #define DIALS_MAX   5
-#define LOG_MS      (24ull * 3600 * 1000) /* without a link to a node that is alive: then its statements go through the log */
+#define LOG_MS      (24ull * 3600 * 1000) /* after this long without a link to a live node, its statements go through the log */
 
 static void name_of(char out[static STORE_META_KEY_BYTES_MAX + 1], const uint8_t *node_id, uint64_t number) {
     char hex[2 * NODE_ID_BYTES + 1];
@@ -42,14 +42,14 @@ static struct say_queue *queue_of(struct says *says, const uint8_t *node_id) {
     return queue;
 }
 
-/* --- keeping --- */
+/* --- queueing --- */
 
 static bool only_reads_logs(const struct engine *engine, const uint8_t *node_id) {
     uint32_t features;
     return announced_find(announced_of(engine), node_id, &features) && (features & FEATURE_SAY) == 0;
 }
 
-/* The nodes of this agency that are in force, this one left out. False: one of them only reads logs. */
+/* Appends the unrevoked nodes of the agency, except this node. False: one of them only reads logs. */
 static bool nodes_add(const struct engine *engine, struct buf *nodes, const uint8_t *agency_id, const uint8_t *only) {
     const struct agency *agency = engine_agency(engine, agency_id);
     for (size_t i = 0; agency && i < agency->node_count; i++) {
@@ -90,7 +90,7 @@ bool say_keep(struct engine *engine, struct store_batch *batch, const struct sta
 
 /* --- sending --- */
 
-/* What waits for this node goes another way: into the log, or, with `gone`, nowhere. */
+/* Moves the queued statements to the log, or with `gone` drops them. */
 static void queue_leave(struct engine *engine, struct say_queue *queue, bool gone) {
     struct store_batch *batch = store_batch_new(engine->store);
     struct buf record = {0};
@@ -113,7 +113,8 @@ static void queue_leave(struct engine *engine, struct say_queue *queue, bool gon
         store_batch_free(batch);
 }
 
-/* OK: sent. ERR_BUSY: on its way to the disk, or the session is. ERR_NO_PREKEY: not now. Anything else: gone, damaged, or too old. */
+/* OK: sent. ERR_BUSY: the record is still being written, or the session is not ready. ERR_NO_PREKEY: try later. Any other error:
+   the record is missing, damaged or too old. */
 static enum err record_send(struct engine *engine, const struct say_queue *queue, uint64_t number) {
     struct event event = {.kind = EVENT_SAY, .say = {.node_id = queue->node_id, .number = number}};
     struct buf record = {0}, sealed = {0};
@@ -135,7 +136,7 @@ static enum err record_send(struct engine *engine, const struct say_queue *queue
 static void queue_send(struct engine *engine, struct say_queue *queue, uint64_t now_ms) {
     bool again = queue->open != 0 && now_ms >= queue->answer_ms, sent = false;
     enum err err = OK;
-    if (again) say_session_again(engine, queue->node_id); /* perhaps the other side has forgotten it */
+    if (again) say_session_again(engine, queue->node_id); /* the peer may have forgotten the session */
     for (unsigned i = 0; again && i < WINDOW; i++)
         if (queue->open & 1ull << i) sent |= record_send(engine, queue, queue->first + i) == OK;
     if (queue->open == 0) queue->first = queue->at;
@@ -149,7 +150,7 @@ static void queue_send(struct engine *engine, struct say_queue *queue, uint64_t 
     queue->due_ms = err == ERR_NO_PREKEY ? now_ms + ANSWER_MS : err == ERR_BUSY || queue->open == 0 ? 0 : queue->answer_ms;
 }
 
-/* Without a link: dials it. A node whose log grows all the while cannot be reached from here, or reach us. */
+/* Dials a node that has no link. If its log keeps growing meanwhile, the node is alive, but neither side can reach the other. */
 static bool queue_dial(struct engine *engine, struct say_queue *queue, uint64_t head, uint64_t now_ms) {
     struct event event = {.kind = EVENT_SAY, .say = {.node_id = queue->node_id}};
     if (queue->head == 0) queue->head = head + 1;
@@ -204,7 +205,7 @@ void say_confirmed(struct engine *engine, const struct action *action) {
     char name[STORE_META_KEY_BYTES_MAX + 1];
     if (!queue || number < queue->first || number >= queue->at || (queue->open & 1ull << (number - queue->first)) == 0) return;
     struct store_batch *batch = store_batch_new(engine->store);
-    if (!batch) return; /* it is said again */
+    if (!batch) return; /* the statement will be sent again */
     name_of(name, queue->node_id, number);
     store_batch_meta_delete(batch, name);
     store_commit(engine->store, batch, 0);
@@ -212,7 +213,7 @@ void say_confirmed(struct engine *engine, const struct action *action) {
     if (queue->open == 0) queue->due_ms = 0, says_of(engine)->due_ms = 0;
 }
 
-/* --- hearing --- */
+/* --- receiving --- */
 
 static void item_take(struct engine *engine, const uint8_t *node_id, uint64_t number, struct bytes encoded) {
     static struct item item;
@@ -220,7 +221,7 @@ static void item_take(struct engine *engine, const uint8_t *node_id, uint64_t nu
     struct gossip_log_view log;
     if (says->heard_count == SAY_HEARD_MAX || !gossip_log_find(engine->gossip, node_id, &log)) return;
     struct store_batch *batch = store_batch_new(engine->store);
-    if (!batch) return; /* it comes again */
+    if (!batch) return; /* the peer will send it again */
     struct statement_seen seen = {
         .agency_id = log.agency_id, .node_id = node_id, .arrived_ms = engine_wall_ms(engine), .item = &item};
     if (item_decode(&item, encoded) != OK || !statement_take_said(engine, batch, &seen)) engine->counters.statements_unknown++;
@@ -230,7 +231,7 @@ static void item_take(struct engine *engine, const uint8_t *node_id, uint64_t nu
     store_commit(engine->store, batch, heard->ticket);
 }
 
-/* ERR_BUSY: not before the key process has answered. What cannot be opened comes again. */
+/* ERR_BUSY: retry after the key process has replied. The peer repeats a message that cannot be opened. */
 static enum err message_take(struct engine *engine, const uint8_t *node_id, uint64_t number, struct bytes sealed) {
     struct buf item = {0};
     enum err err = say_open(engine, node_id, number, sealed, &item);
@@ -259,7 +260,8 @@ void say_answered(struct engine *engine, uint64_t which, const struct frame *fra
     for (size_t i = 0; node_id && i < says->waiting_count; i++) {
         struct say_waiting waiting = says->waiting[i];
         bool other = memcmp(waiting.node_id, node_id, NODE_ID_BYTES) != 0;
-        /* A session that cannot be opened was sealed to a prekey that is gone: the node says it again, by then to the one it has heard of. */
+        /* A session that cannot be opened was sealed to a deleted prekey. The peer sends the statement again, sealed to the prekey
+           that it knows by then. */
         bool busy =
             other || (ready && message_take(engine, waiting.node_id, waiting.number, bytes_of_buf(&waiting.sealed)) == ERR_BUSY);
         if (busy)
@@ -286,7 +288,7 @@ void say_stored(struct engine *engine, uint64_t ticket) {
     says->heard_count = kept;
 }
 
-/* --- the start and the end --- */
+/* --- startup and shutdown --- */
 
 static bool queue_load(void *context, const char *key, struct bytes value) {
     struct says *says = context;

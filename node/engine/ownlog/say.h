@@ -1,5 +1,6 @@
-/* say: statements that go over the link to the nodes that they are for, and stand in no log: receipts, which would tell every relay who got what
-   (PROTOCOL.md 6.9). Each waits under "secret/say/NODE/NUMBER" until that node has it on its disk. */
+/* say: sends statements directly over the link to their recipient nodes, not through a log. This is used for receipts, which in a
+   log would tell every relay who received what (PROTOCOL.md 6.9). Each statement is queued under "secret/say/NODE/NUMBER" until
+   that node has stored it. */
 #ifndef NODE_SAY_H
 #define NODE_SAY_H
 
@@ -11,20 +12,20 @@ struct action;
 struct engine;
 struct statement;
 
-/* One node for which something waits. */
+/* The queue of statements for one node. */
 struct say_queue {
     uint8_t node_id[NODE_ID_BYTES];
     uint64_t first, next; /* numbers of the statements, with gaps */
-    uint64_t at;          /* the next one to be sent: at most 64 behind `first` */
-    uint64_t due_ms;      /* monotonic: nothing is tried before */
-    uint64_t open;        /* of those from `first` on, a bit each: sent, and not confirmed */
-    uint64_t answer_ms;   /* monotonic: then those are sent again */
+    uint64_t at;          /* the next one to be sent: at most 64 after `first` */
+    uint64_t due_ms;      /* monotonic time of the next attempt */
+    uint64_t open;        /* one bit per statement from `first` on: sent, but not confirmed */
+    uint64_t answer_ms;   /* monotonic time at which unconfirmed statements are sent again */
     unsigned tries;       /* dials since the last link */
-    uint64_t head;        /* of its log, when it had no link first */
-    uint64_t alive_ms;    /* monotonic: when its log was seen to grow although there is no link; 0: not yet */
+    uint64_t head;        /* head of the node's log when it was first found without a link */
+    uint64_t alive_ms;    /* monotonic: when the node's log was seen to grow although there is no link; 0: not yet */
 };
 
-/* What came over a link and is being stored. */
+/* A statement that arrived over a link and is being stored. */
 struct say_heard {
     uint64_t ticket, number;
     uint8_t node_id[NODE_ID_BYTES];
@@ -53,7 +54,8 @@ struct says {
 };
 MODULE_LATE_STATE(says);
 
-/* Keeps the statement for each node that it is for. False: one of them only reads logs, so that it has to go there; nothing was kept. */
+/* Queues the statement for each recipient node. False: one of them only reads logs, so the statement must go into the log; nothing
+   was queued. */
 bool say_keep(struct engine *engine, struct store_batch *batch, const struct statement *statement, struct bytes record,
               enum err *err);
 
@@ -63,7 +65,7 @@ void say_work(struct engine *engine);
 void say_stored(struct engine *engine, uint64_t ticket);
 void say_linked(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES]); /* a link to this node has opened */
 void say_heard(struct engine *engine, const struct action *action);                  /* ACTION_HEARD */
-void say_answered(struct engine *engine, uint64_t which, const struct frame *frame); /* the key process, about a session */
+void say_answered(struct engine *engine, uint64_t which, const struct frame *frame); /* the key process replied about a session */
 void say_confirmed(struct engine *engine, const struct action *action);              /* ACTION_SAID */
 
 #endif

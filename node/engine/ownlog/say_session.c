@@ -26,7 +26,7 @@ static struct say_session *session_find(struct engine *engine, const uint8_t *no
     return NULL;
 }
 
-/* A free place, or that of the session used longest ago. */
+/* Returns a free slot, or that of the least recently used session. */
 static struct say_session *session_place(struct engine *engine, const uint8_t *node_id, bool out) {
     struct say_session *place = says_of(engine)->sessions;
     for (size_t i = 0; i < SAY_SESSIONS_MAX && place->state != SAY_SESSION_NONE; i++) {
@@ -39,12 +39,12 @@ static struct say_session *session_place(struct engine *engine, const uint8_t *n
     return place;
 }
 
-/* The key process returns it with its answer. */
+/* The key process returns this tag with its reply. */
 static uint64_t tag_of(const struct engine *engine, const struct say_session *session) {
     return key_tag(KEY_TAG_SAY, session->serial * SAY_SESSIONS_MAX + (uint64_t)(session - says_of(engine)->sessions));
 }
 
-/* What is signed: the opening, and for whom it is. */
+/* The signature covers the opening and its recipient. */
 static void subject_of(struct sign_subject *subject, const uint8_t *agency_id, const uint8_t *opening, const uint8_t *reader) {
     *subject = (struct sign_subject){.purpose = SIGN_LINK, .type = LINK_SAY, .suite = AGENCY_SUITE};
     memcpy(subject->agency, agency_id, AGENCY_ID_BYTES);
@@ -53,7 +53,7 @@ static void subject_of(struct sign_subject *subject, const uint8_t *agency_id, c
 
 /* --- to a node --- */
 
-/* The node as a reader, with what the two share by ML-KEM already. */
+/* Describes the node as an epoch reader, with the ML-KEM secret that is already shared with it, if any. */
 static enum err epoch_reader_of(struct engine *engine, const uint8_t *node_id, struct epoch_reader *out) {
     struct audience all = {0};
     struct gossip_log_view log;
@@ -132,7 +132,7 @@ enum err say_seal(struct engine *engine, const uint8_t node_id[static NODE_ID_BY
 
 /* --- from a node --- */
 
-/* A signed session that this node has not opened yet: the key process is asked. */
+/* Verifies a signed session that this node has not opened yet, and asks the key process to open it. */
 static enum err session_take(struct engine *engine, const uint8_t *node_id, const uint8_t *opening) {
     struct gossip_log_view log;
     struct sign_subject subject;
@@ -147,7 +147,7 @@ static enum err session_take(struct engine *engine, const uint8_t *node_id, cons
     memcpy(session->commitment, opening + 4, sizeof session->commitment);
     buf_put_raw(&frame, log.agency_id, AGENCY_ID_BYTES), buf_put_raw(&frame, node_id, NODE_ID_BYTES);
     pairs_give(engine, node_id, &frame);
-    buf_put_u8(&frame, 0); /* no pre-shared keys: such a session has to open before the two know who holds one */
+    buf_put_u8(&frame, 0); /* no pre-shared keys: the session must open before the two nodes know which of them holds one */
     buf_put_raw(&frame, opening, EPOCH_BYTES);
     if (frame.failed)
         session->state = SAY_SESSION_NONE;
@@ -189,7 +189,7 @@ void say_session_again(struct engine *engine, const uint8_t node_id[static NODE_
     if (session) session->told = false;
 }
 
-/* What was asked gets no answer: it is asked again with the next statement. */
+/* Pending requests will get no reply. The next statement repeats the request. */
 void say_key_restarted(struct engine *engine) {
     for (size_t i = 0; says_of(engine) && i < SAY_SESSIONS_MAX; i++) {
         struct say_session *session = &says_of(engine)->sessions[i];

@@ -1,43 +1,46 @@
-/* say_session: what goes over a link (say.h) is sealed from engine to engine: the network process, which holds the link's keys, sees who answers and not
-   what. A session is a secret that one node has sealed to another as it seals an epoch, and signed; the first statement on a link brings it. PROTOCOL.md 6.9 */
+/* say_session: seals the statements on a link (say.h) from engine to engine. The network process, which holds the link's keys, sees
+   which node answers but not the content. A session is a secret that one node has sealed to another, like an epoch, and signed. The
+   first statement on a link carries this *opening*. PROTOCOL.md 6.9 */
 #ifndef NODE_SAY_SESSION_H
 #define NODE_SAY_SESSION_H
 
 #include "crypto/agency.h"
 #include "crypto/epoch.h"
 
-#define SAY_SESSIONS_MAX 512 /* both ways together; the one used longest ago goes */
+#define SAY_SESSIONS_MAX 512 /* in both directions together; the least recently used one is evicted */
 #define SAY_SESSION_MS   (24ull * 3600 * 1000)
 
 struct engine;
 struct frame;
 
-/* To a node, or from it. */
+/* A session to a node or from a node. */
 struct say_session {
     uint8_t node_id[NODE_ID_BYTES];
     enum { SAY_SESSION_NONE, SAY_SESSION_ASKED, SAY_SESSION_READY } state;
     bool out;
-    bool told; /* out: its opening went over the link that there is now */
+    bool told; /* outgoing: the opening was sent over the current link */
     uint32_t prekey_id;
-    uint64_t created_ms, used; /* wall clock; counts up */
-    uint64_t serial;           /* its answer of the key process belongs to no other one in this place */
+    uint64_t created_ms, used; /* wall clock; use counter */
+    uint64_t serial;           /* distinguishes key process replies for different sessions in the same slot */
     uint8_t secret[EPOCH_SECRET_BYTES];
-    uint8_t commitment[HASH_BYTES]; /* names it */
+    uint8_t commitment[HASH_BYTES]; /* identifies the session */
     uint8_t opening[EPOCH_HEAD_BYTES + EPOCH_SLOTS_MIN * EPOCH_SLOT_BYTES + SIGN_BYTES];
 };
 
-/* Seals an item for this node under its number. ERR_BUSY: the session is being signed; ERR_NO_PREKEY and others: nothing can be sealed to it. */
+/* Seals an item for that node under its number. ERR_BUSY: the session is being signed. ERR_NO_PREKEY and other errors: nothing can
+   be sealed to the node. */
 enum err say_seal(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t number, struct bytes item,
                   struct buf *out) MUST_USE;
-/* Opens one. ERR_BUSY: the session is being opened, and the same message can be read when say_answered has told. Anything else: it cannot be read, and
-   comes again with an opening. */
+/* Opens a sealed item. ERR_BUSY: the session is being opened; retry the message after say_answered. Any other error: the message
+   cannot be read, and the sender will repeat it with an opening. */
 enum err say_open(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t number, struct bytes sealed,
                   struct buf *out) MUST_USE;
 
-void say_session_again(struct engine *engine,
-                       const uint8_t node_id[static NODE_ID_BYTES]); /* the next statement brings the opening again */
+/* Makes the next statement carry the opening again. */
+void say_session_again(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES]);
 void say_key_restarted(struct engine *engine);
-/* The key process has signed or opened one, or could not: then *ready is false. Its node; null: nothing has changed. */
+/* Handles the reply of the key process after it signed or opened a session; *ready is false if that failed. Returns the session's
+   node; null: nothing has changed. */
 const uint8_t *say_session_answered(struct engine *engine, uint64_t which, const struct frame *frame, bool *ready);
 
 #endif

@@ -11,14 +11,14 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* Statements wait as records under "secret/statement/NUMBER" in the store, like those of the outbox, and go when their block is durable.
-   After a crash in between they come again with the ids that they have, and the index knows them. One that nobody can be sealed to now
-   is passed over and looked at again later, so that it holds up no other. */
+/* Statements are queued as records under "secret/statement/NUMBER" in the store, like those of the outbox, and are deleted when
+   their block is durable. After a crash in between, they are processed again with the same ids, and the index recognises them. A
+   statement that cannot be sealed now is skipped and retried later, so that it does not delay the others. */
 
 #define PREFIX           "secret/statement/"
-#define LOOKS_MAX        64 /* records read in one go */
+#define LOOKS_MAX        64 /* records read in one pass */
 #define AGAIN_MS         60000
-#define RECORD_BYTES_MAX 4096 /* of the struct of any statement */
+#define RECORD_BYTES_MAX 4096 /* size limit for the struct of any statement */
 
 static const struct message_type *message_type(const struct engine *engine, struct bytes type) {
     const struct message_type *message = engine->modules->messages;
@@ -41,7 +41,7 @@ bool statement_take_said(struct engine *engine, struct store_batch *batch, const
     return true;
 }
 
-/* --- in --- */
+/* --- queueing --- */
 
 static void record_name(char out[static 40], uint64_t number) { snprintf(out, 40, PREFIX "%016llx", (unsigned long long)number); }
 
@@ -60,9 +60,10 @@ enum err statement_item(struct engine *engine, struct buf *out, const struct sta
     return item_encode(out, &item);
 }
 
-/* Its item stands behind it, and before that its cause. */
+/* The head of a record. It is followed by the statement's cause, and then its item. */
 struct statement_record {
-    enum { CAUSE_UNTOLD = 1, GROUNDS_UNTOLD = 2, ALL_TOLD = 3 } version; /* told no causes; neither legal bases nor cases */
+    /* Version 1 stores no cause. Version 2 stores a cause without legal bases and cases. */
+    enum { CAUSE_UNTOLD = 1, GROUNDS_UNTOLD = 2, ALL_TOLD = 3 } version;
     enum tlp tlp;
     enum carriage carriage;
     uint64_t created_ms;
@@ -96,7 +97,7 @@ enum err statement_again_publish(struct engine *engine, struct store_batch *batc
     return OK;
 }
 
-/* Writes the record as its readers will read it, which also check the values of lists. */
+/* Writes the record, and reads it back as its readers will, because reading also checks the values in lists. */
 static enum err text_write(struct buf *out, const struct statement *statement) {
     static _Alignas(max_align_t) uint8_t again[RECORD_BYTES_MAX];
     assert(statement->schema->bytes <= sizeof again);
@@ -147,7 +148,7 @@ void statement_free(struct engine *engine) {
     buf_free(&statements_of(engine)->readers);
 }
 
-/* --- out --- */
+/* --- publishing --- */
 
 struct record {
     struct statement_record head;
@@ -171,7 +172,8 @@ bool statement_record_item(struct engine *engine, struct bytes bytes, struct byt
     return true;
 }
 
-/* Whom it reaches. ERR_NOT_FOUND: none of those it names is pinned any more; ERR_NO_PREKEY: one of them cannot be sealed to now. */
+/* Resolves the audience. ERR_NOT_FOUND: none of the named agencies is pinned any more. ERR_NO_PREKEY: one of them cannot be sealed
+   to now. */
 static enum err audience_resolve(struct engine *engine, struct audience *audience, struct bytes readers) {
     size_t found = 0;
     uint64_t now_ms = engine_wall_ms(engine);
@@ -189,13 +191,13 @@ static enum err audience_resolve(struct engine *engine, struct audience *audienc
 
 static void number_taken(struct statements *waiting) { waiting->taken[waiting->taken_count++] = waiting->at++; }
 
-/* Puts the record at `at` into the block under way, or opens one for it. False: not now. */
+/* Puts the record at `at` into the current block, or opens a block for it. False: try later. */
 static bool record_put(struct engine *engine) {
     struct statements *waiting = statements_of(engine);
     struct record record;
     if (!record_read(&record, bytes_of_buf(&waiting->record)) ||
         record.head.created_ms + STATEMENT_WAIT_MS < engine_wall_ms(engine)) {
-        number_taken(waiting); /* damaged, or too old: it goes */
+        number_taken(waiting); /* damaged or too old: drop it */
         return true;
     }
     if (!waiting->open) {
@@ -221,7 +223,7 @@ static bool record_put(struct engine *engine) {
     return true;
 }
 
-/* The record at `at`; false when there is none, or none yet. */
+/* Reads the record at `at`; false when there is none, or none yet. */
 static bool record_next(struct engine *engine) {
     struct statements *waiting = statements_of(engine);
     char name[40];
@@ -230,9 +232,9 @@ static bool record_next(struct engine *engine) {
         buf_clear(&waiting->record);
         enum err err = store_meta_settled(engine->store, name, &waiting->record);
         if (err == OK) return true;
-        if (err == ERR_BUSY) return false; /* on its way to the disk */
+        if (err == ERR_BUSY) return false; /* still being written to disk */
         if (err != ERR_NOT_FOUND)
-            engine_event(engine, LOG_STORE_DAMAGED, NULL, "a statement that waits cannot be read: %s", err_text(err));
+            engine_event(engine, LOG_STORE_DAMAGED, NULL, "a queued statement cannot be read: %s", err_text(err));
         if (waiting->at == waiting->first) waiting->first++;
         waiting->at++;
     }
@@ -246,7 +248,7 @@ static void taken_forget(struct engine *engine) {
     if (!batch) return; /* the next round tries again */
     for (size_t i = 0; i < waiting->taken_count; i++) {
         record_name(name, waiting->taken[i]);
-        store_batch_erase_meta(batch, name); /* a share holds an object: it leaves all files when the object is erased */
+        store_batch_erase_meta(batch, name); /* a share contains an object, which must leave all files when it is erased */
         if (waiting->taken[i] == waiting->first) waiting->first++;
     }
     store_commit(engine->store, batch, 0);
@@ -255,7 +257,7 @@ static void taken_forget(struct engine *engine) {
     waiting->open = false;
 }
 
-/* One block is under way at a time: what comes meanwhile goes into the next one together. */
+/* Only one block is in progress at a time. Statements that are queued meanwhile go into the next block together. */
 void statement_drain(struct engine *engine) {
     struct statements *waiting = statements_of(engine);
     const char *why;

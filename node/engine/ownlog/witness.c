@@ -3,8 +3,8 @@
 #include "node/engine/runtime/records.h"
 #include "node/engine/ownlog/publisher.h"
 
-/* Partners as witnesses: a signed end of the ledger is told in the own log, at most once an hour. Whoever puts yesterday's store back to hide what was
-   asked today gets that entry back from them. */
+/* Partners as witnesses: this node publishes a signed end of the ledger in its log, at most once an hour. If someone restores
+   yesterday's store to hide today's requests, the partners send that entry back. */
 
 void witness_work(struct engine *engine) {
     struct ledger *ledger = ledger_of(engine);
