@@ -13,7 +13,7 @@
 #include <stdio.h>
 #include <string.h>
 
-/* Agreements proposed, signed, shown and ended for local clients. */
+/* Requests of local clients to propose, sign, show and end agreements. */
 
 static const char *state_of(const struct engine *engine, const struct agreement_known *known) {
     return agreement_phase_name(agreement_phase(&known->state, &known->agreement, engine_wall_ms(engine)));
@@ -103,7 +103,7 @@ static enum err say(struct engine *engine, struct client *client, const struct f
                     struct bytes text) {
     const struct agreement_said said = {.word = word, .text = text, .time_ms = engine_wall_ms(engine)};
     struct agreement_known *known = NULL;
-    /* A new node whose agency lost the others signs again what its partners tell it of. */
+    /* A new node whose agency lost its other nodes may sign again the agreements that its partners send it. */
     const char *why = agreements_of(engine)->awaited ? NULL : publisher_barred(engine);
     if (why) return server_refuse(client, ERR_DENIED, "%s; nothing was changed", why);
     struct store_batch *batch = store_batch_new(engine->store);
@@ -146,7 +146,7 @@ static void record_answer(void *context, unsigned kind, struct bytes value, stru
     buf_free(&record);
 }
 
-/* For `comity node add`: the new node begins with all that this one knows of what the agency has settled. */
+/* For `comity node add`: the new node starts with all common records that this node has. */
 enum err agreement_ask_copy(struct engine *engine, struct client *client, const struct frame *frame) {
     if (agreements_of(engine)->awaited) return server_refuse(client, ERR_BUSY, "%s", AGREEMENTS_AWAITED);
     struct copying copying = {client, frame->tag, OK};

@@ -14,8 +14,8 @@
 
 #include <string.h>
 
-/* Alerts: the author learns which agencies have received one, and where a person has seen it. A recipient's node says the first by itself. Alerts of partners,
-   and tasks that they give this agency in a group, are open matters. */
+/* Alerts: the author learns which agencies have received an alert, and at which of them a person has seen it. A recipient's node
+   confirms receipt automatically. Partners' alerts, and tasks that partners give this agency in a group, are open matters. */
 
 /* The receipt of one agency for one alert. */
 struct alert_row {
@@ -80,7 +80,7 @@ static bool was_seen(const struct engine *engine, const uint8_t author[static AG
     return topic_find(engine, &topic_alerts, &row, &held) != SIZE_MAX && held.receipt.seen_ms != 0;
 }
 
-/* The receipts of an alert go with it. */
+/* Deletes the receipts of a withdrawn alert. */
 void alert_withdrawn(struct engine *engine, struct store_batch *batch, const struct withdrawn *object) {
     struct alert_row row = {.receipt = {.id = object->item->id}}, held;
     memcpy(row.receipt.author, object->author, AGENCY_ID_BYTES);
@@ -89,7 +89,7 @@ void alert_withdrawn(struct engine *engine, struct store_batch *batch, const str
         records_drop(alert_rows_of(engine), batch, at);
 }
 
-/* A person has the alert in front of it. Answers {alert, author, seen_ms}. */
+/* Records that a person has seen the alert. Answers {alert, author, seen_ms}. */
 enum err alert_seen(struct engine *engine, struct client *client, const struct frame *frame) {
     static struct object_view view;
     const struct bytes id = ((const struct ask_numbered *)frame->record)->id;
@@ -115,10 +115,10 @@ enum err alert_seen(struct engine *engine, struct client *client, const struct f
                  KEY("seen_ms", own ? 0 : row.receipt.seen_ms));
 }
 
-/* --- which objects are alerts: noted in records, so that no search is needed --- */
+/* --- an index of the objects that are alerts, so that no search is needed --- */
 
-#define ALERT_EACH_MAX 16 /* that are noted of one agency: the last ones */
-#define ALERT_READ_MAX 64 /* that one look at the matters reads */
+#define ALERT_EACH_MAX 16 /* alerts recorded per agency; the newest are kept */
+#define ALERT_READ_MAX 64 /* alerts read when the matters are listed */
 
 struct alert_noted {
     uint64_t cursor;
@@ -138,7 +138,7 @@ static bool may_go(const void *context, struct bytes value) {
     return true;
 }
 
-/* As `comity alert` writes it. A quotation mark inside a text has a stroke before it, so no text of the alert looks like this. */
+/* Matches the JSON that `comity alert` writes. A quotation mark inside a string is escaped, so free text cannot match. */
 static bool urgent(struct bytes text) {
     static const char *const marks[] = {"\"urgent\":true", "\"alert_kind\":\"imminent-threat\""};
     for (size_t i = 0; i < 2 && text.size > 0; i++)
@@ -170,7 +170,7 @@ void alert_arrived(struct engine *engine, struct store_batch *batch, const struc
 
 /* --- the list --- */
 
-/* The text of the alert is read where the policy is asked: by `comity get`. */
+/* The matter omits the alert's text: `comity get` reads it, with a policy check. */
 static void alert_tell(const struct engine *engine, const struct matter_visitor *visitor, const struct object_view *view,
                        bool presses) {
     static struct marks marks;

@@ -15,23 +15,23 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* What nodes say to each other, and when. An ask names what is here by sums over 128 sets of records, so that the answer brings what is missing and little
-   else. */
+/* The protocol between the nodes of an agency. A request carries checksums over 128 buckets of records, so that the answer contains
+   the missing records and little else. */
 
 #define SUMS         128
 #define SUMS_BYTES   (SUMS * 8)
 #define PAGE_BYTES   (48 * 1024)
 #define PAGES_MAX    2048
 #define FILE_MAX     (64u << 20)
-#define ASK_WAIT_MS  60000            /* after a start, for those whose prekeys are not known yet */
-#define ASK_NEW_MS   (3600ull * 1000) /* a new node asks again: another one may have been away for long */
+#define ASK_WAIT_MS  60000            /* wait after startup for nodes whose prekeys are not known yet */
+#define ASK_NEW_MS   (3600ull * 1000) /* a new node asks again: another node may have been offline for long */
 #define ASK_EVERY_MS (24 * 3600ull * 1000)
 #define ASK_BACK_MS  (3600ull * 1000)
 #define ANSWER_MS    60000 /* a partner's nodes get one answer in this time */
-#define LOOK_MS      1000  /* between looks at what many publications change */
-#define ANSWERS      4     /* that come at the same time */
+#define LOOK_MS      1000  /* minimum time between checks caused by publications */
+#define ANSWERS      4     /* answers that can be received at the same time */
 
-/* Of one answer, whose number is 0 when nobody has asked. */
+/* One page of an answer; `answer` is 0 if nobody asked. */
 struct common_page {
     uint64_t answer, page, pages;
     struct schema_list records;
@@ -75,18 +75,18 @@ struct answer {
 };
 struct common_records {
     struct shown *shown;
-    uint64_t *known; /* hashes of records that the other nodes have heard of, in order */
+    uint64_t *known; /* sorted hashes of the records that the other nodes know */
     size_t known_count;
     bool begun;
-    uint64_t facts_seen; /* engine->facts_changes at the last look */
+    uint64_t facts_seen; /* engine->facts_changes at the last check */
     bool again;
     uint64_t ask_due_ms, asked_ms, partner_answered_ms; /* monotonic */
-    uint64_t pause_ms;                                  /* from one ask to the next while another node knows something else */
+    uint64_t pause_ms;                                  /* time between requests while another node's records differ */
     struct answer answers[ANSWERS];
-    bool complete;                   /* another node has told everything */
+    bool complete;                   /* another node has sent all records */
     bool alone;                      /* no other node */
-    uint64_t looked_ms, direct_seen; /* monotonic; the newest own block whose readers the others know */
-    bool joined;                     /* DIR/joined is there, and was not read yet */
+    uint64_t looked_ms, direct_seen; /* monotonic; the newest own block whose readers the other nodes know */
+    bool joined;                     /* DIR/joined exists and has not been read yet */
 };
 
 struct each {
@@ -99,13 +99,13 @@ static void each_visit(void *context, struct bytes value, struct bytes essence) 
     each->visit(each->context, each->kind, value, essence);
 }
 
-/* `news`: without what other nodes hear of by themselves. */
+/* `news`: omits the records that other nodes receive directly. */
 static void records_each(struct engine *engine, bool news, common_record_visit *visit, void *context) {
     struct each each = {visit, context, KIND_GROUP};
     const struct copy_visitor visitor = {each_visit, &each};
     struct buf value = {0};
     for (size_t i = 0; i < agreements_of(engine)->count; i++) {
-        struct agreement_known agreement = *agreements_of(engine)->list[i]; /* borrowed; who told of it first differs */
+        struct agreement_known agreement = *agreements_of(engine)->list[i]; /* borrowed; the introducer differs between nodes */
         memcpy(agreement.introducer, agreement.agreement.parties[0], AGENCY_ID_BYTES);
         buf_clear(&value);
         if (agreement_kept_write(&value, &agreement) == OK)
@@ -166,14 +166,14 @@ static void sum_visit(void *context, unsigned kind, struct bytes value, struct b
     sums[one % SUMS] ^= one;
 }
 
-/* --- telling --- */
+/* --- sending --- */
 
-/* Records on their way out, in pages of one message each. */
+/* Outgoing records, in pages of one message each. */
 struct telling {
     const struct engine *engine;
-    const uint64_t *sums; /* only records of sets where these differ from `ours`; null: of all */
+    const uint64_t *sums; /* send only the buckets where these sums differ from `ours`; null: all buckets */
     uint64_t ours[SUMS];
-    bool unheard;         /* only those that are not in `known` */
+    bool unheard;         /* send only records that are not in `known` */
     const uint8_t *asker; /* node id; null: nobody has asked */
     struct buf *pages;
     uint32_t *counts;
@@ -233,14 +233,14 @@ static void telling_end(struct telling *telling) {
     free(telling->pages), free(telling->counts), free(telling->hashes);
 }
 
-/* To the nodes of this agency alone. */
+/* Sends to this agency's nodes only. */
 static enum err say(struct engine *engine, struct store_batch *batch, const char *type, const struct buf *text) {
     const struct statement statement = {
         .type = type, .text = bytes_of_buf(text), .tlp = TLP_AMBER_STRICT, .carriage = CARRIAGE_RELAY};
     return text->failed ? ERR_MEMORY : statement_publish(engine, batch, &statement);
 }
 
-/* The lower half of an answer's number says whom it is for: what one node lacks is not all that another one does. */
+/* The lower half of an answer's number identifies the asker, because different nodes lack different records. */
 static uint32_t asker_mark(const uint8_t *node_id) {
     uint8_t out[HASH_BYTES];
     hash_of(out, "comity-common-answer", bytes_of(node_id, NODE_ID_BYTES), bytes_of(NULL, 0));
@@ -249,7 +249,7 @@ static uint32_t asker_mark(const uint8_t *node_id) {
 
 static enum err pages_say(struct engine *engine, struct store_batch *batch, struct telling *telling) {
     uint64_t answer = telling->asker ? random_u64(&engine->random) << 32 | asker_mark(telling->asker) : 0;
-    if (telling->page_count == 0) telling->page_count = 1; /* nothing is missing: that is an answer, too */
+    if (telling->page_count == 0) telling->page_count = 1; /* an empty answer says that nothing is missing */
     struct common_page page = {.answer = answer, .pages = telling->page_count};
     enum err err = OK;
     for (; err == OK && page.page < page.pages; page.page++) {
@@ -262,7 +262,7 @@ static enum err pages_say(struct engine *engine, struct store_batch *batch, stru
     return err;
 }
 
-/* The other nodes hear what this one has learned since the last look. The first look only notes what is there. */
+/* Sends the other nodes the records that are new since the last check. The first check only notes the existing records. */
 static void news_tell(struct engine *engine, bool alone) {
     struct common_records *records = agreements_of(engine)->records;
     struct telling telling = {.unheard = records->begun};
@@ -277,9 +277,9 @@ static void news_tell(struct engine *engine, bool alone) {
     telling_end(&telling);
 }
 
-/* --- hearing --- */
+/* --- receiving --- */
 
-/* A partner has a new node: it hears again what this agency said to that partner. */
+/* A partner has a new node: sends this agency's statements about agreements with that partner again. */
 static enum err repeat(struct engine *engine, struct store_batch *batch, const uint8_t *agency_id) {
     const struct agreements *agreements = agreements_of(engine);
     enum err err = OK;
@@ -295,7 +295,8 @@ static enum err repeat(struct engine *engine, struct store_batch *batch, const u
     return err;
 }
 
-/* Another node may know what is missing here. What one of them never takes, as it is of another version, keeps them different: so it is asked less and less often. */
+/* Schedules a request, because another node may have records that are missing here. Nodes of different versions may never accept
+   some records and so stay different; the interval therefore grows each time. */
 static void ask_back(struct common_records *records, uint64_t now_ms) {
     uint64_t back_ms = records->asked_ms + records->pause_ms;
     if (back_ms < now_ms) back_ms = now_ms;
@@ -354,7 +355,7 @@ static void page_note(struct common_records *records, const struct common_page *
 
 void common_hear_records(struct engine *engine, struct store_batch *batch, const struct statement_seen *seen) {
     struct common_page page;
-    /* Only the own agency's nodes know what this agency settled. */
+    /* Only this agency's own nodes may send its common records. */
     if (memcmp(seen->agency_id, engine->agency_id, AGENCY_ID_BYTES) != 0) return;
     if (memcmp(seen->node_id, engine->node_id, NODE_ID_BYTES) == 0 || !common_page_read(&page, seen->item->text)) return;
     struct pack_reader records = pack_reader_of(page.records.values);
@@ -383,7 +384,7 @@ static void joined_forget(struct engine *engine) {
     agreements_of(engine)->awaited = false;
 }
 
-/* What cannot be read counts as not told. */
+/* A file that cannot be read counts as incomplete. */
 static bool joined_take(struct engine *engine, struct bytes file) {
     struct joined joined;
     if (!joined_read(&joined, file) || joined.records.count > COMMON_RECORDS_MAX) return false;
@@ -411,7 +412,7 @@ enum err common_records_load(struct engine *engine) {
     return OK;
 }
 
-/* Once all parts of the engine are there that keep records. */
+/* Call once all parts of the engine that store records are loaded. */
 static void joined_look(struct engine *engine) {
     struct buf file = {0};
     agreements_of(engine)->records->joined = false;
@@ -436,7 +437,7 @@ void common_records_free(struct engine *engine) {
     agreements_of(engine)->records = NULL;
 }
 
-/* --- from time to time --- */
+/* --- periodic work --- */
 
 static void ask(struct engine *engine) {
     static const uint8_t partners_text[] = {0x91, 1}; /* an array of one number */
@@ -460,7 +461,7 @@ static void ask(struct engine *engine) {
     buf_free(&text);
 }
 
-/* Nodes of this agency beside this one. What is sealed before the prekey of one has come is not for that one. */
+/* Counts this agency's other nodes. *known: all their prekeys have arrived; a node cannot read data sealed before that. */
 static size_t others(const struct engine *engine, bool *known) {
     const struct agency *own = gossip_agency(engine->gossip, 0);
     size_t count = 0;
@@ -477,7 +478,7 @@ void common_records_again(struct engine *engine) {
     if (agreements_of(engine)->records) agreements_of(engine)->records->again = true;
 }
 
-/* Has this node published a `direct` block since that others are to serve? */
+/* Has this node published a `direct` block since the last check that the other nodes must serve? */
 static bool direct_news(const struct engine *engine) {
     const struct common_records *records = agreements_of(engine)->records;
     struct gossip_direct_view newest;

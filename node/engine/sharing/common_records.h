@@ -1,8 +1,9 @@
-/* common_records: what belongs to the agency and not to one node of it: agreements, groups, permissions, requests for information, whom it trusts, and who may use its nodes.
-   Each node has a copy. What two copies say is merged in the same way everywhere, in whatever order it comes, so that all nodes end with the same. A node
-   asks the others when it starts, and tells them what it hears first. A new node publishes nothing before another one has told it everything.
+/* common_records: records that belong to the agency and not to one of its nodes: agreements, groups, permissions, requests for
+   information, trusted agencies, and access to the nodes. Each node has a copy. Copies are merged in the same way everywhere, in
+   any order, so all nodes end with the same records. A node asks the other nodes when it starts, and sends them any record that it
+   learns first. A new node publishes nothing until another node has sent it all records.
 
-   A record is [kind uint, value bin]; the value's form belongs to its kind (common_records.c). gossip/AGENCY.md */
+   A record is [kind uint, value bin]; the kind defines the format of the value (common_records.c). gossip/AGENCY.md */
 #ifndef NODE_COMMON_RECORDS_H
 #define NODE_COMMON_RECORDS_H
 
@@ -15,25 +16,25 @@
 struct engine;
 struct store_batch;
 
-/* `essence`: of the value, what is the same at all nodes. */
+/* `essence`: the part of the value that is the same at all nodes. */
 typedef void common_record_visit(void *context, unsigned kind, struct bytes value, struct bytes essence);
 void common_records_each(struct engine *engine, common_record_visit *visit, void *context);
 void common_record_write(struct buf *out, unsigned kind, struct bytes value);
-/* Merges a record of another node of this agency into what is known here. ERR_VERSION: a kind of a later version. */
+/* Merges a record from another node of this agency into the local records. ERR_VERSION: its kind is from a later version. */
 enum err common_record_take(struct engine *engine, struct store_batch *batch, struct bytes record) MUST_USE;
 
 #define COMMON_ASK_TYPE     "comity-common-ask"
 #define COMMON_RECORDS_TYPE "comity-common-records"
 enum err common_records_load(struct engine *engine) MUST_USE; /* once the store is open */
 statement_handler common_hear_ask, common_hear_records;
-/* DIR/joined, which `comity node add` writes: `records` are `count` bins; complete: there are no others. */
+/* DIR/joined, which `comity node add` writes. `records` contains `count` bins; `complete`: there are no other records. */
 enum err common_joined_write(struct buf *out, bool complete, struct bytes records, uint32_t count) MUST_USE;
 
-/* Something of it may have changed: looked at in the next turn. */
+/* A record may have changed: check in the next turn. */
 void common_records_again(struct engine *engine);
-/* Before the node's files are looked at for the first time: what was changed in them while it did not run is news for the others. */
+/* Call before the node's files are first read, so that changes made while the node was stopped are sent to the other nodes. */
 void common_records_begin(struct engine *engine);
-/* From time to time, behind pins_look. False: it has to be called again soon. */
+/* Call periodically, after pins_look. False: call again soon. */
 bool common_records_tick(struct engine *engine, uint64_t monotonic_ms);
 bool common_records_due(const struct engine *engine);
 void common_records_free(struct engine *engine);

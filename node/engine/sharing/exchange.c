@@ -13,7 +13,7 @@
 #include <string.h>
 
 enum err exchange_load(struct engine *engine) {
-    exchanges_of(engine)->withdrawing = exchanges_of(engine)->telling = true; /* it is not known yet */
+    exchanges_of(engine)->withdrawing = exchanges_of(engine)->telling = true; /* unknown until checked */
     exchanges_of(engine)->access_changed = exchanges_of(engine)->access_waits = true;
     enum err err = records_load(share_rows_of(engine), engine->store, "secret/share/", engine->agency_id);
     if (err == OK) err = alerts_load(engine);
@@ -54,7 +54,7 @@ bool exchange_among(const uint8_t (*ids)[AGENCY_ID_BYTES], size_t count, const u
     return false;
 }
 
-/* --- whom and what a client names --- */
+/* --- agencies and objects that a client names --- */
 
 enum err exchange_named(struct engine *engine, struct client *client, struct bytes name, enum err unknown,
                         uint8_t out[static AGENCY_ID_BYTES]) {

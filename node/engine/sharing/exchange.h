@@ -1,5 +1,5 @@
-/* exchange: what this node has to do with others about single objects: permissions, shares, sightings and requests for information. Each
-   file takes the statements of its types into records, and answers the local clients. PROTOCOL.md 5.10, 5.11 */
+/* exchange: this node's messages with other agencies about single objects: permissions, shares, sightings and requests for
+   information. Each file stores the statements of its types in records, and answers local clients. PROTOCOL.md 5.10, 5.11 */
 #ifndef NODE_EXCHANGE_H
 #define NODE_EXCHANGE_H
 
@@ -22,79 +22,79 @@ struct withdrawn;
 statement_handler topic_hear;
 
 struct exchanges {
-    struct recall_task words;     /* what this agency said of requests that are withdrawn, on its way back; */
-    struct buf words_of;          /* ids of the requests whose turn comes */
-    struct recall_task withdrawn; /* what was passed on and is to be recalled */
-    struct buf withdrawn_rows;    /* numbers of its records, 8 bytes each */
-    bool withdrawing;             /* some record says so */
-    bool telling;                 /* some sighting of an own object may have to be told to its audience, */
-    uint64_t tell_due_ms;         /* not before then */
-    /* Of shared_access.c: a file is to be looked at; something without a file is to be done; what other nodes had said at the start was done; they are to hear
-       of something. */
+    struct recall_task words;     /* recalls this agency's messages about withdrawn requests */
+    struct buf words_of;          /* ids of the requests that wait for that recall */
+    struct recall_task withdrawn; /* recalls shares whose object was withdrawn */
+    struct buf withdrawn_rows;    /* record numbers of those shares, 8 bytes each */
+    bool withdrawing;             /* a share record is marked for recall */
+    bool telling;                 /* a sighting of an own object may have to be forwarded to its audience */
+    uint64_t tell_due_ms;         /* earliest time for that */
+    /* For shared_access.c, in this order: a file must be checked; a change without a file must be applied; the changes from other
+       nodes that waited at startup were applied; the other nodes must be notified of a change. */
     bool access_changed, access_waits, access_begun, access_noted;
-    uint64_t full; /* statements that were passed over, because their author's places are taken */
+    uint64_t full; /* statements that were skipped because their author has used up its quota of rows */
 };
 MODULE_STATE(exchanges);
 
 enum err exchange_load(struct engine *engine) MUST_USE; /* once the store is open */
 void exchange_free(struct engine *engine);
 
-/* Takes the outcome of a change to records: a full table is counted and told, want of memory ends the engine. */
+/* Handles the result of a change to records: a full table is counted and logged; lack of memory stops the engine. */
 void exchange_kept(struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES], enum err err);
 
 /* permission.c, permission_ask.c */
-/* Appends the proof of the author's permission to pass this version of its object on to `reader`. ERR_NOT_FOUND: none was given.
-   ERR_EXPIRED, ERR_BUSY: the statement that gives it is not on disk yet, and what prove_item returns. */
+/* Appends the proof of the author's permission to pass this version of its object on to `reader`. ERR_NOT_FOUND: no permission was
+   given. ERR_EXPIRED: it has ended. ERR_BUSY: the granting statement is not on disk yet. Also returns the errors of prove_item. */
 enum err permission_proof(struct engine *engine, struct buf *out, const uint8_t leaf[static HASH_BYTES],
                           const uint8_t author[static AGENCY_ID_BYTES], const uint8_t reader[static AGENCY_ID_BYTES]) MUST_USE;
 
 /* reshare.c: shares */
 statement_handler reshare_take;
-/* Does a hidden group, which the object is marked for, let `via` pass it on to this node? */
+/* Is the object marked for a hidden group that lets `via` pass it on to this node? */
 bool reshare_admitted(const struct engine *engine, const uint8_t via[static AGENCY_ID_BYTES], const struct item *original);
-/* An author took items of a block back: what this node passed on of them is recalled too, and of what stays it is noted where it now
-   stands. */
+/* An author recalled items of a block. This node recalls its shares of those items too, and records the new position of the
+   remaining items. */
 void reshare_recalled(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES],
                       const struct recall *recall);
-void reshare_pump(struct engine *engine); /* goes on with those recalls */
-/* Did its author take back item `index` of block `seq`, or of a block that replaced it? From RECALL entries alone. */
+void reshare_pump(struct engine *engine); /* continues those recalls */
+/* Did the author recall item `index` of block `seq`, or of a block that replaced it? Uses only RECALL entries. */
 bool reshare_was_recalled(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq, uint32_t index);
-/* The proof of an object that may be shown: made from its block, or the one that came with it; and its place in that block. */
+/* The proof of a visible object, built from its block or received with the object, and the object's index in that block. */
 enum err reshare_object_proof(struct engine *engine, const struct object_view *view, struct buf *out, struct proof_facts *facts,
                               uint32_t *index) MUST_USE;
 
 /* sightings.c, sighting_tell.c */
-/* The id that all words of a node of this kind about the object share: so they can be taken back. */
+/* The id shared by all of a node's sightings of this kind about the object, so that they can be recalled. */
 void sighting_uuid(uint8_t out[static INQUIRY_ID_BYTES], const struct sighting *sighting,
                    const uint8_t node_id[static NODE_ID_BYTES]);
 void sighting_withdrawn(struct engine *engine, struct store_batch *batch, const struct withdrawn *object);
 /* Appends [seen, false positive, expired, agencies, [[agency's name, seen, false positive, expired, opinion or 0]...]]. */
 void sighting_totals(struct engine *engine, struct buf *out, const struct object_view *view);
-void sightings_pump(struct engine *engine); /* tells audiences what readers said */
+void sightings_pump(struct engine *engine); /* forwards readers' sightings to the audiences */
 
 /* inquiries.c */
-/* The request left the pages: it was recalled, erased, or its time is over. */
+/* The request was removed from the pages: it was recalled or erased, or it expired. */
 void inquiry_withdrawn(struct engine *engine, struct store_batch *batch, const struct withdrawn *object);
-/* The request, or a sighting, is withdrawn: what this agency wrote about it is recalled, too. */
+/* A request or a sighting was withdrawn: recalls this agency's messages about it too. */
 void inquiry_words_recall(struct engine *engine, const uint8_t id[static INQUIRY_ID_BYTES]);
 void inquiry_words_pump(struct engine *engine);
 
-/* Requests that are past their deadline and neither answered nor refused: for status. */
+/* Counts requests that are past their deadline and neither answered nor refused, for the status. */
 size_t inquiry_overdue(const struct engine *engine, uint64_t now_ms);
 
-/* Is one of these nodes, to which something went (their ids, one after the other), the agency's? */
+/* Does one of these recipient nodes (concatenated ids) belong to the agency? */
 bool exchange_is_reader(const struct agency *agency, struct bytes nodes);
 
-bool exchange_among(const uint8_t (*ids)[AGENCY_ID_BYTES], size_t count, const uint8_t *agency_id); /* is it one of these? */
+bool exchange_among(const uint8_t (*ids)[AGENCY_ID_BYTES], size_t count, const uint8_t *agency_id); /* is the agency in the list? */
 
-/* For these files: whom and what a client names. An error has its words for the client (server_refuse). */
-/* A pinned agency's name, or any agency's id in hexadecimal; `unknown`: it is neither. */
+/* Helpers that resolve the agencies and objects that a client names. An error sets a message for the client (server_refuse). */
+/* Resolves a pinned agency's name, or any agency's id in hexadecimal. Returns `unknown` if `name` is neither. */
 enum err exchange_named(struct engine *engine, struct client *client, struct bytes name, enum err unknown,
                         uint8_t out[static AGENCY_ID_BYTES]) MUST_USE;
-/* The newest version of an object, as object_view_newest, by the author whose name this is (empty: any). */
+/* The newest version of an object, as object_view_newest, by the named author (empty: any author). */
 enum err exchange_object(struct engine *engine, struct client *client, struct bytes id, struct bytes author,
                          struct object_view *out) MUST_USE;
-/* Adds the ids of agencies that a client's list names, each once, until there are `max`. */
+/* Adds the ids of the agencies in a client's list, without duplicates, up to `max`. */
 enum err exchange_agencies(struct engine *engine, struct client *client, const struct schema_list *names, enum err unknown,
                            uint8_t (*out)[AGENCY_ID_BYTES], size_t max, size_t *count) MUST_USE;
 

@@ -28,7 +28,7 @@ static void permission_tell(const struct engine *engine, const struct matter_vis
 
 /* --- requests --- */
 
-/* A request of another agency is to be answered, and an agency that is late with an answer is to be reminded. */
+/* A matter to answer another agency's request, or to remind an agency whose answer is late. */
 static void request_tell(const struct engine *engine, const struct matter_visitor *visitor, uint64_t number,
                          const struct inquiry_row *row) {
     const struct inquiry *inquiry = &row->inquiry;

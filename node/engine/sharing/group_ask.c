@@ -11,7 +11,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* Groups made, changed and shown for local clients. */
+/* Requests of local clients to create, change and show groups. */
 
 /* --- documents --- */
 
@@ -50,7 +50,7 @@ static struct document_key agreement_key(const struct group_known *known) {
                                                               : KEY_HEX("agreement", known->agreement_id, HASH_BYTES);
 }
 
-/* Versions that wait for further admins. */
+/* The highest number of signatures among the versions that need more admins. */
 static size_t waiting(const struct group *group, size_t *needed) {
     size_t most = 0;
     for (size_t i = 0; i < group->version_count; i++) {
@@ -61,7 +61,7 @@ static size_t waiting(const struct group *group, size_t *needed) {
     return most;
 }
 
-/* A member of a hidden group sees what it was told, and no roster. */
+/* A member of a hidden group sees only its standing, not the roster. */
 static enum err document_send(struct engine *engine, struct client *client, const struct frame *frame,
                               const struct group_known *known) {
     const struct roster *roster = known->group ? &known->group->roster : NULL;
@@ -92,7 +92,7 @@ static enum err document_send(struct engine *engine, struct client *client, cons
 
 /* --- changes --- */
 
-/* Who may write at all is asked first: a statement that waits for ever would be no change. */
+/* Checks first that this node may publish: a statement that waits forever would change nothing. */
 static enum err barred(struct engine *engine, struct client *client) {
     const char *why = publisher_barred(engine);
     return why ? server_refuse(client, ERR_DENIED, "%s; nothing was changed", why) : OK;
@@ -141,7 +141,8 @@ enum err group_ask_create(struct engine *engine, struct client *client, const st
     if (err != OK) return err;
     err = exchange_agencies(engine, client, &ask->admins, ERR_NOT_FOUND, roster.admins, LIMIT_GROUP_ADMINS, &roster.admin_count);
     if (err != OK) return err;
-    for (size_t i = 0; i < roster.admin_count; i++) (void)!roster_add(&roster, roster.admins[i]); /* there is room for so many */
+    /* The roster has room for all admins. */
+    for (size_t i = 0; i < roster.admin_count; i++) (void)!roster_add(&roster, roster.admins[i]);
     memcpy(roster.name, ask->name.data, ask->name.size);
     if (ask->purpose.size > 0) memcpy(roster.purpose, ask->purpose.data, ask->purpose.size);
     if (!roster.starts_ms) roster.starts_ms = roster.time_ms;
@@ -183,7 +184,8 @@ static enum err change_refused(const struct engine *engine, struct client *clien
     return server_refuse(client, err, "group %s cannot be changed: %s", name, err_text(err));
 }
 
-/* Whoever was removed by one of two versions that contradict each other is removed for good first, and then added: a version does one of both. */
+/* An agency that one of two conflicting versions removed is first removed definitively and then added: one version cannot do
+   both. */
 static bool removal_stands(const struct group *group, const struct group_change *change) {
     bool stands = false;
     for (size_t i = 0; i < change->count && change->kind == GROUP_ADD; i++)
@@ -194,7 +196,7 @@ static bool removal_stands(const struct group *group, const struct group_change 
 
 static enum err change_make(struct engine *engine, struct client *client, const struct frame *frame, struct group_known *known,
                             const struct group_change *change) {
-    static const struct group_change removals = {.kind = GROUP_SAME}; /* those that stand in every next version */
+    static const struct group_change removals = {.kind = GROUP_SAME}; /* only the removals that every next version contains */
     struct store_batch *batch = store_batch_new(engine->store);
     const uint64_t now_ms = engine_wall_ms(engine);
     size_t at = 0;

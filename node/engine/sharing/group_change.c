@@ -14,7 +14,7 @@ enum err group_change_apply(const struct group *group, struct roster *next, cons
     if (change->kind == GROUP_CLOSE) next->closed = true;
     for (*at = 0; *at < change->count; ++*at) {
         const uint8_t *id = change->ids[*at];
-        /* A removal that another version contradicted stands in the next one already. */
+        /* The next version already contains a removal that another version contradicted. */
         bool removed = roster_place(&group->roster, id) == ROSTER_MEMBER && group_place(group, id) == ROSTER_REMOVED;
         if (change->kind == GROUP_ADD) err = roster_add(next, id);
         if (change->kind == GROUP_REMOVE) err = roster_remove(next, id);
@@ -32,8 +32,8 @@ void group_change_read(struct group_change *out, const struct group *group, cons
         if (!group->roster.closed) out->kind = GROUP_CLOSE;
         return;
     }
-    for (int removes = 0; removes < 2 && out->count == 0;
-         removes++) /* who is added says more than whose removal is put down with it */
+    /* Additions come first: they describe the change better than removals that are recorded with them. */
+    for (int removes = 0; removes < 2 && out->count == 0; removes++)
         for (size_t i = 0; i < next.member_count; i++) {
             const uint8_t *id = next.members[i].agency_id;
             enum roster_place then = roster_place(&next, id);
@@ -58,7 +58,7 @@ void group_change_words(const struct engine *engine, const struct group *group, 
     }
     buf_put_format(&said, " %s%s", change->kind == GROUP_ADD ? "to " : change->kind == GROUP_REMOVE ? "from " : "", name);
     snprintf(words, MATTER_CAUSE_BYTES, "%.*s", (int)said.size, said.data ? (const char *)said.data : "");
-    /* A command that does not fit whole would make another change. */
+    /* A truncated command would make a different change. */
     if (typed.size >= MATTER_COMMAND_BYTES) buf_clear(&typed), buf_put_format(&typed, "comity group show %s", name);
     snprintf(command, MATTER_COMMAND_BYTES, "%.*s", (int)typed.size, typed.data ? (const char *)typed.data : "");
     buf_free(&said), buf_free(&typed);
@@ -91,9 +91,9 @@ struct document_rows group_changes(const struct engine *engine, const struct gro
     return changes;
 }
 
-/* An admin's signature under a change of a group: its node publishes the version that makes the change. PROTOCOL.md 5.7 */
+/* An admin signs a change of a group by publishing the version that makes the change. PROTOCOL.md 5.7 */
 
-/* The same change as another admin has proposed it, so that both sign one version. Appends its bytes; false: nobody has. */
+/* Finds another admin's proposal of the same change, so that both sign one version. Appends its bytes; false: there is none. */
 static bool proposed(const struct group *group, const struct group_change *change, struct buf *out) {
     size_t at;
     for (size_t i = 0; i < group->version_count; i++) {

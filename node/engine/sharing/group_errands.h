@@ -1,4 +1,4 @@
-/* group_errands: the longer work that a change of a group's members brings: one at a time of each kind. */
+/* group_errands: long-running work after a change of a group's members; one task of each kind at a time. */
 #ifndef NODE_GROUP_ERRANDS_H
 #define NODE_GROUP_ERRANDS_H
 
@@ -7,11 +7,11 @@
 #include "node/engine/runtime/state.h"
 
 struct group_errands {
-    struct group_known *purging; /* what went to it is being taken back; null: none */
-    uint64_t purge_until;        /* what had a number when the walk began */
-    struct recall_task purge;    /* own objects of it */
-    struct group_known *serving; /* whose newcomers are given its history; null: none */
-    struct publication history;  /* to them */
+    struct group_known *purging; /* the group whose objects are being recalled; null: none */
+    uint64_t purge_until;        /* the store's next cursor when the walk began */
+    struct recall_task purge;    /* recalls this node's objects in that group */
+    struct group_known *serving; /* the group whose newcomers are receiving its history; null: none */
+    struct publication history;  /* the publication to those newcomers */
 };
 MODULE_STATE(group_errands);
 

@@ -8,16 +8,17 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* History for newcomers: when a group gives it, each author's node seals its own objects of the group again, to the newcomers alone, once it
-   has heard of them. A walk over the pages, in small parts; what the newcomers have already is known and passed over. What the author once
-   withheld from some ('group:G - x') stays withheld from them: where that differs between newcomers, each gets a walk of its own. PROTOCOL.md
-   5.7 */
+/* History for newcomers: if a group shares its history, each author's node seals its own objects of the group again, to the
+   newcomers only, once it learns of them. It walks over the pages in small steps and skips objects that the newcomers already have.
+   An object that the author withheld from some agencies ('group:G - x') stays withheld from them; if that differs between
+   newcomers, each newcomer gets a separate walk. PROTOCOL.md 5.7 */
 
-#define PAGES_MAX 16 /* looked at in one go */
+#define PAGES_MAX 16 /* pages per step */
 
 void group_history_add(struct group_known *known, const uint8_t agency_id[static AGENCY_ID_BYTES]) {
     if (exchange_among(known->newcomers, known->newcomer_count, agency_id)) return;
-    if (known->newcomer_count == GROUPS_NEWCOMERS_MAX) return; /* as many as members: those before have left meanwhile */
+    /* The limit equals the member limit, so earlier newcomers have left by now. */
+    if (known->newcomer_count == GROUPS_NEWCOMERS_MAX) return;
     memcpy(known->newcomers[known->newcomer_count++], agency_id, AGENCY_ID_BYTES);
     known->history_begun = false;
 }
@@ -27,7 +28,7 @@ static bool served(const struct group_known *known, size_t newcomer) {
     return known->history_alone == 0 || known->history_alone == newcomer + 1;
 }
 
-/* Those of them whose turn it is, who are still members, and to whom can be sealed now. False: to none. */
+/* Selects the newcomers whose turn it is, who are still members, and who can be sealed to now. False: there are none. */
 static bool audience_open(struct engine *engine, const struct group_known *known, struct publication *publication) {
     uint64_t now_ms = engine_wall_ms(engine);
     *publication = (struct publication){.named = true, .group_set = true, .copy = true};
@@ -55,7 +56,7 @@ static bool belongs(const struct group_known *known, struct bytes encoded) {
            bytes_equal(marks.group, bytes_of(known->id, HASH_BYTES));
 }
 
-/* May those whose turn it is have the objects of this block, by its author's word when it published them? */
+/* May the current newcomers have this block's objects, given the exclusions that the author set when publishing them? */
 static bool let(struct engine *engine, struct group_known *known, uint64_t block) {
     struct buf word = {0};
     exclusion_of(engine->store, block, &word);
@@ -63,19 +64,19 @@ static bool let(struct engine *engine, struct group_known *known, uint64_t block
     for (size_t k = 0; k < known->newcomer_count; k++)
         lets += served(known, k) && exclusion_lets(bytes_of_buf(&word), known->newcomers[k]);
     bool all = lets == (known->history_alone == 0 ? known->newcomer_count : 1);
-    if (exclusion_copy(bytes_of_buf(&word))) all = false, lets = 0; /* the page that it was copied from is looked at, too */
+    if (exclusion_copy(bytes_of_buf(&word))) all = false, lets = 0; /* the walk also visits the page of the original */
     if (lets > 0 && !all) known->history_apart = true;
-    /* What goes to all went to them before the walks for each. */
+    /* Objects without exclusions were already sent in the walk for all newcomers. */
     bool already = known->history_alone > 0 && word.size == 0;
     buf_free(&word);
     return all && !already;
 }
 
-/* The items of one own page from the cursor on. ERR_BUSY: not now. */
+/* Sends the items of one own page from the cursor on. ERR_BUSY: retry later. */
 static enum err page_serve(struct engine *engine, struct group_known *known, const struct page *page) {
     struct bytes encoded;
     struct buf copy = {0};
-    buf_put(&copy, page->plain); /* other pages are looked at meanwhile */
+    buf_put(&copy, page->plain); /* a copy, because other pages are loaded meanwhile */
     enum err err = buf_result(&copy);
     struct cursor walk = cursor_of(bytes_of_buf(&copy));
     for (uint64_t cursor = page->head.cursor; err == OK && block_frame_next(&walk, &encoded); cursor++) {
@@ -112,7 +113,7 @@ static void done(struct engine *engine, struct group_known *known) {
     group_keep_now(engine, known);
 }
 
-/* False: there is nobody to walk for. */
+/* False: the walk has no recipients. */
 static bool walk_begin(struct engine *engine, struct group_known *known, size_t alone) {
     publisher_drop(engine, &group_errands_of(engine)->history);
     known->history_alone = alone;
@@ -123,7 +124,7 @@ static bool walk_begin(struct engine *engine, struct group_known *known, size_t 
     return audience_open(engine, known, &group_errands_of(engine)->history);
 }
 
-/* The walk is over, and so is all of it, unless some were left for walks of their own. */
+/* After a walk, begins the next separate walk if a newcomer needs one. True: all walks are done. */
 static bool walk_next(struct engine *engine, struct group_known *known) {
     while (known->history_apart && known->history_alone < known->newcomer_count)
         if (walk_begin(engine, known, known->history_alone + 1)) return false;
@@ -149,7 +150,7 @@ static bool serve(struct engine *engine, struct group_known *known) {
     return group_errands_of(engine)->history.last_seq <= publisher_of(engine)->durable && walk_next(engine, known);
 }
 
-/* Another roster took its place, or trust changed: whom it is sealed to is found anew. */
+/* The roster or trust changed: the recipients must be resolved again. */
 void group_history_again(struct engine *engine, const struct group_known *known) {
     if (!group_errands_of(engine)->serving || (known && group_errands_of(engine)->serving != known)) return;
     group_errands_of(engine)->serving->history_begun = false;

@@ -11,8 +11,8 @@
 #include <stdio.h>
 #include <string.h>
 
-/* An admin links a group to an agreement, to a case, or to both. Every member's node shows the link, and gives the case to what goes to the group without
-   one of its own. PROTOCOL.md 5.7 */
+/* An admin links a group to an agreement, a case, or both. Every member's node shows the link, and assigns the case to objects for
+   the group that have no case. PROTOCOL.md 5.7 */
 
 static void link_set(struct group_known *known, const struct group_link *link) {
     memset(known->agreement_id, 0, HASH_BYTES);
@@ -76,7 +76,7 @@ void group_link_take(struct engine *engine, struct store_batch *batch, const str
     if (group_keep(batch, known) != OK) engine_fail(engine, 5, "out of memory for a group");
 }
 
-/* An operation whose agreement is over goes on without its ground. */
+/* An operation that continues after its agreement is over has no basis. */
 void group_link_matter(const struct engine *engine, const struct matter_visitor *visitor, const struct group_known *known) {
     const struct agreement_known *agreement =
         known->group && linked_agreement(known) ? agreements_find(engine, known->agreement_id) : NULL;

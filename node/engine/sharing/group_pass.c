@@ -10,26 +10,28 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* Hidden groups: a member knows only the admins, and seals to them. That an object carries the group's id among its marks is its author's
-   permission to pass it on to the members; each admin's node does so, with the author's proof, as shares (5.10). What several admins passed on
-   is one object to its readers, by its leaf. PROTOCOL.md 5.7 */
+/* Hidden groups: a member knows only the admins, and seals to them. The group's id in an object's marks is the author's permission
+   to pass the object on to the members. Each admin's node does so in shares, with the author's proof (5.10). Readers recognise the
+   copies from several admins as one object by its leaf. PROTOCOL.md 5.7 */
 
-#define PAGES_MAX 16    /* looked at in one go */
-#define CLOCKS_MS 60000 /* that an admin's clock and this node's may differ by: then some get an object twice, and see it once */
+#define PAGES_MAX 16 /* pages per step */
+/* Allowed difference between an admin's clock and this node's. Some members then receive an object twice, but see it once. */
+#define CLOCKS_MS 60000
 
 struct passing {
     struct engine *engine;
     struct group_known *known;
     struct store_batch *batch;
-    struct sharing sharing; /* the object under way */
+    struct sharing sharing; /* the current object */
 };
 
-/* Is it this node's part to pass on what members contribute? */
+/* Must this node pass on the members' objects? */
 static bool passes(const struct engine *engine, const struct group_known *known) {
     return group_led(engine, known) && known->group->roster.hidden && group_phase(known, engine_wall_ms(engine)) == ROSTER_RUNNING;
 }
 
-/* The members, its author and this agency apart, to whom the policy lets it go: the author's mark stands for a permission. `old`: only those who came after it. */
+/* The members that the policy allows as readers, except the author and this agency. The author's group mark counts as a permission.
+   `old`: only members that joined after the object arrived. */
 static size_t readers_find(struct passing *passing, const struct object_view *view, bool old, uint8_t (*readers)[AGENCY_ID_BYTES],
                            enum carriage *carriage) {
     struct engine *engine = passing->engine;
@@ -51,7 +53,7 @@ static size_t readers_find(struct passing *passing, const struct object_view *vi
     return count;
 }
 
-/* One object of the group. ERR_FULL: not now. */
+/* Passes on one object of the group. ERR_FULL: retry later. */
 static enum err object_pass(struct passing *passing, uint64_t cursor) {
     static struct object_view view; /* large; one thread */
     static uint8_t readers[LIMIT_GROUP_MEMBERS][AGENCY_ID_BYTES];
@@ -62,7 +64,7 @@ static enum err object_pass(struct passing *passing, uint64_t cursor) {
     enum carriage carriage = CARRIAGE_RELAY;
     if (object_view_at(engine, &view, cursor) != OK || view.via || statement_is(view.item.type)) return OK;
     if (lifetime_over_here(engine, &view.head, &view.item, engine_wall_ms(engine))) return OK;
-    /* Admins seal to the members themselves; who is no member has no part in it. */
+    /* Admins seal to the members themselves, and objects of non-members are not passed on. */
     if (group_place(group, view.author) != ROSTER_MEMBER || roster_admin(&group->roster, view.author) >= 0) return OK;
     *sharing = (struct sharing){0};
     enum err err = sharing_begin(sharing, &view);

@@ -7,14 +7,15 @@
 
 #include <string.h>
 
-/* A group that is over takes what went to it along: each node recalls its own objects (their readers' receipts tell who complied), and takes
-   out those of others at once, with the payloads that could bring them back, should their authors never come back. The walk over the pages
-   goes on in small parts; begun again after a crash it finds what is left. What arrives later is taken out as well. PROTOCOL.md 5.7 */
+/* When a group is over, its objects are removed. Each node recalls its own objects (the readers' receipts show who complied). It
+   also removes other authors' objects at once, with the payloads that could restore them, in case those authors never return. The
+   walk over the pages runs in small steps; after a crash it restarts and finds the remaining objects. Objects that arrive later are
+   removed too. PROTOCOL.md 5.7 */
 
 #define PURGE_EVERY_MS  1000
-#define PURGE_PAGES_MAX 64 /* looked at in one go */
+#define PURGE_PAGES_MAX 64 /* pages per step */
 
-/* The item itself, or the object that was passed on in it. */
+/* Decodes the marks of the item or, for a share, of the object inside it. */
 static bool object_of(struct bytes encoded, struct item *item, struct marks *marks) {
     static struct item original;
     static struct share_facts facts;
@@ -41,7 +42,7 @@ bool group_page_marks(const struct page *page, const uint8_t group_id[static HAS
     return any;
 }
 
-/* What of the block is the group's, in all of its pages. */
+/* Marks the group's items in all pages of the block. */
 static void block_marks(struct engine *engine, const struct recall_place *place, const uint8_t *group_id, struct recall *marked) {
     struct recall of_page;
     struct page page;
@@ -53,8 +54,8 @@ static void block_marks(struct engine *engine, const struct recall_place *place,
     }
 }
 
-/* Another author's block, all of it at once: its items, what proves them, and its payload, which the node's prekeys open for up to 75
-   days. Its author's recall, should it come, says the same. */
+/* Purges another author's block in one step: the items, their proofs, and the payload, which the node's prekeys can open for up to
+   75 days. A later recall by the author has the same effect. */
 static void block_purge(struct engine *engine, struct store_batch *batch, struct group_known *known, const struct page_head *head) {
     static struct recall_place place;
     static struct recall marked;
@@ -64,7 +65,7 @@ static void block_purge(struct engine *engine, struct store_batch *batch, struct
     withdraw_items(engine, batch, &place, &marked, TOMBSTONE_GROUP);
     prove_withdraw(engine, batch, head->node_id, head->seq, 0);
     withdraw_bar(engine, batch, head->node_id, head->agency_id, place.holder, &marked);
-    known->purge_cursor = place.cursor + place.items; /* its further pages are changed in this batch already */
+    known->purge_cursor = place.cursor + place.items; /* this batch already changes the block's other pages */
 }
 
 static void page_purge(struct engine *engine, struct store_batch *batch, struct group_known *known, const struct page *page,
@@ -81,7 +82,7 @@ static void page_purge(struct engine *engine, struct store_batch *batch, struct 
             engine_fail(engine, 5, "out of memory while a group is taken back");
 }
 
-/* True when all pages were looked at. */
+/* True when all pages have been visited. */
 static bool walk(struct engine *engine, struct group_known *known) {
     struct store_batch *batch = store_batch_new(engine->store);
     enum err err = batch ? OK : ERR_MEMORY;
@@ -120,7 +121,7 @@ static void purge(struct engine *engine, struct group_known *known) {
         task_begin(engine, known);
     }
     if (!group_errands_of(engine)->purge.active) {
-        /* What came before the walk began and is still on its way to the disk is looked at, too; what came since begins another walk. */
+        /* Waits for objects that arrived before the walk began and are not on disk yet. Later objects start another walk. */
         bool all_there = store_cursor_end(engine->store) >= group_errands_of(engine)->purge_until;
         if (recalls_of(engine)->writing || !store_terms_ready(engine->store) || !walk(engine, known) || !all_there) return;
         group_errands_of(engine)->purge.active = true;
@@ -139,7 +140,7 @@ static void purge(struct engine *engine, struct group_known *known) {
     group_keep_now(engine, known);
 }
 
-/* In the batch that stores it, so that it is looked at even after a crash. */
+/* Records a late object in the batch that stores it, so that it is purged even after a crash. */
 static void late(struct engine *engine, struct store_batch *batch, struct group_known *known, uint64_t cursor) {
     if (known->purge_from == 0)
         known->purge_from = cursor;
@@ -174,7 +175,7 @@ void groups_pump(struct engine *engine) {
     struct groups *groups = groups_of(engine);
     uint64_t monotonic_ms = engine_monotonic_ms(engine);
     if (monotonic_ms >= groups->look_due_ms) {
-        /* What is taken back does not return: a group whose time is over waits for a clock that is confirmed, a closed one does not. */
+        /* A purge cannot be undone, so an expired group waits for a confirmed clock. A closed group does not wait. */
         uint64_t now_ms = clock_erase_ms(engine);
         for (size_t i = 0; i < groups->count; i++)
             if (!groups->list[i]->over && group_phase(groups->list[i], now_ms) == ROSTER_OVER) over(engine, groups->list[i]);

@@ -11,10 +11,11 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* Members of groups speak for themselves: they agree to belong to a group, or leave it. An agency that leaves gives nothing to the group from then on;
-   its admins' nodes sign the removal by themselves, dated by the member's word, so that all of them sign the same version. PROTOCOL.md 5.7 */
+/* Each member decides itself whether to join or leave a group. An agency that leaves sends nothing more to the group. The admins'
+   nodes sign the removal automatically, with the time from the member's statement, so that all sign the same version. PROTOCOL.md
+   5.7 */
 
-#define AHEAD_MS (10ull * 60 * 1000) /* a member's clock may be so far ahead of an admin's */
+#define AHEAD_MS (10ull * 60 * 1000) /* a member's clock may be this far ahead of an admin's */
 
 static void agreed_drop(struct group_known *known, const uint8_t *agency_id) {
     const size_t each = AGENCY_ID_BYTES + 8;
@@ -31,9 +32,9 @@ static void agreed_set(struct group_known *known, const uint8_t *agency_id, uint
     buf_put_u64(&known->agreed, at_ms);
 }
 
-/* --- what this agency says --- */
+/* --- this agency's replies --- */
 
-/* Of a hidden group the admins hear it, else all members. */
+/* Sends the reply to all members; in a hidden group, to the admins only. */
 static enum err say(struct engine *engine, struct store_batch *batch, const struct group_known *known,
                     const struct group_reply *reply) {
     struct group_listeners listeners = {0};
@@ -91,7 +92,7 @@ enum err group_ask_reply(struct engine *engine, struct client *client, const str
     return group_commit(engine, client, frame, batch, known, err);
 }
 
-/* --- what others say --- */
+/* --- other agencies' replies --- */
 
 static enum err leave_take(struct engine *engine, struct store_batch *batch, struct group_known *known, const uint8_t *agency_id,
                            uint64_t at_ms) {
@@ -124,7 +125,7 @@ void group_reply_take(struct engine *engine, struct store_batch *batch, const st
                       err == OK ? "" : ", which cannot be put down: ", err == OK ? "" : err_text(err));
 }
 
-/* --- what waits here --- */
+/* --- open matters --- */
 
 void group_reply_matter(const struct engine *engine, const struct matter_visitor *visitor, const struct group_known *known) {
     const struct roster_member *row = known->group ? roster_member(&known->group->roster, engine->agency_id) : NULL;

@@ -13,8 +13,8 @@
 /* Groups on the wire: the text of a statement of GROUPS_TYPE. */
 struct group_said {
     enum { SAID_VERSION = 1, SAID_STANDING = 2 } kind;
-    struct bytes first; /* the group's first version; of SAID_VERSION empty: `text` is it */
-    struct bytes text;  /* a version that the author signs by publishing it; or what a member of a hidden group is told */
+    struct bytes first; /* the group's first version; empty in a SAID_VERSION whose `text` is the first version */
+    struct bytes text;  /* a version, which the author signs by publishing it; or the standing of a hidden group's member */
 };
 SCHEMA_FOR(group_said);
 SCHEMA(group_said, IS(1), UINT(kind), BIN(first), BIN(text));
@@ -28,7 +28,7 @@ struct group_copy {
 SCHEMA_FOR(group_copy);
 SCHEMA(group_copy, BOOL(hidden), FIXED(agency_id), BIN(one), BIN(two));
 
-/* --- what is told --- */
+/* --- sending --- */
 
 void group_listener_add(const struct engine *engine, struct group_listeners *listeners, const uint8_t *agency_id) {
     if (memcmp(agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0) return;
@@ -75,8 +75,9 @@ static enum err standing_say(struct engine *engine, struct store_batch *batch, c
     return err;
 }
 
-/* Of a hidden group only the admins see the roster, those who have just been made or unmade admins included. Members hear of it from every admin, for
-   one of the signers may have left, and they believe what enough admins tell. A version is told by its signers alone: to tell it is to sign it. */
+/* In a hidden group only the admins see the roster, including those just appointed or dismissed. Every admin notifies the members,
+   because a signer may have left, and members accept a change once enough admins report it. Only its signers send a version,
+   because sending a version signs it. */
 static enum err hidden_tell(struct engine *engine, struct store_batch *batch, const struct group_known *known,
                             const struct roster *before, bool signer) {
     const struct roster *roster = &known->group->roster;
@@ -108,7 +109,8 @@ static enum err open_tell(struct engine *engine, struct store_batch *batch, cons
             group_listener_add(engine, &former, id);
     }
     enum err err = version_say(engine, batch, known, bytes_of_buf(&known->group->bytes), &listeners);
-    /* Former members delete what they still have of the group. They learn its end, and of nobody who came after them. */
+    /* Former members delete their remaining objects of the group. They learn that it has ended, but not who joined after they
+       left. */
     return err == OK && former.count > 0 ? standing_say(engine, batch, known, true, &former) : err;
 }
 
@@ -140,8 +142,8 @@ enum err group_tell(struct engine *engine, struct store_batch *batch, struct gro
     return hidden ? hidden_tell(engine, batch, known, before, ours) : open_tell(engine, batch, known, before);
 }
 
-/* Newcomers get what this node has signed of the past as well: so they hold what all hold, and follow the same one of two that contradict
-   each other. Of a hidden group newcomers are those who have just become admins. */
+/* Newcomers also get the earlier versions that this node signed. They then have the same versions as everyone else, and choose the
+   same one of two conflicting versions. In a hidden group, the newcomers are the new admins. */
 static enum err past_tell(struct engine *engine, struct store_batch *batch, const struct group_known *known,
                           const struct roster *before) {
     const struct roster *roster = &known->group->roster;
@@ -160,7 +162,7 @@ static enum err past_tell(struct engine *engine, struct store_batch *batch, cons
     return err;
 }
 
-/* --- what follows from another roster --- */
+/* --- effects of a new roster --- */
 
 static void notice_changes(struct engine *engine, const struct group_known *known, const struct roster *before) {
     const struct roster *roster = &known->group->roster;
@@ -190,7 +192,7 @@ static void history_owe(struct engine *engine, struct group_known *known, const 
         if (!own && roster_place(roster, id) == ROSTER_MEMBER && roster_place(before, id) != ROSTER_MEMBER)
             group_history_add(known, id);
     }
-    /* What was passed on is passed on again, to who was not there. */
+    /* Objects that were passed on before are passed on again, to the newcomers. */
     if (known->newcomer_count == before_count || !roster->hidden || roster_admin(roster, engine->agency_id) < 0) return;
     if (known->pass_cursor > known->pass_old_until) known->pass_old_until = known->pass_cursor;
     known->pass_cursor = 1;
@@ -210,7 +212,7 @@ void group_changed(struct engine *engine, struct store_batch *batch, struct grou
         engine_notice(engine, "group %s: its members cannot be told of a change: too much waits", group_name(known));
 }
 
-/* --- what is heard --- */
+/* --- receiving --- */
 
 static struct group_known *known_new(const struct statement_seen *seen) {
     struct group_known *known = calloc(1, sizeof *known);
@@ -219,7 +221,7 @@ static struct group_known *known_new(const struct statement_seen *seen) {
     return known;
 }
 
-/* False: nothing that this agency has to do with has come yet. */
+/* False: no version that involves this agency has arrived yet. */
 bool group_belongs(const struct engine *engine, const struct group_known *known) {
     return !known->group || roster_place(&known->group->roster, engine->agency_id) != ROSTER_NEVER;
 }
@@ -233,8 +235,8 @@ static enum err keep_new(struct engine *engine, struct store_batch *batch, struc
     return err;
 }
 
-/* A group that was not known: with its first version, and perhaps a later one, by an agency that both name as an admin. Newcomers are told the past as well, in which
-   they do not occur: that may come first. */
+/* Adds a new group from its first version, and possibly a later one, sent by an agency that both versions name as an admin.
+   Newcomers also receive earlier versions that do not list them, and those may arrive first. */
 enum err group_begin(struct engine *engine, struct store_batch *batch, const struct statement_seen *seen, struct bytes first,
                      struct bytes version, struct group_known **out) {
     struct group_known *known = *out = known_new(seen);
@@ -253,7 +255,8 @@ enum err group_begin(struct engine *engine, struct store_batch *batch, const str
     return err;
 }
 
-/* Who becomes an admin of a hidden group learns its roster, in place of what it was told. Not by one admin's word where several must agree. */
+/* A new admin of a hidden group receives the roster, which replaces its standing. One admin's statement is not enough if several
+   must agree. */
 static enum err standing_replace(struct engine *engine, struct store_batch *batch, const struct statement_seen *seen,
                                  struct group_known *told, struct bytes first, struct bytes version) {
     struct groups *groups = groups_of(engine);
@@ -273,7 +276,8 @@ static enum err standing_replace(struct engine *engine, struct store_batch *batc
     return OK;
 }
 
-/* The group was closed in a version beside the one in force: all admins' nodes say so again behind that one, in the same words, so that everybody hears. */
+/* The group was closed in a version that conflicts with the one in force. All admins' nodes sign an identical closing version after
+   the one in force, so that every member learns of it. */
 static enum err closing_repeat(struct engine *engine, struct store_batch *batch, struct group_known *known) {
     struct roster next;
     struct buf version = {0};
@@ -292,13 +296,13 @@ struct group_mark {
     bool closed;
 };
 
-/* Does another roster count, or other removals beside it? */
+/* Has the roster in force changed, or the removals from conflicting versions? */
 static bool another(const struct group *group, const struct group_mark *before) {
     return memcmp(before->hash, group->hash, HASH_BYTES) != 0 || before->contested != group->contested_count ||
            before->contested_ms != group->contested_ms || before->closed != group->roster.closed;
 }
 
-/* `told`: another node of this agency has told the members already. */
+/* `told`: another node of this agency has already notified the members. */
 static enum err version_hear(struct engine *engine, struct store_batch *batch, const struct statement_seen *seen,
                              struct bytes first, struct bytes version, bool told) {
     uint8_t id[HASH_BYTES];
@@ -323,7 +327,7 @@ static enum err version_hear(struct engine *engine, struct store_batch *batch, c
     return err == ERR_EXISTS ? OK : err;
 }
 
-/* Too few admins have told it: nothing changes yet. */
+/* Nothing changes until enough admins have reported the standing. */
 static void standing_changed(struct engine *engine, struct group_known *known, enum roster_place before) {
     enum roster_place place = group_standing(engine, known, engine->agency_id);
     if (place != before && place != ROSTER_NEVER)
@@ -332,8 +336,8 @@ static void standing_changed(struct engine *engine, struct group_known *known, e
     group_again(engine, known);
 }
 
-/* A former member of a group whose members know each other is told that the group was closed. It believes as many admins as the last roster asks for
-   that it was shown. */
+/* A former member of a group that is not hidden learns that the group was closed. It accepts this from as many admins as its last
+   known roster requires. */
 static enum err end_hear(struct engine *engine, struct store_batch *batch, const struct statement_seen *seen,
                          struct group_known *known, const struct standing *standing) {
     struct standing *held = &known->membership.standing;
@@ -362,7 +366,7 @@ static enum err standing_hear(struct engine *engine, struct store_batch *batch, 
     if (fresh && !(known = known_new(seen))) return ERR_MEMORY;
     struct membership *membership = &known->membership;
     memcpy(known->id, id, HASH_BYTES);
-    if (fresh) err = membership_open(membership, first); /* which names its admins */
+    if (fresh) err = membership_open(membership, first); /* the first version names the admins */
     const enum roster_place before = group_standing(engine, known, engine->agency_id);
     const uint64_t version = membership->standing.version;
     if (err == OK) err = membership_take(membership, seen->agency_id, &standing);
@@ -396,14 +400,15 @@ static void copy_tell(const struct copy_visitor *visitor, bool hidden, const uin
     buf_free(&value);
 }
 
-/* A roster's versions with each of their signers; of a hidden group that this agency does not administer, what it believes. */
+/* Visits each roster version with each of its signers. For a hidden group that this agency does not administer, visits the accepted
+   standing. */
 void group_copies(const struct engine *engine, const struct copy_visitor *visitor) {
     for (size_t i = 0; i < groups_of(engine)->count; i++) {
         const struct group_known *known = groups_of(engine)->list[i];
         const struct group *group = known->group;
         struct buf saved = {0};
         if (group) copy_tell(visitor, false, group->roster.originator, bytes_of(NULL, 0), bytes_of_buf(&group->first));
-        /* Of others the versions say all. */
+        /* For all other groups the versions are enough. */
         if ((!group || known->membership.standing.closed) && membership_save(&saved, &known->membership) == OK)
             copy_tell(visitor, true, known->introducer, bytes_of_buf(&saved), bytes_of(NULL, 0));
         for (size_t k = 0; group && k < group->version_count; k++)

@@ -1,10 +1,11 @@
-/* Objects from before a node's time. What was published before its keys were known is sealed to the agency's older nodes alone, so each node tells since when it has objects, and a new one knows what
-   it lacks. A node that is made of a backup has them. */
+/* Objects from before a node existed. Objects published before a node's keys were known are sealed only to the agency's older
+   nodes. So each node announces since when it has objects, and a new node knows which period it lacks. A node restored from a
+   backup has these objects. */
 #include "node/access/access_files.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/sharing/shared_access.h"
 
-#define TOGETHER_MS (10ull * 60 * 1000) /* the first object reached both nodes */
+#define TOGETHER_MS (10ull * 60 * 1000) /* within this time, the first object counts as having reached both nodes */
 
 void history_tell(struct engine *engine) {
     const struct bytes self = bytes_of(engine->node_id, NODE_ID_BYTES);

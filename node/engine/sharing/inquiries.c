@@ -10,8 +10,8 @@
 
 #include <string.h>
 
-/* Requests for information: asked of others and by others, with what became of them. Who is asked acknowledges by itself when the request
-   has come; everything else is people's. A request carries marks as an object does, and the policy decides about it. */
+/* Requests for information, sent and received, and their progress. The asked node acknowledges a request automatically; people do
+   everything else. A request carries marks as an object does, and the policy checks it. */
 
 #define ROW_FIELDS_BEFORE_MARKS 8
 
@@ -22,7 +22,7 @@ SCHEMA_SHORT(inquiry_row, ROW_FIELDS_BEFORE_MARKS, NULL, BOOL(head.of_us), FIXED
 
 /* --- the topic --- */
 
-/* Its marks stand at the item; the first ones that came count. */
+/* The request's marks are on its item; the first marks received count. */
 static bool asked_take(struct topic_heard *heard, void *out) {
     struct inquiry_row *row = out;
     if (row->tlp == TLP_NONE && row->marks.size == 0)
@@ -37,7 +37,7 @@ static bool news_take(struct topic_heard *heard, void *out) {
     row->head.state = news->state, row->head.at_ms = news->at_ms;
     if (news->state != INQUIRY_CANCELLED) row->reason = news->reason;
     if (news->state <= INQUIRY_REFUSED) row->objects = news->objects;
-    /* Kept where time runs from then on: other rows are as the released version writes them. */
+    /* Stored only if the deadline runs from receipt, so that other rows keep the released version's format. */
     bool runs = inquiry_due_ms(&row->inquiry, 1) != row->inquiry.deadline_ms;
     if (runs && news->state == INQUIRY_ACKNOWLEDGED) row->received_ms = news->at_ms;
     return true;
@@ -55,7 +55,7 @@ static bool term_take(struct topic_heard *heard, void *out) {
 
 enum tlp inquiry_row_tlp(const struct inquiry_row *row) { return row->tlp == TLP_NONE ? TLP_AMBER : row->tlp; }
 
-/* What comes of another agency, a request or its end, is acknowledged by itself. */
+/* Acknowledges another agency's request or cancellation automatically. */
 static void kept(struct engine *engine, struct store_batch *batch, size_t index, const struct topic_heard *heard) {
     struct inquiry_row row;
     if (!topic_at(engine, &topic_inquiries, index, &row)) return;
@@ -71,7 +71,7 @@ static void kept(struct engine *engine, struct store_batch *batch, size_t index,
                   cancelled ? "wants no answer to a request any more" : "asks for information");
 }
 
-/* The request came there behind the word that no answer is wanted, which had nothing to end. */
+/* The request reached the other side after its cancellation, which therefore had no effect: sends the cancellation again. */
 static void late(struct engine *engine, struct store_batch *batch, size_t index, unsigned state) {
     struct inquiry_row row;
     if (state != INQUIRY_ACKNOWLEDGED || !topic_at(engine, &topic_inquiries, index, &row) || row.head.state != INQUIRY_CANCEL_SENT)
@@ -80,12 +80,12 @@ static void late(struct engine *engine, struct store_batch *batch, size_t index,
     (void)!inquiry_say(engine, batch, index, INQUIRY_CANCEL_TYPE, &cancel);
 }
 
-/* An id that came twice is a repetition, or somebody who guesses: the first one counts. */
+/* A second request with the same id is a duplicate or a guess: the first one counts. */
 static const struct topic_key keys[] = {TOPIC_KEY(inquiry_row, inquiry.id), {0}};
 
 static uint64_t deadline_ms(const void *row) { return inquiry_row_due_ms(row); }
 
-/* In this order; what was answered or refused stays so, also when that crosses with the asker's word that it is wanted no more. */
+/* States follow in this order. An answer or refusal is final, even if it crosses with the asker's cancellation. */
 #define BEFORE(state) (TOPIC_AFTER(state) - 1)
 #define ENDS          (BEFORE(INQUIRY_ANSWERED) | TOPIC_AFTER(INQUIRY_CANCEL_SENT))
 static const struct topic_state states[INQUIRY_STATES + 1] = {
@@ -159,7 +159,7 @@ enum err inquiry_answer(const struct engine *engine, struct client *client, cons
                  KEY_HEX("id", row.inquiry.id, INQUIRY_ID_BYTES), KEY("state", states[row.head.state].name));
 }
 
-/* The only one whose id begins with these digits, as lists show them. */
+/* The only request whose id begins with these digits, as lists show them. */
 static size_t begun_find(const struct engine *engine, struct bytes digits, struct inquiry_row *row) {
     uint8_t id[HASH_BYTES] = {0};
     size_t found = SIZE_MAX, at = 0;
@@ -181,7 +181,7 @@ enum err inquiry_named(const struct engine *engine, struct client *client, struc
     return server_refuse(client, ERR_NOT_FOUND, "no request of that id is known here; `comity request list` shows them");
 }
 
-/* The open request of this id that another agency, or (not `of_us`) this one made. */
+/* The open request with this id that another agency made, or (not `of_us`) that this agency made. */
 static enum err asked_find(struct engine *engine, struct client *client, struct bytes id, bool of_us, size_t *at,
                            struct inquiry_row *row) {
     enum err err = inquiry_named(engine, client, id, at, row);

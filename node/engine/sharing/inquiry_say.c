@@ -13,12 +13,12 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* A request leaves under marks of its own, which travel as those of its statement's item: nodes of the released version pass over them. Its id is that
-   of its item, too, so that it can be recalled, erased and forgotten in time as an object. */
+/* A request has its own marks, which travel as the marks of its statement's item; nodes of the released version ignore them. The
+   request's id is also its item's id, so it can be recalled, erased and expired like an object. */
 
 /* --- the marks --- */
 
-/* As much of it as a mark holds, whole characters only. */
+/* Truncates the text to fit a mark, at a character boundary. */
 static struct bytes mark_text(struct bytes text) {
     while (text.size > 0 && text.data[0] == ' ') text = bytes_of(text.data + 1, text.size - 1);
     if (text.size > MARKS_NAME_BYTES_MAX) text.size = MARKS_NAME_BYTES_MAX;
@@ -38,7 +38,7 @@ static enum err purposes_add(struct marks *marks, struct bytes list) {
     return err;
 }
 
-/* What the client said, and what follows from the request itself. */
+/* The marks that the client gave, and those that follow from the request itself. */
 static enum err marks_of(struct marks *marks, const struct inquiry_row *row) {
     const struct inquiry *inquiry = &row->inquiry;
     enum err err = marks_decode(marks, row->marks);
@@ -58,7 +58,7 @@ static bool reads_kind(struct engine *engine, const struct inquiry *inquiry) {
 static enum err send(struct engine *engine, struct client *client, const struct frame *frame, struct inquiry_row *row) {
     static struct marks marks; /* large; one thread */
     const struct inquiry *inquiry = &row->inquiry;
-    /* Nobody waits for an answer any longer, and the request is needed no more. */
+    /* After `kept_until_ms` nobody waits for an answer, and the request is no longer needed. */
     struct topic_said said = {.type = INQUIRY_TYPE,
                               .message = inquiry,
                               .to = inquiry->asked,
@@ -113,7 +113,7 @@ static size_t row_of(const struct engine *engine, const struct item *item, const
     return asker && memcmp(asker, author, AGENCY_ID_BYTES) == 0 ? at : SIZE_MAX;
 }
 
-/* What was said of the request in words goes, and how far it has come stays. */
+/* Removes the withdrawn reason from the request's row, and keeps the state. */
 static void reason_forget(struct engine *engine, struct store_batch *batch, const struct item *item) {
     struct inquiry_row wanted = {0}, row;
     struct inquiry_news news;
@@ -136,8 +136,8 @@ void inquiry_withdrawn(struct engine *engine, struct store_batch *batch, const s
     records_drop(inquiry_rows_of(engine), batch, at);
 }
 
-/* Messages about a request later on: states, reasons, that a person has seen it, and how much longer it takes. Somebody's words pass the policy under
-   the marks of the request, and are recalled with it; a message without words tells nothing that the other side does not know. */
+/* Follow-up messages about a request: states, reasons, that a person has seen it, and delays. The policy checks free text under the
+   request's marks, and the text is recalled with the request. A message without free text reveals nothing new to the other side. */
 
 enum err inquiry_say(struct engine *engine, struct store_batch *batch, size_t index, const char *type, struct inquiry_news *news) {
     static struct marks marks; /* large; one thread */
@@ -164,7 +164,7 @@ enum err inquiry_say_for(struct engine *engine, struct client *client, const str
     return err == OK ? inquiry_answer(engine, client, frame, index) : err;
 }
 
-/* The whole request, for a person: whoever asked learns that somebody has seen it. */
+/* Shows the whole request to a person; the asker learns that someone has seen it. */
 enum err inquiry_show(struct engine *engine, struct client *client, const struct frame *frame) {
     struct inquiry_news term = {.seen_ms = engine_wall_ms(engine)};
     struct buf document = {0};
@@ -199,13 +199,13 @@ enum err inquiry_extend(struct engine *engine, struct client *client, const stru
     return inquiry_say_for(engine, client, frame, at, INQUIRY_TERM_TYPE, &term);
 }
 
-/* --- with the request its words go --- */
+/* --- messages are recalled with their request --- */
 
 void inquiry_words_recall(struct engine *engine, const uint8_t id[static INQUIRY_ID_BYTES]) {
     buf_put_raw(&exchanges_of(engine)->words_of, id, INQUIRY_ID_BYTES);
 }
 
-/* Messages of all these types have the id of what they tell of. */
+/* Messages of all these types have the id of their subject. */
 static void words_find(struct engine *engine, const uint8_t *id) {
     static const char *const types[] = {INQUIRY_STATE_TYPE, INQUIRY_CANCEL_TYPE, INQUIRY_TERM_TYPE, SIGHTING_TYPE,
                                         SIGHTING_TOLD_TYPE};

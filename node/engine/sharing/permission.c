@@ -8,8 +8,8 @@
 
 #include <string.h>
 
-/* Permissions to pass an object on: asked of its author, granted or denied by it. Both sides keep a row for each reader that was asked
-   for; the statements are what counts. */
+/* Permissions to pass an object on: an agency asks the author, who grants or denies them. Both sides store a row for each requested
+   reader; the statements are authoritative. */
 
 static bool ask_take(struct topic_heard *heard, void *row) {
     static struct gossip_log_view log;
@@ -22,7 +22,7 @@ static const struct permit *before(const struct topic_heard *heard) {
     return &((const struct permission_row *)heard->before)->permit;
 }
 
-/* A grant counts once: it does not come back behind its withdrawal. */
+/* A grant counts once: a repeat after its withdrawal is ignored. */
 static bool grant_take(struct topic_heard *heard, void *row) {
     ((struct permission_row *)row)->permit.grant_id = heard->item->id;
     return !bytes_equal(before(heard)->grant_id, heard->item->id);
@@ -32,11 +32,11 @@ static bool withdrawal_take(struct topic_heard *heard, void *out) {
     const struct permit *withdrawal = heard->message;
     struct permission_row *row = out;
     if (withdrawal->heard) row->head.state = PERMISSION_WITHDRAWN, row->permit.reason = before(heard)->reason, heard->to = NULL;
-    /* Another one was permitted anew. */
+    /* The withdrawal does not apply to a newer grant. */
     return before(heard)->grant_id.size == 0 || bytes_equal(before(heard)->grant_id, withdrawal->grant_id);
 }
 
-/* A withdrawal is answered by itself. */
+/* Acknowledges a withdrawal automatically. */
 static void kept(struct engine *engine, struct store_batch *batch, size_t index, const struct topic_heard *heard) {
     struct permission_row row;
     (void)heard;
@@ -64,7 +64,7 @@ static void put(const struct engine *engine, struct buf *out, const void *from) 
                  KEY("state", topic_permissions.states[row->head.state].name), KEY("until_ms", permit->until_ms));
 }
 
-/* What was denied or withdrawn may be asked for, and permitted, again. */
+/* A denied or withdrawn permission may be requested and granted again. */
 #define OVER (TOPIC_AFTER(PERMISSION_DENIED) | TOPIC_AFTER(PERMISSION_WITHDRAWAL_SENT) | TOPIC_AFTER(PERMISSION_WITHDRAWN))
 static const struct topic_state states[] = {
     [PERMISSION_ASKED] = {"asked", TOPIC_NEW | OVER, TOPIC_ASKER},
@@ -82,7 +82,7 @@ static const struct topic_state states[] = {
 static const struct topic_message messages[] = {
     {PERMIT_ASK_TYPE, permit_ask_schema, PERMISSION_ASKED, INTO, .take = ask_take},
     {PERMIT_GRANT_TYPE, permit_grant_schema, PERMISSION_GRANTED, INTO, GRANTEE, .take = grant_take},
-    /* Whom it denies stands in no statement: of an own one the row knows already. */
+    /* A denial does not name the grantee; for this agency's own denials, the row already has it. */
     {PERMIT_DENY_TYPE, permit_denial_schema, PERMISSION_DENIED, INTO},
     {PERMIT_WITHDRAW_TYPE, permit_withdrawal_schema, PERMISSION_WITHDRAWAL_SENT, INTO, GRANTEE, .take = withdrawal_take},
     {0},

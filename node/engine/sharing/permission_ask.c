@@ -10,7 +10,7 @@
 
 #include <string.h>
 
-/* What local clients do about permissions to pass an object on: ask its author, grant or deny what was asked of us. */
+/* Requests of local clients about permissions to pass an object on: ask the author, or grant or deny another agency's request. */
 
 #define READERS_MAX 64
 
@@ -19,9 +19,9 @@ struct asking {
     struct client *client;
     const struct frame *frame;
     const struct ask_permission *ask;
-    uint8_t readers[READERS_MAX][AGENCY_ID_BYTES]; /* that the client names, or all that were asked for */
+    uint8_t readers[READERS_MAX][AGENCY_ID_BYTES]; /* those that the client names, or all requested readers */
     size_t reader_count;
-    uint8_t other[AGENCY_ID_BYTES]; /* the object's author, or who is answered */
+    uint8_t other[AGENCY_ID_BYTES]; /* the object's author, or the agency that gets the answer */
     struct store_batch *batch;
     struct document_rows rows; /* of the answer */
 };
@@ -32,7 +32,7 @@ static enum err begin(struct asking *asking, struct engine *engine, struct clien
                              &asking->reader_count);
 }
 
-/* Brings the row at `index` to this state, here and at the other side; SIZE_MAX: the row is made when the message is heard. */
+/* Moves the row at `index` to this state on both sides. SIZE_MAX: the row is created when the message is read from the log. */
 static enum err say(struct asking *asking, size_t index, enum permission_state state, const struct permit *permit, enum tlp tlp) {
     const struct topic_message *message = topic_permissions.messages;
     while (message->state != state) message++;
@@ -44,7 +44,7 @@ static enum err say(struct asking *asking, size_t index, enum permission_state s
                              : topic_answer(asking->engine, asking->batch, &topic_permissions, index, &said);
 }
 
-/* Commits and answers. With an error nothing was said: `why`, or (null) what the error means. */
+/* Commits and answers. On an error nothing is sent, and the client gets `why`, or (null) the error's text. */
 static enum err finish(struct asking *asking, enum err err, const char *why) {
     err = topic_commit(asking->engine, asking->batch, err);
     if (err == OK) reply(asking->client, asking->frame, KEY("object", asking->ask->object), KEY("permissions", &asking->rows));
@@ -82,7 +82,7 @@ enum err permission_ask(struct engine *engine, struct client *client, const stru
 
 /* --- the author's side --- */
 
-/* The next row from *at on of what this agency (null: any) asked of us about the object. */
+/* The next row from *at on in which `grantee` (null: any agency) asked this agency about the object. */
 static bool row_next(const struct asking *asking, const uint8_t *grantee, size_t *at, struct permission_row *row) {
     for (; (*at = topic_next(asking->engine, &topic_permissions, *at, NULL, 0, row)) != SIZE_MAX; ++*at)
         if (row->head.of_us && bytes_equal(row->permit.object_id, asking->ask->object) &&
@@ -91,8 +91,8 @@ static bool row_next(const struct asking *asking, const uint8_t *grantee, size_t
     return false;
 }
 
-/* Whom the answer is for: the one that was named, or the only one that asked about this object; and for which readers: those named, or all that it
-   asked for in this state. */
+/* Finds the agency to answer: the named one, or the only one that asked about this object. Also finds the readers: the named ones,
+   or all that the agency asked for whose rows are in state `from`. */
 static enum err grantee_find(struct asking *asking, enum permission_state from) {
     const struct bytes name = asking->ask->other;
     bool found = name.size > 0, all = asking->reader_count == 0;
@@ -113,7 +113,8 @@ static enum err grantee_find(struct asking *asking, enum permission_state from) 
                          "nobody asked for that; a permission that nobody asked for names its holder: --for NAME --to NAME");
 }
 
-/* Sets the version of our object that the grantee has: the one that it asked about for this reader, or else the newest that it got. */
+/* Selects the grantee's version of the object: the version that it asked about for this reader, or else the newest that it
+   received. */
 static enum err version_find(const struct asking *asking, struct permit *grant, enum tlp *tlp) {
     static struct item item;
     struct engine *engine = asking->engine;
@@ -133,7 +134,7 @@ static enum err version_find(const struct asking *asking, struct permit *grant, 
         if (store_item(engine->store, cursors[i], &head, &item, &encoded) != OK || !bytes_equal(item.id, grant->object_id) ||
             memcmp(head.agency_id, engine->agency_id, AGENCY_ID_BYTES) != 0)
             continue;
-        /* The readers of a block stand sealed in the store of the node that wrote it. */
+        /* Only the node that wrote a block stores its readers, sealed. */
         buf_clear(&nodes);
         bool here = !asked && grantee && memcmp(head.node_id, engine->node_id, NODE_ID_BYTES) == 0;
         if (here && recall_block_readers(engine, head.seq, &nodes) != OK) here = false;
@@ -169,7 +170,7 @@ enum err permission_grant(struct engine *engine, struct client *client, const st
                       : "this agency holds no version of the object that it published to that one: nothing was permitted");
 }
 
-/* Says no to what was asked, or takes back what was granted. */
+/* Denies a request, or withdraws a grant. */
 enum err permission_refuse(struct engine *engine, struct client *client, const struct frame *frame) {
     const bool denies = ((const struct ask_permission *)frame->record)->verb == VERB_PERMISSION_DENY;
     const enum permission_state from = denies ? PERMISSION_ASKED : PERMISSION_GRANTED;

@@ -18,24 +18,24 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* Shares: another agency's object, passed on with its author's proof and permission. What was passed on stands in a record, so that it
-   is not done twice, and goes when its author recalls it. */
+/* Shares: another agency's object, passed on with its author's proof and permission. Each share has a record, so that it is not
+   sent twice, and is recalled when the author recalls the object. */
 
 #define READERS_MAX 64
 
-/* What this node passed on. */
+/* An object that this node passed on. */
 struct share_row {
     uint8_t leaf[HASH_BYTES], author[AGENCY_ID_BYTES], node_id[NODE_ID_BYTES], reader[AGENCY_ID_BYTES];
-    uint64_t seq; /* of the author's block where it stands today */
+    uint64_t seq; /* the author's block that currently contains the object */
     uint32_t index;
-    struct bytes object_id, share_id; /* of the item that carries it */
-    bool gone;                        /* its author took it back, and our recall of it is to be made */
+    struct bytes object_id, share_id; /* share_id: the item that carries the object */
+    bool gone;                        /* the author recalled the object, and this node must still recall the share */
 };
 SCHEMA_FOR(share_row);
 SCHEMA(share_row, FIXED(leaf), FIXED(author), FIXED(node_id), UINT(seq), UINT(index), FIXED(reader), STR(object_id), STR(share_id),
        BOOL(gone));
 
-/* Was this version passed on to that reader already? It is known by its leaf, and where it was sealed again by its place. */
+/* Was this version already passed on to the reader? It is identified by its leaf or, if it was sealed again, by its position. */
 static bool passed(const struct engine *engine, const struct proof_facts *facts, uint32_t index, const uint8_t *reader) {
     const struct records *records = share_rows_of(engine);
     struct share_row row;
@@ -48,7 +48,7 @@ static bool passed(const struct engine *engine, const struct proof_facts *facts,
     return false;
 }
 
-/* --- what comes --- */
+/* --- receiving --- */
 
 static void own_take(struct engine *engine, struct store_batch *batch, const struct statement_seen *seen) {
     static struct item original;
@@ -67,11 +67,11 @@ static void own_take(struct engine *engine, struct store_batch *batch, const str
     row.index = facts.item_index;
     row.object_id = original.id;
     row.share_id = seen->item->id;
-    /* Without a permission (TLP:CLEAR) the reader stands nowhere: it may be passed on again. */
+    /* Without a permission (TLP:CLEAR) the share names no reader, so the object may be passed on again. */
     if (share.permission.size > 0 && proof_decode(&proof, share.permission) == OK && proof_read(&permission, &proof) == OK &&
         item_decode(&grant_item, proof.item) == OK && permit_grant_read(&grant, grant_item.text))
         memcpy(row.reader, grant.reader, AGENCY_ID_BYTES);
-    /* It was taken back while the share waited to go out: nobody will say so again. */
+    /* The object may have been recalled while the share was queued; that recall will not be repeated. */
     row.gone = reshare_was_recalled(engine, row.node_id, row.seq, row.index);
     if (row.gone) exchanges_of(engine)->withdrawing = true;
     const struct records_cause cause = {engine->agency_id, NULL, NULL};
@@ -87,7 +87,7 @@ void reshare_take(struct engine *engine, struct store_batch *batch, const struct
         own_take(engine, batch, seen);
         return;
     }
-    /* Whatever is wrong is looked at again whenever it would be shown; here it is told once. */
+    /* The share is verified again each time it would be shown; here a failure is logged once. */
     enum err err = share_read(&facts, &original, seen->item->text);
     const struct agency *author = err == OK ? engine_agency(engine, facts.object.entry.agency_id) : NULL;
     struct share_way way = {seen->agency_id, engine->agency_id, err == OK && reshare_admitted(engine, seen->agency_id, &original)};
@@ -102,7 +102,7 @@ void reshare_take(struct engine *engine, struct store_batch *batch, const struct
                       err_text(err));
 }
 
-/* --- what is taken back --- */
+/* --- recalls --- */
 
 void reshare_recalled(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES],
                       const struct recall *recall) {
@@ -119,7 +119,7 @@ void reshare_recalled(struct engine *engine, struct store_batch *batch, const ui
     }
 }
 
-/* The item that carried it, among our own: found under the object inside it. */
+/* Adds this node's share item to the task. The index lists a share under the id of the object inside it. */
 static enum err carrier_add(struct engine *engine, struct recall_task *task, const struct share_row *row) {
     static struct item item;
     uint64_t *cursors;
@@ -137,12 +137,12 @@ static enum err carrier_add(struct engine *engine, struct recall_task *task, con
     return err;
 }
 
-/* Of those whose recall is made, the rows go. */
+/* Deletes the rows of the shares that have been recalled. */
 static void tombstone_forget(struct engine *engine) {
     struct records *records = share_rows_of(engine);
     struct buf *numbers = &exchanges_of(engine)->withdrawn_rows;
     struct store_batch *batch = store_batch_new(engine->store);
-    if (!batch) return; /* they are recalled once more: nothing is left to recall then */
+    if (!batch) return; /* the recall is repeated, and then finds nothing to do */
     for (size_t at = 0; at < numbers->size; at += 8)
         for (size_t i = 0; i < records->count; i++)
             if (records->rows[i].number == get_be64(numbers->data + at)) {
@@ -153,12 +153,12 @@ static void tombstone_forget(struct engine *engine) {
     buf_clear(numbers);
 }
 
-/* All that are to be recalled now, as one task; false: there are none. */
+/* Collects all shares that must be recalled now into one task. False: there are none. */
 static bool tombstone_begin(struct engine *engine) {
     const struct records *records = share_rows_of(engine);
     struct exchanges *exchanges = exchanges_of(engine);
     struct share_row row;
-    engine_settle(engine); /* what carries it may have gone out a moment ago */
+    engine_settle(engine); /* the share may have been sent a moment ago */
     buf_clear(&exchanges->withdrawn_rows);
     exchanges->withdrawing = false;
     for (size_t i = 0; i < records->count; i++) {
@@ -183,7 +183,7 @@ void reshare_pump(struct engine *engine) {
     tombstone_forget(engine);
 }
 
-/* --- what goes --- */
+/* --- sending --- */
 
 enum err reshare_object_proof(struct engine *engine, const struct object_view *view, struct buf *out, struct proof_facts *facts,
                               uint32_t *index) {
@@ -213,7 +213,7 @@ enum err sharing_begin(struct sharing *sharing, const struct object_view *view) 
     if (err == OK && !policy_object_of(&sharing->policy, &sharing->marks, &sharing->item)) err = ERR_FORMAT;
     sharing->policy.foreign = true;
     if (err == OK) ledger_basis_add(&sharing->cause, &sharing->item, NULL);
-    /* The item that carries it has no marks of its own: it ends with the first of both. */
+    /* The share item has no marks of its own: it expires at the earlier of these two times. */
     uint64_t retain_ms = sharing->marks.retain_until_ms, valid_ms = sharing->item.valid_until_ms;
     sharing->until_ms = valid_ms == 0 || (retain_ms != 0 && retain_ms < valid_ms) ? retain_ms : valid_ms;
     return err;
@@ -228,7 +228,7 @@ bool sharing_allowed(struct sharing *sharing, struct engine *engine, const uint8
     policy_context_author(&facts, engine, sharing->author);
     facts.context.permissions = permission, facts.context.permission_count = permission != NULL;
     policy_decide(&sharing->verdict, &sharing->policy, &facts.reader, &facts.context);
-    facts.context.permissions = NULL; /* it is the caller's */
+    facts.context.permissions = NULL; /* the caller owns the permission */
     if (!sharing->verdict.allow) return false;
     ledger_basis_add(&sharing->cause, NULL, sharing->verdict.rule);
     ledger_clause_add(sharing->cause.clauses, &sharing->verdict);
@@ -256,9 +256,9 @@ enum err sharing_say(const struct sharing *sharing, struct engine *engine, struc
     return err;
 }
 
-/* --- what an operator passes on --- */
+/* --- shares that an operator requests --- */
 
-/* To one reader, with its author's permission where there must be one. ERR_EXISTS: it has the object; ERR_DENIED: the policy refuses. */
+/* Shares with one reader, with the author's permission if required. ERR_EXISTS: already shared; ERR_DENIED: the policy refuses. */
 static enum err share_one(struct sharing *sharing, struct engine *engine, struct store_batch *batch,
                           const struct proof_facts *facts, uint32_t index, const uint8_t *reader) {
     const uint8_t *author = facts->entry.agency_id;
@@ -269,7 +269,7 @@ static enum err share_one(struct sharing *sharing, struct engine *engine, struct
     enum err err = permission_proof(engine, &proof, facts->leaf, author, reader);
     if ((err == ERR_NOT_FOUND || err == ERR_EXPIRED) && !share_needs_permission(sharing->policy.tlp, &sharing->marks))
         buf_clear(&proof), err = OK;
-    /* Of this version alone: another author's object may have the same id. */
+    /* Only permissions for this version count: another author's object may have the same id. */
     const bool permitted = permission_facts(engine, &permission, 1, facts->leaf, author, reader) > 0;
     if (err == OK && !sharing_allowed(sharing, engine, reader, permitted ? &permission : NULL)) err = ERR_DENIED;
     if (err == OK) err = sharing_say(sharing, engine, batch, bytes_of_buf(&proof), reader, 1, sharing->verdict.carriage);
@@ -321,7 +321,7 @@ enum err reshare_ask(struct engine *engine, struct client *client, const struct 
     struct proof_facts facts;
     uint32_t index;
     if (agreements_of(engine)->awaited) return server_refuse(client, ERR_BUSY, "%s; nothing was passed on", AGREEMENTS_AWAITED);
-    engine_settle(engine); /* a permission that is listed is one that can be proved */
+    engine_settle(engine); /* so that every listed permission can be proved */
     enum err err = exchange_object(engine, client, ask->object, ask->author, &view);
     if (err != OK) return err;
     if (memcmp(view.author, engine->agency_id, AGENCY_ID_BYTES) == 0)

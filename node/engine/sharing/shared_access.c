@@ -8,7 +8,7 @@
 #include "node/engine/sharing/exchange.h"
 #include "node/engine/sharing/topic.h"
 
-#define ROWS_MAX   131072 /* more than there are subscriptions, tokens and clients, each with its traces */
+#define ROWS_MAX   131072 /* more than all subscriptions, tokens and clients, including removed ones */
 #define KEY_BYTES  512
 #define LINE_BYTES (40 * 1024) /* fits into a message */
 
@@ -21,20 +21,20 @@ static size_t row_find(const struct engine *engine, uint64_t file, struct bytes 
     return topic_find(engine, &topic_access, &(struct access_line){.file = file, .key = key}, out);
 }
 
-/* The next row of this file, from *at on, that is due to be done here, or (not `due`) any. */
+/* The next row of this file from *at on; with `due`, only a row that has not been applied here yet. */
 static bool row_next(const struct engine *engine, uint64_t file, bool due, size_t *at, struct access_line *out) {
     while ((*at = topic_next(engine, &topic_access, *at, NULL, 0, out)) != SIZE_MAX && (out->file != file || (due && !out->due)))
         ++*at;
     return *at != SIZE_MAX;
 }
 
-/* Over the row at `index`, or (SIZE_MAX) as a new one. */
+/* Replaces the row at `index`, or (SIZE_MAX) adds a row. */
 static enum err row_put(struct engine *engine, struct store_batch *batch, size_t index, const struct access_line *line) {
     exchanges_of(engine)->access_noted = true;
     return topic_keep(engine, batch, &topic_access, index, engine->agency_id, line);
 }
 
-/* --- of other nodes --- */
+/* --- rows from other nodes --- */
 
 static bool newer(const void *one, const void *other) {
     const struct access_line *held = one, *said = other;
@@ -49,7 +49,7 @@ static struct bytes second_field(struct bytes text) {
     return fields_split(&text, '\t');
 }
 
-/* Two nodes let the same client in under two names, or the like: the later line stays, at all nodes the same. */
+/* Resolves a conflict, such as two nodes admitting the same client under different names: the later line wins at all nodes. */
 static enum err rivals_settle(struct engine *engine, struct store_batch *batch, struct access_line *said) {
     struct access_line other;
     enum err err = OK;
@@ -70,8 +70,8 @@ static bool copied(struct engine *engine, struct store_batch *batch, const void 
     const struct access_kind *kind = access_kind(said->file);
     bool plain = said->file >= ACCESS_SUBSCRIPTION && said->file < ACCESS_PLAIN_END;
     (void)held;
-    if (said->key.size == 0 || (!kind && !plain)) return false; /* of a later version */
-    /* Before lines were shared, who was let in was each node's own matter: nobody gets in by an upgrade. */
+    if (said->key.size == 0 || (!kind && !plain)) return false; /* from a later version */
+    /* Before lines were shared, each node managed its own access. An upgrade must not give anyone access. */
     if (said->generation == 0 && said->text.size > 0 && !agreements_of(engine)->awaited) return false;
     said->due = true;
     exchanges_of(engine)->access_changed |= !plain, exchanges_of(engine)->access_waits |= plain,
@@ -79,7 +79,7 @@ static bool copied(struct engine *engine, struct store_batch *batch, const void 
     return !kind || !kind->second_once || rivals_settle(engine, batch, said) == OK;
 }
 
-/* Lines without a key are marks of this node. */
+/* Lines without a key are local markers. */
 static bool plain(void *row) {
     struct access_line *line = row;
     line->due = false;
@@ -148,11 +148,11 @@ struct looking {
     struct engine *engine;
     struct store_batch *batch;
     uint64_t file, now_ms;
-    bool first; /* the file was never looked at before */
+    bool first; /* the file is read for the first time */
     enum err err;
 };
 
-/* A line as it stands in the file. What another node said later, and is yet to be done there, counts more. */
+/* Records a line of the file. A change from another node that has not been applied yet takes precedence. */
 static void line_note(struct looking *looking, struct bytes key, struct bytes text) {
     struct access_line held;
     size_t at = row_find(looking->engine, looking->file, key, &held);
@@ -178,7 +178,7 @@ static void removals_note(struct looking *looking, struct bytes file, unsigned k
     }
 }
 
-/* The file without the lines that others changed, and these behind it. False: there are none. */
+/* Writes the file without the lines that other nodes changed, followed by their new lines. False: there are no changes. */
 static bool others_put(struct looking *looking, struct buf *out, struct bytes file, unsigned key_fields) {
     struct access_line line;
     struct buf rest = {0};
@@ -209,7 +209,7 @@ static void others_done(struct looking *looking) {
     }
 }
 
-/* True: it was written. */
+/* True: the file was written. */
 static bool file_look(struct looking *looking, const struct access_kind *kind) {
     const char *dir = looking->engine->settings.dir;
     const struct access_line mark = {.file = looking->file};
@@ -252,7 +252,7 @@ unsigned access_look(struct engine *engine) {
     int held;
     unsigned written = 0;
     if (!exchanges->access_changed || access_hold(&held, engine->settings.dir, false) != OK)
-        return 0; /* a command changes one: again soon */
+        return 0; /* a command is changing a file: retry soon */
     struct looking looking = {.engine = engine, .batch = store_batch_new(engine->store), .now_ms = engine_wall_ms(engine)};
     exchanges->access_changed = exchanges->access_noted = false;
     for (looking.file = 1; looking.batch && looking.file < ACCESS_FILE_END; looking.file++)

@@ -15,7 +15,7 @@ static bool newer(const void *one, const void *other) {
     return said->pinned && said->records > held->records;
 }
 
-/* Each node has a name and a card of its own. */
+/* Each node has its own name and card for the agency. */
 static bool plain(void *row) {
     struct pin *pin = row;
     pin->due = false, pin->name = pin->card = bytes_of(NULL, 0);
@@ -28,7 +28,7 @@ static bool copied(struct engine *engine, struct store_batch *batch, const void 
     struct pin *said = row;
     (void)batch;
     said->due = true;
-    /* Before pins were shared a removal was an operator's matter at each node: nobody comes back by an upgrade. */
+    /* Before pins were shared, operators removed them at each node separately. An upgrade must not restore a removed pin. */
     if (held || said->generation > 0 || agreements_of(engine)->awaited) return true;
     if (said->pinned && !engine_agency(engine, said->agency_id))
         engine_notice(engine,

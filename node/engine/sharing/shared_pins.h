@@ -1,5 +1,6 @@
-/* shared_pins: whom this agency trusts, as its nodes tell each other: every agency that was ever pinned, with a generation that rises when it is pinned again. The
-   higher one counts; of equal ones a removal. So a removal holds until somebody pins that agency anew, at whichever node. Rows of a topic. */
+/* shared_pins: the agencies that this agency trusts, exchanged between its nodes as rows of a topic. Every agency that was ever
+   pinned has a row, with a generation that rises when it is pinned again. The higher generation wins; on a tie, a removal wins. So
+   a removal holds until someone pins that agency again at any node. */
 #ifndef NODE_SHARED_PINS_H
 #define NODE_SHARED_PINS_H
 
@@ -15,14 +16,14 @@ struct pin {
     bool pinned;
     struct bytes name, card;
     uint32_t records; /* of the card's chain */
-    bool due;         /* another node said so, and DIR/trust does not yet */
+    bool due;         /* came from another node and is not yet applied to DIR/trust */
 };
 SCHEMA_FOR(pin);
 
 /* --- node/engine/ingest/trust_pins.c --- */
-/* What operators changed in DIR/trust is noted, and what other nodes said is done there. */
+/* Records operators' changes to DIR/trust, and applies other nodes' changes to it. */
 void pins_look(struct engine *engine);
-/* DIR/trust was read again, under this name or (null) whole: what was resolved from it is resolved anew. */
+/* DIR/trust was read again, for this name or (null) completely: resolves again everything that depends on it. */
 void trust_changed(struct engine *engine, const char *name);
 
 #endif

@@ -1,7 +1,9 @@
-/* policy.yaml at all nodes of the agency. It is read at a start, so a change holds at the other nodes from their next start on, as it does at the first one. What is told is the file, with
-   hashes of what stood in its place before: only who has one of these takes it. A node whose operators gave it a policy of its own keeps that.
+/* Distributes policy.yaml to all nodes of the agency. The file is read at startup, so a change takes effect at each node's next
+   start. A node sends the file with the hashes of its earlier versions, and only a node that has one of those versions accepts it.
+   A node whose operators gave it a separate policy keeps that policy.
 
-   Text: count 1, hashes 32 each, the newest first, file. Meta "secret/policy-here": the hash of the file that this node told or took last. */
+   Text: count 1, hashes 32 each, the newest first, file. Meta "secret/policy-here": the hash of the file that this node last sent
+   or accepted. */
 #include "node/access/access_files.h"
 #include "node/base/dir.h"
 #include "node/engine/policy/policy_file.h"
@@ -11,7 +13,7 @@
 
 #include <string.h>
 
-#define FILE_BYTES (36 * 1024) /* a longer file is each node's own */
+#define FILE_BYTES (36 * 1024) /* a longer file is not shared */
 #define BEFORE_MAX 16
 #define HERE_KEY   "secret/policy-here"
 

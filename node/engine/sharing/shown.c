@@ -7,7 +7,7 @@
 #include <stdlib.h>
 
 #define PREFIX   "secret/shown/"
-#define KEEP_MS  5000 /* between writes of one row: an earlier place is right as well, it only repeats more */
+#define KEEP_MS  5000 /* time between writes of one row; an older cursor is safe and only repeats more objects */
 #define KEY_SIZE (sizeof PREFIX + 16)
 
 struct shown_row {
@@ -51,7 +51,7 @@ uint64_t shown_from(const struct engine *engine, uint64_t key, uint64_t cursor) 
     return shown_matters(engine) && shown < cursor ? shown : cursor;
 }
 
-/* A free place, or that of whoever came longest ago. */
+/* A free row, or that of the least recently seen client. */
 static struct shown_row *row_new(struct shown *shown, struct store_batch *batch, uint64_t key) {
     struct shown_row *row = &shown->rows[0];
     char name[KEY_SIZE];
@@ -73,7 +73,7 @@ void shown_note(struct engine *engine, uint64_t key, uint64_t from, uint64_t unt
     uint64_t now_ms = engine_wall_ms(engine);
     char name[KEY_SIZE];
     if (row) row->used_ms = now_ms;
-    /* What lies between was shown by nobody here; without other nodes it was. */
+    /* This node has not shown the objects in the gap. Without other nodes, the client must have got them here. */
     if (from > (row ? row->cursor : 0) && shown_matters(engine)) return;
     if (until <= (row ? row->cursor : 0)) return;
     if (row && now_ms >= row->kept_ms && now_ms - row->kept_ms < KEEP_MS) {

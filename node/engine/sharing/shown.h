@@ -1,5 +1,7 @@
-/* shown: up to which object this node has shown each TAXII client everything. A client goes on by `added_after`, a moment of the node that it asked last, which may have been another one of this
-   agency: what arrived there later than here, or never, would be passed over. So it is shown again what came here since it was last here. Meta "secret/shown/KEY": cursor 8, when 8. */
+/* shown: for each TAXII client, the cursor up to which this node has shown it every object. A client continues with `added_after`,
+   a timestamp from the node that it asked last, which may be another node of this agency. Objects that reached that node later than
+   this one, or never, would be skipped. So the client gets again all objects that arrived here since its last request here. Meta
+   "secret/shown/KEY": cursor 8, when 8. */
 #ifndef NODE_SHOWN_H
 #define NODE_SHOWN_H
 
@@ -8,8 +10,8 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#define SHOWN_MAX                                                                                                                  \
-    4096 /* beyond, whoever came longest ago is forgotten, and is shown everything when it comes with a moment again */
+/* Beyond this limit, the least recently seen client is forgotten; it gets everything when it next sends a timestamp. */
+#define SHOWN_MAX 4096
 
 struct engine;
 struct shown;
@@ -17,11 +19,11 @@ struct shown;
 enum err shown_load(struct engine *engine, struct shown **out) MUST_USE;
 void shown_free(struct shown *shown);
 
-/* Has this agency other nodes, or had it? Then a moment may be another node's. */
+/* Does this agency have other nodes, or did it have any? Then a timestamp may come from another node. */
 bool shown_matters(const struct engine *engine);
-/* `key`: of a client and what it asks for, behind `cursor`. Returns where to begin: there or earlier. */
+/* `key` identifies a client and its query, which asks for objects after `cursor`. Returns where to begin: there or earlier. */
 uint64_t shown_from(const struct engine *engine, uint64_t key, uint64_t cursor);
-/* It was shown everything between these two. */
+/* Records that the client was shown all objects between `from` and `until`. */
 void shown_note(struct engine *engine, uint64_t key, uint64_t from, uint64_t until);
 
 #endif

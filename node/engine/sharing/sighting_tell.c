@@ -9,14 +9,15 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* What readers said of an own object goes on to its other readers, where the object's marks say so: only its author knows who they are, and
-   asks the policy of each, as it stands now. Counts that come close together are told together. Nothing is said of who is none of those
-   readers: that it has the object is between it and who gave it. PROTOCOL.md 5.11 */
+/* Forwards readers' sightings of an own object to its other readers, if the object's marks say so. Only the author knows the
+   readers, and it checks the current policy for each. Counts that arrive close together are sent together. Sightings from an agency
+   that is not one of those readers are not forwarded: only that agency and its supplier should know that it has the object.
+   PROTOCOL.md 5.11 */
 
 #define TELL_EVERY_MS 1000
-#define TELL_MAX      64 /* rows in one go */
+#define TELL_MAX      64 /* rows per step */
 
-/* The nodes to which this node published the object, in whatever version: their ids, one after the other. */
+/* Appends the ids of the nodes to which this node published any version of the object. */
 static void nodes_find(struct engine *engine, struct bytes id, struct buf *out) {
     static struct item item; /* large; one thread */
     uint64_t *cursors;
@@ -32,7 +33,7 @@ static void nodes_find(struct engine *engine, struct bytes id, struct buf *out) 
     free(cursors);
 }
 
-/* May the agency have the object today? */
+/* Does the policy allow the agency to have the object now? */
 static bool may_have(struct engine *engine, const struct item *item, const struct marks *marks, const uint8_t *agency_id) {
     static struct policy_facts facts;
     static struct verdict verdict;
@@ -43,7 +44,7 @@ static bool may_have(struct engine *engine, const struct item *item, const struc
     return verdict.allow;
 }
 
-/* The own object of this id, if this node tells its audience of sightings. */
+/* Finds the own object with this id, if this node forwards its sightings to the audience. */
 static bool object_find(struct engine *engine, struct bytes id, struct object_view *view, struct marks *marks) {
     return object_view_newest(engine, view, id, engine->agency_id) == OK && !view->via &&
            memcmp(view->head.node_id, engine->node_id, NODE_ID_BYTES) == 0 && marks_decode(marks, view->item.marks) == OK &&
@@ -55,7 +56,7 @@ static enum err row_tell(struct engine *engine, struct store_batch *batch, const
     static struct marks marks;
     struct buf nodes = {0}, readers = {0};
     uint8_t uuid[INQUIRY_ID_BYTES];
-    bool reads = memcmp(row->agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0; /* is whoever said it a reader? */
+    bool reads = memcmp(row->agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0; /* is the reporting agency a reader? */
     nodes_find(engine, row->sighting.object_id, &nodes);
     bool found = object_find(engine, row->sighting.object_id, &view, &marks);
     for (size_t i = 1; found && i < gossip_agency_count(engine->gossip); i++) {
@@ -85,7 +86,7 @@ static enum err row_tell(struct engine *engine, struct store_batch *batch, const
     return err;
 }
 
-/* Tells of the rows that wait; true: of all of them. */
+/* Forwards the pending rows. True: all were forwarded. */
 static bool rows_tell(struct engine *engine, struct store_batch *batch) {
     size_t told = 0;
     for (size_t i = 0; i < sighting_rows_of(engine)->count; i++) {
@@ -93,7 +94,7 @@ static bool rows_tell(struct engine *engine, struct store_batch *batch) {
         if (!topic_at(engine, &topic_sightings, i, &row) || !row.tell) continue;
         if (told++ == TELL_MAX) return false;
         enum err err = row_tell(engine, batch, &row);
-        if (err == ERR_FULL) return false; /* once there is room for statements */
+        if (err == ERR_FULL) return false; /* retry when there is room for statements */
         row.tell = false;
         if (err == OK) err = topic_keep(engine, batch, &topic_sightings, i, row.agency_id, &row);
         if (err != OK) {

@@ -14,29 +14,29 @@
 
 #include <string.h>
 
-#define SIGHTERS_MAX      1024 /* agencies whose words about one object are told apart */
-#define SIGHTERS_TOLD_MAX 256  /* of them named to a client */
+#define SIGHTERS_MAX      1024 /* agencies whose sightings of one object are counted separately */
+#define SIGHTERS_TOLD_MAX 256  /* how many of them are listed for a client */
 
-/* Sightings and opinions: running totals and last words, one row for each object, node and kind. What is said here goes to the object's
-   author; the author's node tells the audience where the object's marks say so (sighting_tell.c). */
+/* Sightings and opinions: running totals and latest opinions, one row for each object, node and kind. This node sends its own to
+   the object's author; the author's node forwards them to the audience if the object's marks say so (sighting_tell.c). */
 
 #define AT(member) TOPIC_KEY(sighting_told, member)
 static const struct topic_key keys[] = {AT(sighting.object_id), AT(sighting.author), AT(sighting.kind), AT(node_id), {0}};
-#define KEYS_OBJECT 2 /* that all rows about one object share */
+#define KEYS_OBJECT 2 /* the keys that all rows about one object share */
 
 static bool newer(const void *held, const void *row) {
     return sighting_follows(&((const struct sighting_told *)held)->sighting, &((const struct sighting_told *)row)->sighting);
 }
 
-/* To us of our objects; from a node of ours of anybody's. */
+/* A sighting from another agency about this agency's object, or from this agency's nodes about any object. */
 static bool said_take(struct topic_heard *heard, void *out) {
     struct sighting_told *row = out;
     memcpy(row->node_id, heard->node_id, NODE_ID_BYTES), memcpy(row->agency_id, heard->agency_id, AGENCY_ID_BYTES);
-    row->tell = memcmp(row->sighting.author, heard->engine->agency_id, AGENCY_ID_BYTES) == 0; /* the audience may have to hear */
+    row->tell = memcmp(row->sighting.author, heard->engine->agency_id, AGENCY_ID_BYTES) == 0; /* may have to be forwarded */
     return true;
 }
 
-/* The author's word about its own object, and about others than us: what we said is known here, and at our other nodes. */
+/* A forwarded sighting counts only if it comes from the object's author and is not this agency's, which its nodes already know. */
 static bool told_take(struct topic_heard *heard, void *out) {
     const struct sighting_told *told = heard->message;
     struct sighting_told *row = out;
@@ -45,7 +45,7 @@ static bool told_take(struct topic_heard *heard, void *out) {
            memcmp(told->agency_id, heard->engine->agency_id, AGENCY_ID_BYTES) != 0;
 }
 
-/* For the other nodes of this agency: the node of the object passes it on itself. */
+/* Clears `tell` in copies for this agency's other nodes: the node that published the object forwards the sighting itself. */
 static bool plain(void *row) { return ((struct sighting_told *)row)->tell = false, true; }
 
 static void kept(struct engine *engine, struct store_batch *batch, size_t index, const struct topic_heard *heard) {
@@ -58,7 +58,7 @@ static const struct topic_message messages[] = {{SIGHTING_TYPE, sighting_schema,
                                                 {SIGHTING_TOLD_TYPE, sighting_told_schema, .take = told_take},
                                                 {0}};
 
-/* Readers that block what they are told of see a great deal. */
+/* The limits are high because readers that block the values they receive report many sightings. */
 const struct topic topic_sightings = {
     .prefix = "secret/sighting/",
     .records = sighting_rows_of,
@@ -72,7 +72,7 @@ const struct topic topic_sightings = {
     .kept = kept,
 };
 
-/* --- what is shown --- */
+/* --- reading --- */
 
 /* The next row from *at on about this object. */
 static bool row_next(const struct engine *engine, const struct object_view *view, size_t *at, struct sighting_told *row) {
@@ -92,7 +92,7 @@ struct sighters {
     struct sightings_told told;
 };
 
-/* What the row's agency said is one with what its other nodes said. */
+/* Adds the row to the totals of its agency, across all of that agency's nodes. */
 static void sighters_add(struct sighters *sighters, const struct sighting_told *row) {
     const struct sighting *sighting = &row->sighting;
     size_t at = 0;
@@ -148,10 +148,10 @@ bool sighting_confirmed(struct engine *engine, const struct object_view *view) {
     return opinion >= OPINION_AGREE;
 }
 
-/* A sighting or an opinion tells of an object what the object itself says: it passes the policy towards the object's author, under the marks of the
-   object. */
+/* A sighting or an opinion reveals the object's content, so the policy checks it under the object's marks, with the object's author
+   as the reader. */
 
-/* The marks that speak of the object's content; not to whom it was published, nor who hears of sightings. */
+/* Keeps the marks about the object's content; clears those about its audience and the forwarding of sightings. */
 static enum err marks_take(struct marks *marks, const struct item *item) {
     enum err err = marks_decode(marks, item->marks);
     marks->group = marks->unknown = marks->selector = bytes_of(NULL, 0);
@@ -169,12 +169,12 @@ void sighting_uuid(uint8_t out[static INQUIRY_ID_BYTES], const struct sighting *
     out[6] = (uint8_t)(0x80 | (out[6] & 0x0f)), out[8] = (uint8_t)(0x80 | (out[8] & 0x3f)); /* RFC 9562: version 8 */
 }
 
-/* The new total or opinion, in the row and on its way to the author, in one batch. */
+/* Stores the new total or opinion and sends it to the author, in one batch. */
 enum err sighting_count(struct engine *engine, const struct object_view *view, enum sighting_kind kind, uint64_t count,
                         uint64_t *total) {
     static struct marks marks; /* large; one thread */
     struct buf id = {0};
-    buf_put(&id, view->item.id); /* the view's item is read anew meanwhile */
+    buf_put(&id, view->item.id); /* a copy, because the view's item is read again meanwhile */
     struct sighting_told row = {.sighting = {.object_id = bytes_of_buf(&id), .kind = kind}}, held;
     struct sighting *sighting = &row.sighting;
     uint8_t uuid[INQUIRY_ID_BYTES];
@@ -195,7 +195,7 @@ enum err sighting_count(struct engine *engine, const struct object_view *view, e
     sighting->version = counted ? 1 : 2;
     sighting->total = *total = count + (first || !counted ? 0 : held.sighting.total);
     sighting->first_ms = first ? now_ms : held.sighting.first_ms;
-    /* Of two opinions within a millisecond, and behind a clock that was set back, the later one counts. */
+    /* The later of two opinions wins, even within one millisecond or after the clock was set back. */
     sighting->last_ms = first || now_ms > held.sighting.last_ms ? now_ms : held.sighting.last_ms + !counted;
     sighting_uuid(uuid, sighting, engine->node_id);
     struct store_batch *batch = store_batch_new(engine->store);
@@ -207,9 +207,9 @@ enum err sighting_count(struct engine *engine, const struct object_view *view, e
     return topic_commit(engine, batch, err);
 }
 
-/* --- taking back --- */
+/* --- recalls --- */
 
-/* Recalls what this node said of this kind about the object. */
+/* Recalls this node's sightings of this kind about the object. */
 static enum err take_back(struct engine *engine, struct client *client, const struct frame *frame, const struct object_view *view) {
     uint8_t uuid[INQUIRY_ID_BYTES];
     char id[sizeof SIGHTING_TYPE "--" + UUID_CHARS] = SIGHTING_TYPE "--";
@@ -225,7 +225,7 @@ static enum err take_back(struct engine *engine, struct client *client, const st
     return reply(client, frame, KEY("object", view->item.id), KEY("taken_back", id));
 }
 
-/* The words that a row was made of leave the pages: so does the row, and the author takes back what it told its audience of them. */
+/* The message behind a row was withdrawn: deletes the row. The object's author also recalls the copies that it forwarded. */
 void sighting_withdrawn(struct engine *engine, struct store_batch *batch, const struct withdrawn *object) {
     struct sighting_told row = {0}, held;
     const struct item *item = object->item;

@@ -1,4 +1,4 @@
-/* Agreements and groups: signatures of this agency that others wait for, and agreements that end. */
+/* Matters for agreements and groups: signatures that others need from this agency, and agreements that end. */
 #include "node/engine/runtime/runtime.h"
 
 #include "node/engine/policy/agreements.h"
@@ -74,7 +74,7 @@ static void version_tell(const struct engine *engine, const struct matter_visito
     visitor->visit(visitor->context, &matter);
 }
 
-/* Changes that wait for this agency's signature, and its own ones that will never be in force. */
+/* Changes that wait for this agency's signature, and its own changes that can no longer take effect. */
 void group_matters(struct engine *engine, const struct matter_visitor *visitor) {
     struct group_change *change = malloc(sizeof *change);
     for (size_t i = 0; change && i < groups_of(engine)->count; i++) {
@@ -96,7 +96,7 @@ void group_matters(struct engine *engine, const struct matter_visitor *visitor) 
     free(change);
 }
 
-/* Is another one in force with a party of this one? */
+/* Is another agreement in force with a party to this one? */
 static bool followed(const struct engine *engine, const struct agreement *over, uint64_t now_ms) {
     for (size_t i = 0; i < agreements_of(engine)->count; i++) {
         const struct agreement_known *known = agreements_of(engine)->list[i];

@@ -1,4 +1,5 @@
-/* `direct` blocks of this agency's nodes that wait for readers: each node knows those of the others, and serves them. Meta "secret/sister/NODE/SEQ". */
+/* `direct` blocks of this agency's nodes that wait for readers. Each node knows the other nodes' blocks, and serves them. Meta
+   "secret/sister/NODE/SEQ". */
 #include "gossip/schema_table.h"
 #include "gossip/sister.h"
 #include "node/engine/runtime/runtime.h"

@@ -33,7 +33,7 @@ static struct bytes key_of(const void *row, const struct topic_key *key) {
     return text;
 }
 
-/* FNV-1a: whoever makes keys collide slows down his own cases alone. */
+/* FNV-1a: an agency that makes keys collide slows down only its own cases. */
 uint64_t topic_mark(struct bytes key) {
     uint64_t mark = 14695981039346656037u;
     for (size_t i = 0; i < key.size; i++) mark = (mark ^ key.data[i]) * 1099511628211u;
@@ -97,7 +97,7 @@ enum err topic_keep(struct engine *engine, struct store_batch *batch, const stru
     struct records *records = topic_records(engine, topic);
     const struct need need = {topic, engine_wall_ms(engine)};
     const struct records_cause caused = {cause, may_go, &need};
-    uint64_t mark = topic_mark(key_of(row, topic->keys)); /* the row may stand in the text that it replaces */
+    uint64_t mark = topic_mark(key_of(row, topic->keys)); /* before the write: the row may point into the text that it replaces */
     enum err err = records_keep(records, batch, index, topic->row(), row, &caused);
     if (err == OK) records->rows[index == SIZE_MAX ? records->count - 1 : index].mark = mark;
     return err;
@@ -109,7 +109,7 @@ bool topic_follows(const struct topic *topic, const struct topic_head *held, uns
     return (topic->states[state].after & TOPIC_AFTER(held->state)) != 0;
 }
 
-/* Puts the message into the row. False: as `take`. */
+/* Applies the message to the row. False: as `take`. */
 static bool message_take(const struct topic *topic, struct topic_heard *heard, void *row) {
     const struct topic_message *kind = heard->kind;
     const struct schema *schema = kind->schema();
@@ -131,7 +131,7 @@ static enum topic_side side_of(const struct topic *topic, const struct topic_hea
     return heard->kind->says ? heard->kind->says : topic->states[head->state].says;
 }
 
-/* Who asked whom follows from whose word it is. False: it is not for this agency. */
+/* Derives from the message's sender which side asked. False: the message is not for this agency. */
 static bool sides_set(const struct topic *topic, const struct topic_heard *heard, struct topic_head *head) {
     const uint8_t *other = heard->own ? heard->to : heard->agency_id;
     if (!heard->own && heard->to && memcmp(heard->to, heard->engine->agency_id, AGENCY_ID_BYTES) != 0) return false;
@@ -141,7 +141,7 @@ static bool sides_set(const struct topic *topic, const struct topic_heard *heard
     return true;
 }
 
-/* May it come after what is held (null: nothing)? Nobody speaks for another, and nothing goes back. */
+/* May the row follow the stored row (null: none)? No agency may speak for another, and no state may move backwards. */
 static bool comes_after(const struct topic *topic, const struct topic_heard *heard, const void *held, const void *row) {
     const struct topic_head *before = held, *now = row;
     if (!topic->states) return !held || topic->newer(held, row);
@@ -157,7 +157,8 @@ static const struct topic_message *message_of(struct bytes type, const struct to
     return NULL;
 }
 
-/* When it was said, by its author's clock, and at the latest now: a node that hears old words late, and tells others of them, undoes no newer one. */
+/* The message's time by its author's clock, but no later than its arrival. So a node that receives an old message late, and
+   forwards it, does not undo a newer one. */
 static uint64_t said_ms(struct engine *engine, const struct statement_seen *seen) {
     struct buf text = {0};
     struct entry entry;

@@ -1,4 +1,4 @@
-/* Rows of topics as other nodes of this agency keep them. */
+/* Copies of topic rows, exchanged between the nodes of this agency. */
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/sharing/topic.h"
 
@@ -7,7 +7,7 @@ void topic_copies(const struct engine *engine, const struct topic *topic, topic_
     union topic_any row;
     struct buf essence = {0};
     for (size_t i = 0; (i = topic_next(engine, topic, i, NULL, 0, &row)) != SIZE_MAX; i++) {
-        if (topic->states) row.head.at_ms = 0; /* when it was heard differs */
+        if (topic->states) row.head.at_ms = 0; /* the time of receipt differs between nodes */
         if (topic->plain && !topic->plain(&row)) continue;
         buf_clear(&essence);
         if (schema_write(&essence, topic->row(), &row) == OK) visit(context, records_at(records, i), bytes_of_buf(&essence));
@@ -15,9 +15,9 @@ void topic_copies(const struct engine *engine, const struct topic *topic, topic_
     buf_free(&essence);
 }
 
-/* Does a way lead from one state to the other? */
+/* Is state `to` reachable from state `from`? */
 static bool leads(const struct topic *topic, unsigned from, unsigned to) {
-    unsigned reached = TOPIC_AFTER(from), before = 0, states = 1; /* 0 is no state of every topic */
+    unsigned reached = TOPIC_AFTER(from), before = 0, states = 1; /* not every topic has a state 0 */
     while (states < 16 && topic->states[states].name) states++;
     while (reached != before) {
         before = reached;
@@ -27,7 +27,7 @@ static bool leads(const struct topic *topic, unsigned from, unsigned to) {
     return from != to && (reached & TOPIC_AFTER(to)) != 0;
 }
 
-/* Did the case go on from what is held to this? Where states come round again the later word counts. */
+/* Is `said` a later state of the case than `held`? If the states form a cycle, the later message wins. */
 static bool goes_on(const struct topic *topic, const struct topic_head *held, const struct topic_head *said) {
     bool back = leads(topic, said->state, held->state);
     return leads(topic, held->state, said->state) && (!back || said->at_ms > held->at_ms);

@@ -1,5 +1,5 @@
-/* Messages with words of people in them (requests for information and their answers), and those about an object, pass the policy as objects do, under marks
-   of its own. */
+/* The policy checks messages that contain free text (requests for information and their answers) and messages about an object. It
+   treats them as objects with their own marks. */
 #include "node/engine/ledger/ledger.h"
 #include "node/engine/policy/facts.h"
 #include "node/engine/runtime/runtime.h"
@@ -7,7 +7,7 @@
 
 #include <string.h>
 
-/* Of the last message; large, and there is one thread. */
+/* Verdict and reader of the last message; static because they are large and there is one thread. */
 static struct verdict verdict;
 static uint8_t reader[AGENCY_ID_BYTES];
 
@@ -16,7 +16,7 @@ static bool allowed(struct engine *engine, const struct topic_said *said, struct
     static struct marks marks;
     const struct item item = {.type = bytes_of_text(said->type), .tlp = said->tlp, .marks = bytes_of_buf(&said->encoded)};
     struct policy_object object;
-    if (!policy_object_of(&object, &marks, &item)) object.tlp = TLP_NONE; /* no rule lets that go */
+    if (!policy_object_of(&object, &marks, &item)) object.tlp = TLP_NONE; /* no rule allows TLP_NONE */
     memcpy(reader, said->to, AGENCY_ID_BYTES);
     policy_context_fill(&facts, engine, POLICY_PUBLISH, reader);
     policy_decide(&verdict, &object, &facts.reader, &facts.context);
