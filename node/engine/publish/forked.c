@@ -14,11 +14,11 @@
 #include <string.h>
 
 #define PREFIX           "secret/forked/"
-#define RECORD_BYTES_MAX (1u << 20) /* of the outbox, so that one is no burden */
+#define RECORD_BYTES_MAX (1u << 20) /* keeps each outbox record small */
 
 /* --- at the first start with a new key --- */
 
-/* The first number at which the old log has two entries; 0: no fork of it is known. */
+/* The first sequence number at which the old log has two entries; 0: no fork is known. */
 static uint64_t fork_seq(struct engine *engine, const uint8_t *old_node) {
     char name[5 + 2 * NODE_ID_BYTES + 1] = "fork/";
     struct buf proof = {0};
@@ -34,7 +34,7 @@ static uint64_t fork_seq(struct engine *engine, const uint8_t *old_node) {
 }
 
 struct forked_row {
-    struct bytes readers; /* ids of their nodes */
+    struct bytes readers; /* node ids */
     uint64_t cursor;      /* of the block's first item */
     uint32_t items;
 };
@@ -75,19 +75,19 @@ enum err forked_keep(struct engine *engine, const uint8_t old_node[static NODE_I
     return OK;
 }
 
-/* --- what is noted --- */
+/* --- the recorded objects --- */
 
 struct work {
     struct engine *engine;
-    struct publication publication; /* what is gathered for the readers of now */
+    struct publication publication; /* the items collected for the current readers */
     struct buf readers;
-    struct store_batch *done; /* rows that go; null: nothing is published */
+    struct store_batch *done; /* deletes the finished rows; null: nothing is published */
     struct buf ids, agencies;
     uint64_t count, listed, agency_count;
     enum err err;
 };
 
-/* Takes the object at this place. False: it is a statement, was recalled, or is over. */
+/* Reads the object at this cursor. False: it is a statement, was recalled, or has expired. */
 static bool object_at(struct engine *engine, uint64_t cursor, struct item *item, struct bytes *encoded) {
     struct page_head head;
     return store_item(engine->store, cursor, &head, item, encoded) == OK && encoded->size > 0 && !statement_is(item->type) &&
@@ -98,7 +98,7 @@ static void record_put(struct work *work) {
     if (work->publication.box_items > 0 && work->err == OK) work->err = outbox_put(work->engine, &work->publication);
 }
 
-/* The agencies of these nodes, each once. What is no longer pinned is left out by the outbox, which tells the operator. */
+/* Sets the recipients to the agencies of these nodes, each once. The outbox omits unpinned agencies and tells the operator. */
 static void readers_set(struct work *work, struct bytes readers) {
     struct buf *agencies = &work->publication.agencies;
     if (bytes_equal(bytes_of_buf(&work->readers), readers) && agencies->size > 0) return;
@@ -161,7 +161,7 @@ enum err forked_ask(struct engine *engine, struct client *client, const struct f
     enum err err = work.err == OK ? store_meta_each(engine->store, PREFIX, row_work, &work) : work.err;
     record_put(&work);
     if (err == OK) err = work.err;
-    /* What stands in the outbox is on the disk first. If the end is not reached, all comes again, and is known then. */
+    /* The outbox records reach the disk first. After an interruption all objects are published again, and recognised as known. */
     if (err == OK && work.done) {
         store_wait(engine->store);
         store_commit(engine->store, work.done, 0);

@@ -12,7 +12,7 @@ static void refuse(struct item_verdict *verdict, enum err err, const char *rule,
     *verdict = (struct item_verdict){.err = err, .rule = rule, .reason = reason};
 }
 
-/* Form, policy and what is published already. */
+/* Checks the item's form, the policy, and earlier publications. */
 static void judge(struct engine *engine, struct publication *publication, struct bytes encoded, unsigned flags, struct item *item,
                   enum carriage *carriage, struct item_verdict *verdict) {
     *verdict = (struct item_verdict){.err = OK};
@@ -29,7 +29,7 @@ static void judge(struct engine *engine, struct publication *publication, struct
     }
     versions_ahead(engine, item->id);
     const struct verdict *decision = items_decide(engine, publication, item);
-    bool is_new = versions_none(engine, item->id); /* as most are: the index need not be asked */
+    bool is_new = versions_none(engine, item->id); /* most items are new and need no index lookup */
     bool known = decision->allow && !is_new && publisher_known(engine, publication, item, flags);
     if (is_new) publisher_known_none(engine);
     *carriage = decision->carriage;
@@ -75,7 +75,7 @@ void items_judge(struct engine *engine, struct publication *publication, struct 
     judge(engine, publication, encoded, flags, &item, &carriage, verdict);
 }
 
-/* Into the block of its carriage; what is on its way there already is known. */
+/* Adds the item to the block for its carriage. An item that is already in flight counts as known. */
 static enum err item_put(struct engine *engine, struct publication *publication, const struct item *item, struct bytes encoded,
                          unsigned flags, enum carriage carriage, struct item_verdict *verdict) {
     struct builder *builder = &publication->builders[carriage];
@@ -97,7 +97,7 @@ static enum err item_put(struct engine *engine, struct publication *publication,
     return OK;
 }
 
-/* A new version of what is made of a value: the text says since when the value is told of. */
+/* For a new version of an object generated from a value: keeps the start time of the previous version. */
 static void version_begin(struct engine *engine, struct buf *out, struct item *item, struct bytes encoded) {
     static struct item before;
     struct page_head head;
@@ -108,7 +108,7 @@ static void version_begin(struct engine *engine, struct buf *out, struct item *i
     restated_begin(out->data + (item->text.data - out->data), item->text.size, before.text);
 }
 
-/* What stands here already is for those who lack it. */
+/* Notes that an already stored item is owed to the recipients that lack it. */
 static void owing_note(struct publication *publication) {
     for (size_t at = 0; at < publication->lacks.size; at += AGENCY_ID_BYTES)
         owed_note(publication, publication->lacks.data + at, publication->held);

@@ -5,11 +5,11 @@
 
 #include <string.h>
 
-/* What the policy says of an item of a publication: once for each agency that it goes to. */
+/* Policy decisions on an item of a publication: one for each recipient agency. */
 
-#define DECISION_HOLDS_MS 500 /* far below what any time limit is meant to */
+#define DECISION_HOLDS_MS 500 /* far shorter than any meaningful time limit */
 
-/* Objects of one publication are mostly alike in all that the policy looks at: what was decided a moment ago holds for the next. */
+/* Objects of one publication mostly have the same policy inputs, so a recent decision is reused for the next object. */
 static bool decided_before(const struct engine *engine, const struct decision *decision, const struct item *item, enum tlp tlp,
                            uint64_t until_ms, uint64_t now_ms) {
     return decision->made_ms != 0 && decision->facts == engine->facts_changes && now_ms - decision->made_ms < DECISION_HOLDS_MS &&
@@ -31,7 +31,7 @@ static void decision_remember(struct decision *decision, const struct item *item
     decision->type[item->type.size] = 0;
 }
 
-/* One decision for each agency: the first that is refused refuses the object, and one that goes direct makes it go direct. */
+/* Decides for each agency. One refusal refuses the object, and one `direct` verdict makes it go direct. */
 static void decide_each(struct engine *engine, struct publication *publication, const struct policy_object *object,
                         struct policy_facts *facts, struct verdict *out) {
     enum carriage carriage = CARRIAGE_RELAY;
@@ -65,14 +65,14 @@ const struct verdict *items_decide(struct engine *engine, struct publication *pu
     uint64_t now_ms = engine_wall_ms(engine);
     struct policy_object object = {
         .tlp = item->tlp, .valid_until_ms = item->valid_until_ms, .id = item->id, .type = item->type, .marks = &marks};
-    /* --tlp was merged into the item by the client; a client that did not is not believed. */
+    /* The client must merge --tlp into the item; otherwise the item's label is not trusted. */
     if (publication->tlp > item->tlp && item->tlp != TLP_NONE) object.tlp = TLP_NONE;
-    /* How long it is valid matters to agreements; otherwise only whether it still is. */
+    /* Agreements need the exact end of validity; without them it only matters whether the item is still valid. */
     uint64_t until_ms = item->valid_until_ms;
     if (!decision->agreements && until_ms > now_ms) until_ms = UINT64_MAX;
     if (!announced_reads(engine, bytes_of_buf(&publication->agencies), item, &unreadable)) return &unreadable;
     if (decided_before(engine, decision, item, object.tlp, until_ms, now_ms)) return &decision->verdict;
-    if (marks_decode(&marks, item->marks) != OK) object.tlp = TLP_NONE; /* the item was decoded: this cannot be */
+    if (marks_decode(&marks, item->marks) != OK) object.tlp = TLP_NONE; /* cannot happen: the item was decoded */
     if (item->marks.size == 0) object.marks = NULL;
     decide_each(engine, publication, &object, &facts, &decision->verdict);
     if (decision->agreements) until_ms = item->valid_until_ms;

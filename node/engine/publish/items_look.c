@@ -7,7 +7,7 @@
 #include <stdio.h>
 #include <string.h>
 
-/* What is held here speaks against an item, whatever the policy says of the item alone. */
+/* Checks of an item against stored objects, which can refuse an item that the policy alone allows. */
 
 static void deny(struct item_verdict *verdict, const char *rule, const char *reason) {
     *verdict = (struct item_verdict){.err = ERR_DENIED, .rule = rule, .reason = reason};

@@ -1,5 +1,5 @@
-/* marking_answers: the operator's word on markings that are not understood, at the engine: DIR/markings.yaml for processes that may open no file,
-   and what the ledger is told (node/formats/answers.h). */
+/* marking_answers: the engine's part in the operator's answers about unrecognised markings (node/formats/answers.h). It serves
+   DIR/markings.yaml to processes that may not open files, and records the answers in the ledger. */
 #ifndef NODE_MARKING_ANSWERS_H
 #define NODE_MARKING_ANSWERS_H
 
@@ -7,8 +7,8 @@ struct engine;
 struct client;
 struct frame;
 
-/* An item was accepted. What waits in the outbox gets its row later, and without the answers by which it was let through: a row of their own
-   tells of them. */
+/* Called when an item was accepted. An item in the outbox gets its ledger row later, without the answers that allowed it, so this
+   function records the answers in separate rows. */
 void marking_answers_boxed(struct engine *engine, struct client *client);
 
 #endif

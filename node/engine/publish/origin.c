@@ -14,10 +14,10 @@
 #include <string.h>
 
 #define HITS_MAX        64
-#define VALUES_MAX      4 /* of an item, that are looked for: an attribute has one or two */
+#define VALUES_MAX      4 /* values of an item that are looked up; an attribute has one or two */
 #define PERMISSIONS_MAX 256
 
-/* --- who made it --- */
+/* --- the creator --- */
 
 /* Is the identity with this UUID in a list of "identity--..."? */
 static bool among(const struct policy_names *identities, struct bytes uuid) {
@@ -57,26 +57,27 @@ static bool nobodys(const struct item *item) {
            stixid_observable(item->type);
 }
 
-/* --- whose text is held --- */
+/* --- the authors of stored texts --- */
 
-/* What stands under an id: the first text of this agency and the first one of another. */
+/* The texts stored under an id: this agency's first text, and the first text of another agency. */
 struct texts {
-    uint64_t own, other;             /* cursors; 0: none */
-    bool replicated;                 /* the own one came from another node of this agency: the order of arrival tells nothing */
-    uint8_t author[AGENCY_ID_BYTES]; /* of the other one, as what follows */
+    uint64_t own, other; /* cursors; 0: none */
+    /* The own text came from another node of this agency, so the order of arrival means nothing. */
+    bool replicated;
+    uint8_t author[AGENCY_ID_BYTES]; /* this and the following fields describe the other text */
     char id[ITEM_ID_BYTES_MAX + 1];
     enum tlp tlp;
     bool reads; /* the user may read it */
 };
 
-/* Whoever comes to the same name comes to the same id: the other's object says the same of its making, too. */
+/* The same name always gives the same id, so the creator or the modification time must match too. */
 static bool same_making(const struct item *item, const struct item *held) {
     struct bytes creator = said_creator(item->text);
     return (item->modified_ms != 0 && item->modified_ms == held->modified_ms) ||
            (creator.size > 0 && bytes_equal(creator, said_creator(held->text)));
 }
 
-/* `exact`: the id itself is that of the held text; otherwise it was made of it, which no chance explains. */
+/* `exact`: the item has the stored text's id. Otherwise its id was derived from that id, which cannot be chance. */
 static void text_add(struct engine *engine, const struct publication *publication, const struct item *item,
                      const struct object_view *view, bool exact, struct texts *texts) {
     if (memcmp(view->author, engine->agency_id, AGENCY_ID_BYTES) == 0) {
@@ -87,7 +88,7 @@ static void text_add(struct engine *engine, const struct publication *publicatio
     if (texts->other != 0) return;
     bool named = stixid_named(view->item.id), reads = sender_reads(engine, &publication->user, view);
     if (named && exact && !same_making(item, &view->item)) return;
-    /* Who guesses a value can make such an id of it: he is told nothing of what he may not read. */
+    /* Anyone who guesses a value can derive such an id, so objects that the user may not read are ignored. */
     if (named && !reads) return;
     texts->other = view->cursor;
     texts->tlp = view->item.tlp, texts->reads = reads;
@@ -103,7 +104,7 @@ static void texts_find(struct engine *engine, const struct publication *publicat
             text_add(engine, publication, item, &view, true, texts);
 }
 
-/* An attribute of an event is an indicator or an observation, as its flag says at the moment: its UUID stays. */
+/* An event's attribute is an indicator or an observation, depending on its current flag; its UUID stays the same. */
 static void texts_of_attribute(struct engine *engine, const struct publication *publication, const struct item *item,
                                struct texts *texts) {
     uint64_t cursors[HITS_MAX];
@@ -115,7 +116,7 @@ static void texts_of_attribute(struct engine *engine, const struct publication *
     texts_find(engine, publication, item, bytes_of_text(id), cursors, count, texts);
 }
 
-/* `comity export misp` gives objects that were no attributes a UUID made of their id and value: it is recognised by the value. */
+/* `comity export misp` gives an object that was not an attribute a UUID derived from its id and value. Finds it by the value. */
 static void texts_exported(struct engine *engine, const struct publication *publication, const struct item *item,
                            struct texts *texts) {
     static struct object_view view;
@@ -130,7 +131,7 @@ static void texts_exported(struct engine *engine, const struct publication *publ
     }
 }
 
-/* The object that had the value of an exported row, if it still tells of it. */
+/* Finds the object that an exported row's value came from, if it still contains the value. */
 static void texts_of_row(struct engine *engine, const struct publication *publication, const struct item *item,
                          struct texts *texts) {
     static struct object_view view;
@@ -148,7 +149,7 @@ static void texts_of_row(struct engine *engine, const struct publication *public
 
 /* --- the rule --- */
 
-/* Has its author permitted that each recipient gets it? The author himself may have it back. */
+/* Has the author given permission for every recipient? The author itself needs none. */
 static bool permitted(const struct engine *engine, const struct publication *publication, const struct texts *texts) {
     static struct policy_permission permissions[PERMISSIONS_MAX];
     for (size_t at = 0; at < publication->agencies.size; at += AGENCY_ID_BYTES) {
@@ -177,7 +178,7 @@ bool origin_refuses(struct engine *engine, const struct publication *publication
     static const char hint[] = "`comity share` passes it on as theirs; nobody publishes it as his own";
     struct texts texts = {0};
     bool row = flags & CONTROL_ITEM_GENERATED;
-    /* Nearly always there is nothing to look at. */
+    /* Nearly always there is nothing to check. */
     if (row ? publication->references.size == 0 : count == 0 && !(flags & CONTROL_ITEM_CONVERTED) && !stixid_named(item->id))
         return false;
     if (nobodys(item)) return false;

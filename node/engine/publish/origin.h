@@ -1,5 +1,6 @@
-/* origin: whose is an object that a client publishes? Another agency's object does not go out as this agency's own (the rule publish.foreign): `comity
-   share` passes it on, with its author's proof and where the label asks for it with its author's permission. */
+/* origin: finds out which agency owns an object that a client publishes. Another agency's object may not be published as this
+   agency's own (the rule publish.foreign). `comity share` passes it on, with its author's proof and, if the label requires it, its
+   author's permission. */
 #ifndef NODE_ORIGIN_H
 #define NODE_ORIGIN_H
 
@@ -11,13 +12,15 @@ struct publication;
 #define ORIGIN_RULE         "publish.foreign"
 #define ORIGIN_REASON_BYTES 512
 
-/* Is it another agency's, as far as this node knows? `cursors`: what stands under the item's id in the index. `flags`: CONTROL_ITEM_ bits.
+/* Does the item belong to another agency, as far as this node knows? `cursors`: the index entries for the item's id. `flags`:
+   CONTROL_ITEM_ bits.
 
-   An object is another agency's when that agency's text of it is held here and came in before this agency published it. Nobody's are
-   cyber observables, definitions of markings and extensions, and objects of the catalogues that the policy file names. This agency's are
-   those that name one of its identities as their creator. An id that was made of a name (UUID version 5) is one that others come to as well:
-   then it is the other's object only if creator or time of modification are the same, too. A row of a table that `comity export` wrote names the
-   object of which it has the value: it is that agency's, too. */
+   An object belongs to another agency if that agency's text of it is stored here and arrived before this agency published it. Cyber
+   observables, definitions of markings and extensions, and objects of the catalogues that the policy file names belong to nobody.
+   Objects that name one of this agency's identities as their creator belong to this agency. Several agencies can derive the same
+   name-based id (UUID version 5), so such an object belongs to the other agency only if the creator or the modification time
+   matches too. A table row that `comity export` wrote names the object that its value came from, and belongs to that object's
+   agency. */
 bool origin_refuses(struct engine *engine, const struct publication *publication, const struct item *item, unsigned flags,
                     const uint64_t *cursors, size_t count, char reason[static ORIGIN_REASON_BYTES]);
 

@@ -9,18 +9,18 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* The durable outbox: what is published while it is not known where the own log ends. Each record is what one frame of a client brought
-   and the policy let through, under "secret/outbox/NUMBER" in the store, synced before the client hears of it; records become blocks in
-   their order once the log may be written. A record goes when its blocks are durable. After a crash in between its objects come again,
-   and the index knows them. */
+/* The durable outbox holds publications while the end of this node's log is unknown. Each record contains the items of one client
+   frame that the policy allowed. It is stored under "secret/outbox/NUMBER" and synced before the client gets its answer. Records
+   become blocks in order once the log may be written, and a record is deleted when its blocks are durable. After a crash in
+   between, its objects are published again, and the index recognises them. */
 
 #define PREFIX       "secret/outbox/"
-#define VERSION      2            /* 1 had no word on whom it is withheld from */
-#define NAMED        1            /* its recipients; */
-#define EVERYBODY    2            /* all who were pinned, nobody left out; earlier versions said 0 */
+#define VERSION      2            /* version 1 had no exclusion list */
+#define NAMED        1            /* the recipients were named */
+#define EVERYBODY    2            /* all pinned agencies, none excluded; earlier versions wrote 0 */
 #define BYTES_MAX    (256u << 20) /* of all records */
 #define TICKET       (1ull << 63) /* no ticket of the core has this bit */
-#define CHECKED_SIZE (64u * 1024) /* a smaller object fits into a block whatever it holds */
+#define CHECKED_SIZE (64u * 1024) /* a smaller object always fits into a block */
 
 static void record_name(char out[static 40], uint64_t number) { snprintf(out, 40, PREFIX "%016llx", (unsigned long long)number); }
 
@@ -81,7 +81,7 @@ void outbox_free(struct engine *engine) {
 
 bool outbox_takes(const struct engine *engine) {
     if (publisher_barred(engine)) return false;
-    /* Behind what waits already, so that the order of a client's publications stays. */
+    /* Queue after any waiting records, to keep a client's publications in order. */
     return gossip_own_ready(engine->gossip) != GOSSIP_OWN_READY || engine->signing_away ||
            outbox_of(engine)->first < outbox_of(engine)->next;
 }
@@ -154,20 +154,20 @@ void outbox_stored(struct engine *engine, uint64_t ticket) {
 
 /* --- out --- */
 
-/* An own prekey that is due is renewed first (upkeep_tick): blocks are sealed to this node, too. */
+/* An own prekey that is due must be renewed first (upkeep_tick), because blocks are also sealed to this node. */
 static bool prekey_fresh(struct engine *engine) {
     const struct prekey *newest = gossip_prekey(engine->gossip, engine->node_id);
     return newest && !prekey_rotate_due(newest, clocks_best_ms(&clock_check(engine)->clocks, engine_wall_ms(engine)));
 }
 
-/* Was it removed from the group that the record went to, while that waited? */
+/* Was the agency removed from the record's group while the record waited? */
 static bool removed(const struct engine *engine, const struct publication *publication, const uint8_t *agency_id) {
     const struct group_known *known = publication->group_set ? groups_find(engine, publication->group_id) : NULL;
     return known && group_standing(engine, known, agency_id) == ROSTER_REMOVED;
 }
 
-/* Who of the recipients is still pinned and a member: blocks are sealed to them, or they are owed them. Who is not is left out, and the operator
-   is told. */
+/* Adds the recipients that are still pinned and still members; they get the blocks now or are owed them. Omits the others, and
+   tells the operator. */
 static void audience_again(struct engine *engine, struct publication *publication, struct bytes agencies) {
     size_t left_out = 0;
     for (size_t at = 0; at < agencies.size; at += AGENCY_ID_BYTES) {
@@ -206,7 +206,7 @@ static void record_forget(struct engine *engine) {
     buf_free(&outbox->record);
 }
 
-/* False: there is none, or it cannot be read (and is passed over). */
+/* Opens the first record. False: there is none, or it cannot be read (and is skipped). */
 static bool record_open(struct engine *engine) {
     struct outbox *outbox = outbox_of(engine);
     struct outbox_record record;
@@ -216,7 +216,7 @@ static bool record_open(struct engine *engine) {
     record_name(name, outbox->first);
     buf_clear(&outbox->record);
     enum err err = store_meta_settled(engine->store, name, &outbox->record);
-    if (err == ERR_BUSY) return false; /* on its way to the disk */
+    if (err == ERR_BUSY) return false; /* not on disk yet */
     if (err != OK || !record_read(&record, bytes_of_buf(&outbox->record))) {
         if (err != ERR_NOT_FOUND)
             engine_event(engine, LOG_STORE_DAMAGED, NULL, "a record of the outbox cannot be read: %s",
@@ -239,7 +239,7 @@ static bool record_open(struct engine *engine) {
     return true;
 }
 
-/* True when all of the record's items stand in drafts. */
+/* True when all of the record's items are in drafts. */
 static bool record_feed(struct engine *engine) {
     struct outbox *outbox = outbox_of(engine);
     while (outbox->items_left.left > 0) {
@@ -265,12 +265,12 @@ void outbox_drain(struct engine *engine) {
         if (!prekey_fresh(engine) || !record_open(engine)) return;
         if (!record_feed(engine)) return;
         if (outbox->publication.last_seq > publisher_of(engine)->durable) return;
-        /* Behind what its objects are owed to: in the order of commits. */
+        /* Commits are ordered, so the record is deleted after the rows for its owed objects are stored. */
         record_forget(engine);
     }
 }
 
-/* The record's items that do not tell of any of these, behind its head; returns how many did. */
+/* Appends the record's items that contain none of these observables after its head. Returns the number of dropped items. */
 static uint64_t items_keep(struct buf *out, struct bytes items, const struct observable *asked, size_t asked_count,
                            struct buf *ids) {
     static struct item item;

@@ -11,13 +11,14 @@
 
 #include <string.h>
 
-/* What clients ask of it: to give an agency what was published for everybody before it came; and who is owed what. */
+/* Client requests about owed objects: send an agency the objects published for everybody before it joined, and list what each
+   agency is owed. */
 
 #define ROW_RUNS_MAX 4096 /* 64 KiB */
 
 /* --- history --- */
 
-/* All that was published for everybody becomes rows of the agency; what it has, or may not have, is found out on the way. */
+/* Adds all objects published for everybody to the agency's rows. Objects that it has, or may not have, are skipped when sending. */
 static uint64_t everybody_add(struct engine *engine, struct store_batch *batch, const uint8_t *agency_id) {
     const struct owed_list *list = owed_list_of(engine, OWED_EVERYBODY);
     struct bytes none = {0};
@@ -51,7 +52,7 @@ enum err owed_ask(struct engine *engine, struct client *client, const struct fra
     return server_counts(client, frame->tag, &objects, 1);
 }
 
-/* --- who is owed what --- */
+/* --- status and metrics --- */
 
 static uint64_t waiting_for(const struct engine *engine, const uint8_t *agency_id) {
     const struct owed_list *list = owed_list_of(engine, agency_id);

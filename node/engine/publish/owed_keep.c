@@ -4,9 +4,9 @@
 
 #include <string.h>
 
-/* Notes of a publication about what agencies are owed become rows. */
+/* Stores a publication's notes about owed objects as rows. */
 
-/* All notes about the agency of the first one, which leave the others behind. */
+/* Stores and removes all notes for the first note's agency; the other notes remain. */
 static void notes_take(struct engine *engine, struct store_batch *batch, struct publication *publication) {
     struct buf *notes = &publication->owing;
     struct buf runs = {0};

@@ -9,16 +9,17 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* What is owed, sealed to whom it is owed: one agency at a time, row by row. A part of a row becomes blocks; when they are on the disk the row says
-   what is left. After a crash in between the objects of that part are looked at again, and who has them gets them no second time. */
+/* Seals owed objects to their recipients: one agency at a time, row by row. A part of a row becomes blocks; once they are on disk,
+   the row is rewritten with the remainder. After a crash in between, that part's objects are checked again, and nodes that have
+   them do not get them twice. */
 
-#define LOOK_MS   2000  /* who was away may be back */
-#define PAGES_MAX 16    /* looked at in one go */
+#define LOOK_MS   2000  /* interval between checks for agencies that are back */
+#define PAGES_MAX 16    /* pages per step */
 #define PART_MAX  16384 /* objects sent before the row is written again */
 
-/* --- to whom --- */
+/* --- the recipient agency --- */
 
-/* All nodes of the agency that can be sealed to now; of the own agency this one, too. False: none can. */
+/* Finds all nodes of the agency that can be sealed to now; for the own agency, this node too. False: there are none. */
 static bool readers_resolve(struct engine *engine, struct owed_sending *sending) {
     uint64_t now_ms = engine_wall_ms(engine);
     audience_free(&sending->all);
@@ -47,7 +48,7 @@ static bool session_begin(struct engine *engine) {
         if (list->rows == 0 || owed_is_set(list)) continue;
         memcpy(sending->agency_id, list->agency_id, AGENCY_ID_BYTES);
         if (!readers_resolve(engine, sending)) continue;
-        /* What is added from now on goes into other rows, and these are read when all that was added to them is on the disk. */
+        /* Later additions go into new rows. The existing rows are read once all additions to them are on disk. */
         struct store_batch *batch = store_batch_new(engine->store);
         if (!batch) return false;
         list->number = 0;
@@ -68,7 +69,7 @@ static void session_end(struct engine *engine) {
     if (sending->sent > 0)
         log_info("%llu object%s that waited for %s %s sealed to it", (unsigned long long)sending->sent,
                  sending->sent == 1 ? "" : "s", name, sending->sent == 1 ? "is" : "are");
-    /* There may be others; but what cannot be read or sealed now is not tried without a pause. */
+    /* Other agencies may be waiting: check at once, unless no row was finished, in which case the retry needs a pause. */
     if (sending->rows > 0) owed_of(engine)->look_ms = 0;
     publisher_drop(engine, &sending->publication);
     sending->sent = sending->refused = sending->rows = sending->number = 0;
@@ -83,7 +84,7 @@ void owed_again(struct engine *engine) {
 
 /* --- a part of a row --- */
 
-/* The next objects go to these readers, as far as they lack them. */
+/* Begins a part: the next objects go to those of the agency's nodes that lack them. */
 static bool part_begin(struct engine *engine, unsigned flags, struct bytes word) {
     struct owed_sending *sending = &owed_of(engine)->sending;
     struct publication *publication = &sending->publication;
@@ -111,7 +112,7 @@ struct found {
 static bool row_first(void *context, const char *key, struct bytes value) {
     struct found *found = context;
     uint64_t number = strtoull(key + strlen(key) - 16, NULL, 16);
-    if (number <= found->number) return true; /* it is done, and on its way out; or it cannot be read */
+    if (number <= found->number) return true; /* the row is done and being deleted, or it cannot be read */
     if (number >= found->limit) return false;
     found->number = number;
     buf_clear(found->row);
@@ -149,9 +150,9 @@ static bool row_open(struct engine *engine) {
     return sending->open;
 }
 
-/* --- to whom of them --- */
+/* --- the recipient nodes --- */
 
-/* This node's own place in the audience: what it wrote can be read again from its log. */
+/* Adds this node to the audience, so that it can read its own blocks from its log again. */
 static void self_add(struct engine *engine, struct audience *audience) {
     struct audience own = {0};
     if (audience_add(&own, engine->gossip, 0, engine_wall_ms(engine)) != OK) own.count = 0;
@@ -166,8 +167,8 @@ static bool reader_lacks(struct engine *engine, const uint8_t *node_id) {
     return memcmp(node_id, engine->node_id, NODE_ID_BYTES) != 0 && !publisher_reads(engine, node_id, anew);
 }
 
-/* The blocks go to those nodes of the agency that lack the object which publisher_same was asked about; mostly the same as before. ERR_NOT_FOUND:
-   none does. ERR_BUSY: what goes to others is on its way into a block. */
+/* Selects the agency's nodes that lack the object last passed to publisher_same; usually the same nodes as before. ERR_NOT_FOUND:
+   no node lacks it. ERR_BUSY: the items for the previous readers are still being put into a block. */
 static enum err readers_choose(struct engine *engine) {
     struct owed_sending *sending = &owed_of(engine)->sending;
     struct audience chosen = {0};
@@ -214,13 +215,13 @@ static enum err item_send(struct engine *engine, struct bytes encoded) {
     return OK;
 }
 
-/* The own items of a page, from the place on where it stands. */
+/* Sends the own items of a page, from the current position on. */
 static enum err page_send(struct engine *engine, const struct page *page, uint64_t until) {
     struct owed_sending *sending = &owed_of(engine)->sending;
     uint64_t cursor = page->head.cursor;
     struct bytes encoded;
     buf_clear(&sending->page);
-    buf_put(&sending->page, page->plain); /* other pages are looked at meanwhile */
+    buf_put(&sending->page, page->plain); /* a copy, because other pages are loaded meanwhile */
     enum err err = buf_result(&sending->page);
     struct cursor walk = cursor_of(bytes_of_buf(&sending->page));
     for (; err == OK && cursor < until && block_frame_next(&walk, &encoded); cursor++) {
@@ -244,7 +245,7 @@ static enum err row_walk(struct engine *engine) {
             continue;
         }
         if (err == ERR_CORRUPT && page.head.item_count > 0)
-            err = OK; /* it was told of where it was found */
+            err = OK; /* the damage was logged where it was found */
         else if (err == OK && memcmp(page.head.agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0)
             err = page_send(engine, &page, run->until);
         if (err != OK) return err;
@@ -253,9 +254,9 @@ static enum err row_walk(struct engine *engine) {
     return OK;
 }
 
-/* --- what was recalled meanwhile --- */
+/* --- objects recalled meanwhile --- */
 
-/* Who recalls an object finds its copies by its id; not those that were on their way to the disk. */
+/* A recall finds an object's copies by its id, but misses those that were not on disk yet. Recalls those copies. */
 static void copies_recall(struct engine *engine, uint64_t from, uint64_t until) {
     static struct item item;
     struct recalls *recalls = recalls_of(engine);
@@ -291,7 +292,7 @@ static void part_check(struct engine *engine) {
 
 /* --- the turn --- */
 
-/* What was taken is on the disk: the row says what is left. */
+/* The part's blocks are on disk: rewrites the row with the remainder. */
 static void part_end(struct engine *engine, bool over) {
     struct owed_sending *sending = &owed_of(engine)->sending;
     struct store_batch *batch = store_batch_new(engine->store);
@@ -306,7 +307,7 @@ static void part_end(struct engine *engine, bool over) {
     if (!over && !sending->open) session_end(engine);
 }
 
-/* True when it can go on at once. */
+/* True if the work can continue at once. */
 static bool go_on(struct engine *engine) {
     struct owed_sending *sending = &owed_of(engine)->sending;
     if (!sending->open && !row_open(engine)) {

@@ -1,4 +1,4 @@
-/* publishing: a client's publication, and the items that it sent of it. */
+/* publishing: a client's publication, and the items that the client has sent for it. */
 #ifndef NODE_PUBLISHING_H
 #define NODE_PUBLISHING_H
 
@@ -8,10 +8,10 @@
 
 struct publishing {
     struct publication publication;
-    const char *over;    /* why the publication ended before its client did so; null: it did not */
+    const char *over;    /* why the publication ended before the client ended it; null: it did not */
     bool stalled;        /* in the middle of an ASK_ITEMS frame */
     struct frame frame;  /* that frame */
-    struct cursor items; /* where it stands */
+    struct cursor items; /* position in that frame */
     uint64_t item_index;
     struct buf answer; /* ANSWER_ITEMS under way */
     uint32_t answer_count;
@@ -20,7 +20,7 @@ struct publishing {
 CLIENT_STATE(publishing);
 
 void publish_left(struct engine *engine, struct client *client);
-/* Ends the client's publication where the facts by which its recipients were chosen have changed: it is to begin again. */
+/* Ends the client's publication if the facts that determined its recipients have changed; the client must start it again. */
 void publish_look(struct engine *engine, struct client *client);
 
 #endif

@@ -1,5 +1,6 @@
-/* sender: who publishes through a client of the control socket, and what that user may learn of what is held here. The rules on other agencies' objects
-   (origin.h) and on stricter labels (stricter.h) look at no more than that: to everybody else a value that is held answers like one that is not. */
+/* sender: the user who publishes through a client of the control socket, and which stored objects that user may learn about. The
+   rules on other agencies' objects (origin.h) and on stricter labels (stricter.h) consider only those objects. For any other user,
+   a stored value gives the same result as an unknown value. */
 #ifndef NODE_SENDER_H
 #define NODE_SENDER_H
 
@@ -10,10 +11,10 @@
 
 struct engine;
 
-/* As an ASK_PUBLISH tells. False: not well formed. */
+/* Reads the sender from an ASK_PUBLISH. False: it is not well formed. */
 bool sender_take(struct sender *out, const struct ask_publish *asked) MUST_USE;
 
-/* May the user read this object, by the policy and by his own rights? It looks at no other page. */
+/* Do the policy and the user's own rights allow reading this object? Loads no other page. */
 bool sender_reads(struct engine *engine, const struct sender *sender, const struct object_view *view);
 
 #endif

@@ -21,7 +21,7 @@
 #define HITS_MAX    256
 #define SHOWN_BYTES 100 /* of a value in a reason */
 
-/* An object under a stricter label: what a reason says of it. */
+/* The facts about an object with a stricter label that a refusal's reason names. */
 struct strict {
     enum tlp tlp;
     bool own; /* this agency's */
@@ -29,30 +29,30 @@ struct strict {
     char author[TRUST_NAME_BYTES_MAX + 1];
 };
 
-/* One look at one item. */
+/* The state of one item's check. */
 struct look {
     struct engine *engine;
     struct publication *publication;
     const struct item *item;
-    bool listed;    /* it was made of a value in a list: that has no versions with labels of their own */
+    bool listed;    /* the item was made from a value in a list, which has no separately labelled versions */
     unsigned above; /* labels that are stricter and that the user may read: bits of enum tlp */
     char *reason;
 };
 
-/* --- what is held --- */
+/* --- stored objects --- */
 
 static bool held_known(const struct engine *engine) {
     return heldlabels_of(engine)->before <= 1 || (engine->ids.once && engine->ids_at >= engine->ids_end);
 }
 
-/* Labels above the item's that anything held here has, as far as the user may know. */
+/* The labels above the item's that occur on stored objects and that the user may read. */
 static unsigned labels_above(const struct engine *engine, const struct publication *publication, const struct item *item) {
     unsigned above = publication->user.labels & ~((2u << item->tlp) - 1);
     return held_known(engine) ? above & heldlabels_of(engine)->labels : above;
 }
 
-/* Does the object count? Not one that a later version replaced, nor a catalogue's, nor the item itself under the label that its author, this
-   agency, gave it before: he may give it another one. */
+/* Does the stored object count? Not if a later version replaced it, if it belongs to a catalogue, or if it is this agency's earlier
+   version of the item itself: an author may change the label. */
 static bool counts(const struct look *look, const struct object_view *view, struct strict *out) {
     struct engine *engine = look->engine;
     if ((look->above >> view->item.tlp & 1) == 0 || origin_catalogue(engine, &view->item)) return false;
@@ -62,7 +62,7 @@ static bool counts(const struct look *look, const struct object_view *view, stru
     out->tlp = view->item.tlp;
     snprintf(out->id, sizeof out->id, "%.*s", (int)view->item.id.size, (const char *)view->item.id.data);
     snprintf(out->author, sizeof out->author, "%s", engine_agency_name(engine, view->author));
-    return !versions_superseded(engine, view); /* which may move the page: it is the last question */
+    return !versions_superseded(engine, view); /* checked last, because it may move the page */
 }
 
 static bool value_found(const struct look *look, struct observable value, struct strict *out) {
@@ -77,7 +77,7 @@ static bool value_found(const struct look *look, struct observable value, struct
     return false;
 }
 
-/* Also in another spelling of the same. */
+/* Also finds another spelling of the same value. */
 static bool value_held(const struct look *look, struct observable value, struct strict *out) {
     uint8_t room[ITEM_VALUE_BYTES_MAX];
     const struct observable same = sought_same(value, room);
@@ -96,7 +96,7 @@ static bool object_held(const struct look *look, struct bytes id, struct strict 
     return false;
 }
 
-/* --- the user's word on his source --- */
+/* --- the user's declaration of an own source --- */
 
 static const char *policy_source(const struct policy_settings *settings, struct bytes name) {
     for (size_t i = 0; name.size > 0 && i < settings->own_sources.count; i++)
@@ -104,7 +104,7 @@ static const char *policy_source(const struct policy_settings *settings, struct 
     return NULL;
 }
 
-/* On the command line, or in the policy file for a token or for a creator. False: nobody said it. */
+/* Was an own source declared, on the command line or in the policy file for a token or a creator? */
 static bool source_said(const struct look *look) {
     struct sender *user = &look->publication->user;
     const struct policy_settings *settings = &look->engine->policy;
@@ -142,7 +142,7 @@ static const char *value_judge(const struct look *look, struct observable value)
     return rule;
 }
 
-/* An observable's id says what the value says, whether its object is held or not. */
+/* An observable's id reveals its value, whether or not its object is stored. */
 static const char *valueid_judge(const struct look *look, struct bytes id, bool *busy) {
     static struct object_view view;
     static uint8_t copy[ITEM_VALUE_BYTES_MAX];
@@ -175,7 +175,7 @@ static const char *reference_judge(const struct look *look, struct bytes id, boo
     bool value = stixid_named(id) && stixid_observable(stixid_type(id));
     if (object_held(look, id, &strict)) {
         if (value) return value_refuse(look, id, &strict);
-        /* Of an own object the label in this very input holds; otherwise it is asked, as for a value. */
+        /* For an own object, its label in this same input applies. Otherwise an own source must be declared, as for a value. */
         if (strict.own && (inside || source_said(look))) return NULL;
         snprintf(look->reason, STRICTER_REASON_BYTES, "it refers to %s of %s, which is held here under %s: %s", strict.id,
                  strict.author, tlp_name(strict.tlp),
@@ -192,7 +192,8 @@ const char *stricter_refuses(struct engine *engine, struct publication *publicat
     look.reason = reason;
     struct pack_reader reader = pack_reader_of(references);
     const char *rule = NULL;
-    /* Who may not read everything waits until it is known what is held: looking it up takes longer where something is. */
+    /* A user who may not read everything waits until the stored labels are known, because a lookup takes longer for a stored
+       value. */
     *busy = publication->user.exit != POLICY_LOCAL && !held_known(engine) && versions_busy(engine);
     if (look.above == 0 || *busy) return NULL;
     for (size_t i = 0; !rule && i < item->observable_count; i++) rule = value_judge(&look, item->observables[i]);

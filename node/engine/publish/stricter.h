@@ -1,5 +1,6 @@
-/* stricter: does an object tell of something that is held here under a stricter label? By a reference to another object, or by a value. What the user may
-   not read does not count (sender.h): his object answers as if nothing were held, and can't have been made of what he never saw. */
+/* stricter: checks whether an object reveals, by a reference or by a value, something that is stored here under a stricter label.
+   Objects that the user may not read are ignored (sender.h): the result is the same as if they were not stored, and the user cannot
+   have derived anything from them. */
 #ifndef NODE_STRICTER_H
 #define NODE_STRICTER_H
 
@@ -9,12 +10,12 @@ struct engine;
 struct publication;
 
 #define STRICTER_REASON_BYTES 512
-#define STRICTER_OWN_SOURCE                                                                                                        \
-    "derived.own-source" /* the rule that lets it go, in the ledger, when the user's word on his source did */
+/* The rule that the ledger records when an item is allowed because the user declared an own source. */
+#define STRICTER_OWN_SOURCE "derived.own-source"
 
-/* Returns the rule that refuses the item (DERIVED_ in node/formats/derived.h), or null. `references`: what stands behind the item in ASK_ITEMS, or
-   empty. With the user's word that the values have a source of their own they may go: then sender.relied is set. `busy` is set when
-   it can't be told yet: then it is asked again with the next turn. */
+/* Returns the rule that refuses the item (DERIVED_ in node/formats/derived.h), or null. `references`: the data after the item in
+   ASK_ITEMS, or empty. Values are allowed if the user declares an own source for them; sender.relied is then set. `busy` is set if
+   the answer is not known yet: call again in the next turn. */
 const char *stricter_refuses(struct engine *engine, struct publication *publication, const struct item *item, unsigned flags,
                              struct bytes references, char reason[static STRICTER_REASON_BYTES], bool *busy);
 

@@ -12,16 +12,16 @@
 
 #define DAY_MS    (24 * 3600 * 1000ull)
 #define VOTES_MAX (64 * 1024)
-#define HITS_MAX  64 /* objects with one value that are looked at */
+#define HITS_MAX  64 /* objects checked for one value */
 #define NOBODY    UINT32_MAX
 
-/* What came from one source on one day. */
+/* The reports from one source on one day. */
 struct day {
     uint32_t source, day; /* from 1970 */
     uint32_t reports, errors;
-    uint64_t first;   /* cursor of the first false one; 0: there is none */
-    uint64_t before;  /* objects of the source that came before it */
-    const char *list; /* that holds values of false ones, or null */
+    uint64_t first;   /* cursor of the first false report; 0: there is none */
+    uint64_t before;  /* objects of the source that came before that report */
+    const char *list; /* the list that contains values of false reports, or null */
     uint32_t knowing[QUARANTINE_KNOWING_MAX];
     size_t knowing_count;
 };
@@ -33,9 +33,9 @@ struct source {
     bool known;
 };
 
-/* A report that readers call false, with all that is said of its value: `claim` of the votes is its place. */
+/* A report that readers call false, with all votes on its value. The votes' `claim` is the dispute's index. */
 struct dispute {
-    uint32_t day; /* its place */
+    uint32_t day; /* index in `days` */
     uint64_t cursor, before;
     size_t from, to;
 };
@@ -50,7 +50,7 @@ struct misreports {
     size_t dispute_count;
     struct reliability_vote votes[VOTES_MAX];
     size_t vote_count;
-    uint32_t own; /* number of this agency, as far as it says something */
+    uint32_t own; /* this agency's source number, if it has voted */
 };
 
 struct misreports *misreports_new(void) {
@@ -71,7 +71,7 @@ void misreports_begin(struct engine *engine, struct misreports *misreports) {
     quarantine_errors_begin(engine);
 }
 
-/* --- what came --- */
+/* --- reports --- */
 
 /* Null without memory. */
 static struct day *day_of(struct misreports *misreports, uint32_t number, uint32_t day) {
@@ -90,7 +90,7 @@ static void error_add(struct day *day, uint64_t cursor, uint64_t before) {
     if (day->first == 0 || cursor < day->first) day->first = cursor, day->before = before;
 }
 
-/* The list that holds all values of the item, one of those that hold for everybody; null: there is none. */
+/* A list that applies to everybody, if all of the item's values are on such lists; otherwise null. */
 static const char *popular(const struct engine *engine, const struct item *item) {
     static const char *const lists[] = {"popular-names", "infrastructure", "public-resolvers", "root-servers"};
     const char *found = NULL;
@@ -104,7 +104,7 @@ static const char *popular(const struct engine *engine, const struct item *item)
     return found;
 }
 
-/* --- what others say --- */
+/* --- votes --- */
 
 struct hearing {
     struct engine *engine;
@@ -113,7 +113,7 @@ struct hearing {
     unsigned doubts;
 };
 
-/* A source says it once; of one that says both, its doubt counts. */
+/* Each source has one vote; if it says both yes and no, no counts. */
 static void said(void *context, const uint8_t *agency_id, bool yes) {
     struct hearing *hearing = context;
     struct misreports *misreports = hearing->misreports;
@@ -133,7 +133,7 @@ static void doubt_count(void *context, const uint8_t *agency_id, bool yes) {
     ((struct hearing *)context)->doubts += !yes;
 }
 
-/* Everybody who reports the value, and who read of it. */
+/* Collects the votes of all agencies that report the value, and of their readers. */
 static void value_hear(struct hearing *hearing, struct observable value) {
     static struct object_view other;
     uint64_t cursors[HITS_MAX];
@@ -154,7 +154,7 @@ static void dispute_add(struct engine *engine, struct misreports *misreports, co
     sighting_each(engine, view, doubt_count, &hearing);
     if (hearing.doubts == 0) return;
     dispute.before = misreports->sources[misreports->days[day].source].objects;
-    memcpy(bytes, value.value.data, value.value.size); /* looking at others moves the page */
+    memcpy(bytes, value.value.data, value.value.size); /* a copy, because loading other objects moves the page */
     value.value.data = bytes;
     value_hear(&hearing, value);
     dispute.to = misreports->vote_count;
@@ -187,7 +187,7 @@ void misreports_hear(struct engine *engine, struct misreports *misreports, const
 struct judging {
     struct misreports *misreports;
     const struct reliability *estimate;
-    uint32_t against[RELIABILITY_SOURCES_MAX]; /* false reports of the day, by who calls them so */
+    uint32_t against[RELIABILITY_SOURCES_MAX]; /* for each source, how many of the day's false reports it calls false */
 };
 
 static void found(void *context, uint32_t claim) {
@@ -202,7 +202,7 @@ static void found(void *context, uint32_t claim) {
     }
 }
 
-/* Those who say so most often. */
+/* Finds the sources that most often call the reports false. */
 static void knowing_find(struct judging *judging, struct day *day) {
     for (day->knowing_count = 0; day->knowing_count < QUARANTINE_KNOWING_MAX; day->knowing_count++) {
         uint32_t most = 0;
@@ -214,7 +214,7 @@ static void knowing_find(struct judging *judging, struct day *day) {
     }
 }
 
-/* Its disputes, one behind the other. Returns how many votes. */
+/* Copies the votes of the day's disputes, in order. Returns the number of votes. */
 static size_t votes_take(const struct misreports *misreports, uint32_t day, struct reliability_vote *out) {
     size_t count = 0;
     for (size_t i = 0; i < misreports->dispute_count; i++) {

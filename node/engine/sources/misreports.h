@@ -1,8 +1,10 @@
-/* misreports: reports that others know to be false, counted by source and day. A report is false when all its values are popular names or the internet's
-   infrastructure, or when enough independent agencies say so (node/formats/conduct.h). A source with many of them on one day goes into the quarantine with all
-   that it publishes from then on; the policy file has the bounds (source_errors).
+/* misreports: reports that others know to be false, counted by source and day. A report is false if all its values are popular
+   names or internet infrastructure, or if enough independent agencies say so (node/formats/conduct.h). A source with many false
+   reports on one day is quarantined, with everything that it publishes from then on; the policy file sets the limits
+   (source_errors).
 
-   It looks on while node/engine/sources/sources.c walks over all objects, and judges when that has estimated how reliable everybody is. */
+   This module collects reports while node/engine/sources/sources.c walks over all objects, and judges them once the reliability of
+   all sources has been estimated. */
 #ifndef NODE_MISREPORTS_H
 #define NODE_MISREPORTS_H
 
@@ -10,21 +12,21 @@
 #include "node/engine/sources/sources.h"
 #include "node/formats/reliability.h"
 
-#define MISREPORTS_DISPUTES_MAX 4096 /* reports that readers call false; of more the first ones are judged */
+#define MISREPORTS_DISPUTES_MAX 4096 /* reports that readers call false; only this many are judged, the first ones */
 
 struct misreports;
 
 struct misreports *misreports_new(void); /* null without memory */
 void misreports_free(struct misreports *misreports);
 
-/* Before the first object. */
+/* Call before the first object. */
 void misreports_begin(struct engine *engine, struct misreports *misreports);
-/* The next object, by the source of this number; `sighted`: readers may have said something of it. Looks at other pages. */
+/* Handles the next object, from the source with this number. `sighted`: readers may have reported on it. Loads other pages. */
 void misreports_hear(struct engine *engine, struct misreports *misreports, const struct object_view *view, uint32_t source,
                      bool sighted);
-/* When all was heard, on any thread. The estimate looked at one of `sampled` values. */
+/* Call after the last object, on any thread. The estimate used one in every `sampled` values. */
 void misreports_judge(struct misreports *misreports, const struct reliability *estimate, unsigned sampled);
-/* Sources with too many go into the quarantine. `agencies`: ids by number. */
+/* Quarantines the sources with too many false reports. `agencies`: ids by source number. */
 void misreports_tell(struct engine *engine, const struct misreports *misreports, const uint8_t (*agencies)[AGENCY_ID_BYTES]);
 
 #endif

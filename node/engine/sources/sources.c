@@ -23,17 +23,17 @@
 #define VOTES_MAX    (256 * 1024)
 #define TURN_MS      3
 #define PAUSE_MS     20
-#define REST_MS      5000 /* between two estimates, and a hundred times what one took */
+#define REST_MS      5000 /* pause between two estimates, plus 100 times the duration of the last one */
 #define THREAD_MS    10
-#define MANY_OBJECTS 100   /* since the last turn, as of a file that is being published: the processor is theirs, */
-#define QUIET_MS     500   /* until not so many came for so long, */
-#define GIVES_WAY_MS 60000 /* and at most so long */
-#define DOUBT_FREE   10.0  /* reports that a source may have wrong before it shows */
-#define TAKEN_BACK   0.1   /* of an error: corrections are wanted */
+#define MANY_OBJECTS 100   /* this many new objects since the last turn (a file is being published) pause the walk */
+#define QUIET_MS     500   /* the pause lasts until fewer have arrived for this long */
+#define GIVES_WAY_MS 60000 /* maximum length of the pause */
+#define DOUBT_FREE   10.0  /* credit of right reports, which softens a source's first errors */
+#define TAKEN_BACK   0.1   /* a withdrawal counts as this fraction of an error, because corrections are welcome */
 #define VOICE_SURE   0.9f
 #define SIGHTED_BITS (64 * 1024)
 
-/* What one agency says of one value. */
+/* One agency's vote on one value. */
 struct word {
     uint64_t value; /* hash */
     uint32_t source;
@@ -41,24 +41,24 @@ struct word {
 };
 
 struct sources {
-    struct source_record *records; /* as the last estimate left them */
+    struct source_record *records; /* result of the last estimate */
     size_t record_count;
-    uint64_t at, end; /* cursors of the walk; end 0: there is none */
+    uint64_t at, end; /* cursors of the walk; end 0: no walk is running */
     uint64_t due_ms, began_ms;
-    uint64_t seen_cursor, seen_sightings; /* what the last walk knew */
+    uint64_t seen_cursor, seen_sightings; /* the state when the last walk began */
     uint64_t turn_cursor;                 /* the newest object at the last turn */
-    uint64_t busy_ms, turn_ms;            /* many objects come until then; when the last turn did not give way */
-    uint64_t key;                         /* of hashes */
+    uint64_t busy_ms, turn_ms;            /* the walk pauses until then; time of the last turn that did not pause */
+    uint64_t key;                         /* hash key */
     struct word *words;
     size_t word_count;
-    uint64_t mask; /* only values are taken whose hash has none of these bits */
+    uint64_t mask; /* sampling: only values whose hash has none of these bits are used */
     uint8_t (*agencies)[AGENCY_ID_BYTES];
     uint64_t *taken_back;
     uint32_t agency_count;
-    uint8_t sighted[SIGHTED_BITS / 8]; /* marks of objects of which readers said something */
+    uint8_t sighted[SIGHTED_BITS / 8]; /* bitmap of the marks of objects that have sightings */
     struct buf page;
     struct misreports *misreports;
-    /* the thread's: */
+    /* used by the thread: */
     pthread_t thread;
     bool estimating;
     atomic_bool done;
@@ -76,7 +76,7 @@ const struct source_record *sources_record(const struct engine *engine, const ui
     return NULL;
 }
 
-/* --- what agencies say --- */
+/* --- votes --- */
 
 static uint32_t agency_number(struct sources *sources, const uint8_t *agency_id) {
     for (uint32_t i = 0; i < sources->agency_count; i++)
@@ -91,7 +91,7 @@ uint32_t sources_number(struct engine *engine, const uint8_t agency_id[static AG
     return agency_number(sources_of(engine), agency_id);
 }
 
-/* Of too many values half are passed over from now on, whoever speaks of them. */
+/* There are too many values: skips half of them from now on, for all sources alike. */
 static void words_halve(struct sources *sources) {
     size_t kept = 0;
     sources->mask = 2 * sources->mask + 1;
@@ -123,7 +123,7 @@ static void reader_said(void *context, const uint8_t *agency_id, bool yes) {
         word_add(hearing->sources, hearing->item->observables[i], agency_id, yes);
 }
 
-/* As a text of its own the word stands in no other place of an indicator. */
+/* This word appears as a complete JSON string nowhere else in an indicator. */
 bool sources_harmless(const struct item *item) {
     static const char word[] = "\"benign\"";
     return memmem(item->text.data, item->text.size, word, sizeof word - 1) != NULL;
@@ -183,7 +183,7 @@ static bool page_hear(struct engine *engine, struct sources *sources, const stru
     return true;
 }
 
-/* True: all was heard. */
+/* True: the walk is complete. */
 static bool walk_on(struct engine *engine, struct sources *sources, uint64_t now_ms) {
     while (sources->at < sources->end) {
         struct page page;
@@ -209,7 +209,7 @@ static int compare(const void *a, const void *b) {
     return x->yes - y->yes;
 }
 
-/* Values of which several agencies speak; of a source that says both, its doubt counts. */
+/* Makes the votes on values that several agencies report. If a source says both yes and no, no counts. */
 static void votes_make(struct sources *sources) {
     const struct word *words = sources->words;
     sources->vote_count = 0, sources->claim_count = 0;
@@ -249,7 +249,7 @@ static void estimate_begin(struct sources *sources) {
 static unsigned trust_of(const struct source_record *record) {
     double good = (double)record->right + DOUBT_FREE, bad = (double)record->wrong + TAKEN_BACK * (double)record->taken_back;
     unsigned percent = (unsigned)lround(100 * good / (good + bad));
-    /* A few errors are everybody's. */
+    /* Every source makes a few errors. */
     if (bad < 1) percent = 100;
     return percent < SOURCES_TRUST_LEAST ? SOURCES_TRUST_LEAST : percent;
 }
@@ -310,7 +310,7 @@ bool sources_busy(const struct engine *engine) {
     return sources && sources->estimating && !atomic_load(&sources->done);
 }
 
-/* Do so many objects come that the walk has to wait? */
+/* Are objects arriving so fast that the walk has to wait? */
 static bool gives_way(const struct engine *engine, struct sources *sources, uint64_t now_ms) {
     uint64_t newest = last_cursor(engine);
     if (newest - sources->turn_cursor >= MANY_OBJECTS) sources->busy_ms = now_ms + QUIET_MS;
@@ -320,7 +320,7 @@ static bool gives_way(const struct engine *engine, struct sources *sources, uint
     return false;
 }
 
-/* Returns when to come again; UINT64_MAX: when something has come. */
+/* Returns the time of the next turn; UINT64_MAX: when new data has arrived. */
 static uint64_t turn(struct engine *engine, struct sources *sources, uint64_t now_ms) {
     if (sources->estimating && !atomic_load(&sources->done)) return now_ms + THREAD_MS;
     if (sources->estimating) {
@@ -351,7 +351,7 @@ void sources_work(struct engine *engine) {
         recalls_of(engine)->due_ms = sources->due_ms;
 }
 
-/* The others that count as one voice with it. */
+/* Lists the other sources that count as one voice with this source. */
 static void one_voice_put(const struct engine *engine, struct document_rows *out, const struct source_record *record) {
     for (size_t i = 0; record->voice && i < sources_of(engine)->record_count; i++) {
         const struct source_record *other = &sources_of(engine)->records[i];
