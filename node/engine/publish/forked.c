@@ -179,5 +179,5 @@ enum err forked_ask(struct engine *engine, struct client *client, const struct f
     buf_free(&work.readers), buf_free(&work.ids);
     if (err == OK) return server_document(client, frame->tag, &body);
     buf_free(&body);
-    return server_refuse(client, err, "what stood behind the fork was not published: %s; try again", err_text(err));
+    return server_refuse(client, err, "the objects after the fork were not published: %s; try again", err_text(err));
 }

@@ -175,7 +175,7 @@ static void texts_all(struct engine *engine, const struct publication *publicati
 
 bool origin_refuses(struct engine *engine, const struct publication *publication, const struct item *item, unsigned flags,
                     const uint64_t *cursors, size_t count, char reason[static ORIGIN_REASON_BYTES]) {
-    static const char hint[] = "`comity share` passes it on as theirs; nobody publishes it as his own";
+    static const char hint[] = "`comity share` passes it on as theirs; it cannot be published as yours";
     struct texts texts = {0};
     bool row = flags & CONTROL_ITEM_GENERATED;
     /* Nearly always there is nothing to check. */

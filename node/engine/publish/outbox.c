@@ -181,7 +181,7 @@ static void audience_again(struct engine *engine, struct publication *publicatio
     audience_seal(&publication->audience);
     if (left_out > 0)
         engine_event(engine, LOG_OUTBOX_DROPPED, LOG_FIELDS(LOG_NUMBER("recipients", left_out)),
-                     "%zu recipient%s of what waited in the outbox %s no longer pinned or a member: left out", left_out,
+                     "%zu recipient%s of objects in the outbox %s no longer pinned or a member: left out", left_out,
                      left_out == 1 ? "" : "s", left_out == 1 ? "is" : "are");
 }
 

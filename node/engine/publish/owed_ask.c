@@ -25,7 +25,7 @@ static uint64_t everybody_add(struct engine *engine, struct store_batch *batch, 
     struct buf runs = {0}; /* a copy: the lists may move */
     uint64_t total = list ? list->spans.total : 0;
     if (list) buf_put_raw(&runs, list->spans.list, list->spans.count * sizeof(struct span));
-    if (runs.failed) engine_fail(engine, 5, "out of memory for what an agency is owed");
+    if (runs.failed) engine_fail(engine, 5, "out of memory for the list of objects owed to an agency");
     size_t count = runs.size / sizeof(struct span);
     for (size_t at = 0; at < count; at += ROW_RUNS_MAX)
         owed_add(engine, batch, agency_id, OWED_NAMED, none, (const struct span *)(const void *)runs.data + at,
@@ -89,7 +89,7 @@ void owed_status(const struct engine *engine, struct buf *out) {
 void owed_figures(const struct engine *engine, struct metrics *out) {
     uint64_t away = 0;
     metrics_family(out, METRIC_GAUGE, "comity_waiting_objects",
-                   "Objects that wait for a partner: it is away, or is being given them; at most so many.");
+                   "Upper bound on the objects that wait for a partner that is away or is receiving them.");
     for (size_t i = 1; i < gossip_agency_count(engine->gossip); i++) {
         const uint8_t *id = gossip_agency(engine->gossip, i)->id;
         uint64_t objects = waiting_for(engine, id);

@@ -97,7 +97,7 @@ static bool part_begin(struct engine *engine, unsigned flags, struct bytes word)
     buf_put_raw(&publication->agencies, sending->agency_id, AGENCY_ID_BYTES);
     buf_put(&publication->withheld, word);
     if (publication->agencies.failed || publication->withheld.failed)
-        engine_fail(engine, 5, "out of memory for what an agency is owed");
+        engine_fail(engine, 5, "out of memory for the list of objects owed to an agency");
     sending->last = publisher_of(engine)->count > 0 ? publisher_of(engine)->head : publisher_of(engine)->durable;
     sending->taken = 0;
     sending->flushing = false;
@@ -140,7 +140,9 @@ static bool row_open(struct engine *engine) {
     while (!readable) {
         struct found found = {sending->number, sending->limit, &sending->row};
         enum err err = store_meta_each(engine->store, prefix, row_first, &found);
-        if (err != OK) engine_event(engine, LOG_STORE_DAMAGED, NULL, "what an agency is owed cannot be read: %s", err_text(err));
+        if (err != OK)
+            engine_event(engine, LOG_STORE_DAMAGED, NULL, "the list of objects owed to an agency cannot be read: %s",
+                         err_text(err));
         if (err != OK || found.number == sending->number) return false;
         sending->number = found.number;
         readable = row_read(sending, &row);
@@ -318,7 +320,7 @@ static bool go_on(struct engine *engine) {
         enum err err = row_walk(engine);
         if (err == OK || err == ERR_BUSY) return err == OK;
         if (err != ERR_NOT_FOUND && err != ERR_LIMIT) {
-            engine_event(engine, LOG_STORE_DAMAGED, NULL, "what %s is owed cannot be read: %s; it is tried again",
+            engine_event(engine, LOG_STORE_DAMAGED, NULL, "the objects owed to %s cannot be read: %s; will retry",
                          engine_agency_name(engine, sending->agency_id), err_text(err));
             session_end(engine);
             return false;

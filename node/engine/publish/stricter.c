@@ -165,7 +165,7 @@ static const char *valueid_judge(const struct look *look, struct bytes id, bool 
     }
     if (err == OK || source_said(look)) return NULL;
     snprintf(look->reason, STRICTER_REASON_BYTES,
-             "it can't be told whether %.*s stands for a value that is held under a stricter label: %s", (int)id.size,
+             "cannot determine whether %.*s stands for a value that is held under a stricter label: %s", (int)id.size,
              (const char *)id.data, err_text(err));
     return DERIVED_HELD;
 }
@@ -179,7 +179,7 @@ static const char *reference_judge(const struct look *look, struct bytes id, boo
         if (strict.own && (inside || source_said(look))) return NULL;
         snprintf(look->reason, STRICTER_REASON_BYTES, "it refers to %s of %s, which is held here under %s: %s", strict.id,
                  strict.author, tlp_name(strict.tlp),
-                 strict.own ? "publish that under this label, too, or say with --own-source TEXT why it may be told of"
+                 strict.own ? "publish that under this label, too, or say with --own-source TEXT why it may be named"
                             : "give it that label, or leave the reference out");
         return strict.own ? DERIVED_HELD : DERIVED_REFERENCE;
     }

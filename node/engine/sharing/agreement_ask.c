@@ -111,11 +111,11 @@ static enum err say(struct engine *engine, struct client *client, const struct f
     if (err == OK) err = agreements_say(engine, batch, known, said.word, said.time_ms, NULL);
     err = topic_commit(engine, batch, err);
     if (err == OK && known) return known_send(engine, client, frame, known);
-    if (err == ERR_DENIED) return server_refuse(client, err, "this agency is no party of it: name it among the parties, as self");
+    if (err == ERR_DENIED) return server_refuse(client, err, "this agency is not a party to the agreement: list it as self");
     if (err == ERR_EXISTS)
         return server_refuse(client, ERR_DENIED,
-                             "this agency has done that already, or the agreement was ended: `comity agreement show` tells");
-    return server_refuse(client, err, "the agreement cannot be taken: %s", err_text(err));
+                             "this agency has done that already, or the agreement was ended: see `comity agreement show`");
+    return server_refuse(client, err, "the agreement cannot be accepted: %s", err_text(err));
 }
 
 enum err agreement_ask_propose(struct engine *engine, struct client *client, const struct frame *frame) {
@@ -181,6 +181,6 @@ void agreements_hear(struct engine *engine, struct store_batch *batch, const str
     if (err == OK && !own)
         notice(engine, seen, known, said.word);
     else if (err != OK && err != ERR_EXISTS)
-        engine_notice(engine, "a statement of %s about an agreement was not taken: %s", engine_agency_name(engine, seen->agency_id),
+        engine_notice(engine, "a statement of %s about an agreement was rejected: %s", engine_agency_name(engine, seen->agency_id),
                       err_text(err));
 }

@@ -71,7 +71,7 @@ static void alert_receive(struct engine *engine, struct store_batch *batch, cons
     struct topic_said said = receipt_said(&receipt, item->tlp);
     memcpy(receipt.author, author, AGENCY_ID_BYTES);
     if (topic_say(engine, batch, &said) != OK)
-        engine_notice(engine, "%s does not hear that its alert has arrived", engine_agency_name(engine, author));
+        engine_notice(engine, "the receipt for an alert cannot be sent to %s", engine_agency_name(engine, author));
 }
 
 static bool was_seen(const struct engine *engine, const uint8_t author[static AGENCY_ID_BYTES], struct bytes id) {
@@ -97,7 +97,7 @@ enum err alert_seen(struct engine *engine, struct client *client, const struct f
     enum err err = exchange_object(engine, client, id, bytes_of(NULL, 0), &view);
     if (err != OK) return err;
     if (!bytes_equal_text(view.item.type, ALERT_TYPE))
-        return server_refuse(client, ERR_DENIED, "%.*s is no alert", (int)id.size, (const char *)id.data);
+        return server_refuse(client, ERR_DENIED, "%.*s is not an alert", (int)id.size, (const char *)id.data);
     const bool own = memcmp(view.author, engine->agency_id, AGENCY_ID_BYTES) == 0;
     memcpy(row.receipt.author, view.author, AGENCY_ID_BYTES), memcpy(row.agency_id, engine->agency_id, AGENCY_ID_BYTES);
     size_t at = topic_find(engine, &topic_alerts, &row, &held);

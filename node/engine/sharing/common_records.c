@@ -268,7 +268,7 @@ static void news_tell(struct engine *engine, bool alone) {
     struct telling telling = {.unheard = records->begun};
     if (telling_begin(&telling, engine)) records_each(engine, true, record_put, &telling);
     if (records->begun && !alone && telling.page_count > 0 && pages_say(engine, NULL, &telling) != OK)
-        engine_notice(engine, "other nodes of this agency cannot be told of a change: too much waits");
+        engine_notice(engine, "other nodes of this agency cannot be told of a change: the queue is full");
     if (telling.hash_count > 1) qsort(telling.hashes, telling.hash_count, sizeof *telling.hashes, compare);
     free(records->known);
     records->known = telling.hashes, records->known_count = telling.hash_count;
@@ -336,7 +336,7 @@ void common_hear_ask(struct engine *engine, struct store_batch *batch, const str
         records->partner_answered_ms = now_ms;
         err = repeat(engine, batch, seen->agency_id);
     }
-    if (err != OK) engine_notice(engine, "another node cannot be told of what this agency has settled: %s", err_text(err));
+    if (err != OK) engine_notice(engine, "this agency's common records cannot be sent to another node: %s", err_text(err));
 }
 
 static void page_note(struct common_records *records, const struct common_page *page) {
@@ -362,7 +362,7 @@ void common_hear_records(struct engine *engine, struct store_batch *batch, const
     for (uint32_t i = 0; i < page.records.count; i++) {
         enum err err = common_record_take(engine, batch, pack_read_bin(&records));
         if (err != OK && err != ERR_VERSION)
-            engine_notice(engine, "what another node of this agency told was not taken: %s", err_text(err));
+            engine_notice(engine, "a record from another node of this agency was rejected: %s", err_text(err));
     }
     if ((uint32_t)page.answer == asker_mark(engine->node_id)) page_note(agreements_of(engine)->records, &page);
     common_records_again(engine);
@@ -380,7 +380,7 @@ static void joined_forget(struct engine *engine) {
         engine_notice(engine, "the file \"" DIR_JOINED "\" cannot be removed: %s", err_text(err));
         return;
     }
-    if (agreements_of(engine)->awaited) engine_notice(engine, "what this agency has settled has arrived: publications go out");
+    if (agreements_of(engine)->awaited) engine_notice(engine, "this agency's common records have arrived: publishing can start");
     agreements_of(engine)->awaited = false;
 }
 
@@ -457,7 +457,7 @@ static void ask(struct engine *engine) {
     for (size_t i = 1; i < gossip_agency_count(engine->gossip) && statement.agency_count < STATEMENT_AGENCIES_MAX; i++)
         memcpy(partners[statement.agency_count++], gossip_agency(engine->gossip, i)->id, AGENCY_ID_BYTES);
     if (err == OK && agreements_of(engine)->awaited && statement.agency_count > 0) err = recipients_say(engine, NULL, &statement);
-    if (err != OK) engine_notice(engine, "this agency's other nodes cannot be asked for what it has settled: %s", err_text(err));
+    if (err != OK) engine_notice(engine, "this agency's other nodes cannot be asked for its common records: %s", err_text(err));
     buf_free(&text);
 }
 

@@ -34,11 +34,11 @@ void exchange_free(struct engine *engine) {
 void exchange_kept(struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES], enum err err) {
     if (err == OK) return;
     if (err != ERR_FULL) {
-        engine_fail(engine, 5, "out of memory for what another agency said");
+        engine_fail(engine, 5, "out of memory for another agency's statement");
         return;
     }
     exchanges_of(engine)->full++;
-    engine_notice(engine, "%s has said more about single objects than is kept of one agency: some of it was passed over",
+    engine_notice(engine, "%s has sent more statements about single objects than are stored per agency: some were skipped",
                   engine_agency_name(engine, agency_id));
 }
 
@@ -61,7 +61,7 @@ enum err exchange_named(struct engine *engine, struct client *client, struct byt
     if (recipients_id(engine, name, out)) return OK;
     return server_refuse(
         client, unknown,
-        "'%.*s' is no agency that is pinned here; `comity trust list` shows who is. An agency that is not can be named by the\n"
+        "'%.*s' is not an agency that is pinned here; `comity trust list` shows who is. Name an unpinned agency by the\n"
         "64 digits of its id",
         (int)(name.size < 64 ? name.size : 64), (const char *)name.data);
 }
@@ -73,13 +73,13 @@ enum err exchange_object(struct engine *engine, struct client *client, struct by
     if (err != OK) return err;
     err = object_view_newest(engine, out, id, author.size > 0 ? author_id : NULL);
     if (err == ERR_EXISTS)
-        return server_refuse(client, ERR_DENIED, "several agencies published an object '%.*s': say whose with --from NAME",
+        return server_refuse(client, ERR_DENIED, "several agencies published an object '%.*s': name the author with --from NAME",
                              (int)id.size, (const char *)id.data);
     if (err == ERR_NOT_FOUND)
         return server_refuse(client, err,
                              stixid_type(id).size > 0
                                  ? "no object '%.*s' is held here"
-                                 : "%.*s is no object's id; `comity search VALUE` shows the ids of what tells of a value",
+                                 : "%.*s is no object's id; `comity search VALUE` shows the ids of objects with a value",
                              (int)id.size, (const char *)id.data);
     return err == OK ? OK : server_refuse(client, err, "the object cannot be read: %s", err_text(err));
 }

@@ -103,7 +103,7 @@ enum err group_commit(struct engine *engine, struct client *client, const struct
     if (err == OK) err = group_keep(batch, known);
     if (err != OK) {
         store_batch_free(batch);
-        return server_refuse(client, err, "the group cannot be kept: %s", err_text(err));
+        return server_refuse(client, err, "the group cannot be stored: %s", err_text(err));
     }
     store_commit(engine->store, batch, 0);
     return document_send(engine, client, frame, known);
@@ -176,7 +176,8 @@ static enum err change_refused(const struct engine *engine, struct client *clien
     if (err == ERR_EXISTS && change->kind == GROUP_ADD && at < change->count)
         return server_refuse(client, ERR_DENIED, "%s is a member of %s already%s", who, name, unchanged);
     if (change->kind == GROUP_REMOVE && at < change->count && (err == ERR_EXISTS || err == ERR_NOT_FOUND))
-        return server_refuse(client, ERR_NOT_FOUND, "%s is no member of %s: `comity group show %s`%s", who, name, name, unchanged);
+        return server_refuse(client, ERR_NOT_FOUND, "%s is not a member of %s: `comity group show %s`%s", who, name, name,
+                             unchanged);
     if (err == ERR_DENIED)
         return server_refuse(client, ERR_DENIED, "the last admin of %s cannot be removed: close the group instead", name);
     if (err == ERR_EXISTS)

@@ -73,8 +73,8 @@ enum err group_ask_reply(struct engine *engine, struct client *client, const str
     memcpy(reply.group_id, known->id, HASH_BYTES);
     if (group_phase(known, reply.at_ms) == ROSTER_OVER) return server_refuse(client, ERR_DENIED, "group %s is over", name);
     if (group_standing(engine, known, engine->agency_id) != ROSTER_MEMBER)
-        return server_refuse(client, ERR_DENIED, "this agency is no member of %s: only an admin may add it, by `comity group add`",
-                             name);
+        return server_refuse(client, ERR_DENIED,
+                             "this agency is not a member of %s: only an admin may add it, by `comity group add`", name);
     if (leaves && group_led(engine, known) && known->group->roster.admin_count == 1)
         return server_refuse(client, ERR_DENIED, "the last admin of %s cannot leave: `comity group close %s` ends the group", name,
                              name);
@@ -82,7 +82,7 @@ enum err group_ask_reply(struct engine *engine, struct client *client, const str
     err = batch ? say(engine, batch, known, &reply) : ERR_MEMORY;
     if (err != OK) {
         store_batch_free(batch);
-        return server_refuse(client, err, "nothing was said to the group: %s", err_text(err));
+        return server_refuse(client, err, "nothing was sent to the group: %s", err_text(err));
     }
     if (leaves && group_led(engine, known)) err = removal_sign(engine, batch, known, engine->agency_id, reply.at_ms);
     if (leaves)
@@ -122,7 +122,7 @@ void group_reply_take(struct engine *engine, struct store_batch *batch, const st
     if (!own)
         engine_notice(engine, "group %s: %s %s%s%s", group_name(known), engine_agency_name(engine, seen->agency_id),
                       leaves ? "leaves it" : "agreed to belong to it",
-                      err == OK ? "" : ", which cannot be put down: ", err == OK ? "" : err_text(err));
+                      err == OK ? "" : ", which cannot be recorded: ", err == OK ? "" : err_text(err));
 }
 
 /* --- open matters --- */

@@ -209,7 +209,7 @@ void group_changed(struct engine *engine, struct store_batch *batch, struct grou
     history_owe(engine, known, before);
     group_again(engine, known);
     if (group_tell(engine, batch, known, before, bytes_of(NULL, 0)) != OK || past_tell(engine, batch, known, before) != OK)
-        engine_notice(engine, "group %s: its members cannot be told of a change: too much waits", group_name(known));
+        engine_notice(engine, "group %s: its members cannot be told of a change: the queue is full", group_name(known));
 }
 
 /* --- receiving --- */
@@ -385,7 +385,7 @@ void group_hear(struct engine *engine, struct store_batch *batch, const struct s
         if (said.kind == SAID_STANDING) err = standing_hear(engine, batch, seen, said.first, said.text);
     }
     if (err != OK && !own)
-        engine_notice(engine, "a statement of %s about a group was not taken: %s", engine_agency_name(engine, seen->agency_id),
+        engine_notice(engine, "a statement of %s about a group was rejected: %s", engine_agency_name(engine, seen->agency_id),
                       err_text(err));
 }
 

@@ -186,8 +186,8 @@ static enum err asked_find(struct engine *engine, struct client *client, struct 
                            struct inquiry_row *row) {
     enum err err = inquiry_named(engine, client, id, at, row);
     if (err != OK) return err;
-    const char *why = row->head.of_us != of_us       ? of_us ? "that request is this agency's own: who was asked answers it"
-                                                             : "that request is another agency's: `comity request refuse` says no to it"
+    const char *why = row->head.of_us != of_us       ? of_us ? "that request is this agency's own: the other agency answers it"
+                                                             : "that request is another agency's: use `comity request refuse` instead"
                       : states[row->head.state].over ? "that request was answered, refused or cancelled already"
                                                      : NULL;
     return why ? server_refuse(client, ERR_DENIED, "%s", why) : OK;
@@ -211,7 +211,7 @@ enum err inquiry_tell(struct engine *engine, struct client *client, const struct
     enum err err = asked_find(engine, client, ask->id, !cancel, &at, &row);
     if (err != OK) return err;
     if (!topic_follows(&topic_inquiries, &row.head, ask->state))
-        return server_refuse(client, ERR_DENIED, "that request is further already");
+        return server_refuse(client, ERR_DENIED, "that request is already in a later state");
     return inquiry_say_for(engine, client, frame, at, cancel ? INQUIRY_CANCEL_TYPE : INQUIRY_STATE_TYPE, &news);
 }
 

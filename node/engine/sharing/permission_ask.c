@@ -50,7 +50,7 @@ static enum err finish(struct asking *asking, enum err err, const char *why) {
     if (err == OK) reply(asking->client, asking->frame, KEY("object", asking->ask->object), KEY("permissions", &asking->rows));
     buf_free(&asking->rows.values);
     if (err != OK && why) return server_refuse(asking->client, err, "%s", why);
-    return err == OK ? OK : server_refuse(asking->client, err, "nothing was said to anybody: %s", err_text(err));
+    return err == OK ? OK : server_refuse(asking->client, err, "nothing was sent to anybody: %s", err_text(err));
 }
 
 enum err permission_ask(struct engine *engine, struct client *client, const struct frame *frame) {
@@ -61,7 +61,7 @@ enum err permission_ask(struct engine *engine, struct client *client, const stru
     struct proof_facts facts;
     struct buf proof = {0};
     enum err err = begin(&asking, engine, client, frame);
-    if (err == OK && asking.reader_count == 0) return server_refuse(client, ERR_FORMAT, "name who is to get the object");
+    if (err == OK && asking.reader_count == 0) return server_refuse(client, ERR_FORMAT, "name the recipients of the object");
     if (err == OK) err = exchange_object(engine, client, ask->object, ask->other, &view);
     if (err != OK) return err;
     if (memcmp(view.author, engine->agency_id, AGENCY_ID_BYTES) == 0)
@@ -103,14 +103,14 @@ static enum err grantee_find(struct asking *asking, enum permission_state from) 
         if (row.head.state != from || (!all && !named)) continue;
         if (found && memcmp(asking->other, row.head.other, AGENCY_ID_BYTES) != 0)
             return server_refuse(asking->client, ERR_DENIED,
-                                 "several agencies asked about this object: say who is answered with --for NAME");
+                                 "several agencies asked about this object: choose one with --for NAME");
         memcpy(asking->other, row.head.other, AGENCY_ID_BYTES), found = true;
         if (!named && asking->reader_count < READERS_MAX)
             memcpy(asking->readers[asking->reader_count++], row.permit.reader, AGENCY_ID_BYTES);
     }
     if (found) return err;
     return server_refuse(asking->client, ERR_NOT_FOUND,
-                         "nobody asked for that; a permission that nobody asked for names its holder: --for NAME --to NAME");
+                         "nobody asked for that; for an unrequested permission, name its holder: --for NAME --to NAME");
 }
 
 /* Selects the grantee's version of the object: the version that it asked about for this reader, or else the newest that it
@@ -166,8 +166,8 @@ enum err permission_grant(struct engine *engine, struct client *client, const st
     return finish(&asking, err,
                   err != ERR_NOT_FOUND ? NULL
                   : asking.reader_count == 0
-                      ? "that agency asked for nothing about this object: say who may get it with --to NAME"
-                      : "this agency holds no version of the object that it published to that one: nothing was permitted");
+                      ? "that agency asked for nothing about this object: name the readers with --to NAME"
+                      : "this agency holds no version of the object that it published to that agency: nothing was permitted");
 }
 
 /* Denies a request, or withdraws a grant. */
@@ -186,5 +186,5 @@ enum err permission_refuse(struct engine *engine, struct client *client, const s
         err = say(&asking, i, denies ? PERMISSION_DENIED : PERMISSION_WITHDRAWAL_SENT, &row.permit, TLP_RED);
     }
     bool none = err == OK && asking.rows.count == 0;
-    return finish(&asking, none ? ERR_NOT_FOUND : err, none ? "nothing of that waits for an answer, or was permitted" : NULL);
+    return finish(&asking, none ? ERR_NOT_FOUND : err, none ? "there is no such open request or granted permission" : NULL);
 }

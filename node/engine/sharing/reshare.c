@@ -327,8 +327,7 @@ enum err reshare_ask(struct engine *engine, struct client *client, const struct 
     if (memcmp(view.author, engine->agency_id, AGENCY_ID_BYTES) == 0)
         return server_refuse(client, ERR_DENIED, "the object is this agency's own: publish it to whom you like");
     if (lifetime_over_here(engine, &view.head, &view.item, engine_wall_ms(engine)))
-        return server_refuse(client, ERR_NOT_FOUND,
-                             "the time for which it may be kept here has passed: nobody may have it any more");
+        return server_refuse(client, ERR_NOT_FOUND, "the object's retention time here has passed: nobody may have it any more");
     sharing = (struct sharing){0};
     err = sharing_begin(&sharing, &view);
     sharing.policy.author_removed = groups_shut_out(engine, sharing.marks.group, view.author, view.head.arrived_ms);

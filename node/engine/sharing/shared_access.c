@@ -112,7 +112,7 @@ const struct topic topic_access = {
 static void kept(struct engine *engine, struct store_batch *batch, enum err err) {
     if (batch) store_commit(engine->store, batch, 0);
     if (err != OK || !batch)
-        engine_notice(engine, "this agency's other nodes cannot hear who uses this one: %s", err_text(batch ? err : ERR_MEMORY));
+        engine_notice(engine, "access changes cannot be sent to this agency's other nodes: %s", err_text(batch ? err : ERR_MEMORY));
     common_records_again(engine);
 }
 
@@ -231,7 +231,7 @@ static bool file_look(struct looking *looking, const struct access_kind *kind) {
         if (written) others_done(looking);
     }
     if (err != OK && err != ERR_NOT_FOUND)
-        engine_notice(looking->engine, "what another node of this agency changed in %s cannot be done here: %s", kind->name,
+        engine_notice(looking->engine, "changes to %s from another node of this agency cannot be applied here: %s", kind->name,
                       err_text(err));
     buf_free(&file), buf_free(&changed);
     return written;
@@ -261,6 +261,6 @@ unsigned access_look(struct engine *engine) {
     if (looking.batch) store_commit(engine->store, looking.batch, 0);
     if (exchanges->access_noted) common_records_again(engine);
     if (looking.err != OK)
-        engine_notice(engine, "who may use this node cannot be shared with others of this agency: %s", err_text(looking.err));
+        engine_notice(engine, "this node's access lists cannot be shared with the agency's other nodes: %s", err_text(looking.err));
     return written;
 }

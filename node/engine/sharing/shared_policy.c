@@ -63,14 +63,14 @@ static void heard(struct engine *engine, const struct access_line *line) {
     if (memcmp(here, there, HASH_BYTES) == 0) return;
     if (!fresh && !replaces(&told, here)) {
         engine_notice(engine,
-                      DIR_POLICY " is another one here than at another node of this agency, where it was changed: compare them");
+                      DIR_POLICY " was changed at another node of this agency and differs from the file here: compare them");
         return;
     }
     err = file_replace(engine, told.file);
     if (err == OK) here_put(engine, there);
     if (err == OK)
         engine_notice(engine, DIR_POLICY
-                      " was changed at another node of this agency, and so it is here: it holds from this node's next start on");
+                      " was changed at another node of this agency and copied here: it takes effect at this node's next start");
     else
         engine_notice(engine, "the " DIR_POLICY " of another node of this agency cannot be written here: %s", err_text(err));
 }

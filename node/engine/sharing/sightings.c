@@ -218,7 +218,7 @@ static enum err take_back(struct engine *engine, struct client *client, const st
                          held;
     memcpy(row.sighting.author, view->author, AGENCY_ID_BYTES), memcpy(row.node_id, engine->node_id, NODE_ID_BYTES);
     if (topic_find(engine, &topic_sightings, &row, &held) == SIZE_MAX)
-        return server_refuse(client, ERR_NOT_FOUND, "this node said nothing of that kind about the object");
+        return server_refuse(client, ERR_NOT_FOUND, "this node reported nothing of that kind about the object");
     sighting_uuid(uuid, &row.sighting, engine->node_id);
     uuid_text(id + strlen(id), uuid);
     inquiry_words_recall(engine, uuid);
@@ -255,7 +255,8 @@ enum err sighting_ask(struct engine *engine, struct client *client, const struct
     if (ask->count == 0) return take_back(engine, client, frame, &view);
     const enum sightings_to to = marks_decode(&marks, view.item.marks) == OK ? marks.sightings : SIGHTINGS_TO_AUTHOR;
     err = sighting_count(engine, &view, ask->kind, ask->count, &total);
-    err = topic_done(engine, client, NULL, err, err == ERR_RANGE ? "the count would be too large" : "the sighting was not taken");
+    err =
+        topic_done(engine, client, NULL, err, err == ERR_RANGE ? "the count would be too large" : "the sighting was not recorded");
     if (err != OK) return err;
     return reply(client, frame, KEY("author", AGENCY(engine, view.author)),
                  KEY("kind", opinion ? "opinion" : sighting_kind_name(ask->kind)), KEY("object", ask->object),

@@ -23,8 +23,8 @@ static void agreement_tell(const struct engine *engine, const struct matter_visi
     if (ends) {
         matter.deadline_ms = agreement->until_ms;
         matter_id(&matter, MATTER_AGREEMENT, "%s", id);
-        matter_cause(&matter, "the agreement \"%.*s\" ends, and what it permits is refused from then on",
-                     (int)agreement->title.size, (const char *)agreement->title.data);
+        matter_cause(&matter, "the agreement \"%.*s\" ends, and sharing under it is refused after that", (int)agreement->title.size,
+                     (const char *)agreement->title.data);
         matter_command(&matter, "comity agreement show %s", id);
     } else {
         matter_id(&matter, MATTER_SIGNATURE, "%s", id);
@@ -66,7 +66,7 @@ static void version_tell(const struct engine *engine, const struct matter_visito
     matter_command(&matter, "%s", command);
     matter.once = group_version_signed(version, engine->agency_id);
     if (matter.once)
-        matter_cause(&matter, "this agency's change \"%.250s\" lapsed, for another admin's came first: make it again, or leave it",
+        matter_cause(&matter, "this agency's change \"%.250s\" lapsed, as another admin's came first: make it again, or leave it",
                      words);
     else
         matter_cause(&matter, "%s proposes to %.250s, which waits for this agency's signature",
