@@ -113,7 +113,7 @@ struct hearing {
     unsigned doubts;
 };
 
-/* Each source has one vote; if it says both yes and no, no counts. */
+/* Each source has one vote; if it says both yes and no, its vote is no. */
 static void said(void *context, const uint8_t *agency_id, bool yes) {
     struct hearing *hearing = context;
     struct misreports *misreports = hearing->misreports;

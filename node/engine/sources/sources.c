@@ -209,7 +209,7 @@ static int compare(const void *a, const void *b) {
     return x->yes - y->yes;
 }
 
-/* Makes the votes on values that several agencies report. If a source says both yes and no, no counts. */
+/* Makes the votes on values that several agencies report. If a source says both yes and no, its vote is no. */
 static void votes_make(struct sources *sources) {
     const struct word *words = sources->words;
     sources->vote_count = 0, sources->claim_count = 0;
