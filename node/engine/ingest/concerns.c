@@ -15,7 +15,7 @@ void concerns_free(struct concerns *concerns) {
     *concerns = (struct concerns){0};
 }
 
-/* --- is it ours? --- */
+/* --- does a value belong to this agency? --- */
 
 static bool below(struct bytes name, const char *above) {
     size_t size = strlen(above);
@@ -23,7 +23,7 @@ static bool below(struct bytes name, const char *above) {
            (name.size == size || name.data[name.size - size - 1] == '.');
 }
 
-/* The list that holds a host: a name, or an address as text. */
+/* Returns the list that contains a host, given as a name or as an address in text form. */
 static const char *host_list(const struct engine *engine, struct bytes host) {
     uint8_t address[ADDRESS_IPV6_BYTES];
     const struct lists *lists = neverblock_of(engine)->lists;
@@ -38,7 +38,7 @@ static const char *host_list(const struct engine *engine, struct bytes host) {
     return own ? "this-node" : lists_own(lists, (struct observable){OBSERVABLE_DOMAIN, host});
 }
 
-/* Addresses that are everybody's, such as 127.0.0.1, are nobody's. */
+/* Addresses that everybody uses, such as 127.0.0.1, do not belong to this agency. */
 static const char *value_list(const struct engine *engine, struct observable value) {
     const uint8_t *at;
     switch (value.kind) {
@@ -58,7 +58,8 @@ static const char *value_list(const struct engine *engine, struct observable val
 
 /* --- rows --- */
 
-/* Where a further one goes: to the version before it, to a free place, or to the oldest: of its author, where that has all it may. */
+/* Picks the row for a new concern: the row of its previous version, a free row, or the oldest row. If the author has reached its
+   limit, picks that author's oldest row. */
 static struct concern *place_for(struct concerns *concerns, uint64_t mark, uint16_t author) {
     struct concern *own = NULL, *oldest = NULL;
     size_t count = 0;
@@ -78,7 +79,7 @@ static void row_fill(struct concern *row, struct observable value, const struct 
     struct buf text = {0};
     observable_text(&text, value);
     size_t size = text.size < sizeof row->value ? text.size : sizeof row->value - 1;
-    while (size > 0 && size < text.size && (text.data[size] & 0xc0) == 0x80) size--; /* cut before a whole character */
+    while (size > 0 && size < text.size && (text.data[size] & 0xc0) == 0x80) size--; /* do not cut inside a character */
     if (size > 0) memcpy(row->value, text.data, size);
     row->value[size] = 0;
     buf_free(&text);
@@ -93,10 +94,10 @@ void concerns_note(struct engine *engine, struct concerns *concerns, const struc
     for (; at < item->observable_count && !list; at++) list = value_list(engine, item->observables[at]);
     if (!list) return;
     if (!concerns->rows) concerns->rows = calloc(CONCERNS_MAX, sizeof *concerns->rows);
-    if (!concerns->rows) return; /* without memory it is not listed */
+    if (!concerns->rows) return; /* out of memory: the object is not listed */
     uint64_t mark = store_id_mark(engine->store, item->id);
     struct concern *row = place_for(concerns, mark, tally->author);
-    if (row->cursor > cursor) return; /* what stood there before the start is met after what came since */
+    if (row->cursor > cursor) return; /* the scan of stored objects can reach an old version after a newer one arrived */
     row->cursor = cursor, row->at_ms = at_ms, row->mark = mark, row->tally = *tally;
     row_fill(row, item->observables[at - 1], item, list);
 }

@@ -1,4 +1,5 @@
-/* What concerns this agency, as a page shows it: objects that name something of it, and indicators whose value its own logs had shown before. */
+/* The concerns of this agency, as a page shows them: objects that mention its names or networks, and indicators whose value had
+   already appeared in its own logs. */
 #include "node/engine/ingest/concerns.h"
 #include "node/engine/retro/retro.h"
 #include "node/engine/runtime/runtime.h"
@@ -15,8 +16,8 @@
 /* One row of either kind, or of both. */
 struct shown {
     uint64_t at_ms;
-    const struct concern *concern; /* null: it names nothing of this agency */
-    size_t seen;                   /* 1 + its row of what was seen; 0: it was not */
+    const struct concern *concern; /* null: the object does not mention this agency */
+    size_t seen;                   /* 1 + index in the rows of seen values; 0: not seen */
 };
 
 struct showing {
@@ -25,7 +26,7 @@ struct showing {
     size_t count;
 };
 
-/* An object whose newest version names something else concerns nobody here. */
+/* An object is no longer a concern if its newest version mentions something else. */
 static bool newest(struct engine *engine, const struct concern *concern) {
     static struct object_view view;
     const struct item item = {.id = bytes_of_text(concern->id)};
@@ -43,7 +44,7 @@ static bool seen_read(struct retro_seen *out, const struct engine *engine, size_
     return schema_read(out, retro_seen_schema(), records_at(&retro_of(engine)->seen, index)) == OK;
 }
 
-/* Of an object that stands there already it says more. */
+/* If the object already has a row, the sighting is added to that row. */
 static void seen_add(struct showing *showing, size_t index, const struct retro_seen *seen) {
     uint64_t mark = retro_of(showing->engine)->seen.rows[index].mark;
     size_t at = 0;

@@ -11,9 +11,9 @@
 
 #define META_KEY "own-records"
 
-/* --- what a record does --- */
+/* --- the effect of a record --- */
 
-/* The chain's state at a record, as far as it tells what the next one changes. */
+/* The chain's state at a record, as far as needed to describe the change that the next record makes. */
 struct walk {
     struct agency_node nodes[AGENCY_NODES_MAX]; /* as their newest certificates say */
     size_t count;
@@ -53,7 +53,7 @@ static void node_step(struct walk *walk, const struct engine *engine, struct age
         snprintf(text, FOREIGN_TEXT_BYTES, "adds the node %s at %s", hex, address);
     else if (memcmp(before->curve_public, node->curve_public, CURVE_KEY_BYTES) != 0)
         snprintf(text, FOREIGN_TEXT_BYTES, "gives the node %s another key", hex);
-    else if (own && !same_address(before, node)) /* the others look after theirs */
+    else if (own && !same_address(before, node)) /* other nodes manage their own addresses */
         snprintf(text, FOREIGN_TEXT_BYTES, "gives this node another address, %s", address);
     else if (own && !others(walk, engine->node_id))
         snprintf(text, FOREIGN_TEXT_BYTES, "renews the certificate of this node");
@@ -91,7 +91,7 @@ static struct foreign_record *find(struct foreign_records *records, uint32_t ind
     return NULL;
 }
 
-/* One walk over the chain says of each foreign record what it does, and drops those that ops keys signed which count no more. */
+/* Walks the chain once: describes each foreign record, and drops the records signed by ops keys that are no longer valid. */
 static void review(struct engine *engine) {
     static struct walk walk; /* large; one thread */
     static struct agency_body body;
@@ -103,8 +103,8 @@ static void review(struct engine *engine) {
         char ignored[FOREIGN_TEXT_BYTES];
         struct bytes bytes = cursor_take(&at, cursor_u16(&at));
         struct cursor record = cursor_of(bytes);
-        if (agency_is_charter(bytes)) continue;               /* what it lists came with other records, or a ROOT */
-        if (agency_record_read(&body, &record) != OK) return; /* it was verified: this does not happen */
+        if (agency_is_charter(bytes)) continue;               /* its contents came with other records, or with a ROOT */
+        if (agency_record_read(&body, &record) != OK) return; /* cannot happen: the chain was verified */
         struct foreign_record *foreign = find(records, body.index);
         record_step(&walk, engine, &body, foreign != NULL, foreign ? foreign->text : ignored);
     }
@@ -113,7 +113,7 @@ static void review(struct engine *engine) {
     records->count = kept;
 }
 
-/* --- kept --- */
+/* --- on disk --- */
 
 struct foreign_kept {
     uint32_t accounted;
@@ -155,7 +155,7 @@ static uint32_t chain_records(const struct engine *engine) { return gossip_agenc
 
 void foreign_records_free(struct engine *engine) { buf_free(&foreign_records_of(engine)->chain); }
 
-/* The number of the first record that this chain does not share with the one before it. */
+/* The number of the first record that `chain` does not share with `before`. */
 static uint32_t parted_at(struct bytes before, struct bytes chain) {
     static struct agency_body body;
     uint32_t common = agency_common(before, chain);
@@ -168,7 +168,7 @@ static uint32_t parted_at(struct bytes before, struct bytes chain) {
     return UINT32_MAX;
 }
 
-/* Records that were overruled are no matter any more, and those in their places are not accounted for. */
+/* Overruled records are no longer open matters, and the records that replace them are not yet accounted for. */
 static void follow(struct engine *engine) {
     struct foreign_records *records = foreign_records_of(engine);
     const struct bytes chain = gossip_agency_chain(engine->gossip, 0);
@@ -188,13 +188,13 @@ enum err foreign_records_load(struct engine *engine) {
     enum err err = store_meta(engine->store, META_KEY, &value);
     if (err == OK) err = kept_read(records, bytes_of_buf(&value));
     buf_free(&value);
-    if (err == ERR_NOT_FOUND) { /* the first start of this version: what is there was there before anybody looked */
+    if (err == ERR_NOT_FOUND) { /* first start of this version: the existing records count as accounted for */
         records->accounted = chain_records(engine);
         follow(engine);
         keep(engine);
         return OK;
     }
-    /* The card on disk has what commands made while the node was off. */
+    /* The card on disk includes the records that commands made while the node was stopped. */
     if (err == OK && records->accounted < engine->own_records) records->accounted = engine->own_records;
     if (err == OK) follow(engine);
     if (err == OK) review(engine);

@@ -14,10 +14,10 @@
 
 #define OWED        "grant/"
 #define GRANTED     "secret/granted/"
-#define LATE_MS     (5 * PREKEY_DAY_MS) /* a prekey goes after seven */
-#define SOON_MS     10000               /* the rest of a log comes along */
+#define LATE_MS     (5 * PREKEY_DAY_MS) /* a prekey is deleted after seven days */
+#define SOON_MS     10000               /* time for the rest of a log to arrive */
 #define AGAIN_MS    60000
-#define BLOCKS_EACH 64 /* looked at in one round */
+#define BLOCKS_EACH 64 /* per round */
 
 SCHEMA(grant_ask, IS(1), UINT(since_ms));
 SCHEMA(grant, IS(1), BIN(epochs, GRANT_BYTES, (uint64_t)GRANT_BYTES *GRANTS_MAX));
@@ -28,7 +28,7 @@ static void name_of(char out[static STORE_META_KEY_BYTES_MAX + 1], const char *p
     snprintf(out, STORE_META_KEY_BYTES_MAX + 1, "%s%s", prefix, hex);
 }
 
-/* --- giving --- */
+/* --- sending --- */
 
 void grants_owe(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES], uint64_t since_ms) {
     char name[STORE_META_KEY_BYTES_MAX + 1];
@@ -45,7 +45,7 @@ void grants_prekey(struct engine *engine, struct store_batch *batch, const struc
     struct buf held = {0};
     if (prekey_read(&prekey, entry->body) != OK || memcmp(entry->node_id, engine->node_id, NODE_ID_BYTES) == 0) return;
     if (engine_wall_ms(engine) < prekey.created_ms + LATE_MS) return;
-    /* The one that was known so far: all went well until it came. */
+    /* The previously known prekey: epochs from before its creation arrived in time. */
     name_of(name, "prekey/", entry->node_id);
     if (store_meta(engine->store, name, &held) != OK || prekey_read(&before, bytes_of_buf(&held)) != OK) before.created_ms = 0;
     buf_free(&held);
@@ -138,7 +138,7 @@ static bool own_epoch(void *context, const char *key, struct bytes value) {
     const uint64_t seq = strtoull(key + strlen(key) - 16, NULL, 16);
     uint8_t secret[EPOCH_SECRET_BYTES];
     const bool held = epochs_row_secret(value) != NULL;
-    if (held) memcpy(secret, epochs_row_secret(value), sizeof secret); /* what is read next may stand in its place */
+    if (held) memcpy(secret, epochs_row_secret(value), sizeof secret); /* the next read may overwrite `value` */
     bool given = held && store_entry(giving->engine->store, giving->engine->node_id, seq, &bytes, &verified) == OK &&
                  entry_parse(&entry, bytes_of_buf(&bytes)) == OK && entry.time_ms >= owing->since_ms &&
                  reads(giving->engine, seq, giving->node_id);
@@ -175,12 +175,12 @@ void grants_pinned(struct engine *engine, const uint8_t agency_id[static AGENCY_
                                             .node_id = agency->nodes[i].id};
         enum err err = agency->nodes[i].revoked ? OK : statement_publish(engine, NULL, &statement);
         if (err != OK)
-            engine_notice(engine, "%s is not asked for what it sealed to this node before: %s",
+            engine_notice(engine, "cannot ask %s for the epochs that it sealed to this node earlier: %s",
                           engine_agency_name(engine, agency_id), err_text(err));
     }
 }
 
-/* --- taking --- */
+/* --- receiving --- */
 
 void grants_keep(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES], uint64_t epoch,
                  const uint8_t secret[static EPOCH_SECRET_BYTES]) {
@@ -200,13 +200,13 @@ void grants_taken(struct engine *engine, struct store_batch *batch, const struct
 
 struct granted {
     struct engine *engine;
-    const char *row; /* this one; "": any */
+    const char *row; /* the row to pick; "": any */
     char name[STORE_META_KEY_BYTES_MAX + 1];
     uint8_t secret[EPOCH_SECRET_BYTES];
     unsigned seen;
 };
 
-/* One whose entry is still on its way holds up no other. */
+/* Picks at random, so that a secret whose entry has not arrived yet does not block the others. */
 static bool granted_pick(void *context, const char *key, struct bytes value) {
     struct granted *granted = context;
     if (value.size != EPOCH_SECRET_BYTES || (granted->row[0] && strcmp(key, granted->row) != 0)) return true;
@@ -222,7 +222,7 @@ struct rereading {
     unsigned read;
 };
 
-/* Payloads of the epoch that are here, and were carried for others only. */
+/* Reads the epoch's stored payloads that were only relayed so far. */
 static bool block_again(void *context, uint64_t seq, bool verified, struct bytes bytes) {
     struct rereading *rereading = context;
     struct entry entry;
@@ -240,7 +240,7 @@ static bool block_again(void *context, uint64_t seq, bool verified, struct bytes
     return true;
 }
 
-/* OK: done with it. ERR_BUSY: there is more to read. ERR_NOT_FOUND: not yet. */
+/* OK: the secret is no longer needed. ERR_BUSY: there is more to read. ERR_NOT_FOUND: retry later. */
 static enum err granted_take(struct engine *engine, const struct granted *granted) {
     const char *hex = granted->name + strlen(GRANTED);
     uint8_t node_id[NODE_ID_BYTES];

@@ -1,8 +1,9 @@
-/* grants: epochs that came too late. A node lets its prekeys go within days (ownlog/prekeys.h); what was sealed to one of them and arrives behind that, it
-   cannot open, nor tell from what is sealed to others. Its author, who knows the readers, gives it the epochs' secrets again: when it hears late of a reader's
-   newer prekey, since then its own entries were late as well, and when a node that pinned it only now asks. PROTOCOL.md 5.16
-
-   Meta: "grant/NODE", to whom they are to be given: since when, 8. "secret/granted/NODE/EPOCH", from whom they came, until their blocks are read: the secret. */
+/* grants: epochs that arrived too late. A node deletes its prekeys within days (ownlog/prekeys.h). If an epoch sealed to a deleted
+   prekey arrives afterwards, the node can neither open it nor distinguish it from epochs sealed to other nodes. The author knows
+   the readers and sends the epochs' secrets again in two cases: when it receives a reader's newer prekey late (its own entries were
+   then late as well), and when a node that has only just pinned it asks for them. PROTOCOL.md 5.16
+   Meta: "grant/NODE", a node to which secrets are owed: the start time, 8 bytes.
+   "secret/granted/NODE/EPOCH", a secret received for an epoch of NODE, kept until the epoch's blocks are read. */
 #ifndef NODE_GRANTS_H
 #define NODE_GRANTS_H
 
@@ -15,7 +16,7 @@
 #define GRANT_ASK_TYPE "comity-epochs-ask"
 #define GRANT_TYPE     "comity-epochs"
 #define GRANT_BYTES    (8 + EPOCH_SECRET_BYTES) /* number of the EPOCH entry, secret */
-#define GRANTS_MAX     100                      /* in one statement */
+#define GRANTS_MAX     100                      /* per statement */
 
 struct grant_ask {
     uint64_t since_ms;
@@ -28,40 +29,40 @@ SCHEMA_FOR(grant);
 
 /* Zero-initialise. */
 struct grants {
-    uint64_t due_ms, taken_ms; /* monotonic: when rows of either kind are looked at; 0: there are none */
-    /* The granted epoch whose blocks are being read: its row, "" for none, and the entry to go on with. */
+    uint64_t due_ms, taken_ms; /* monotonic: when the owed and the received rows are processed next; 0: there are none */
+    /* The granted epoch whose blocks are being read: its row ("" for none) and the next entry to read. */
     char row[STORE_META_KEY_BYTES_MAX + 1];
     uint64_t next;
-    bool heirs; /* somebody follows a lost node (heirs.h) */
+    bool heirs; /* a node may have succeeded a lost node (heirs.h) */
     struct lost_epochs lost;
 };
 MODULE_STATE(grants);
 
-/* Secrets on their way to one node. */
+/* Secrets that are being sent to one node. */
 struct giving {
     struct engine *engine;
-    const uint8_t *node_id; /* that is given them */
-    const uint8_t *author;  /* whose epochs they are; null: this node's own */
+    const uint8_t *node_id; /* the recipient */
+    const uint8_t *author;  /* the author of the epochs; null: this node */
     struct store_batch *batch;
     struct buf epochs;
     enum err err;
 };
-/* Shows `visit` the rows of an author's epochs (ownlog/epochs.h): it puts those that are given. */
+/* Calls `visit` for each row of an author's epochs (ownlog/epochs.h). `visit` calls giving_put for the epochs to send. */
 void giving_epochs(struct giving *giving, const uint8_t author[static NODE_ID_BYTES], store_visit_meta *visit, void *context);
 void giving_put(struct giving *giving, uint64_t epoch, const uint8_t secret[static EPOCH_SECRET_BYTES]);
-/* Commits it, without the row that asked for it. False: it has to be tried again. */
+/* Commits the batch and deletes `row`, which held the request. False: the caller has to retry. */
 bool giving_end(struct giving *giving, const char *row) MUST_USE;
-/* A secret that came, until the epoch's blocks are read. */
+/* Stores a received secret until the epoch's blocks are read. */
 void grants_keep(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES], uint64_t epoch,
                  const uint8_t secret[static EPOCH_SECRET_BYTES]);
 
 enum err grants_load(struct engine *engine) MUST_USE;
 void grants_work(struct engine *engine);
-/* This node is given the secrets of all own epochs since then that it reads. */
+/* Records that `node_id` is owed the secrets of all own epochs since `since_ms` of which it is a reader. */
 void grants_owe(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES], uint64_t since_ms);
 /* A PREKEY entry of another node is being stored. */
 void grants_prekey(struct engine *engine, struct store_batch *batch, const struct entry *entry);
-/* An agency was pinned: it may have sealed to this node for long. */
+/* Call when an agency was pinned: it may have been sealing epochs to this node for a long time. */
 void grants_pinned(struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]);
 statement_handler grants_asked, grants_taken;
 

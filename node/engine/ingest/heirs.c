@@ -13,7 +13,7 @@
 #define ROW_BYTES (8 + NODE_ID_BYTES)
 #define MARK      "heir "
 
-/* --- the node that follows --- */
+/* --- the successor --- */
 
 void heirs_mark_put(struct buf *out, const struct heir *heir) {
     struct buf text = {0};
@@ -58,7 +58,7 @@ void heirs_tell(struct engine *engine, const char *mark) {
         }
     }
     if (err != OK && err != ERR_NOT_FOUND)
-        engine_notice(engine, "not all partners are asked for what they sealed to the lost node: %s", err_text(err));
+        engine_notice(engine, "cannot ask all partners for the epochs that they sealed to the lost node: %s", err_text(err));
 }
 
 /* --- authors --- */
@@ -72,8 +72,8 @@ void heirs_take(struct engine *engine, struct store_batch *batch, const struct s
     if (!agency || !heir_read(&heir, seen->item->text)) return;
     const struct agency_node *lost = agency_node_find(agency, heir.lost);
     heir_subject(&subject, &heir, agency->id, seen->node_id);
-    /* A revoked key may say so as well: after a restore it is revoked, and the agency's root key has certified the one that follows. Without a charter an
-       ops key could have done that. */
+    /* The signature of a revoked key is accepted too: after a restore that key is revoked, and the agency's root key has certified
+       the successor. This requires a charter: without one, an ops key could have certified the successor. */
     if (!lost || (lost->revoked && !agency->chartered) || verify_signature(heir.signature, &subject, lost->sign_public) != OK) {
         engine->counters.blocks_bad++;
         return;
@@ -99,7 +99,8 @@ static bool in(struct bytes readers, const uint8_t *node_id) {
     return false;
 }
 
-/* One own epoch. Its reader also owes receipts from then on: it holds what the lost one held. */
+/* Adds the successor to the readers of one own epoch. From then on it also owes receipts, because it holds the lost node's
+   blocks. */
 static bool audience_grow(void *context, const char *key, struct bytes readers) {
     const struct inheriting *inheriting = context;
     struct event event = {.kind = EVENT_AUDIENCE};
@@ -120,7 +121,7 @@ static bool heir_serve(void *context, const char *key, struct bytes row) {
     struct inheriting inheriting = {.engine = engine};
     if (row.size != ROW_BYTES || !hex_decode(inheriting.node_id, NODE_ID_BYTES, bytes_of_text(key + strlen(PREFIX)))) return true;
     if (gossip_node_waits(engine->gossip, inheriting.node_id))
-        return true; /* when an operator has confirmed it, trust_changed looks again */
+        return true; /* trust_changed retries when an operator has confirmed the node */
     inheriting.lost = row.data + 8;
     inheriting.batch = store_batch_new(engine->store);
     if (!inheriting.batch) return false;
@@ -139,7 +140,7 @@ void heirs_work(struct engine *engine) {
     grants_of(engine)->heirs = false;
     store_wait(engine->store);
     if (store_meta_each(engine->store, PREFIX, heir_serve, engine) != OK)
-        engine_event(engine, LOG_STORE_DAMAGED, NULL, "who follows a lost node cannot be read");
+        engine_event(engine, LOG_STORE_DAMAGED, NULL, "the list of successors of lost nodes cannot be read");
 }
 
 enum err heirs_load(struct engine *engine) {

@@ -33,12 +33,12 @@ static const uint8_t *introducer_at(const struct engine *engine, size_t index) {
     return introductions_of(engine)->rows.rows[index].agency_id;
 }
 
-/* An own row is no introduction: that agency is pinned here, or was. */
+/* A row of this agency is not an introduction: it records that the agency in it is or was pinned here. */
 static bool own_at(const struct engine *engine, size_t index) {
     return memcmp(introducer_at(engine, index), engine->agency_id, AGENCY_ID_BYTES) == 0;
 }
 
-/* --- what partners say --- */
+/* --- introductions from partners --- */
 
 static bool may_go(const void *context, struct bytes value) {
     struct introduction_row row;
@@ -55,7 +55,7 @@ void introduction_take(struct engine *engine, struct store_batch *batch, const s
         return;
     }
     memcpy(row.agency_id, card.agency.id, AGENCY_ID_BYTES);
-    /* Nobody vouches for itself, and who is pinned needs no word any more. */
+    /* An agency cannot vouch for itself, and a pinned agency needs no introduction. */
     if (memcmp(card.agency.id, seen->agency_id, AGENCY_ID_BYTES) == 0 || engine_agency(engine, card.agency.id)) return;
     size_t at = 0;
     while (at < rows->count && (memcmp(introducer_at(engine, at), seen->agency_id, AGENCY_ID_BYTES) != 0 ||
@@ -67,7 +67,7 @@ void introduction_take(struct engine *engine, struct store_batch *batch, const s
     introductions_of(engine)->due = true;
 }
 
-/* Rows about one agency have one mark. */
+/* Rows about the same agency have the same mark. */
 static uint64_t mark_of(const uint8_t agency_id[static AGENCY_ID_BYTES]) { return get_be64(agency_id); }
 
 void introductions_pinned(struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]) {
@@ -100,17 +100,17 @@ enum err introductions_load(struct engine *engine) {
     return err;
 }
 
-/* --- who waits --- */
+/* --- agencies that wait to be accepted --- */
 
-/* One who is introduced and not pinned, with everybody's word. */
+/* An agency that is introduced but not pinned, with all its introductions merged. */
 struct newcomer {
     uint8_t agency_id[AGENCY_ID_BYTES];
-    struct card_file file; /* the longest chain that was told; released by newcomer_free */
+    struct card_file file; /* the longest chain received; released by newcomer_free */
     char names[TRUST_ORIGIN_BYTES];
-    unsigned listed; /* introducers whom the policy file asks for */
-    bool removed;    /* it was pinned once: only a person brings it back */
+    unsigned listed; /* number of introducers that the policy file lists */
+    bool removed;    /* the agency was pinned once: only a person can pin it again */
     uint64_t since_ms;
-    char note[INTRODUCTION_NOTE_BYTES + 1]; /* the first one */
+    char note[INTRODUCTION_NOTE_BYTES + 1]; /* the first note */
 };
 
 static void newcomer_free(struct newcomer *newcomer) { card_file_free(&newcomer->file); }
@@ -122,14 +122,14 @@ static void word_add(const struct engine *engine, struct newcomer *out, size_t i
     out->listed += policy_names_has(&engine->policy.introductions.by, bytes_of_text(name));
     if (out->since_ms == 0 || row->at_ms < out->since_ms) out->since_ms = row->at_ms;
     if (!out->note[0]) snprintf(out->note, sizeof out->note, "%.*s", (int)row->said.note.size, (const char *)row->said.note.data);
-    /* Cards differ by age: who brought an old one vouches for the same agency. */
+    /* Cards differ by age: a partner that sent an old card vouches for the same agency. */
     if (row->said.card.size <= out->file.binary.size) return;
     buf_clear(&out->file.binary);
     buf_put(&out->file.binary, row->said.card);
 }
 
-/* The agency of the row at `index`, if that is the first word about it that still counts: introducers who were unpinned since count for nothing.
-   Its card is not read yet. */
+/* Collects the introductions of the agency in the row at `index`, if that row is its first valid introduction. Introductions by
+   partners that were unpinned since are ignored. Does not parse the card. */
 static bool newcomer_words(const struct engine *engine, size_t index, struct newcomer *out) {
     const struct records *rows = &introductions_of(engine)->rows;
     struct introduction_row row;
@@ -228,7 +228,7 @@ static enum err say(struct engine *engine, const char *name, const uint8_t *to, 
     return err;
 }
 
-/* The released version passes such statements over. */
+/* The released version ignores introductions. */
 static void deaf_tell(struct engine *engine, const char *name, const uint8_t *to, size_t count) {
     for (size_t i = 0; i < count; i++) {
         const uint8_t *id = to + i * AGENCY_ID_BYTES;
@@ -281,7 +281,7 @@ enum err introduction_ask_send(struct engine *engine, struct client *client, con
         return server_refuse(client, err,
                              "a card of more than %d KiB is not handed on by itself: send it as a file (`comity trust card`)",
                              INTRODUCTION_CARD_MAX / 1024);
-    if (count == 0) return server_refuse(client, err, "to whom? Name other partners than %s", name);
+    if (count == 0) return server_refuse(client, err, "no recipient: name partners other than %s", name);
     return server_refuse(client, err, "%s was not introduced: %s", name, err_text(err));
 }
 

@@ -16,7 +16,7 @@
 
 #define LISTEN_WAIT_MS 5000
 
-/* --- its life --- */
+/* --- life cycle --- */
 
 void invitation_free(struct engine *engine) {
     struct invitation *invitation = invitation_of(engine);
@@ -48,7 +48,7 @@ static void say_kind(struct engine *engine, enum invitation_kind kind, const cha
     say(engine, &(struct invitation_message){.kind = kind, .text = bytes_of_text(text)});
 }
 
-/* The code counts for nothing any more; why stays to be asked for. */
+/* Invalidates the code. The reason is kept for later requests. */
 static void end(struct engine *engine, const char *why) {
     struct invitation *invitation = invitation_of(engine);
     const uint64_t now_ms = engine_monotonic_ms(engine);
@@ -63,7 +63,7 @@ void invitation_work(struct engine *engine) {
     struct invitation *invitation = invitation_of(engine);
     if (!invitation || engine_monotonic_ms(engine) < invitation->ends_ms) return;
     if (invitation->open) {
-        end(engine, invitation->pinned ? "the hour is over before the other side said that it pinned this agency"
+        end(engine, invitation->pinned ? "the invitation expired before the other side confirmed that it pinned this agency"
                                        : "nobody used the code within an hour");
     } else if (invitation->listening) {
         invitation->listening = false;
@@ -91,7 +91,7 @@ static void own_card_say(struct engine *engine) {
     card_file_free(&own);
 }
 
-/* The card of a partner whom the operator introduces. */
+/* Sends the card of a partner that the operator introduces. */
 static void partner_say(struct engine *engine, uint32_t index) {
     const struct invitation *invitation = invitation_of(engine);
     struct card_file file = {0};
@@ -135,16 +135,16 @@ static void go_on(struct engine *engine) {
     say_kind(engine, INVITATION_AGREED, "");
 }
 
-/* Null: the card may be pinned, and `name` says as what. */
+/* Returns why the card is refused. Null: the card may be pinned, under invitation->name. */
 static const char *card_judge(struct engine *engine, const struct card *card, char problem[static TRUST_PROBLEM_MAX]) {
     struct invitation *invitation = invitation_of(engine);
     enum trust_change change;
     if (invitation->guest.card.chain.size > 0 && memcmp(invitation->guest.card.agency.id, card->agency.id, AGENCY_ID_BYTES) != 0)
-        return "another agency has used this code; ask for a new one, and by a safer way";
+        return "another agency has used this code; ask for a new code over a safer channel";
     if (memcmp(card->agency.id, engine->agency_id, AGENCY_ID_BYTES) == 0)
         return "this is a code of your own agency; it is for partners";
     if (trust_name_for(engine->settings.dir, &card->agency, invitation->wanted, invitation->name) != OK)
-        return "the name that you would have there is another agency's; ask for a new invitation";
+        return "the inviting node uses your name for another agency; ask for a new invitation";
     return trust_judge(&change, engine->settings.dir, invitation->name, card, engine->agency_id, problem) == OK ? NULL : problem;
 }
 
@@ -176,7 +176,7 @@ static void guest_hear(struct engine *engine, struct bytes body) {
         return;
     }
     enum err err = invitation_read(&message, &invitation->keys, false, body);
-    if (err != OK) engine_notice(engine, "a guest sent what it may not: %s", err_text(err));
+    if (err != OK) engine_notice(engine, "a guest sent an invalid message: %s", err_text(err));
     if ((err != OK || message.kind == INVITATION_CARD) && ++invitation->tries > INVITATION_TRIES_MAX) {
         end(engine, "the code was tried too often");
     } else if (err != OK) {
@@ -223,7 +223,7 @@ static enum err show(struct engine *engine, struct client *client, const struct 
     return OK;
 }
 
-/* The address that the code names: the option's, or what partners dial. */
+/* The address in the code: the one given as an option, or else the advertised address. */
 static enum err address_read(struct engine *engine, struct bytes given, struct invitation_code *out) {
     char text[ENDPOINT_BYTES_MAX];
     if (given.size == 0) given = bytes_of_text(engine->settings.advertise);
@@ -261,10 +261,10 @@ enum err invitation_ask_make(struct engine *engine, struct client *client, const
                                                     : "a name has 1 to 64 letters, digits, '.', '_' or '-'");
     if (invitation_of(engine) && invitation_of(engine)->open)
         return server_refuse(client, ERR_BUSY,
-                             "an invitation is open already: `comity invite show` tells its code, `comity invite end` ends it");
+                             "an invitation is open already: `comity invite show` prints its code, `comity invite end` ends it");
     if (address_read(engine, ask->address, &code) != OK)
         return server_refuse(client, ERR_SYNTAX,
-                             "partners know no address of this node: say --address HOST:PORT, or `advertise` in comity.yaml");
+                             "partners know no address of this node: give --address HOST:PORT, or set `advertise` in comity.yaml");
     invitation_free(engine);
     struct invitation *invitation = invitation_set(engine, calloc(1, sizeof *invitation));
     enum err err = invitation ? introduced_read(engine, client, &ask->partners) : ERR_MEMORY;
@@ -285,7 +285,7 @@ enum err invitation_ask_make(struct engine *engine, struct client *client, const
     return show(engine, client, frame);
 }
 
-/* Is an invitation open, that can be accepted or ended? */
+/* Checks that an invitation is open, so that it can be accepted or ended. */
 static enum err open_here(const struct engine *engine, struct client *client) {
     if (invitation_of(engine) && invitation_of(engine)->open) return OK;
     return server_refuse(client, ERR_NOT_FOUND, "no invitation is open: `comity invite` makes one");

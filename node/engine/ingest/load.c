@@ -4,7 +4,7 @@
 
 #include <string.h>
 
-/* What the core asked of the store, as the events that answer it. */
+/* Answers the core's requests for stored data with events. */
 
 struct range {
     struct buf *out;
@@ -54,7 +54,7 @@ void load_payload(struct engine *engine, const struct follow_up *ask) {
         enum err err = store_payload(engine->store, ask->node_id, ask->seq, &engine->scratch);
         if (err != OK && err != ERR_NOT_FOUND)
             engine_event(engine, LOG_STORE_DAMAGED, NULL, "a stored payload cannot be read: %s", err_text(err));
-        /* Whatever the disk gave, only what the author signed goes out. */
+        /* Send the payload only if it matches the author's signature, whatever the disk returned. */
         event.loaded_payload.present =
             err == OK && block_payload_matches(bytes_of_buf(&engine->scratch), &event.loaded_payload.body.seal);
         event.loaded_payload.payload = bytes_of_buf(&engine->scratch);
@@ -63,7 +63,7 @@ void load_payload(struct engine *engine, const struct follow_up *ask) {
 }
 
 #define SCAN_ROWS_MAX    1024
-#define SCAN_ENTRIES_MAX 20000 /* a look at so many in one go; the rest is asked for again */
+#define SCAN_ENTRIES_MAX 20000 /* per call; the core requests the rest again */
 
 struct scan {
     struct engine *engine;
@@ -93,7 +93,7 @@ static bool scan_visit(void *context, uint64_t seq, bool verified, struct bytes 
 void load_scan(struct engine *engine, const struct follow_up *ask) {
     static struct scan scan; /* 150 KiB; one thread */
     struct event event = {.kind = EVENT_SCANNED};
-    store_wait(engine->store); /* what was just accepted must be seen: nobody asks twice */
+    store_wait(engine->store); /* the scan must see entries that were just accepted: the core does not ask twice */
     scan = (struct scan){
         .engine = engine, .node_id = ask->node_id, .rows_max = ask->size_max < SCAN_ROWS_MAX ? ask->size_max : SCAN_ROWS_MAX};
     enum err err = store_entries(engine->store, ask->node_id, ask->seq, scan_visit, &scan);

@@ -1,4 +1,4 @@
-/* load: the engine's answers to what the core asked of the store. */
+/* load: the engine's replies to the core's requests for stored data. */
 #ifndef NODE_LOAD_H
 #define NODE_LOAD_H
 

@@ -8,8 +8,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* What the store holds of logs, into the core: where they end, the proofs of their forks, the epochs that are ours. All of them at the
-   start, and those of an agency that is pinned again when that happens, so that its logs go on where they were left. */
+/* Loads the stored state of logs into the core: their ends, their fork proofs, and the epochs that this node can read. All logs are
+   loaded at the start. An agency's logs are loaded when it is pinned again, so that they continue from their stored end. */
 
 static bool payload_sum(void *context, uint64_t seq, size_t bytes) {
     (void)seq;
@@ -81,14 +81,14 @@ enum err logs_load_all(struct engine *engine) {
     return err;
 }
 
-/* --- known since the start --- */
+/* --- logs that became known after the start --- */
 
 /* How far a stored log is one chain of its agency, from its first entry on. */
 struct walk {
     const uint8_t *agency_id;
     uint8_t previous[HASH_BYTES];
     uint64_t last;
-    bool parted; /* what stands behind `last` belongs to something else */
+    bool parted; /* the entries after `last` do not belong to this chain */
 };
 
 static bool walk_visit(void *context, uint64_t seq, bool verified, struct bytes bytes) {
@@ -104,7 +104,7 @@ static bool walk_visit(void *context, uint64_t seq, bool verified, struct bytes 
     return true;
 }
 
-/* The end of a stored log as far as it is one branch; what stands behind is dropped. 0: there is none. */
+/* Returns the last entry up to which a stored log is one branch, and drops the later entries. 0: there is no such entry. */
 static uint64_t end_checked(struct engine *engine, const struct gossip_log_view *view) {
     struct walk walk = {.agency_id = view->agency_id};
     uint64_t end = 0;
@@ -112,7 +112,7 @@ static uint64_t end_checked(struct engine *engine, const struct gossip_log_view 
     if (err == ERR_NOT_FOUND) return 0;
     if (err == OK) err = store_entries(engine->store, view->node_id, 1, walk_visit, &walk);
     if (err != OK) engine_event(engine, LOG_STORE_DAMAGED, NULL, "a stored log cannot be read: %s", err_text(err));
-    if (err != OK || !walk.parted) return end; /* damage is no contradiction: it is met where the entries are asked for */
+    if (err != OK || !walk.parted) return end; /* damage is not a conflict: it is handled when the entries are requested */
     engine_event(engine, LOG_STORE_DAMAGED, NULL, "the stored log of %s is one chain up to entry %llu only: the rest is fetched",
                  engine_agency_name(engine, view->agency_id), (unsigned long long)walk.last);
     logs_truncate(engine, view->node_id, walk.last + 1, 0);
@@ -132,7 +132,7 @@ static void log_take_again(struct engine *engine, const struct gossip_log_view *
         if (err == OK) err = recalls_load_again(engine, view->node_id);
         if (err == OK) (void)unread_load(engine, view->node_id);
     }
-    /* The proof of a fork is kept whatever became of the entries. */
+    /* The proof of a fork is kept even if the entries are gone. */
     snprintf(name, sizeof name, "fork/%s", hex);
     if (err == OK) err = store_meta_each(engine->store, name, fork_take, engine);
     if (err != OK)
@@ -144,7 +144,7 @@ void logs_load_known(struct engine *engine, const uint8_t *agency_id) {
     for (size_t i = 0; i < gossip_log_count(engine->gossip) && !engine->stopping; i++) {
         gossip_log_view(engine->gossip, i, &view);
         if (agency_id && memcmp(view.agency_id, agency_id, AGENCY_ID_BYTES) != 0) continue;
-        /* Of the others the core knows where they end. */
+        /* The core already knows the ends of the other logs. */
         if (!view.own && view.head == 0 && view.fork_seq == 0) log_take_again(engine, &view);
     }
 }
@@ -165,8 +165,8 @@ void logs_truncate(struct engine *engine, const uint8_t node_id[static NODE_ID_B
     store_commit(engine->store, batch, ticket);
 }
 
-/* As a rule nothing stands at these numbers. But a log whose end could not be read at the start (log_take) begins anew in the core, and is
-   fetched of somebody who may hold another branch. */
+/* Usually no entries are stored under these numbers. But a log whose end could not be read at the start (log_take) starts empty in
+   the core, and is fetched from a peer that may hold another branch. */
 void logs_one_branch(struct engine *engine, struct bytes entries) {
     struct entry entry, here;
     bool verified;
@@ -175,7 +175,8 @@ void logs_one_branch(struct engine *engine, struct bytes entries) {
         buf_clear(&engine->scratch_entry);
         enum err err = store_entry(engine->store, entry.node_id, entry.seq, &engine->scratch_entry, &verified);
         if (err == ERR_NOT_FOUND) return;
-        if (err != OK || entry_parse(&here, bytes_of_buf(&engine->scratch_entry)) != OK) continue; /* damaged: it is mended now */
+        /* A damaged entry is replaced by the new one. */
+        if (err != OK || entry_parse(&here, bytes_of_buf(&engine->scratch_entry)) != OK) continue;
         if (memcmp(here.id, entry.id, HASH_BYTES) == 0) continue;
         logs_truncate(engine, entry.node_id, entry.seq, 0);
         return;

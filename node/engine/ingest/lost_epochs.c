@@ -14,12 +14,12 @@
 
 #define MARK      "lost-epochs"
 #define ASKED     "lost-ask/"
-#define SOON_MS   60000 /* other nodes of this agency give what they wrote by themselves (heirs.h) */
+#define SOON_MS   60000 /* other nodes of this agency send their own epochs' secrets unasked (heirs.h) */
 #define ANSWER_MS 20000
-#define GATHER_MS 5000                      /* who asks again meanwhile is answered once */
-#define LOOK_MS   (10ull * 60 * 1000)       /* entries of the lost node may still come */
+#define GATHER_MS 5000                      /* repeated requests within this time get one reply */
+#define LOOK_MS   (10ull * 60 * 1000)       /* entries of the lost node may still arrive */
 #define AGAIN_MS  (24ull * 3600 * 1000)     /* a partner may have confirmed this node since, or have a later version */
-#define WANTED_MS (2 * PUBLISHER_EXPIRE_MS) /* blocks from before the restore are over by then */
+#define WANTED_MS (2 * PUBLISHER_EXPIRE_MS) /* blocks from before the restore have expired by then */
 #define LOGS_MAX  (LOST_LOG_BYTES * AGENCY_NODES_MAX)
 
 static bool asks_soundly(const void *record) { return ((const struct lost_ask *)record)->logs.size % LOST_LOG_BYTES == 0; }
@@ -28,7 +28,7 @@ SCHEMA(lost_given, IS(1), FIXED(node_id), BIN(epochs, GRANT_BYTES, (uint64_t)GRA
 
 /* --- the restored node --- */
 
-/* One log of this agency: the numbers between which epochs are lost. */
+/* One log of this agency, and the range of numbers in which epochs are lost. */
 struct losing {
     struct engine *engine;
     const uint8_t *node_id;
@@ -44,7 +44,7 @@ static bool epoch_look(void *context, const char *key, struct bytes row) {
     return true;
 }
 
-/* The logs and epochs to ask for. `last`: the sum of the last numbers. */
+/* Collects the logs and epochs to request. `last`: the sum of the last numbers. */
 static void logs_look(struct engine *engine, struct buf *logs, uint64_t *last) {
     const struct agency *own = gossip_agency(engine->gossip, 0);
     for (size_t i = 0; i < own->node_count; i++) {
@@ -59,7 +59,7 @@ static void logs_look(struct engine *engine, struct buf *logs, uint64_t *last) {
     }
 }
 
-/* A node whose version knows the question. */
+/* Sends the request to a node, if its version supports the request. */
 static enum err node_ask(struct engine *engine, const struct announced_node *node, struct bytes text) {
     struct gossip_log_view log;
     if ((node->features & FEATURE_GIVES_BACK) == 0 || !gossip_log_find(engine->gossip, node->node_id, &log)) return OK;
@@ -114,7 +114,7 @@ void lost_epochs_begin(struct engine *engine) {
     grants_of(engine)->lost.due_ms = engine_monotonic_ms(engine) + SOON_MS;
 }
 
-/* Partners that are there have answered within a day. */
+/* Partners that are online reply within a day. */
 void lost_epochs_matters(struct engine *engine, const struct matter_visitor *visitor) {
     const struct lost_epochs *lost = &grants_of(engine)->lost;
     struct matter matter = {.tlp = TLP_AMBER_STRICT, .since_ms = lost->since_ms};
@@ -133,13 +133,13 @@ void lost_epochs_given(struct engine *engine, struct store_batch *batch, const s
     for (size_t at = 0; at + GRANT_BYTES <= given.epochs.size; at += GRANT_BYTES) {
         uint64_t epoch = get_be64(given.epochs.data + at);
         const uint8_t *secret = given.epochs.data + at + 8;
-        /* Several give the same: a wrong secret must not take the place of the right one. */
+        /* Several nodes send the same secret: a wrong secret must not replace the right one. */
         if (epochs_fit(engine, given.node_id, epoch, secret, agency_id) == OK)
             grants_keep(engine, batch, given.node_id, epoch, secret);
     }
 }
 
-/* --- its partners --- */
+/* --- the restored node's partners --- */
 
 void lost_epochs_asked(struct engine *engine, struct store_batch *batch, const struct statement_seen *seen) {
     struct lost_ask ask;
@@ -163,7 +163,8 @@ static bool epoch_give(void *context, const char *key, struct bytes row) {
     return back->giving.err == OK;
 }
 
-/* A node that asks for another agency's epochs gets nothing; nor does one that is yet to be confirmed: it asks again. */
+/* A node gets nothing if it requests another agency's epochs, or if it is not confirmed yet; an unconfirmed node asks again
+   later. */
 static bool ask_serve(void *context, const char *key, struct bytes text) {
     struct engine *engine = context;
     uint8_t node_id[NODE_ID_BYTES];
@@ -182,7 +183,7 @@ static bool ask_serve(void *context, const char *key, struct bytes text) {
     return true;
 }
 
-/* Have root keys revoked all other nodes of the agency, and is something lost with them? */
+/* Have root keys revoked all other nodes of the agency, and were epochs lost with these nodes? */
 static bool left_alone(struct engine *engine) {
     const struct agency *own = gossip_agency(engine->gossip, 0);
     struct buf logs = {0};
@@ -206,7 +207,7 @@ void lost_epochs_work(struct engine *engine) {
         lost->asked_ms = 0;
         store_wait(engine->store);
         if (store_meta_each(engine->store, ASKED, ask_serve, engine) != OK)
-            engine_event(engine, LOG_STORE_DAMAGED, NULL, "who asks for epochs of a lost node cannot be read");
+            engine_event(engine, LOG_STORE_DAMAGED, NULL, "the requests for epochs of a lost node cannot be read");
     }
     if (lost->since_ms == 0 && !engine->replaying && now_ms >= lost->alone_ms) {
         lost->alone_ms = now_ms + SOON_MS;

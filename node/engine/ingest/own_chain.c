@@ -15,11 +15,11 @@
 #include <stdio.h>
 #include <string.h>
 
-/* The own agency's chain while the node runs: longer ones from commands and from the mesh, renewals that fall due, and the card that
-   says all this in the node's directory. */
+/* This agency's chain while the node runs: longer chains from commands and from the mesh, renewals that fall due, and the card in
+   the node's directory that reflects these changes. */
 
 #define RENEW_NOTICE_MS NEWNODE_DAY_MS
-#define CHAIN_WAIT_MS   20000 /* for somebody to tell of the agency's chain after a start */
+#define CHAIN_WAIT_MS   20000 /* after a start, for a peer to report the agency's chain */
 
 static const struct agency *own_agency(const struct engine *engine) { return gossip_agency(engine->gossip, 0); }
 
@@ -31,7 +31,7 @@ bool own_prekey_find(struct engine *engine, const uint8_t node_id[static NODE_ID
     if (!gossip_log_find(engine->gossip, node_id, &log)) return false;
     for (uint64_t seq = log.head; seq > 0; seq--) {
         out->size = start;
-        /* What follows it may be on its way to the disk still. */
+        /* The newest entries may not be on disk yet. */
         if (store_entry(engine->store, node_id, seq, out, &verified) != OK) continue;
         if (entry_parse(&entry, bytes_of(out->data + start, out->size - start)) == OK && entry.type == ENTRY_PREKEY) return true;
     }
@@ -47,7 +47,7 @@ static bool prekey_listed(struct bytes prekeys, const uint8_t node_id[static NOD
     return false;
 }
 
-/* A card names no prekey of a revoked node. When root keys take the node back, its log still has it. */
+/* A card contains no prekey of a revoked node. If root keys reinstate the node, the prekey is taken from its log. */
 static bool prekeys_complete(struct engine *engine) {
     const struct agency *agency = own_agency(engine);
     bool found = false;
@@ -81,13 +81,13 @@ void own_card_write(struct engine *engine, struct bytes prekeys) {
 
 void own_chain_look(struct engine *engine) {
     if (own_agency(engine)->record_count <= engine->own_records) return;
-    foreign_records_grown(engine, false); /* before the card says that they are known */
+    foreign_records_grown(engine, false); /* before the card marks the records as known */
     own_card_write(engine, bytes_of(NULL, 0));
     log_info("the own agency's chain has %u records now; the card was rewritten", (unsigned)engine->own_records);
     const struct agency_node *self = agency_node_find(own_agency(engine), engine->node_id);
     if (!self || self->revoked)
         engine_event(engine, LOG_NODE_REVOKED, NULL,
-                     "this node was revoked by its agency%s: what it wrote up to entry %llu stays, and nothing more of it counts",
+                     "this node was revoked by its agency%s: its log stays valid up to entry %llu, and later entries do not count",
                      self && self->suspended ? " with an ops key" : "",
                      (unsigned long long)(!self             ? 0
                                           : self->suspended ? self->suspended_seq
@@ -111,7 +111,8 @@ enum err own_chain_take(struct engine *engine, struct bytes chain, struct bytes 
     event.trust.prekeys = prekeys;
     err = engine_step(engine, &event);
     if (err == ERR_MEMORY) engine_fail(engine, 5, "out of memory in the gossip core");
-    if (err == OK && !agency_contains(gossip_agency_chain(engine->gossip, 0), chain)) err = ERR_CHAIN; /* another one counts more */
+    /* ERR_CHAIN: another chain takes precedence. */
+    if (err == OK && !agency_contains(gossip_agency_chain(engine->gossip, 0), chain)) err = ERR_CHAIN;
     if (err != OK) return err;
     logs_load_known(engine, engine->agency_id);
     foreign_records_grown(engine, true);
@@ -137,7 +138,7 @@ enum err own_chain_ask(struct engine *engine, struct client *client, const struc
     return server_counts(client, frame->tag, (uint64_t[]){engine->own_records}, 1);
 }
 
-/* Which entry is the last that is held of a log, or the one of this number: what a REVOKE names. */
+/* Replies with the last stored entry of a log, or the entry with the given number. A REVOKE names such an entry. */
 enum err own_entry_ask(struct engine *engine, struct client *client, const struct frame *frame) {
     struct gossip_log_view log;
     struct entry entry;
@@ -154,7 +155,8 @@ enum err own_entry_ask(struct engine *engine, struct client *client, const struc
     buf_clear(&engine->scratch_entry);
     if (seq > 0 && (store_entry(engine->store, told.node_id, seq, &engine->scratch_entry, &verified) != OK ||
                     entry_parse(&entry, bytes_of_buf(&engine->scratch_entry)) != OK))
-        return server_refuse(client, ERR_NOT_FOUND, "entry %llu of that node's log is not held here; held are 1 to %llu",
+        return server_refuse(client, ERR_NOT_FOUND,
+                             "entry %llu of that node's log is not held here; this node has entries 1 to %llu",
                              (unsigned long long)seq, (unsigned long long)log.head_durable);
     if (seq > 0) memcpy(told.id, entry.id, HASH_BYTES);
     server_record(client, FRAME_ANSWER_DONE, frame->tag, told_entry_schema(), &told);
@@ -163,8 +165,8 @@ enum err own_entry_ask(struct engine *engine, struct client *client, const struc
 
 /* --- renewal --- */
 
-/* The date of a certificate that is due now; 0: none is. A sister that has made no prekey for so long is not alive, and its certificate may
-   end. */
+/* The date for a certificate that is due now; 0: none is due. Another node of this agency whose newest prekey is too old for
+   sealing counts as dead, and its certificate may expire. */
 static uint64_t renewal_ms(struct engine *engine, const struct agency_node *node, uint64_t now_ms) {
     const struct clocks *clocks = &clock_check(engine)->clocks;
     uint64_t due_ms = clocks_renew_ms(clocks, node, now_ms);
@@ -178,8 +180,9 @@ static uint64_t renewal_ms(struct engine *engine, const struct agency_node *node
     return newest && prekey_sealable(newest, now_ms) ? due_ms : 0;
 }
 
-/* Two records behind one are two chains, and others keep the one that they saw first: a node that was away makes none before somebody told
-   it what its sisters signed meanwhile. With nobody to tell, it goes on alone. */
+/* Two records with the same predecessor fork the chain, and peers keep the branch that they saw first. A node that was offline
+   therefore makes no record until a peer has reported the records that the agency's other nodes signed meanwhile. If no peer
+   reports, the node proceeds alone. */
 static bool chain_heard(const struct engine *engine) {
     return gossip_own_ready(engine->gossip) != GOSSIP_OWN_ASKING ||
            engine_monotonic_ms(engine) - engine->started_monotonic_ms >= CHAIN_WAIT_MS;
@@ -251,8 +254,8 @@ void own_renewed(struct engine *engine, struct bytes answer) {
     if (err == OK) {
         log_event(LOG_CERTIFICATE_RENEWED, LOG_FIELDS(LOG_NUMBER("days", AGENCY_NODE_DAYS)),
                   "a certificate was renewed for %d days", AGENCY_NODE_DAYS);
-        engine->upkeep_due_ms = engine->upkeep_minute_ms = 0; /* a sister's may be next */
-    } else if (err != ERR_CHAIN) {                            /* the chain grew meanwhile: the next tick asks again */
+        engine->upkeep_due_ms = engine->upkeep_minute_ms = 0; /* another node's certificate may be due next */
+    } else if (err != ERR_CHAIN) {                            /* ERR_CHAIN: the chain grew meanwhile; the next tick retries */
         engine_event(engine, LOG_CERTIFICATE_FAILED, NULL, "a certificate could not be renewed: %s", err_text(err));
     }
     buf_free(&chain);

@@ -9,13 +9,13 @@
 #include <sodium.h>
 #include <string.h>
 
-/* That partner's node holds a key, and this one none, or another. */
+/* True if the partner's node has a key, and this node has no key or a different one. */
 static bool differs(const struct engine *engine, const struct preshared_told *told) {
     const uint8_t *key = preshared_with(engine, told->agency_id);
     return !sodium_is_zero(told->proof, sizeof told->proof) && !(key && preshared_same(engine, told, key));
 }
 
-/* One for each partner, whichever of its nodes it is. */
+/* One matter per partner, however many of its nodes differ. */
 void preshared_matters(struct engine *engine, const struct matter_visitor *visitor) {
     const struct preshared *preshared = preshared_of(engine);
     for (size_t i = 0; i < preshared->told_count; i++) {

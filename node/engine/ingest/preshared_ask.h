@@ -1,4 +1,5 @@
-/* preshared_ask: pre-shared keys (node/engine/ownlog/preshared.h) for people: what they ask and set, and what waits for them. */
+/* preshared_ask: operators' requests that list and set pre-shared keys (node/engine/ownlog/preshared.h), and open matters about
+   these keys. */
 #ifndef NODE_PRESHARED_ASK_H
 #define NODE_PRESHARED_ASK_H
 

@@ -16,7 +16,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* From payloads to pages; payloads that arrive before the secret of their epoch wait. */
+/* Turns payloads into pages. Payloads that arrive before the secret of their epoch wait. */
 
 enum err reader_init(struct engine *engine) {
     struct reader *reader = reader_of(engine);
@@ -52,7 +52,7 @@ void reader_entries(struct engine *engine, struct store_batch *batch, struct byt
 
 /* --- pages --- */
 
-/* Returns when the first of the items is over; 0: none ever is. */
+/* Returns the earliest time at which one of the items expires; 0: none expires. */
 static uint64_t frame_terms(struct engine *engine, struct store_batch *batch, const struct page_head *page, struct bytes plain) {
     static struct item item; /* 24 KiB; one thread */
     struct bytes encoded;
@@ -63,7 +63,7 @@ static uint64_t frame_terms(struct engine *engine, struct store_batch *batch, co
     labelmap_note(&engine->labels, page->cursor, TLP_NONE); /* makes room */
     for (uint32_t i = 0; block_frame_next(&walk, &encoded); i++) {
         if (item_decode(&item, encoded) != OK) {
-            engine->counters.blocks_bad++; /* kept, never shown: its author's mistake */
+            engine->counters.blocks_bad++; /* stored, but never shown: the author's mistake */
             continue;
         }
         engine->counters.observables_unknown += item.observables_unknown;
@@ -84,7 +84,7 @@ static uint64_t frame_terms(struct engine *engine, struct store_batch *batch, co
     return first_ms;
 }
 
-/* Every item before `end` that was stored since the start was noted. */
+/* The label map covers every item before `end` that was stored since the start. */
 static void labels_go_on(struct engine *engine, uint64_t end) {
     uint64_t whole = end / LABELMAP_SPAN * LABELMAP_SPAN;
     labelmap_known(&engine->labels, engine->labels_from, end);
@@ -96,18 +96,19 @@ static bool first_item(const struct block *block, struct bytes *first) {
     return block_frame_next(&walk, first);
 }
 
-/* A replacement whose items stand here already: its statements are heard, and it gets no pages. */
+/* True for a replacement block whose items are already stored: its statements are processed, and it gets no pages. */
 static bool aliased(struct engine *engine, struct store_batch *batch, const struct page_head *head, const struct block *block,
                     uint64_t *holder) {
     struct bytes first;
     return first_item(block, &first) && recall_alias(engine, batch, head, first, holder);
 }
 
-#define ADDED_AHEAD_US 5000 /* at most, of the clock */
+#define ADDED_AHEAD_US 5000 /* how far the dates may run ahead of the clock */
 
-/* When the first of `count` items is added. The last is added at a full millisecond: a client whose dates have no microseconds
-   (JavaScript's) says after what it has seen exactly that, and is not told all of a page again at every poll. Not where that would let
-   the dates run ahead of the clock, as many small pages in one millisecond would. */
+/* Returns the time at which the first of `count` items is added, so that the last item falls on a full millisecond. A client whose
+   dates have no microseconds (JavaScript) can then name exactly the last item that it has seen, and does not receive the whole page
+   again at every poll. The rounding is skipped if the dates would run too far ahead of the clock, as with many small pages in one
+   millisecond. */
 static uint64_t added_at(struct engine *engine, uint64_t arrived_ms, uint32_t count) {
     uint64_t now_us = arrived_ms * 1000, first_us = now_us > engine->added_next_us ? now_us : engine->added_next_us;
     uint64_t to_full_us = (1000 - (first_us + count - 1) % 1000) % 1000;
@@ -124,7 +125,7 @@ enum err reader_pages(struct engine *engine, struct store_batch *batch, const st
     for (size_t i = 0; pages && i < block_frame_count(block); i++) {
         struct block_frame frame = block_frame_at(block, i);
         page.cursor = store_cursor_next(engine->store);
-        if (page.cursor == 0) page.cursor = 1; /* 0 means "from the beginning" to those who ask for a feed */
+        if (page.cursor == 0) page.cursor = 1; /* in a feed request, 0 means "from the beginning" */
         if (first == 0) first = page.cursor;
         page.item_count = frame.item_count;
         page.added_us = added_at(engine, head->arrived_ms, frame.item_count);
@@ -155,15 +156,15 @@ void reader_count_load(struct engine *engine) {
 
 /* --- payloads --- */
 
-/* It is taken for not there, and asked for again. */
+/* The core treats the payload as missing and requests it again. */
 static void refuse(struct engine *engine, uint64_t ticket) {
     engine_follow_up(engine, &(struct follow_up){.kind = ACTION_STORE_PAYLOAD, .ticket = ticket});
 }
 
-/* The batch of one payload: as received, and its items when they are ours to read. */
+/* Stores one payload in one batch: the bytes as received, and the items if this node is a reader. */
 static void payload_store(struct engine *engine, uint64_t ticket, const uint8_t *node_id, uint64_t seq,
                           const struct block_body *body, struct bytes payload, const struct epoch *epoch) {
-    if (gossip_recalled(engine->gossip, node_id, seq)) { /* meanwhile */
+    if (gossip_recalled(engine->gossip, node_id, seq)) { /* recalled meanwhile */
         refuse(engine, ticket);
         return;
     }
@@ -188,7 +189,7 @@ static void payload_store(struct engine *engine, uint64_t ticket, const uint8_t 
         if (err == OK) err = reader_pages(engine, batch, &head, reader_of(engine)->block);
         if (err == OK) ledger_in(engine, batch, &head, body, block_item_count(reader_of(engine)->block));
         if (err != OK) {
-            /* Signed so by its author: carried for the others, shown to nobody here. */
+            /* The author signed the block in this form: it is relayed to other nodes, but not shown here. */
             engine->counters.blocks_bad++;
             const char *who = engine_agency_name(engine, epoch->agency_id);
             engine_event(engine, LOG_BLOCK_UNREADABLE, LOG_FIELDS(LOG_TEXT("agency", who), LOG_NUMBER("block", seq)),
@@ -214,7 +215,7 @@ static size_t held_bytes_of(const struct reader *reader, const uint8_t *agency_i
     return bytes;
 }
 
-/* False: too much waits already. */
+/* False: too many payloads or bytes are waiting already. */
 static bool hold(struct engine *engine, const struct action *action, const struct epoch *epoch) {
     struct reader *reader = reader_of(engine);
     struct bytes payload = action->store_payload.payload;
@@ -249,7 +250,7 @@ void reader_payload(struct engine *engine, const struct action *action) {
                                                 action->store_payload.body.epoch_seq, &busy);
     bool pending = epoch && epoch->state == EPOCH_PENDING;
     if (busy || (pending && !hold(engine, action, epoch))) {
-        refuse(engine, action->store_payload.ticket); /* stored without being read it would never be read */
+        refuse(engine, action->store_payload.ticket); /* a payload that is stored unread would never be read */
         return;
     }
     if (pending) return;

@@ -1,4 +1,4 @@
-/* reader: from payloads to pages. Those whose epoch the key process has not opened yet wait for it (epochs.h). */
+/* reader: turns payloads into pages. A payload waits until the key process has opened its epoch (epochs.h). */
 #ifndef NODE_READER_H
 #define NODE_READER_H
 
@@ -11,8 +11,9 @@
 
 struct engine;
 
-#define READER_HELD_MAX        1024
-#define READER_HELD_BYTES_EACH (8 * 1024 * 1024) /* payloads of one agency that wait for their epochs; others are asked for again */
+#define READER_HELD_MAX 1024
+/* payloads of one agency that wait for their epochs; further payloads are requested again */
+#define READER_HELD_BYTES_EACH (8 * 1024 * 1024)
 /* A payload that waits for its epoch. */
 struct held {
     uint64_t ticket;
@@ -34,16 +35,17 @@ enum err reader_init(struct engine *engine) MUST_USE;
 void reader_free(struct engine *engine);
 void reader_entries(struct engine *engine, struct store_batch *batch, struct bytes entries, uint64_t ticket);
 void reader_payload(struct engine *engine, const struct action *action);
-/* Tells the core that a payload cannot be taken now. Ticket 0: that blocks came which cannot be read. */
+/* Reports to the core that a payload cannot be accepted now. Ticket 0: reports instead that unreadable blocks arrived. */
 void reader_refused(struct engine *engine, uint64_t ticket);
-/* The key process has spoken about an epoch: what waited for it goes on. */
+/* The key process has replied about an epoch: the payloads that waited for the epoch are stored. */
 void reader_released(struct engine *engine, const struct epoch *epoch);
-/* A payload that was carried for others only, until its author gave the epoch's secret (grants.h). False: there is nothing to read. */
+/* Reads a payload that was only relayed until its author sent the epoch's secret (grants.h). False: there is nothing to read. */
 bool reader_again(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq, const struct block_body *body);
-/* Another branch of this log is coming: payloads from `seq` on that wait for their epochs are asked for again, if they are wanted still. */
+/* Another branch of this log is arriving. Payloads from `seq` on that wait for their epochs are requested again if they are still
+   wanted. */
 void reader_truncate(struct engine *engine, const uint8_t *node_id, uint64_t seq);
 void reader_count_load(struct engine *engine); /* once the store is open */
-/* Adds the pages and terms of an opened or closed block to a batch. `head` gives author, seq, expiry; cursors are drawn here. */
+/* Adds the pages and terms of an opened or closed block to a batch. `head` gives author, seq, expiry; cursors are assigned here. */
 enum err reader_pages(struct engine *engine, struct store_batch *batch, const struct page_head *head,
                       const struct block *block) MUST_USE;
 

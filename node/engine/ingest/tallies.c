@@ -11,13 +11,13 @@
 #define HOUR_MS     3600000u
 #define RUNS_MAX    4096 /* noted, and not counted yet */
 #define TURN_ITEMS  4096
-#define AUTHORS_MAX 1100 /* all that can be pinned, and some that were */
+#define AUTHORS_MAX 1100 /* all agencies that can be pinned, and some that were pinned earlier */
 #define GROUPS_MAX  1024
 #define TYPES_MAX   (255 - TALLY_KIND_TYPES)
 #define OTHERS      UINT16_MAX
 #define ROWS_FIRST  1024
 
-/* Items of one kind, one behind the other. */
+/* Consecutive items with the same tally. */
 struct run {
     uint64_t cursor;
     struct tally tally;
@@ -28,14 +28,14 @@ struct tallies {
     uint32_t capacity, used, hour;
     struct run runs[RUNS_MAX];
     size_t run_count;
-    uint64_t walk_at, walk_end; /* what stood there at the begin and is not counted yet */
-    bool walk_sums;             /* false: it is counted, and looked at again for what concerns this agency */
+    uint64_t walk_at, walk_end; /* the items that were stored before the scan began and are not scanned yet */
+    bool walk_sums;             /* false: the items are already counted, and are scanned again only for concerns */
     struct concerns concerns;
     uint8_t authors[AUTHORS_MAX][AGENCY_ID_BYTES], groups[GROUPS_MAX][HASH_BYTES];
-    uint16_t author_count, group_count, author_last; /* the last one stands for most */
+    uint16_t author_count, group_count, author_last; /* author_last: most items have the same author as the item before */
     char types[TYPES_MAX][ITEM_TYPE_BYTES_MAX + 1];
     uint8_t type_count, type_last;
-    /* What the last marks meant: those of a file are the same. */
+    /* Cached result for the most recent marks: the items of one file have the same marks. */
     struct buf marks;
     enum tlp marks_tlp;
     uint16_t marks_group;
@@ -105,7 +105,7 @@ static uint32_t place_of(const struct tallies *tallies, const struct tally *key)
     return at;
 }
 
-/* With room for more, and without hours that are over. */
+/* Rebuilds the table with room for more rows, and without expired hours. */
 static bool table_again(struct tallies *tallies) {
     struct tally *before = tallies->rows;
     uint32_t count = tallies->capacity, live = 0;
@@ -127,7 +127,7 @@ static void row_add(struct tallies *tallies, const struct tally *tally) {
     uint32_t at = place_of(tallies, &key);
     if (tallies->rows[at].hour == 0) {
         if (4 * (tallies->used + 1) > 3 * tallies->capacity) {
-            if (!table_again(tallies)) return; /* without memory it is not counted */
+            if (!table_again(tallies)) return; /* out of memory: the items are not counted */
             at = place_of(tallies, &key);
         }
         tallies->rows[at] = key;
@@ -137,7 +137,7 @@ static void row_add(struct tallies *tallies, const struct tally *tally) {
     tallies->rows[at].count += tally->count;
 }
 
-/* What it was counted as: the policy may have changed since, or the table was full. */
+/* Subtracts one from the row under which the item was counted. The policy may have changed since, or the table was full. */
 static void row_take(struct tallies *tallies, const struct tally *tally) {
     for (int i = 0; i < 4; i++) {
         struct tally key = *tally;
@@ -152,7 +152,7 @@ static void row_take(struct tallies *tallies, const struct tally *tally) {
 
 /* --- items --- */
 
-/* The group, and whether the marks keep it from the console. */
+/* Finds the item's group, and whether its marks hide it from the console. */
 static void marks_read_of(struct engine *engine, const struct egress *egress, struct tally *out) {
     static struct marks marks;
     static struct policy_facts facts;
@@ -184,7 +184,7 @@ static struct tally tally_of(struct engine *engine, const struct page_head *head
     return tally;
 }
 
-/* Which of its items are copies is known once the block is stored: until then they are noted only. */
+/* Copies among a block's items are known only once the block is stored. Until then the items are only noted as runs. */
 static void runs_count(struct engine *engine) {
     struct tallies *tallies = tallies_of(engine);
     for (size_t i = 0; i < tallies->run_count; i++) {
@@ -231,12 +231,12 @@ void tallies_withdrawn(struct engine *engine, struct store_batch *batch, const s
     runs_count(engine);
     concerns_withdrawn(&tallies->concerns, object->cursor);
     if (tallies->walk_sums && object->cursor >= tallies->walk_at && object->cursor < tallies->walk_end)
-        return; /* it was not counted yet, and is gone then */
+        return; /* not counted yet, and the scan will no longer find it */
     const struct tally tally = tally_of(engine, object->head, object->author, object->cursor, object->item);
     row_take(tallies, &tally);
 }
 
-/* --- what was there before --- */
+/* --- objects stored before counting began --- */
 
 static void walk_begin(struct engine *engine, struct tallies *tallies, bool sums) {
     uint64_t now_ms = engine_wall_ms(engine), before = 0,
@@ -282,7 +282,7 @@ bool tallies_busy(const struct engine *engine) {
     return tallies && tallies->walk_at < tallies->walk_end && tallies->walk_at < store_cursor_end(engine->store);
 }
 
-/* What is damaged is passed over. Returns how many items were looked at. */
+/* Skips damaged data. Returns the number of items scanned. */
 static uint32_t page_count(struct engine *engine) {
     static struct item item;
     struct tallies *tallies = tallies_of(engine);
@@ -294,7 +294,7 @@ static uint32_t page_count(struct engine *engine) {
         return 0;
     }
     const struct page_head head = page.head;
-    buf_clear(&engine->scratch_page); /* a look at marks may move the page out of the cache */
+    buf_clear(&engine->scratch_page); /* checking marks may evict the page from the cache */
     buf_put(&engine->scratch_page, err == OK ? page.plain : bytes_of(NULL, 0));
     struct cursor walk = cursor_of(bytes_of_buf(&engine->scratch_page));
     for (uint64_t cursor = head.cursor; block_frame_next(&walk, &encoded); cursor++)
@@ -311,10 +311,10 @@ void tallies_work(struct engine *engine) {
     uint32_t hour = (uint32_t)(engine_wall_ms(engine) / HOUR_MS);
     if (hour != tallies->hour) {
         tallies->hour = hour;
-        if (!table_again(tallies)) engine_notice(engine, "the console's counts take more memory than there is");
+        if (!table_again(tallies)) engine_notice(engine, "out of memory for the console's counts");
     }
     if (tallies->concerns.stamp != neverblock_of(engine)->stamp && !tallies_busy(engine)) {
-        concerns_free(&tallies->concerns); /* the operator names other things now */
+        concerns_free(&tallies->concerns); /* the operator's lists have changed */
         walk_begin(engine, tallies, false);
     }
     for (uint32_t looked = 0; looked < TURN_ITEMS && tallies_busy(engine);) looked += page_count(engine) + 1;

@@ -1,6 +1,7 @@
-/* tallies: how many objects came, hour by hour for two weeks, by kind, author and label: what the console's first page shows without a look at the
-   store. They are kept as objects come and go, and begin when somebody may ask: with a user of the console, or the first question. What came before
-   that is then counted in turns. An object counts once, however often it was sealed; a new version of it counts again. */
+/* tallies: how many objects arrived, per hour for two weeks, by kind, author and label. The console's first page shows these
+   counters without reading the store. They are updated as objects arrive and are withdrawn. Counting starts when the console has a
+   user, or at the first request. Earlier objects are then counted in turns. An object counts once, however often it was sealed; a
+   new version of it counts again. */
 #ifndef NODE_TALLIES_H
 #define NODE_TALLIES_H
 
@@ -9,41 +10,41 @@
 #include "node/engine/runtime/state.h"
 
 #define TALLIES_HOURS    336
-#define TALLIES_ROWS_MAX (1u << 18) /* beyond, further authors are counted as one */
+#define TALLIES_ROWS_MAX (1u << 18) /* beyond this, further authors are counted as one */
 
 struct client;
 struct engine;
 struct frame;
-struct tallies; /* tallies_of(engine); null: nobody asked yet */
+struct tallies; /* tallies_of(engine); null: counting has not started */
 struct withdrawn;
 
 enum err tallies_load(struct engine *engine) MUST_USE;
 void tallies_free(struct engine *engine);
-/* An item is being stored at this place of the page. */
+/* Call when an item is being stored at this index of the page. */
 void tallies_note(struct engine *engine, const struct page_head *head, uint32_t index, const struct item *item);
 void tallies_withdrawn(struct engine *engine, struct store_batch *batch, const struct withdrawn *object);
 void tallies_work(struct engine *engine);
-bool tallies_busy(const struct engine *engine); /* it goes on without waiting for anything */
+bool tallies_busy(const struct engine *engine); /* true: work remains that can be done without waiting */
 
 /* FRAME_ASK_TODAY: tallies_ask.c */
 
 /* --- for tallies_ask.c --- */
-#define TALLY_KIND_TYPES 64 /* kinds from here on are types of objects; below it enum observable_kind: what an indicator tells of */
+#define TALLY_KIND_TYPES 64 /* kinds from here on are object types; lower kinds are an indicator's enum observable_kind */
 
 struct tally {
-    uint32_t hour;   /* since 1970; 0: free */
-    uint16_t author; /* their numbers */
-    uint16_t group;  /* 0: of none */
+    uint32_t hour;   /* since 1970; 0: the row is free */
+    uint16_t author; /* for tallies_author */
+    uint16_t group;  /* for tallies_group; 0: no group */
     uint8_t kind, tlp;
-    bool withheld; /* its marks keep it from the console */
+    bool withheld; /* the objects' marks hide them from the console */
     uint32_t count;
 };
 typedef void tally_visit(void *context, const struct tally *tally);
-/* Starts to count if nobody did yet. False: there is no memory. */
+/* Starts counting if it has not started yet. False: out of memory. */
 bool tallies_begin(struct engine *engine);
 void tallies_each(struct engine *engine, tally_visit *visit, void *context);
 const struct concerns *tallies_concerns(const struct engine *engine);
-const uint8_t *tallies_author(const struct engine *engine, uint16_t author); /* null: several that did not fit in */
+const uint8_t *tallies_author(const struct engine *engine, uint16_t author); /* null: the authors that did not fit */
 const uint8_t *tallies_group(const struct engine *engine, uint16_t group);
 const char *tallies_kind(const struct engine *engine, uint8_t kind); /* "domain", "malware" */
 

@@ -1,4 +1,4 @@
-/* What is new, out of the tallies: sums of what the one who asks may read. */
+/* The summary of new objects, from the tallies: sums over the objects that the client may read. */
 #include "node/control/bodies.h"
 #include "node/engine/ingest/concerns.h"
 #include "node/engine/policy/accounts.h"
@@ -15,7 +15,7 @@
 #define LINES_MAX 1024
 #define SHOWN_MAX 200
 
-/* What one author sent of one kind. */
+/* The objects of one kind from one author. */
 struct line {
     uint16_t author;
     uint8_t kind;
@@ -25,15 +25,15 @@ struct line {
 struct summing {
     struct engine *engine;
     const struct principal *principal;
-    uint32_t first, middle, hours; /* where both periods begin; how long each is */
+    uint32_t first, middle, hours; /* the start of each period; the length of one period */
     uint64_t bars[BARS], own[BARS], labels[TLP_RED + 1];
     uint64_t now, before, own_now, own_before;
     struct line lines[LINES_MAX];
     size_t count;
-    uint64_t left_out; /* objects of this period, for want of a line */
+    uint64_t left_out; /* objects of this period for which no line was free */
 };
 
-/* `withheld`: its marks keep it from the console. */
+/* `withheld`: the object's marks hide it from the console. */
 static bool may_see(const void *context, enum tlp tlp, struct bytes group, bool withheld) {
     const struct summing *summing = context;
     const struct principal *principal = summing->principal;
@@ -122,7 +122,7 @@ enum err tallies_ask(struct engine *engine, struct client *client, const struct 
     }
     if (hours < BARS / 2) hours = BARS / 2;
     if (hours > TALLIES_HOURS / 2) hours = TALLIES_HOURS / 2;
-    if (tallies_busy(engine)) tallies_work(engine); /* of a small store that is all */
+    if (tallies_busy(engine)) tallies_work(engine); /* one turn is enough for a small store */
     *summing = (struct summing){.engine = engine, .principal = &client->principal, .hours = (uint32_t)hours};
     summing->middle = (uint32_t)(engine_wall_ms(engine) / HOUR_MS) + 1 - summing->hours;
     summing->first = summing->middle - summing->hours;

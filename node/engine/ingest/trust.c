@@ -10,8 +10,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* DIR/trust into the core: all of it at the start, and one name when a command changed it, so that a change takes effect at once
-   however many agencies are pinned. */
+/* Loads DIR/trust into the core: all cards at the start, and a single card when a command has changed it, so that a change takes
+   effect at once however many agencies are pinned. */
 
 static struct name_of_agency *name_find(struct engine *engine, const char *name) {
     for (size_t i = 0; i < engine->name_count; i++)
@@ -40,14 +40,14 @@ unsigned trust_address_kinds(const struct engine *engine, const uint8_t curve_pu
         bool found = false;
         for (size_t k = 0; k < agency->node_count; k++)
             found = found || memcmp(agency->nodes[k].curve_public, curve_public, CURVE_KEY_BYTES) == 0;
-        if (found && i == 0) kinds |= address_kinds(agency); /* the own agency's operators certified them */
+        if (found && i == 0) kinds |= address_kinds(agency); /* this agency's operators certified the addresses */
         for (size_t k = 0; found && k < engine->name_count; k++)
             if (memcmp(engine->names[k].agency_id, agency->id, AGENCY_ID_BYTES) == 0) kinds |= engine->names[k].address_kinds;
     }
     return kinds;
 }
 
-/* Takes the card into the core, and its name into the list. */
+/* Passes the card to the core, and adds its name to the list. */
 static enum err card_take(struct engine *engine, const char *name, const struct card_file *file) {
     struct event event = {.kind = EVENT_TRUST};
     struct name_of_agency *entry = name_find(engine, name);
@@ -66,7 +66,7 @@ static enum err card_take(struct engine *engine, const char *name, const struct 
     return err;
 }
 
-/* Who is pinned anew begins with the card that is pinned then. */
+/* An agency that is pinned again later starts from the card that is pinned then. */
 static void chains_forget(struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]) {
     char hex[2 * CHAIN_NAME_BYTES + 1], name[64];
     struct store_batch *batch = store_batch_new(engine->store);
@@ -79,7 +79,7 @@ static void chains_forget(struct engine *engine, const uint8_t agency_id[static 
     store_commit(engine->store, batch, 0);
 }
 
-/* An agency that no name stands for any more is forgotten: its links are closed in the same step. */
+/* Forgets an agency that is no longer pinned under any name. Its links are closed in the same step. */
 static void distrust(struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]) {
     uint8_t id[AGENCY_ID_BYTES];
     struct event event = {.kind = EVENT_DISTRUST};
@@ -90,7 +90,7 @@ static void distrust(struct engine *engine, const uint8_t agency_id[static AGENC
     chains_forget(engine, id);
 }
 
-/* --- all --- */
+/* --- all cards --- */
 
 static bool trust_visit_card(void *context, const char *name, enum err error, const struct card_file *file) {
     struct engine *engine = context;
@@ -99,7 +99,7 @@ static bool trust_visit_card(void *context, const char *name, enum err error, co
         return true;
     }
     enum err err = card_take(engine, name, file);
-    /* A card that is shorter than what the mesh brought in meanwhile is fine; one that contradicts it is not. */
+    /* A card may be shorter than the chain received from the mesh meanwhile, but must not contradict that chain. */
     if (err != OK) engine_notice(engine, "the pinned card of '%s' was not taken: %s", name, err_text(err));
     return err != ERR_LIMIT;
 }
@@ -116,7 +116,7 @@ size_t trust_load_all(struct engine *engine) {
     return engine->name_count;
 }
 
-/* --- one --- */
+/* --- one card --- */
 
 enum err trust_load_one(struct engine *engine, const char *name) {
     struct card_file file;
@@ -136,7 +136,7 @@ enum err trust_load_one(struct engine *engine, const char *name) {
     return err;
 }
 
-/* --- what the mesh brought --- */
+/* --- chains received from the mesh --- */
 
 enum err trust_card_ask(struct engine *engine, struct client *client, const struct frame *frame) {
     const struct bytes name = ((const struct ask_name *)frame->record)->name;

@@ -1,4 +1,4 @@
-/* trust: DIR/trust into the core */
+/* trust: loads DIR/trust into the core */
 #ifndef NODE_TRUST_H
 #define NODE_TRUST_H
 
@@ -9,7 +9,7 @@ struct engine;
 /* The kinds of addresses (node/net/address_kind.h) at which the owner of this key may be dialled though they are not public. */
 unsigned trust_address_kinds(const struct engine *engine, const uint8_t curve_public[static CURVE_KEY_BYTES]);
 size_t trust_load_all(struct engine *engine); /* returns the number of pinned agencies */
-/* The card of this name was written, replaced or removed. ERR_CHAIN: what is known of that agency contradicts it. */
+/* Call when the card with this name was written, replaced or removed. ERR_CHAIN: the card contradicts the agency's known chain. */
 enum err trust_load_one(struct engine *engine, const char *name) MUST_USE;
 
 #endif

@@ -1,4 +1,4 @@
-/* Whose keys and nodes are trusted: changes that somebody has to have seen. */
+/* Open matters about trusted keys and nodes: changes that a person has to review. */
 #include "node/engine/ingest/foreign_records.h"
 #include "node/engine/runtime/runtime.h"
 

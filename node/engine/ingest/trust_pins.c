@@ -1,4 +1,4 @@
-/* DIR/trust and what this agency's nodes tell each other of it (node/engine/sharing/shared_pins.h): each follows the other. */
+/* Synchronises DIR/trust, in both directions, with the pins that this agency's nodes share (node/engine/sharing/shared_pins.h). */
 #include "node/control/requests/node.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
@@ -19,7 +19,8 @@ static const char *name_of(const struct engine *engine, const uint8_t *agency_id
     return NULL;
 }
 
-/* Under which name it is pinned, or can be: the other node's name may be another agency's here. False: under none. */
+/* Chooses the name under which the agency is or can be pinned. The other node's name for it may belong to another agency here.
+   False: no name is free. */
 static bool name_choose(const struct engine *engine, const struct pin *pin, char out[static TRUST_NAME_BYTES_MAX + 1]) {
     const char *here = name_of(engine, pin->agency_id);
     uint8_t id[AGENCY_ID_BYTES];
@@ -32,7 +33,7 @@ static bool name_choose(const struct engine *engine, const struct pin *pin, char
     return !engine_agency_of_name(engine, bytes_of_text(out), id);
 }
 
-/* Does in DIR/trust what another node said. */
+/* Applies another node's change to DIR/trust. */
 static void pin_apply(struct engine *engine, const struct pin *pin) {
     char name[TRUST_NAME_BYTES_MAX + 1];
     const bool here = name_of(engine, pin->agency_id) != NULL;
@@ -53,7 +54,7 @@ static void pin_apply(struct engine *engine, const struct pin *pin) {
         engine_notice(engine, "another node of this agency has %s %s, which cannot be done here: %s",
                       pin->pinned ? "pinned" : "removed", name, err_text(err));
     else if (!here || !pin->pinned)
-        engine_notice(engine, "%s was %s at another node of this agency, and so it is here", name,
+        engine_notice(engine, "%s was %s at another node of this agency, and now here too", name,
                       pin->pinned ? "pinned" : "removed");
 }
 
@@ -61,7 +62,7 @@ static enum err pin_keep(struct engine *engine, struct store_batch *batch, size_
     return topic_keep(engine, batch, &topic_pins, at, engine->agency_id, pin);
 }
 
-/* Is it pinned here by another card than was noted, or anew? */
+/* Records a local pin that is new, or whose card is newer than the recorded card. Returns whether it did. */
 static bool pinned_note(struct engine *engine, struct store_batch *batch, const struct name_of_agency *name, bool first) {
     struct pin pin = {0}, held = {0};
     struct card_file file = {0};
@@ -84,14 +85,14 @@ static bool pinned_note(struct engine *engine, struct store_batch *batch, const 
 void trust_changed(struct engine *engine, const char *name) {
     uint8_t id[AGENCY_ID_BYTES];
     bool pinned = !name || engine_agency_of_name(engine, bytes_of_text(name), id);
-    store_wait(engine->store); /* what came in before an agency was unpinned may be on its way to the disk */
+    store_wait(engine->store); /* data received before an agency was unpinned may not be on disk yet */
     if (pinned) logs_load_known(engine, name ? id : NULL);
     if (name && pinned) grants_pinned(engine, id);
-    grants_of(engine)->heirs = true; /* a node that follows a lost one may be confirmed now */
+    grants_of(engine)->heirs = true; /* the successor of a lost node may be confirmed now */
     outbox_again(engine);
     statement_again(engine);
     group_history_again(engine, NULL);
-    /* Open publications were resolved under the old trust: their clients begin again. */
+    /* Open publications were resolved with the old pins: their clients have to start again. */
     engine->recipients_changes++,
         engine->recipients_changed = "the list of pinned agencies changed while publishing: publish the rest again";
     common_records_again(engine);
@@ -119,7 +120,7 @@ void pins_look(struct engine *engine) {
     struct store_batch *batch = store_batch_new(engine->store);
     struct pin own = {0}, pin;
     if (!batch) return;
-    /* A pin of the own agency, which nobody makes, says that the folder was looked at before. */
+    /* A pin of this agency itself never occurs otherwise. It marks that the folder was scanned before. */
     memcpy(own.agency_id, engine->agency_id, AGENCY_ID_BYTES);
     bool first = topic_find(engine, &topic_pins, &own, &pin) == SIZE_MAX, noted = first;
     if (first) (void)!pin_keep(engine, batch, SIZE_MAX, &own);

@@ -48,7 +48,7 @@ void unread_tell(struct engine *engine) {
     unread->count = 0;
 }
 
-/* --- the start --- */
+/* --- loading --- */
 
 struct loading {
     struct engine *engine;
@@ -66,7 +66,7 @@ static bool row_load(void *context, const char *key, struct bytes value) {
         return true;
     block.seq = strtoull(hex + 2 * NODE_ID_BYTES + 1, NULL, 16);
     block.expires_ms = get_be64(value.data);
-    /* A payload that is gone (recalled, or dropped to be fetched anew) is none that cannot be read. */
+    /* A payload that is gone (recalled, or dropped to be fetched again) no longer counts as unreadable. */
     if (block.expires_ms <= loading->now_ms || !store_payload_exists(loading->engine->store, block.node_id, block.seq)) {
         store_batch_meta_delete(loading->over, key);
         loading->over_count++;
@@ -88,7 +88,7 @@ size_t unread_load(struct engine *engine, const uint8_t *node_id) {
         snprintf(prefix, sizeof prefix, PREFIX "%s", hex);
     }
     if (store_meta_each(engine->store, prefix, row_load, &loading) != OK)
-        engine_event(engine, LOG_STORE_DAMAGED, NULL, "which blocks cannot be read is not known");
+        engine_event(engine, LOG_STORE_DAMAGED, NULL, "the list of unreadable blocks cannot be loaded");
     if (loading.over_count > 0)
         store_commit(engine->store, loading.over, 0);
     else
