@@ -1,4 +1,4 @@
-/* What an operator asks of accounts, and what a user asks of its own. */
+/* Operators' requests about accounts, and users' requests about their own accounts. */
 #include "node/base/dir.h"
 #include "node/control/requests/console.h"
 #include "node/engine/query/accounts_ask.h"
@@ -27,7 +27,7 @@ static enum err user_named(struct engine *engine, struct client *client, struct 
     if (err != OK) return err;
     *out = users_of_name(users, name);
     if (*out) return OK;
-    return server_refuse(client, ERR_NOT_FOUND, "there is no user '%.*s': `comity user list` shows those that are there",
+    return server_refuse(client, ERR_NOT_FOUND, "there is no user '%.*s': `comity user list` shows all users",
                          (int)(name.size < 64 ? name.size : 64), name.size > 0 ? (const char *)name.data : "");
 }
 
@@ -38,7 +38,7 @@ static enum err save(struct engine *engine, struct client *client) {
 
 /* --- users --- */
 
-/* Empty texts leave what is there. */
+/* An empty text leaves its field unchanged. */
 static enum err facts_read(struct client *client, const struct ask_user *ask, struct user *out) {
     const struct bytes role = ask->role, label = ask->label, scope = ask->collections;
     struct token token;
@@ -54,7 +54,7 @@ static enum err facts_read(struct client *client, const struct ask_user *ask, st
     return OK;
 }
 
-/* DONE [link str]: a new one, once it is on disk. */
+/* DONE [link str]: a new link, sent once it is on disk. */
 static enum err link_make(struct engine *engine, struct client *client, const struct frame *frame, struct user *user,
                           const struct user *before) {
     uint8_t secret[USERS_SECRET_BYTES];
@@ -98,10 +98,10 @@ enum err accounts_ask_add(struct engine *engine, struct client *client, const st
     if (err == ERR_EXISTS)
         return server_refuse(client, err, "there is a user %s already: `comity user link %s` makes a new link", user.name,
                              user.name);
-    return server_refuse(client, err, "no further user fits in (%s): at most %d", err_text(err), USERS_MAX);
+    return server_refuse(client, err, "cannot add another user (%s): at most %d", err_text(err), USERS_MAX);
 }
 
-/* The link replaces a passphrase that was forgotten: the old one holds until the new one is set. */
+/* The link replaces a forgotten passphrase. The old passphrase stays valid until the new one is set. */
 enum err accounts_ask_link(struct engine *engine, struct client *client, const struct frame *frame) {
     const struct ask_named *ask = frame->record;
     struct user *user;
@@ -152,7 +152,7 @@ static uint32_t sessions_open(struct engine *engine, const char *user) {
     return count;
 }
 
-/* Of one user, or (null) of all. */
+/* The sessions of one user, or (null) of all users. */
 static struct document_rows sessions_of(struct engine *engine, const char *user) {
     struct document_rows rows = {0};
     uint64_t now_ms = engine_wall_ms(engine);
@@ -176,7 +176,7 @@ enum err accounts_ask_sessions(struct engine *engine, struct client *client, con
     return OK;
 }
 
-/* DONE [ended uint]: one of a user, by its number, or (0) all. */
+/* DONE [ended uint]: ends the user's session with this number, or (0) all of the user's sessions. */
 static enum err end(struct engine *engine, struct client *client, const struct frame *frame, const char *user, uint64_t number) {
     uint64_t ended = accounts_sessions_end(engine, user, number);
     if (ended > 0 || number == 0) return server_counts(client, frame->tag, &ended, 1);
@@ -219,7 +219,7 @@ enum err accounts_ask_list(struct engine *engine, struct client *client, const s
     return OK;
 }
 
-/* Of the user who asks, with the sessions that it can end. */
+/* Describes the requesting user, with the sessions that this user can end. */
 enum err accounts_ask_self(struct engine *engine, struct client *client, const struct frame *frame) {
     struct user *user;
     enum err err = user_named(engine, client, bytes_of_text(client->principal.name), &user);

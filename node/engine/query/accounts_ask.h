@@ -1,4 +1,4 @@
-/* accounts_ask: what an operator asks of accounts, what a browser shows to log in, and what a user asks of itself. */
+/* accounts_ask: operators' requests about accounts, logins from browsers, and users' requests about their own accounts. */
 #ifndef NODE_ACCOUNTS_ASK_H
 #define NODE_ACCOUNTS_ASK_H
 
@@ -6,9 +6,9 @@
 #include "node/engine/runtime/answer.h"
 
 /* FRAME_ASK_USER */
-/* accounts_login.c: of the web process */
+/* accounts_login.c: requests of the web process */
 
-/* accounts_save, and the agency's other nodes are told. */
+/* Calls accounts_save, and notifies the agency's other nodes. */
 enum err accounts_keep(struct engine *engine) MUST_USE;
 
 #endif

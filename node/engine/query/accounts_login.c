@@ -1,5 +1,6 @@
-/* How a browser becomes a user's. The web process asks for the salt, makes a key of the passphrase by Argon2id, which takes memory that the engine
-   does not spare, and shows the key. Of a name that nobody has it gets a salt as well, and the same answer as for a wrong passphrase. */
+/* Login from a browser. The web process requests the salt, derives a key from the passphrase with Argon2id, and presents the key.
+   (Argon2id needs more memory than the engine can spare.) For an unknown name the web process gets a salt too, and the same reply
+   as for a wrong passphrase. */
 #include "node/access/login_limits.h"
 #include "node/base/dir.h"
 #include "node/control/requests/console.h"
@@ -24,7 +25,7 @@ static uint64_t key_of(const char *purpose, struct bytes text) {
     return get_be64(hash) | 1; /* never 0 */
 }
 
-/* Of IPv6 the network: whoever has one address of it has them all. */
+/* For IPv6 the key is the network: anyone with one address in a network has all its addresses. */
 static uint64_t address_key(struct bytes address) {
     char text[ACCOUNTS_ADDRESS_BYTES];
     uint8_t six[16];
@@ -51,7 +52,7 @@ static enum err answer(struct client *client, const struct frame *frame, struct 
     return OK;
 }
 
-/* The same at each question, and nobody's. */
+/* A salt for an unknown name. It is the same at each request, and belongs to no user. */
 static void salt_of_nobody(const struct engine *engine, uint8_t out[static USERS_SALT_BYTES], struct bytes name) {
     uint8_t hash[HASH_BYTES], mark[8];
     put_be64(mark, store_id_mark(engine->store, name));
@@ -126,7 +127,7 @@ static enum err linked(struct engine *engine, struct client *client, const struc
     user_link_hash(hash, ask->link.data);
     *out = users_of_link(users, hash, engine_wall_ms(engine));
     if (*out) return OK;
-    return server_refuse(client, ERR_EXPIRED, "this link was used already, or is over: `comity user link NAME` makes another");
+    return server_refuse(client, ERR_EXPIRED, "this link was used already, or has expired: `comity user link NAME` makes another");
 }
 
 /* DONE [name str, salt bin] */
@@ -154,6 +155,6 @@ enum err accounts_ask_passphrase(struct engine *engine, struct client *client, c
         *user = before;
         return server_refuse(client, err, "the passphrase cannot be kept: %s", err_text(err));
     }
-    accounts_sessions_end(engine, user->name, 0); /* with the passphrase of before */
+    accounts_sessions_end(engine, user->name, 0); /* the sessions opened with the old passphrase */
     return let_in(engine, client, frame, user, told->address, "passphrase");
 }

@@ -1,11 +1,12 @@
-/* A consumer says how far it came: the subscription's position moves, durably, before the answer. */
+/* A consumer acknowledges its progress. The subscription's new position is on disk before the reply is sent. */
 #include "node/engine/query/fetch.h"
 
 #include "node/engine/policy/principals.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/runtime/request_answers.h"
 
-/* A position that the withdrawal list does not reach any more, of another store, or of wider terms: its consumer began anew, and says where. */
+/* True if the position is older than the withdrawal list, or belongs to another store or to wider terms. The consumer was then
+   reset, and reports its new position. */
 static bool lost(const struct engine *engine, const struct subscription *subscription) {
     const struct tombstones *gone = tombstones_of(engine);
     bool other = subscription->at.cursor > last_cursor(engine) || subscription->at.gone > gone->last;
@@ -16,7 +17,7 @@ static bool lost(const struct engine *engine, const struct subscription *subscri
 
 void acknowledge_move(const struct engine *engine, struct subscription *subscription, struct fetch_position to) {
     struct fetch_position *at = &subscription->at;
-    if (to.cursor == 0 && to.gone == 0) return; /* only counts */
+    if (to.cursor == 0 && to.gone == 0) return; /* only the counters change */
     if (subscription->rewound) return;
     if (lost(engine, subscription)) {
         *at = to;
@@ -49,7 +50,7 @@ enum err acknowledge_ask(struct engine *engine, struct client *client, const str
     if (!subscription || !principal_takes(engine, client, taken->subscription, subscription->exit))
         return server_refuse(client, ERR_NOT_FOUND, "no subscription has this name: `comity subscription list` shows them");
     if (taken->at.cursor > last_cursor(engine) || taken->at.gone > tombstones_of(engine)->last)
-        return server_refuse(client, ERR_RANGE, "this position is ahead of all that was ever told");
+        return server_refuse(client, ERR_RANGE, "this position is beyond the newest object or withdrawal");
     struct store_batch *batch = store_batch_new(engine->store);
     if (!batch) {
         engine_fail(engine, 5, "out of memory for a position");

@@ -13,7 +13,7 @@
 #define KEY_BYTES (sizeof PREFIX + 2 * CONSUMERS_HASH_BYTES)
 #define ROW_BYTES (CONSUMERS_HASH_BYTES + 8)
 
-/* --- who, and under which terms --- */
+/* --- identity and terms --- */
 
 static void key_of(uint8_t out[static CONSUMERS_HASH_BYTES], enum fetch_kind kind, struct bytes name) {
     const uint8_t byte = (uint8_t)kind;
@@ -29,7 +29,7 @@ bool consumer_of(struct consumer_stand *out, const struct fetch_question *questi
     struct scope scope = question->scope;
     *out = (struct consumer_stand){0};
     if (question->kind == FETCH_KIND_NONE) return false;
-    /* In which order a token names its groups says nothing. */
+    /* The order in which a token names its groups is irrelevant. */
     qsort(scope.groups, scope.count, HASH_BYTES, ids_compare);
     put_be32(facts, question->labels);
     put_be32(facts + 4, (uint32_t)(scope.any | scope.only << 1));
@@ -44,7 +44,7 @@ bool consumer_of(struct consumer_stand *out, const struct fetch_question *questi
 void consumer_of_subscription(struct consumer_stand *out, const struct subscription *subscription) {
     *out = (struct consumer_stand){0};
     key_of(out->key, FETCH_KIND_SUBSCRIPTION, bytes_of_text(subscription->name));
-    /* Its filter, label and exit never change; what a filter names is nowhere but in itself. */
+    /* A subscription's filter, label and exit never change. The values that a filter names are stored only in the filter itself. */
     put_be64(out->terms, subscription->number);
     put_be64(out->terms + 8, subscription->created_ms);
 }
@@ -91,7 +91,7 @@ static void meta_key(char out[static KEY_BYTES], const struct consumer_stand *st
     hex_encode(out + sizeof PREFIX - 1, bytes_of(stand->key, sizeof stand->key));
 }
 
-/* The one that changed longest ago. */
+/* Drops the row that changed longest ago. */
 static void oldest_forget(struct consumers *all, struct store_batch *batch) {
     char key[KEY_BYTES];
     size_t oldest = 0;
@@ -143,7 +143,7 @@ enum err consumers_fence(struct engine *engine, struct store_batch *batch, const
 
 /* --- on disk --- */
 
-/* They come in the order of their keys. */
+/* The rows arrive in the order of their keys. */
 static enum err one_load(void *context, const char *key, struct bytes value) {
     struct consumers *all = context;
     struct consumer_row row = {0};

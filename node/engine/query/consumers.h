@@ -1,18 +1,16 @@
-/* consumers: under which terms each consumer was last told of objects, for those whose terms are their own: a token of the web process (labels,
-   collections, groups), a key of the live feed (label, subscriptions), a hook (label, filter), and a name of a subscription, behind which
-   another one may stand today than yesterday. What the policy says to all of them is visibility.h's.
-
-   When the terms are others than they were, wider or narrower, the consumer holds what it may not have any more, or was never given what it
-   may have now. Which objects these are is known only by looking at all of them, so a fence goes up for this one consumer: a number of the
-   withdrawal list that is no row. Who comes with a position from before it, and was told of anything, begins anew (fetch.h). It costs one
-   number, when the consumer comes; and a consumer that was never seen gets one too, so that a position that was taken under another name, by
-   a token that saw more, is not good under this one.
-
-   Rows are few (a consumer each) and outlive the consumers, for a name comes back. The row that changed longest ago gives way when there are
-   too many: whoever comes under that name then begins anew, which is right, if dear.
-
-   Meta: "secret/~consumer/KEY": hash of the terms 16, number of the fence 8. KEY is a hash of kind and name. Sealed: a hook's filter may name
-   a value, and a hash of it can be tested with a guess. */
+/* consumers: the terms under which each consumer last received objects. This covers consumers with terms of their own: a token of
+   the web process (labels, collections, groups), a key of the live feed (label, subscriptions), a hook (label, filter), and a
+   subscription name, which may refer to a different subscription today than yesterday. The policy for all consumers is handled in
+   visibility.h.
+   When the terms change, wider or narrower, the consumer holds objects that it may no longer have, or lacks objects that it may
+   have now. Finding these objects would take a scan of all objects, so a fence is set for this one consumer instead: a number of
+   the withdrawal list that has no row. A consumer that has received anything and presents a position from before the fence is reset
+   (fetch.h). A fence costs one number, taken when the consumer makes a request. A consumer that was never seen gets a fence too, so
+   that a position obtained under another name, by a token that saw more, is not valid under this name.
+   Rows are few (one per consumer) and outlive the consumers, because a name can be reused. When there are too many rows, the row
+   that changed longest ago is dropped. A consumer with that name is then reset, which is correct but expensive.
+   Meta: "secret/~consumer/KEY": hash of the terms, 16 bytes; number of the fence, 8 bytes. KEY is a hash of kind and name. The row
+   is sealed: a hook's filter may name a value, and a guess can be tested against the filter's hash. */
 #ifndef NODE_CONSUMERS_H
 #define NODE_CONSUMERS_H
 
@@ -26,7 +24,7 @@
 struct engine;
 struct subscription;
 
-/* A consumer as it comes: who it is, and under which terms. */
+/* A consumer's identity and its current terms. */
 struct consumer_stand {
     uint8_t key[CONSUMERS_HASH_BYTES];
     uint8_t terms[CONSUMERS_HASH_BYTES];
@@ -38,24 +36,27 @@ struct consumer_row {
 };
 
 struct consumers {
-    struct consumer_row *rows; /* by key */
+    struct consumer_row *rows; /* sorted by key */
     size_t count, capacity;
 };
 MODULE_STATE(consumers);
 
-/* Pure. Of who asks; false: nobody in particular (the node's own user), who has no terms of its own. */
+/* Pure. Identity and terms of the consumer that asks. False: no particular consumer (the node's own user), so there are no
+   terms. */
 bool consumer_of(struct consumer_stand *out, const struct fetch_question *question);
-/* Pure. Of what stands behind a subscription's name: another one each time that it is made. */
+/* Pure. Identity and terms of a subscription. The terms differ each time a subscription is made under the name. */
 void consumer_of_subscription(struct consumer_stand *out, const struct subscription *subscription);
 
 enum err consumers_load(struct engine *engine) MUST_USE; /* once the store is open, after tombstones_load */
 void consumers_free(struct engine *engine);
 
-/* Null: nobody ever came by this name, or it was forgotten. */
+/* Null: no consumer ever used this name, or its row was dropped. */
 const struct consumer_row *consumers_find(const struct consumers *all, const struct consumer_stand *stand);
-/* Do all of them come under the terms that are known? Then *fence is the newest one of theirs, which counts once gone.last has come to it. */
+/* True if all `stands` match the recorded terms. *fence is then the newest of their fences, which takes effect once gone.last has
+   reached it. */
 bool consumers_agree(const struct consumers *all, const struct consumer_stand *stands, size_t count, uint64_t *fence);
-/* Those that do not get one fence, with this batch, which goes to withdraw_commit. No other one may be under way. ERR_MEMORY. */
+/* Sets one common fence for the `stands` that do not match. Pass the batch to withdraw_commit; no other such batch may be in
+   progress. Can return ERR_MEMORY. */
 enum err consumers_fence(struct engine *engine, struct store_batch *batch, const struct consumer_stand *stands,
                          size_t count) MUST_USE;
 

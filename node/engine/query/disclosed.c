@@ -1,4 +1,5 @@
-/* The objects that own blocks carried, and their recipients: rows of the disclosure ledger, joined with what is still held of their blocks. */
+/* The objects in this agency's own blocks, and their recipients: rows of the disclosure ledger, joined with the items of these
+   blocks that are still stored. */
 #include "node/control/requests/ledger.h"
 #include "node/engine/ledger/ledger.h"
 #include "node/engine/ledger/ledger_details.h"
@@ -8,8 +9,8 @@
 
 #include <string.h>
 
-#define TURN_ROWS  2048       /* that one question looks at, */
-#define TURN_BYTES (1u << 20) /* unless the pages of their blocks have so much before */
+#define TURN_ROWS  2048       /* a request scans at most this many rows */
+#define TURN_BYTES (1u << 20) /* a request also ends when it has read this many bytes of pages */
 
 struct disclosing {
     struct engine *engine;
@@ -18,7 +19,7 @@ struct disclosing {
     const struct ask_disclosed *ask;
     uint64_t next;  /* row */
     uint64_t shown; /* objects */
-    uint64_t pages; /* bytes of those that were read */
+    uint64_t pages; /* bytes of pages read */
 };
 
 static void item_tell(struct disclosing *disclosing, const struct page_head *head, uint64_t cursor, struct bytes encoded) {
@@ -30,8 +31,8 @@ static void item_tell(struct disclosing *disclosing, const struct page_head *hea
     disclosing->shown++;
 }
 
-/* Tells the items of a block that are still held; returns how many are not. A block that replaced another one has no pages of its own, and begins
-   with a notice, which is no object. */
+/* Sends the items of a block that are still stored; returns the number of missing items. A block that replaced another block has no
+   pages of its own, and begins with a notice, which is not an object. */
 static uint64_t block_tell(struct disclosing *disclosing, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq,
                            uint64_t count) {
     static struct recall_place place;
@@ -56,7 +57,7 @@ static uint64_t block_tell(struct disclosing *disclosing, const uint8_t node_id[
     return gone;
 }
 
-/* A row that cannot be read may be the one that is looked for: the command says so. */
+/* An unreadable row may be a requested row, so it is included and the command reports it. */
 static bool is_asked_for(const struct ask_disclosed *ask, const struct disclosure_record *record) {
     struct disclosure_row row;
     if (record->row_state != DISCLOSURE_GOOD || disclosure_row_read(&row, bytes_of(record->row, sizeof record->row)) != OK)
@@ -93,7 +94,7 @@ enum err disclosed_ask(struct engine *engine, struct client *client, const struc
     uint8_t hash[HASH_BYTES];
     uint64_t last = ask->until;
     if (last == 0) {
-        store_wait(engine->store); /* what was committed is read; what comes meanwhile, the next time */
+        store_wait(engine->store); /* read all rows committed so far; later rows are left for the next time */
         last = store_disclosure_last(engine->store, hash);
     }
     uint64_t until = last >= disclosing.next + TURN_ROWS ? disclosing.next + TURN_ROWS - 1 : last;

@@ -19,11 +19,11 @@
 #include <string.h>
 
 #define FRAME_BYTES (128 * 1024)
-#define LOOKED_MAX  200000 /* items before an answer ends without being full */
+#define LOOKED_MAX  200000 /* after this many items a reply ends even if it is not full */
 #define TURN_ITEMS  4096
 #define HITS_MAX    256
 
-/* --- answers --- */
+/* --- replies --- */
 
 void fetch_end(struct client *client) {
     struct fetch_state *take = &fetch_client_of(client)->take;
@@ -32,7 +32,8 @@ void fetch_end(struct client *client) {
     *take = (struct fetch_state){0};
 }
 
-/* The ledger tells of who takes by sessions, of which one begins with the first thing shown: who waits for news asks every moment. */
+/* The ledger records fetches by session. A session begins only with the first object shown, because a waiting consumer polls
+   constantly. */
 static void look(struct engine *engine, struct client *client) {
     struct fetch_state *take = &fetch_client_of(client)->take;
     if (take->count > 0 && take->told == 0) ledger_session_look(engine, client, take->exit, take->who);
@@ -47,7 +48,7 @@ static void out_send(struct engine *engine, struct client *client) {
     buf_clear(&take->out);
 }
 
-/* What one connection took of a subscription counts together, until it says how far it came. */
+/* A connection's counts for a subscription accumulate until the connection acknowledges a position. */
 static void tally_add(struct client *client) {
     const struct fetch_state *take = &fetch_client_of(client)->take;
     struct fetch_tally *tally = &fetch_client_of(client)->tally;
@@ -71,7 +72,7 @@ static void done(struct engine *engine, struct client *client) {
     fetch_end(client);
 }
 
-/* The consumer's position is none of this list and these pages: it has to begin anew. */
+/* The consumer's position is not valid for this withdrawal list and these pages: the consumer has to start again. */
 static void reset(struct engine *engine, struct client *client) {
     const struct fetch_end end = {.at.gone = tombstones_of(engine)->last, .more = true, .reset = true};
     engine->counters.consumers_reset++;
@@ -79,7 +80,7 @@ static void reset(struct engine *engine, struct client *client) {
     fetch_end(client);
 }
 
-/* All but the author's name, which is the engine's. */
+/* The caller fills in all of `record` but the author's name, which is looked up here. */
 static void record_put(struct engine *engine, struct client *client, const uint8_t *author_id, struct page_record record) {
     struct fetch_state *take = &fetch_client_of(client)->take;
     record.author = bytes_of_text(engine_agency_name(engine, author_id));
@@ -96,7 +97,7 @@ static bool full(const struct fetch_state *take) {
 
 /* --- withdrawals --- */
 
-/* Do others still say the same, as far as this consumer may know? */
+/* Do others still assert the same, as far as this consumer may know? */
 static unsigned asserted_of(const struct fetch_state *take, const struct tombstone_row *row) {
     if (!(row->asserted & TOMBSTONE_ASSERTED)) return 0;
     return (row->asserted >> take->exit) & 1 ? CONTROL_VERSION_ASSERTED : CONTROL_VERSION_ALONE;
@@ -111,7 +112,7 @@ static void tombstone_put(struct engine *engine, struct client *client, const st
     item.text = bytes_of_buf(&text);
     const enum err err = text.failed ? ERR_MEMORY : item_encode(&encoded, &item);
     if (err != OK)
-        engine_fail(engine, 5, "that %s is gone (row %" PRIu64 ") cannot be told: %s", row->id, row->number, err_text(err));
+        engine_fail(engine, 5, "the withdrawal of %s (row %" PRIu64 ") cannot be sent: %s", row->id, row->number, err_text(err));
     else
         record_put(engine, client, row->author,
                    (struct page_record){.cursor = row->cursor,
@@ -155,8 +156,7 @@ enum taking { TAKE_PASS, TAKE_NO_MATCH, TAKE_REFUSED, TAKE_GIVE };
 static enum taking judge(struct engine *engine, struct fetch_state *take, const struct policy_facts *facts,
                          const struct object_view *view) {
     if (statement_is(view->item.type)) return TAKE_PASS;
-    bool scored =
-        selection_asks_score(&take->selection); /* then the view may end with the filters: nobody looks at it behind them */
+    bool scored = selection_asks_score(&take->selection); /* then the filters may invalidate the view, so they run last */
     if (!scored && !selection_matches(engine, &take->selection, view, facts, &take->scope)) return TAKE_NO_MATCH;
     const struct egress leaving = egress_of(view, &take->scope);
     bool allowed = selection_label(&take->selection, view->item.tlp) && egress_allowed(engine, facts, &leaving);
@@ -164,7 +164,8 @@ static enum taking judge(struct engine *engine, struct fetch_state *take, const 
     return allowed ? TAKE_GIVE : TAKE_REFUSED;
 }
 
-/* The newest version of an object is not for this consumer. Was one before it, that it may hold? Then it hears that this one is gone. */
+/* The consumer may not have the newest version of an object. If it may hold an earlier version, send it a withdrawal of that
+   version. */
 static void newer_tell(struct engine *engine, struct client *client, const struct policy_facts *facts,
                        const struct object_view *newest) {
     static struct object_view other;
@@ -182,13 +183,13 @@ static void newer_tell(struct engine *engine, struct client *client, const struc
         if (memcmp(other.author, row.author, AGENCY_ID_BYTES) != 0) continue;
         if (judge(engine, take, facts, &other) != TAKE_GIVE) continue;
         row.cursor = cursor;
-        row.tlp = other.item.tlp; /* what it was shown under */
+        row.tlp = other.item.tlp; /* the label under which the consumer received it */
         tombstone_put(engine, client, &row, 0);
         return;
     }
 }
 
-/* Is there a later version? Then nothing is said of this one: who reads on meets the later one. */
+/* Is there a later version? Then this version is skipped: the consumer reaches the later version as it reads on. */
 static bool item_later(struct engine *engine, const struct object_view *view, bool *single) {
     *single = versions_single(engine, &view->item);
     return !*single && versions_superseded(engine, view);
@@ -204,7 +205,8 @@ static void object_put(struct engine *engine, struct client *client, const struc
         return;
     }
     uint64_t added_us = view->head.added_us + (view->cursor - view->head.cursor);
-    if (take->keeps) added_us = view->head.arrived_ms * 1000; /* as exports have it: it decides which of several is written */
+    /* as in exports: this time decides which of several objects is written */
+    if (take->keeps) added_us = view->head.arrived_ms * 1000;
     record_put(engine, client, view->author,
                (struct page_record){.cursor = view->cursor,
                                     .added_us = added_us,
@@ -213,7 +215,7 @@ static void object_put(struct engine *engine, struct client *client, const struc
                                     .encoded = view->encoded});
 }
 
-/* False: the answer is full, and the item is to be looked at again. */
+/* False: the reply is full, and the item has to be scanned again. */
 static bool item_take(struct engine *engine, struct client *client, const struct policy_facts *facts, const struct page_head *head,
                       uint64_t cursor, struct bytes encoded) {
     static struct object_view view;
@@ -243,7 +245,8 @@ static bool item_take(struct engine *engine, struct client *client, const struct
     return true;
 }
 
-/* The items of the page behind the position. The page was copied: looks at other versions move it out of the cache. */
+/* Processes the page's items after the position. Works on a copy, because looking up other versions evicts the page from the
+   cache. */
 static bool page_take(struct engine *engine, struct client *client, const struct policy_facts *facts,
                       const struct page_head *head) {
     struct fetch_state *take = &fetch_client_of(client)->take;
@@ -258,7 +261,7 @@ static bool page_take(struct engine *engine, struct client *client, const struct
     return true;
 }
 
-/* The next page. ERR_BUSY: it is damaged, and passed over. */
+/* Copies the next page. ERR_BUSY: the page is damaged and was skipped. */
 static enum err page_next(struct engine *engine, struct fetch_state *take, struct page_head *head) {
     struct page stored;
     enum err err = store_page_from(engine->store, take->at.cursor + 1, &stored);
@@ -273,15 +276,16 @@ static enum err page_next(struct engine *engine, struct fetch_state *take, struc
     return buf_result(&take->copy);
 }
 
-/* --- under which terms, and from where --- */
+/* --- terms and start position --- */
 
-/* The subscription through which it is taken; null: none, or it was removed meanwhile. */
+/* The subscription that the fetch uses; null: none, or it was removed meanwhile. */
 static struct subscription *through(struct engine *engine, const struct fetch_state *take) {
     struct subscription *found = take->name[0] ? subscription_find(engine, bytes_of_text(take->name)) : NULL;
     return found && found->number == take->number ? found : NULL;
 }
 
-/* Are the terms under which it is asked those that are on disk, with their fence in take->fence? Else a fence goes up for them first. */
+/* True if the request's terms match the terms on disk; take->fence is then their fence. Otherwise a fence is set for the new terms
+   first. */
 static bool terms_stand(struct engine *engine, struct fetch_state *take) {
     if (consumers_agree(consumers_of(engine), take->stands, take->stand_count, &take->fence))
         return take->fence <= tombstones_of(engine)->last;
@@ -290,7 +294,7 @@ static bool terms_stand(struct engine *engine, struct fetch_state *take) {
     const struct consumer_row *row = own ? consumers_find(consumers_of(engine), &take->stands[0]) : NULL;
     if (row && memcmp(row->stand.terms, take->stands[0].terms, CONSUMERS_HASH_BYTES) != 0)
         log_event(LOG_CONSUMER_ANEW, LOG_FIELDS(LOG_TEXT("consumer", take->who)),
-                  "what %s may have has changed: it is told to forget what it was told of, and gets what it may have", take->who);
+                  "permissions of consumer %s changed: it is reset and will receive the permitted objects again", take->who);
     struct store_batch *batch = store_batch_new(engine->store);
     enum err err = batch ? consumers_fence(engine, batch, take->stands, take->stand_count) : ERR_MEMORY;
     if (err == OK)
@@ -300,8 +304,8 @@ static bool terms_stand(struct engine *engine, struct fetch_state *take) {
     return false;
 }
 
-/* Does the position belong to these pages and this list, and to the terms of now? One that the node keeps may be behind what its consumer was
-   given by a node that was lost, also at the start. */
+/* Is the position valid for these pages, this withdrawal list and the current terms? A position stored in the node, even one at the
+   start, may be older than the objects that its consumer received from a lost node. */
 static bool reaches(const struct engine *engine, const struct fetch_state *take) {
     const struct tombstones *gone = tombstones_of(engine);
     if (take->at.cursor > last_cursor(engine) || take->at.gone > gone->last) return false;
@@ -311,7 +315,7 @@ static bool reaches(const struct engine *engine, const struct fetch_state *take)
             take->at.gone >= take->fence);
 }
 
-/* The place that the node keeps changes with what a consumer is told, and not only with what it says. */
+/* The stored position also changes when a consumer fetches, not only when it acknowledges. */
 static void place_keep(struct engine *engine, const struct subscription *subscription) {
     struct store_batch *batch = store_batch_new(engine->store);
     if (!batch) {
@@ -322,12 +326,13 @@ static void place_keep(struct engine *engine, const struct subscription *subscri
     store_commit(engine->store, batch, 0);
 }
 
-/* Where it is taken from. Nobody was ever given anything from a place that is new; of one that came from a backup nobody knows. */
+/* Finds the start position. No consumer has received anything from a new position; for a position restored from a backup, this is
+   unknown. */
 static void place_find(struct engine *engine, struct fetch_state *take, struct subscription *subscription) {
     bool fresh =
         take->fresh || (take->stored && !subscription->told && tombstones_same_life(tombstones_of(engine), subscription->at.gone));
     if (take->stored) {
-        take->holds = subscription->told; /* perhaps what it did not say that it has */
+        take->holds = subscription->told; /* the consumer may hold objects that it has not acknowledged */
         subscription->rewound = false, subscription->taken_exit = take->exit;
         if (fresh) subscription->at.gone = tombstones_of(engine)->last;
         subscription->told = true;
@@ -346,7 +351,7 @@ static void keep_begin(struct engine *engine, struct fetch_state *take, const st
     take->until_ms = fetch_until(&take->selection, &facts);
 }
 
-/* The terms stand: from where, or is it to begin anew? False: it was answered. */
+/* Once the terms are stored: finds the start position, or resets the consumer. False: the request has been answered. */
 static bool place_take(struct engine *engine, struct client *client) {
     struct fetch_state *take = &fetch_client_of(client)->take;
     struct subscription *subscription = through(engine, take);
@@ -361,7 +366,7 @@ static bool place_take(struct engine *engine, struct client *client) {
     place_find(engine, take, subscription);
     take->tombstone_last = tombstones_of(engine)->last;
     if (!reaches(engine, take)) {
-        /* Who was told so, and comes again without a position of its own, goes on from the start, also after a restart. */
+        /* A reset consumer that returns without a position of its own continues from the start, even after a restart. */
         if (subscription && subscription->at.cursor > 0 && (take->stored || subscription->at.gone < take->fence)) {
             subscription->at.cursor = 0;
             place_keep(engine, subscription);
@@ -369,10 +374,10 @@ static bool place_take(struct engine *engine, struct client *client) {
         reset(engine, client);
         return false;
     }
-    if (take->seen == 0) take->at.gone = take->tombstone_last; /* it has seen nothing that could be gone */
+    if (take->seen == 0) take->at.gone = take->tombstone_last; /* the consumer has seen nothing that could be withdrawn */
     take->began = take->at.cursor;
     if (take->stored) fetch_client_of(client)->tally = (struct fetch_tally){0};
-    /* It is told where it begins before it is told of anything: what it is told of, it keeps with its position. */
+    /* The consumer gets its start position before any object, because it stores the objects together with its position. */
     if (!take->holds && take->at.gone != asked) {
         take->more = true;
         done(engine, client);
@@ -388,7 +393,7 @@ static void tombstone_go_on(struct engine *engine, struct client *client, uint64
     struct fetch_state *take = &fetch_client_of(client)->take;
     struct tombstone_walk walk = {.engine = engine, .client = client, .turn = turn, .now_ms = engine_wall_ms(engine)};
     take->err = tombstones_each(engine, take->at.gone, on_gone, &walk);
-    /* Rows that are missing, as after a tidying up, are passed over. */
+    /* Missing rows, for example after a clean-up, are skipped. */
     if (take->err == OK && !walk.stopped)
         take->at.gone = take->tombstone_last > take->at.gone ? take->tombstone_last : take->at.gone;
     if (full(take)) take->more = true;
@@ -405,7 +410,7 @@ void fetch_pump(struct engine *engine, struct client *client) {
     policy_context_fill(&facts, engine, take->exit, NULL);
     while (take->err == OK && !take->more && more) {
         struct page_head head;
-        if (take->looked >= turn || channel_backlog(&client->channel) >= TURNS_BACKLOG_BYTES) return; /* goes on later */
+        if (take->looked >= turn || channel_backlog(&client->channel) >= TURNS_BACKLOG_BYTES) return; /* continues later */
         enum err err = page_next(engine, take, &head);
         if (err == ERR_BUSY) continue;
         more = err == OK;
@@ -416,11 +421,11 @@ void fetch_pump(struct engine *engine, struct client *client) {
         done(engine, client);
         return;
     }
-    server_error(client, client->tag, take->err, "what is stored cannot be read: it is damaged on disk");
+    server_error(client, client->tag, take->err, "stored objects cannot be read: the store is damaged on disk");
     fetch_end(client);
 }
 
-/* --- the questions --- */
+/* --- requests --- */
 
 static enum err begin(struct engine *engine, struct client *client, const struct fetch_question *question,
                       struct subscription *subscription) {
@@ -452,7 +457,7 @@ static enum err begin(struct engine *engine, struct client *client, const struct
     return OK;
 }
 
-/* What is left of the question is what the principal may see, under its own name. */
+/* Narrows the request to the objects that the principal may see, and sets the principal's name in it. */
 static bool narrow(const struct engine *engine, const struct client *client, struct fetch_question *question,
                    const struct subscription *subscription) {
     const struct principal *principal = &client->principal;
@@ -473,7 +478,7 @@ enum err fetch_ask(struct engine *engine, struct client *client, const struct fr
     struct subscription *subscription = NULL;
     fetch_end(client);
     server_later(client, frame->tag, NULL);
-    /* With what holds beyond the table: names that fit, and the groups of clients that know none. */
+    /* Also covers the rules beyond the schema: names must fit, and clients that know no groups get all groups. */
     if (!fetch_question_read(&question, frame->body)) return server_refuse(client, ERR_FORMAT, "the question is not well formed");
     enum err err =
         question.subscription.size > 0 ? selection_subscription(engine, client, question.subscription, &subscription) : OK;

@@ -1,5 +1,6 @@
-/* fetch: what a consumer has not seen yet, in bounded bites: first the withdrawals of what it saw, then the objects that its filter, its
-   labels and the policy let through. FRAME_ASK_TAKE and FRAME_ASK_TAKEN of node/control/protocol.h. */
+/* fetch: sends a consumer the changes that it has not seen yet, in batches of limited size: first the withdrawals of objects that
+   it has seen, then the objects that its filter, its labels and the policy allow. FRAME_ASK_TAKE and FRAME_ASK_TAKEN of
+   node/control/protocol.h. */
 #ifndef NODE_FETCH_H
 #define NODE_FETCH_H
 
@@ -10,74 +11,76 @@
 #include "node/access/tokens.h"
 #include "node/engine/runtime/state.h"
 
-#define FETCH_TICKET        (1ull << 60) /* of commits that move a position; no other ticket has this bit alone */
+#define FETCH_TICKET        (1ull << 60) /* marks commits that move a position; no other ticket has this bit alone */
 #define FETCH_LIMIT_DEFAULT 1000
 #define FETCH_LIMIT_MAX     100000
-#define FETCH_TEST_ITEMS    200000 /* the newest ones, that a test of a filter looks at */
+#define FETCH_TEST_ITEMS    200000 /* a filter test scans this many of the newest items */
 
-/* What a connection took of a subscription since it last said how far it came. */
+/* Counts of the objects that a connection fetched through a subscription since its last acknowledgement. */
 struct fetch_tally {
     uint64_t number; /* of the subscription; 0: none */
     uint64_t looked, matched, refused;
 };
 
-/* What is left to answer of an ASK_TAKE, or of a test. */
+/* The state of an unfinished reply to an ASK_TAKE or to a test. */
 struct fetch_state {
     bool active, test;
-    bool placed;                     /* the terms stand, and it was found from where to take; before, nothing is looked at */
-    bool stored, fresh;              /* as in the question */
-    struct consumer_stand stands[2]; /* whose terms: the consumer's, and the subscription's */
+    bool placed;                     /* the terms are stored and the start position is known; nothing is scanned before that */
+    bool stored, fresh;              /* as in the request */
+    struct consumer_stand stands[2]; /* the terms of the consumer and of the subscription */
     size_t stand_count;
-    bool holds;                                 /* the subscription's consumer was told of objects */
-    uint64_t fence;                             /* who stands before this number of the withdrawal list begins anew */
+    bool holds;     /* the subscription's consumer has received objects */
+    uint64_t fence; /* a consumer whose position is before this number of the withdrawal list is reset */
     char name[SUBSCRIPTION_NAME_BYTES_MAX + 1]; /* of the subscription; "": none */
-    bool as_objects;                            /* objects are ANSWER_OBJECT */
-    bool keeps;                                 /* the consumer has to hold what it would be told from the start: */
-    uint64_t terms, until_ms;                   /* fetch_wire.h */
+    bool as_objects;                            /* objects are sent as ANSWER_OBJECT */
+    bool keeps;                                 /* the consumer's copy must always equal the result of a fetch from the start */
+    uint64_t terms, until_ms;                   /* for `keeps`: see fetch_wire.h */
     uint64_t number;                            /* of the subscription; 0: none */
     struct selection selection;
-    struct scope scope; /* of which groups */
+    struct scope scope; /* the permitted groups */
     enum policy_exit exit;
     char who[TOKENS_NAME_BYTES_MAX + 1]; /* for the ledger */
     struct fetch_position at;
-    uint64_t seen;           /* withdrawals of what stands behind it are no news */
+    uint64_t seen;           /* withdrawals of objects after this cursor are not sent */
     uint64_t began;          /* the cursor at the beginning */
-    uint64_t tombstone_last; /* rows up to here come first */
+    uint64_t tombstone_last; /* withdrawals up to this row are sent first */
     uint64_t limit, count, bytes;
     uint64_t looked, matched, refused;
-    uint64_t told; /* of `count`: how many the ledger knows of */
+    uint64_t told; /* the part of `count` that the ledger has recorded */
     bool more;
     enum err err;
     struct buf out, copy;
 };
 
-/* Of one connection. */
+/* Per connection. */
 struct fetch_client {
     struct fetch_state take;
     struct fetch_tally tally;
-    uint64_t taken_ticket; /* its position is on the way to the disk; 0: none is */
+    uint64_t taken_ticket; /* the commit that is writing the position; 0: none */
 };
 CLIENT_STATE(fetch_client);
 
-/* ["test", ...] of FRAME_ASK_SUBSCRIPTION: the newest objects that the filter would take, as a feed has them. */
+/* ["test", ...] of FRAME_ASK_SUBSCRIPTION: sends the newest objects that the filter would match, in the format of a feed. */
 enum err fetch_test(struct engine *engine, struct client *client, uint64_t tag, const struct subscription *subscription,
                     struct bytes text, uint64_t limit) MUST_USE;
-void fetch_pump(struct engine *engine, struct client *client); /* goes on: a turn of it */
-void fetch_end(struct client *client);                         /* the client is gone, or has it all */
+void fetch_pump(struct engine *engine, struct client *client); /* continues the reply for one turn */
+void fetch_end(struct client *client);                         /* the client is gone, or the reply is complete */
 void fetch_left(struct engine *engine, struct client *client);
 
-/* fetch_terms.c: of a consumer that keeps what it was told */
-/* A number of all that decides, whatever the objects are, which of them this consumer is told and under which names: the policy at its exit, what
-   the policy file understands, agencies and their names, groups, the subscription. Another number: another view of the same objects. */
+/* fetch_terms.c: for a consumer that keeps the objects it receives */
+/* A hash of all inputs, apart from the objects, that decide which objects this consumer receives and under which names: the policy
+   for its exit, the markings that the policy file understands, agencies and their names, groups, the subscription. A different hash
+   means a different view of the same objects. */
 uint64_t fetch_terms(struct engine *engine, const struct fetch_state *take, const struct subscription *subscription);
-/* The moment from which on another decision follows from the clock alone: by groups, and by filters that ask for an age (1: at any). 0: none. */
+/* The time from which the clock alone can change a decision, because of groups or of filters that test an age (1: at any time). 0:
+   never. */
 uint64_t fetch_until(const struct selection *selection, const struct policy_facts *facts);
-/* And of an object's own marks, when that is earlier. */
+/* Lowers *until_ms to such a time in the object's own marks, if that time is earlier. */
 void fetch_until_object(uint64_t *until_ms, const struct item *item, uint64_t now_ms);
 
 /* acknowledge.c */
-/* The subscription stands at `to` from now on, if that is ahead of where it stands; or if its own place is one of which the pages and the
-   withdrawal list know nothing any more. Zeros move nothing; nor does anything between a rewind and the next take from there. */
+/* Moves the subscription to `to` if that is ahead of its position, or if its position is no longer valid for the pages and the
+   withdrawal list. A position of zeros moves nothing. Nothing moves between a rewind and the next fetch from there. */
 void acknowledge_move(const struct engine *engine, struct subscription *subscription, struct fetch_position to);
 void acknowledge_stored(struct engine *engine, uint64_t ticket); /* a commit has completed */
 

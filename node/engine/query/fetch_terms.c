@@ -1,5 +1,6 @@
-/* Under which terms a consumer is told: what decides of all objects alike. The fences of node/engine/recall/visibility.h say when less may be shown, over
-   restarts and for everybody; who keeps a whole view has to know as well when more may be shown, or the same under another name. */
+/* A consumer's terms: the inputs that affect all objects alike. The fences of node/engine/recall/visibility.h signal when fewer
+   objects may be shown, across restarts and for all consumers. A consumer that keeps a complete view must also learn when more
+   objects may be shown, or the same objects under another name. */
 #include "node/engine/query/fetch.h"
 
 #include "gossip/schema_table.h"
@@ -70,7 +71,7 @@ uint64_t fetch_until(const struct selection *selection, const struct policy_fact
     return until_ms;
 }
 
-/* What ends by valid_until or retain_until is taken out, and told as withdrawn. */
+/* An object that expires by valid_until or retain_until is removed and reported as withdrawn. */
 void fetch_until_object(uint64_t *until_ms, const struct item *item, uint64_t now_ms) {
     static struct marks marks; /* large; one thread */
     if (item->marks.size == 0 || marks_decode(&marks, item->marks) != OK) return;

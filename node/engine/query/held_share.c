@@ -1,4 +1,5 @@
-/* Decisions about what is held back are the agency's. Entries are each node's own, with numbers of their own: a decision goes by agency, reason and value. */
+/* Decisions about quarantined objects apply to the whole agency. Each node has its own entries and numbers, so a decision is
+   identified by agency, reason and value. */
 #include "node/access/access_files.h"
 #include "node/engine/query/subscriptions.h"
 #include "node/engine/runtime/runtime.h"
@@ -7,7 +8,7 @@
 
 #include <string.h>
 
-#define SAID_BYTES 9 /* state 1, when 8 */
+#define SAID_BYTES 9 /* state, 1 byte; time, 8 bytes */
 
 static void key_put(struct buf *out, const struct quarantine_entry *entry) {
     buf_put_raw(out, entry->agency_id, AGENCY_ID_BYTES);
@@ -25,7 +26,8 @@ static void decided_here(struct engine *engine, const struct quarantine_entry *e
     buf_free(&key);
 }
 
-/* What was decided at another node about entries like this one. Those that are about no single value are others each time. */
+/* Finds another node's decision about entries like this one. Entries that are not about a single value cover different objects each
+   time. */
 static bool decided_there(const struct engine *engine, const struct quarantine_entry *entry, enum quarantine_decision *out) {
     static const enum quarantine_decision decisions[QUARANTINE_STATE_END] = {[QUARANTINE_WAITS] = QUARANTINE_UNDO,
                                                                              [QUARANTINE_REFUSED] = QUARANTINE_REFUSE,
@@ -43,7 +45,7 @@ static bool decided_there(const struct engine *engine, const struct quarantine_e
     return true;
 }
 
-/* The first entry that another node decided about otherwise; 0: there is none. */
+/* The first entry about which another node decided differently; 0: there is none. */
 static uint32_t entry_due(const struct engine *engine, enum quarantine_decision *decision) {
     for (size_t i = 0; i < quarantine_of(engine)->count; i++) {
         const struct quarantine_source *source = quarantine_of(engine)->sources[i];

@@ -17,8 +17,8 @@
 
 #define HITS_MAX   1024
 #define SHOWN_MAX  200
-#define SCORED_MAX 128  /* the same where the filter asks for scores, for which other objects are looked at */
-#define LOOKED_MAX 4096 /* items in one step: others come in between */
+#define SCORED_MAX 128  /* replaces LOOKED_MAX if the filter tests scores, which requires reading other objects */
+#define LOOKED_MAX 4096 /* items per step; other requests run between steps */
 #define WORDS_MAX  8
 #define WORD_BYTES 128
 
@@ -49,7 +49,7 @@ static void object_answer(const struct looking *looking, const struct object_vie
     server_answer(looking->client, FRAME_ANSWER_OBJECT, looking->tag, bytes_of_buf(body));
 }
 
-/* The newest version of the object at `cursor`, if it is one that was asked for. */
+/* Sends the object at `cursor` if it matches the request and is the newest version. */
 static void hit_take(struct looking *looking, uint64_t cursor, const struct observable *asked, struct bytes id,
                      struct query_newest *newest) {
     static struct object_view view;
@@ -57,13 +57,13 @@ static void hit_take(struct looking *looking, uint64_t cursor, const struct obse
     if (asked ? !query_item_has(&view.item, *asked) : !bytes_equal(view.item.id, id)) return;
     if (!people_see(looking->engine, looking->client, looking->facts, &view)) return;
     if (query_newest_other(newest, looking->engine, &view)) return;
-    /* Asking for other versions may have moved the page. */
+    /* Looking up other versions may have evicted the page. */
     if (looking->found++ >= SHOWN_MAX || object_view_at(looking->engine, &view, cursor) != OK) return;
     object_answer(looking, &view, true);
     looking->shown++;
 }
 
-/* Objects that stand for several readings of the value are shown once: each has one cursor. */
+/* An object that matches several interpretations of the value is shown once: each object has one cursor. */
 static bool met(uint64_t *cursors, size_t *count, uint64_t cursor) {
     for (size_t i = 0; i < *count; i++)
         if (cursors[i] == cursor) return true;
@@ -86,7 +86,7 @@ static void values_look(struct looking *looking, const struct observable *values
     }
 }
 
-/* Whoever looks, at what it may see. */
+/* The client, and the policy facts that decide which objects it may see. */
 static struct looking looking_of(struct engine *engine, struct client *client, const struct frame *frame) {
     static struct policy_facts facts;
     policy_context_fill(&facts, engine, people_exit(client), NULL);
@@ -113,7 +113,7 @@ enum err people_ask_value(struct engine *engine, struct client *client, const st
 struct words {
     char words[WORDS_MAX][WORD_BYTES];
     size_t sizes[WORDS_MAX], count;
-    struct person person; /* the same words as a name, which may be spelled otherwise */
+    struct person person; /* the same words as a person's name, which may be spelled differently */
     bool named;
 };
 
@@ -149,13 +149,13 @@ struct walking {
     struct looking *looking;
     const struct selection *selection;
     const struct words *words;
-    uint64_t before, after, limit, looked, most; /* most: items to look at in this step */
+    uint64_t before, after, limit, looked, most; /* most: items to scan in this step */
 };
 
-/* The page whose items stand last before the cursor. */
+/* Finds the last page with items before the cursor. */
 static enum err page_before(struct engine *engine, uint64_t before, struct page *out) {
     enum err err = store_page_at(engine->store, before - 1, out);
-    /* Where pages are gone: from further and further back, to the last one that still ends before it. */
+    /* If pages are missing, search from further and further back for the last page before the cursor. */
     for (uint64_t step = 256; err == ERR_NOT_FOUND; step *= 4) {
         uint64_t from = before > step ? before - step : 1, at = from;
         struct page_head head, last = {0};
@@ -167,7 +167,7 @@ static enum err page_before(struct engine *engine, uint64_t before, struct page 
     return err;
 }
 
-/* Its items from the last to the first. False: there are as many as were asked for, or there is no memory. */
+/* Scans the page's items from last to first. False: the requested number of objects is reached, or memory ran out. */
 static bool page_walk(struct walking *walking, const struct page *page) {
     static struct object_view view;
     struct engine *engine = walking->looking->engine;
@@ -175,7 +175,7 @@ static bool page_walk(struct walking *walking, const struct page *page) {
     struct bytes *items = calloc(head.item_count, sizeof *items);
     const char *why;
     uint32_t count = 0;
-    /* A look at other versions may move the page out of the cache. */
+    /* Looking up other versions may evict the page from the cache. */
     buf_clear(&engine->scratch_page);
     buf_put(&engine->scratch_page, page->plain);
     struct cursor walk = cursor_of(bytes_of_buf(&engine->scratch_page));
@@ -202,7 +202,8 @@ static bool page_walk(struct walking *walking, const struct page *page) {
     return items && shown < walking->limit;
 }
 
-/* Behind a cursor nothing is looked at: 0 begins at the newest. DONE [looked uint, before uint: where the next step begins; 0: all was looked at] */
+/* Scans backwards from the cursor `before`; 0 begins at the newest object. DONE [looked uint, before uint: where the next step
+   begins; 0: the scan is complete] */
 enum err people_ask_newest(struct engine *engine, struct client *client, const struct frame *frame) {
     const struct ask_newest *ask = frame->record;
     static struct words words;
@@ -226,7 +227,7 @@ enum err people_ask_newest(struct engine *engine, struct client *client, const s
         struct page_head damaged;
         if (err == ERR_CORRUPT && store_page_head(engine->store, walking.before - 1, &damaged) == OK &&
             damaged.cursor < walking.before) {
-            walking.before = damaged.cursor, walking.looked++; /* the others are still good */
+            walking.before = damaged.cursor, walking.looked++; /* the other pages are still good */
             continue;
         }
         if (err != OK) {
@@ -236,7 +237,7 @@ enum err people_ask_newest(struct engine *engine, struct client *client, const s
         if (!page_walk(&walking, &page)) break;
     }
     selection_free(&selection);
-    /* Who asks only whether there is something new, and there is not, has seen nothing. */
+    /* A client that polls for new objects and finds none has seen nothing. */
     if (walking.looked > 0) {
         const char *who = client->principal.name;
         ledger_session_look(engine, client, people_exit(client), who);

@@ -1,5 +1,6 @@
-/* people: what somebody at the console asks of the objects: a value, an id, words, the newest ones, and who may read one. A login at the command
-   line may ask the same. Everything goes through the asker's own rights and the policy's exit `console`. */
+/* people: console users' queries about objects: by value, by id, by words, the newest objects, and the permitted readers of an
+   object. A login at the command line can send the same queries. Every result is limited by the client's own rights and by the
+   policy's exit `console`. */
 #ifndef NODE_QUERY_PEOPLE_H
 #define NODE_QUERY_PEOPLE_H
 
@@ -11,12 +12,12 @@ struct client;
 struct engine;
 struct frame;
 
-/* By which exit it sees objects; the facts for that. */
+/* The exit through which the client sees objects. */
 enum policy_exit people_exit(const struct client *client);
-/* May it see this object? */
+/* May the client see this object? */
 bool people_see(struct engine *engine, const struct client *client, const struct policy_facts *facts,
                 const struct object_view *view);
 
-/* why.c: for each author's newest version, what the policy says of every pinned agency. */
+/* why.c: for each author's newest version, the policy's decision for every pinned agency. */
 
 #endif

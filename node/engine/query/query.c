@@ -17,13 +17,12 @@
 #include <stdio.h>
 #include <string.h>
 
-/* What local clients ask of the pages. */
+/* Local clients' queries on the stored pages. */
 
 #define QUERY_HITS_MAX     1024
 #define FEED_BACKLOG_BYTES CLIENT_FULL_BYTES
-#define FEED_LONG_ITEMS    20000 /* to be read still */
-#define FEED_TURN_ITEMS                                                                                                            \
-    4096 /* looked at in one go: where a filter or the policy keeps all of them back, nothing else ends a turn */
+#define FEED_LONG_ITEMS    20000 /* a feed is long if this many items are left to read */
+#define FEED_TURN_ITEMS    4096  /* per turn: if a filter or the policy withholds all items, nothing else ends a turn */
 
 void query_object_body(struct engine *engine, struct buf *body, const struct object_view *view, bool counted) {
     pack_write_array(body, counted ? 10 : 8);
@@ -47,7 +46,7 @@ void query_object_body(struct engine *engine, struct buf *body, const struct obj
     pack_write_uint(body, source ? source->voice : 0);
 }
 
-/* Counts of sightings only where one object is asked for: a feed has millions. */
+/* Sightings are counted only in requests for single objects: a feed has millions of objects. */
 static void answer_object(struct engine *engine, struct client *client, uint64_t tag, const struct object_view *view,
                           bool counted) {
     buf_clear(&engine->scratch);
@@ -59,7 +58,7 @@ void query_object_answer(struct engine *engine, struct client *client, uint64_t 
     answer_object(engine, client, tag, view, false);
 }
 
-/* For a local user of this node too. */
+/* The policy applies to a local user of this node too. */
 static bool may_leave(struct engine *engine, const struct policy_facts *facts, const struct object_view *view) {
     const struct egress leaving = egress_of(view, NULL);
     return egress_allowed(engine, facts, &leaving);
@@ -92,7 +91,7 @@ bool query_item_has(const struct item *item, struct observable asked) {
     return false;
 }
 
-/* Answers the newest version of the object at `cursor`, if it is one; returns whether it did. */
+/* Sends the object at `cursor` if it matches the request and is the newest version; returns whether it did. */
 static bool hit_answer(struct engine *engine, struct client *client, uint64_t tag, uint64_t cursor, const struct observable *asked,
                        struct bytes asked_id, const uint8_t *from, struct query_newest *newest) {
     static struct object_view view;
@@ -104,7 +103,7 @@ static bool hit_answer(struct engine *engine, struct client *client, uint64_t ta
     policy_context_fill(&facts, engine, POLICY_LOCAL, NULL);
     if (!may_leave(engine, &facts, &view)) return false;
     if (query_newest_other(newest, engine, &view)) return false;
-    /* Asking for other versions may have moved the page. */
+    /* Looking up other versions may have evicted the page. */
     if (object_view_at(engine, &view, cursor) != OK) return false;
     answer_object(engine, client, tag, &view, true);
     return true;
@@ -157,8 +156,7 @@ enum err query_get(struct engine *engine, struct client *client, const struct fr
 
 /* --- feed --- */
 
-/* Those that lead out of the node without another agency's key; 0: none of them. */
-/* A row: "feed", or the exit that it goes to; and how many objects were shown so far. */
+/* Writes a ledger row: "feed" or the name of the feed's exit, and the number of objects shown so far. */
 static void feed_look(struct engine *engine, struct client *client, const char *how) {
     char command[LEDGER_COMMAND_MAX];
     const struct feed_state *feed = &query_client_of(client)->feed;
@@ -175,7 +173,7 @@ void query_feed_end(struct engine *engine, struct client *client) {
     feed_look(engine, client, " ended");
 }
 
-/* "domain" is no type of an object: nothing would come, and an export would write an empty file for a firewall. */
+/* "domain" is not an object type: nothing would match, and an export would write an empty file for a firewall. */
 static bool is_kind_of_value(struct bytes type) {
     for (int kind = 1; kind < OBSERVABLE_KIND_COUNT; kind++)
         if (kind != OBSERVABLE_URL && bytes_equal_text(type, observable_kind_name((enum observable_kind)kind))) return true;
@@ -185,16 +183,16 @@ static bool is_kind_of_value(struct bytes type) {
 enum err query_feed(struct engine *engine, struct client *client, const struct frame *frame) {
     struct feed_state *feed = &query_client_of(client)->feed;
     const struct ask_feed *ask = frame->record;
-    query_feed_end(engine, client);       /* one before it that was not read to its end */
-    if (ask->after > last_cursor(engine)) /* it would pass over what comes next */
+    query_feed_end(engine, client);       /* a previous feed that was not read to its end */
+    if (ask->after > last_cursor(engine)) /* the feed would skip the next objects to arrive */
         return server_refuse(
             client, ERR_RANGE,
-            "no object here has the number %llu: another node gave it, or an earlier store. Begin without it; with --withdrawn "
-            "a position tells which node gave it",
+            "no object here has the number %llu: another node gave it, or an earlier store. Start without it; with --withdrawn "
+            "a position identifies its node",
             (unsigned long long)ask->after);
     if (is_kind_of_value(ask->type))
         return server_refuse(client, ERR_RANGE,
-                             "%.*s is a kind of value, and no type of an object: ask with --filter 'kind = %.*s' instead of --type",
+                             "%.*s is a kind of value, not an object type: ask with --filter 'kind = %.*s' instead of --type",
                              (int)ask->type.size, (const char *)ask->type.data, (int)ask->type.size, (const char *)ask->type.data);
     *feed = (struct feed_state){.tag = frame->tag,
                                 .after = ask->after,
@@ -212,7 +210,7 @@ enum err query_feed(struct engine *engine, struct client *client, const struct f
     if (ask->type.size) memcpy(feed->type, ask->type.data, ask->type.size);
     feed->active = true;
     if (feed->exit == POLICY_BLOCKING) neverblock_fresh(engine);
-    /* Told when it begins, since it may go on for long, and again with its number when it ends. */
+    /* The ledger records the feed when it begins, since it may run for a long time, and again with its count when it ends. */
     feed_look(engine, client, "");
     query_feed_pump(engine, client);
     return OK;
@@ -234,7 +232,7 @@ static bool feed_page(struct engine *engine, struct client *client, const struct
     static struct object_view view;
     struct feed_state *feed = &query_client_of(client)->feed;
     const char *why;
-    /* A look at other versions may move the page out of the cache. */
+    /* Looking up other versions may evict the page from the cache. */
     buf_clear(&engine->scratch_page);
     buf_put(&engine->scratch_page, page->plain);
     struct cursor walk = cursor_of(bytes_of_buf(&engine->scratch_page));
@@ -244,7 +242,7 @@ static bool feed_page(struct engine *engine, struct client *client, const struct
         feed->after = cursor;
         if (object_view_of(engine, &view, &page->head, cursor, encoded, &why) != OK || !feed_takes(engine, feed, facts, &view))
             continue;
-        /* PROTOCOL.md 5.12: a feed tells of today's state: who reads on meets the newer version later. */
+        /* PROTOCOL.md 5.12: a feed shows the current state. The client reaches the newer version as it reads on. */
         if (versions_superseded(engine, &view)) continue;
         const struct egress leaving = egress_of(&view, NULL);
         view.encoded = egress_item(engine, feed->exit, &leaving, view.encoded, &feed->stopped);
@@ -254,8 +252,8 @@ static bool feed_page(struct engine *engine, struct client *client, const struct
     return true;
 }
 
-/* To look for other versions of every object in the index takes longer than to read all of them: a long feed waits until it is known
-   which ids stand once. */
+/* Looking up other versions of every object in the index takes longer than reading all objects. A long feed therefore waits until
+   the node knows which ids occur only once. */
 static bool feed_waits(struct engine *engine, const struct feed_state *feed) {
     if (store_cursor_next(engine->store) < feed->after + FEED_LONG_ITEMS) return false;
     versions_begin(engine);
@@ -276,7 +274,7 @@ void query_feed_pump(struct engine *engine, struct client *client) {
         if (feed->going) return;
         enum err err = store_page_from(engine->store, feed->after + 1, &page);
         if (err == ERR_NOT_FOUND) {
-            if (feed->follow) return; /* goes on when the next page arrives */
+            if (feed->follow) return; /* continues when the next page arrives */
             break;
         }
         if (err != OK) {
@@ -286,7 +284,7 @@ void query_feed_pump(struct engine *engine, struct client *client) {
         }
         more = feed_page(engine, client, &facts, &page);
     }
-    if (more && channel_backlog(&client->channel) >= FEED_BACKLOG_BYTES) return; /* goes on when the client has read */
+    if (more && channel_backlog(&client->channel) >= FEED_BACKLOG_BYTES) return; /* continues when the client has read */
     const struct feed_end end = {feed->count, feed->after, feed->withheld, feed->stopped};
     server_record(client, FRAME_ANSWER_DONE, feed->tag, feed_end_schema(), &end);
     query_feed_end(engine, client);

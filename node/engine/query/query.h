@@ -1,4 +1,4 @@
-/* query: what answers about objects are made of. */
+/* query: the building blocks of replies about objects. */
 #ifndef NODE_QUERY_H
 #define NODE_QUERY_H
 
@@ -13,65 +13,65 @@ struct client;
 struct engine;
 struct frame;
 
-/* The rest of the answer to an ASK_FEED. */
+/* The state of an unfinished reply to an ASK_FEED. */
 struct feed_state {
     bool active, follow;
     uint64_t tag, after, count, limit;
-    enum policy_exit exit; /* by which it leaves */
-    uint64_t withheld;     /* what the policy kept back */
-    struct stops stopped;  /* values, by the never-block list */
+    enum policy_exit exit; /* the exit through which the objects leave */
+    uint64_t withheld;     /* objects that the policy withheld */
+    struct stops stopped;  /* values that the never-block list stopped */
     enum tlp tlp_max;
     char type[ITEM_TYPE_BYTES_MAX + 1];
     bool from_set;
     uint8_t from[AGENCY_ID_BYTES];
     struct selection selection;
-    bool going; /* its turn was over before anything had to be waited for */
+    bool going; /* the turn ended, and the feed can continue without waiting */
 };
 
-/* The rest of the answer to an ASK_PAGE. */
+/* The state of an unfinished reply to an ASK_PAGE. */
 #define PAGE_TYPES_MAX 32
 #define PAGE_IDS_MAX   32
 struct page_state {
     bool active;
     uint64_t after, count, limit, looked;
-    uint64_t from;             /* all behind it was looked at */
+    uint64_t from;             /* all items after this cursor, up to `after`, were scanned */
     uint64_t began, shown_key; /* TAXII: node/engine/sharing/shown.h */
     unsigned labels, versions;
-    enum policy_exit exit;               /* what the policy is asked about */
-    char who[TOKENS_NAME_BYTES_MAX + 1]; /* whose token */
+    enum policy_exit exit;               /* the exit for which the policy decides */
+    char who[TOKENS_NAME_BYTES_MAX + 1]; /* the token's name */
     char types[PAGE_TYPES_MAX][ITEM_TYPE_BYTES_MAX + 1];
     size_t type_count;
     char ids[PAGE_IDS_MAX][ITEM_ID_BYTES_MAX + 1];
     size_t id_count;
     struct scope scope;
-    uint64_t *hits; /* cursors of these ids, rising, and how many */
+    uint64_t *hits; /* cursors of these ids, in ascending order */
     size_t hit_count;
     struct buf out;  /* ANSWER_PAGE under construction */
-    struct buf copy; /* of the page that is looked at: the cache may lose it */
-    uint64_t bytes;  /* answered so far */
+    struct buf copy; /* copy of the page being scanned: the cache may evict the original */
+    uint64_t bytes;  /* sent so far */
 };
 
-/* Of one connection. */
+/* Per connection. */
 struct query_client {
     struct feed_state feed;
     struct page_state page;
 };
 CLIENT_STATE(query_client);
 
-/* The body of FRAME_ANSWER_OBJECT. `counted`: with what others said of it, which takes longer. */
+/* Writes the body of FRAME_ANSWER_OBJECT. `counted`: include others' feedback on the object, which takes longer. */
 void query_object_body(struct engine *engine, struct buf *body, const struct object_view *view, bool counted);
-/* The index knows hashes: the item itself is what counts. An address is had by the networks around it, too. */
+/* Checks a hit against the item itself, because the index contains only hashes. A network also matches the addresses in it. */
 bool query_item_has(const struct item *item, struct observable asked);
 
-/* ANSWER_OBJECT, as a feed has it. */
+/* Sends ANSWER_OBJECT in the format of a feed. */
 void query_object_answer(struct engine *engine, struct client *client, uint64_t tag, const struct object_view *view);
 void query_feed_pump(struct engine *engine, struct client *client);
-void query_feed_end(struct engine *engine, struct client *client); /* the client has it all */
+void query_feed_end(struct engine *engine, struct client *client); /* the reply is complete */
 void query_page_pump(struct engine *engine, struct client *client);
 void query_page_end(struct client *client);
 void query_left(struct engine *engine, struct client *client);
 
-/* texts.c: a turn of a search that reads texts (node/engine/ledger/ledger_scan.h). ANSWER_OBJECT... DONE, with the counts of a turn. */
+/* texts.c: one turn of a full-text search (node/engine/ledger/ledger_scan.h). ANSWER_OBJECT... DONE, with the turn's counts. */
 enum err query_texts(struct engine *engine, struct client *client, const struct frame *frame, struct bytes question) MUST_USE;
 
 #endif

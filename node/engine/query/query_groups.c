@@ -1,11 +1,12 @@
-/* Groups as collections: the web process shows the objects of each group that this agency is a member of to the tokens that name it. */
+/* Groups as collections: for each group of which this agency is a member, the web process shows the group's objects to the tokens
+   that name the group. */
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/policy/groups.h"
 #include "node/engine/runtime/request_answers.h"
 
 #define ALIAS_DIGITS 16
 
-/* Its name, by which clients may know the group; or digits of its id, when the name was another group's before. */
+/* Writes the alias by which clients know the group: its name, or digits of its id if the name belonged to another group before. */
 static void alias_write(struct engine *engine, struct buf *out, group_owner owner, const struct group_known *known) {
     struct bytes name = bytes_of_text(group_name(known));
     char digits[2 * HASH_BYTES + 1];

@@ -1,5 +1,6 @@
-/* What the web process asks of the pages: objects behind a moment or a cursor, in the order of their arrival, in bounded bites. With
-   CONTROL_VERSION_GONE alone as versions: what was withdrawn in the last month, behind the number that stands for the cursor. */
+/* The web process's queries on the stored pages: objects after a time or a cursor, in order of arrival, in batches of limited size.
+   If `versions` is CONTROL_VERSION_GONE alone, the reply lists the withdrawals of the last month, and the cursor is a number of the
+   withdrawal list. */
 #include "node/base/clock.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/control/requests/objects.h"
@@ -20,9 +21,9 @@
 #include <inttypes.h>
 #include <string.h>
 
-#define HITS_MAX           4096 /* cursors of one id that are looked at */
+#define HITS_MAX           4096 /* the most cursors that are examined for one id */
 #define FRAME_BYTES        (64 * 1024)
-#define LOOKED_MAX         200000 /* items before a page ends without being full */
+#define LOOKED_MAX         200000 /* after this many items a page ends even if it is not full */
 #define TURN_ITEMS         4096
 #define RECORD_BYTES_FIXED 23
 
@@ -50,7 +51,7 @@ static void record_put(struct engine *engine, struct page_state *page, uint64_t 
     page_record_write(&page->out, &record);
 }
 
-/* At once, if it may be shown: whoever asked reads the first objects while the next ones are looked for. */
+/* Sends at once, if the objects may be shown already: the client reads the first objects while the node searches for the next. */
 static void out_send(struct engine *engine, struct client *client) {
     struct page_state *page = &query_client_of(client)->page;
     if (page->out.size > 0) server_answer(client, FRAME_ANSWER_PAGE, client->tag, bytes_of_buf(&page->out));
@@ -78,7 +79,7 @@ static void page_done(struct engine *engine, struct client *client, bool more) {
     query_page_end(client);
 }
 
-/* Answers one item, or passes it over. False: it does not fit any more, so that there is more. */
+/* Adds one item to the reply, or skips it. False: the item does not fit, so more objects remain. */
 static bool item_take(struct engine *engine, struct client *client, const struct policy_facts *facts, uint64_t cursor,
                       const struct page_head *head, const struct item *item, struct bytes encoded) {
     struct page_state *page = &query_client_of(client)->page;
@@ -100,7 +101,7 @@ static bool item_take(struct engine *engine, struct client *client, const struct
     return true;
 }
 
-/* A page from the store; its items behind `after`. False: there is more than fits. */
+/* Processes the items of a stored page that come after `after`. False: more objects remain than fit. */
 static bool page_take(struct engine *engine, struct client *client, const struct policy_facts *facts, const struct page *stored) {
     static struct item item;
     struct page_state *page = &query_client_of(client)->page;
@@ -130,7 +131,7 @@ struct tombstone_walk {
     bool full;
 };
 
-/* As an object of its type and id, whose text tells the MISP event that it was of. */
+/* Writes a withdrawal as an object with the same type and id, whose text names the MISP event that the object belonged to. */
 static void tombstone_put(struct engine *engine, struct client *client, const struct tombstone_row *row) {
     static struct item item;
     struct buf text = {0}, encoded = {0};
@@ -138,7 +139,7 @@ static void tombstone_put(struct engine *engine, struct client *client, const st
     char event[UUID_CHARS + 1];
     json_out_object(&json);
     json_out_keys(&json, KEY("type", row->type), KEY("id", row->id));
-    if (row->of_event) { /* as the object itself told it: node/formats/said.h */
+    if (row->of_event) { /* in the same form as in the object itself: node/formats/said.h */
         uuid_text(event, row->event);
         json_out_key(&json, "event");
         json_out_map(&json, KEY("uuid", event));
@@ -149,7 +150,7 @@ static void tombstone_put(struct engine *engine, struct client *client, const st
     item.text = bytes_of_buf(&text);
     const enum err err = text.failed ? ERR_MEMORY : item_encode(&encoded, &item);
     if (err != OK)
-        engine_fail(engine, 5, "that %s is gone (row %" PRIu64 ") cannot be told: %s", row->id, row->number, err_text(err));
+        engine_fail(engine, 5, "the withdrawal of %s (row %" PRIu64 ") cannot be sent: %s", row->id, row->number, err_text(err));
     const struct page_record record = {.cursor = row->number,
                                        .added_us = row->time_ms * 1000,
                                        .tlp = row->tlp,
@@ -176,7 +177,7 @@ static bool on_tombstone(void *context, const struct tombstone_row *row) {
     return true;
 }
 
-/* A turn of the withdrawals behind number `after`. */
+/* Sends the withdrawals after number `after`, for one turn. */
 static void tombstones_pump(struct engine *engine, struct client *client) {
     struct page_state *page = &query_client_of(client)->page;
     struct tombstone_walk walk = {.engine = engine, .client = client, .turn = page->looked + TURN_ITEMS};
@@ -191,14 +192,15 @@ static void tombstones_pump(struct engine *engine, struct client *client) {
 
 /* --- objects --- */
 
-/* The next page that may hold what is wanted. The cache may lose it while other versions are looked for: it is copied. */
+/* Finds the next page that may contain matches. The page is copied, because looking up other versions may evict it from the
+   cache. */
 static enum err page_next(struct engine *engine, struct page_state *page, struct page *stored) {
     uint64_t end = store_cursor_end(engine->store);
     uint64_t cursor = labelmap_skip(&engine->labels, page->after + 1, end, page->labels);
     if (cursor > page->after + 1) page->after = page->from = cursor - 1;
     enum err err = store_page_from(engine->store, cursor, stored);
     if (err == ERR_CORRUPT && stored->head.item_count > 0) {
-        page->after = page->from = stored->head.cursor + stored->head.item_count - 1; /* damaged: the others are still good */
+        page->after = page->from = stored->head.cursor + stored->head.item_count - 1; /* damaged: the other pages are still good */
         return ERR_BUSY;
     }
     buf_clear(&page->copy);
@@ -206,7 +208,7 @@ static enum err page_next(struct engine *engine, struct page_state *page, struct
     return err == OK ? buf_result(&page->copy) : err;
 }
 
-/* The next cursor that is to be looked at; 0 when there is none. */
+/* The next cursor to examine; 0 when there is none. */
 static uint64_t next_cursor(struct page_state *page) {
     if (page->id_count == 0) return page->after + 1;
     size_t at = 0;
@@ -214,7 +216,7 @@ static uint64_t next_cursor(struct page_state *page) {
     return at < page->hit_count ? page->hits[at] : 0;
 }
 
-/* With ids, only the items that have them. */
+/* If the request names ids, only the items with these ids are examined. */
 static bool hit_take(struct engine *engine, struct client *client, const struct policy_facts *facts, uint64_t cursor) {
     static struct item item;
     struct buf *copy = &query_client_of(client)->page.copy;
@@ -233,7 +235,7 @@ static bool hit_take(struct engine *engine, struct client *client, const struct 
     return fits;
 }
 
-/* A turn of it: others come in between. */
+/* Continues the reply for one turn; other requests run between turns. */
 void query_page_pump(struct engine *engine, struct client *client) {
     static struct policy_facts facts; /* of the exit: the same for all objects of a turn */
     struct page_state *page = &query_client_of(client)->page;
@@ -247,7 +249,7 @@ void query_page_pump(struct engine *engine, struct client *client) {
     policy_context_fill(&facts, engine, page->exit, NULL);
     while (fits && page->looked < LOOKED_MAX) {
         struct page stored;
-        if (page->looked >= turn || channel_backlog(&client->channel) >= TURNS_BACKLOG_BYTES) return; /* goes on later */
+        if (page->looked >= turn || channel_backlog(&client->channel) >= TURNS_BACKLOG_BYTES) return; /* continues later */
         uint64_t cursor = next_cursor(page);
         if (page->id_count > 0) {
             if (cursor == 0) break;
@@ -267,7 +269,7 @@ void query_page_pump(struct engine *engine, struct client *client) {
     query_page_end(client);
 }
 
-/* --- the question --- */
+/* --- the request --- */
 
 static int cursors_compare(const void *a, const void *b) {
     uint64_t x, y;
@@ -290,7 +292,7 @@ static enum err hits_find(struct engine *engine, struct page_state *page) {
     return page->id_count > 0 ? store_find_result(engine->store) : OK;
 }
 
-/* The texts of a list, each of which fits. False: there are too many, or one holds a zero. */
+/* Copies the texts of a list, each of which is known to fit. False: there are too many, or a text contains a zero byte. */
 static bool texts_take(char *out, size_t stride, size_t max, size_t *count, struct schema_list texts) {
     struct pack_reader reader = pack_reader_of(texts.values);
     if (texts.count > max) return false;
@@ -315,14 +317,14 @@ static bool page_read(struct page_state *page, const struct ask_page *ask) {
            texts_take(page->ids[0], sizeof page->ids[0], PAGE_IDS_MAX, &page->id_count, ask->ids);
 }
 
-/* What is left of the question is what the principal may see. */
+/* Narrows the request to the objects that the principal may see. */
 static bool page_narrow(struct page_state *page, const struct principal *principal) {
     const struct principal_view view = {page->exit, &page->labels, &page->scope};
     if (principal->name[0]) snprintf(page->who, sizeof page->who, "%s", principal->name);
     return principal_narrow(principal, &view);
 }
 
-/* Of a TAXII client, and of all that decides which objects it is shown; 0: of none. */
+/* A hash of a TAXII client's name and of all inputs that decide which objects it is shown; 0: the request needs no key. */
 static uint64_t shown_key(const struct page_state *page) {
     const uint64_t facts[] = {page->labels, page->versions, page->scope.any, page->scope.only};
     uint8_t hash[HASH_BYTES];
@@ -349,7 +351,7 @@ enum err query_page(struct engine *engine, struct client *client, const struct f
                              err_text(err));
     }
     server_later(client, frame->tag, NULL);
-    page->shown_key = page->id_count == 0 || after_us > 0 ? shown_key(page) : 0; /* looks at single objects need no place */
+    page->shown_key = page->id_count == 0 || after_us > 0 ? shown_key(page) : 0; /* single-object look-ups need no position */
     if (page->shown_key && cursor > 0) cursor = shown_from(engine, page->shown_key, cursor);
     if (cursor > page->after) page->after = cursor;
     page->began = page->after;

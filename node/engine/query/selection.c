@@ -39,14 +39,14 @@ static bool filters_take(const struct selection *selection, const struct filter_
            (!selection->asked || filter_takes(selection->asked, subject));
 }
 
-/* The group that it was published to; null: none that is known here. */
+/* The group to which the item was published; null: no group that is known here. */
 static const struct group_known *group_of(const struct engine *engine, const struct item *item) {
     static struct marks marks;
     bool marked = item->marks.size > 0 && marks_decode(&marks, item->marks) == OK && marks.group.size == HASH_BYTES;
     return marked ? groups_find(engine, marks.group.data) : NULL;
 }
 
-/* The name of its group, as a filter has it: another group of the same name is told by its id. */
+/* Applies one filter. The filter sees the group's name, or the group's id if the filter means another group by that name. */
 static bool takes(struct engine *engine, struct filter *filter, struct filter_subject *subject, group_owner owner,
                   const struct group_known *known) {
     char digits[2 * HASH_BYTES + 1];
@@ -67,7 +67,7 @@ static unsigned on_score(void *context, struct observable value) { return value_
 
 bool selection_matches(struct engine *engine, const struct selection *selection, const struct object_view *view,
                        const struct policy_facts *facts, const struct scope *scope) {
-    static struct buf copy; /* of the item: its page may leave the cache before the last test */
+    static struct buf copy; /* copy of the item: its page may be evicted from the cache before the last test */
     static struct item item;
     if (!selection->own && !selection->asked) return true;
     struct value_reader reader = {engine, facts, scope, selection->labels};
@@ -91,7 +91,7 @@ bool selection_matches(struct engine *engine, const struct selection *selection,
 bool selection_may_match(struct engine *engine, const struct selection *selection, const struct tombstone_row *row,
                          uint64_t now_ms) {
     static struct item item;
-    /* Who is not pinned any more had a name when it was. */
+    /* An agency that is no longer pinned had a name while it was pinned. */
     bool stranger = !engine_agency(engine, row->author);
     item = (struct item){.type = bytes_of_text(row->type), .id = bytes_of_text(row->id), .tlp = row->tlp};
     struct filter_subject subject = {.item = &item,

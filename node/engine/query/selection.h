@@ -1,5 +1,5 @@
-/* selection: which objects a question is about: the filters of a subscription and of the question itself, both of which must take it, and the
-   labels that the asker may see. */
+/* selection: the objects that a request covers. An object must match both the subscription's filter and the request's filter, and
+   have a label that the client may see. */
 #ifndef NODE_SELECTION_H
 #define NODE_SELECTION_H
 
@@ -13,29 +13,30 @@ struct policy_facts;
 struct scope;
 
 struct selection {
-    struct filter *own, *asked;         /* the subscription's and the question's; null: takes all */
+    struct filter *own, *asked;         /* the subscription's and the request's; null: matches everything */
     unsigned labels;                    /* bit n: enum tlp n */
-    group_owner own_names, asked_names; /* whose names of groups stand in them */
+    group_owner own_names, asked_names; /* the owners of the group names in each filter */
 };
 
 /* Bits of all labels up to this one; TLP_NONE: all. */
 unsigned selection_labels(enum tlp tlp_max);
-/* Null subscription and empty text: everything. An error has its words for the client: what is wrong with the filter. */
+/* A null subscription and an empty text select everything. An error comes with a message for the client about the filter's
+   fault. */
 enum err selection_read(struct selection *out, struct client *client, const struct subscription *subscription,
                         struct bytes text) MUST_USE;
 void selection_free(struct selection *selection);
 
-/* Do the filters take it? Its label is another question. `facts` and `scope` (null: all groups) are of whoever asks. Where the filters ask for a score, other
-   pages are looked at: views of the one that was open end. */
+/* Do the filters match the object? The label is checked separately. `facts` and `scope` (null: all groups) are the client's. If a
+   filter tests a score, other pages are read, which invalidates views into the open page. */
 bool selection_matches(struct engine *engine, const struct selection *selection, const struct object_view *view,
                        const struct policy_facts *facts, const struct scope *scope);
 bool selection_asks_score(const struct selection *selection);
 static inline bool selection_label(const struct selection *selection, enum tlp tlp) { return (selection->labels >> tlp) & 1; }
-/* Might the filters have taken what is gone? */
+/* Could the filters have matched the withdrawn object? */
 bool selection_may_match(struct engine *engine, const struct selection *selection, const struct tombstone_row *row,
                          uint64_t now_ms);
 
-/* The subscription of this name. An error has its words for the client. */
+/* Finds the subscription with this name. An error comes with a message for the client. */
 enum err selection_subscription(struct engine *engine, struct client *client, struct bytes name,
                                 struct subscription **out) MUST_USE;
 

@@ -1,4 +1,4 @@
-/* Subscriptions as clients ask for them: add, list, show, test, rewind, remove. */
+/* Clients' requests about subscriptions: add, list, show, test, rewind, remove. */
 #include "node/engine/query/fetch.h"
 
 #include "node/control/requests/objects.h"
@@ -12,7 +12,7 @@
 
 #include <string.h>
 
-#define LIST_BYTES_MAX (512 * 1024) /* of one answer; the client asks on */
+#define LIST_BYTES_MAX (512 * 1024) /* per reply; the client requests the rest */
 
 /* --- documents --- */
 
@@ -64,8 +64,8 @@ static void commit(struct engine *engine, struct store_batch *batch, enum err er
         engine_fail(engine, 5, "out of memory for a subscription");
 }
 
-/* There was one of this name, whose consumers may hold what this one does not show, and were not told what was withdrawn meanwhile: they begin
-   anew, from the start, wherever it says that new ones begin. */
+/* Handles an earlier subscription with the same name. Its consumers may hold objects that the new subscription does not show, and
+   have missed the withdrawals since. They are reset to the start, whatever start position the request gives for new consumers. */
 static bool former_heed(struct engine *engine, struct subscription *made) {
     struct consumer_stand stand;
     consumer_of_subscription(&stand, made);
@@ -75,8 +75,9 @@ static bool former_heed(struct engine *engine, struct subscription *made) {
     return true;
 }
 
-/* With the fence of who follows a name that was there before: its news wakes them. While something else is on its way to that list, this one goes
-   up when the first of them comes, woken by that. */
+/* Stores a new subscription. If the name was used before, also sets a fence, whose notification wakes the consumers that follow the
+   name. If another change to the withdrawal list is being written, that change wakes them, and the fence is set at their first
+   request. */
 static void made_keep(struct engine *engine, struct store_batch *batch, const struct subscription *made, bool former) {
     struct consumer_stand stand;
     enum err err = subscription_put_all(batch, made);
@@ -89,7 +90,8 @@ static void made_keep(struct engine *engine, struct store_batch *batch, const st
         commit(engine, batch, err);
 }
 
-/* Whoever makes a subscription at each node, as was necessary once, finds the one that another node told of. Null: there is none like it. */
+/* An operator may make the same subscription at each node, as earlier versions required. Returns the identical subscription that
+   another node has already shared; null: there is none. */
 static struct subscription *made_before(struct engine *engine, const struct ask_subscription_add *asked) {
     struct subscription *held = shown_matters(engine) ? subscription_find(engine, asked->name) : NULL;
     bool same =
@@ -101,11 +103,10 @@ enum err subscription_ask_add(struct engine *engine, struct client *client, cons
     const struct ask_subscription_add *ask = frame->record;
     struct selection selection;
     if (!fields_name_valid(ask->name))
-        return server_refuse(client, ERR_RANGE,
-                             "this is no name for a subscription: letters, digits, '.', '-' and '_', at most %d of them",
+        return server_refuse(client, ERR_RANGE, "invalid subscription name: letters, digits, '.', '-' and '_', at most %d of them",
                              SUBSCRIPTION_NAME_BYTES_MAX);
     if (!principal_takes(engine, client, ask->name, ask->exit))
-        return server_refuse(client, ERR_DENIED, "it may not make a subscription of this name");
+        return server_refuse(client, ERR_DENIED, "this client may not make a subscription of this name");
     enum err err = selection_read(&selection, client, NULL, ask->filter);
     if (err != OK) return err;
     selection_free(&selection);
@@ -124,8 +125,8 @@ enum err subscription_ask_add(struct engine *engine, struct client *client, cons
     if (err != OK) {
         store_batch_free(batch);
         return server_refuse(client, err, "the subscription was not made: %s",
-                             err == ERR_EXISTS ? "there is one of this name; `comity subscription show` tells of it"
-                             : err == ERR_FULL ? "there are as many as this node keeps"
+                             err == ERR_EXISTS ? "there is one of this name; see `comity subscription show`"
+                             : err == ERR_FULL ? "this node has reached its limit"
                                                : err_text(err));
     }
     made_keep(engine, batch, made, former);
@@ -158,7 +159,7 @@ enum err subscription_ask_rewind(struct engine *engine, struct client *client, c
     enum err err = selection_subscription(engine, client, ask->name, &subscription);
     if (err != OK) return err;
     if (cursor > last_cursor(engine))
-        return server_refuse(client, ERR_RANGE, "the newest object has the cursor %llu: nothing stands behind %llu",
+        return server_refuse(client, ERR_RANGE, "the newest object has the cursor %llu: %llu is beyond it",
                              (unsigned long long)last_cursor(engine), (unsigned long long)cursor);
     struct store_batch *batch = store_batch_new(engine->store);
     subscription->at.cursor = cursor;

@@ -1,4 +1,5 @@
-/* Subscriptions at all nodes of the agency: a consumer may change nodes. Each node keeps a place of its own, and the nodes tell each other whose counts. */
+/* Subscriptions exist at all nodes of the agency, so a consumer can switch nodes. Each node keeps its own position, and the nodes
+   tell each other which node's position is valid. */
 #include "node/access/access_files.h"
 #include "node/config/hook_file.h"
 #include "node/engine/query/subscriptions.h"
@@ -9,7 +10,7 @@
 
 #include <string.h>
 
-/* Where a hook stands is its node's own matter. */
+/* A hook's position is local to its node. */
 static bool shared(const char *name) { return strncmp(name, HOOK_PLACE_PREFIX, strlen(HOOK_PLACE_PREFIX)) != 0; }
 
 static void tell(struct engine *engine, const struct subscription *subscription, bool removed, bool first) {
@@ -40,7 +41,7 @@ static void place_write(struct engine *engine, const struct subscription *subscr
     if (err != OK) engine_fail(engine, 5, "out of memory for a subscription");
 }
 
-/* What its consumer holds was told by another node: no place of this one counts. */
+/* The consumer received its objects from another node, so no position of this node is valid. */
 static void place_void(const struct engine *engine, struct subscription *subscription) {
     subscription->at.gone = tombstones_elsewhere(tombstones_of(engine));
     subscription->told = true;
@@ -60,7 +61,7 @@ static void removed_here(struct engine *engine, struct subscription *subscriptio
     store_commit(engine->store, batch, 0);
 }
 
-/* It begins where it began at the node that made it. */
+/* The subscription starts at the time at which the other node made it. */
 static void made_here(struct engine *engine, const struct kept_subscription *kept) {
     struct subscription *made = subscription_new(kept->name, kept->filter);
     struct access_line taker;

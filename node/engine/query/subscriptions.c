@@ -9,10 +9,10 @@
 #include <string.h>
 
 #define PLACE_BYTES     65 /* cursor, gone, high, taken, looked, matched, refused, delivered: 8 each; told: 1 */
-#define PLACE_BYTES_OLD 64 /* without told, which may then have been */
+#define PLACE_BYTES_OLD 64 /* without `told`, which is then assumed to be true */
 #define KEY_BYTES       48
 
-/* Where a name stands, or would stand. */
+/* The index at which a name is, or would be inserted. */
 static size_t place_of(const struct subscriptions *all, struct bytes name, bool *found) {
     size_t low = 0, high = all->count;
     *found = false;
@@ -176,7 +176,8 @@ uint64_t subscriptions_heard(const struct engine *engine) {
     uint64_t heard = UINT64_MAX;
     for (size_t i = 0; i < subscriptions_of(engine)->count; i++) {
         const struct subscription *subscription = subscriptions_of(engine)->list[i];
-        bool fresh = subscription->at.cursor == 0 && subscription->high == 0; /* it has seen nothing that could be gone */
+        /* A fresh consumer has seen nothing that could be withdrawn. */
+        bool fresh = subscription->at.cursor == 0 && subscription->high == 0;
         if (!fresh && subscription->at.gone < heard) heard = subscription->at.gone;
     }
     return heard;

@@ -5,14 +5,14 @@
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/runtime/records.h"
 
-/* A search that reads texts: for names in other spellings, and for words that no index knows. */
+/* Full-text search: for names in other spellings, and for words that are in no index. */
 
 static void cursor_note(void *context, const struct page_head *head, uint64_t cursor, struct bytes encoded) {
     (void)head, (void)encoded;
     buf_put_u64(context, cursor);
 }
 
-/* Messages between nodes are no objects; a newer version may have other words. */
+/* Messages between nodes are not objects. Older versions are skipped: a newer version may contain other words. */
 static bool object_answer(struct engine *engine, struct client *client, uint64_t tag, uint64_t cursor,
                           struct query_newest *newest) {
     static struct object_view view;
@@ -21,7 +21,7 @@ static bool object_answer(struct engine *engine, struct client *client, uint64_t
     policy_context_fill(&facts, engine, POLICY_LOCAL, NULL);
     const struct egress leaving = egress_of(&view, NULL);
     if (!egress_allowed(engine, &facts, &leaving) || query_newest_other(newest, engine, &view)) return false;
-    /* Asking for other versions may have moved the page. */
+    /* Looking up other versions may have evicted the page. */
     if (object_view_at(engine, &view, cursor) != OK) return false;
     buf_clear(&engine->scratch);
     query_object_body(engine, &engine->scratch, &view, true);

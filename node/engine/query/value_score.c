@@ -30,7 +30,7 @@ unsigned value_score(const struct value_reader *reader, struct observable value)
         if (object_view_at(engine, &view, cursors[i]) != OK || !query_item_has(&view.item, value) || !may_read(reader, &view))
             continue;
         if (versions_superseded(engine, &view)) continue;
-        /* Asking for other versions may have moved the page. */
+        /* Looking up other versions may have evicted the page. */
         if (object_view_at(engine, &view, cursors[i]) != OK) continue;
         buf_clear(&body);
         query_object_body(engine, &body, &view, true);

@@ -1,4 +1,5 @@
-/* value_score: how sure all objects about a value are that it is bad now, as `comity search --explain` adds it up: of those that the asker may read. */
+/* value_score: the combined confidence of all objects about a value that the value is malicious now, as `comity search --explain`
+   computes it. Only objects that the client may read count. */
 #ifndef NODE_VALUE_SCORE_H
 #define NODE_VALUE_SCORE_H
 
@@ -8,15 +9,15 @@ struct engine;
 struct policy_facts;
 struct scope;
 
-/* Whoever asks. */
+/* The client that asks. */
 struct value_reader {
     struct engine *engine;
-    const struct policy_facts *facts; /* of the exit by which it is read */
+    const struct policy_facts *facts; /* for the exit through which the client reads */
     const struct scope *scope;        /* null: all groups */
     unsigned labels;                  /* bit n: enum tlp n */
 };
 
-/* 0 to 100. Looks at other pages: views of the one that was open end, but for the value. */
+/* Returns 0 to 100. Reads other pages, which invalidates views into the open page, except for `value`. */
 unsigned value_score(const struct value_reader *reader, struct observable value);
 
 #endif

@@ -3,16 +3,16 @@
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/ledger/ledger.h"
 
-/* The values that are held, for a client that looks for them in something of its own (`comity match`). A few pages at a time: it asks again. What may
-   be shown of their objects it asks by `search`. */
+/* Lists the stored values for a client that searches its own data for them (`comity match`). Each request covers a few pages, and
+   the client asks again. The client uses `search` to get the matching objects that it may see. */
 
 #define TURN_ITEMS  4096
-#define FRAME_BYTES (128 * 1024) /* with one item's values behind it, it still fits into a frame */
+#define FRAME_BYTES (128 * 1024) /* with one more item's values, the data still fits into a frame */
 
 static void item_put(struct buf *out, const struct item *item) {
     for (size_t i = 0; i < item->observable_count; i++) {
         const struct observable *value = &item->observables[i];
-        if (value->kind == OBSERVABLE_TEXT) continue; /* may stand for anything */
+        if (value->kind == OBSERVABLE_TEXT) continue; /* a text may mean anything */
         buf_put_u8(out, (uint8_t)value->kind);
         buf_put_u16(out, (uint16_t)value->value.size);
         buf_put(out, value->value);

@@ -1,4 +1,5 @@
-/* Who watches: the web process and the live feed's learn at once what is new, and who may use them. */
+/* Watchers: the web process and the live feed's process are notified at once of new objects, and of changes to their permitted
+   clients. */
 #include "node/control/requests/processes.h"
 #include "node/engine/policy/principals.h"
 #include "node/engine/runtime/runtime.h"
@@ -33,7 +34,7 @@ static void files_send(struct engine *engine, struct client *client, unsigned fi
         file_send(engine, client, FRAME_ANSWER_CLIENTS, principals_clients);
 }
 
-/* The objects that can be read, and the withdrawals that can be heard of. */
+/* Sends the position of the newest readable object and of the newest withdrawal. */
 static void newest_send(struct engine *engine, struct client *client) {
     struct told_newest newest = {.gone = tombstones_of(engine)->last};
     uint64_t end = store_cursor_end(engine->store);
@@ -59,7 +60,7 @@ enum err watch_begin(struct engine *engine, struct client *client, const struct 
 }
 
 static void news_tell(struct engine *engine, struct client *client) {
-    /* A slow watcher hears of the newest only. */
+    /* A slow watcher receives only the newest state. */
     bool news =
         store_cursor_end(engine->store) != watching_of(client)->end || tombstones_of(engine)->last != watching_of(client)->gone;
     if (channel_backlog(&client->channel) == 0 && news) newest_send(engine, client);
@@ -80,11 +81,11 @@ static enum err files_go_on(struct engine *engine, struct client *client) {
     for (size_t i = 0; i < CONTROL_CLIENTS_MAX; i++)
         unsaid |= engine->clients[i].used && watching_of(&engine->clients[i])->on && watching_of(&engine->clients[i])->unsaid > 0;
     if (unsaid && !due) return OK;
-    if (unsaid) return server_refuse(client, ERR_BUSY, "a process that lets clients in has not said that it holds the change");
+    if (unsaid) return server_refuse(client, ERR_BUSY, "the web or live process has not confirmed the change");
     return server_counts(client, client->tag, NULL, 0);
 }
 
-/* Who removed somebody is answered when that somebody is refused. */
+/* An operator who removes a client gets the reply only once the processes refuse that client. */
 static enum err files_again(struct engine *engine, struct client *client, const struct frame *frame, unsigned files) {
     log_event(LOG_ADMIN_ACT, LOG_FIELDS(LOG_TEXT("act", "tokens"), LOG_NUMBER("uid", client->uid), LOG_NUMBER("pid", client->pid)),
               "user %u: tokens", (unsigned)client->uid);

@@ -1,4 +1,4 @@
-/* watch: what the node's outer processes are told of: what is new, and files about those whom they let in. */
+/* watch: notifies the node's outer processes of new objects and withdrawals, and sends them the files that list their clients. */
 #ifndef NODE_WATCH_H
 #define NODE_WATCH_H
 
@@ -12,21 +12,21 @@ struct live_counts {
     bool told;
     uint64_t counts[CONTROL_LIVE_COUNT];
 };
-/* Of one connection. */
+/* Per connection. */
 struct watching {
     bool on;
-    unsigned files;          /* CONTROL_WATCH_ bits */
-    uint64_t tag, end;       /* told of all before it */
-    uint64_t gone;           /* and of all withdrawals up to this one */
-    uint64_t unsaid;         /* files that it was sent and does not say it holds yet */
-    uint64_t files_due_ms;   /* whoever changed such a file is answered when nobody has an older one, or then */
-    struct live_counts live; /* what the live process told of itself */
+    unsigned files;        /* CONTROL_WATCH_ bits */
+    uint64_t tag, end;     /* all objects before `end` were reported */
+    uint64_t gone;         /* all withdrawals up to this number were reported */
+    uint64_t unsaid;       /* files that the process was sent and has not confirmed yet */
+    uint64_t files_due_ms; /* a client that changed such a file gets its reply when all processes have confirmed, or at this time */
+    struct live_counts live; /* the counts that the live process reported */
 };
 CLIENT_STATE(watching);
 
-void watch_work(struct engine *engine);                    /* tells of what is new */
-void watch_files(struct engine *engine, unsigned changed); /* a bit for each enum access_file: they are sent again */
-/* The live process's client; null where there is none, or it said nothing yet. */
+void watch_work(struct engine *engine);                    /* reports new objects and withdrawals */
+void watch_files(struct engine *engine, unsigned changed); /* sends the changed files again; one bit per enum access_file */
+/* The counts of the live process; null if it is not connected or has not reported yet. */
 const struct live_counts *watch_live(const struct engine *engine);
 
 #endif

@@ -23,19 +23,19 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* ASK_WHY: what the policy says of an object that is held here and of a reader or exit, with all that it looked at. */
+/* ASK_WHY: the policy's decision about a stored object for a reader or an exit, with all inputs of the decision. */
 
 #define WHY_HITS_MAX 256
 #define EXIT_PREFIX  "exit:"
 #define PREFIX_BYTES (sizeof EXIT_PREFIX - 1)
 
-/* Where it would go. */
+/* The destination that the request is about. */
 struct target {
     enum policy_exit exit; /* 0: to an agency */
     uint8_t agency_id[AGENCY_ID_BYTES];
 };
 
-/* A pinned agency's name, or an exit's; "exit:" in front makes it one in any case. */
+/* Reads the name of a pinned agency or of an exit. With the prefix "exit:" the name always means an exit. */
 static bool target_read(const struct engine *engine, struct bytes name, struct target *out) {
     *out = (struct target){0};
     if (name.size > PREFIX_BYTES && memcmp(name.data, EXIT_PREFIX, PREFIX_BYTES) == 0)
@@ -43,7 +43,8 @@ static bool target_read(const struct engine *engine, struct bytes name, struct t
     return engine_agency_of_name(engine, name, out->agency_id) || policy_exit_parse(&out->exit, name);
 }
 
-/* Of the inputs the names of times end in _ms, and their values are ms since 1970: they are told as times, without the unit. */
+/* Inputs that are times have names that end in _ms, and values in ms since 1970. They are written as formatted times, without the
+   suffix. */
 static void put_input(struct buf *out, const struct policy_input *input) {
     size_t name = strlen(input->name), digits = strspn(input->value, "0123456789");
     char text[MOMENT_TEXT_BYTES];
@@ -53,7 +54,7 @@ static void put_input(struct buf *out, const struct policy_input *input) {
                  KEY("value", time ? text : input->value));
 }
 
-/* `more`: further ones, and how many. */
+/* `more`, `more_count`: additional inputs, already encoded, and their number. */
 static void put_inputs(struct buf *out, const struct verdict *verdict, const struct policy_object *object,
                        const struct policy_facts *facts, struct bytes more, uint32_t more_count) {
     static struct policy_input inputs[POLICY_INPUTS_MAX];
@@ -63,7 +64,7 @@ static void put_inputs(struct buf *out, const struct verdict *verdict, const str
     buf_put(out, more);
 }
 
-/* What the policy allows may wait in the quarantine. */
+/* An object that the policy allows may still wait in the quarantine. */
 static void held_put(struct engine *engine, const struct quarantine_verdict *held, struct verdict *verdict) {
     static const char *const rules[] = {[QUARANTINE_JUMP] = "held.jump",
                                         [QUARANTINE_FLAGGED] = "held.flagged",
@@ -84,8 +85,8 @@ static void held_put(struct engine *engine, const struct quarantine_verdict *hel
         snprintf(verdict->reason, sizeof verdict->reason, "it waits: %s", why);
 }
 
-/* Has this node published this version of its own object to the agency? "yes", "no", "waits": as soon as the agency can be sealed to
-   (owed.h); "": somebody else published it, or it is asked about an exit. */
+/* Has this node published this version of its own object to the agency? "yes", "no", or "waits": it will as soon as it can seal to
+   the agency (owed.h). "": another node published the object, or the target is an exit. */
 static const char *sent_state(struct engine *engine, const struct target *target, struct bytes id, const struct object_view *view) {
     static struct item item;
     const uint64_t modified_ms = view->item.modified_ms;
@@ -109,7 +110,7 @@ static const char *sent_state(struct engine *engine, const struct target *target
     return reader ? "yes" : waits ? "waits" : "no";
 }
 
-/* A decision with all that it looked at: `object` points into static memory, as `facts` do. */
+/* Makes a decision and returns its inputs. `object` and `facts` point into static memory. */
 static enum policy_exit decide(struct engine *engine, const struct target *target, const struct object_view *view,
                                struct policy_object *object, struct policy_facts *facts, struct verdict *verdict) {
     static struct marks marks;
@@ -144,7 +145,7 @@ static void decision_put(struct engine *engine, struct buf *out, const struct ta
     buf_free(&stopped);
 }
 
-/* What the policy says of each pinned agency: nothing is asked of the exits. */
+/* Writes the policy's decision for each pinned agency; exits are not evaluated. */
 static void readers_put(struct engine *engine, struct buf *out, const struct object_view *view) {
     static struct policy_facts facts;
     struct policy_object object;
@@ -165,8 +166,8 @@ static void readers_put(struct engine *engine, struct buf *out, const struct obj
     }
 }
 
-/* Each author's newest version of the object, as far as the one who asks may see it; returns how many decisions were put. Null target: those about all
-   agencies. */
+/* Writes a decision for each author's newest version of the object, if the client may see that version; returns the number of
+   decisions. Null target: the decisions for all agencies. */
 static uint32_t decisions_put(struct engine *engine, const struct client *client, struct buf *out, const struct target *target,
                               struct bytes id) {
     static struct policy_facts own;
@@ -182,7 +183,7 @@ static uint32_t decisions_put(struct engine *engine, const struct client *client
             continue;
         if (client->principal.role != BY_LOGIN && !people_see(engine, client, &own, &view)) continue;
         if (query_newest_other(&newest, engine, &view)) continue;
-        /* Asking for other versions may have moved the page. */
+        /* Looking up other versions may have evicted the page. */
         if (object_view_at(engine, &view, cursors[i]) != OK) continue;
         count++;
         if (!target) {
@@ -193,7 +194,7 @@ static uint32_t decisions_put(struct engine *engine, const struct client *client
         struct quarantine_verdict held = {0};
         if (target->exit == POLICY_BLOCKING) held = quarantine_verdict(engine, &object);
         const char *sent = sent_state(engine, target, id, &view);
-        if (object_view_at(engine, &view, cursors[i]) != OK) { /* that may have, too */
+        if (object_view_at(engine, &view, cursors[i]) != OK) { /* these calls may have evicted the page too */
             count--;
             continue;
         }
@@ -212,7 +213,7 @@ static enum err answer(struct engine *engine, struct client *client, const struc
     return server_refuse(client, ERR_NOT_FOUND, "%s",
                          stixid_type(id).size > 0
                              ? "no object with this id is held here; `comity get ID` tells whether it was taken back"
-                             : "this is no object's id; `comity search VALUE` shows the ids of what tells of a value");
+                             : "this is no object's id; `comity search VALUE` shows the ids of objects with a value");
 }
 
 enum err why_readers(struct engine *engine, struct client *client, const struct frame *frame) {
