@@ -18,7 +18,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define CONSENTS_BYTES_MAX (64 * 1024) /* beside the largest object in one answer */
+#define CONSENTS_BYTES_MAX (64 * 1024) /* fits into one reply together with the largest object */
 
 static void bin_put(struct buf *out, const char *key, struct bytes value) {
     pack_write_str(out, bytes_of_text(key));
@@ -33,7 +33,8 @@ static void consent_put(struct engine *engine, struct buf *out, const uint8_t *r
     document_keys(out, agency_key(engine, "to", reader));
 }
 
-/* Those that the author of another agency's object gave to this one, and that by which the object came. */
+/* Writes the permissions that the author of another agency's object gave to this agency, and the permission under which the object
+   arrived. */
 static uint32_t consents_put(struct engine *engine, struct buf *out, const struct evidence_copy *copy, const uint8_t *leaf) {
     const struct records *records = topic_records(engine, &topic_permissions);
     uint32_t count = copy->permission.size > 0;
@@ -60,8 +61,8 @@ struct exporting {
     struct engine *engine;
     struct client *client;
     uint64_t tag, count;
-    uint8_t told[AGENCY_ID_BYTES]; /* whose chain was told last */
-    struct buf live;               /* cursors of versions that stand in the pages, 8 bytes each */
+    uint8_t told[AGENCY_ID_BYTES]; /* the agency whose chain was sent last */
+    struct buf live;               /* cursors of the versions that are still in the pages, 8 bytes each */
 };
 
 static void chain_answer(struct exporting *exporting, const uint8_t *agency_id) {
@@ -143,7 +144,7 @@ static enum err live_answer(struct exporting *exporting, struct bytes id) {
     return err;
 }
 
-/* Of what is on hold: versions that left the pages. */
+/* For an object on hold: sends the versions that are no longer in the pages. */
 static void kept_answer(void *context, uint64_t cursor, const struct evidence_copy *copy, uint64_t gone_ms,
                         enum tombstone_cause cause) {
     struct exporting *exporting = context;
@@ -230,7 +231,7 @@ enum err evidence_list_ask(struct engine *engine, struct client *client, const s
     return OK;
 }
 
-/* The request's row in the ledger is all that it is for: questions of the same process and user follow it. */
+/* This request only writes its row in the ledger. Requests of the same process and user follow that row. */
 enum err evidence_reason_ask(struct engine *engine, struct client *client, const struct frame *frame) {
     (void)engine;
     return server_counts(client, frame->tag, (uint64_t[]){1}, 1);

@@ -1,4 +1,5 @@
-/* A court's order is given to the agency: a hold that is set or lifted at one node is set or lifted at all. Each keeps copies of the versions that it has itself. */
+/* A court's order applies to the whole agency: a hold that is set or lifted at one node is set or lifted at all nodes. Each node
+   keeps copies of the versions that it has itself. */
 #include "node/access/access_files.h"
 #include "node/engine/evidence/evidence.h"
 #include "node/engine/recall/holds.h"
@@ -49,11 +50,11 @@ static void heard(struct engine *engine, const struct access_line *line) {
     else if (hold_read(&hold, line->text) && bytes_equal(hold.id, line->key))
         err = hold_set_here(engine, &hold);
     if (err != OK && err != ERR_EXISTS && err != ERR_NOT_FOUND)
-        engine_notice(engine, "a court's order that another node of this agency was given cannot be followed here: %s",
-                      err_text(err));
+        engine_notice(engine, "a court's order entered at another node of this agency cannot be applied here: %s", err_text(err));
 }
 
-/* Holds that the other nodes have not heard of, and those that were to be lifted when this node stopped. */
+/* Announces the holds that the other nodes do not know yet, and lifts the holds that were about to be lifted when this node
+   stopped. */
 static void unfinished_do(struct engine *engine) {
     const struct records *records = &recalls_of(engine)->holds;
     struct access_line line;
