@@ -1,4 +1,4 @@
-/* The engine's part of a backup: a copy of the store beside it, which the client takes away. */
+/* The engine's part of a backup: it makes a copy next to the store, and the client moves that copy away. */
 #include "node/base/dir.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/runtime/request_answers.h"

@@ -11,11 +11,11 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* comity verify: what a peer signed about where the common logs end, beside what this node holds, as a document. */
+/* comity verify: builds a document that compares a peer's signed heads of the shared logs with this node's heads. */
 
 #define ANSWER_MS 15000
 
-/* Who is ahead; when we are, whether what the peer signed is a part of ours. */
+/* Reports which side is ahead. If this node is ahead, checks that the peer's signed head is part of the local log. */
 static const char *state_of(struct engine *engine, const struct verified_row *row) {
     struct entry entry;
     bool verified;
@@ -49,11 +49,11 @@ static void put_row(struct engine *engine, struct buf *out, const struct verifie
                   KEY("state", state_of(engine, row)), KEY("theirs", row->theirs));
 }
 
-/* --- why they are not the same, in words --- */
+/* --- explanations of the differences --- */
 
 struct reasons {
     struct buf texts;
-    uint32_t count, against; /* the latter: of those that speak against "the same" */
+    uint32_t count, against; /* against: the number of reasons that rule out "same" */
 };
 
 static void reason(struct reasons *reasons, const char *format, ...) __attribute__((format(printf, 2, 3)));
@@ -91,7 +91,8 @@ static void log_reasons(struct engine *engine, struct reasons *reasons, const ch
     lacks_reasons(reasons, peer, author, row->lacks_there, true);
 }
 
-/* What speaks against "the same"; none: they are. What is not known comes last, and speaks against nothing: scripts go by the exit code. */
+/* Collects the reasons that rule out "same"; without any, both nodes hold the same data. A note about unknown facts comes last and
+   does not count as such a reason, because scripts rely on the exit code. */
 static void reasons_of(struct engine *engine, struct reasons *reasons, const char *peer, const struct action *action) {
     uint64_t there = action->verified.missing;
     int64_t ahead_ms = action->verified.clock_ahead_ms;
@@ -106,12 +107,13 @@ static void reasons_of(struct engine *engine, struct reasons *reasons, const cha
     if (looking) reason(reasons, "%s is still looking through its store: ask again in a while", engine->own_name);
     if (action->verified.looking) reason(reasons, "%s is still looking through its store: ask again in a while", peer);
     if (llabs(ahead_ms) > (long long)CLOCKS_APART_MS)
-        reason(reasons, "the clocks are %lld minutes apart: what is over for one is not for the other",
+        reason(reasons, "the clocks are %lld minutes apart: an object can be expired at one node and not at the other",
                (long long)(llabs(ahead_ms) / 60000));
     reasons->against = reasons->count;
     if (!action->verified.all_told)
         reason(reasons,
-               "what %s refuses, has taken out or cannot read is not known: its version does not tell. `comity status` there does",
+               "the payloads that %s refuses, has removed or cannot read are not known: its version does not report them. Run "
+               "`comity status` there",
                peer);
 }
 
@@ -150,7 +152,7 @@ void consistency_end(struct engine *engine, struct client *client) {
     if (verifying_of(client)->number != 0) end(engine, client);
 }
 
-/* The peer may be too late. */
+/* Ends the request if the peer does not reply in time. */
 static enum err tick(struct engine *engine, struct client *client) {
     if (engine_monotonic_ms(engine) < verifying_of(client)->due_ms) return OK;
     end(engine, client);
@@ -163,14 +165,14 @@ enum err consistency_ask(struct engine *engine, struct client *client, const str
     uint8_t id[AGENCY_ID_BYTES];
     int shown = (int)(name.size < 64 ? name.size : 64);
     if (!engine_agency_of_name(engine, name, id) || memcmp(id, engine->agency_id, sizeof id) == 0)
-        return server_refuse(client, ERR_NOT_FOUND, "'%.*s' is not pinned here. `comity trust list` shows who is.", shown,
-                             (const char *)name.data);
+        return server_refuse(client, ERR_NOT_FOUND, "'%.*s' is not pinned here. `comity trust list` shows the pinned agencies.",
+                             shown, (const char *)name.data);
     event.verify.agency_id = id;
     event.verify.number = ++engine->verify_numbers;
     enum err err = engine_step(engine, &event);
     if (err != OK)
         return server_refuse(client, ERR_DENIED, "%s '%.*s'; `comity peers` shows the links",
-                             err == ERR_NOT_FOUND ? "no link is open to" : "such a question is under way to", shown,
+                             err == ERR_NOT_FOUND ? "no link is open to" : "a check is already in progress with", shown,
                              (const char *)name.data);
     verifying_of(client)->number = event.verify.number;
     server_later(client, frame->tag, tick);

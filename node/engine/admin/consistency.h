@@ -1,4 +1,5 @@
-/* consistency: does a peer hold the same entries as this node? A client asks, and the peer signs where the common logs end. */
+/* consistency: checks whether a peer holds the same entries as this node. At a client's request, the peer signs the heads of the
+   shared logs. */
 #ifndef NODE_CONSISTENCY_H
 #define NODE_CONSISTENCY_H
 
@@ -8,13 +9,13 @@
 struct client;
 struct engine;
 
-/* Of one connection: a peer was asked for its signed heads. */
+/* Per connection: the pending request for a peer's signed heads. */
 struct verifying {
-    uint64_t number, due_ms; /* number 0: none was */
+    uint64_t number, due_ms; /* number 0: no request is pending */
 };
 CLIENT_STATE(verifying);
 
 void consistency_answer(struct engine *engine, const struct action *action);
-void consistency_end(struct engine *engine, struct client *client); /* the client is gone */
+void consistency_end(struct engine *engine, struct client *client); /* the client has disconnected */
 
 #endif

@@ -1,5 +1,6 @@
-/* ledger: erasing what is held about a value. Own objects are recalled; what waits in the outbox and those of others are taken out here, with the payloads that could
-   bring them back; details of rows that hold the value go, and what clients were told of posts with it; and a row tells of it, without the value. */
+/* Erases all data held about a value. This node's own objects are recalled. Objects in the outbox and objects of other nodes are
+   removed here, with the payloads that could restore them. The details of ledger rows that contain the value are removed, and so is
+   the value in the status documents of posts. A ledger row records the erasure, without the value. */
 #include "node/engine/ledger/ledger_scan.h"
 #include "node/engine/recall/lost_recall.h"
 #include "node/engine/recall/orders.h"
@@ -21,7 +22,7 @@
 #define ROWS_MAX       20000
 #define RETRY_MS       50
 
-/* An item of another node, as an item of its block. */
+/* An item of another node, identified by its position in its block. */
 struct target {
     uint8_t node_id[NODE_ID_BYTES], agency_id[AGENCY_ID_BYTES];
     uint64_t holder, cursor;
@@ -37,15 +38,15 @@ struct erasing {
     struct target *targets;
     size_t target_count, target_capacity;
     struct ask_erase asked;
-    struct buf ids;                         /* of objects that tell of the value, each behind its size */
-    struct buf noted;                       /* own ones: returning.h */
-    struct buf sisters;                     /* what other nodes of this agency published: orders.h */
-    struct buf lost;                        /* and lost ones: lost_recall.h */
-    uint64_t own, others, waited, statuses; /* statuses: rows of them */
+    struct buf ids;                         /* of objects that mention the value, each preceded by its size */
+    struct buf noted;                       /* this node's own items: returning.h */
+    struct buf sisters;                     /* items published by other nodes of this agency: orders.h */
+    struct buf lost;                        /* items published by lost nodes: lost_recall.h */
+    uint64_t own, others, waited, statuses; /* statuses: rows of status documents */
     enum err err;
 };
 
-/* --- the question --- */
+/* --- parsing the request --- */
 
 static bool question_read(struct erasing *erasing, struct bytes body) {
     if (!ask_erase_read(&erasing->asked, body)) return false;
@@ -57,11 +58,11 @@ static bool question_read(struct erasing *erasing, struct bytes body) {
     return true;
 }
 
-/* --- what is held --- */
+/* --- finding stored items --- */
 
 static void target_add(struct erasing *erasing, const struct page_head *head, uint64_t cursor) {
     for (size_t i = 0; i < erasing->target_count; i++)
-        if (erasing->targets[i].cursor == cursor) return; /* under another meaning of the value */
+        if (erasing->targets[i].cursor == cursor) return; /* already found under another meaning of the value */
     struct target *grown = array_room(erasing->targets, erasing->target_count, &erasing->target_capacity, sizeof *grown);
     if (!grown) {
         erasing->err = ERR_MEMORY;
@@ -83,7 +84,7 @@ uint64_t ledger_said_ms(struct engine *engine, const uint8_t node_id[static NODE
     return known ? entry.time_ms : 0;
 }
 
-/* An own item is recalled, another one taken out here. */
+/* An item of this node is recalled; any other item is removed here. */
 static void item_add(struct erasing *erasing, const struct page_head *head, uint64_t cursor, const struct item *item) {
     const uint64_t before_ms = erasing->asked.before_ms;
     if (before_ms > 0 && ledger_said_ms(erasing->engine, head->node_id, head->seq) > before_ms) return;
@@ -103,7 +104,7 @@ static void item_add(struct erasing *erasing, const struct page_head *head, uint
     if (err == OK) returning_note(erasing->engine, &erasing->noted, item);
 }
 
-/* Items whose text holds the value: requests for information and their answers, too. */
+/* Finds items whose text contains the value, including requests for information and their answers. */
 static void named_find(struct erasing *erasing) {
     static struct item item;
     struct pack_reader cursors = pack_reader_of(erasing->asked.cursors.values);
@@ -133,7 +134,7 @@ static void held_find(struct erasing *erasing, struct observable asked) {
     }
 }
 
-/* --- those of others --- */
+/* --- items of other nodes --- */
 
 static int target_compare(const void *a, const void *b) {
     const struct target *x = a, *y = b;
@@ -157,7 +158,7 @@ static void others_erase(struct erasing *erasing) {
     }
 }
 
-/* --- what clients of the web process were told of their posts --- */
+/* --- status documents of posts to the web process --- */
 
 static void statuses_erase(struct erasing *erasing) {
     struct buf values = {0};
@@ -168,7 +169,7 @@ static void statuses_erase(struct erasing *erasing) {
     buf_free(&values);
 }
 
-/* --- the record --- */
+/* --- the ledger row --- */
 
 static void record(struct erasing *erasing) {
     uint8_t salt[DISCLOSURE_SALT_BYTES], asked[DISCLOSURE_ASKED_BYTES];
@@ -209,7 +210,7 @@ static enum err answer(struct erasing *erasing) {
     struct client *client = erasing->client;
     const struct told_erased told = {erasing->others, erasing->asked.rows.count, erasing->waited, erasing->statuses};
     server_record(client, FRAME_ANSWER_LEDGER, client->tag, told_erased_schema(), &told);
-    /* With own objects the answer goes on when their RECALL entries are stored; recall_ask.c says so. */
+    /* If own objects are recalled, the reply continues once their RECALL entries are stored; see recall_ask.c. */
     recall_task_of(client)->cause = RECALL_BY_ERASURE;
     recall_task_of(client)->objects = erasing->own;
     buf_put(&recall_task_of(client)->reason, erasing->asked.reason);
@@ -251,9 +252,9 @@ enum err ledger_erase_go_on(struct engine *engine, struct client *client) {
         lost_recall_make(engine, &erasing.lost, RECALL_BY_ERASURE, erasing.asked.reason);
         returning_bar(engine, erasing.batch, &erasing.noted);
         withdraw_commit(engine, erasing.batch);
-        /* What another node of this agency published is withdrawn from partners by that node's own recall. */
+        /* Objects that another node of this agency published are withdrawn from partners by that node's own recall. */
         orders_give_noted(engine, &erasing.sisters, RECALL_BY_ERASURE, erasing.asked.reason);
-        engine_settle(engine); /* it is done when it is said to be, and the outbox reads its records again */
+        engine_settle(engine); /* the erasure is complete before it is reported, and the outbox rereads its records */
     }
     enum err err = erasing.err == OK ? answer(&erasing) : refuse(&erasing);
     free(erasing.targets);

@@ -1,4 +1,4 @@
-/* erase: all that is held of a person, or of a value, goes from this node. */
+/* erase: removes all data about a person or a value from this node. */
 #ifndef NODE_ERASE_H
 #define NODE_ERASE_H
 
@@ -8,15 +8,15 @@
 struct client;
 struct engine;
 
-/* Of one connection. */
+/* Per-connection state. */
 struct erasure_asked {
-    struct buf request; /* while other pages are being changed */
+    struct buf request; /* kept while other pages are being changed */
 };
 CLIENT_STATE(erasure_asked);
 
 enum err ledger_erase_go_on(struct engine *engine, struct client *client) MUST_USE;
 void ledger_erase_left(struct engine *engine, struct client *client);
-/* When the author of this entry wrote it, by its clock; 0: not known. */
+/* Returns the time at which the author wrote this entry, by the author's clock; 0: unknown. */
 uint64_t ledger_said_ms(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq);
 
 #endif

@@ -1,5 +1,6 @@
-/* The engine's desk for the hook process: it keeps what that told last, and passes questions on. No object goes through it. A reload is asked of
-   the parent, which reads the file by itself: what this process says of hooks starts no program. */
+/* The engine's side of the hook process: it stores that process's last report and forwards requests to it. No object passes through
+   here. A reload is requested from the parent, which reads the file itself, so nothing that the engine says about hooks can start a
+   program. */
 #include "node/control/requests/processes.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/admin/hooks.h"
@@ -28,7 +29,7 @@ static void reload_done(struct engine *engine, bool changed) {
 
 enum err hooks_ask_reload(struct engine *engine, struct client *client, const struct frame *frame) {
     struct hook_desk *desk = hook_desk_of(engine);
-    if (desk->reloader) return server_refuse(client, ERR_BUSY, "the hooks are being read again already, for somebody else");
+    if (desk->reloader) return server_refuse(client, ERR_BUSY, "another client is already reloading the hooks");
     ledger_act(engine, NULL, client, "hook", "reload");
     desk->reload_waits = desk->reload_fresh = false;
     if (channel_send(&engine->child.parent, FRAME_RELOAD, ++desk->reload_number, bytes_of(NULL, 0)) != OK)
@@ -56,12 +57,12 @@ void hooks_reloaded(struct engine *engine, const struct frame *frame) {
     }
 }
 
-/* --- what the hook process says, and is asked --- */
+/* --- reports from the hook process, and requests to it --- */
 
 enum err hooks_ask_tell(struct engine *engine, struct client *client, const struct frame *frame) {
     const struct ask_hook_tell *ask = frame->record;
     struct hook_desk *desk = hook_desk_of(engine);
-    if (!hook_client_of(client)->on) return server_refuse(client, ERR_FORMAT, "only the hook process tells of hooks");
+    if (!hook_client_of(client)->on) return server_refuse(client, ERR_FORMAT, "only the hook process may report on hooks");
     buf_clear(&desk->document);
     buf_put(&desk->document, ask->document);
     desk->count = ask->hooks, desk->failing = ask->failing;

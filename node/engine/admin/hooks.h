@@ -1,4 +1,4 @@
-/* hooks: between the hook process and who asks about it. */
+/* hooks: connects the hook process with the clients that ask about hooks. */
 #ifndef NODE_HOOKS_H
 #define NODE_HOOKS_H
 
@@ -8,27 +8,27 @@
 struct client;
 struct engine;
 
-/* What the hook process told of itself. */
+/* The state that the hook process has reported. */
 struct hook_desk {
-    struct buf document; /* what `comity hook list` shows; empty: there is no such process */
+    struct buf document; /* the output of `comity hook list`; empty: there is no hook process */
     uint64_t count, failing;
-    uint64_t number; /* of the last question that was passed on */
-    /* "reload": the one that is under way. */
-    struct client *reloader; /* who asked; null: it is gone, or nobody did */
+    uint64_t number; /* of the last request that was forwarded */
+    /* The reload in progress. */
+    struct client *reloader; /* the requesting client; null: it has disconnected, or there is no request */
     uint64_t reload_tag, reload_number;
-    uint32_t reload_count;           /* hooks of the new file */
-    bool reload_waits, reload_fresh; /* for a hook process that was started since; it is attached */
+    uint32_t reload_count;           /* number of hooks in the new file */
+    bool reload_waits, reload_fresh; /* waiting for a newly started hook process; that process has attached */
 };
 MODULE_STATE(hook_desk);
 
-/* Of one connection. */
+/* Per-connection state. */
 struct hook_client {
-    bool on; /* it is the hook process */
+    bool on; /* this client is the hook process */
     uint64_t tag;
 };
 CLIENT_STATE(hook_client);
 
-void hooks_leave(struct engine *engine, struct client *client);        /* the client goes */
-void hooks_reloaded(struct engine *engine, const struct frame *frame); /* FRAME_RELOADED of the parent */
+void hooks_leave(struct engine *engine, struct client *client);        /* the client disconnects */
+void hooks_reloaded(struct engine *engine, const struct frame *frame); /* FRAME_RELOADED from the parent */
 
 #endif

@@ -21,7 +21,8 @@ static void counter(struct metrics *out, const char *name, const char *help, uin
 
 /* --- subscriptions --- */
 
-/* Sums of all, and the oldest ones: who has figures of its own keeps them, however many are added and removed later. */
+/* Totals of all subscriptions, and the oldest subscriptions. A subscription that has its own metrics keeps them, however many are
+   added and removed later. */
 struct view {
     uint64_t last, now_ms;
     uint64_t behind, stale, most;
@@ -58,7 +59,7 @@ static void look(const struct engine *engine, struct view *view) {
     }
 }
 
-/* A counter of each subscription begins anew when one of that name is made anew. */
+/* A per-subscription counter starts from 0 when a subscription of that name is created again. */
 enum each { EACH_BEHIND, EACH_DELIVERED, EACH_REFUSED, EACH_TAKEN };
 
 static void each_put(struct metrics *out, const struct view *view, enum each which, const char *name, const char *help) {
@@ -79,24 +80,25 @@ static void subscriptions_put(const struct engine *engine, struct metrics *out) 
     struct view view;
     look(engine, &view);
     gauge(out, "comity_subscriptions", "Subscriptions of this node.", subscriptions_of(engine)->count);
-    gauge(out, "comity_subscriptions_behind", "Those behind whose place something waits to be looked at.", view.behind);
-    gauge(out, "comity_subscriptions_stale", "Those of them from which nobody took anything for an hour.", view.stale);
-    gauge(out, "comity_subscriptions_behind_objects_max", "Objects that wait to be looked at by the one that is most behind.",
+    gauge(out, "comity_subscriptions_behind", "Subscriptions with unexamined objects after their cursor.", view.behind);
+    gauge(out, "comity_subscriptions_stale", "Subscriptions that are behind and were not read for an hour.", view.stale);
+    gauge(out, "comity_subscriptions_behind_objects_max", "Unexamined objects of the subscription that is furthest behind.",
           view.most);
-    counter(out, "comity_subscriptions_looked_total", "Objects that subscriptions came by.", counts->looked);
-    counter(out, "comity_subscriptions_matched_total", "Of those, what their filters take.", counts->matched);
-    counter(out, "comity_subscriptions_refused_total", "Of those, what the policy or a label kept back.", counts->refused);
-    counter(out, "comity_subscriptions_delivered_total", "Objects and withdrawals that consumers said they have.",
-            counts->delivered);
-    counter(out, "comity_consumers_reset_total", "Consumers that were told to forget what they have, and to begin anew.",
+    counter(out, "comity_subscriptions_looked_total", "Objects that subscriptions examined.", counts->looked);
+    counter(out, "comity_subscriptions_matched_total", "Examined objects that matched the subscription's filters.",
+            counts->matched);
+    counter(out, "comity_subscriptions_refused_total", "Matched objects that the policy or a label withheld.", counts->refused);
+    counter(out, "comity_subscriptions_delivered_total", "Objects and withdrawals that consumers acknowledged.", counts->delivered);
+    counter(out, "comity_consumers_reset_total", "Consumers that were reset: told to discard their objects and start again.",
             engine->counters.consumers_reset);
-    each_put(out, &view, EACH_BEHIND, "comity_subscription_behind_objects", "Objects that wait to be looked at, by subscription.");
-    each_put(out, &view, EACH_DELIVERED, "comity_subscription_delivered_total", "What its consumer said it has, by subscription.");
+    each_put(out, &view, EACH_BEHIND, "comity_subscription_behind_objects", "Unexamined objects, by subscription.");
+    each_put(out, &view, EACH_DELIVERED, "comity_subscription_delivered_total",
+             "Objects and withdrawals that the consumer acknowledged, by subscription.");
     each_put(out, &view, EACH_REFUSED, "comity_subscription_refused_total",
-             "What the policy or its label kept back, by subscription.");
+             "Objects that the policy or a label withheld, by subscription.");
     each_put(out, &view, EACH_TAKEN, "comity_subscription_taken_timestamp_seconds",
-             "When its place was last moved, by subscription; 0: never.");
-    gauge(out, "comity_subscriptions_untold", "Subscriptions without figures of their own here: there are too many.",
+             "When the cursor was last moved, by subscription; 0: never.");
+    gauge(out, "comity_subscriptions_untold", "Subscriptions without their own metrics, because there are too many.",
           subscriptions_of(engine)->count - view.told_count);
 }
 
@@ -110,28 +112,28 @@ static void live_put(const struct engine *engine, struct metrics *out) {
     } families[] = {
         {CONTROL_LIVE_SESSIONS, METRIC_GAUGE, "comity_live_sessions", "Clients that follow the live feed."},
         {CONTROL_LIVE_STARVING, METRIC_GAUGE, "comity_live_sessions_starving",
-         "Those for which something is new, and that have granted no message for more than a second."},
-        {CONTROL_LIVE_STARVED, METRIC_COUNTER, "comity_live_starved_total", "How often a client came to that."},
+         "Clients that have new data waiting and have granted no message for more than a second."},
+        {CONTROL_LIVE_STARVED, METRIC_COUNTER, "comity_live_starved_total", "How often a client of the live feed began to starve."},
         {CONTROL_LIVE_OBJECTS, METRIC_COUNTER, "comity_live_objects_total", "Objects sent over the live feed."},
         {CONTROL_LIVE_WITHDRAWALS, METRIC_COUNTER, "comity_live_withdrawals_total", "Withdrawals sent over the live feed."},
-        {CONTROL_LIVE_RESETS, METRIC_COUNTER, "comity_live_resets_total", "Clients of the live feed that were told to begin anew."},
+        {CONTROL_LIVE_RESETS, METRIC_COUNTER, "comity_live_resets_total", "Clients of the live feed that were reset."},
         {CONTROL_LIVE_MESSAGES, METRIC_COUNTER, "comity_live_messages_total", "Messages sent over the live feed, of all kinds."},
-        {CONTROL_LIVE_BYTES, METRIC_COUNTER, "comity_live_sent_bytes_total", "Their bytes."},
+        {CONTROL_LIVE_BYTES, METRIC_COUNTER, "comity_live_sent_bytes_total", "Bytes of the messages sent over the live feed."},
         {CONTROL_LIVE_KEYS_REFUSED, METRIC_COUNTER, "comity_live_keys_refused_total",
-         "Connections to the live feed with a key that is not let in."},
+         "Connections to the live feed with a key that is not admitted."},
         {CONTROL_LIVE_REFUSED, METRIC_COUNTER, "comity_live_refused_total",
-         "Connections to the live feed beyond those that it serves, and messages that it does not understand."},
+         "Connections to the live feed beyond its limit, and messages that it does not understand."},
         {CONTROL_LIVE_PUBLISHED, METRIC_COUNTER, "comity_live_pub_messages_total", "Messages of the lossy publisher."},
         {CONTROL_LIVE_LOST, METRIC_COUNTER, "comity_live_pub_lost_total",
          "Messages of the lossy publisher that were not given to a listener, because it was too slow."},
     };
     const struct live_counts *live = watch_live(engine);
-    gauge(out, "comity_live_up", "1 where the process of the live feed runs.", live != NULL);
+    gauge(out, "comity_live_up", "1 when the live feed process is running.", live != NULL);
     for (size_t i = 0; i < sizeof families / sizeof *families; i++)
         metrics_one(out, families[i].type, families[i].name, families[i].help, live ? live->counts[families[i].which] : 0);
 }
 
-/* --- hooks: HOOKS_MAX at most, by the names of the operator's file --- */
+/* --- hooks: at most HOOKS_MAX, labelled with the names in the operator's file --- */
 
 struct hook_view {
     char name[HOOK_NAME_BYTES_MAX + 1], subscription[SUBSCRIPTION_NAME_BYTES_MAX + 1];
@@ -165,7 +167,7 @@ static void hook_read(void *context, struct bytes document) {
     view->withdrawals = document_number(document, "withdrawals");
     view->writings = document_number(document, "writings");
     if (moment_parse(&last_ms, document_string(document, "last"))) view->last_s = last_ms / 1000;
-    /* Of a command: its place is a subscription's. */
+    /* A command hook's position is the cursor of its subscription. */
     const struct subscription *place = view->file ? NULL : subscription_find(views->engine, bytes_of_text(view->subscription));
     uint64_t last = last_cursor(views->engine);
     if (place && last > place->at.cursor) view->behind = last - place->at.cursor;
@@ -188,24 +190,25 @@ static void hooks_put(struct engine *engine, struct metrics *out) {
     struct hook_views views = {.engine = engine};
     document_each(bytes_of_buf(&hook_desk_of(engine)->document), "hooks", hook_read, &views);
     gauge(out, "comity_hooks", "Hooks of this node.", hook_desk_of(engine)->count);
-    gauge(out, "comity_hooks_failing", "Those that failed last.", hook_desk_of(engine)->failing);
-    hook_family(out, &views, METRIC_GAUGE, 3, offsetof(struct hook_view, failing), "comity_hook_failing", "1: it failed last.");
+    gauge(out, "comity_hooks_failing", "Hooks whose last run failed.", hook_desk_of(engine)->failing);
+    hook_family(out, &views, METRIC_GAUGE, 3, offsetof(struct hook_view, failing), "comity_hook_failing",
+                "1 when the hook's last run failed.");
     hook_family(out, &views, METRIC_COUNTER, 3, offsetof(struct hook_view, calls), "comity_hook_calls_total",
                 "Programs started: commands, and reloads of files.");
     hook_family(out, &views, METRIC_COUNTER, 3, offsetof(struct hook_view, calls_failed), "comity_hook_calls_failed_total",
-                "Those that did not end with 0.");
+                "Programs that did not exit with status 0.");
     hook_family(out, &views, METRIC_GAUGE, 3, offsetof(struct hook_view, last_s), "comity_hook_success_timestamp_seconds",
-                "When it last had all and went well; 0: not since the start.");
+                "When the hook was last up to date and successful; 0: not since the start.");
     hook_family(out, &views, METRIC_COUNTER, 1, offsetof(struct hook_view, objects), "comity_hook_objects_total",
                 "Objects given to a command.");
     hook_family(out, &views, METRIC_COUNTER, 1, offsetof(struct hook_view, withdrawals), "comity_hook_withdrawals_total",
                 "Withdrawals given to a command.");
     hook_family(out, &views, METRIC_GAUGE, 1, offsetof(struct hook_view, behind), "comity_hook_behind_objects",
-                "Objects that wait to be looked at for a command.");
+                "Objects not yet examined for a command.");
     hook_family(out, &views, METRIC_GAUGE, 2, offsetof(struct hook_view, objects), "comity_hook_file_objects",
                 "Objects in a file, when it was last written.");
     hook_family(out, &views, METRIC_COUNTER, 2, offsetof(struct hook_view, writings), "comity_hook_writings_total",
-                "How often a file with another content took its place.");
+                "How often the file was replaced with different content.");
 }
 
 void metrics_consumers(struct engine *engine, struct metrics *out) {

@@ -1,4 +1,5 @@
-/* metrics_consumers: of those who are told what comes and goes: subscriptions, the live feed, hooks. Part of the engine. */
+/* metrics_consumers: metrics of the consumers of new and withdrawn objects: subscriptions, the live feed and hooks. Part of the
+   engine. */
 #ifndef NODE_METRICS_CONSUMERS_H
 #define NODE_METRICS_CONSUMERS_H
 
@@ -6,9 +7,9 @@
 
 struct engine;
 
-#define METRICS_SUBSCRIPTIONS_MAX 64 /* that have figures of their own, of up to SUBSCRIPTIONS_MAX */
-#define METRICS_STALE_MS                                                                                                           \
-    (3600 * 1000u) /* a subscription that is behind and was not taken from for so long is forgotten by its consumer */
+#define METRICS_SUBSCRIPTIONS_MAX 64 /* subscriptions with their own metrics, out of up to SUBSCRIPTIONS_MAX */
+/* A subscription that is behind and was not read for this long counts as abandoned by its consumer. */
+#define METRICS_STALE_MS (3600 * 1000u)
 
 void metrics_consumers(struct engine *engine, struct metrics *out);
 

@@ -14,13 +14,13 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* The engine's figures, for /metrics and `comity top`. No object is looked at: the policy's exit "metrics" lets none through. Labels come
-   from sets of a fixed size: rules, events, roles, the petnames of at most METRICS_AGENCIES_MAX pinned agencies, and the operator's names of at most
-   METRICS_SUBSCRIPTIONS_MAX subscriptions and HOOKS_MAX hooks. */
+/* The engine's metrics, for /metrics and `comity top`. No object is read: the policy's exit "metrics" lets none through. Labels
+   come from sets of a fixed size: rules, events, roles, the petnames of at most METRICS_AGENCIES_MAX pinned agencies, and the
+   operator's names of at most METRICS_SUBSCRIPTIONS_MAX subscriptions and HOOKS_MAX hooks. */
 
 #define METRICS_AGENCIES_MAX 256
 
-/* --- one pass over the logs: of all, and of each agency --- */
+/* --- one pass over the logs: totals, and sums per agency --- */
 
 struct agency_sums {
     uint64_t behind, missing, linked, nodes, misdeeds;
@@ -89,17 +89,18 @@ static void node_put(struct engine *engine, struct metrics *out) {
     metrics_put(out, "version", COMITY_VERSION, 1);
     gauge(out, "comity_publishing", "1 when publications are accepted, into the log or into the outbox.",
           publisher_accepts(engine, &why));
-    gauge(out, "comity_log_writable", "1 when what is published goes into the log at once.", publisher_open(engine, &why));
+    gauge(out, "comity_log_writable", "1 when publications are written to the log at once.", publisher_open(engine, &why));
     gauge(out, "comity_showing", "0 while a restored node waits for the recalls since its backup and shows nothing.",
           !engine->replaying);
-    gauge(out, "comity_caught_up", "1 when everything that was heard of is here.", gossip_caught_up(engine->gossip));
+    gauge(out, "comity_caught_up", "1 when this node has received everything that peers have announced.",
+          gossip_caught_up(engine->gossip));
     gauge(out, "comity_revoked", "1 when this node was revoked by its agency.", self && self->revoked);
-    gauge(out, "comity_certificate_expiry_timestamp_seconds", "When this node's certificate ends.",
+    gauge(out, "comity_certificate_expiry_timestamp_seconds", "When this node's certificate expires.",
           self ? agency_node_term(self, engine_wall_ms(engine)).not_after_ms / 1000 : 0);
     gauge(out, "comity_prekey_expiry_timestamp_seconds", "When partners can no longer seal to this node's newest prekey.",
           prekey ? (prekey->created_ms + PREKEY_SEAL_MS) / 1000 : 0);
     gauge(out, "comity_start_timestamp_seconds", "When the engine started.", engine->started_ms / 1000);
-    metrics_family(out, METRIC_COUNTER, "comity_role_restarts_total", "Processes that ended by themselves and were started again.");
+    metrics_family(out, METRIC_COUNTER, "comity_role_restarts_total", "Processes that exited on their own and were restarted.");
     for (int role = ROLE_NET; role <= ROLE_LAST; role++) metrics_put(out, "role", role_name(role), engine->counters.restarts[role]);
 }
 
@@ -113,23 +114,23 @@ static void links_put(const struct engine *engine, struct metrics *out, const st
         memory += view.charge;
     }
     for (size_t i = 0; i < gossip_agency_count(engine->gossip); i++) splits += gossip_agency_split(engine->gossip, i);
-    metrics_family(out, METRIC_GAUGE, "comity_links", "Open links to partners' nodes, by who dialled.");
+    metrics_family(out, METRIC_GAUGE, "comity_links", "Open links to partners' nodes, by dialling direction.");
     metrics_put(out, "direction", "in", in);
     metrics_put(out, "direction", "out", outward);
     gauge(out, "comity_links_memory_bytes", "Memory charged to links.", memory);
     gauge(out, "comity_agencies_pinned", "Agencies that are trusted here.", gossip_agency_count(engine->gossip) - 1);
     gauge(out, "comity_agencies_split", "Agencies whose root keys signed two chains.", splits);
     gauge(out, "comity_nodes", "Nodes of trusted agencies, this one included.", sums->all.nodes);
-    gauge(out, "comity_nodes_linked", "Those with an open link.", sums->all.linked);
-    gauge(out, "comity_nodes_refused", "Those that are not let in for what they did.", sums->nodes_refused);
+    gauge(out, "comity_nodes_linked", "Nodes with an open link.", sums->all.linked);
+    gauge(out, "comity_nodes_refused", "Nodes that are refused for misbehaviour.", sums->nodes_refused);
     counter(out, "comity_net_received_bytes_total", "Bytes from the mesh.", engine->net_counts.bytes_in);
     counter(out, "comity_net_sent_bytes_total", "Bytes to the mesh.", engine->net_counts.bytes_out);
     counter(out, "comity_net_strangers_refused_total", "Connections without a trusted key.", engine->net_counts.refused);
-    counter(out, "comity_net_cut_total", "Connections cut by the network process for what no honest peer does.",
+    counter(out, "comity_net_cut_total", "Connections cut by the network process for behaviour that no honest peer shows.",
             engine->net_counts.cut);
 }
 
-/* What partners' nodes lack of this agency's logs, as they say. */
+/* Payloads of this agency's logs that partner nodes report as missing. */
 static void lacks_put(const struct engine *engine, struct metrics *out) {
     uint64_t lacks[LACK_KINDS + 1], sums[LACK_KINDS + 1] = {0};
     for (size_t i = 0; i < gossip_link_count(engine->gossip); i++)
@@ -144,7 +145,8 @@ static void lacks_put(const struct engine *engine, struct metrics *out) {
 
 /* PROTOCOL.md 6.8 */
 static void unknown_put(const struct engine *engine, struct metrics *out) {
-    metrics_family(out, METRIC_COUNTER, "comity_unknown_total", "What only a later version knows, and this node passed over.");
+    metrics_family(out, METRIC_COUNTER, "comity_unknown_total",
+                   "Data that only a later version understands, and that this node skipped.");
     metrics_put(out, "what", "observables", engine->counters.observables_unknown);
     metrics_put(out, "what", "statements", engine->counters.statements_unknown);
 }
@@ -154,18 +156,19 @@ static void logs_put(const struct engine *engine, struct metrics *out, const str
     size_t direct = gossip_direct_count(engine->gossip, &forgotten);
     struct gossip_direct_view oldest;
     if (direct > 0) gossip_direct_view(engine->gossip, 0, &oldest), since_ms = engine_monotonic_ms(engine) - oldest.since_ms;
-    gauge(out, "comity_logs", "Logs that are carried.", sums->all.nodes);
+    gauge(out, "comity_logs", "Logs that this node carries.", sums->all.nodes);
     gauge(out, "comity_logs_frozen", "Logs in which two entries contradict each other.", sums->frozen);
     gauge(out, "comity_logs_pathless", "Logs to which no link leads.", sums->pathless);
     gauge(out, "comity_own_head", "The number of this node's last durable entry.", sums->own_head);
-    gauge(out, "comity_entries_behind", "Entries that peers have and this node has not yet.", sums->all.behind);
+    gauge(out, "comity_entries_behind", "Entries that peers have and this node has not received yet.", sums->all.behind);
     gauge(out, "comity_payloads_missing", "Payloads that are wanted and not here yet.", sums->all.missing);
-    gauge(out, "comity_payloads_missing_direct", "Those of them that only their author gives.", sums->missing_direct);
+    gauge(out, "comity_payloads_missing_direct", "Missing payloads that only their author supplies.", sums->missing_direct);
     gauge(out, "comity_payloads_refused", "Payloads not asked for: over the quota of their agency.", sums->refused);
     lacks_put(engine, out);
     unknown_put(engine, out);
     gauge(out, "comity_direct_pending", "Own direct blocks that some reader has not acknowledged.", direct);
-    metrics_family(out, METRIC_GAUGE, "comity_direct_pending_age_seconds", "How long the oldest of them waits.");
+    metrics_family(out, METRIC_GAUGE, "comity_direct_pending_age_seconds",
+                   "How long the oldest unacknowledged direct block has waited.");
     metrics_put_decimals(out, since_ms, 3);
 }
 
@@ -177,11 +180,11 @@ static void agencies_put(const struct engine *engine, struct metrics *out, const
     } families[] = {
         {"comity_agency_nodes_linked", "Nodes of this agency with an open link.", METRIC_GAUGE,
          offsetof(struct agency_sums, linked)},
-        {"comity_agency_entries_behind", "Entries of this agency that peers have and this node has not yet.", METRIC_GAUGE,
+        {"comity_agency_entries_behind", "Entries of this agency that peers have and this node has not received yet.", METRIC_GAUGE,
          offsetof(struct agency_sums, behind)},
         {"comity_agency_payloads_missing", "Payloads of this agency that are wanted and not here yet.", METRIC_GAUGE,
          offsetof(struct agency_sums, missing)},
-        {"comity_agency_misdeeds_total", "What nodes of this agency did that no network fault explains.", METRIC_COUNTER,
+        {"comity_agency_misdeeds_total", "Misbehaviour of this agency's nodes that no network fault explains.", METRIC_COUNTER,
          offsetof(struct agency_sums, misdeeds)},
     };
     size_t count = gossip_agency_count(engine->gossip), told = count < METRICS_AGENCIES_MAX ? count : METRICS_AGENCIES_MAX;
@@ -193,7 +196,7 @@ static void agencies_put(const struct engine *engine, struct metrics *out, const
             metrics_put(out, "agency", engine_agency_name(engine, gossip_agency(engine->gossip, i)->id), value);
         }
     }
-    gauge(out, "comity_agencies_untold", "Agencies without figures of their own here: too many are pinned.", count - told);
+    gauge(out, "comity_agencies_untold", "Agencies without their own metrics, because too many are pinned.", count - told);
 }
 
 static void store_put(struct engine *engine, struct metrics *out) {
@@ -207,15 +210,15 @@ static void store_put(struct engine *engine, struct metrics *out) {
     if (store_newest(engine->store, &cursor, &added_us) != OK) added_us = 0;
     gauge(out, "comity_entries", "Entries of logs held.", counts.entries);
     gauge(out, "comity_payloads", "Sealed payloads held.", counts.payloads);
-    gauge(out, "comity_payloads_readable", "Those of them that are addressed to this node.", engine->counters.blocks_read);
-    gauge(out, "comity_payloads_damaged", "Those addressed to this node that were not as signed.", engine->counters.blocks_bad);
+    gauge(out, "comity_payloads_readable", "Stored payloads that are addressed to this node.", engine->counters.blocks_read);
+    gauge(out, "comity_payloads_damaged", "Payloads addressed to this node that were not as signed.", engine->counters.blocks_bad);
     gauge(out, "comity_payloads_bytes", "Bytes of payloads.", counts.payload_bytes);
-    gauge(out, "comity_objects", "Objects that can be read here, statements of nodes among them.", counts.items);
-    gauge(out, "comity_store_bytes", "What the store takes on disk.", counts.disk_bytes);
-    gauge(out, "comity_store_pages_damaged", "Pages that could not be read while the index was made.", counts.pages_damaged);
+    gauge(out, "comity_objects", "Objects that can be read here, including control messages of nodes.", counts.items);
+    gauge(out, "comity_store_bytes", "The size of the store on disk.", counts.disk_bytes);
+    gauge(out, "comity_store_pages_damaged", "Pages that could not be read while the index was built.", counts.pages_damaged);
     if (store_disk(engine->store, &free_bytes, &size_bytes)) {
-        gauge(out, "comity_disk_free_bytes", "Free where the store stands.", free_bytes);
-        gauge(out, "comity_disk_size_bytes", "The size of that file system.", size_bytes);
+        gauge(out, "comity_disk_free_bytes", "Free space on the store's file system.", free_bytes);
+        gauge(out, "comity_disk_size_bytes", "The size of the store's file system.", size_bytes);
     }
     gauge(out, "comity_store_commits_pending", "Commits that wait for the disk.", store_pending(engine->store));
     metrics_family(out, METRIC_HISTOGRAM, "comity_store_sync_seconds", "How long writing and syncing a group of commits took.");
@@ -223,7 +226,7 @@ static void store_put(struct engine *engine, struct metrics *out) {
     gauge(out, "comity_newest_cursor", "The number of the newest object.", last_cursor(engine));
     gauge(out, "comity_newest_object_timestamp_seconds", "When the newest object arrived.", added_us / 1000000);
     gauge(out, "comity_ledger_rows", "Rows of the disclosure ledger.", rows);
-    gauge(out, "comity_ledger_rows_unsigned", "Those behind its last signed end.", rows - ledger_of(engine)->signed_number);
+    gauge(out, "comity_ledger_rows_unsigned", "Ledger rows after the last signed head.", rows - ledger_of(engine)->signed_number);
 }
 
 static void publishing_put(const struct engine *engine, struct metrics *out) {
@@ -234,8 +237,8 @@ static void publishing_put(const struct engine *engine, struct metrics *out) {
     for (unsigned i = 0; i < COUNTERS_RULES_MAX && counters->rules[i].count > 0; i++)
         metrics_put(out, "rule", counters->rules[i].name, counters->rules[i].count);
     metrics_put(out, "rule", "other", counters->rules_other);
-    gauge(out, "comity_outbox_objects", "Objects that wait until the own log can be written.", outbox_of(engine)->items);
-    gauge(out, "comity_outbox_bytes", "Their bytes.", outbox_of(engine)->bytes);
+    gauge(out, "comity_outbox_objects", "Objects that wait until this node's log can be written.", outbox_of(engine)->items);
+    gauge(out, "comity_outbox_bytes", "Bytes of the objects in the outbox.", outbox_of(engine)->bytes);
     owed_figures(engine, out);
 }
 
@@ -246,19 +249,22 @@ static void recalls_put(const struct engine *engine, struct metrics *out) {
     counter(out, "comity_recalls_heard_total", "Blocks that others recalled.", counters->recalls_heard);
     counter(out, "comity_recalls_completed_total", "Own recalls of blocks that every reader has carried out.",
             counters->recalls_completed);
-    counter(out, "comity_blocks_withdrawn_total", "Recalled blocks that nothing here shows any more.", counters->blocks_withdrawn);
-    counter(out, "comity_objects_withdrawn_total", "Objects in them.", counters->objects_withdrawn);
-    counter(out, "comity_blocks_erased_total", "Recalled blocks that are out of all files here.", counters->blocks_erased);
-    gauge(out, "comity_blocks_erasing", "Recalled blocks that are not out of all files here yet.", recalls_of(engine)->count);
+    counter(out, "comity_blocks_withdrawn_total", "Recalled blocks that this node no longer shows.", counters->blocks_withdrawn);
+    counter(out, "comity_objects_withdrawn_total", "Objects in withdrawn blocks.", counters->objects_withdrawn);
+    counter(out, "comity_blocks_erased_total", "Recalled blocks that are erased from all files of this node.",
+            counters->blocks_erased);
+    gauge(out, "comity_blocks_erasing", "Recalled blocks that are not yet erased from all files of this node.",
+          recalls_of(engine)->count);
     gauge(out, "comity_recalls_waiting", "Own recalled blocks that some reader has not erased.", dues.waiting);
-    gauge(out, "comity_recalls_overdue", "Those that wait for more than a day.", dues.overdue);
+    gauge(out, "comity_recalls_overdue", "Own recalled blocks that some reader has not erased after more than a day.",
+          dues.overdue);
     gauge(out, "comity_receipts_pending", "Receipts for erasures that are missing.", dues.receipts);
     struct quarantine_sums held = quarantine_sums(engine);
-    gauge(out, "comity_held_entries", "What waits for a decision before it may block: `comity held`.", held.entries);
-    gauge(out, "comity_held_objects", "Objects in it.", held.objects);
-    counter(out, "comity_objects_expired_total", "Objects taken out because their time was over.",
-            recalls_of(engine)->items_expired);
-    gauge(out, "comity_requests_overdue", "Requests to or of this node past their deadline.",
+    gauge(out, "comity_held_entries", "Quarantine entries that wait for a decision before they may block: `comity held`.",
+          held.entries);
+    gauge(out, "comity_held_objects", "Objects in the quarantine entries that wait for a decision.", held.objects);
+    counter(out, "comity_objects_expired_total", "Objects removed because they expired.", recalls_of(engine)->items_expired);
+    gauge(out, "comity_requests_overdue", "Requests to or from this node past their deadline.",
           inquiry_overdue(engine, engine_wall_ms(engine)));
 }
 
@@ -268,16 +274,16 @@ static void matters_put(struct engine *engine, struct metrics *out) {
     principal_of_login(&all, 0);
     const struct matters_question question = {.principal = &all};
     if (matters_collect(engine, &question, &matters) != OK) return;
-    metrics_family(out, METRIC_GAUGE, "comity_matters",
-                   "What waits for a person and nobody has acknowledged, by kind: `comity matter`.");
+    metrics_family(out, METRIC_GAUGE, "comity_matters", "Open matters that nobody has acknowledged, by kind: `comity matter`.");
     for (int kind = MATTER_NONE + 1; kind < MATTER_KIND_END; kind++)
         metrics_put(out, "kind", matter_kind_name((enum matter_kind)kind), matters.kinds[kind]);
-    gauge(out, "comity_matters_urgent", "Urgent ones of them.", matters.urgent);
-    gauge(out, "comity_matters_due", "Others whose deadline is less than a day away, or past.", matters.due);
+    gauge(out, "comity_matters_urgent", "Urgent matters that nobody has acknowledged.", matters.urgent);
+    gauge(out, "comity_matters_due", "Unacknowledged, non-urgent matters whose deadline is less than a day away, or past.",
+          matters.due);
     matters_free(&matters);
 }
 
-/* What only other processes say would always be 0 here. */
+/* Events that only other processes log would always be 0 here. */
 static bool of_engine(enum log_event event) {
     return event != LOG_NODE_RUNNING && event != LOG_NODE_STOPPING && event != LOG_NODE_FATAL && event != LOG_ROLE_RESTART &&
            event != LOG_NET_FULL && event != LOG_WEB_LOST;
@@ -291,9 +297,9 @@ static void clients_put(const struct engine *engine, struct metrics *out) {
                  query_client_of(&engine->clients[i])->feed.follow;
     }
     gauge(out, "comity_sessions", "Local clients that are connected.", clients);
-    gauge(out, "comity_sessions_following", "Those that follow the feed.", feeds);
+    gauge(out, "comity_sessions_following", "Local clients that follow the feed.", feeds);
     counter(out, "comity_sessions_opened_total", "Local clients that connected.", engine->counters.sessions);
-    counter(out, "comity_questions_total", "Questions of local clients.", engine->counters.questions);
+    counter(out, "comity_questions_total", "Requests from local clients.", engine->counters.questions);
     metrics_family(out, METRIC_COUNTER, "comity_events_total", "Lines of the engine's log that have an id, by the id.");
     for (int event = LOG_EVENT_NONE + 1; event < LOG_EVENT_COUNT; event++)
         if (of_engine((enum log_event)event))

@@ -28,7 +28,7 @@ static const char *what_to_do(enum reach reach) {
     }
 }
 
-/* What the last try came to. */
+/* Describes the result of the last connection attempt. */
 static void of_attempt(const struct engine *engine, const struct attempt *attempt, struct missing *out) {
     uint64_t ago_s = attempt->ended_ms ? (engine_monotonic_ms(engine) - attempt->ended_ms) / 1000 : 0;
     const char *text = attempt->reach != REACH_UNKNOWN ? reach_text(attempt->reach) : attempt->why;
@@ -38,18 +38,19 @@ static void of_attempt(const struct engine *engine, const struct attempt *attemp
         SAY(out, attempt->reach != REACH_UNKNOWN ? reach_word(attempt->reach) : "handshake", "%s: %s%s", attempt->endpoint, text,
             what_to_do(attempt->reach));
     else
-        SAY(out, "handshake", "it came, and the link ended in the handshake: %s", text);
+        SAY(out, "handshake", "it connected, and the link ended in the handshake: %s", text);
 }
 
 static bool told(const struct attempt *attempt) { return attempt && (attempt->reach != REACH_UNKNOWN || attempt->why[0]); }
 
-/* Certificates that are over, here or there: links between the two only bring new ones (PROTOCOL.md 6.1). */
+/* Expired certificates, at this node or at the peer: a link between the two then only delivers new certificates (PROTOCOL.md
+   6.1). */
 static bool of_certificates(const struct agency_node *self, const struct agency_node *node, const struct attempt *attempt,
                             uint64_t now_ms, struct missing *out) {
     char date[MOMENT_TEXT_BYTES], more[200] = "";
     if (self && !agency_node_valid(self, now_ms)) {
         SAY(out, "certificate-here",
-            "this node's own certificate does not hold now: `comity node renew`, if it does not renew it itself");
+            "this node's own certificate is not valid now: `comity node renew`, if it does not renew it itself");
         return true;
     }
     struct agency_term term = agency_node_term(node, now_ms);
@@ -79,14 +80,15 @@ void missing_link(const struct engine *engine, const struct gossip_peer_view *vi
     const struct agency *agency = engine_agency(engine, view->agency_id);
     const struct agency_node *node = agency ? agency_node_find(agency, view->node_id) : NULL;
     const struct agency_node *self = agency_node_find(gossip_agency(engine->gossip, 0), engine->node_id);
-    unsigned long long refused_minutes = (view->refused_until_ms - monotonic_ms) / 60000 + 1; /* when it is refused */
+    /* Valid only while the peer is refused. */
+    unsigned long long refused_minutes = (view->refused_until_ms - monotonic_ms) / 60000 + 1;
     *out = (struct missing){.cause = ""};
     if (view->self || view->linked || !node) return;
     const struct attempt *attempt = attempts_find(&engine->attempts, node->curve_public);
     if (view->revoked)
         SAY(out, "revoked", "its agency revoked it");
     else if (frozen(engine, view->agency_id))
-        SAY(out, "frozen", "its root keys signed two chains that contradict each other: pin a compared card anew");
+        SAY(out, "frozen", "its root keys signed two chains that contradict each other: compare its card and pin it again");
     else if (self && self->revoked)
         SAY(out, "revoked-here", "this node was revoked by its agency: `comity node add`");
     else if (monotonic_ms < view->refused_until_ms)
@@ -99,7 +101,8 @@ void missing_link(const struct engine *engine, const struct gossip_peer_view *vi
         SAY(out, "dialling", "%s: being dialled, without an answer so far", node->endpoints[0].text);
     else
         SAY(out, "waits",
-            "it only dials out, and has not come since this node started. If this node has moved: give it the new `comity card`");
+            "it only dials out, and has not connected since this node started. If this node has moved: give it the new `comity "
+            "card`");
 }
 
 /* --- for status --- */

@@ -1,4 +1,5 @@
-/* missing: why there is no link with a node. Only what is known is told: what a dial came to, what the certificates say, what was heard. */
+/* missing: explains why there is no link with a node. It reports only known facts: the result of a dial, the contents of the
+   certificates, and information that this node has received. */
 #ifndef NODE_MISSING_H
 #define NODE_MISSING_H
 
@@ -9,17 +10,20 @@ struct engine;
 struct frame;
 
 struct missing {
-    const char *cause; /* a word for programs; "": nothing is missing */
-    char text[400];    /* for people: with what to do, where something is */
+    const char *cause; /* a keyword for programs; "": nothing is missing */
+    char text[400];    /* for people; includes the remedy, if there is one */
 };
 
-/* Of a node in the core's list; "" for this node itself, and for those that are linked. */
+/* Explains the missing link to a node in the core's list. The cause is "" for this node itself and for linked nodes. */
 void missing_link(const struct engine *engine, const struct gossip_peer_view *view, struct missing *out);
 
-/* FRAME_ASK_LINKS: array of 1: all (bool). A document that stands beside those of status and peers: "unlinked", an array of maps: agency,
-   agency_linked (another node of it is), cause, node, why; and "unlinked_more", how many did not fit. All: every node without a link. Otherwise
-   those that ought to have one (all in a full mesh, else those whose log nobody carries here), and what else keeps objects from their readers:
-   "forked_objects", "moved", "publications_dropped", "waiting_for" (node/engine/ownlog/owed.h), and "web_certificate_days" (nil: there is none). */
+/* FRAME_ASK_LINKS: array of 1: all (bool). The reply is a document that supplements the status and peers documents:
+   - "unlinked": an array of maps: agency, agency_linked (another node of that agency is linked), cause, node, why.
+   - "unlinked_more": the number of rows that did not fit.
+   With `all`, it lists every node without a link. Otherwise it lists the nodes that should have a link (all nodes in a full mesh,
+   else the nodes whose log no peer carries here). It then adds the other causes that keep objects from their readers:
+   "forked_objects", "moved", "publications_dropped", "waiting_for" (node/engine/ownlog/owed.h) and "web_certificate_days" (nil:
+   there is no web certificate). */
 #define MISSING_ROWS_MAX 2048
 
 #endif

@@ -20,7 +20,7 @@ static void tell(const struct matter_visitor *visitor, const struct matter *matt
 
 /* --- certificates --- */
 
-/* `what`: follows from its end. */
+/* `what`: the consequence of the certificate's expiry. */
 static void certificate(const struct matter_visitor *visitor, const char *which, uint64_t ends_ms, const char *what,
                         const char *command) {
     struct matter matter = {.tlp = TLP_AMBER_STRICT, .deadline_ms = ends_ms};
@@ -41,15 +41,16 @@ static void clocks(struct engine *engine, const struct matter_visitor *visitor) 
     matter_command(&matter, "comity node clock");
     if (!check->clocks.confirmed && check->clocks.differ > 0) {
         matter_id(&matter, MATTER_CLOCK, "here");
-        matter_cause(&matter,
-                     "this node's clock may be wrong: %s. Nothing that is over is erased until it is set right, here or there",
-                     check->reason);
+        matter_cause(
+            &matter,
+            "this node's clock may be wrong: %s. Nothing expired is erased until the wrong clock is corrected, here or there",
+            check->reason);
         tell(visitor, &matter);
     }
     clock_wrong_text(engine, wrong, sizeof wrong);
     if (!wrong[0]) return;
     matter_id(&matter, MATTER_CLOCK, "partners");
-    matter_cause(&matter, "by this node's clock, which is confirmed, a partner's is wrong: %s. Tell them", wrong);
+    matter_cause(&matter, "by this node's clock, which is confirmed, a partner's clock is wrong: %s. Tell them", wrong);
     tell(visitor, &matter);
 }
 
@@ -74,17 +75,16 @@ static void splits(const struct engine *engine, const struct matter_visitor *vis
         hex_encode(hex, bytes_of(id, 8));
         memcpy(matter.agency_id, id, AGENCY_ID_BYTES);
         matter_id(&matter, MATTER_TRUST, "split-%s", hex);
-        matter_cause(
-            &matter,
-            "the root keys of %s signed two chains that contradict each other: nothing is sealed to it. Compare its card with it "
-            "anew",
-            engine_agency_name(engine, id));
+        matter_cause(&matter,
+                     "the root keys of %s signed two chains that contradict each other: nothing is sealed to it. Compare its card "
+                     "with that agency again",
+                     engine_agency_name(engine, id));
         matter_command(&matter, "comity trust add CARD --as %s", engine_agency_name(engine, id));
         tell(visitor, &matter);
     }
 }
 
-/* A partner's node whose log says two things under one number. */
+/* Partner nodes whose log has two different entries with the same number. */
 static void forks(const struct engine *engine, const struct matter_visitor *visitor) {
     for (size_t i = 0; i < gossip_log_count(engine->gossip); i++) {
         struct matter matter = {.tlp = TLP_AMBER_STRICT, .urgent = true};
@@ -97,8 +97,8 @@ static void forks(const struct engine *engine, const struct matter_visitor *visi
         matter_id(&matter, MATTER_TRUST, "fork-%.16s", hex);
         matter_cause(
             &matter,
-            "node %.8s of %s wrote two histories: nothing new of it is taken until its agency revokes it. Call its operators", hex,
-            engine_agency_name(engine, log.agency_id));
+            "node %.8s of %s wrote two histories: nothing new from it is accepted until its agency revokes it. Call its operators",
+            hex, engine_agency_name(engine, log.agency_id));
         matter_command(&matter, "comity peers");
         tell(visitor, &matter);
     }
@@ -109,7 +109,7 @@ static void disk(const struct engine *engine, const struct matter_visitor *visit
     struct matter matter = {.tlp = TLP_AMBER_STRICT, .urgent = room->full};
     if (!room->full && !room->low) return;
     matter_id(&matter, MATTER_PROBLEM, "disk");
-    matter_cause(&matter, "only %llu MiB are free where the store stands: %s", (unsigned long long)(room->free_bytes >> 20),
+    matter_cause(&matter, "only %llu MiB are free on the store's file system: %s", (unsigned long long)(room->free_bytes >> 20),
                  room->full ? "publications are refused, and payloads wait" : "make room, or publications will be refused");
     matter_command(&matter, "comity status");
     tell(visitor, &matter);
@@ -127,7 +127,7 @@ void node_matters(struct engine *engine, const struct matter_visitor *visitor) {
     disk(engine, visitor);
     second_person_matters(engine, visitor);
     problem(visitor, "forked", forked_count(engine),
-            "objects that this node acknowledged stand behind the fork of its earlier log, and partners take none of them",
+            "objects that this node acknowledged are after the fork of its earlier log, and partners accept none of them",
             "comity publish --again-forked");
     problem(visitor, "recalls", recall_due_count(engine).overdue, "recalled blocks are not erased by all readers after a day",
             "comity recall status OBJECT-ID");
@@ -138,7 +138,7 @@ void node_matters(struct engine *engine, const struct matter_visitor *visitor) {
 
 /* --- delivery --- */
 
-/* Objects from before this node's time. */
+/* Objects published before this node was added. */
 static void history(const struct engine *engine, const struct matter_visitor *visitor) {
     struct matter matter = {.tlp = TLP_AMBER_STRICT, .once = true};
     const uint8_t *holder;
@@ -150,7 +150,7 @@ static void history(const struct engine *engine, const struct matter_visitor *vi
     matter_id(&matter, MATTER_DELIVERY, "history");
     matter_cause(&matter,
                  "objects from before %s are not at this node: it was added later. Node %.8s of this agency has them, and so has a "
-                 "node that is made of its backup",
+                 "node restored from its backup",
                  moment, hex);
     matter_command(&matter, "comity restore");
     tell(visitor, &matter);
@@ -160,7 +160,7 @@ static void away(const struct engine *engine, const struct matter_visitor *visit
     struct matter matter = {.tlp = TLP_AMBER_STRICT};
     const char *why = recipients_unreachable(engine, list->agency_id), *name = engine_agency_name(engine, list->agency_id);
     char hex[17];
-    if (!why) return; /* on their way */
+    if (!why) return; /* the objects are in transit */
     hex_encode(hex, bytes_of(list->agency_id, 8));
     memcpy(matter.agency_id, list->agency_id, AGENCY_ID_BYTES);
     matter_id(&matter, MATTER_DELIVERY, "%s", hex);

@@ -17,8 +17,8 @@
 #include <string.h>
 
 #define RECALLS_MAX     50
-#define RECEIPTS_MAX    200 /* of one recall */
-#define ROWS_LOOKED_MAX 512 /* of the ledger, in one step */
+#define RECEIPTS_MAX    200 /* per recall */
+#define ROWS_LOOKED_MAX 512 /* ledger rows read in one step */
 #define ROWS_MAX        100
 #define RECALLED_PREFIX "secret/recalled/"
 
@@ -31,7 +31,7 @@ static uint64_t members_of(const struct group_known *known) {
     return count;
 }
 
-/* At work, and such that the one who asks may see their objects. */
+/* Lists the active groups whose objects the requesting user may see. */
 static void groups_put(const struct engine *engine, const struct principal *principal, struct buf *out) {
     struct buf rows = {0};
     uint32_t count = 0;
@@ -51,7 +51,7 @@ static void groups_put(const struct engine *engine, const struct principal *prin
 
 /* --- recalls --- */
 
-/* One recalled block: an object's versions may stand in several, which were recalled with the same words at the same moment. */
+/* One recalled block. The versions of an object may be in several blocks, recalled with the same reason at the same time. */
 struct recalled_block {
     uint64_t time_ms, block;
     char reason[400];
@@ -68,7 +68,7 @@ static bool recalled_take(void *context, const char *key, struct bytes value) {
     struct recalled_block recalled = {.block = strtoull(key + strlen(key) - 16, NULL, 16), .time_ms = object.time_ms};
     struct bytes reason = object.reason;
     if (reason.size >= sizeof recalled.reason) reason.size = sizeof recalled.reason - 1;
-    while (reason.size > 0 && !pack_utf8_valid(reason)) reason.size--; /* cut behind a whole character */
+    while (reason.size > 0 && !pack_utf8_valid(reason)) reason.size--; /* truncate at a character boundary */
     if (reason.size > 0) memcpy(recalled.reason, reason.data, reason.size);
     size_t at = found->count;
     for (size_t i = 0; i < found->count; i++)
@@ -134,7 +134,7 @@ enum err office_ask_work(struct engine *engine, struct client *client, const str
 struct reading {
     struct engine *engine;
     struct bytes kind, by;
-    struct buf rows[ROWS_LOOKED_MAX]; /* of one step, in their order; those that were not asked for are empty */
+    struct buf rows[ROWS_LOOKED_MAX]; /* the rows of one step, in order; rows that do not match the filter are empty */
     uint64_t from;
 };
 

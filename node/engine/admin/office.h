@@ -1,4 +1,4 @@
-/* office: what officers look at in the console: groups and recalls, and the disclosure ledger from its end. */
+/* office: the data that officers view in the console: groups, recalls, and the disclosure ledger, newest rows first. */
 #ifndef NODE_OFFICE_H
 #define NODE_OFFICE_H
 

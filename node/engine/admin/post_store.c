@@ -18,10 +18,11 @@ struct kept_post {
 SCHEMA_FOR(kept_post);
 LAYOUT(kept_post, U64(asked_ms), BIN8(who), REST(document));
 
-#define PREFIX           "secret/post/"
-#define KEY_BYTES        (sizeof PREFIX + UUID_CHARS)
-#define ERASED_BYTES_MAX (1024 * 1024)         /* of subjects that wait for posts; beyond, those posts tell of no single object */
-#define AHEAD_MS         (24ull * 3600 * 1000) /* a clock that was set back makes no document live for ever */
+#define PREFIX    "secret/post/"
+#define KEY_BYTES (sizeof PREFIX + UUID_CHARS)
+/* Limit on the erased subjects kept for posts in progress. Beyond it, those posts report no individual objects. */
+#define ERASED_BYTES_MAX (1024 * 1024)
+#define AHEAD_MS         (24ull * 3600 * 1000) /* documents expire even if the clock was set back */
 
 static void key_of(char out[static KEY_BYTES], const char *id) { snprintf(out, KEY_BYTES, PREFIX "%s", id); }
 
@@ -31,7 +32,7 @@ static struct post_store_row *row_of(struct post_store *kept, const char *id) {
     return NULL;
 }
 
-/* The row by this id, a new one if need be. Null: there is no room. */
+/* Returns the row with this id, and creates it if necessary. Null: there is no room. */
 static struct post_store_row *row_place(struct post_store *kept, const char *id, size_t bytes) {
     struct post_store_row *row = row_of(kept, id);
     uint64_t before = row ? row->bytes : 0;
@@ -66,7 +67,7 @@ void post_store_free(struct engine *engine) {
     *post_store_of(engine) = (struct post_store){0};
 }
 
-/* --- posts that are under way --- */
+/* --- posts in progress --- */
 
 static void row_open(struct post_store *kept, struct post_store_row *row) {
     row->open = true, row->mute = false;
@@ -88,7 +89,7 @@ void post_store_forget(struct engine *engine, uint64_t now_ms) {
         if (asked_ms < now_ms + AHEAD_MS && (asked_ms > now_ms || now_ms - asked_ms < CONTROL_KEPT_MS)) continue;
         char key[KEY_BYTES];
         if (!batch) batch = store_batch_new(engine->store);
-        if (!batch) return; /* without memory they stay a minute longer */
+        if (!batch) return; /* out of memory: the documents stay a minute longer */
         key_of(key, kept->rows[i].id);
         store_batch_meta_delete(batch, key);
         kept->bytes -= kept->rows[i].bytes;
@@ -100,7 +101,7 @@ void post_store_forget(struct engine *engine, uint64_t now_ms) {
 
 /* --- erasing --- */
 
-/* A stored document without the subject's rows. ERR_NOT_FOUND: it is as it was. */
+/* Writes a stored document without the subject's rows. ERR_NOT_FOUND: the document is unchanged. */
 static enum err document_without(struct buf *out, struct bytes value, const struct post_subject *subject, uint64_t *rows) {
     struct kept_post post;
     if (!kept_post_read(&post, value)) return ERR_NOT_FOUND;
@@ -109,7 +110,7 @@ static enum err document_without(struct buf *out, struct bytes value, const stru
     return *rows == 0 ? ERR_NOT_FOUND : buf_result(out);
 }
 
-/* For the posts that are under way. */
+/* Records the erased subject for the posts in progress. */
 static void subject_note(struct post_store *kept, const struct post_subject *subject) {
     struct buf *erased = &kept->erased;
     size_t before = erased->size;
@@ -121,7 +122,7 @@ static void subject_note(struct post_store *kept, const struct post_subject *sub
     erased->failed = erased->memory_failed = false;
 }
 
-/* What became of a post, without what was erased since it began. */
+/* Writes the result of a post, without the subjects erased since the post began. */
 static void final_write(struct post_store *kept, const struct post_store_row *row, struct bytes document, struct buf *out) {
     struct pack_reader in = pack_reader_of(bytes_of(kept->erased.data + row->erased_from, kept->erased.size - row->erased_from));
     struct post_subject subject;
@@ -164,12 +165,12 @@ enum err post_store_erase(struct engine *engine, struct store_batch *batch, cons
         }
         if (err == ERR_NOT_FOUND) err = OK;
     }
-    store_batch_erase_between(batch, PREFIX, PREFIX "~"); /* those that were forgotten since, too */
+    store_batch_erase_between(batch, PREFIX, PREFIX "~"); /* also covers documents that have already expired */
     buf_free(&value), buf_free(&changed);
     return err;
 }
 
-/* --- questions --- */
+/* --- requests --- */
 
 static bool text_take(char *out, size_t size, struct bytes text) {
     if (text.size == 0 || text.size >= size || memchr(text.data, 0, text.size)) return false;
@@ -209,13 +210,13 @@ enum err post_store_put(struct engine *engine, struct client *client, const stru
     struct post_store_row *row = value.failed || final.failed ? NULL : row_place(post_store_of(engine), id, value.size);
     if (row && !before) row_open(post_store_of(engine), row);
     if (!row) {
-        err = server_refuse(client, ERR_FULL, "what became of %d posts is kept already", CONTROL_KEPT_MAX);
+        err = server_refuse(client, ERR_FULL, "the status of %d posts is stored already", CONTROL_KEPT_MAX);
     } else {
         row->asked_ms = asked.asked_ms;
         post_waiting_of(client)->ticket = ++ledger_of(engine)->tickets;
         server_later(client, frame->tag, NULL);
         if (!document_put(engine, id, bytes_of_buf(&value), post_waiting_of(client)->ticket))
-            engine_fail(engine, 5, "out of memory for what became of a post");
+            engine_fail(engine, 5, "out of memory for the status of a post");
     }
     buf_free(&final);
     buf_free(&value);
@@ -246,7 +247,7 @@ enum err post_store_get(struct engine *engine, struct client *client, const stru
     if (found && kept_post_read(&post, bytes_of_buf(&value)) && bytes_equal(post.who, asked.who))
         server_bytes(client, FRAME_ANSWER_KEPT, frame->tag, post.document);
     else
-        err = server_refuse(client, ERR_NOT_FOUND, "nothing is kept of this post");
+        err = server_refuse(client, ERR_NOT_FOUND, "no status is stored for this post");
     buf_free(&value);
     return err;
 }

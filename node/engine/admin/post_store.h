@@ -1,5 +1,6 @@
-/* post_store: what the web process tells its clients of their posts (post_status.h), kept among the engine's sealed records for a day, over restarts of both.
-   Bounded in number and bytes; the documents are on disk only, in memory stands what is needed to find and to forget them. */
+/* post_store: the status documents that the web process gives its clients for their posts (post_status.h). They are kept among the
+   engine's sealed records for a day and survive restarts of both processes. Their number and total size are limited. The documents
+   are on disk only; memory holds only the data needed to find and delete them. */
 #ifndef NODE_POST_STORE_H
 #define NODE_POST_STORE_H
 
@@ -15,32 +16,33 @@ struct post_store_row {
     char id[UUID_CHARS + 1];
     uint64_t asked_ms; /* wall clock */
     uint32_t bytes;
-    bool open;          /* its post is under way: what became of it is yet to be told; */
-    bool mute;          /* then without a word of single objects */
-    size_t erased_from; /* what stands in `erased` from here on was erased since it began */
+    bool open;          /* the post is in progress: its result has not been reported yet */
+    bool mute;          /* the result will omit the rows of individual objects */
+    size_t erased_from; /* offset in `erased` of the subjects erased since the post began */
 };
 struct post_store {
-    struct post_store_row *rows; /* CONTROL_KEPT_MAX, in no order; null before the first */
+    struct post_store_row *rows; /* CONTROL_KEPT_MAX rows, unordered; null until the first row is added */
     size_t count, open_count;
     uint64_t bytes;
-    /* While posts are under way, each struct post_subject that was erased meanwhile. In memory only: a post does not outlive this process. */
+    /* Each struct post_subject that was erased while posts were in progress. In memory only: a post does not outlive this
+       process. */
     struct buf erased;
 };
 MODULE_STATE(post_store);
 
-/* Of one connection: it waits for this commit. */
+/* Per connection: the commit that the client waits for. */
 struct post_waiting {
-    uint64_t ticket; /* 0: for none */
+    uint64_t ticket; /* 0: not waiting */
 };
 CLIENT_STATE(post_waiting);
 
 enum err post_store_load(struct engine *engine) MUST_USE; /* once the store is open */
 void post_store_free(struct engine *engine);
-void post_store_forget(struct engine *engine, uint64_t now_ms); /* those whose time is over */
-/* Of a subject nothing stays in any document: with the batch, which erases the old bytes from files, too; nor comes into one that tells, later,
-   what became of a post that is under way now. *rows: how many rows went. */
+void post_store_forget(struct engine *engine, uint64_t now_ms); /* deletes expired documents */
+/* Removes a subject from all documents with the batch, which also erases the old bytes from the files. The subject is also left out
+   of the later result of any post that is in progress now. *rows: the number of rows removed. */
 enum err post_store_erase(struct engine *engine, struct store_batch *batch, const struct post_subject *subject,
                           uint64_t *rows) MUST_USE;
-void post_store_stored(struct engine *engine, uint64_t ticket); /* answers those whose documents are on disk */
+void post_store_stored(struct engine *engine, uint64_t ticket); /* replies to the clients whose documents are on disk */
 
 #endif

@@ -7,7 +7,7 @@
 #include <stdio.h>
 #include <string.h>
 
-/* What a walk over the stored logs carries. */
+/* The state of a walk over the stored logs. */
 struct walk {
     struct store *store;
     struct rebuild_report *report;
@@ -29,7 +29,7 @@ static void progress_tell(struct walk *walk, const char *what, uint64_t done, ui
         fprintf(stderr, "comity rebuild: %s, %llu so far\n", what, (unsigned long long)done);
 }
 
-/* A payload that is not what its author signed is dropped, so that the mesh brings it again. */
+/* Drops a payload that differs from the one its author signed, so that the mesh delivers it again. */
 static void payload_check(struct walk *walk, const struct entry *entry) {
     struct block_body body;
     buf_clear(&walk->payload);
@@ -92,11 +92,11 @@ enum err rebuild_run(struct rebuild_report *out, const char *dir, const struct k
     err = store_open(&walk.store, &options, why, 256);
     explicit_bzero(options.store_key, sizeof options.store_key);
     if (err != OK) return err;
-    snprintf(why, 256, "the stored logs cannot be walked");
+    snprintf(why, 256, "the stored logs cannot be read");
     err = store_logs(walk.store, log_check, &walk);
     if (err == OK) {
         store_wait(walk.store);
-        snprintf(why, 256, "the index cannot be made again");
+        snprintf(why, 256, "the index cannot be rebuilt");
         err = store_index_rebuild(walk.store, index_progress, &walk);
     }
     store_counts(walk.store, &counts);

@@ -1,5 +1,5 @@
-/* rebuild: checks entries and payloads, drops damaged payloads so that the mesh brings them again, and makes every index
-   again from the pages. The node must not run. */
+/* rebuild: checks entries and payloads, drops damaged payloads so that the mesh delivers them again, and rebuilds every index from
+   the pages. The node must not be running. */
 #ifndef NODE_REBUILD_H
 #define NODE_REBUILD_H
 

@@ -11,14 +11,14 @@
 #include <string.h>
 #include <unistd.h>
 
-/* Where the logs of this agency's other nodes, the lost one among them, ended in the backup: "replay/NODE". */
+/* "replay/NODE": the head, in the backup, of the log of each other node of this agency, including the lost node. */
 #define END_PREFIX     "replay/"
 #define MARK_BYTES_MAX 4096
-#define PLACED_MAX     4096 /* blocks behind the backup that hold what an older one held */
+#define PLACED_MAX     4096 /* blocks after the backup that replace an older block */
 
-/* All is here for so long: a peer tells of many logs in several messages. */
+/* The node must be up to date for this long, because a peer reports many logs in several messages. */
 #define REPLAY_SETTLE_MS 2000
-/* No payload came for so long: those that are still asked for are with nobody who is there, or nowhere any more. */
+/* If no payload arrives for this long, no reachable peer has the missing payloads, or they no longer exist. */
 #define REPLAY_GONE_MS 60000
 
 static void end_name(char out[static STORE_META_KEY_BYTES_MAX + 1], const uint8_t *node_id) {
@@ -27,7 +27,7 @@ static void end_name(char out[static STORE_META_KEY_BYTES_MAX + 1], const uint8_
     snprintf(out, STORE_META_KEY_BYTES_MAX + 1, END_PREFIX "%s", hex);
 }
 
-/* Before any peer is heard; what an earlier start noted stays. */
+/* Runs before any peer's message arrives. Heads recorded by an earlier start are kept. */
 static void ends_keep(struct engine *engine) {
     const struct agency *own = gossip_agency(engine->gossip, 0);
     struct store_batch *batch = store_batch_new(engine->store);
@@ -48,7 +48,7 @@ static void ends_keep(struct engine *engine) {
 
 void recovery_load(struct engine *engine) {
     char path[DIR_PATH_MAX];
-    /* A mark that cannot be looked for counts as one that is there. */
+    /* If the marker file cannot be checked, it counts as present. */
     engine->replaying = dir_path(path, engine->settings.dir, DIR_RESTORED) != OK || access(path, F_OK) == 0;
     if (engine->replaying) engine_event(engine, LOG_NODE_REPLAYING, NULL, "%s", RECOVERY_REASON);
 }
@@ -57,13 +57,13 @@ void recovery_opened(struct engine *engine) {
     if (engine->replaying) ends_keep(engine);
 }
 
-/* --- what waited in the outbox --- */
+/* --- the outbox of the backup --- */
 
 struct behind {
     uint64_t end;                /* of the log in the backup */
-    uint64_t placed[PLACED_MAX]; /* blocks behind it that replace older ones */
+    uint64_t placed[PLACED_MAX]; /* blocks after `end` that replace older blocks */
     size_t placed_count;
-    bool recalled; /* something was that this node never held */
+    bool recalled; /* a block that this node never held was recalled */
 };
 
 static bool behind_visit(void *context, uint64_t seq, bool verified, struct bytes bytes) {
@@ -85,9 +85,9 @@ static bool recalled_behind(struct engine *engine, const uint8_t *node_id, uint6
     return store_entries(engine->store, node_id, end + 1, behind_visit, &behind) != OK || behind.recalled;
 }
 
-/* Publications go out in the order in which they came. So a lost node that took something back which it had published after the backup had
-   published all that waited in it, perhaps just that; its partners have what it did not take back. Published again it would come to
-   light again. */
+/* Publications are sent in the order of their arrival. So if the lost node recalled an object that it published after the backup,
+   it had already published the whole outbox of the backup, and the recalled object may be from that outbox. Partners already have
+   the objects that were not recalled. Publishing the outbox again could disclose the recalled object again. */
 static void outbox_settle(struct engine *engine) {
     const struct agency *own = gossip_agency(engine->gossip, 0);
     const bool waits = outbox_of(engine)->first < outbox_of(engine)->next;
@@ -130,7 +130,7 @@ static bool payloads_here(struct engine *engine, uint64_t payloads, uint64_t mon
     return payloads == 0 || monotonic_ms - engine->replay_moved_ms >= REPLAY_GONE_MS;
 }
 
-/* Did some peer tell where the logs end, is all of it here, and is what it takes back out of the pages? */
+/* True if a peer has reported the log heads, all that data has arrived, and the recalled objects are removed from the pages. */
 static bool all_here(struct engine *engine, uint64_t monotonic_ms) {
     uint64_t payloads;
     if (!links_open(engine) || gossip_own_ready(engine->gossip) != GOSSIP_OWN_READY ||
@@ -142,7 +142,8 @@ static bool all_here(struct engine *engine, uint64_t monotonic_ms) {
     if (!payloads_here(engine, payloads, monotonic_ms)) return false;
     for (size_t i = 0; i < recalls_of(engine)->count; i++) {
         const struct recall_waiting *waiting = &recalls_of(engine)->waiting[i];
-        /* One that was dated by a clock ahead is shown by every node until its date, unless its author meant it (recall_waits). */
+        /* If a recall was dated by a clock that runs ahead, every node shows the object until that date, unless a notice says that
+           the author meant the recall (recall_waits). */
         if (!waiting->withdrawn && !recall_ahead(waiting->dated_ms, clock_earliest_ms(engine))) return false;
     }
     return true;
@@ -170,5 +171,5 @@ void recovery_tick(struct engine *engine, uint64_t monotonic_ms) {
         return;
     }
     engine->replaying = false;
-    log_event(LOG_NODE_REPLAYED, NULL, "what was recalled since the backup is taken back; objects are shown again");
+    log_event(LOG_NODE_REPLAYED, NULL, "objects recalled since the backup are withdrawn; objects are shown again");
 }

@@ -1,6 +1,6 @@
-/* recovery: what a node that came from a backup does first. Objects of the backup may have been recalled since; until a peer has told
-   what happened meanwhile, and the recalls are carried out, no object is shown and nothing is published. DIR/restored marks such a
-   directory; it goes when that is over. */
+/* recovery: the first steps of a node that was restored from a backup. Objects in the backup may have been recalled since. The node
+   shows no object and publishes nothing until a peer has reported the later events and the recalls are carried out. DIR/restored
+   marks such a directory and is removed when the recovery is complete. */
 #ifndef NODE_RECOVERY_H
 #define NODE_RECOVERY_H
 
@@ -8,9 +8,9 @@
 
 struct engine;
 
-/* It is also a notice, and those are cut at 159 bytes. */
+/* This text is also used as a notice, and notices are truncated at 159 bytes. */
 #define RECOVERY_REASON                                                                                                            \
-    "restored from a backup: objects are shown when a peer has told what was recalled since. If none will come, stop the node "    \
+    "restored from a backup: objects are shown once a peer has reported the later recalls. If no peer will come, stop the node "   \
     "and remove its file \"restored\""
 
 void recovery_load(struct engine *engine);

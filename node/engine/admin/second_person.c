@@ -18,7 +18,7 @@
 
 SCHEMA(waiting_act, IS(1), CHARS(by), CHARS(name), CHARS(about), UINT(at_ms), UINT(type), BIN(body));
 
-/* What `two_persons` in the policy file calls them. To propose an agreement is to sign it. */
+/* The names of the acts in `two_persons` in the policy file. Proposing an agreement also signs it. */
 static const struct {
     const char *word, *request;
 } ACTS[] = {{"sign", "agreement propose"},
@@ -36,7 +36,7 @@ static const char *word_of(const struct request *request) {
 /* --- in the store --- */
 
 struct counting {
-    struct store_batch *batch; /* of which those go that are over; null: none */
+    struct store_batch *batch; /* the batch that deletes expired acts; null: none */
     uint64_t now_ms, count;
 };
 
@@ -52,7 +52,7 @@ static bool count_one(void *context, const char *key, struct bytes value) {
     return true;
 }
 
-/* Keeps it under a number of its own. */
+/* Stores the act under a new number. */
 static enum err act_keep(struct engine *engine, const struct waiting_act *act, char number[static 17]) {
     uint8_t random[8];
     char key[STORE_META_KEY_BYTES_MAX + 1];
@@ -78,7 +78,7 @@ static enum err act_keep(struct engine *engine, const struct waiting_act *act, c
 
 /* --- erasures --- */
 
-/* What is to be erased, as it was typed: the last meaning of the value is its text. */
+/* Reads the value to erase as it was typed: the last meaning of the value is its text. */
 static bool erasure_read(struct bytes *value, struct bytes *reason, struct bytes body) {
     struct ask_erase asked;
     struct observable meaning = {0};
@@ -94,7 +94,7 @@ static void value_hash(uint8_t out[static HASH_BYTES], struct bytes value) {
     hash_of(out, "comity-second-person", value, bytes_of(NULL, 0));
 }
 
-/* The other nodes are asked for what was confirmed here just now. */
+/* True if the request asks the other nodes to erase the value that was just confirmed here. */
 static bool confirmed_here(const struct client *client, const struct request *request, struct bytes body) {
     uint8_t hash[HASH_BYTES];
     struct ask_noted asked;
@@ -138,7 +138,7 @@ static const char *party_name(const struct engine *engine, const struct agreemen
     return party == AGREEMENT_ANY ? "any" : engine_agency_name(engine, agreement->parties[party]);
 }
 
-/* Of an agreement that is proposed: who agrees, and each clause in a sentence. */
+/* Describes a proposed agreement: its parties, and each clause in one sentence. */
 static void agreement_words(const struct engine *engine, struct buf *out, struct bytes encoded) {
     static struct agreement agreement; /* large; one thread */
     if (agreement_decode(&agreement, encoded) != OK) return;
@@ -156,7 +156,7 @@ static void agreement_words(const struct engine *engine, struct buf *out, struct
     }
 }
 
-/* In full: nobody confirms what could not be read. */
+/* Replies with the full act, so that nobody has to confirm an act without being able to read it. */
 static enum err act_answer(const struct engine *engine, struct client *client, const struct frame *frame,
                            const struct waiting_act *act) {
     struct bytes value = {0}, reason = {0};
@@ -202,7 +202,7 @@ enum err second_person_confirms(struct engine *engine, struct client *client, co
     return refuses ? server_counts(client, frame->tag, NULL, 0) : OK;
 }
 
-/* --- looking --- */
+/* --- reasons for viewing data --- */
 
 /* Requests for information name persons, too. */
 static bool shows(const struct request *request) {
@@ -213,14 +213,14 @@ static bool shows(const struct request *request) {
 enum err second_person_reason(struct client *client, const struct policy_settings *policy, const struct request *request) {
     client->reasoned |= strcmp(request->name, "reason") == 0;
     if (!policy->reason_for_looking || client->reasoned || client->principal.role != BY_LOGIN || !shows(request)) return OK;
-    return server_refuse(
-        client, ERR_DENIED,
-        "the policy file (reason_for_looking: yes) asks why: give --reason TEXT, or set COMITY_REASON to it. The ledger keeps it");
+    return server_refuse(client, ERR_DENIED,
+                         "the policy file (reason_for_looking: yes) requires a reason: give --reason TEXT, or set COMITY_REASON to "
+                         "it. The ledger keeps it");
 }
 
 /* --- matters --- */
 
-/* What an erasure is about stands in its own body: no row of the ledger may hold it. */
+/* The subject of an erasure is read from the request body, because no ledger row may contain it. */
 static void erase_words(char out[static REQUEST_ABOUT_BYTES], struct bytes body) {
     struct bytes value, reason;
     if (!erasure_read(&value, &reason, body)) return;

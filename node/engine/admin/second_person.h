@@ -1,5 +1,6 @@
-/* second_person: acts that need two persons, as `two_persons` in the policy file says. What one person asked for waits, sealed in the store, until another
-   one confirms it; until then it is an open matter. Meta: "secret/act/" and the number in the matter's id. */
+/* second_person: acts that need two persons, as set by `two_persons` in the policy file. The first person's request waits, sealed
+   in the store, until another person confirms it. Until then it is an open matter. Meta: "secret/act/" and the number in the
+   matter's id. */
 #ifndef NODE_SECOND_PERSON_H
 #define NODE_SECOND_PERSON_H
 
@@ -7,8 +8,8 @@
 #include "node/engine/runtime/matter.h"
 #include "node/engine/runtime/request.h"
 
-#define WAITING_ACT_DAYS 7   /* then it is forgotten */
-#define WAITING_ACTS_MAX 100 /* at once */
+#define WAITING_ACT_DAYS 7   /* a waiting act expires after this time */
+#define WAITING_ACTS_MAX 100 /* at the same time */
 
 struct waiting_act {
     char by[PRINCIPAL_TEXT_BYTES]; /* "login 1000" */
@@ -20,16 +21,17 @@ struct waiting_act {
 };
 SCHEMA_FOR(waiting_act);
 
-/* ERR_DENIED: this request needs a second person, and was kept; the client hears how it goes on. */
+/* ERR_DENIED: this request needs a second person and was stored; the client is told how to proceed. */
 enum err second_person_waits(struct engine *engine, struct client *client, const struct frame *frame,
                              const struct request *request) MUST_USE;
 
-/* Somebody confirms a waiting act, or (["refuse", id]) ends it, or (["act", id]) reads it. *confirmed: the act is in `out`, a view into `kept`, is forgotten in
-   the store, and has to be carried out for this client now; else the client was answered. */
+/* Confirms a waiting act, cancels it (["refuse", id]) or reads it (["act", id]). If *confirmed is set, the act is in `out` (a view
+   into `kept`) and was deleted from the store, and the caller must now carry it out for this client. Otherwise the client has
+   received its reply. */
 enum err second_person_confirms(struct engine *engine, struct client *client, const struct frame *frame, struct waiting_act *out,
                                 struct buf *kept, bool *confirmed) MUST_USE;
 
-/* ERR_DENIED: a reason is missing, which `reason_for_looking` in the policy file asks for. */
+/* ERR_DENIED: `reason_for_looking` in the policy file requires a reason, and the client gave none. */
 enum err second_person_reason(struct client *client, const struct policy_settings *policy, const struct request *request) MUST_USE;
 
 /* server.c: FRAME_ASK_MATTER, "confirm" and "refuse" */

@@ -28,13 +28,13 @@ static bool payload_count(void *context, uint64_t seq, size_t bytes) {
     return true;
 }
 
-/* Why this node still waits for something of a log that was heard of; "" when it does not. */
+/* Returns the reason why this node still waits for data of a known log; "" if it does not wait. */
 static const char *log_waits(const struct gossip_log_view *view) {
     if (view->own && view->head_heard > view->head) return "peers hold entries of this node's own log that it has lost";
     if (view->own) return "";
     if (view->frozen) return "frozen: two entries contradict each other";
     if (view->missing_direct > 0 && !view->linked) return "direct payloads wait for a link to their author";
-    if (view->missing_direct > 0) return "direct payloads are being asked of their author";
+    if (view->missing_direct > 0) return "direct payloads are being requested from their author";
     if (view->missing > 0)
         return view->pathless ? "payloads wait for a link to a node that has them" : "payloads are being asked for";
     if (view->head_heard > view->head)
@@ -42,7 +42,7 @@ static const char *log_waits(const struct gossip_log_view *view) {
     return view->pathless ? "no path: no link leads to a node that carries it" : "";
 }
 
-/* What is carried of one log. Which of it this node can read stands in its pages, not here. */
+/* The stored data of one log. The pages, not this document, show which part of it this node can read. */
 static void put_log(struct engine *engine, struct buf *out, size_t index) {
     struct gossip_log_view view;
     struct gossip_peer_view peer;
@@ -64,7 +64,7 @@ static void put_log(struct engine *engine, struct buf *out, size_t index) {
 #define DIRECT_ROWS_MAX    16
 #define DIRECT_READERS_MAX 16
 
-/* Why a reader has not acknowledged a block, as far as it is known here. */
+/* Returns the reason why a reader has not acknowledged a block, as far as this node knows. */
 static const char *reader_waits(const struct engine *engine, const uint8_t *node_id, struct gossip_log_view *log) {
     if (!gossip_log_find(engine->gossip, node_id, log)) return "no longer pinned";
     return log->linked ? "linked, and has not acknowledged it" : "no link to it yet";
@@ -104,7 +104,7 @@ static size_t links_open(const struct engine *engine) {
     return count;
 }
 
-/* Of the process of the live feed; null where there is none. */
+/* The counters of the live feed process; null if there is no such process. */
 static void put_live(struct engine *engine, struct buf *out) {
     const struct live_counts *live = watch_live(engine);
     pack_write_str(out, bytes_of_text("live"));
@@ -133,7 +133,7 @@ static void put_notices(struct engine *engine, struct buf *out) {
         pack_write_str(out, bytes_of_text(engine->last_notices[i % 16]));
 }
 
-/* When each of them was. */
+/* The time of each notice. */
 static void put_notice_times(struct engine *engine, struct buf *out) {
     uint64_t count = engine->notice_count < 16 ? engine->notice_count : 16;
     document_put_array(out, "notices_ms", count);
@@ -147,7 +147,7 @@ static uint64_t prekey_days(const struct engine *engine, uint64_t now_ms) {
     return prekey ? days_left(prekey->created_ms + PREKEY_SEAL_MS, now_ms) : 0;
 }
 
-/* Partners with a node whose version knows no charters, and so believes whoever has an ops key. */
+/* Partners with a node whose version does not support charters, and therefore trusts anyone with an ops key. */
 static void put_released(const struct engine *engine, struct buf *body) {
     struct buf names = {0};
     for (size_t i = 1; i < gossip_agency_count(engine->gossip); i++) {
@@ -183,7 +183,7 @@ static void put_held(const struct engine *engine, struct buf *out) {
     document_keys(out, KEY("held_entries", sums.entries), KEY("held_objects", sums.objects));
 }
 
-/* Linked partners that lack payloads of this agency, as they say themselves. */
+/* Linked partners that report missing payloads of this agency. */
 static void put_lacking(const struct engine *engine, struct buf *out) {
     struct gossip_link_view view;
     uint64_t lacks[LACK_KINDS + 1];
@@ -199,7 +199,7 @@ static void put_lacking(const struct engine *engine, struct buf *out) {
     }
 }
 
-/* Processes that ended by themselves. */
+/* Counts the processes that exited on their own. */
 static uint64_t restarts(const struct engine *engine) {
     uint64_t count = 0;
     for (int role = ROLE_NET; role <= ROLE_LAST; role++) count += engine->counters.restarts[role];
@@ -292,7 +292,7 @@ static const char *node_state(const struct gossip_peer_view *view, uint64_t now_
     return view->reachable ? "not linked" : "not linked: it has to dial";
 }
 
-/* A node of a pinned agency: linked or not, and what it did that no network fault explains. */
+/* A node of a pinned agency: its link state, and its misbehaviour that no network fault explains. */
 static void put_node(struct engine *engine, struct buf *out, size_t index) {
     struct gossip_peer_view view;
     char until[MOMENT_TEXT_BYTES];
