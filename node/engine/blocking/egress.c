@@ -10,7 +10,8 @@
 
 #include <string.h>
 
-/* Most objects of a feed carry no marks and are alike in all else that the policy looks at: a decision holds for the next one, too. */
+/* Most objects of a feed have no marks and match in all other fields that the policy reads, so one decision also applies to the
+   next object. */
 struct alike {
     uint64_t serial; /* of the facts; 0: nothing was decided */
     uint64_t valid_until_ms;
@@ -53,7 +54,7 @@ bool egress_allowed(struct engine *engine, const struct policy_facts *facts, con
     if (statement_is(leaving->item->type) || !policy_object_of(&object, &marks, leaving->item)) return false;
     if (leaving->scope && !scope_takes(leaving->scope, marks.group)) return false;
     if (lifetime_over_here(engine, leaving->head, leaving->item, facts->context.now_ms))
-        return false; /* also before it is taken out */
+        return false; /* even before the object is removed */
     object.foreign = memcmp(leaving->author, engine->agency_id, AGENCY_ID_BYTES) != 0;
     object.author_removed = groups_shut_out(engine, marks.group, leaving->author, leaving->head->arrived_ms);
     if (object.marks) facts = reading_facts(engine, facts, &marks, leaving->author, leaving->grant);
@@ -72,6 +73,6 @@ struct bytes egress_item(struct engine *engine, enum policy_exit exit, const str
     if (quarantine_item(engine, &held, &left) == 0) return neverblock_item(engine, exit, leaving->item, encoded, stops);
     buf_clear(&out);
     const enum err err = item_encode(&out, &left);
-    if (err != OK) engine_fail(engine, 5, "an object without its values that wait cannot be written: %s", err_text(err));
+    if (err != OK) engine_fail(engine, 5, "an object without its quarantined values cannot be written: %s", err_text(err));
     return neverblock_item(engine, exit, &left, bytes_of_buf(&out), stops);
 }

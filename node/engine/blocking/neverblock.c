@@ -14,12 +14,12 @@
 #include <sys/stat.h>
 
 #define EVERY_MS     1000
-#define KEEP_MS      (24ull * 3600 * 1000) /* a partner's moment is written to disk that often */
+#define KEEP_MS      (24ull * 3600 * 1000) /* interval at which partners' last-seen times are written to disk */
 #define PARTNERS_KEY "neverblock-partners"
 #define WHY_MAX      16
-#define LOOK_UPS_MAX 256 /* in the index, to see whether a change concerns anything that is held */
+#define LOOK_UPS_MAX 256 /* index look-ups to check whether a change affects any stored value */
 
-/* --- the question --- */
+/* --- verdicts --- */
 
 static struct lists_verdict judge(const struct engine *engine, struct lists_verdict verdict, struct observable value) {
     if (verdict.word == LISTS_STOPPED || (verdict.word == LISTS_FREE && verdict.list[0])) return verdict; /* it is blocked anyway */
@@ -35,7 +35,7 @@ struct lists_verdict neverblock_explain(const struct engine *engine, struct obse
     return judge(engine, lists_explain(neverblock_of(engine)->lists, value), value);
 }
 
-/* Addresses that every file that blocks leaves out by itself, with a reason of its own. */
+/* Addresses that every file that blocks omits anyway, for a separate reason. */
 static bool left_anyway(struct observable value) {
     return (value.kind == OBSERVABLE_IPV4 || value.kind == OBSERVABLE_IPV6) && export_value_judge(value) != EXPORT_FITS;
 }
@@ -44,7 +44,7 @@ static struct lists_verdict item_judge(const struct engine *engine, struct obser
     return left_anyway(value) ? (struct lists_verdict){LISTS_FREE, ""} : neverblock_judge(engine, value);
 }
 
-/* Of thousands of items one has such a value: only then it is encoded anew. */
+/* Only one item in thousands has a stopped value, and only such an item is encoded again. */
 struct bytes neverblock_item(struct engine *engine, enum policy_exit exit, const struct item *item, struct bytes encoded,
                              struct stops *stops) {
     static struct item left; /* large; one thread */
@@ -108,7 +108,7 @@ static enum err shipped_read(struct lists **out) {
     return err;
 }
 
-/* A file of DIR in the compact form. */
+/* Reads a file in DIR that holds lists in the compact form. */
 static enum err file_read(struct lists **out, const struct engine *engine, const char *name) {
     struct buf compact = {0};
     *out = NULL;
@@ -118,7 +118,7 @@ static enum err file_read(struct lists **out, const struct engine *engine, const
     return err;
 }
 
-/* Is anything held that has this value? */
+/* True if any stored object has this value. */
 static bool held(struct engine *engine, struct observable value) {
     uint64_t cursor;
     uint8_t www[4 + PARTNERS_VALUE_BYTES] = "www.";
@@ -139,7 +139,7 @@ static bool on_difference(void *context, struct observable value) {
     return look->left-- > 0 && !held(look->engine, value);
 }
 
-/* Others may be judged otherwise now than under `before`. */
+/* Handles a change of the lists: some values may now get a different verdict than under `before`. */
 static void changed(struct engine *engine, const struct lists *before) {
     struct look look = {engine, LOOK_UPS_MAX};
     neverblock_of(engine)->untold = true;
@@ -147,7 +147,7 @@ static void changed(struct engine *engine, const struct lists *before) {
         neverblock_of(engine)->anew = true;
 }
 
-/* Reads DIR/never-block.made if it is another one than before. */
+/* Reads DIR/never-block.made if it has changed. */
 static enum err refresh(struct engine *engine) {
     struct neverblock *neverblock = neverblock_of(engine);
     char path[DIR_PATH_MAX];
@@ -157,7 +157,7 @@ static enum err refresh(struct engine *engine) {
     enum err err = stamp != 0 ? file_read(&fresh, engine, COLLECT_MADE) : ERR_NOT_FOUND;
     neverblock->stamp = stamp;
     if (err != OK && err != ERR_NOT_FOUND)
-        engine_notice(engine, "DIR/" COLLECT_MADE " cannot be used (%s); %s: `comity never-block reload` makes it anew",
+        engine_notice(engine, "DIR/" COLLECT_MADE " cannot be used (%s); %s: `comity never-block reload` rebuilds it",
                       err_text(err),
                       neverblock->lists ? "the list stays as it was" : "only the lists that come with the program are in force");
     if (err != OK && neverblock->lists) return OK;
@@ -217,7 +217,7 @@ static void partners_keep(struct engine *engine, uint64_t now_ms) {
     buf_free(&value);
 }
 
-/* Who is linked now: where the links lead, and what the partners' cards say of their nodes. */
+/* Records the currently linked partners: the addresses of the links, and the endpoints of their nodes in the partners' cards. */
 static void partners_look(struct engine *engine) {
     struct neverblock *neverblock = neverblock_of(engine);
     uint64_t now_ms = engine_wall_ms(engine);
@@ -236,14 +236,14 @@ static void partners_look(struct engine *engine) {
     if (keep) partners_keep(engine, now_ms);
 }
 
-/* --- from time to time --- */
+/* --- periodic work --- */
 
 static void open_kept(struct engine *engine) {
     struct neverblock *neverblock = neverblock_of(engine);
     struct buf kept = {0};
     struct lists *told;
     if (store_meta(engine->store, PARTNERS_KEY, &kept) == OK && partners_read(&neverblock->partners, bytes_of_buf(&kept)) != OK)
-        engine_notice(engine, "the addresses of partners that were kept for the never-block list are damaged: those of now count");
+        engine_notice(engine, "the partner addresses stored for the never-block list are damaged: the current addresses are used");
     buf_free(&kept);
     enum err err = file_read(&told, engine, NEVERBLOCK_TOLD);
     if (err != OK || !bytes_equal(lists_compact(told), lists_compact(neverblock->lists))) changed(engine, told);
@@ -257,7 +257,7 @@ void neverblock_fresh(struct engine *engine) {
     partners_look(engine);
 }
 
-/* Consumers that hold what is stopped now, or were not given what is free now, are told to begin anew. */
+/* Resets the consumers: they may hold values that are now stopped, or lack values that are now free. */
 static void anew_tell(struct engine *engine) {
     struct store_batch *batch = store_batch_new(engine->store);
     if (!batch) return;
@@ -266,7 +266,7 @@ static void anew_tell(struct engine *engine) {
     engine_settle(engine);
     neverblock_of(engine)->anew = false;
     engine_event(engine, LOG_CONSUMERS_ANEW, LOG_FIELDS(LOG_TEXT("exits", policy_exit_name(POLICY_BLOCKING))),
-                 "the never-block list has changed for values that are held: consumers of files that block begin anew");
+                 "the never-block list has changed for stored values: consumers of files that block are reset");
 }
 
 void neverblock_pump(struct engine *engine) {

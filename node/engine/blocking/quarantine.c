@@ -13,8 +13,8 @@
 #define VOLUME_PREFIX "held-volume/"
 #define NUMBER_KEY    "held-number"
 #define KEY_BYTES     STORE_META_KEY_BYTES_MAX
-#define EVERY_MS      5000 /* volumes are written */
-#define TURN_VOLUMES  64   /* in one go */
+#define EVERY_MS      5000 /* interval between writes of volumes */
+#define TURN_VOLUMES  64   /* volumes written per turn */
 
 static uint32_t day_of(uint64_t ms) { return (uint32_t)(ms / VOLUME_DAY_MS); }
 
@@ -66,7 +66,7 @@ void quarantine_put(struct store_batch *batch, const struct quarantine_entry *en
     buf_free(&row);
 }
 
-/* It may name a value: its old bytes leave all files with the next round. */
+/* The entry may contain a value, so the next erasure round removes its old bytes from all files. */
 void quarantine_drop(struct quarantine_source *source, struct store_batch *batch, const struct quarantine_entry *entry) {
     char key[KEY_BYTES];
     size_t at = (size_t)(entry - source->entries);
@@ -95,7 +95,7 @@ struct quarantine_entry *quarantine_entry_new(struct engine *engine, struct quar
                                     .last = cursor};
     memcpy(made.agency_id, source->agency_id, AGENCY_ID_BYTES);
     struct quarantine_entry *entry = entry_add(source, &made);
-    if (!entry) engine_fail(engine, 5, "out of memory for what is held back");
+    if (!entry) engine_fail(engine, 5, "out of memory for a quarantine entry");
     return entry;
 }
 
@@ -108,7 +108,8 @@ void quarantine_entry_grow(struct engine *engine, struct quarantine_source *sour
 
 /* --- jumps --- */
 
-/* The newest one that this day belongs to. What goes on after it was refused is refused too; another day is another question. */
+/* Finds the newest jump entry that this day belongs to. If a jump continues after it was refused, the rest is refused too; another
+   day needs a new decision. */
 static struct quarantine_entry *jump_find(struct quarantine_source *source, const struct volume_verdict *verdict) {
     struct quarantine_entry *newest = NULL;
     for (size_t i = source->count; i > 0; i--) {
@@ -136,7 +137,7 @@ static void jump_note(struct engine *engine, struct store_batch *batch, const st
                                      .values = (uint32_t)object->item->observable_count,
                                      .cursor = object->cursor};
     if (!source) {
-        engine_fail(engine, 5, "out of memory for what a partner publishes");
+        engine_fail(engine, 5, "out of memory for a partner's daily volume");
         return;
     }
     struct volume_verdict verdict = volume_add(&source->volume, &seen);
@@ -156,13 +157,13 @@ static void jump_note(struct engine *engine, struct store_batch *batch, const st
     quarantine_entry_grow(engine, source, entry, object->cursor, verdict.objects);
     if (verdict.word != VOLUME_BEGINS) return;
     if (verdict.from < entry->first) entry->first = verdict.from;
-    /* Consumers may have been given the first of them. */
+    /* Consumers may already have received the first objects of the jump. */
     if (verdict.from < object->head->cursor) quarantine_of(engine)->fence = true;
     quarantine_volume_put(batch, source);
     if (fresh) jump_tell(engine, entry);
 }
 
-/* A jump by its date, as when it came. */
+/* For a jump, the object's day is computed in the same way as on arrival. */
 bool quarantine_range_has(const struct quarantine_entry *entry, const struct quarantine_object *object) {
     if (object->cursor < entry->first || object->cursor > entry->last) return false;
     if (entry->reason != QUARANTINE_JUMP) return entry->reason == QUARANTINE_ERRORS;
@@ -176,7 +177,7 @@ static bool value_is(const struct quarantine_entry *entry, struct observable val
            bytes_equal(bytes_of(entry->value, entry->value_bytes), value.value);
 }
 
-/* The entry about this value, or about all that have none; null: there is none yet. */
+/* Returns the entry for this value, or the shared entry for values without their own; null: there is none yet. */
 static struct quarantine_entry *flagged_find(struct quarantine_source *source, struct observable value, uint64_t cursor) {
     struct quarantine_entry *shared = NULL;
     for (size_t i = source->count; i > 0; i--) {
@@ -240,7 +241,7 @@ void quarantine_flags_end(struct engine *engine, struct store_batch *batch) {
     }
 }
 
-/* --- coming and going --- */
+/* --- arrival and removal of objects --- */
 
 void quarantine_arrived(struct engine *engine, struct store_batch *batch, const struct page_head *page, uint64_t cursor,
                         const struct item *item) {
@@ -258,7 +259,7 @@ void quarantine_stored(struct engine *engine, struct store_batch *batch) {
     uint8_t number[4];
     if (!all->changed) return;
     put_be32(number, all->number);
-    store_batch_meta(batch, NUMBER_KEY, bytes_of(number, sizeof number)); /* no number is given twice */
+    store_batch_meta(batch, NUMBER_KEY, bytes_of(number, sizeof number)); /* no number is used twice */
     for (size_t i = 0; i < all->count; i++) {
         struct quarantine_source *source = all->sources[i];
         for (size_t j = 0; source->changed && j < source->count; j++) {
@@ -270,7 +271,7 @@ void quarantine_stored(struct engine *engine, struct store_batch *batch) {
     all->changed = false;
 }
 
-/* The last object takes the entry along. */
+/* The entry is deleted with its last object. */
 static void entry_shrink(struct engine *engine, struct quarantine_source *source, struct store_batch *batch,
                          struct quarantine_entry *entry) {
     if (entry->state == QUARANTINE_ALWAYS) return;
@@ -297,7 +298,7 @@ void quarantine_withdrawn(struct engine *engine, struct store_batch *batch, cons
     }
 }
 
-/* --- when it would leave --- */
+/* --- checks when an object is about to leave --- */
 
 struct quarantine_verdict quarantine_range(struct engine *engine, const struct quarantine_object *object) {
     struct quarantine_source *source = source_find(quarantine_of(engine), object->head->agency_id);
@@ -320,7 +321,7 @@ static struct quarantine_verdict flagged_verdict(struct engine *engine, const st
     return entry && entry->state == QUARANTINE_RELEASED ? none : (struct quarantine_verdict){QUARANTINE_FLAGGED, entry};
 }
 
-/* What was decided about objects of this agency that lack sources: the entry, or null. */
+/* Returns the entry with the decision on this agency's objects that lack sources, or null. */
 static const struct quarantine_entry *sources_decided(struct engine *engine, const struct quarantine_object *object) {
     const struct quarantine_source *source = source_find(quarantine_of(engine), object->author);
     const struct quarantine_entry *waits = NULL;
@@ -336,7 +337,7 @@ static const struct quarantine_entry *sources_decided(struct engine *engine, con
     return waits;
 }
 
-/* Values apart from the page that holds them: looking at others may move it. */
+/* Copies a value out of its page, because reading other pages may move that page. */
 static void value_keep(struct buf *values, struct observable value) {
     buf_put_u8(values, (uint8_t)value.kind);
     buf_put_u16(values, (uint16_t)value.value.size);
@@ -399,7 +400,7 @@ struct quarantine_sums quarantine_sums(const struct engine *engine) {
     for (size_t i = 0; i < quarantine_of(engine)->count; i++) {
         const struct quarantine_source *source = quarantine_of(engine)->sources[i];
         for (size_t j = 0; j < source->count; j++) {
-            /* What lacks sources waits for another agency, and asks nobody. */
+            /* Objects that lack sources wait for another agency and need no decision. */
             if (source->entries[j].state != QUARANTINE_WAITS || source->entries[j].reason == QUARANTINE_SOURCES) continue;
             sums.entries++;
             sums.objects += source->entries[j].objects;
@@ -448,7 +449,7 @@ enum err quarantine_load(struct engine *engine) {
     return err == OK ? quarantine_terms(engine) : err;
 }
 
-/* At most so many; returns whether there are more. */
+/* Writes at most `most` volumes; returns whether there are more. */
 static bool volumes_write(struct engine *engine, size_t most) {
     struct store_batch *batch = NULL;
     for (size_t i = 0; i < quarantine_of(engine)->count && most > 0; i++) {
@@ -463,7 +464,7 @@ static bool volumes_write(struct engine *engine, size_t most) {
     return most == 0;
 }
 
-/* Who was told of what is held back now, or passed what is not any more, begins anew. */
+/* Resets the consumers: they may have received objects that are now held back, or skipped objects that are now released. */
 static void fence(struct engine *engine) {
     struct store_batch *batch = recalls_of(engine)->writing ? NULL : store_batch_new(engine->store);
     if (!batch) return;

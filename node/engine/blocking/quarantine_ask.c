@@ -1,4 +1,4 @@
-/* FRAME_ASK_QUARANTINE: what is held back, with examples from the pages, and the decisions about it. */
+/* FRAME_ASK_QUARANTINE: lists the quarantine's entries with examples from the pages, and takes decisions on them. */
 #include "node/control/requests/node.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/document_map.h"
@@ -11,12 +11,12 @@
 #include <stdio.h>
 #include <string.h>
 
-#define LIST_MAX     100 /* entries in one answer; the client asks on */
+#define LIST_MAX     100 /* entries in one reply; the client requests the rest */
 #define EXAMPLES_MAX 3
-#define PAGES_MAX    8 /* opened for the examples of one entry */
+#define PAGES_MAX    8 /* pages opened for the examples of one entry */
 #define HITS_MAX     16
 
-/* --- why --- */
+/* --- reasons --- */
 
 static void value_text(char *out, size_t size, const struct quarantine_entry *entry) {
     struct buf text = {0};
@@ -70,7 +70,7 @@ static void example_put(struct examples *examples, const struct item *item) {
     buf_free(&text);
 }
 
-/* The first ones of a range. */
+/* Takes the first objects of a range as examples. */
 static void examples_range(struct engine *engine, const struct quarantine_entry *entry, struct examples *examples) {
     static struct item item;
     uint64_t next = entry->first;
@@ -102,7 +102,7 @@ static void examples_value(struct engine *engine, const struct quarantine_entry 
             example_put(examples, &view.item);
 }
 
-/* Those at both ends: what stands in between may be somebody else's. */
+/* Takes the objects at both ends as examples, because objects in between may be from another agency. */
 static void examples_ends(struct engine *engine, const struct quarantine_entry *entry, struct examples *examples) {
     static struct object_view view;
     if (object_view_at(engine, &view, entry->first) == OK) example_put(examples, &view.item);
@@ -130,7 +130,7 @@ static void entry_put(struct engine *engine, struct buf *out, const struct quara
     buf_free(&examples.rows);
 }
 
-/* The one with the lowest number behind `after`; null: there is none. */
+/* Returns the entry with the lowest number above `after`; null: there is none. */
 static const struct quarantine_entry *entry_next(const struct quarantine *all, uint32_t after) {
     const struct quarantine_entry *next = NULL;
     for (size_t i = 0; i < all->count; i++)
@@ -165,7 +165,7 @@ static enum err decide(struct engine *engine, struct client *client, const struc
     enum err err = number > UINT32_MAX ? ERR_NOT_FOUND : quarantine_decide(engine, client, (uint32_t)number, decision, &entry);
     if (err == ERR_NOT_FOUND)
         return server_refuse(client, err, "there is no entry %llu; `comity held` lists them", (unsigned long long)number);
-    if (err == ERR_EXISTS) return server_refuse(client, err, "entry %llu stands so already", (unsigned long long)number);
+    if (err == ERR_EXISTS) return server_refuse(client, err, "entry %llu is already in that state", (unsigned long long)number);
     if (err != OK) return server_refuse(client, err, "nothing was decided: %s", err_text(err));
     if (quarantine_of(engine)->decided) quarantine_of(engine)->decided(engine, &entry);
     entry_put(engine, &body, &entry);
@@ -181,5 +181,5 @@ enum err quarantine_ask(struct engine *engine, struct client *client, const stru
     if (bytes_equal_text(ask->verb, "list")) return list(engine, client, frame, ask->number);
     for (size_t i = 0; i < sizeof verbs / sizeof *verbs; i++)
         if (bytes_equal_text(ask->verb, verbs[i])) return decide(engine, client, frame, ask->number, (enum quarantine_decision)i);
-    return server_refuse(client, ERR_FORMAT, "the question about what is held back is not well formed");
+    return server_refuse(client, ERR_FORMAT, "the quarantine request is not well formed");
 }

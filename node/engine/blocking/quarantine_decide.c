@@ -1,4 +1,4 @@
-/* What a person decides about an entry. */
+/* A person's decision on a quarantine entry. */
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/blocking/quarantine.h"
 #include "node/engine/ledger/ledger.h"
@@ -25,7 +25,7 @@ static enum quarantine_state state_after(enum quarantine_decision decision) {
     return states[decision];
 }
 
-/* For the ledger, which names no value. */
+/* Writes the ledger row, which contains no value. */
 static void tell(struct engine *engine, struct store_batch *batch, const struct client *client,
                  const struct quarantine_entry *entry) {
     static const char *const acts[] = {[QUARANTINE_WAITS] = "held undo",
@@ -39,7 +39,7 @@ static void tell(struct engine *engine, struct store_batch *batch, const struct 
     ledger_act(engine, batch, client, acts[entry->state], about);
 }
 
-/* What else waits of this source for the same reason waits no longer. */
+/* Releases the source's other entries that wait for the same reason. */
 static void always_sweep(struct quarantine_source *source, struct store_batch *batch, uint32_t number,
                          enum quarantine_reason reason) {
     for (size_t i = source->count; i > 0; i--) {
@@ -67,8 +67,9 @@ enum err quarantine_decide(struct engine *engine, const struct client *client, u
         volume_release(&source->volume, (uint32_t)(entry->decided_ms / VOLUME_DAY_MS));
         quarantine_volume_put(batch, source);
     }
-    if (entry->reason == QUARANTINE_SOURCES) source->waiting = 0; /* what is counted from now on is another entry's */
-    /* Of a released jump nothing is left to know; of a value, that it was released. A source whose word always counts has no objects. */
+    if (entry->reason == QUARANTINE_SOURCES) source->waiting = 0; /* objects counted from now on belong to another entry */
+    /* A released jump needs no entry any more; a released value keeps its entry to record the release. An "always" entry has no
+       objects. */
     bool over = (jump && state == QUARANTINE_RELEASED) || (state == QUARANTINE_WAITS && entry->objects == 0);
     if (state == QUARANTINE_ALWAYS) entry->objects = 0, always_sweep(source, batch, number, out->reason);
     entry = find(engine, number, &source);

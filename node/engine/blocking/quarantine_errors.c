@@ -1,4 +1,4 @@
-/* Sources of whose reports others know many to be false: entries about all that such a source publishes. */
+/* Sources with many reports that others know to be false. An entry covers everything that such a source publishes. */
 #include "node/engine/blocking/quarantine.h"
 #include "node/engine/runtime/runtime.h"
 
@@ -54,13 +54,12 @@ void quarantine_errors_found(struct engine *engine, const struct quarantine_erro
         entry->value_bytes = (uint8_t)(entry->value_bytes + AGENCY_ID_BYTES);
     }
     quarantine_entry_grow(engine, source, entry, last_cursor(engine), found->objects + source->arrived);
-    quarantine_of(engine)->fence = true; /* consumers may have been given some of them */
+    quarantine_of(engine)->fence = true; /* consumers may already have received some of the objects */
     const char *who = engine_agency_name(engine, found->agency_id);
-    engine_event(
-        engine, LOG_BLOCKING_HELD, LOG_FIELDS(LOG_TEXT("agency", who), LOG_NUMBER("entry", entry->number)),
-        "%s reports much that others know to be false: its new objects stay out of exports that block until somebody decides "
-        "(`comity held`, entry %u)",
-        who, (unsigned)entry->number);
+    engine_event(engine, LOG_BLOCKING_HELD, LOG_FIELDS(LOG_TEXT("agency", who), LOG_NUMBER("entry", entry->number)),
+                 "%s sent many reports known to be false: its new objects stay out of exports that block until somebody decides "
+                 "(`comity held`, entry %u)",
+                 who, (unsigned)entry->number);
 }
 
 void quarantine_errors_arrived(struct engine *engine, const struct quarantine_object *object) {

@@ -1,4 +1,5 @@
-/* Entries of the quarantine that wait for a decision, as open matters. Values stay out of the texts: their labels are not looked up. */
+/* Reports the quarantine entries that wait for a decision as open matters. The texts contain no values, because the labels of the
+   values are not looked up. */
 #include "node/engine/blocking/quarantine.h"
 #include "node/engine/runtime/matter.h"
 #include "node/engine/runtime/runtime.h"
@@ -27,7 +28,7 @@ void quarantine_matters(struct engine *engine, const struct matter_visitor *visi
         for (size_t j = 0; j < all->sources[i]->count; j++) {
             const struct quarantine_entry *entry = &all->sources[i]->entries[j];
             struct matter matter = {.tlp = TLP_AMBER_STRICT, .since_ms = entry->since_ms};
-            /* What lacks sources waits for another agency, and asks nobody. */
+            /* Objects that lack sources wait for another agency and need no decision. */
             if (entry->state != QUARANTINE_WAITS || entry->reason == QUARANTINE_SOURCES) continue;
             memcpy(matter.agency_id, entry->agency_id, AGENCY_ID_BYTES);
             matter_id(&matter, MATTER_HELD, "%u", (unsigned)entry->number);

@@ -1,5 +1,5 @@
-/* min_sources: how many agencies assert a value, and how much of each agency's objects waits for another one. Nothing of this is asked where
-   the policy names no number. */
+/* min_sources: counts the agencies that assert a value, and each agency's objects that wait for another agency. None of this runs
+   unless the policy sets a number. */
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/blocking/quarantine.h"
 #include "node/engine/objects/object.h"
@@ -8,14 +8,14 @@
 #include <string.h>
 
 #define TERMS_KEY       "held-sources"
-#define HITS_MAX        256  /* objects with one value that are looked at */
-#define SURVEY_ITEMS    64   /* in one go */
-#define SURVEY_EVERY_MS 20   /* between two of them: others come first */
-#define SURVEY_AGAIN_MS 5000 /* at least, and SURVEY_REST times as long as it took */
+#define HITS_MAX        256  /* objects examined per value */
+#define SURVEY_ITEMS    64   /* items per turn */
+#define SURVEY_EVERY_MS 20   /* pause between turns, so that other work comes first */
+#define SURVEY_AGAIN_MS 5000 /* minimum pause between surveys; also at least SURVEY_REST times the last survey's duration */
 #define SURVEY_REST     50
-#define FENCE_MS        60000 /* what went may have been the second source of something that blocks */
+#define FENCE_MS        60000 /* a removed object may have been the second source of a value that blocks */
 
-/* --- how much an agency's word counts --- */
+/* --- the weight of an agency's assertion --- */
 
 unsigned quarantine_min_sources(const struct engine *engine) {
     return engine->policy.min_sources > 1 ? engine->policy.min_sources : 1;
@@ -29,9 +29,9 @@ static unsigned weight_of(const struct engine *engine, const uint8_t *agency_id)
     return agency && agency->counts_said ? agency->counts_as : 1;
 }
 
-/* What the policy file says of sources, in a few bytes. */
+/* Encodes the policy file's settings for sources in a few bytes. */
 static void terms_put(struct buf *out, const struct policy_settings *policy) {
-    if (policy->min_sources < 2) return; /* as if nothing was ever said */
+    if (policy->min_sources < 2) return; /* the same as no setting */
     buf_put_u8(out, (uint8_t)policy->min_sources);
     for (size_t i = 0; i <= policy->agency_count; i++) {
         const struct policy_agency *agency = i < policy->agency_count ? &policy->agencies[i] : &policy->own;
@@ -86,7 +86,7 @@ bool quarantine_confirmed(struct engine *engine, const uint8_t author[static AGE
     return sum >= selection;
 }
 
-/* What went may have asserted a value together with others. */
+/* The removed item may have been one of several sources of a value. */
 void quarantine_unconfirmed(struct engine *engine, const struct item *item) {
     struct quarantine *all = quarantine_of(engine);
     uint64_t cursors[2];
@@ -96,7 +96,7 @@ void quarantine_unconfirmed(struct engine *engine, const struct item *item) {
     all->survey.stale = true;
 }
 
-/* --- how much waits, for the list: counted in the background --- */
+/* --- counting the waiting objects in the background, for the list --- */
 
 static struct quarantine_entry *entry_of(struct engine *engine, const uint8_t *agency_id, struct quarantine_source **source) {
     *source = quarantine_source(engine, agency_id);
@@ -112,10 +112,10 @@ static void one_count(struct engine *engine, const struct object_view *view) {
     uint8_t author[AGENCY_ID_BYTES];
     struct quarantine_source *source;
     uint64_t cursor = view->cursor;
-    memcpy(author, view->author, AGENCY_ID_BYTES); /* looking at others moves the page */
+    memcpy(author, view->author, AGENCY_ID_BYTES); /* reading other pages moves this page */
     if (statement_is(view->item.type)) return;
     if (quarantine_verdict(engine, &object).reason != QUARANTINE_SOURCES) {
-        quarantine_of(engine)->survey.stale = true; /* it may have confirmed one that was counted */
+        quarantine_of(engine)->survey.stale = true; /* this object may have confirmed one that was counted */
         return;
     }
     struct quarantine_entry *entry = entry_of(engine, author, &source);
@@ -128,7 +128,7 @@ static void one_count(struct engine *engine, const struct object_view *view) {
     entry->changed = source->changed = quarantine_of(engine)->changed = true;
 }
 
-/* All was counted: entries have what was found. */
+/* The survey is complete: updates the entries with its counts. */
 static void survey_end(struct engine *engine, uint64_t now_ms) {
     struct store_batch *batch = store_batch_new(engine->store);
     for (size_t i = 0; batch && i < quarantine_of(engine)->count; i++) {
@@ -159,12 +159,12 @@ void quarantine_survey(struct engine *engine, uint64_t now_ms) {
         if (object_view_at(engine, &view, ++survey->at) == OK) {
             one_count(engine, &view);
         } else if (store_page_from(engine->store, survey->at, &page) == OK && page.head.cursor > survey->at) {
-            survey->at = page.head.cursor - 1; /* nothing stands in between */
+            survey->at = page.head.cursor - 1; /* there are no objects in between */
         }
     }
     bool more = survey->at + 1 < end;
     if (!more && !survey->whole) survey_end(engine, now_ms);
     survey->due_ms = now_ms + (more ? SURVEY_EVERY_MS : 1000);
     if (recalls_of(engine)->due_ms > survey->due_ms)
-        recalls_of(engine)->due_ms = survey->due_ms; /* when the loop has to come back */
+        recalls_of(engine)->due_ms = survey->due_ms; /* time at which the loop must run again */
 }

@@ -1,7 +1,9 @@
-/* What was stored before is counted in the background, a page at a time:
-   - once, what an older version had stored: it tells what partners usually publish, so that a jump is one from the first day on;
-   - after lists flag other values than before: which of the objects here wait now.
-   A walk that a restart cut short begins again. Volumes then count some objects twice, which makes them a little more lenient. */
+/* Counts previously stored objects in the background, one page at a time:
+   - once, the objects that an older version stored. They show the usual volume of each partner, so that a jump is detected from the
+     first day.
+   - after the lists' flagged values have changed, the stored objects that must now wait.
+   A walk that a restart interrupted begins again. Volumes then count some objects twice, which makes the limits a little more
+   lenient. */
 #include "node/engine/runtime/runtime.h"
 #include "node/base/clock.h"
 #include "node/engine/blocking/quarantine.h"
@@ -19,7 +21,7 @@ static void begin(struct engine *engine, bool volumes, bool flags) {
     if (flags) quarantine_flags_begin(engine);
 }
 
-/* Do other lists hold than when objects were counted? */
+/* Starts a walk if the lists have changed since the objects were counted. */
 static void lists_look(struct engine *engine) {
     struct quarantine_walk *walk = &quarantine_of(engine)->walk;
     const struct lists *lists = neverblock_of(engine)->lists;
@@ -92,5 +94,6 @@ void quarantine_walk_pump(struct engine *engine, uint64_t now_ms) {
     walk->at = page.head.cursor + page.head.item_count - 1;
     if (err == OK && memcmp(page.head.agency_id, engine->agency_id, AGENCY_ID_BYTES) != 0) page_count(engine, &page);
     walk->due_ms = now_ms + EVERY_MS;
-    if (recalls_of(engine)->due_ms > walk->due_ms) recalls_of(engine)->due_ms = walk->due_ms; /* when the loop has to come back */
+    /* Time at which the loop must run again. */
+    if (recalls_of(engine)->due_ms > walk->due_ms) recalls_of(engine)->due_ms = walk->due_ms;
 }

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #define COUNT_MAX   (VOLUME_JUMP - 1)
-#define SCALE       256 /* of logarithms: parts of a bit */
+#define SCALE       256 /* logarithms are in units of 1/SCALE bit */
 #define SPREAD      4   /* standard deviations */
 #define FIELD_BYTES 8   /* of a day on disk: day 4, count 4 */
 
@@ -16,7 +16,8 @@ uint32_t volume_day_of(uint32_t settled, uint32_t today, uint32_t dated) {
     return dated < settled ? today : dated;
 }
 
-/* When does a date have to be believed? What came after a week of contact was published after the week began. */
+/* Updates the day from which dates are believed: an object that arrives after a week of contact was published after that week
+   began. */
 static void contact_note(struct volume *volume, uint32_t today) {
     if (volume->contact == 0) volume->contact = today;
     if (today < volume->contact + VOLUME_DAYS_SETTLE) return;
@@ -24,7 +25,7 @@ static void contact_note(struct volume *volume, uint32_t today) {
     volume->contact = today;
 }
 
-/* Makes room for a day; false: it is older than what is remembered. */
+/* Makes room for a day; false: the day is older than the remembered period. */
 static bool day_open(struct volume *volume, uint32_t day) {
     if (volume->newest == 0) volume->newest = day;
     if (day + VOLUME_DAYS <= volume->newest) return false;
@@ -35,9 +36,9 @@ static bool day_open(struct volume *volume, uint32_t day) {
     return true;
 }
 
-/* --- what is usual --- */
+/* --- the usual volume --- */
 
-/* Logarithm to the base 2, straight between the powers: good to a tenth of a bit. */
+/* Base-2 logarithm, interpolated linearly between powers of 2: accurate to a tenth of a bit. */
 static uint32_t log_of(uint32_t value) {
     uint32_t bits = 0;
     while (value >> (bits + 1)) bits++;
@@ -59,7 +60,7 @@ static uint64_t root_of(uint64_t square) {
 static uint64_t larger(uint64_t a, uint64_t b) { return a > b ? a : b; }
 static uint64_t smaller(uint64_t a, uint64_t b) { return a < b ? a : b; }
 
-/* From the days before this one. */
+/* Computes a day's `usual` and `limit` from the days before it. */
 static void judge(const struct volume *volume, struct volume_day *out) {
     uint64_t days = 0, sum = 0, squares = 0, peak = 0;
     for (uint32_t back = 1; back < VOLUME_DAYS && back <= out->day; back++) {
@@ -100,7 +101,7 @@ struct volume_verdict volume_add(struct volume *volume, const struct volume_seen
     uint32_t *slot = &volume->counts[verdict.day % VOLUME_DAYS], jump = *slot & VOLUME_JUMP;
     uint32_t count = (uint32_t)smaller((uint64_t)(*slot & COUNT_MAX) + seen->values, COUNT_MAX);
     *slot = count | jump;
-    if (verdict.day < volume->newest) volume->revision++; /* newer days are judged by this one */
+    if (verdict.day < volume->newest) volume->revision++; /* the limits of newer days depend on this day */
     if (history) return verdict;
     struct volume_day *day = judged(volume, verdict.day);
     verdict.usual = day->usual;
@@ -133,12 +134,12 @@ void volume_release(struct volume *volume, uint32_t today) {
         volume->counts[i] &= COUNT_MAX;
         volume->released_max = (uint32_t)larger(volume->released_max, volume->counts[i]);
     }
-    /* What goes on today begins anew, if it becomes one again. */
+    /* If today's volume becomes a jump again, that is a new jump. */
     memset(volume->judged, 0, sizeof volume->judged);
     volume->revision++;
 }
 
-/* --- on disk: behind these numbers the days that have a count --- */
+/* --- on disk: these numbers, followed by the days that have a count --- */
 
 LAYOUT_OF(volume, volume, IS8(1), U32(newest), U32(contact), U32(settled), U32(released), U32(released_max));
 
