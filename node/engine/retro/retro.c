@@ -93,14 +93,14 @@ void retro_day_end(struct engine *engine, struct store_batch *batch, size_t inde
     if (recalls_of(engine)->round_due_ms == 0) recalls_of(engine)->round_due_ms = engine_monotonic_ms(engine) + RECALL_ROUND_MS;
 }
 
-/* --- the start: keys from the store, then the files that they open --- */
+/* --- startup: load the keys from the store, then open the files with them --- */
 
 static bool key_read(void *context, const char *key, struct bytes value) {
     uint32_t day = (uint32_t)strtoul(key + strlen(DAY_PREFIX), NULL, 10);
     return value.size != OBSERVED_KEY_BYTES || day_add(context, day, value.data) != NULL;
 }
 
-/* Parts that a larger file has, too, are left over from a crash. */
+/* Parts that a larger file also contains are left over from a crash. */
 static bool part_add(struct retro_day *day, uint32_t from, uint32_t to) {
     for (size_t i = 0; i < day->count; i++)
         if (day->parts[i].from <= from && day->parts[i].to >= to) return false;
@@ -127,7 +127,8 @@ static void names_read(struct engine *engine, DIR *folder) {
     }
 }
 
-/* Whatever is no part of a day is left over: of a write that a crash cut short, of a day that was erased. */
+/* Removes every file that is not a part of a day. Such files remain from a write that a crash interrupted, or from an erased
+   day. */
 static void leftovers_remove(struct engine *engine, DIR *folder) {
     const struct dirent *entry;
     while ((entry = readdir(folder)) != NULL) {
@@ -158,7 +159,7 @@ static void files_open(struct engine *engine) {
             if (err == OK)
                 day->parts[kept++] = part;
             else
-                engine_notice(engine, "%s cannot be read (%s): what logs showed on that day is known in part", path, err_text(err));
+                engine_notice(engine, "%s cannot be read (%s): that day's observed values are incomplete", path, err_text(err));
         }
         day->count = kept;
     }
@@ -213,9 +214,9 @@ void retro_free(struct engine *engine) {
     retro_set(engine, NULL);
 }
 
-/* --- from time to time --- */
+/* --- periodic work --- */
 
-/* Days, and what was seen on them, go when their time is over. */
+/* Deletes expired days, and the records of indicators seen on those days. */
 void retro_sweep(struct engine *engine) {
     struct retro *retro = retro_of(engine);
     uint32_t today = retro_today(engine);
@@ -252,10 +253,10 @@ void retro_metrics(const struct engine *engine, struct metrics *out) {
             values += observed_file_count(retro->days[d].parts[i].file);
             bytes += observed_file_bytes(retro->days[d].parts[i].file);
         }
-    metrics_one(out, METRIC_GAUGE, "comity_observed_window_seconds", "Time of which this agency's logs are remembered.",
-                86400 * (uint64_t)retro->day_count);
-    metrics_one(out, METRIC_GAUGE, "comity_observed_values", "Values that they showed, by day.", values);
-    metrics_one(out, METRIC_GAUGE, "comity_observed_bytes", "What they take on the disk.", bytes);
+    metrics_one(out, METRIC_GAUGE, "comity_observed_window_seconds",
+                "The period for which values from this agency's logs are remembered.", 86400 * (uint64_t)retro->day_count);
+    metrics_one(out, METRIC_GAUGE, "comity_observed_values", "Values seen in this agency's logs, counted per day.", values);
+    metrics_one(out, METRIC_GAUGE, "comity_observed_bytes", "The size of the observed values on disk.", bytes);
     metrics_one(out, METRIC_COUNTER, "comity_observed_seen_total", "Indicators that arrived after their value was seen here.",
                 retro->seen_total);
 }

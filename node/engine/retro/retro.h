@@ -1,14 +1,22 @@
-/* retro: which values this agency's own logs showed, so that an indicator that arrives later is answered at once: "seen here on 3 December, a few dozen
-   times". It is data about the agency's staff, so an operator turns it on, with a purpose that the ledger keeps, for OBSERVED_DAYS_MAX days at most.
+/* retro: remembers the values that appeared in this agency's own logs, so that an indicator that arrives later is answered at once:
+   "seen here on 3 December, a few dozen times". This is data about the agency's staff, so an operator must turn it on, with a
+   purpose that the ledger records, for at most OBSERVED_DAYS_MAX days.
 
-   `comity match --remember` hands in what it met, as fingerprints under the key of the day (node/formats/fingerprint.h), sorted, a part at a time. Each part
-   becomes a file (node/store/observed_file.h) before it is acknowledged; a thread joins small files into larger ones, and those of a day that is over
-   into one. A day's key stands sealed in the store alone; when its time is over, or an operator erases the day, the key leaves all files, and what is left
-   of the day can be read by nobody.
+   `comity match --remember` submits the values that it found, as sorted fingerprints under the key of the day
+   (node/formats/fingerprint.h), one part at a time. Each part is written to a file (node/store/observed_file.h) before it is
+   acknowledged. A thread merges small files into larger ones, and all files of a past day into one. A day's key is kept only in the
+   store, sealed. When the day expires or an operator erases it, the key is erased from all files, and nobody can read the day's
+   remaining data.
 
-   DIR/observed/DAY-FROM-TO: the parts FROM to TO of a day. A file makes those superfluous whose parts it has, so that a crash between writing it and
-   removing them changes nothing. Meta: "secret/observed/settings", "secret/observed/day/DAY" the key, "secret/observed/seen/" an indicator that was seen
-   here, "secret/observed/place/" how far a log was read, "observed-at" the cursor up to which indicators were looked up. */
+   DIR/observed/DAY-FROM-TO holds the parts FROM to TO of a day. A file supersedes the files whose parts it contains, so a crash
+   between writing the new file and removing the old ones is harmless.
+
+   Meta:
+   - "secret/observed/settings": the settings.
+   - "secret/observed/day/DAY": the key of a day.
+   - "secret/observed/seen/": an indicator that was seen here.
+   - "secret/observed/place/": the read position in a log.
+   - "observed-at": the cursor up to which indicators were looked up. */
 #ifndef NODE_RETRO_H
 #define NODE_RETRO_H
 
@@ -26,13 +34,13 @@
 
 #define OBSERVED_DIR           "observed"
 #define OBSERVED_DAY_MS        (24ull * 3600 * 1000)
-#define OBSERVED_DAYS_MAX      90 /* one wrong "seen here" in 10,000 over all of them: OBSERVED_MISS_BITS */
+#define OBSERVED_DAYS_MAX      90 /* one false "seen here" in 10,000 over all these days: OBSERVED_MISS_BITS */
 #define OBSERVED_PURPOSE_BYTES 200
-#define OBSERVED_FILES_MAX     40 /* of one day */
+#define OBSERVED_FILES_MAX     40 /* per day */
 #define OBSERVED_WAITING_MAX   16 /* parts that wait for the thread */
-#define OBSERVED_JOINED        8  /* files of about one size are joined when there are so many */
+#define OBSERVED_JOINED        8  /* files of similar size are merged when there are this many */
 #define OBSERVED_SEEN_MAX      4096
-#define OBSERVED_LATE_MS       120000 /* a part may tell of what was met so long before it came */
+#define OBSERVED_LATE_MS       120000 /* a part may contain values found up to this long before it arrived */
 
 struct client;
 struct engine;
@@ -52,27 +60,27 @@ struct retro_part {
 
 struct retro_day {
     uint32_t day;                                /* since 1970 */
-    uint8_t key[OBSERVED_KEY_BYTES];             /* of its files */
-    uint8_t hash_key[FINGERPRINT_KEY_BYTES];     /* made of it, of its fingerprints: all that `comity match` learns */
+    uint8_t key[OBSERVED_KEY_BYTES];             /* for the day's files */
+    uint8_t hash_key[FINGERPRINT_KEY_BYTES];     /* for fingerprints, derived from `key`; `comity match` learns only this */
     struct retro_part parts[OBSERVED_FILES_MAX]; /* by number */
     size_t count;
     uint64_t changed_ms; /* monotonic */
 };
 
-/* A part of a client, on its way to the disk. */
+/* A part from a client that waits to be written to disk. */
 struct retro_given {
     uint32_t day;
-    uint64_t client, tag; /* connection, and the question that is answered when it is there */
+    uint64_t client, tag; /* the connection, and the request that is answered once the part is on disk */
     uint64_t *entries;
     size_t count;
 };
 
-/* What the thread writes: a given part, or some files of a day as one. */
+/* The thread's job: write a client's part, or merge several files of a day into one. */
 struct retro_job {
     pthread_t thread;
     bool started;
     atomic_bool done, stop;
-    struct retro_given given; /* entries null: files are joined */
+    struct retro_given given; /* entries null: the job merges files */
     uint8_t key[OBSERVED_KEY_BYTES];
     struct observed_sources sources;
     struct observed_file *files[OBSERVED_FILES_MAX];
@@ -91,15 +99,15 @@ struct retro_seen {
 };
 SCHEMA_FOR(retro_seen);
 
-/* How far a log was read. */
+/* The read position in a log. */
 struct retro_place {
-    uint8_t start[HASH_BYTES]; /* what it is known by: node/cmd/match_place.h */
+    uint8_t start[HASH_BYTES]; /* identifies the log: node/cmd/match_place.h */
     uint64_t at;               /* bytes, unpacked */
-    uint32_t day;              /* for which its last lines were remembered */
+    uint32_t day;              /* the day for which the log's last lines were remembered */
 };
 SCHEMA_FOR(retro_place);
 
-/* What is known of one value. days 0: it was not seen. */
+/* The sightings of one value. days 0: the value was not seen. */
 struct retro_sum {
     uint64_t first_day, last_day, days, times;
 };
@@ -112,14 +120,14 @@ struct retro {
     struct retro_job job;
     struct retro_given waiting[OBSERVED_WAITING_MAX];
     size_t waiting_count;
-    uint64_t join_due_ms; /* monotonic: after a failure files are joined later */
+    uint64_t join_due_ms; /* monotonic: after a failure, the next merge waits until this time */
     struct records seen, places;
     uint64_t seen_total;                    /* since the start */
-    uint64_t at, noted_at;                  /* indicators up to this cursor were looked up; so it stands on the disk */
-    uint64_t late[2], late_ms, note_due_ms; /* `at`, as it was one and two times OBSERVED_LATE_MS ago; monotonic */
+    uint64_t at, noted_at;                  /* indicators up to this cursor were looked up; the value of `at` on disk */
+    uint64_t late[2], late_ms, note_due_ms; /* `at` as it was one and two OBSERVED_LATE_MS intervals ago; monotonic */
     uint64_t look_due_ms;                   /* monotonic */
     uint64_t swept_day;
-    struct buf page; /* the one whose indicators are looked up */
+    struct buf page; /* the page whose indicators are being looked up */
 };
 MODULE_LATE_STATE(retro);
 
@@ -130,29 +138,30 @@ void retro_withdrawn(struct engine *engine, struct store_batch *batch, const str
 void retro_matters(struct engine *engine, const struct matter_visitor *visitor);
 /* ASK_OBSERVED */
 void retro_metrics(const struct engine *engine, struct metrics *out);
-bool retro_busy(const struct engine *engine); /* the thread writes: for tests, in which no time passes for it */
+/* True while the thread is writing. For tests, in which no time passes for the thread. */
+bool retro_busy(const struct engine *engine);
 
 /* --- for the parts of this folder --- */
 /* retro.c */
 uint32_t retro_today(const struct engine *engine);
 struct retro_day *retro_day_find(struct retro *retro, uint32_t day);
-/* Its key is on its way to the disk. Null: not within the window, or no memory. */
+/* Returns the day; the key of a new day is being written to disk. Null: the day is outside the window, or out of memory. */
 struct retro_day *retro_day_open(struct engine *engine, uint32_t day);
-void retro_sweep(struct engine *engine);                                            /* what is out of the window goes */
-void retro_day_end(struct engine *engine, struct store_batch *batch, size_t index); /* key and files go */
+void retro_sweep(struct engine *engine);                                            /* deletes data outside the window */
+void retro_day_end(struct engine *engine, struct store_batch *batch, size_t index); /* deletes the key and the files */
 void retro_path(const struct engine *engine, char out[static 1100], uint32_t day, uint32_t from, uint32_t to);
-/* The loop has to come back then. */
+/* Makes the loop run again at this time. */
 void retro_again(struct engine *engine, uint64_t monotonic_ms);
 
 /* retro_write.c: the thread */
 void retro_write_work(struct engine *engine);
-void retro_write_settle(struct engine *engine); /* it stands still: files may go */
-void retro_write_end(struct engine *engine);    /* the same for good */
+void retro_write_settle(struct engine *engine); /* stops the thread, so that files can be removed */
+void retro_write_end(struct engine *engine);    /* stops the thread permanently */
 
 /* retro_place.c */
 struct pack_reader;
 enum err retro_places_load(struct engine *engine) MUST_USE;
-void retro_places_end(struct retro *retro, struct store_batch *batch, uint32_t day); /* the day is forgotten */
+void retro_places_end(struct retro *retro, struct store_batch *batch, uint32_t day); /* called when the day is deleted */
 
 /* retro_look.c */
 enum err retro_look(const struct engine *engine, struct observable value, struct retro_sum *out) MUST_USE;

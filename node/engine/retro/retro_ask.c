@@ -1,4 +1,4 @@
-/* What `comity observed` and `comity match` ask: FRAME_ASK_OBSERVED. */
+/* The requests of `comity observed` and `comity match`: FRAME_ASK_OBSERVED. */
 #include "node/control/requests/observed.h"
 #include "node/engine/retro/retro.h"
 
@@ -29,7 +29,7 @@ static void settings_set(struct engine *engine, const struct client *client, con
     struct buf row = {0};
     char about[OBSERVED_PURPOSE_BYTES + 32];
     if (!batch || retro_settings_write(&row, &settings) != OK) {
-        engine_fail(engine, 5, "out of memory for what is remembered of logs");
+        engine_fail(engine, 5, "out of memory for the settings of `comity observed`");
         store_batch_free(batch);
     } else {
         snprintf(about, sizeof about, "%.*s%s%llu days", (int)purpose.size, (const char *)purpose.data, purpose.size ? "; " : "",
@@ -40,7 +40,7 @@ static void settings_set(struct engine *engine, const struct client *client, con
         if (retro->window == 0) retro->at = retro->late[0] = retro->late[1] = last_cursor(engine);
         snprintf(retro->purpose, sizeof retro->purpose, "%.*s", (int)purpose.size, (const char *)purpose.data);
         retro->window = settings.days, retro->since_ms = settings.since_ms;
-        retro->swept_day = 0; /* what is out of the window goes now */
+        retro->swept_day = 0; /* data outside the window is deleted now */
     }
     buf_free(&row);
 }
@@ -99,7 +99,7 @@ enum err retro_ask_show(struct engine *engine, struct client *client, const stru
     return server_document(client, frame->tag, &document);
 }
 
-/* A person asks for a value: the ledger keeps that, and for which one. */
+/* A person looks up a value. The ledger records the look-up and the value asked for. */
 enum err retro_ask_look(struct engine *engine, struct client *client, const struct frame *frame) {
     const struct ask_look *ask = frame->record;
     struct retro_sum best = {0}, sum;
@@ -112,7 +112,8 @@ enum err retro_ask_look(struct engine *engine, struct client *client, const stru
     for (size_t i = 0; i < count; i++) {
         ledger_access_asked(engine, client, (uint8_t)values[i].kind, values[i].value);
         err = retro_look(engine, values[i], &sum);
-        if (err != OK && err != ERR_RANGE) return server_refuse(client, err, "what logs showed cannot be read: %s", err_text(err));
+        if (err != OK && err != ERR_RANGE)
+            return server_refuse(client, err, "the observed values cannot be read: %s", err_text(err));
         if (err == OK && sum.times > best.times) best = sum;
     }
     if (best.days > 0) retro_sum_text(text, sizeof text, &best);
@@ -137,7 +138,7 @@ enum err retro_ask_begin(struct engine *engine, struct client *client, const str
     return OK;
 }
 
-/* Into the thread's queue; it is answered once it is on the disk. */
+/* Adds the part to the thread's queue. The reply is sent once the part is on disk. */
 enum err retro_ask_put(struct engine *engine, struct client *client, const struct frame *frame) {
     const struct ask_observed_put *ask = frame->record;
     struct retro *retro = retro_of(engine);
@@ -150,7 +151,7 @@ enum err retro_ask_put(struct engine *engine, struct client *client, const struc
         enum err err = barred ? ERR_FULL : retro->waiting_count == OBSERVED_WAITING_MAX ? ERR_BUSY : ERR_NOT_FOUND;
         return server_refuse(client, err, "%s",
                              barred              ? barred
-                             : err == ERR_BUSY   ? "too many look through logs at once; try again"
+                             : err == ERR_BUSY   ? "too many clients are scanning logs at once; try again"
                              : retro->window > 0 ? "that day was erased meanwhile"
                                                  : OFF);
     }
@@ -168,9 +169,9 @@ enum err retro_ask_put(struct engine *engine, struct client *client, const struc
     return OK;
 }
 
-/* --- authors hear of it --- */
+/* --- reporting sightings to authors --- */
 
-/* Only where a person here confirmed the object, or the policy file names its author. */
+/* A sighting may be reported only if a person here confirmed the object, or the policy file names its author. */
 static bool may_tell(struct engine *engine, const struct object_view *view) {
     const char *author = engine_agency_name(engine, view->author);
     if (memcmp(view->author, engine->agency_id, AGENCY_ID_BYTES) == 0 || !bytes_equal_text(view->item.type, "indicator"))
@@ -178,7 +179,7 @@ static bool may_tell(struct engine *engine, const struct object_view *view) {
     return policy_names_has(&engine->policy.tell_sightings, bytes_of_text(author)) || sighting_confirmed(engine, view);
 }
 
-/* `count` lines of logs had this value. The authors of its indicators learn about how many: DONE [objects uint]. */
+/* `count` log lines contained this value. The authors of its indicators receive the approximate count: DONE [objects uint]. */
 enum err retro_ask_tell(struct engine *engine, struct client *client, const struct frame *frame) {
     const struct ask_observed_tell *ask = frame->record;
     static struct object_view view;
@@ -187,8 +188,8 @@ enum err retro_ask_tell(struct engine *engine, struct client *client, const stru
     const uint64_t count = ask->count;
     size_t found = 0;
     if (value.kind == 0 || value.kind >= OBSERVABLE_KIND_COUNT || value.value.size == 0 || count == 0)
-        return server_refuse(client, ERR_FORMAT, "this is no value, or it was never seen");
-    /* Popular names are met by everybody: to tell of them would only tell whose they are. */
+        return server_refuse(client, ERR_FORMAT, "the value is not valid, or it was never seen");
+    /* Everybody sees popular names, so reporting them would only reveal whose names they are. */
     if (neverblock_judge(engine, value).word == LISTS_FREE) found = store_find_value(engine->store, value, cursors, TELL_MAX);
     for (size_t i = 0; i < found; i++) {
         if (object_view_at(engine, &view, cursors[i]) != OK || !may_tell(engine, &view)) continue;
@@ -196,7 +197,7 @@ enum err retro_ask_tell(struct engine *engine, struct client *client, const stru
         uint8_t author[AGENCY_ID_BYTES];
         memcpy(author, view.author, AGENCY_ID_BYTES);
         buf_put(&id, view.item.id);
-        /* An object's newest version speaks for it. */
+        /* Only the newest version of an object counts. */
         bool newest = !id.failed && object_view_newest(engine, &view, bytes_of_buf(&id), author) == OK && view.cursor == cursors[i];
         uint64_t total, times = observed_times(observed_often(count));
         if (newest && sighting_count(engine, &view, SIGHTING_SEEN, times, &total) == OK) told++;

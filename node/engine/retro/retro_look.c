@@ -1,5 +1,5 @@
-/* Was the value of an indicator seen here? Those that arrive are looked up in their order, a few milliseconds at a time; what was seen is a row, and an open
-   matter until somebody acknowledges it. */
+/* Checks whether the value of an indicator was seen here. New indicators are looked up in order of arrival, a few milliseconds at a
+   time. Each match is stored as a row, and is an open matter until somebody acknowledges it. */
 #include "node/engine/retro/retro.h"
 
 #include "gossip/schema_table.h"
@@ -15,9 +15,9 @@
 #include <time.h>
 
 #define AT_KEY   "observed-at"
-#define TURN_MS  3    /* at work, */
-#define PAUSE_MS 5    /* and between two turns */
-#define NOTE_MS  5000 /* how far it came is written */
+#define TURN_MS  3    /* duration of one turn */
+#define PAUSE_MS 5    /* pause between two turns */
+#define NOTE_MS  5000 /* interval at which the progress is stored */
 
 SCHEMA(retro_seen, IS(1), STR(object_id), STR(value), FIXED(author), FIXED(group_id), UINT(tlp), UINT(cursor), UINT(at_ms),
        UINT(first_day), UINT(last_day), UINT(days), UINT(times));
@@ -127,7 +127,7 @@ static void seen_add(struct looking *looking, const struct object_view *view, st
     buf_free(&text), buf_free(&row);
 }
 
-/* The value of the indicator that was met most. Popular names, which no export blocks, say nothing. */
+/* Finds the indicator's most frequently seen value. Popular names, which no export blocks, are ignored. */
 static void indicator_look(struct looking *looking, const struct object_view *view) {
     struct engine *engine = looking->engine;
     struct retro_sum best = {0}, sum;
@@ -188,7 +188,7 @@ void retro_look_work(struct engine *engine) {
         struct page page;
         enum err err = store_page_from(engine->store, retro->at + 1, &page);
         if (err == ERR_CORRUPT && page.head.item_count > 0) {
-            retro->at = page.head.cursor + page.head.item_count - 1; /* damaged: the walk goes on behind it */
+            retro->at = page.head.cursor + page.head.item_count - 1; /* damaged: the walk continues after this page */
             continue;
         }
         if (err != OK) break;
@@ -201,7 +201,7 @@ void retro_look_work(struct engine *engine) {
     if (!more) retro->look_due_ms = now_ms + TURN_MS + PAUSE_MS, retro_again(engine, retro->look_due_ms);
 }
 
-/* --- what becomes of them --- */
+/* --- withdrawals and matters --- */
 
 void retro_withdrawn(struct engine *engine, struct store_batch *batch, const struct withdrawn *withdrawn) {
     struct retro *retro = retro_of(engine);

@@ -1,5 +1,5 @@
-/* How far `comity match --remember` has read each log, so that what it reads again is not counted twice. A log is known by a hash of its start, and forgotten with the
-   day that its last lines were remembered for. */
+/* Records how far `comity match --remember` has read each log, so that lines read again are not counted twice. A log is identified
+   by a hash of its start. Its record is deleted with the day for which its last lines were remembered. */
 #include "node/control/requests/observed.h"
 #include "node/engine/retro/retro.h"
 
@@ -12,7 +12,7 @@
 
 SCHEMA(retro_place, IS(1), FIXED(start), UINT(at), UINT(day));
 
-/* SIZE_MAX: it was never read. */
+/* SIZE_MAX: the log was never read. */
 static size_t place_find(const struct retro *retro, struct bytes start, struct retro_place *out) {
     for (size_t i = 0; i < retro->places.count; i++)
         if (retro->places.rows[i].mark == get_be64(start.data) &&
@@ -66,7 +66,8 @@ enum err retro_ask_read(struct engine *engine, struct client *client, const stru
         enum err err = records_keep(&retro->places, batch, known, retro_place_schema(), &place, &cause);
         if (err == OK && known == SIZE_MAX) retro->places.rows[retro->places.count - 1].mark = get_be64(place.start);
         store_commit(engine->store, batch, 0);
-        if (err != OK) engine_notice(engine, "how far a log was read is not kept, and it may count twice: %s", err_text(err));
+        if (err != OK)
+            engine_notice(engine, "the read position in a log was not stored, so its lines may count twice: %s", err_text(err));
     }
     return server_counts(client, frame->tag, NULL, 0);
 }

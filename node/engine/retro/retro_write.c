@@ -1,5 +1,5 @@
-/* What makes files of observed values is a thread: to write a part and wait for the disk, or to join ten million values, takes longer than the loop may
-   stand still. One thing at a time; the loop alone changes what is known of files. */
+/* A thread writes the files of observed values: writing a part and waiting for the disk, or merging ten million values, takes
+   longer than the loop may block. The thread runs one job at a time. Only the loop changes the list of files. */
 #include "node/engine/retro/retro.h"
 #include "node/engine/runtime/runtime.h"
 
@@ -7,9 +7,9 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-#define LOOK_MS  4      /* while the thread works */
-#define IDLE_MS  600000 /* a day that is over becomes one file once nothing came for so long */
-#define AGAIN_MS 60000  /* after a failure */
+#define LOOK_MS  4      /* polling interval while the thread works */
+#define IDLE_MS  600000 /* a past day is merged into one file after this long without new parts */
+#define AGAIN_MS 60000  /* retry delay after a failure */
 
 bool retro_busy(const struct engine *engine) {
     return retro_of(engine) && retro_of(engine)->job.started && !atomic_load(&retro_of(engine)->job.done);
@@ -36,7 +36,7 @@ static void job_start(struct engine *engine, const struct retro_day *day) {
     if (!job->started) job->err = ERR_MEMORY;
 }
 
-/* --- what was written takes its place --- */
+/* --- installing a written file --- */
 
 static struct client *waits(struct engine *engine, const struct retro_given *given) {
     for (size_t i = 0; i < CONTROL_CLIENTS_MAX; i++)
@@ -49,12 +49,12 @@ static void given_end(struct engine *engine, struct retro_given *given, enum err
     if (client && err == OK)
         server_counts(client, given->tag, NULL, 0);
     else if (client)
-        server_error(client, given->tag, err, "what the logs showed cannot be kept: %s", err_text(err));
+        server_error(client, given->tag, err, "the observed values cannot be stored: %s", err_text(err));
     free(given->entries);
     *given = (struct retro_given){0};
 }
 
-/* The new file stands for all parts between its first and its last one. */
+/* The new file replaces all parts from its first to its last. */
 static void parts_replace(struct engine *engine, struct retro_day *day, const struct retro_part *made) {
     char path[1100];
     size_t kept = 0;
@@ -68,7 +68,7 @@ static void parts_replace(struct engine *engine, struct retro_day *day, const st
         retro_path(engine, path, day->day, part.from, part.to);
         unlink(path);
     }
-    day->parts[kept] = *made; /* parts come, and are joined, at the end */
+    day->parts[kept] = *made; /* parts are added and merged at the end */
     day->count = kept + 1;
     day->changed_ms = engine_monotonic_ms(engine);
 }
@@ -87,7 +87,7 @@ static void job_end(struct engine *engine) {
         observed_file_close(made.file), unlink(job->path);
     memset(job->key, 0, sizeof job->key);
     if (job->given.entries) {
-        /* Indicators that came while these values were collected have not been looked up among them. */
+        /* Indicators that arrived while these values were being collected have not been looked up among them. */
         if (job->err == OK && retro->late[1] < retro->at) retro->at = retro->late[1];
         given_end(engine, &job->given, job->err);
     } else if (job->err != OK) {
@@ -104,7 +104,7 @@ void retro_write_settle(struct engine *engine) {
     job_end(engine);
 }
 
-/* --- what is written next --- */
+/* --- choosing the next job --- */
 
 static void given_start(struct engine *engine) {
     struct retro *retro = retro_of(engine);
@@ -124,7 +124,8 @@ static void given_start(struct engine *engine) {
     if (!job->started) job_end(engine);
 }
 
-/* How many at the end are joined: each is not much larger than all behind it, so that a value is written a few times only. */
+/* Returns the number of files at the end to merge. Each is not much larger than all later files together, so that a value is
+   written only a few times. */
 static size_t joined(const struct retro_day *day, bool over) {
     uint64_t behind = 0;
     size_t count = 0;
