@@ -1,5 +1,6 @@
-/* acknowledgements: who has seen a matter, when, and with which note: the only thing about matters that is stored. Read from the store whenever matters
-   are collected. Meta: "secret/matter/" and 16 digits of the id's hash. */
+/* acknowledgements: the person, time and note of each acknowledgement of a matter. Nothing else about matters is stored.
+   Acknowledgements are read from the store whenever matters are collected. Meta: "secret/matter/" and 16 digits of the id's
+   hash. */
 #ifndef NODE_ACKNOWLEDGEMENTS_H
 #define NODE_ACKNOWLEDGEMENTS_H
 

@@ -9,19 +9,19 @@
 #include <string.h>
 
 #define RANK_SHIFT 56
-#define KIND_SHIFT 48 /* of urgent ones; below it a moment in milliseconds */
+#define KIND_SHIFT 48 /* the kind of an urgent matter; the lower bits hold a time in milliseconds */
 
 struct collecting {
     const struct engine *engine;
     const struct matters_question *question;
     struct acknowledgements acknowledgements;
     struct matters *out;
-    size_t capacity; /* of rows: twice as many as asked for, so that they are sorted seldom */
+    size_t capacity; /* of rows: twice the requested number, so that they are seldom sorted */
     uint64_t now_ms;
     enum err err;
 };
 
-/* --- who may see it --- */
+/* --- visibility --- */
 
 static bool visible(const struct engine *engine, const struct principal *principal, const struct matter *matter) {
     static const uint8_t none[HASH_BYTES];
@@ -44,7 +44,7 @@ static uint64_t place_of(const struct matter_row *row) {
                             : matter->deadline_ms   ? MATTER_RANK_DATED
                                                     : MATTER_RANK_OPEN;
     uint64_t moment_ms = matter->deadline_ms ? matter->deadline_ms : matter->since_ms, last_ms = (1ull << KIND_SHIFT) - 1;
-    /* What partners call urgent does not push this agency's own alarms down. */
+    /* Matters that partners mark as urgent rank below this agency's own alarms. */
     uint64_t kind = rank == MATTER_RANK_URGENT ? (uint64_t)matter->kind : 0;
     return (uint64_t)rank << RANK_SHIFT | kind << KIND_SHIFT | (moment_ms < last_ms ? moment_ms : last_ms);
 }
@@ -59,7 +59,7 @@ static int row_compare(const void *a, const void *b) {
     return order(one->place, one->matter.id, two->place, two->matter.id);
 }
 
-/* Leaves the first ones. */
+/* Sorts the rows and keeps the first `limit`. */
 static void rows_cut(struct matters *out, size_t limit) {
     if (out->count > 1) qsort(out->rows, out->count, sizeof *out->rows, row_compare);
     if (out->count <= limit) return;
@@ -92,7 +92,7 @@ bool matter_common(char out[static MATTER_ID_BYTES], const struct matter *matter
     case MATTER_AGREEMENT: snprintf(out, MATTER_ID_BYTES, "%s", matter->id); return true;
     case MATTER_ALERT:
     case MATTER_REQUEST:
-    case MATTER_PERMISSION: break; /* their ids hold a number of this node's */
+    case MATTER_PERMISSION: break; /* their ids contain a number that is local to this node */
     default: return false;
     }
     put_be64(facts, matter->deadline_ms);
@@ -103,7 +103,7 @@ bool matter_common(char out[static MATTER_ID_BYTES], const struct matter *matter
     return true;
 }
 
-/* Somebody acknowledged it at another node. */
+/* True if somebody acknowledged the matter at another node. */
 static bool acknowledged_there(const struct engine *engine, const struct matter *matter, struct acknowledgement *out) {
     char key[MATTER_ID_BYTES];
     struct access_line line;

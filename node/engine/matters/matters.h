@@ -1,12 +1,13 @@
-/* matters: what waits for a person, of all modules: who may see what of it, the most pressing first, with its acknowledgement. Nothing is kept between
-   two questions: a pass over the modules' own state costs as much as they have to tell, and memory for as many rows as were asked for. */
+/* matters: collects the matters that wait for a person from all modules. It filters them by the reader's permissions, sorts the
+   most urgent first, and adds their acknowledgements. Nothing is kept between requests: a pass over the modules' own state takes
+   time in proportion to their matters, and memory for the requested number of rows. */
 #ifndef NODE_MATTERS_H
 #define NODE_MATTERS_H
 
 #include "node/engine/matters/acknowledgements.h"
 #include "node/engine/runtime/answer.h"
 
-#define MATTERS_DUE_MS   (24ull * 3600 * 1000) /* before its deadline a matter is due */
+#define MATTERS_DUE_MS   (24ull * 3600 * 1000) /* a matter is due this long before its deadline */
 #define MATTERS_ROWS_MAX 500                   /* in one answer */
 
 struct client;
@@ -20,31 +21,32 @@ struct matter_row {
     struct matter matter;
     uint64_t place;                      /* rank, then deadline or since: rows are sorted by it, then by id */
     bool due;                            /* its deadline is near, or past */
-    struct acknowledgement acknowledged; /* at_ms 0: nobody has */
+    struct acknowledgement acknowledged; /* at_ms 0: not acknowledged */
 };
 
 struct matters_question {
     const struct principal *principal;
     enum matter_kind kind; /* MATTER_NONE: any */
-    const char *id;        /* this one alone; null: any */
-    uint64_t after_place;  /* only rows behind this one */
+    const char *id;        /* only this matter; null: any */
+    uint64_t after_place;  /* only rows after this position */
     const char *after_id;
     size_t limit;
 };
 
-/* Zero-initialise. Counts are of all that the principal may see, rows the first ones of the kind asked for. */
+/* Zero-initialise. The counts cover all matters that the principal may see; the rows are the first matters of the requested
+   kind. */
 struct matters {
     struct matter_row *rows;
     size_t count;
-    uint64_t open, urgent, due, acknowledged; /* acknowledged ones count as open, and neither as urgent nor as due */
-    uint64_t kinds[MATTER_KIND_END];          /* of those that nobody has acknowledged */
-    bool more;                                /* behind the last row */
+    uint64_t open, urgent, due, acknowledged; /* acknowledged matters count as open, but not as urgent or due */
+    uint64_t kinds[MATTER_KIND_END];          /* counts of the matters that nobody has acknowledged */
+    bool more;                                /* more rows follow the last row */
 };
 
 enum err matters_collect(struct engine *engine, const struct matters_question *question, struct matters *out) MUST_USE;
 void matters_free(struct matters *matters);
 
-/* By what other nodes of the agency know the same matter. False: it is this node's alone. */
+/* Computes the key by which other nodes of the agency identify the same matter. False: the matter is local to this node. */
 bool matter_common(char out[static MATTER_ID_BYTES], const struct matter *matter);
 
 /* matters_ask.c: FRAME_ASK_MATTER */

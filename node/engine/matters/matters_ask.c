@@ -1,4 +1,4 @@
-/* FRAME_ASK_MATTER: what waits for a person, in parts; one matter; and a person's word that it was seen. */
+/* FRAME_ASK_MATTER: lists the open matters in parts, shows one matter, or acknowledges a matter. */
 #include "node/engine/matters/matters.h"
 #include "node/access/access_files.h"
 #include "node/control/requests/node.h"
@@ -13,7 +13,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define FORGET_MS (30ull * 24 * 3600 * 1000) /* an acknowledgement outlives its matter by so much, which may come back */
+/* An acknowledgement outlives its matter by this long, because the matter may come back. */
+#define FORGET_MS (30ull * 24 * 3600 * 1000)
 
 static void row_put(const struct engine *engine, struct buf *out, const struct matter_row *row) {
     static const uint8_t none[AGENCY_ID_BYTES];
@@ -40,7 +41,7 @@ static void counts_put(struct buf *out, const struct matters *matters) {
     document_keys(out, KEY("matters_open", matters->open), KEY("matters_urgent", matters->urgent));
 }
 
-/* The rows, the counts, and where the next part begins. */
+/* Sends the rows, the counts, and the position at which the next part begins. */
 static void list_send(const struct engine *engine, struct client *client, uint64_t tag, const struct matters *matters) {
     struct told_matters end = {.more = matters->more};
     struct buf body = {0};
@@ -64,7 +65,7 @@ static void list_send(const struct engine *engine, struct client *client, uint64
 static enum err collect(struct engine *engine, struct client *client, const struct matters_question *question,
                         struct matters *out) {
     enum err err = matters_collect(engine, question, out);
-    return err == OK ? OK : server_refuse(client, err, "what waits cannot be listed: %s", err_text(err));
+    return err == OK ? OK : server_refuse(client, err, "open matters cannot be listed: %s", err_text(err));
 }
 
 enum err matters_ask_list(struct engine *engine, struct client *client, const struct frame *frame) {
@@ -89,7 +90,7 @@ enum err matters_ask_list(struct engine *engine, struct client *client, const st
     return err;
 }
 
-/* --- one --- */
+/* --- one matter --- */
 
 static enum err find(struct engine *engine, struct client *client, struct bytes id, struct matter_row *out) {
     struct matters matters = {0};
@@ -133,7 +134,7 @@ static void meet(void *context, const struct matter *matter) {
     if (known) meeting->met[known - meeting->acknowledgements->list] = true;
 }
 
-/* What was acknowledged long ago and is settled needs no word any more. */
+/* Deletes old acknowledgements of matters that are no longer open. */
 static void forget(struct engine *engine, struct store_batch *batch, uint64_t now_ms) {
     struct acknowledgements old = {0};
     struct meeting meeting = {.acknowledgements = &old};

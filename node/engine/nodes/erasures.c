@@ -13,14 +13,14 @@
 #include <string.h>
 
 #define PREFIX      "secret/erasure/"
-#define BEHIND      "secret/erasure0" /* the first key behind all of them */
+#define BEHIND      "secret/erasure0" /* the first key after all erasure keys */
 #define SAID        "secret/say/"     /* the questions themselves, with the value: node/engine/ownlog/say.h */
 #define SAID_BEHIND "secret/say0"
-#define LATE_MS     (10ull * 60000) /* then a person hears who has not done it */
-#define LAST_MS     (10ull * 60000) /* so much later what was on its way then is here: it is looked for once more */
-#define BACK_MS     5000            /* between looks while this node catches up */
-#define WAIT_MS     100             /* between looks whether the disk has it */
-#define AGAIN_MS    60000           /* where something of the value could not be taken out */
+#define LATE_MS     (10ull * 60000) /* after this time a matter names the nodes that have not erased */
+#define LAST_MS     (10ull * 60000) /* after this time, data that was in transit has arrived: one more search runs */
+#define BACK_MS     5000            /* interval between searches while this node catches up */
+#define WAIT_MS     100             /* interval between checks that the erasure is on disk */
+#define AGAIN_MS    60000           /* retry delay if some data about the value could not be removed */
 
 SCHEMA(erasure, IS(1), FIXED(id), FIXED(node_id), UINT(since_ms), STR(by, 0, PRINCIPAL_TEXT_BYTES),
        STR(value, 0, ITEM_VALUE_BYTES_MAX), STR(reason, 0, ITEM_VALUE_BYTES_MAX), BIN(left, 0, AGENCY_NODES_MAX *NODE_ID_BYTES));
@@ -29,10 +29,10 @@ struct erasures {
     struct records records;
     struct subject_look *look; /* of the row `number` */
     uint64_t number;
-    bool erasing;       /* the look is over: what it found is being taken out */
-    unsigned rounds;    /* in which it was erased */
-    struct buf cursors; /* packed: of items whose words hold the value, */
-    struct buf rows;    /* and numbers of rows about questions for it */
+    bool erasing;       /* the search is complete and its results are being removed */
+    unsigned rounds;    /* number of erasure rounds */
+    struct buf cursors; /* packed: cursors of items whose text contains the value */
+    struct buf rows;    /* packed: numbers of ledger rows about look-ups of the value */
     uint32_t cursor_count, row_count;
     uint64_t held;
     struct engine *engine; /* for `found` */
@@ -74,7 +74,7 @@ static enum err row_add(struct engine *engine, struct store_batch *batch, struct
     for (size_t i = erasures->records.count; i-- > 0;)
         if (erasure_read(&held, records_at(&erasures->records, i)) && held.since_ms + ERASURE_LASTS_MS < erasure->since_ms)
             records_drop(&erasures->records, batch, i);
-    if (row_find(erasures, erasure->id, &held) != SIZE_MAX) return OK; /* it came twice */
+    if (row_find(erasures, erasure->id, &held) != SIZE_MAX) return OK; /* duplicate question */
     return records_keep(&erasures->records, batch, SIZE_MAX, erasure_schema(), erasure, &cause);
 }
 
@@ -126,7 +126,7 @@ static void found(void *context, const struct subject_look *look, const struct f
     buf_free(&scratch);
 }
 
-/* As `comity ledger erase` asks its own node. */
+/* Makes the same request that `comity ledger erase` sends to its own node. */
 static void erase(struct engine *engine, struct erasures *erasures, struct bytes reason) {
     struct subject_look *look = erasures->look;
     struct buf body = {0}, values = {0};
@@ -141,7 +141,7 @@ static void erase(struct engine *engine, struct erasures *erasures, struct bytes
     buf_free(&body), buf_free(&values);
 }
 
-/* The first row that can be worked on; else *due_ms is when the next one is due. */
+/* Returns the first row that is ready. If there is none, *due_ms is the time at which the next row is due. */
 static size_t row_next(const struct engine *engine, const struct erasures *erasures, struct erasure *out, uint64_t *due_ms) {
     const uint64_t wall_ms = engine_wall_ms(engine), now_ms = engine_monotonic_ms(engine);
     *due_ms = UINT64_MAX;
@@ -154,7 +154,8 @@ static size_t row_next(const struct engine *engine, const struct erasures *erasu
     return SIZE_MAX;
 }
 
-/* Nothing of the value is left. The node that asked hears it; once nothing more can be on its way, the question goes, too. */
+/* Called when no data about the value is left. Notifies the asking node. Once no more data can be in transit, also deletes the
+   question. */
 static void finish(struct engine *engine, struct erasures *erasures, size_t at, struct erasure *erasure) {
     const bool last = erasure->since_ms + LAST_MS <= engine_wall_ms(engine), answered = erasure->left.size > 0;
     if (gossip_link_count(engine->gossip) == 0 || !gossip_caught_up(engine->gossip)) {
@@ -176,7 +177,7 @@ static void finish(struct engine *engine, struct erasures *erasures, size_t at, 
     store_commit(engine->store, batch, 0);
 }
 
-/* True: what was found is taken out, also from partners. */
+/* True: the objects found are removed, also from partners. */
 static bool erase_go_on(struct engine *engine, struct client *client) {
     if (client->go_on) server_end(client, client->tag, client->go_on(engine, client));
     buf_clear(&client->channel.out);
@@ -200,7 +201,7 @@ void erasures_work(struct engine *engine, struct erasures *erasures) {
             erasures->due_ms = now_ms + WAIT_MS;
             return;
         }
-        look_end(erasures); /* and look again: until nothing is left */
+        look_end(erasures); /* search again until nothing is left */
         if (erasures->rounds > 1) erasures->due_ms = now_ms + (AGAIN_MS << (erasures->rounds < 10 ? erasures->rounds : 10));
         return;
     }
@@ -217,7 +218,7 @@ void erasures_work(struct engine *engine, struct erasures *erasures) {
 
 uint64_t erasures_due_ms(const struct erasures *erasures) { return erasures->due_ms; }
 
-/* --- what is left --- */
+/* --- outstanding erasures --- */
 
 void erasures_matters(const struct engine *engine, const struct erasures *erasures, const struct matter_visitor *visitor) {
     const struct agency *own = gossip_agency(engine->gossip, 0);
@@ -239,11 +240,11 @@ void erasures_matters(const struct engine *engine, const struct erasures *erasur
         if (count == 0) continue;
         hex_encode(hex, bytes_of(own->nodes[i].id, 4));
         matter_id(&matter, MATTER_DELIVERY, "erasure-%s", hex);
-        matter_cause(
-            &matter,
-            "this agency's node %s has not erased yet what `comity ledger erase` took out here, %u times: it does so when it runs "
-            "and is linked",
-            hex, count);
+        matter_cause(&matter,
+                     "this agency's node %s has not erased yet the data that `comity ledger erase` removed here (%u erasures): it "
+                     "does so when it runs "
+                     "and is linked",
+                     hex, count);
         matter_command(&matter, "comity peers");
         visitor->visit(visitor->context, &matter);
     }

@@ -1,5 +1,6 @@
-/* erasures: what was erased at one node of the agency is erased at all, also at one that was away: `comity ledger erase`. The node that was asked knows who has yet to do it; each other one
-   keeps the value until nothing of it is left there. Meta "secret/erasure/NUMBER". */
+/* erasures: repeats a `comity ledger erase` at all nodes of the agency, including nodes that were offline. The node that received
+   the command tracks the nodes that have not erased yet. Each other node keeps the value until no data about it is left there. Meta
+   "secret/erasure/NUMBER". */
 #ifndef NODE_ERASURES_H
 #define NODE_ERASURES_H
 
@@ -7,14 +8,14 @@
 
 struct matter_visitor;
 
-#define ERASURE_LASTS_MS (75ull * 24 * 3600 * 1000) /* a node that was away for longer has to be made anew */
+#define ERASURE_LASTS_MS (75ull * 24 * 3600 * 1000) /* a node that was offline for longer must be set up again */
 
-/* One that others have yet to do (no value), or one that is to be done here. */
+/* An erasure that other nodes still have to carry out (no value), or that this node has to carry out. */
 struct erasure {
-    uint8_t id[QUESTION_ID_BYTES], node_id[NODE_ID_BYTES]; /* of the question, and the node that asks */
-    uint64_t since_ms;                                     /* when it was erased there; what is said later stays */
+    uint8_t id[QUESTION_ID_BYTES], node_id[NODE_ID_BYTES]; /* the question's id, and the asking node */
+    uint64_t since_ms;                                     /* time of the erasure at the asking node; later entries are kept */
     struct bytes by, value, reason;
-    struct bytes left; /* ids of nodes that have yet to do it; here: this one, once it has answered */
+    struct bytes left; /* ids of the nodes that have not erased yet; at an asked node: its own id, once it has answered */
 };
 SCHEMA_FOR(erasure);
 
@@ -24,13 +25,13 @@ void erasures_free(struct erasures *erasures);
 void erasures_work(struct engine *engine, struct erasures *erasures);
 uint64_t erasures_due_ms(const struct erasures *erasures);
 
-/* These nodes are about to be asked. */
+/* Records an erasure that the nodes in `left` are about to be asked for. */
 enum err erasure_begin(struct engine *engine, struct store_batch *batch, struct erasures *erasures,
                        const struct erasure *erasure) MUST_USE;
-/* Another node asks this one. */
+/* Records an erasure that another node requests from this node. */
 enum err erasure_take(struct engine *engine, struct store_batch *batch, struct erasures *erasures,
                       const struct erasure *erasure) MUST_USE;
-/* This node has done it. */
+/* Records that the node `node_id` has completed the erasure. */
 void erasure_done(struct engine *engine, struct store_batch *batch, struct erasures *erasures,
                   const uint8_t id[static QUESTION_ID_BYTES], const uint8_t node_id[static NODE_ID_BYTES]);
 void erasures_matters(const struct engine *engine, const struct erasures *erasures, const struct matter_visitor *visitor);

@@ -1,4 +1,5 @@
-/* ledger_look: this node's own judgement of its disclosure ledger, for another node of the agency: what `comity ledger verify` does, a piece at a time. */
+/* ledger_look: this node checks its own disclosure ledger for another node of the agency. It is the check of
+   `comity ledger verify`, run in steps. */
 #ifndef NODE_LEDGER_LOOK_H
 #define NODE_LEDGER_LOOK_H
 
@@ -12,7 +13,7 @@ struct ledger_look {
     enum ledger_part part;
     uint64_t next;       /* entry or row */
     uint64_t last;       /* row */
-    uint64_t last_entry; /* what the node writes meanwhile is judged the next time */
+    uint64_t last_entry; /* entries written during the check are left for the next check */
 };
 
 void ledger_look_begin(const struct engine *engine, struct ledger_look *look);

@@ -1,4 +1,4 @@
-/* Questions of other nodes of this agency, answered one after the other, a piece in each round of the loop. */
+/* Answers questions from other nodes of this agency one after the other, one step in each round of the loop. */
 #include "node/engine/nodes/ledger_look.h"
 #include "node/engine/nodes/questions.h"
 #include "node/engine/nodes/subject_look.h"
@@ -11,23 +11,23 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define LOOKS_MAX    16 /* that wait */
+#define LOOKS_MAX    16 /* queued questions */
 #define ANSWER_BYTES ((size_t)ANSWER_PART_BYTES * ANSWER_PARTS_MAX)
 
 struct look {
-    uint8_t id[QUESTION_ID_BYTES], node_id[NODE_ID_BYTES]; /* of the node that asks */
+    uint8_t id[QUESTION_ID_BYTES], node_id[NODE_ID_BYTES]; /* node_id: the asking node */
     enum question_what what;
     char by[FIELDS_NAME_BYTES_MAX + 1];
     struct buf value, known;
 };
 
 struct looks {
-    struct look waiting[LOOKS_MAX]; /* the first one is at work */
+    struct look waiting[LOOKS_MAX]; /* the first question is in progress */
     size_t count;
     struct subject_look *subject;
     struct ledger_look *ledger;
     struct buf answer;
-    bool cut; /* there was no room for all of it */
+    bool cut; /* the answer was truncated */
 };
 
 struct looks *looks_new(void) {
@@ -76,7 +76,7 @@ static void found(void *context, const struct subject_look *subject, const struc
     frame_put(looks, frame->type, frame->body);
 }
 
-/* The whole answer; without any text that there will be one. */
+/* Sends the whole answer. With an empty text, announces that an answer will follow. */
 static enum err answer_say(struct engine *engine, struct store_batch *batch, const struct look *look, struct bytes text) {
     struct node_answer answer = {.parts = (text.size + ANSWER_PART_BYTES - 1) / ANSWER_PART_BYTES};
     enum err err = OK;
@@ -95,7 +95,7 @@ enum err looks_add(struct engine *engine, struct store_batch *batch, const uint8
     struct look look = {.what = question->what};
     if (looks->count == LOOKS_MAX) return ERR_FULL;
     for (size_t i = 0; i < looks->count; i++)
-        if (memcmp(looks->waiting[i].id, question->id, sizeof look.id) == 0) return OK; /* it came twice */
+        if (memcmp(looks->waiting[i].id, question->id, sizeof look.id) == 0) return OK; /* duplicate question */
     memcpy(look.id, question->id, sizeof look.id), memcpy(look.node_id, node_id, sizeof look.node_id);
     (void)snprintf(look.by, sizeof look.by, "%.*s", (int)question->by.size, (const char *)question->by.data);
     buf_put(&look.value, question->value), buf_put(&look.known, question->known);
@@ -107,7 +107,7 @@ enum err looks_add(struct engine *engine, struct store_batch *batch, const uint8
     return err;
 }
 
-/* --- at work --- */
+/* --- processing --- */
 
 static enum err begin(struct engine *engine, struct looks *looks) {
     const struct look *look = &looks->waiting[0];
@@ -129,7 +129,7 @@ static void summary_put(struct engine *engine, struct looks *looks) {
     } else {
         ledger_access_end(engine, &looks->subject->client);
         document_map(&document, KEY("more", (bool)(looks->subject->more || looks->cut)), KEY("texts_read", looks->subject->read));
-        looks->cut = false; /* there is always room for this */
+        looks->cut = false; /* there is always room for the summary */
     }
     frame_put(looks, FRAME_ANSWER_DOCUMENT, bytes_of_buf(&document));
     looks->answer.failed |= document.failed;

@@ -14,9 +14,9 @@
 #include <string.h>
 
 #define QUESTIONS_MAX 8               /* at the same time */
-#define FIRST_WORD_MS 15000           /* a linked node that says nothing by then is named, */
-#define AWAY_MS       5000            /* and one without a link, which partners may still reach */
-#define ANSWER_MS     (10ull * 60000) /* one that has begun to look gets so much more */
+#define FIRST_WORD_MS 15000           /* a linked node that sends nothing within this time is reported as silent */
+#define AWAY_MS       5000            /* the same for a node without a link, which partners may still reach */
+#define ANSWER_MS     (10ull * 60000) /* additional time for a node that has begun to search */
 
 SCHEMA(node_question, IS(1), FIXED(id), UINT(what, QUESTION_LEDGER, QUESTION_ERASE), STR(by, 0, PRINCIPAL_TEXT_BYTES),
        BIN(value, 0, ITEM_VALUE_BYTES_MAX), BIN(known, 0, 8 * QUESTION_KNOWN_MAX), STR(reason, 0, 1000));
@@ -32,7 +32,7 @@ struct asked {
 };
 struct question {
     uint8_t id[QUESTION_ID_BYTES];
-    uint64_t client, tag; /* who waits: its number */
+    uint64_t client, tag; /* the number of the waiting client, and the tag of its request */
     struct asked *asked;
     size_t count;
 };
@@ -140,7 +140,8 @@ void node_answer_take(struct engine *engine, struct store_batch *batch, const st
         asked->parts = calloc(answer.parts, sizeof *asked->parts);
         asked->part_count = asked->parts ? answer.parts : 0;
     }
-    if (!asked->parts || answer.part >= asked->part_count || asked->parts[answer.part].size > 0) return; /* it may come twice */
+    /* Duplicates are possible. */
+    if (!asked->parts || answer.part >= asked->part_count || asked->parts[answer.part].size > 0) return;
     buf_put(&asked->parts[answer.part], answer.text);
     asked->here++;
 }
@@ -181,7 +182,7 @@ static void answer_pass_on(struct client *client, uint64_t tag, const struct ask
             type == FRAME_ANSWER_HELD || type == FRAME_ANSWER_KEPT || type == FRAME_ANSWER_LEDGER || type == FRAME_ANSWER_DOCUMENT;
         if (known && !pack_failed(&reader)) server_answer(client, (enum frame_type)type, tag, body);
     }
-    if (text.failed || pack_failed(&reader)) client->closing = true; /* half an answer is none */
+    if (text.failed || pack_failed(&reader)) client->closing = true; /* an incomplete answer is useless */
     buf_free(&text);
 }
 
@@ -200,7 +201,7 @@ static const char *why_silent(const struct engine *engine, const struct asked *a
                                           : "it is not linked with this node";
 }
 
-/* Does the client know all of this node? */
+/* True once the client has received the final result for this node. */
 static bool asked_settle(struct engine *engine, const struct question *question, struct client *client, struct asked *asked) {
     if (asked->over) return true;
     bool complete = asked->part_count > 0 && asked->here == asked->part_count;
@@ -248,7 +249,7 @@ uint64_t questions_due_ms(const struct engine *engine) {
 
 /* --- the request --- */
 
-/* The first release knows no questions: such a node is told of at once. */
+/* The first release does not support questions, so a node that runs it is reported at once. */
 static bool knows_questions(const struct engine *engine, const uint8_t *node_id) {
     uint32_t features;
     return !announced_find(announced_of(engine), node_id, &features) || (features & FEATURE_SAY) != 0;
@@ -309,7 +310,7 @@ static enum err nodes_ask(struct engine *engine, struct client *client, const st
     questions->list[questions->count++] = question;
     enum err err = nodes_tell(engine, batch, &question, &told);
     store_commit(engine->store, batch, 0);
-    if (err == OK) return OK; /* questions_work goes on */
+    if (err == OK) return OK; /* questions_work continues */
     question_end(questions, questions->count - 1);
     return server_refuse(client, err, "this agency's other nodes cannot be asked: %s", err_text(err));
 }

@@ -1,5 +1,6 @@
-/* questions: what a command asks of the whole agency. This node passes the question on to the agency's other nodes, and gives the command their answers, and the name of each node that
-   gave none. A node that is asked looks through what it holds, a piece at a time, with a row in its own ledger. gossip/AGENCY.md */
+/* questions: a command's questions to the whole agency. This node forwards the question to the agency's other nodes. It gives the
+   command their answers and the name of each node that did not answer. An asked node searches its data in steps and adds a row to
+   its own ledger. gossip/AGENCY.md */
 #ifndef NODE_QUESTIONS_H
 #define NODE_QUESTIONS_H
 
@@ -10,30 +11,30 @@
 #include "node/engine/runtime/state.h"
 
 #define QUESTION_ID_BYTES  16
-#define QUESTION_KNOWN_MAX 512        /* versions of objects that the asking node has itself */
-#define QUESTION_LASTS_MS  3600000ull /* then nobody waits for an answer any more */
+#define QUESTION_KNOWN_MAX 512        /* object versions that the asking node already has */
+#define QUESTION_LASTS_MS  3600000ull /* after this time nobody waits for an answer */
 #define QUESTION_TYPE      "comity-node-question"
 #define ANSWER_TYPE        "comity-node-answer"
-#define ANSWER_PART_BYTES  (7 * 1024) /* goes over a link: node/engine/ownlog/say.h */
+#define ANSWER_PART_BYTES  (7 * 1024) /* sent over a link: node/engine/ownlog/say.h */
 #define ANSWER_PARTS_MAX   1024
 
 enum question_what {
-    QUESTION_LEDGER = 1,  /* does the disclosure ledger hold together? */
-    QUESTION_SUBJECT = 2, /* what is held and was disclosed about a value or person? */
-    QUESTION_ERASE = 3    /* take out all that is held about it: node/engine/nodes/erasures.h */
+    QUESTION_LEDGER = 1,  /* verify the disclosure ledger */
+    QUESTION_SUBJECT = 2, /* report the stored and disclosed data about a value or person */
+    QUESTION_ERASE = 3    /* erase all data about a value or person: node/engine/nodes/erasures.h */
 };
 
 struct node_question {
     uint8_t id[QUESTION_ID_BYTES];
     enum question_what what;
-    struct bytes by; /* who asks there */
+    struct bytes by; /* the person who asks at the asking node */
     struct bytes value;
-    struct bytes known;  /* 8 bytes each: question_version_mark; answers leave these out */
+    struct bytes known;  /* 8 bytes each: question_version_mark; answers omit these versions */
     struct bytes reason; /* of an erasure */
 };
 SCHEMA_FOR(node_question);
 
-/* A part of an answer; no parts: the node begins to look. */
+/* A part of an answer. With parts 0, it announces that the node has begun to search. */
 struct node_answer {
     uint8_t id[QUESTION_ID_BYTES];
     uint64_t part, parts;
@@ -52,25 +53,26 @@ enum err questions_load(struct engine *engine) MUST_USE;
 void questions_free(struct engine *engine);
 void questions_work(struct engine *engine);
 void questions_matters(struct engine *engine, const struct matter_visitor *visitor);
-uint64_t questions_due_ms(const struct engine *engine); /* monotonic: when there is more to do */
-/* To this node of the agency, for as long as somebody waits. No log shows it. */
+uint64_t questions_due_ms(const struct engine *engine); /* monotonic: the time of the next work */
+/* Sends a control message to the node `node_id` of this agency, valid for as long as somebody waits. The message appears in no
+   log. */
 enum err nodes_say(struct engine *engine, struct store_batch *batch, const char *type, const struct schema *schema,
                    const void *record, const uint8_t node_id[static NODE_ID_BYTES], uint64_t lasts_ms) MUST_USE;
-/* This node erases what it was asked to; `over`: it has. */
+/* Reports that this node is carrying out the requested erasure; with `over`, that it has finished. */
 enum err node_answer_erasure(struct engine *engine, struct store_batch *batch, const uint8_t id[static QUESTION_ID_BYTES],
                              const uint8_t node_id[static NODE_ID_BYTES], bool over) MUST_USE;
-/* Of a version of an object: the same at all nodes. */
+/* Returns the mark of an object version, which is the same at all nodes. */
 uint64_t question_version_mark(const struct item *item);
 statement_handler node_question_take, node_answer_take;
 
-/* --- looks.c: questions of other nodes --- */
+/* --- looks.c: questions from other nodes --- */
 struct looks;
 struct looks *questions_looks(const struct engine *engine);
-struct looks *looks_new(void); /* null: without memory */
+struct looks *looks_new(void); /* null: out of memory */
 void looks_free(struct looks *looks);
 void looks_work(struct engine *engine, struct looks *looks);
 bool looks_busy(const struct looks *looks);
-/* The asking node hears that there will be an answer. ERR_FULL: too many are asked. */
+/* Queues a question and tells the asking node that an answer will follow. ERR_FULL: too many questions are queued. */
 enum err looks_add(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES],
                    const struct node_question *question) MUST_USE;
 

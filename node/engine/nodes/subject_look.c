@@ -51,7 +51,7 @@ void subject_look_free(struct subject_look *look) {
     free(look);
 }
 
-/* --- what was found --- */
+/* --- results --- */
 
 static bool stands(const struct buf *list, const uint8_t *one, size_t size) {
     for (size_t at = 0; at < list->size; at += size)
@@ -64,14 +64,15 @@ static void held_found(struct subject_look *look, const struct frame *frame) {
     uint8_t cursor[8], block[BLOCK_BYTES];
     if (!told_held_read(&told, frame->body)) return;
     put_be64(cursor, told.cursor);
-    if (stands(&look->cursors, cursor, sizeof cursor)) return; /* under another meaning of the value, or by its text as well */
+    /* Already found under another meaning of the value, or by its text. */
+    if (stands(&look->cursors, cursor, sizeof cursor)) return;
     if (look->part == SUBJECT_INDEX) buf_put_raw(&look->cursors, cursor, sizeof cursor);
     memcpy(block, told.node_id, NODE_ID_BYTES), put_be64(block + NODE_ID_BYTES, told.seq);
     if (!stands(&look->blocks, block, sizeof block)) buf_put_raw(&look->blocks, block, sizeof block);
     look->found(look->context, look, frame);
 }
 
-/* Has the row to do with the value, or with a block that brought something of it? */
+/* True if the row concerns the value, or a block that contained a match. */
 static bool row_concerns(const struct subject_look *look, const struct disclosure_row *row, struct bytes salt,
                          struct bytes details) {
     uint8_t block[BLOCK_BYTES];
@@ -91,7 +92,7 @@ static void row_found(struct subject_look *look, const struct frame *frame) {
         look->found(look->context, look, frame);
 }
 
-/* Takes the answers; the numbers of a DONE into `counts`. */
+/* Processes the queued replies, and puts the numbers of a DONE into `counts`. */
 static void answers_take(struct subject_look *look, uint64_t *counts, size_t count) {
     struct bytes left = bytes_of_buf(&look->client.channel.out);
     struct frame frame;
@@ -108,7 +109,7 @@ static void answers_take(struct subject_look *look, uint64_t *counts, size_t cou
     if (look->client.closing || look->cursors.failed || look->blocks.failed) look->err = ERR_MEMORY;
 }
 
-/* --- the questions --- */
+/* --- the requests --- */
 
 static void index_turn(struct engine *engine, struct subject_look *look) {
     struct buf list = {0};
@@ -139,7 +140,7 @@ struct keeping {
     struct subject_look *look;
 };
 
-/* What left the pages, and is kept for a court. */
+/* Checks objects that were removed from the pages and are kept for a court. */
 static void kept_visit(void *context, uint64_t cursor, const struct evidence_copy *copy, uint64_t gone_ms,
                        enum tombstone_cause cause) {
     static struct item item;
@@ -169,7 +170,7 @@ static void kept_turn(struct engine *engine, struct subject_look *look) {
     look->part = SUBJECT_ROWS;
 }
 
-/* The walk stops when so much waits, as for any client. */
+/* As for any client, the walk pauses when the output queue is full. */
 static void rows_turn(struct engine *engine, struct subject_look *look) {
     uint64_t counts[2];
     if (ledger_client_of(&look->client)->walk.part == 0) {
