@@ -104,11 +104,11 @@ static const struct command_verb verbs[] = {{"propose", "FILE", propose_run}, {"
 const struct command cmd_agreement = {
     .name = "agreement",
     .synopsis = "propose FILE | sign ID | show ID | list | terminate ID",
-    .summary = "agreements between agencies: what may pass, in which direction, for how long",
+    .summary = "manage agreements between agencies: which data may be shared, in which direction, for how long",
     .details =
-        "FILE is YAML, - is standard input; comity-agreement(5) describes it. Proposing an agreement signs it. An agreement\n"
-        "is in force once all parties have signed it, until one of them ends it; publishing beyond it is refused with the\n"
-        "clause named. ID: the first digits are enough.",
+        "FILE is YAML, as described in comity-agreement(5); - is standard input. Proposing an agreement also signs it. An\n"
+        "agreement is in force once all parties have signed it, until one of them ends it. A publication that exceeds it is\n"
+        "refused, and the error names the clause. The first digits of an ID are enough.",
     .prints_json = true,
     .verbs = verbs,
 };

@@ -80,16 +80,16 @@ static const struct command_verb verbs[] = {
 
 static const struct command_option options[] = {
     {"kind", "KIND", "send: wanted, missing, identify, unidentified-remains, warning, imminent-threat, modus-operandi, assets"},
-    {"to", "NAME[,NAME...]", "send: the agencies that get it"},
+    {"to", "NAME[,NAME...]", "send: the agencies that receive the alert"},
     {"to-all", NULL, "send: all agencies that are pinned now"},
-    {"tlp", "LABEL", "send: its label"},
-    {"text", "TEXT", "send: its words; or name a FILE that holds them"},
-    {"about", "OBJECT-ID|VALUE", "send: what it is about"},
-    {"urgent", NULL, "send: it comes first at those who get it, as one of the kind imminent-threat does by itself"},
-    {"until", "TIME", "send: it is over then (2026-12-31T12:00:00Z, or 3d from now)"},
+    {"tlp", "LABEL", "send: the alert's label"},
+    {"text", "TEXT", "send: the alert's text; or name a FILE that contains it"},
+    {"about", "OBJECT-ID|VALUE", "send: the subject of the alert"},
+    {"urgent", NULL, "send: recipients see the alert first; always the case for the kind imminent-threat"},
+    {"until", "TIME", "send: when the alert expires (2026-12-31T12:00:00Z, or 3d from now)"},
     MARKING_OPTIONS,
     {"verbose", NULL, "list all refusals, not just 20"},
-    {"quiet", NULL, "no notes"},
+    {"quiet", NULL, "print no notes"},
     {0},
 };
 
@@ -99,11 +99,10 @@ const struct command cmd_alert = {
                 "       list | show ALERT-ID | status",
     .summary = "warn chosen agencies, or ask them to look for somebody or something",
     .details =
-        "An alert is an object like any other: `comity recall` takes it back, `comity search` and `comity feed` show it. "
-        "These kinds\n"
-        "serve the purposes of INTERPOL's notices and are none of them. FILE may be - for standard input.\n"
-        "`show` prints an alert and tells its author that a person has seen it; `status` tells the author who has received and\n"
-        "who has seen one.",
+        "An alert is an object like any other: `comity recall` recalls it, `comity search` and `comity feed` show it. The kinds\n"
+        "serve the same purposes as INTERPOL's notices, but an alert is not such a notice. FILE may be - for standard input.\n"
+        "`show` prints an alert and notifies its author that a person has seen it. `status` shows the author which agencies have\n"
+        "received an alert and which have seen it.",
     .prints_json = true,
     .options = options,
     .verbs = verbs,

@@ -136,9 +136,8 @@ const struct command cmd_backup = {
     .name = "backup",
     .synopsis = "PATH",
     .summary = "copy this node, running or not, to the folder PATH, which must not exist",
-    .details = "PATH holds the node's keys (sealed as they are), its store, pins, policy, tokens and configuration, and is whole "
-               "when it is\n"
-               "there. `comity restore` makes a node of it.",
+    .details = "The backup contains the node's keys (sealed as they are now), store, pins, policy, tokens and configuration. PATH\n"
+               "appears only when the backup is complete. `comity restore` creates a node from it.",
     .arguments_min = 1,
     .arguments_max = 1,
     .prints_json = true,

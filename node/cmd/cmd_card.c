@@ -72,11 +72,11 @@ static enum outcome run(const struct invocation *invocation) {
 const struct command cmd_card = {
     .name = "card",
     .synopsis = "[show FILE]",
-    .summary = "write this agency's card to standard output, or show what a card says",
+    .summary = "write this agency's card to standard output, or show the contents of a card",
     .details =
-        "A card is what partners pin: the agency's chain, its nodes and their prekeys, all signed. It holds no secret; only its\n"
-        "fingerprint must be compared by another way. With --json, facts instead of the card itself. FILE may be - for standard "
-        "input.",
+        "Partners pin an agency by its card: the agency's chain, its nodes and their prekeys, all signed. A card contains no\n"
+        "secret, but its fingerprint must be compared over another channel. --json prints facts about the card instead of the\n"
+        "card itself. FILE may be - for standard input.",
     .arguments_max = 2,
     .prints_json = true,
     .run = run,

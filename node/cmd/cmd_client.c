@@ -264,9 +264,9 @@ static const struct command_verb verbs[] = {{"add", "NAME KEY", add}, {"list", "
                                             {"show", "", show},       {"keygen", "FILE", keygen}, {0}};
 
 static const struct command_option options[] = {
-    {"max-label", "LABEL", "add: the most restrictive label that it sees, TLP:AMBER when not given; never TLP:RED"},
-    {"subscription", "S[,S...]", "add: it may follow these subscriptions only"},
-    {"expires", "TIME", "add: 30d, 12h, or a date; without it the client is let in until it is removed"},
+    {"max-label", "LABEL", "add: the most restrictive label that the client sees (default: TLP:AMBER); never TLP:RED"},
+    {"subscription", "S[,S...]", "add: the client may follow only these subscriptions"},
+    {"expires", "TIME", "add: 30d, 12h, or a date (default: the client has access until it is removed)"},
     {0},
 };
 
@@ -274,10 +274,10 @@ const struct command cmd_client = {
     .name = "client",
     .synopsis =
         "add NAME KEY [--max-label LABEL] [--subscription S,...] [--expires TIME] | list | remove NAME | show | keygen FILE",
-    .summary = "make, list and remove the clients of the live feed (ZeroMQ)",
+    .summary = "add, list and remove the clients of the live feed (ZeroMQ)",
     .details =
-        "A client makes its keys with `client keygen FILE` and tells its public key, which that prints; KEY is that. It is told\n"
-        "this node's address and public key, which `client show` prints. A removed client is cut off at once.",
+        "A client creates its keys with `client keygen FILE`, which prints the public key: use that as KEY. The client needs\n"
+        "this node's address and public key, which `client show` prints. A removed client is disconnected at once.",
     .prints_json = true,
     .options = options,
     .verbs = verbs,

@@ -44,6 +44,6 @@ static enum outcome run(const struct invocation *invocation) {
 
 const struct command cmd_check_config = {.name = "check-config",
                                          .synopsis = "",
-                                         .summary = "check DIR/comity.yaml and say what is wrong with it",
+                                         .summary = "check DIR/comity.yaml and report its errors",
                                          .prints_json = true,
                                          .run = run};

@@ -79,18 +79,18 @@ static enum outcome run(const struct invocation *invocation) {
 }
 
 static const struct command_option options[] = {
-    {"as", "KIND", "what the file is: " EXPLAIN_KINDS},
+    {"as", "KIND", "the file's type: " EXPLAIN_KINDS},
     {0},
 };
 
 const struct command cmd_decode = {
     .name = "decode",
     .synopsis = "FILE [--as KIND]",
-    .summary = "show the fields of a card, a log entry or a message of the protocol, and the first that is wrong",
+    .summary = "show the fields of a card, a log entry or a protocol message, and the first invalid field",
     .details =
-        "For whoever writes or debugs a node: each line has the field's place in the file, its name as in the protocol's tables, "
+        "A tool for writing or debugging a node. Each line shows a field's offset in the file, its name in the protocol's tables,\n"
         "and its value.\n"
-        "FILE may be binary, hexadecimal, or the text form of a card; - is the standard input. Nothing that is sealed is opened.",
+        "FILE may be binary, hexadecimal, or the text form of a card; - is standard input. Sealed data is not decrypted.",
     .arguments_min = 1,
     .arguments_max = 1,
     .prints_json = true,

@@ -220,9 +220,9 @@ static const struct command_verb verbs[] = {{"export", "OBJECT-ID [FILE]", expor
                                             {0}};
 
 static const struct command_option options[] = {
-    {"order", "TEXT", "hold: the court's order, such as its file number"},
-    {"reason", "TEXT", "release: why it is kept no longer"},
-    {"query", "FILTER", "hold, release: all objects that fit, such as 'group = nightfall'; see comity-filter(7)"},
+    {"order", "TEXT", "hold: the court order, such as its file number"},
+    {"reason", "TEXT", "release: why the hold ends"},
+    {"query", "FILTER", "hold, release: all objects that match, such as 'group = nightfall'; see comity-filter(7)"},
     {0},
 };
 
@@ -230,15 +230,15 @@ const struct command cmd_evidence = {
     .name = "evidence",
     .synopsis = "export OBJECT-ID [FILE] | hold OBJECT-ID... --order TEXT | hold --query FILTER --order TEXT |\n"
                 "                release OBJECT-ID... --reason TEXT | list",
-    .summary = "keep objects for a court, and write them with their authors' signatures",
+    .summary = "keep objects for a court, and export them with their authors' signatures",
     .details =
-        "`export` writes every version that is held, with the author's signature, certificates and consents, and when it came;\n"
+        "`export` writes every stored version, with the author's signature, certificates, consents and the time of arrival.\n"
         "verify_evidence.py (/usr/share/doc/comity/audit/) checks the file without a node.\n"
         "\n"
-        "`hold` keeps a sealed copy until `release`. When the author takes the object back, when its time or its group is over, "
-        "or\n"
-        "when it is erased here, nobody finds it any more, but `export` still writes it; the author is told that it is kept by a\n"
-        "court's order. Whoever may use this node's commands may set and lift holds; the ledger has a row for each.",
+        "`hold` keeps a sealed copy until `release`. If the author recalls the object, if it expires, if its group ends or if it\n"
+        "is erased here, nobody can find it any more, but `export` still writes it. The author is notified that the object is\n"
+        "kept under a court order. Anyone who may use this node's commands may set and release holds; the ledger records each\n"
+        "such action.",
     .prints_json = true,
     .options = options,
     .verbs = verbs,

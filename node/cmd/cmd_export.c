@@ -333,27 +333,28 @@ static enum outcome run(const struct invocation *invocation) {
 
 static const struct command_option options_known[] = {
     {"out", "PATH",
-     "the file, or the folder of formats that make several; replaced at once when it is complete (default: standard output)"},
+     "the output file, or folder for multi-file formats; replaced atomically when complete (default: standard output)"},
     {"type", "TYPE", "only objects of this STIX type"},
     {"kind", "KIND[,KIND...]", "only values of these kinds: ipv4, ipv6, domain, url, email, md5, sha1, sha256, sha512, text"},
     {"tlp-max", "LABEL", "only objects with this label or a less restrictive one"},
     {"from", "NAME", "only objects of the agency pinned under this name"},
-    {"filter", "TEXT", "only objects that fit, such as 'kind = domain and confidence >= 70'; see comity-filter(7)"},
-    {"subscription", "NAME", "only objects that this subscription would be given; its place stays where it is"},
-    {"zone", "NAME", "of rpz: the zone's name (default rpz.comity)"},
-    {"distribution", "N", "of misp: the widest distribution that an event may get in the MISP that loads it (default 0)"},
+    {"filter", "TEXT", "only objects that match, such as 'kind = domain and confidence >= 70'; see comity-filter(7)"},
+    {"subscription", "NAME", "only objects that this subscription would receive; its position does not move"},
+    {"zone", "NAME", "for rpz: the zone's name (default rpz.comity)"},
+    {"distribution", "N", "for misp: the widest distribution that an event may get in the MISP that loads it (default 0)"},
     REASON_OPTION,
-    {"quiet", NULL, "no report"},
+    {"quiet", NULL, "print no report"},
     {0},
 };
 
 const struct command cmd_export = {
     .name = "export",
     .synopsis = "FORMAT [--out PATH] [--type T] [--kind K] [--tlp-max LABEL] [--from NAME] [--filter TEXT] [--subscription NAME]",
-    .summary = "write what this node holds as a file that another tool loads",
-    .details = "Formats: list, csv, hosts, rpz (DNS response policy zone), nftables, zeek, suricata, suricata-datasets, stix, "
-               "jsonl, misp,\n"
-               "misp-feed. A value that does not fit is left out and counted with its reason; it never spoils the file.",
+    .summary = "write this node's objects to a file that another tool can load",
+    .details =
+        "Formats: list, csv, hosts, rpz (DNS response policy zone), nftables, zeek, suricata, suricata-datasets, stix, jsonl,\n"
+        "misp, misp-feed. A value that does not fit the format is left out and counted by reason; it never makes the file\n"
+        "invalid.",
     .arguments_min = 1,
     .arguments_max = 1,
     .prints_json = true,

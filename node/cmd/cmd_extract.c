@@ -247,20 +247,19 @@ static enum outcome run(const struct invocation *invocation) {
 }
 
 static const struct command_option options[] = {
-    {"all", NULL, "also names, addresses and URLs that are not defanged, in a report that defangs others"},
+    {"all", NULL, "also list names, addresses and URLs that are not defanged, in a report that defangs others"},
     {0},
 };
 
 const struct command cmd_extract = {
     .name = "extract",
     .synopsis = "FILE|- [--all]",
-    .summary =
-        "list the indicators of a report with their sentences, as a table to look through and publish; exit 1 when there are none",
-    .details = "FILE is text, HTML or PDF (by pdftotext of the package poppler-utils). Left out are values of the never-block "
-               "list, addresses of private\n"
-               "networks, and, where the report defangs some values (evil[.]example), those that it does not. Publish the table "
-               "when you have read it:\n"
-               "comity extract report.pdf >findings.csv; comity publish findings.csv --tlp amber --to NAME",
+    .summary = "list a report's indicators with their sentences, as a table to review and publish; exit 1 when there are none",
+    .details =
+        "FILE is text, HTML or PDF (read with pdftotext from the package poppler-utils). The table omits values on the\n"
+        "never-block list and addresses of private networks. If the report defangs some values (evil[.]example), the table also\n"
+        "omits the values that are not defanged. Review the table, then publish it:\n"
+        "comity extract report.pdf >findings.csv; comity publish findings.csv --tlp amber --to NAME",
     .arguments_min = 1,
     .arguments_max = 1,
     .prints_json = true,

@@ -93,17 +93,16 @@ static enum outcome get_run(const struct invocation *invocation) {
 }
 
 static const struct command_option feed_options[] = {
-    {"after", "CURSOR", "start behind this cursor instead of at the oldest object; with --withdrawn also CURSOR.GONE"},
-    {"follow", NULL, "stay, and print what arrives"},
+    {"after", "CURSOR", "start after this cursor instead of at the oldest object; with --withdrawn also CURSOR.GONE"},
+    {"follow", NULL, "keep running, and print new objects as they arrive"},
     REASON_OPTION,
     {"type", "TYPE", "only objects of this STIX type"},
     {"tlp-max", "LABEL", "only objects with this label or a less restrictive one"},
     {"from", "NAME", "only objects of the agency pinned under this name"},
-    {"filter", "TEXT", "only objects that fit, such as 'kind = domain and confidence >= 70'; see comity-filter(7)"},
-    {"subscription", "NAME",
-     "what this subscription has not been given yet, withdrawals too; its position moves with what is printed"},
-    {"withdrawn", NULL, "tell too which of the objects before were taken back, expired or erased since"},
-    {"limit", "N", "at most so many objects"},
+    {"filter", "TEXT", "only objects that match, such as 'kind = domain and confidence >= 70'; see comity-filter(7)"},
+    {"subscription", "NAME", "objects and withdrawals that this subscription has not received yet; printing moves its position"},
+    {"withdrawn", NULL, "also report earlier objects that have since been recalled, expired or erased"},
+    {"limit", "N", "print at most N objects"},
     {0},
 };
 
@@ -112,15 +111,15 @@ const struct command cmd_feed = {
     .synopsis =
         "[--after CURSOR] [--follow] [--type T] [--tlp-max LABEL] [--from NAME] [--filter TEXT] [--withdrawn] [--limit N] |\n"
         "       --subscription NAME [--follow] [--limit N]",
-    .summary = "print objects in the order of their arrival, one a line",
-    .details =
-        "A line is: cursor, author, label, object, with a tab between. The command ends at the newest object unless\n"
-        "--follow is given.\n"
-        "\n"
-        "With --subscription or --withdrawn a line may also tell that an object is gone: cursor, author, label, \"withdrawn\n"
-        "ID (cause)\"; as JSON {\"withdrawn\": ID, \"cause\": ..., \"cursor\": ..., \"gone\": ...}, and CURSOR.GONE of the last\n"
-        "lines is where to go on. A subscription keeps its place by itself: printed lines are not printed again, and\n"
-        "nothing is left out; only a command that was killed in the middle of a page may print lines of it twice.",
+    .summary = "print objects in the order of their arrival, one per line",
+    .details = "Each line has these tab-separated fields: cursor, author, label, object. The command ends at the newest object\n"
+               "unless --follow is given.\n"
+               "\n"
+               "With --subscription or --withdrawn a line may also report a withdrawal: cursor, author, label, \"withdrawn ID\n"
+               "(cause)\". In JSON this is {\"withdrawn\": ID, \"cause\": ..., \"cursor\": ..., \"gone\": ...}. To resume, use "
+               "CURSOR.GONE\n"
+               "from the last lines. A subscription stores its own position: no line is printed twice and none is skipped. Only\n"
+               "if the command is killed in the middle of a page may lines of that page be printed again.",
     .prints_json = true,
     .looks = "*",
     .options = feed_options,
@@ -129,19 +128,19 @@ const struct command cmd_feed = {
 
 static const struct command_option get_options[] = {
     REASON_OPTION,
-    {"from", "NAME", "only the one of the agency pinned under this name"},
-    {"save", "FILE", "of a file that was published with --file: write its content to FILE"},
+    {"from", "NAME", "only the object of the agency pinned under this name"},
+    {"save", "FILE", "for a file that was published with --file: write its content to FILE"},
     {0},
 };
 
 const struct command cmd_get = {
     .name = "get",
     .synopsis = "OBJECT-ID [--from NAME] [--save FILE]",
-    .summary = "print the objects with this id, of all authors, one a line",
+    .summary = "print the objects with this id, from all authors, one per line",
     .details =
-        "An object is (author, id): another agency's object of the same id stands beside it and never replaces it. A line is: "
-        "cursor,\n"
-        "author, label, object, and sightings where some are known, with a tab between. `comity search` shows them by agency.",
+        "An object is identified by author and id: another agency's object with the same id is stored separately and never\n"
+        "replaces it. Each line has these tab-separated fields: cursor, author, label, object, and sightings if any are known.\n"
+        "`comity search` shows the sightings by agency.",
     .arguments_min = 1,
     .arguments_max = 1,
     .prints_json = true,

@@ -158,23 +158,23 @@ static const struct command_verb verbs[] = {{"create", "NAME", create_run},
 
 static const struct command_option options[] = {
     {"tlp-max", "LABEL", "create: objects above this label do not go to the group; TLP:RED by default"},
-    {"hidden", NULL, "create: only the admins know who belongs to it; members contribute through them"},
-    {"starts", "TIME", "create: before, nothing goes to it: 2026-01-31T12:00:00Z; now by default"},
-    {"ends", "TIME", "create: then it is over, and what went to it is taken back"},
-    {"purpose", "TEXT", "create: what it is for"},
-    {"history", "none|all", "create: do newcomers get what went to it before them? none by default"},
-    {"admins", "NAME[,NAME...]", "create: admins beside this agency; the order settles their contradictions"},
-    {"threshold", "M", "create: so many admins must sign a change; 1 by default"},
+    {"hidden", NULL, "create: only the admins know the members; members contribute through the admins"},
+    {"starts", "TIME", "create: nothing goes to the group before this time: 2026-01-31T12:00:00Z; now by default"},
+    {"ends", "TIME", "create: the group ends at this time, and its objects are recalled"},
+    {"purpose", "TEXT", "create: the group's purpose"},
+    {"history", "none|all", "create: whether new members receive the group's earlier objects; none by default"},
+    {"admins", "NAME[,NAME...]", "create: admins besides this agency; their order resolves conflicts between them"},
+    {"threshold", "M", "create: the number of admins that must sign a change; 1 by default"},
     {"agreement", "ID", "link: the agreement that the group belongs to"},
-    {"case", "TEXT", "link: its case; what goes to the group has it, unless it says another"},
-    {"text", "TEXT", "task: what is to be done; done: how it went"},
-    {"for", "AGENCY", "task: who does it; everybody if not said"},
-    {"due", "TIME", "task: until when: 2026-12-31, 2026-12-31T12:00:00Z, or 3d from now"},
+    {"case", "TEXT", "link: the group's case; objects sent to the group get it unless they name another"},
+    {"text", "TEXT", "task: the work to do; done: the result"},
+    {"for", "AGENCY", "task: the agency that does the task; all members by default"},
+    {"due", "TIME", "task: the deadline: 2026-12-31, 2026-12-31T12:00:00Z, or 3d from now"},
     {"at", "TIME", "task: the common time of action, for all members"},
-    {"tlp", "LABEL", "task, done: its label; TLP:AMBER, or the group's highest, if not said"},
+    {"tlp", "LABEL", "task, done: the label; by default TLP:AMBER, or the highest that the group allows"},
     {"verbose", NULL, "task, done: list all refusals"},
-    {"quiet", NULL, "task, done: no notes"},
-    {"dry-run", NULL, "close: show what would be deleted, and change nothing"},
+    {"quiet", NULL, "task, done: print no notes"},
+    {"dry-run", NULL, "close: list the objects that would be deleted, and change nothing"},
     {0},
 };
 
@@ -184,21 +184,24 @@ const struct command cmd_group = {
                 "       add|remove NAME AGENCY... | join|leave NAME | link NAME [--agreement ID] [--case TEXT] |\n"
                 "       task NAME --text TEXT [--for AGENCY] [--due TIME] [--at TIME] | done NAME TASK-ID | plan NAME |\n"
                 "       show NAME | close NAME [--dry-run] | list",
-    .summary = "groups of agencies and joint operations: publish --to group:NAME",
+    .summary = "manage groups of agencies and joint operations: publish --to group:NAME",
     .details =
-        "Its admins alone change a group. A removed member gets nothing more from any member that has heard of it, whatever\n"
-        "they think of it themselves; what it has already it keeps until it is recalled or the group is over. Closing is for\n"
-        "good: what went to the group is deleted everywhere, at former members too; `close NAME --dry-run` shows it before.\n"
-        "An agency that was added reads at once what goes to the group. `join` tells the others that it agrees to belong to it;\n"
-        "`leave` ends its part, whatever the admins say.\n"
-        "Tasks and a common time of action are objects of the group: its members get them, `plan` lists them, and the end of the\n"
-        "group deletes them.\n"
-        "Members of a hidden group get no list of each other. They still meet over an object: its readers see who wrote it, and\n"
-        "its author sees who sighted it and who confirms its recall. The admins see all members.\n"
-        "After admins contradicted each other the next change says whose removal is in question, and asks at a terminal.\n"
-        "Two admins who contradict each other are settled by their order in --admins, the maker first: with a threshold of 1\n"
-        "the admin listed first can undo its own removal by another. Where that matters take --threshold 2 or more, and fewer\n"
-        "than there are admins: removing admins lowers it, and newcomers of a hidden group then believe too few.",
+        "Only its admins can change a group. Once a member learns of a removal, it sends nothing more to the removed agency,\n"
+        "whether or not it agrees. The removed agency keeps the objects that it has until they are recalled or the group ends.\n"
+        "Closing is permanent: the group's objects are deleted everywhere, also at former members. `close NAME --dry-run` lists\n"
+        "them first.\n"
+        "An added agency can read objects sent to the group at once. `join` tells the others that it agrees to be a member.\n"
+        "`leave` ends its membership, and needs no consent from the admins.\n"
+        "Tasks and a common time of action are objects of the group: the members receive them, `plan` lists them, and they are\n"
+        "deleted when the group ends.\n"
+        "Members of a hidden group get no member list. An object can still reveal them to each other: its readers see its\n"
+        "author, and its author sees who reported a sighting and who confirms its recall. The admins see all members.\n"
+        "After a conflict between admins, the next change names the agencies whose removal is contested, and asks for\n"
+        "confirmation on a terminal.\n"
+        "A conflict between two admins is resolved by their order in --admins, with the group's creator first. So with a\n"
+        "threshold of 1, the admin listed first can undo its own removal by another admin. To prevent that, set --threshold to 2\n"
+        "or more, but below the number of admins. Otherwise removing admins lowers the threshold, and new members of a hidden\n"
+        "group then trust too few admins.",
     .prints_json = true,
     .options = options,
     .verbs = verbs,

@@ -149,19 +149,19 @@ static const struct command_verb verbs[] = {{"list", "", list},
                                             {0}};
 
 static const struct command_option options_known[] = {
-    {"always", NULL, "release: also whatever this source publishes from now on, where the reason is the same"},
+    {"always", NULL, "release: also this source's future objects that are held back for the same reason"},
     {0},
 };
 
 const struct command cmd_held = {
     .name = "held",
     .synopsis = "[list] | release ENTRY... [--always] | refuse ENTRY... | undo ENTRY...",
-    .summary = "show what is held back from exports that block, and decide about it",
+    .summary = "list the objects held back from blocking exports, and release or refuse them",
     .details =
-        "Objects of a partner that publishes far more than ever, or much that others know to be false, values that a list flags,\n"
-        "and values that too few agencies assert stay out of firewalls, resolvers and alarms until somebody has looked at them;\n"
-        "search, feeds, TAXII and csv show them. Objects of one cause are one entry. comity-policy(5), section 6.2, has the "
-        "causes.",
+        "Some data stays out of firewalls, resolvers and alarms until a person has reviewed it: objects of a partner that\n"
+        "publishes far more than ever before, or many values that others know to be false; values that a list flags; and values\n"
+        "that too few agencies report. Search, feeds, TAXII and csv still show this data. Objects with the same cause form one\n"
+        "entry. comity-policy(5), section 6.2, lists the causes.",
     .prints_json = true,
     .options = options_known,
     .verbs = verbs,

@@ -242,13 +242,13 @@ static const struct command_verb verbs[] = {
 const struct command cmd_hook = {
     .name = "hook",
     .synopsis = "list | check [FILE] | run NAME | reload",
-    .summary = "programs that are called, and files that are written, when objects come and go",
+    .summary = "manage hooks, which call programs and write files when objects arrive or are withdrawn",
     .details =
-        "DIR/hooks.yaml names the hooks; comity-hooks(5) describes it. A node reads the file when it starts, and at\n"
-        "`reload`: a file that is not fully understood changes nothing and exits 3. Programs that run may end, within 10\n"
-        "seconds, and every hook goes on where it stood. `list` shows what each hook did and its last problem; `check` says\n"
-        "what is wrong with the file, or with what it names, and needs no running node; `run` calls or writes one hook now,\n"
-        "without waiting, and exits 3 when that failed.",
+        "DIR/hooks.yaml defines the hooks; see comity-hooks(5). A node reads the file when it starts, and on `reload`. If\n"
+        "the file has any error, `reload` changes nothing and exits 3. Otherwise running programs get 10 seconds to finish,\n"
+        "and every hook resumes at its position. `list` shows each hook's activity and its last problem. `check` reports\n"
+        "errors in the file and in the paths that it names, and needs no running node. `run` triggers one hook immediately,\n"
+        "and exits 3 if the hook failed.",
     .prints_json = true,
     .verbs = verbs,
 };

@@ -194,16 +194,16 @@ static enum outcome run(const struct invocation *invocation) {
 
 static const struct command_option options[] = {
     {"agency", "NAME", "the agency's name, at most 64 bytes"},
-    {"listen", "tcp://HOST:PORT", "where partners' nodes connect to; without it the node only dials out"},
-    {"advertise", "tcp://HOST:PORT", "what partners dial, when that differs from --listen"},
-    {"web", "HOST:PORT", "where response teams' tools connect to (TAXII 2.1 over HTTPS); without it there is no web process"},
-    {"live", "HOST:PORT", "where clients of the live feed connect to (ZeroMQ with CURVE); without it there is none"},
+    {"listen", "tcp://HOST:PORT", "the address that partners' nodes connect to; without it the node only dials out"},
+    {"advertise", "tcp://HOST:PORT", "the address that partners dial, if it differs from --listen"},
+    {"web", "HOST:PORT", "the address for response teams' tools (TAXII 2.1 over HTTPS); without it there is no web process"},
+    {"live", "HOST:PORT", "the address for clients of the live feed (ZeroMQ with CURVE); without it there is no live feed"},
     {"passphrase-file", "FILE", "take the passphrase from FILE instead of the terminal"},
-    {"next-passphrase-file", "FILE", "take that of the next root key from FILE; without it --passphrase-file holds for both"},
-    {"root-key", "URL", "the root key lives in a PKCS#11 token, and is made there if need be: pkcs11:token=NAME;object=NAME"},
-    {"next-root-key", "URL", "likewise the next root key; in another token, as a thief of one must not have both"},
-    {"ops-key", "URL", "likewise the ops key"},
-    {"node-key", "URL", "likewise the key with which the node signs what it publishes; the node needs the token all the time"},
+    {"next-passphrase-file", "FILE", "take the next root key's passphrase from FILE; without it --passphrase-file applies to both"},
+    {"root-key", "URL", "keep the root key in a PKCS#11 token, and create it there if needed: pkcs11:token=NAME;object=NAME"},
+    {"next-root-key", "URL", "the same for the next root key; use another token, so that one theft does not yield both keys"},
+    {"ops-key", "URL", "the same for the ops key"},
+    {"node-key", "URL", "the same for the key that signs the node's publications; the node needs the token all the time"},
     TOKEN_PIN_OPTION,
     {"no-passphrase", NULL, "leave the keys unsealed: for tests and appliances"},
     {0},
@@ -214,13 +214,12 @@ const struct command cmd_init = {
     .synopsis = "--agency NAME [--listen tcp://HOST:PORT] [--advertise tcp://HOST:PORT] [--web HOST:PORT] [--live HOST:PORT] "
                 "[--passphrase-file FILE "
                 "| --no-passphrase]",
-    .summary = "make a new agency and its first node in an empty directory",
-    .details =
-        "The passphrase is asked twice on the terminal, or taken from --passphrase-file, or from the systemd credential\n"
-        "\"passphrase\". It seals the node's, the ops and the root key; the next root key has one of its own. The root keys can "
-        "be\n"
-        "made on another machine: run init there, and bring the directory here without " DIR_ROOT_KEY " and " DIR_ROOT_NEXT ".\n"
-        "Or they live in hardware tokens: `man comity-pkcs11`.",
+    .summary = "create a new agency and its first node in an empty directory",
+    .details = "The passphrase is typed twice on the terminal, or taken from --passphrase-file or from the systemd credential\n"
+               "\"passphrase\". It seals the node key, the ops key and the root key; the next root key has its own passphrase.\n"
+               "To create the root keys on another machine, run init there and copy the directory here\n"
+               "without " DIR_ROOT_KEY " and " DIR_ROOT_NEXT ".\n"
+               "The root keys can also be kept in hardware tokens: see `man comity-pkcs11`.",
     .prints_json = true,
     .options = options,
     .run = run,

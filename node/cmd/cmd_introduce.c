@@ -30,18 +30,19 @@ static enum outcome run(const struct invocation *invocation) {
 }
 
 static const struct command_option options[] = {
-    {"to", "NAME[,NAME...]", "the partners that are to hear of it, or all"},
-    {"note", "TEXT", "who that is, in words for them"},
+    {"to", "NAME[,NAME...]", "the partners that receive the introduction, or all"},
+    {"note", "TEXT", "a description of the introduced agency, for these partners"},
     {0},
 };
 
 const struct command cmd_introduce = {
     .name = "introduce",
     .synopsis = "NAME --to NAME[,NAME...]|all [--note TEXT]",
-    .summary = "vouch for a partner towards other partners, who may pin it then",
-    .details = "They get its card, and it gets theirs, in this agency's log: signed, and readable to them alone. Nobody is pinned "
-               "by that: at each of them\n"
-               "a person accepts it (`comity trust accept`), or the policy file, which may ask for the word of several agencies.",
+    .summary = "introduce a partner to other partners, who may then pin it",
+    .details =
+        "The partners receive the introduced agency's card, and that agency receives theirs. The cards travel in this agency's\n"
+        "log, signed and readable only by these agencies. An introduction pins nobody: at each agency either a person accepts it\n"
+        "(`comity trust accept`) or the policy file does. The policy file may require introductions from several agencies.",
     .arguments_min = 1,
     .arguments_max = 1,
     .prints_json = true,

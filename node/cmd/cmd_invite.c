@@ -140,24 +140,23 @@ static enum outcome run(const struct invocation *invocation) {
 }
 
 static const struct command_option options[] = {
-    {"as", "NAME", "your name for the agency that comes, when it is not to be what it calls itself"},
-    {"address", "HOST:PORT", "where your partner reaches this node, when that is not what `advertise` in comity.yaml says"},
-    {"introduce", "NAME[,NAME...]", "partners who are to hear of the agency that comes, and it of them; or all"},
-    {"yes", NULL, "pin whoever uses the code, without a question"},
+    {"as", "NAME", "your name for the invited agency (default: the name that it gives itself)"},
+    {"address", "HOST:PORT", "the address at which your partner reaches this node (default: `advertise` in comity.yaml)"},
+    {"introduce", "NAME[,NAME...]", "introduce the invited agency and these partners to each other; or all"},
+    {"yes", NULL, "pin any agency that uses the code, without asking"},
     {0},
 };
 
 const struct command cmd_invite = {
     .name = "invite",
     .synopsis = "[--as NAME] [--address HOST:PORT] [--introduce NAME[,NAME...]|all] [--yes] | show | accept [--yes] | end",
-    .summary = "make a code with which a partner and this agency pin each other",
-    .details = "Instead of two cards and two fingerprints: read the code to your partner over the telephone, who types `comity "
-               "join CODE`. Both\n"
-               "of you see who is about to be pinned. The code holds this node's address and 128 random bits; it counts for an "
-               "hour and for one agency.\n"
-               "On a terminal the command stays until your partner has come. Elsewhere it prints the code; who came is in `comity "
-               "matter` then,\n"
-               "and `accept` pins it.",
+    .summary = "create a code with which a partner and this agency pin each other",
+    .details =
+        "The code replaces the exchange of two cards and two fingerprints. Read it to your partner over the telephone; your\n"
+        "partner types `comity join CODE`. Each of you sees which agency is about to be pinned. The code contains this node's\n"
+        "address and 128 random bits, and is valid for one hour and one agency.\n"
+        "On a terminal the command waits until your partner has used the code. Otherwise it only prints the code: `comity matter`\n"
+        "later shows the agency that used it, and `accept` pins that agency.",
     .arguments_max = 1,
     .prints_json = true,
     .options = options,

@@ -253,9 +253,9 @@ static enum outcome run(const struct invocation *invocation) {
 }
 
 static const struct command_option options[] = {
-    {"as", "NAME", "your name for the agency, when it is not to be what it calls itself"},
-    {"alone", NULL, "pin who invites, and none of the partners that it introduces"},
-    {"yes", NULL, "pin without a question"},
+    {"as", "NAME", "your name for the inviting agency (default: the name that it gives itself)"},
+    {"alone", NULL, "pin only the inviting agency, not the partners that it introduces"},
+    {"yes", NULL, "pin without asking"},
     {0},
 };
 
@@ -263,10 +263,9 @@ const struct command cmd_join = {
     .name = "join",
     .synopsis = "[CODE] [--as NAME] [--alone] [--yes]",
     .summary = "exchange cards with a partner who read you a code, and pin each other",
-    .details = "Your partner gets the code from `comity invite`. It counts for an hour, and for one agency. Without CODE it is "
-               "asked for, or read\n"
-               "from the standard input. Upper and lower case, blanks and line breaks make no difference.\n"
-               "Interrupted, the same command with the same code goes on where it was.",
+    .details = "Your partner gets the code from `comity invite`. The code is valid for one hour and one agency. Without CODE, the\n"
+               "command asks for it or reads it from standard input. Case, spaces and line breaks are ignored.\n"
+               "If the command is interrupted, run it again with the same code to resume.",
     .arguments_max = 16,
     .prints_json = true,
     .options = options,

@@ -189,16 +189,15 @@ static enum outcome run(const struct invocation *invocation) {
 }
 
 static const struct command_option options[] = {
-    {"since", "T", "show, export: rows from this moment on (2026-01-31, or 2026-01-31T12:00:00Z)"},
-    {"until", "T", "show, export: rows before this moment"},
+    {"since", "T", "show, export: rows from this time on (2026-01-31, or 2026-01-31T12:00:00Z)"},
+    {"until", "T", "show, export: rows before this time"},
     {"kind", "K", "show: rows of this kind only: begin, out, in, look, act, erase"},
-    {"to", "NAME", "show: what left for the agency pinned under this name only; of one that is not pinned any more, its id"},
-    {"objects", NULL, "show: what left, with the objects that are still held of it; of others only their number is left"},
-    {"reason", "TEXT", "erase, subject, show: why; it stays in the ledger"},
-    {"similar", NULL, "erase: also what has the name in another spelling only, at this node; read it before"},
-    {"answer", "FILE",
-     "subject: write the answer to the person as a document (HTML), in which what may have to be withheld is marked"},
-    {"passphrase-file", "FILE", "of a node that does not run: take the passphrase from FILE instead of the terminal"},
+    {"to", "NAME", "show: only disclosures to the agency pinned under this name; give the id if it is no longer pinned"},
+    {"objects", NULL, "show: disclosures with their objects; objects that are no longer stored are only counted"},
+    {"reason", "TEXT", "erase, subject, show: the reason, which the ledger records"},
+    {"similar", NULL, "erase: also objects that have the name only in another spelling, on this node; read them first"},
+    {"answer", "FILE", "subject: write the answer to the person as HTML; passages that may have to be withheld are marked"},
+    {"passphrase-file", "FILE", "for a stopped node: take the passphrase from FILE instead of the terminal"},
     {0},
 };
 
@@ -207,15 +206,16 @@ const struct command cmd_ledger = {
     .synopsis = "show [--since T] [--until T] [--kind K] [--to NAME] [--objects] | verify |\n"
                 "              export FILE [--since T] [--until T] | subject VALUE [--answer FILE] |\n"
                 "              erase VALUE --reason TEXT [--similar]",
-    .summary = "account for what left, what came in, who looked and who acted",
+    .summary = "show, verify and export the record of disclosures, received objects, queries and actions",
     .details =
-        "Each row names the one before by its hash and its details by a commitment, and the node signs the end. `verify`\n"
-        "says whether all of that holds, and else which row is broken and what shows it (exit 1); it and `show` also work\n"
-        "while the node does not run. `show --objects` lists which objects left, with --to for one agency; of what was\n"
-        "recalled, expired or erased since it tells the number alone, and it asks a running node, whose ledger tells of it.\n"
-        "`export` writes a signed file for an audit, which verify_ledger.py checks by itself\n"
-        "(/usr/share/doc/comity/audit/). `subject` lists what is held and was disclosed about a value, and who looked for\n"
-        "it; `erase` removes what is held of it and leaves a record.",
+        "Each row contains the hash of the previous row and a commitment to its own details, and the node signs the end of\n"
+        "the chain. `verify` checks all of this; on failure it names the broken row and the failed check (exit 1). `verify`\n"
+        "and `show` also work while the node is stopped.\n"
+        "`show --objects` lists the disclosed objects, with --to for one agency. Objects that have since been recalled,\n"
+        "expired or erased are only counted. It needs a running node, which records the query in its ledger.\n"
+        "`export` writes a signed file for an audit; verify_ledger.py (/usr/share/doc/comity/audit/) checks it without a\n"
+        "node. `subject` lists the stored and disclosed data about a value, and who searched for the value. `erase` removes\n"
+        "the stored data about the value and leaves a record.",
     .arguments_min = 1,
     .arguments_max = 2,
     .prints_json = true,

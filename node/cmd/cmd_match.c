@@ -240,29 +240,28 @@ static enum outcome run(const struct invocation *invocation) {
 
 static const struct command_option options[] = {
     REASON_OPTION,
-    {"follow", NULL,
-     "go on with what is written to the files later, also when they are replaced, and with indicators that come meanwhile"},
-    {"all", NULL, "also values of objects that are no indicators"},
-    {"remember", NULL, "let the node remember all values of the lines, for indicators that come later (`comity observed --help`)"},
-    {"day", "DAY", "remember: the day that the lines are of, such as 2031-01-31; today by itself"},
+    {"follow", NULL, "keep reading the files as they grow or are replaced, and also match indicators that arrive meanwhile"},
+    {"all", NULL, "also match values of objects that are not indicators"},
+    {"remember", NULL,
+     "let the node remember all values in the lines, for indicators that arrive later (`comity observed --help`)"},
+    {"day", "DAY", "remember: the date of the lines, such as 2031-01-31; today by default"},
     {"tell", NULL,
-     "let authors know about how often their indicator was met: of those that somebody here confirmed (`comity sighting ID "
-     "--opinion "
-     "agree`), or whose author the policy file names under tell_sightings; never of popular names"},
+     "send authors an approximate count of matches, for indicators confirmed here (`comity sighting ID --opinion agree`) or whose "
+     "author the policy file lists under tell_sightings; never for popular names"},
     {0},
 };
 
 const struct command cmd_match = {
     .name = "match",
     .synopsis = "[FILE...] [--follow] [--all] [--remember [--day DAY]] [--tell]",
-    .summary = "print the lines of logs that tell of a held indicator: value, authors, label, age, place, line; exit 1 when there "
-               "are none",
-    .details = "FILE is any log of lines (Zeek, Suricata EVE, squid, BIND, unbound, syslog, JSON), also packed by gzip; - or "
-               "nothing is standard\n"
-               "input. Found are names and those below a listed name, addresses and those in a listed network, URLs, e-mail "
-               "addresses and hashes.\n"
-               "STIX observed data is matched with the whole patterns of indicators.\n"
-               "The age is that of the newest version. The ledger notes the search, and each value that was found.",
+    .summary =
+        "print the log lines that match a stored indicator: value, authors, label, age, place, line; exit 1 when there are none",
+    .details =
+        "FILE is any line-based log (Zeek, Suricata EVE, squid, BIND, unbound, syslog, JSON), also compressed with gzip. Without\n"
+        "FILE, or with -, standard input is read. The command finds listed names and their subdomains, listed addresses and\n"
+        "addresses in a listed network, URLs, e-mail addresses and hashes.\n"
+        "STIX observed data is matched against the whole patterns of indicators.\n"
+        "The age is that of the newest version. The ledger records the search and each value that was found.",
     .arguments_max = FILES_MAX,
     .prints_json = true,
     .looks = "*",

@@ -127,7 +127,7 @@ static const struct command_verb verbs[] = {{"list", "", list},
 static const struct command_option options[] = {
     {"kind", "KIND",
      "list: trust, certificate, clock, alert, request, permission, signature, agreement, held, seen, delivery or problem"},
-    {"note", "TEXT", "acknowledge: what you do about it, for your colleagues"},
+    {"note", "TEXT", "acknowledge: a note for your colleagues on how you are handling the matter"},
     {0},
 };
 
@@ -135,15 +135,13 @@ const struct command cmd_matter = {
     .name = "matter",
     .synopsis = "[list] [--kind KIND] | show ID... | acknowledge ID... [--note TEXT] |\n"
                 "              confirm ID... | refuse ID...",
-    .summary = "list what waits for a person at this agency: requests, decisions, signatures, alarms",
-    .details = "The most pressing stands first, each with the command that settles it; then it is gone. To acknowledge it tells "
-               "your colleagues\n"
-               "that you have seen it, and who you are. It stays in the list until it is settled, but an alarm about something "
-               "that happened is over\n"
-               "with that.\n"
-               "Where the policy file asks for two persons (two_persons), a second one lets an act happen with `confirm`, or ends "
-               "it with\n"
-               "`refuse`; the ledger names both.",
+    .summary = "list the open matters that need a person at this agency: requests, decisions, signatures, alarms",
+    .details =
+        "The most urgent matters come first, each with the command that resolves it. A resolved matter leaves the list.\n"
+        "`acknowledge` shows your colleagues that you have seen a matter, and who you are. An acknowledged matter stays in the\n"
+        "list until it is resolved; only an alarm about a past event ends when it is acknowledged.\n"
+        "If the policy file requires two persons (two_persons), the second person approves an action with `confirm` or rejects it\n"
+        "with `refuse`. The ledger names both persons.",
     .prints_json = true,
     .options = options,
     .verbs = verbs,

@@ -101,14 +101,13 @@ static const struct command_verb verbs[] = {{"list", "", list}, {"check", "VALUE
 const struct command cmd_neverblock = {
     .name = "never-block",
     .synopsis = "list | check VALUE... | reload",
-    .summary = "names and addresses that no file for firewalls, resolvers and sensors will hold",
-    .details =
-        "These lists keep a partner from making this agency block its own mail, a public resolver or an update server.\n"
-        "DIR/never-block.txt adds entries, or frees values; `never_block` in DIR/policy.yaml enables warninglists of MISP;\n"
-        "DIR/popular-names.txt takes the place of the popular names that come with the program. comity-policy(5), section\n"
-        "6.1, describes them. `reload` reads all lists again, also for a running node; entries that are not understood are\n"
-        "named and left out. `check` exits 3 when one of the values is on a list. Addresses of linked partners are known to\n"
-        "the running node only: `comity why ID export-blocking`, `comity status`.",
+    .summary = "manage the names and addresses that never appear in files for firewalls, resolvers and sensors",
+    .details = "These lists stop a partner from making this agency block its own mail, a public resolver or an update server.\n"
+               "DIR/never-block.txt adds entries or exempts values. `never_block` in DIR/policy.yaml enables MISP warninglists.\n"
+               "DIR/popular-names.txt replaces the built-in popular names. See comity-policy(5), section 6.1.\n"
+               "`reload` reads all lists again, also for a running node; it reports and skips invalid entries. `check` exits 3 if\n"
+               "one of the values is on a list. Only the running node knows the addresses of linked partners: use\n"
+               "`comity why ID export-blocking` or `comity status` for those.",
     .prints_json = true,
     .verbs = verbs,
 };

@@ -275,19 +275,19 @@ static const struct command_verb verbs[] = {{"list", "[...]", list}, /* the rele
                                             {"clock", "", node_clock},  {"passphrase", "", node_passphrase}, {0}};
 
 static const struct command_option options[] = {
-    {"after", "SEQ", "revoke: its last good entry; without it the last one that is held here; 0: nothing of it is good"},
-    {"from", "DIR", "add: another node of this agency on this machine: its chain, keys and pins are used"},
-    {"card", "FILE", "add: this agency's card, where no other node is at hand"},
-    {"listen", "tcp://HOST:PORT", "add: where partners' nodes connect to"},
-    {"advertise", "tcp://HOST:PORT", "add: what partners dial, when that differs from --listen"},
-    {"key", "FILE", "the ops or root key file that signs; without it ops.key or root.key of the directory"},
-    {"request", "FILE", "sign nothing, write what is to be signed to FILE: see `comity root sign`"},
+    {"after", "SEQ", "revoke: the node's last valid entry (default: the last one stored here); 0: no entry is valid"},
+    {"from", "DIR", "add: use the chain, keys and pins of another node of this agency on this machine"},
+    {"card", "FILE", "add: this agency's card, if no other node is available"},
+    {"listen", "tcp://HOST:PORT", "add: the address that partners' nodes connect to"},
+    {"advertise", "tcp://HOST:PORT", "add: the address that partners dial, if it differs from --listen"},
+    {"key", "FILE", "the ops or root key file to sign with (default: ops.key or root.key in the directory)"},
+    {"request", "FILE", "do not sign; write a signing request to FILE: see `comity root sign`"},
     {"passphrase-file", "FILE", "take the passphrase from FILE instead of the terminal"},
-    {"new-passphrase-file", "FILE", "passphrase: take the new one from FILE instead of the terminal"},
+    {"new-passphrase-file", "FILE", "passphrase: take the new passphrase from FILE instead of the terminal"},
     {"node-key", "URL", "add: the new node signs with a key in a PKCS#11 token: pkcs11:token=NAME;object=NAME"},
     TOKEN_PIN_OPTION,
     {"no-passphrase", NULL, "add: leave the new keys unsealed"},
-    {"confirm", NULL, "clock: this node's clock is right, whatever partners say; until somebody sets it"},
+    {"confirm", NULL, "clock: declare this node's clock correct, even if partners disagree; valid until the clock is set"},
     {0},
 };
 
@@ -295,20 +295,21 @@ const struct command cmd_node = {
     .name = "node",
     .synopsis = "list | renew [NODE] | revoke NODE|self [--after SEQ] | add [--from DIR | --card FILE] | clock [--confirm] |\n"
                 "       passphrase [--new-passphrase-file FILE]",
-    .summary = "the nodes of this agency: list, certify anew, revoke, add; this node's clock and passphrase",
+    .summary = "list, renew, revoke and add this agency's nodes; check this node's clock, change its passphrase",
     .details =
-        "renew   a new certificate for 90 days, with the endpoint that comity.yaml says. A running node with ops.key does so by\n"
-        "        itself, 30 days before the end.\n"
-        "revoke  ends a node for ever: its entries up to the named one stay good, later ones count nowhere, its links are closed.\n"
-        "        An ops key alone closes the links and hides what partners got of later entries in the last 7 days; revoke it\n"
-        "        again when the root key is at hand.\n"
-        "add     into an empty directory: a further node of this agency. In a node's own directory: a new key and log for it, in\n"
-        "        force at its next start; then revoke the old one.\n"
-        "clock   whether this node's clock is confirmed, and whose clock is wrong by how much. Until it is, nothing is erased by "
-        "date.\n"
-        "passphrase  seals the key files of this directory anew, also those that had no passphrase. Stop the node before.\n"
-        "A change reaches a running node at once and its partners through the mesh. Make changes at one node of the agency at a\n"
-        "time: of two different continuations of a chain, others keep the one that they saw first. NODE is an id or its beginning.",
+        "renew   issues a new certificate for 90 days, with the endpoint from comity.yaml. A running node with ops.key does this\n"
+        "        automatically, 30 days before expiry.\n"
+        "revoke  revokes a node permanently: its entries up to SEQ stay valid, later entries are invalid everywhere, and its\n"
+        "        links are closed. With only an ops key, the links are closed and partners hide the later entries that they\n"
+        "        received in the last 7 days; revoke the node again when the root key is available.\n"
+        "add     in an empty directory, creates another node of this agency. In a node's own directory, creates a new key and\n"
+        "        log, which the node uses from its next start; then revoke the old key.\n"
+        "clock   shows whether this node's clock is confirmed, and which clocks are wrong by how much. Until the clock is\n"
+        "        confirmed, nothing is erased by date.\n"
+        "passphrase  seals this directory's key files with a new passphrase, also files that had none. Stop the node first.\n"
+        "A change reaches a running node at once, and its partners through the mesh. Make changes on one node of the agency at a\n"
+        "time: if the chain gets two different continuations, other nodes keep the one that they saw first. NODE is a node id or\n"
+        "its first characters.",
     .prints_json = true,
     .options = options,
     .verbs = verbs,

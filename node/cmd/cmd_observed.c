@@ -97,25 +97,21 @@ static const struct command_verb verbs[] = {{"show", "", show},         {"look",
                                             {"erase", "DAY...", erase}, {"stop", "", stop},      {0}};
 
 static const struct command_option options[] = {
-    {"purpose", "TEXT", "start: what it is for, as your data protection officer approved it; the ledger keeps it"},
-    {"days", "N", "start: for how long; 90 by itself, which is the longest"},
+    {"purpose", "TEXT", "start: the purpose, as approved by your data protection officer; the ledger records it"},
+    {"days", "N", "start: how many days to remember values; 90 is the default and the maximum"},
     {0},
 };
 
 const struct command cmd_observed = {
     .name = "observed",
     .synopsis = "[show] | look VALUE | start --purpose TEXT [--days N] | erase DAY... | stop",
-    .summary = "remember which values this agency's logs showed, so that a later indicator is answered at once; off by itself",
+    .summary = "remember the values in this agency's logs, so that later indicators are checked at once; off by default",
     .details =
-        "`comity match --remember` hands the values in. When an indicator arrives whose value was seen, the node says when and "
-        "about "
-        "how often:\n"
-        "an open matter (`comity matter --kind seen`), which hooks hear of, too. The node keeps no value, only what it takes to "
-        "recognise one,\n"
-        "under a key for each day that is destroyed with the day. It is data about your staff: purpose, days and each look are "
-        "rows "
-        "of the\n"
-        "ledger. `stop` erases everything, `erase` single days.",
+        "`comity match --remember` submits the values. When an indicator arrives whose value was seen, the node reports when and\n"
+        "roughly how often, as an open matter (`comity matter --kind seen`) that hooks also receive. The node stores no values,\n"
+        "only the data needed to recognise them. Each day has its own key, which is destroyed together with that day's data.\n"
+        "This is data about your staff, so the ledger records the purpose, the days and each look-up. `stop` erases everything;\n"
+        "`erase` erases single days.",
     .prints_json = true,
     .options = options,
     .verbs = verbs,

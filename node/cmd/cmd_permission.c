@@ -83,24 +83,23 @@ static const struct command_verb verbs[] = {{"ask", "OBJECT-ID", ask_run},   {"g
                                             {"list", "", list_run},          {0}};
 
 static const struct command_option permission_options[] = {
-    {"to", "NAME[,NAME...]", "who is to get the object: names, or the 64 digits of an agency's id"},
-    {"from", "NAME", "ask: whose object it is, when several agencies have one of that id"},
-    {"for", "NAME", "grant, deny, withdraw: who is answered, when several asked or nobody did"},
-    {"reason", "TEXT", "ask, deny, withdraw: why, in words for the other side"},
-    {"until", "TIME", "grant: passing on ends then (2026-12-31T12:00:00Z, or 3d from now)"},
-    {"codes", "H2[,H1...]", "grant: the handling codes that this consents to"},
+    {"to", "NAME[,NAME...]", "the intended recipients: names, or the 64 digits of an agency's id"},
+    {"from", "NAME", "ask: the object's author, if several agencies have an object with that id"},
+    {"for", "NAME", "grant, deny, withdraw: the agency that you answer, if several asked or none did"},
+    {"reason", "TEXT", "ask, deny, withdraw: the reason, for the other agency"},
+    {"until", "TIME", "grant: when the permission expires (2026-12-31T12:00:00Z, or 3d from now)"},
+    {"codes", "H2[,H1...]", "grant: the handling codes that the permission covers"},
     {0},
 };
 
 const struct command cmd_permission = {
     .name = "permission",
     .synopsis = "ask|grant|deny|withdraw OBJECT-ID [--to NAME[,NAME...]] | list",
-    .summary = "ask an author whether its object may be passed on; answer such questions",
+    .summary = "ask an author for permission to pass its object on; answer such requests",
     .details =
-        "A permission is signed by the author, names one version of the object, who may pass it on and to whom, and is proved to\n"
-        "whoever gets it. `comity share` passes an object on. After a withdrawal the other agency's node passes nothing more on; "
-        "what it\n"
-        "has passed on stays until `comity recall`.",
+        "A permission is signed by the author. It names one version of the object, the agency that may pass it on, and the\n"
+        "recipients. Each recipient gets proof of the permission. `comity share` passes an object on. After a withdrawal the\n"
+        "other agency's node stops passing the object on; copies already passed on stay until `comity recall`.",
     .prints_json = true,
     .options = permission_options,
     .verbs = verbs,
@@ -119,8 +118,8 @@ static enum outcome share_run(const struct invocation *invocation) {
 }
 
 static const struct command_option share_options[] = {
-    {"to", "NAME[,NAME...]", "the pinned agencies that get it"},
-    {"from", "NAME", "whose object it is, when several agencies have one of that id"},
+    {"to", "NAME[,NAME...]", "the pinned agencies that receive the object"},
+    {"from", "NAME", "the object's author, if several agencies have an object with that id"},
     {0},
 };
 
@@ -128,9 +127,8 @@ const struct command cmd_share = {
     .name = "share",
     .synopsis = "OBJECT-ID --to NAME[,NAME...] [--from NAME]",
     .summary = "pass another agency's object on, with its author's proof and permission",
-    .details =
-        "Its author must have permitted it for each of them (`comity permission`), unless the object is TLP:CLEAR or TLP:GREEN\n"
-        "and not marked H2. Its readers see the author, verified, and this agency as the way it came.",
+    .details = "The author must have given permission for each recipient (`comity permission`), unless the object is TLP:CLEAR or\n"
+               "TLP:GREEN and not marked H2. Recipients see the verified author, and that this agency passed the object on.",
     .arguments_min = 1,
     .arguments_max = 1,
     .prints_json = true,

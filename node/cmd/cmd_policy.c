@@ -91,11 +91,11 @@ static const struct command_verb verbs[] = {{"show", "", show}, {"check", "[FILE
 const struct command cmd_policy = {
     .name = "policy",
     .synopsis = "show | check [FILE]",
-    .summary = "show a node's policy, with its defaults; check a policy file and say what is wrong with it",
-    .details = "DIR/policy.yaml says who may have what; without one the defaults hold. A node reads it when it starts, and does\n"
-               "not start with one that it does not fully understand; what is changed later holds from the next start on. `show`\n"
-               "and `check` read the files and need no running node; `check` exits 3 for a bad file. comity-policy(5) is the\n"
-               "manual.",
+    .summary = "show a node's policy, with its defaults; check a policy file and report its errors",
+    .details = "DIR/policy.yaml defines who may receive which data; without the file the defaults apply. A node reads the file\n"
+               "when it starts, and refuses to start if it does not fully understand it. Later changes apply from the next\n"
+               "start. `show` and `check` read the files and need no running node; `check` exits 3 for an invalid file.\n"
+               "comity-policy(5) is the manual.",
     .prints_json = true,
     .verbs = verbs,
 };

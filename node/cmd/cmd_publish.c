@@ -516,26 +516,25 @@ static enum outcome run(const struct invocation *invocation) {
 }
 
 static const struct command_option options_known[] = {
-    {"tlp", "LABEL", "TLP:CLEAR, GREEN, AMBER, AMBER+STRICT or RED; an object's own label holds if it is stricter"},
-    {"to", "EXPRESSION", "who may read it: NAME,NAME of pinned agencies, group:NAME, all, + - & and ( )"},
+    {"tlp", "LABEL", "TLP:CLEAR, GREEN, AMBER, AMBER+STRICT or RED; an object's own label applies if it is stricter"},
+    {"to", "EXPRESSION", "the recipients: NAME,NAME of pinned agencies, group:NAME, all, + - & and ( )"},
     {"to-all", NULL, "all agencies that are pinned now"},
-    {"again-to", "NAME", "no file: this agency gets what was published for everybody before, and nobody else gets it again"},
-    {"again-forked", NULL, "no file: what stands behind the fork of this node's earlier log goes out under its new key"},
-    {"format", "FORMAT", "stix, misp, list (one value a line), csv (a table) or auto"},
-    {"file", NULL, "FILE is a photograph, a warrant or the like, of up to 32 MiB; `comity get ID --save FILE` has it again"},
+    {"again-to", "NAME", "no file: send the objects published for everybody earlier to this agency, and to no other"},
+    {"again-forked", NULL, "no file: publish the objects after the fork in this node's earlier log again, under its new key"},
+    {"format", "FORMAT", "stix, misp, list (one value per line), csv (a table) or auto"},
+    {"file", NULL, "FILE is a photograph, a warrant or similar, up to 32 MiB; `comity get ID --save FILE` retrieves it"},
     TABLE_OPTIONS,
-    {"policy", "FILE", "lint: what this policy file would say, without a node; --to takes names of agencies"},
-    {"misp-feed", NULL, "FILE is a MISP feed's folder: manifest.json, hashes.csv, events; those that changed are published"},
-    {"recall-missing", NULL,
-     "recall all that MISP events or a feed had and have no more, also where little or nothing is left of them"},
-    {"own-source", "TEXT", "where you have the values from that this node holds under a stricter label; holds for all of the file"},
+    {"policy", "FILE", "lint: check against this policy file, without a node; --to takes names of agencies"},
+    {"misp-feed", NULL, "FILE is a MISP feed's folder: manifest.json, hashes.csv, events; changed events are published"},
+    {"recall-missing", NULL, "recall everything that is now missing from MISP events or a feed, even if little or nothing is left"},
+    {"own-source", "TEXT", "your own source for values that this node stores under a stricter label; applies to the whole file"},
     MARKING_OPTIONS,
     ANSWER_OPTIONS,
     STILL_RECALLED_OPTION,
     {"strict", NULL,
-     "refuse STIX objects that are not what the standard demands of their type; else they pass as they are, and are counted"},
+     "refuse STIX objects that violate the standard for their type; by default they pass unchanged and are counted"},
     {"verbose", NULL, "list all refusals, not just 20"},
-    {"quiet", NULL, "no progress, no notes"},
+    {"quiet", NULL, "print no progress and no notes"},
     {0},
 };
 
@@ -545,15 +544,14 @@ const struct command cmd_publish = {
                 "| --again-forked",
     .summary = "publish the objects of a file; returns when they are on disk",
     .details =
-        "FILE is STIX 2.0 or 2.1, a MISP event, a list of values or CSV; - is standard input. Objects without a label of their own "
-        "need\n"
-        "--tlp. In a broken file the objects before the error are published; repeating is harmless: what is known already is not\n"
-        "doubled. Attributes that a MISP event says are deleted, or does not have any more, are recalled. What was recalled stays "
-        "so when its file is "
-        "published again, unless\n"
-        "--again names it or its author has changed it since: it is named and counted. Exit 3 when anything was refused.\n"
-        "An agency that nothing can be sealed to now, since it was off for too long, is named: it gets the objects when it is "
-        "back.",
+        "FILE is STIX 2.0 or 2.1, a MISP event, a list of values or CSV; - is standard input. Objects without their own label\n"
+        "need --tlp. If a file is broken, the objects before the error are published. It is safe to repeat the command: known\n"
+        "objects are not duplicated.\n"
+        "Attributes that a MISP event marks as deleted, or no longer contains, are recalled. A recalled object stays recalled\n"
+        "when its file is published again, unless --again names it or its author has changed it since. The command lists and\n"
+        "counts the objects that stay recalled. Exit 3 when anything was refused.\n"
+        "If an agency was offline for so long that nothing can be sealed to it, the command names it. That agency receives the\n"
+        "objects when it is back.",
     .arguments_min = 0,
     .arguments_max = 1,
     .prints_json = true,
@@ -564,14 +562,12 @@ const struct command cmd_publish = {
 const struct command cmd_lint = {
     .name = "lint",
     .synopsis = "FILE|- [--tlp LABEL] [--to NAME[,NAME...]|--to-all] [--format stix|misp|list|csv|auto] [--policy FILE]",
-    .summary = "say of each object of a file whether it could be published, and by which rule; publishes nothing",
+    .summary = "check whether each object of a file could be published, and by which rule; publishes nothing",
     .details =
-        "Takes the options of `comity publish` and the same way through the running node, which goes by the policy that it read "
-        "when\n"
-        "it started. With --policy FILE that file decides, before any node has it: groups, agreements and objects that a node "
-        "holds\n"
-        "have no part in it. Without --to and --to-all no node is asked either: the command tells what each column of a table\n"
-        "holds, and what is wrong with which line. Exit 3 when anything would be refused.",
+        "The command takes the options of `comity publish` and runs the same checks in the running node, which uses the policy\n"
+        "that it read at its start. With --policy FILE, that file decides instead, before any node uses it; a node's groups,\n"
+        "agreements and objects are then ignored. Without --to and --to-all no node is asked either: the command shows how each\n"
+        "column of a table is read, and the errors in each line. Exit 3 when anything would be refused.",
     .arguments_min = 0,
     .arguments_max = 1,
     .prints_json = true,

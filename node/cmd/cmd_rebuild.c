@@ -54,14 +54,14 @@ static enum outcome run(const struct invocation *invocation) {
 
 static const struct command_option options[] = {
     {"passphrase-file", "FILE", "take the passphrase from FILE instead of the terminal"},
-    {"quiet", NULL, "no progress"},
+    {"quiet", NULL, "print no progress"},
     {0},
 };
 
 const struct command cmd_rebuild = {
     .name = "rebuild",
     .synopsis = "[--passphrase-file FILE]",
-    .summary = "make every index of the store again, from the entries; the node must not run",
+    .summary = "rebuild all indexes of the store from its entries; the node must be stopped",
     .prints_json = true,
     .options = options,
     .run = run,

@@ -197,26 +197,26 @@ static enum outcome run(const struct invocation *invocation) {
 }
 
 static const struct command_option options[] = {
-    {"query", "FILTER", "all own objects that fit, such as 'type = indicator and label = test'; see comity-filter(7)"},
-    {"reason", "TEXT", "why; sealed to the readers, like the objects"},
-    {"erasure", NULL, "say that the law demands it: a duty to erase, not a mistake"},
-    {"dry-run", NULL, "say what would be recalled, and do nothing"},
+    {"query", "FILTER", "all own objects that match, such as 'type = indicator and label = test'; see comity-filter(7)"},
+    {"reason", "TEXT", "the reason; sealed to the readers, like the objects"},
+    {"erasure", NULL, "state that the law requires the recall: a duty to erase, not a mistake"},
+    {"dry-run", NULL, "list the objects that would be recalled, and change nothing"},
     {0},
 };
 
 const struct command cmd_recall = {
     .name = "recall",
     .synopsis = "OBJECT-ID|REQUEST-ID --reason TEXT | --query FILTER --reason TEXT | status OBJECT-ID",
-    .summary = "take back what this node published, and see who complied",
-    .details = "Every version of the object is taken back. A request for information that this node sent goes the same way. A node "
-               "that hears of the recall shows the object no more (withdrawn),\n"
-               "and soon after no file of that node holds it (erased); each reader's node answers with a signed receipt. Only the\n"
-               "node that published an object can recall it. `status` lists the readers: which withdrew, which erased, and when,\n"
-               "and which were not reached.\n"
-               "\n"
-               "Exit 0 when the recall is on this node's disk, 1 when there is no such object, 3 when it is another agency's. A\n"
-               "node goes on with a recall whose command was interrupted; if the node itself stopped meanwhile, ask again: each\n"
-               "block was recalled whole or not at all. A reader that copied an object has a copy.",
+    .summary = "recall objects that this node published, and see which readers complied",
+    .details =
+        "Every version of the object is recalled. A request for information that this node sent is recalled in the same way. A\n"
+        "node that receives the recall stops showing the object (withdrawn), and soon afterwards removes it from all its files\n"
+        "(erased). Each reader's node replies with a signed receipt. Only the node that published an object can recall it.\n"
+        "`status` lists the readers: which withdrew the object, which erased it, when they did, and which were not reached.\n"
+        "\n"
+        "Exit 0 when the recall is on this node's disk, 1 when there is no such object, 3 when the object is another agency's.\n"
+        "The node completes a recall even if the command is interrupted. If the node itself stopped meanwhile, repeat the\n"
+        "command: each block was recalled completely or not at all. A recall cannot remove copies that a reader has made.",
     .arguments_max = 2,
     .prints_json = true,
     .options = options,

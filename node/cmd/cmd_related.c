@@ -113,19 +113,19 @@ static enum outcome run(const struct invocation *invocation) {
 
 static const struct command_option options[] = {
     REASON_OPTION,
-    {"all", NULL, "weak links too"},
-    {"svg", NULL, "draw them: an SVG picture on standard output"},
+    {"all", NULL, "also show weak links"},
+    {"svg", NULL, "draw the links as an SVG image on standard output"},
     {0},
 };
 
 const struct command cmd_related = {
     .name = "related",
     .synopsis = "VALUE|OBJECT-ID [--all] [--svg]",
-    .summary = "print what hangs together with a value: strength, value, and through which objects and values",
-    .details = "Follows addresses, names, certificates, hashes, malware and reports that objects here have in common, the "
-               "strongest link first. What\n"
-               "few objects share is a strong link; names of dynamic DNS are a weak one. The ledger notes each "
-               "look-up.",
+    .summary = "print the values related to a value: strength, value, and the objects and values that link them",
+    .details =
+        "The command follows the addresses, names, certificates, hashes, malware and reports that stored objects have in common,\n"
+        "strongest link first. A value that few objects share is a strong link; a dynamic DNS name is a weak link. The ledger\n"
+        "records each look-up.",
     .arguments_min = 1,
     .arguments_max = 1,
     .prints_json = true,

@@ -229,22 +229,22 @@ static const struct command_verb verbs[] = {
     {"refuse", "ID", refuse_run}, {"cancel", "ID", cancel_run}, {0}};
 
 static const struct command_option options[] = {
-    {"to", "NAME", "send: the agency that is asked"},
-    {"kind", "KIND", "send: what is asked for: sample, context, subscriber, record-check, wanted, ..."},
-    {"deadline", "TIME", "send: 2026-12-31, 2026-12-31T12:00:00Z, or 3d from now; by itself what the urgency means"},
+    {"to", "NAME", "send: the agency to ask"},
+    {"kind", "KIND", "send: the kind of request: sample, context, subscriber, record-check, wanted, ..."},
+    {"deadline", "TIME", "send: 2026-12-31, 2026-12-31T12:00:00Z, or 3d from now; by default the urgency sets it"},
     {"urgency", "URGENCY", "send: normal (7 days), urgent (3 days) or immediate (8 hours)"},
-    {"about", "OBJECT-ID|VALUE", "send: what it is about"},
-    {"text", "TEXT", "send: the question in words"},
-    {"copy", "NAME[,NAME...]", "send: who gets a copy to read, such as this agency's own contact point"},
+    {"about", "OBJECT-ID|VALUE", "send: the subject of the request"},
+    {"text", "TEXT", "send: the text of the question"},
+    {"copy", "NAME[,NAME...]", "send: agencies that receive a copy to read, such as this agency's own contact point"},
     {"reason", "TEXT",
-     "take, extend, answer, refuse, cancel: why, in words for the other side; list, show: why you look, for the ledger"},
-    {"by", "SPAN", "extend: how much longer it takes: 12h, 3d"},
-    {"partly", NULL, "answer: more is to come"},
-    {"tlp", "LABEL", "send: the request's label, TLP:AMBER if not said; answer: the label of objects without one of their own"},
+     "take, extend, answer, refuse, cancel: the reason, for the other side; list, show: the reason, for the ledger"},
+    {"by", "SPAN", "extend: the additional time needed: 12h, 3d"},
+    {"partly", NULL, "answer: this is a partial answer, and more will follow"},
+    {"tlp", "LABEL", "send: the request's label, TLP:AMBER by default; answer: the label for objects without their own"},
     MARKING_OPTIONS,
-    {"format", "FORMAT", "answer: of the file, as publish"},
+    {"format", "FORMAT", "answer: the file's format, as for publish"},
     {"verbose", NULL, "answer: list all refusals, not just 20"},
-    {"quiet", NULL, "answer: no progress, no notes"},
+    {"quiet", NULL, "answer: print no progress and no notes"},
     {0},
 };
 
@@ -252,15 +252,14 @@ const struct command cmd_request = {
     .name = "request",
     .synopsis = "send --to NAME --kind KIND [--deadline TIME] [--copy NAME] | list | show ID | take ID |\n"
                 "       extend ID --by SPAN --reason TEXT | answer ID FILE | refuse ID --reason TEXT | cancel ID",
-    .summary = "ask another agency for information, and answer what others ask",
+    .summary = "ask another agency for information, and answer other agencies' requests",
     .details =
-        "The time that an urgency means (8 hours, 3 days, 7 days) runs from the receipt of the request; a date is a date. `show`\n"
-        "prints a request in full and tells the asker that a person has seen it.\n"
-        "An answer's objects are published to the asker, who sees them by the request. Requests past their deadline are shown as\n"
-        "overdue, answers after it as late. States: draft (kept, not on its way yet), sent, acknowledged, in-work,\n"
-        "partly-answered, answered, refused, expired; and where the asker wants no answer any more cancel-sent, then cancelled, "
-        "when the\n"
-        "other side has heard so.",
+        "The time limit of an urgency (8 hours, 3 days, 7 days) starts when the request is received; a deadline given as a date\n"
+        "is fixed. `show` prints a request in full and notifies the requester that a person has seen it.\n"
+        "The objects of an answer are published to the requester, who sees them with the request. Requests past their deadline\n"
+        "are shown as overdue, and answers after the deadline as late.\n"
+        "States: draft (stored, not sent yet), sent, acknowledged, in-work, partly-answered, answered, refused, expired. A\n"
+        "request that the requester cancels is cancel-sent, then cancelled once the other side has received the cancellation.",
     .prints_json = true,
     .looks = "list show",
     .options = options,

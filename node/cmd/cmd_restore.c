@@ -144,12 +144,12 @@ static enum outcome run(const struct invocation *invocation) {
 }
 
 static const struct command_option options[] = {
-    {"card", "FILE", "the newest card of this agency, when its chain grew since the backup"},
-    {"listen", "tcp://HOST:PORT", "where partners' nodes connect to, when that changed"},
-    {"advertise", "tcp://HOST:PORT", "what partners dial, when that changed"},
-    {"key", "FILE", "the ops or root key file that signs; without it ops.key or root.key of the backup"},
-    {"request", "FILE", "sign nothing, write what is to be signed to FILE: see `comity root sign`"},
-    {"offline", NULL, "show objects before any peer was heard: what was recalled since the backup shows again"},
+    {"card", "FILE", "the newest card of this agency, if its chain has grown since the backup"},
+    {"listen", "tcp://HOST:PORT", "the address that partners' nodes connect to, if it has changed"},
+    {"advertise", "tcp://HOST:PORT", "the address that partners dial, if it has changed"},
+    {"key", "FILE", "the ops or root key file to sign with (default: ops.key or root.key in the backup)"},
+    {"request", "FILE", "do not sign; write a signing request to FILE: see `comity root sign`"},
+    {"offline", NULL, "show objects before any peer has answered; objects recalled since the backup reappear"},
     {"passphrase-file", "FILE", "take the passphrase from FILE instead of the terminal"},
     {0},
 };
@@ -157,12 +157,12 @@ static const struct command_option options[] = {
 const struct command cmd_restore = {
     .name = "restore",
     .synopsis = "PATH [--card FILE] [--key FILE | --request FILE] [--listen ...] [--offline]",
-    .summary = "make a node of the backup in PATH, in an empty directory, under a new key",
+    .summary = "create a node from the backup in PATH, in an empty directory, with a new key",
     .details =
-        "The old log is never continued: the node gets a new key and log, certified by this agency's ops or root key. Until a peer "
-        "has\n"
-        "told what was recalled since the backup, no object is shown. Then revoke the lost node (`comity node revoke`), and hand\n"
-        "partners the new card when none of your nodes runs (`comity card`; there: `comity trust update`).",
+        "The old log is never continued: the node gets a new key and log, certified by this agency's ops or root key. The node\n"
+        "shows no object until a peer has reported the recalls since the backup. After restoring, revoke the lost node\n"
+        "(`comity node revoke`). If none of your nodes is running, give partners the new card (`comity card`), which they load\n"
+        "with `comity trust update`.",
     .arguments_min = 1,
     .arguments_max = 1,
     .prints_json = true,

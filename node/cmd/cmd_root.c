@@ -143,22 +143,20 @@ static const struct command_verb verbs[] = {{"show", "[FILE]", show},
                                             {0}};
 
 static const struct command_option options[] = {
-    {"key", "FILE", "the key file that signs; without it the one of the directory that may"},
-    {"new", "FILE", "offer: make a root key file for a new holder, and offer its keys"},
-    {"threshold", "N", "rotate: how many of the offered keys sign from now on"},
-    {"end", "NODE",
-     "rotate, charter: this node does not stay: nobody believes anything that it ever wrote; may be given several times"},
-    {"restore", "NODE",
-     "rotate, charter: this node was revoked by a thief or by mistake: it comes back; may be given several times"},
-    {"confirm", "NODE", "rotate, charter: this agency's own people revoked this node with the ops key; may be given several times"},
-    {"new-ops", NULL, "rotate: a new ops key; the old one counts for nothing then"},
-    {"request", "FILE", "rotate, charter: sign nothing, write what is to be signed to FILE"},
-    {"out", "FILE", "sign: write there instead of over the request; - is standard output"},
+    {"key", "FILE", "the key file to sign with (default: the authorised key in the directory)"},
+    {"new", "FILE", "offer: create a root key file for a new holder, and offer its keys"},
+    {"threshold", "N", "rotate: how many of the offered keys must sign from now on"},
+    {"end", "NODE", "rotate, charter: remove this node and invalidate everything that it ever wrote; may be repeated"},
+    {"restore", "NODE", "rotate, charter: reinstate this node, which was revoked by a thief or by mistake; may be repeated"},
+    {"confirm", "NODE", "rotate, charter: confirm that this agency itself revoked this node with the ops key; may be repeated"},
+    {"new-ops", NULL, "rotate: create a new ops key; the old one becomes invalid"},
+    {"request", "FILE", "rotate, charter: do not sign; write a signing request to FILE"},
+    {"out", "FILE", "sign: write to FILE instead of overwriting the request; - is standard output"},
     {"passphrase-file", "FILE", "take the passphrase from FILE instead of the terminal"},
-    {"next-passphrase-file", "FILE", "that of the next root key, if it is another one"},
-    {"new-passphrase-file", "FILE", "passphrase: take the new one from FILE instead of the terminal"},
-    {"next-root-key", "URL", "rotate, offer: the new next root key lives in a PKCS#11 token: pkcs11:token=NAME;object=NAME"},
-    {"ops-key", "URL", "rotate --new-ops: likewise the new ops key"},
+    {"next-passphrase-file", "FILE", "take the next root key's passphrase from FILE, if it differs"},
+    {"new-passphrase-file", "FILE", "passphrase: take the new passphrase from FILE instead of the terminal"},
+    {"next-root-key", "URL", "rotate, offer: keep the new next root key in a PKCS#11 token: pkcs11:token=NAME;object=NAME"},
+    {"ops-key", "URL", "rotate --new-ops: the same for the new ops key"},
     TOKEN_PIN_OPTION,
     {"no-passphrase", NULL, "offer --new: leave the new keys unsealed"},
     {0},
@@ -167,19 +165,22 @@ static const struct command_option options[] = {
 const struct command cmd_root = {
     .name = "root",
     .synopsis = "show [FILE] | rotate [OFFER...] | charter | offer FILE | sign FILE | apply FILE... | passphrase FILE",
-    .summary = "the agency's root keys: rotate them, sign requests, apply what was signed",
+    .summary = "manage the agency's root keys: rotate them, sign requests, apply signed requests",
     .details =
-        "rotate      puts the next root key in force (root-next.key, from where you keep it) and makes a new next one; all nodes\n"
-        "            that are not revoked stay. For partners it counts more than whatever a stolen root or ops key has signed.\n"
-        "            With one holder in one step; with OFFERs of several holders as a request that each of them signs.\n"
-        "charter     lists the agency's nodes anew, signed by root keys: for partners it counts more than what ops keys signed.\n"
-        "            rotate does that by itself for one holder; with several, do it after `apply`, in the same way.\n"
-        "offer       writes to FILE what this holder brings to the next root keys; the new key file waits as root.key.next.\n"
-        "sign        shows a request (of `node add|renew|revoke --request` or `root rotate|charter --request`) and adds a "
-        "signature.\n"
-        "apply       takes a request with enough signatures, or several copies of it, into the chain of this directory's node.\n"
-        "passphrase  seals a key file with another passphrase, wherever it is kept.\n"
-        "A FILE may be - for standard input, of offer standard output.",
+        "rotate      puts the next root key in force (root-next.key, from where you keep it) and creates a new next key. All\n"
+        "            nodes that are not revoked stay. For partners, a rotation overrides anything signed with a stolen root or\n"
+        "            ops key. A single holder rotates in one step. With several holders, their OFFERs form a request that each of\n"
+        "            them signs.\n"
+        "charter     issues a new list of the agency's nodes, signed by root keys. For partners, it overrides anything signed\n"
+        "            with ops keys. With a single holder, rotate does this automatically; with several, run charter after\n"
+        "            `apply`, in the same way.\n"
+        "offer       writes this holder's contribution to the next root keys to FILE. The new key file is kept as root.key.next.\n"
+        "sign        shows a request (from `node add|renew|revoke --request` or `root rotate|charter --request`) and adds a\n"
+        "            signature.\n"
+        "apply       adds a request with enough signatures, or several signed copies of it, to the chain of this directory's\n"
+        "            node.\n"
+        "passphrase  seals a key file with a new passphrase, wherever the file is kept.\n"
+        "FILE may be - for standard input; for offer, - is standard output.",
     .prints_json = true,
     .options = options,
     .verbs = verbs,

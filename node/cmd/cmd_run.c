@@ -294,8 +294,9 @@ const struct command cmd_run = {
     .synopsis = "[--passphrase-file FILE] [--pin-file FILE]",
     .summary = "run the node, in the foreground, until SIGTERM",
     .details =
-        "The passphrase comes from --passphrase-file, or from the systemd credential \"passphrase\", or is asked on the terminal.\n"
-        "The PIN of a PKCS#11 token with the ops key or the node's comes from --pin-file, the credential \"pin\", or the terminal.",
+        "The passphrase comes from --passphrase-file, the systemd credential \"passphrase\", or the terminal.\n"
+        "If the ops key or the node key is in a PKCS#11 token, the PIN comes from --pin-file, the credential \"pin\", or the\n"
+        "terminal.",
     .options = options,
     .run = run,
 };

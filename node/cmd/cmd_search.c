@@ -217,25 +217,23 @@ static enum outcome run(const struct invocation *invocation) {
 
 static const struct command_option options[] = {
     REASON_OPTION,
-    {"explain", NULL, "show how the score comes about, term by term; with --json that instead of the objects"},
+    {"explain", NULL, "show how the score is calculated, term by term; with --json, print this instead of the objects"},
     {"texts", NULL,
-     "read the texts of all objects, too, for URLs at a host, an address or a number; for names and other words that is done "
-     "anyway"},
-    {"stdin", NULL, "read values from standard input, one a line; print VALUE TAB COUNT for each"},
+     "also search the texts of all objects for URLs at a host, an address or a number; always done for names and other words"},
+    {"stdin", NULL, "read values from standard input, one per line; print VALUE TAB COUNT for each"},
     {0},
 };
 
 const struct command cmd_search = {
     .name = "search",
     .synopsis = "VALUE | --stdin",
-    .summary = "find the objects that tell of a value or a person; exit 1 when there are none",
+    .summary = "find the objects that mention a value or a person; exit 1 when there are none",
     .details =
-        "Above the objects stands what they say together: who reports the value, since when, who saw it, whether anybody "
-        "may block it, and a\n"
-        "score from 0 to 100, by which nothing is blocked. An address is also found inside stored networks. Defanged forms "
-        "(hxxp, [.]) are understood. A name is also\n"
-        "found in another order, transliterated, without accents or with one typing error, in the texts of objects, alerts and "
-        "requests.\nThe last lines say what was searched and what was not. With --json one object a line.",
+        "A summary comes before the objects: which agencies report the value and since when, which saw it, whether it may be\n"
+        "blocked, and a score from 0 to 100. The score itself blocks nothing. An address is also found inside stored networks.\n"
+        "Defanged forms (hxxp, [.]) are understood. In the texts of objects, alerts and requests, a name is also found in another\n"
+        "word order, transliterated, without accents or with one typing error.\n"
+        "The last lines say which data was searched and which was not. --json prints one object per line.",
     .arguments_max = 1,
     .prints_json = true,
     .looks = "*",

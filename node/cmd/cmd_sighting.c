@@ -24,24 +24,24 @@ static enum outcome run(const struct invocation *invocation) {
 }
 
 static const struct command_option options[] = {
-    {"seen", NULL, "what it tells of was met"},
-    {"false-positive", NULL, "what it tells of was met, and was harmless"},
-    {"expired", NULL, "what it tells of is no more"},
-    {"count", "N", "how often; 1 by itself"},
-    {"opinion", "WORD", "what you think of it: strongly-disagree, disagree, neutral, agree, strongly-agree; the last word counts"},
-    {"take-back", NULL, "what this node said of that kind is recalled; with --opinion any word"},
-    {"from", "NAME", "whose object it is, when several agencies have one of that id"},
+    {"seen", NULL, "the object's subject was observed"},
+    {"false-positive", NULL, "the object's subject was observed, and was harmless"},
+    {"expired", NULL, "the object's subject no longer exists"},
+    {"count", "N", "the number of times; 1 by default"},
+    {"opinion", "WORD", "your opinion: strongly-disagree, disagree, neutral, agree, strongly-agree; the latest one counts"},
+    {"take-back", NULL, "recall this node's reports of that kind; with --opinion, WORD may be any opinion"},
+    {"from", "NAME", "the object's author, if several agencies have an object with that id"},
     {0},
 };
 
 const struct command cmd_sighting = {
     .name = "sighting",
     .synopsis = "OBJECT-ID --seen|--false-positive|--expired [--count N] | --opinion WORD [--take-back] [--from NAME]",
-    .summary = "tell an object's author how often it was seen, wrong, or over, and what you think of it",
-    .details = "Counts add up to a running total of this node, which goes to the author; where the author marked the object so\n"
-               "(`comity publish --sightings audience`), the author tells all whom it published it to, by agency. The answer says "
-               "to whom\n"
-               "(\"to\"), and `comity get` beforehand; it shows the totals, too.",
+    .summary = "report to an object's author how often it was seen, false or expired, or give your opinion of it",
+    .details =
+        "The counts add up to a running total for this node, which is sent to the author. If the object was published with\n"
+        "`comity publish --sightings audience`, the author forwards the totals, by agency, to all its recipients. The output\n"
+        "shows who receives the report (\"to\"). `comity get` shows that in advance, and also shows the totals.",
     .arguments_min = 1,
     .arguments_max = 1,
     .prints_json = true,

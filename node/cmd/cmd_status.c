@@ -94,7 +94,7 @@ static enum outcome peers_run(const struct invocation *invocation) {
 const struct command cmd_status = {
     .name = "status",
     .synopsis = "",
-    .summary = "tell what waits for you, what is wrong and how the node is; exit 0 only when it accepts publications",
+    .summary = "show open matters, problems and the node's state; exit 0 only when it accepts publications",
     .prints_json = true,
     .run = status_run,
 };
@@ -103,7 +103,8 @@ const struct command cmd_peers = {
     .name = "peers",
     .synopsis = "",
     .summary = "list the pinned agencies' nodes and the links to them",
-    .details = "Of a node without a link the last column says why. `--json` has all counts of each link.",
+    .details = "For a node without a link, the last column gives the reason. `--json` prints all\n"
+               "counters of each link.",
     .prints_json = true,
     .run = peers_run,
 };

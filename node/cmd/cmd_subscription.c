@@ -189,13 +189,12 @@ static const struct command_verb verbs[] = {{"add", "NAME", add},
                                             {0}};
 
 static const struct command_option options[] = {
-    {"filter", "TEXT", "add, test: which objects: 'kind = domain and confidence >= 70 and not label = benign'; '' for all"},
+    {"filter", "TEXT", "add, test: the filter, such as 'kind = domain and confidence >= 70 and not label = benign'; '' for all"},
     {"tlp-max", "LABEL", "add: no object above this label"},
-    {"exit", "EXIT",
-     "add: what it is for, so that the policy file's limits of that exit hold: live, hook, taxii ...; local by default"},
-    {"from", "start|now", "add: begin with what is here already, or with what comes; now by default"},
-    {"limit", "N", "test: print so many objects"},
-    {"to", "start|CURSOR", "rewind: go on behind this cursor"},
+    {"exit", "EXIT", "add: the exit whose limits in the policy file apply: live, hook, taxii ...; local by default"},
+    {"from", "start|now", "add: start with the stored objects, or only with new ones; now by default"},
+    {"limit", "N", "test: print at most N objects"},
+    {"to", "start|CURSOR", "rewind: resume after this cursor"},
     {0},
 };
 
@@ -203,25 +202,24 @@ const struct command cmd_subscription = {
     .name = "subscription",
     .synopsis = "add NAME --filter TEXT [--tlp-max LABEL] [--exit EXIT] [--from start|now] | list | show NAME |\n"
                 "       test NAME | test --filter TEXT [--limit N] | rewind NAME --to start|CURSOR | remove NAME",
-    .summary = "durable consumers of what arrives, each with a filter and a place of its own",
-    .details = "A subscription remembers how far its consumer came: `comity feed --subscription NAME` prints what is new since the "
-               "last time, and\n"
-               "what was withdrawn meanwhile. `show` tells its place: how far it is behind, how many objects it looked at, how "
-               "many its filter\n"
-               "took, policy or label kept back, and were delivered. `test` counts what it would be given of the newest 200,000 "
-               "objects, prints\n"
-               "the first of them, and moves nothing. A subscription that nobody asks costs nothing.\n"
-               "\n"
-               "A filter (comity-filter(7)) is made of tests, joined by and, or, not and parentheses; a blank means and:\n"
-               "  kind = domain, url          ipv4 ipv6 domain url email md5 sha1 sha256 sha512 text, ip, hash\n"
-               "  value = *.example.com       a value, all below a name, a network; value ~ \"*login*\" a pattern\n"
-               "  type = indicator            also id, author, group, label (or tag), name; each with = != ~ !~\n"
-               "  tlp <= green                also pap; with = != < <= > >=\n"
-               "  confidence >= 70            0 to 100\n"
-               "  grading >= B2               at least as good; europol-4x4:A1, uk-3x5x2:1A\n"
-               "  age < 30d                   45s 30m 8h 3d 2w\n"
-               "  modified > 2026-05-12T08:17:27Z     also arrived; after= and before= for modified\n"
-               "  revoked = no",
+    .summary = "manage durable consumers of incoming objects, each with its own filter and position",
+    .details =
+        "A subscription stores its consumer's position: `comity feed --subscription NAME` prints the new objects and the\n"
+        "withdrawals since the last call. `show` prints the position: how far the subscription is behind, and how many objects\n"
+        "were examined, matched the filter, were withheld by policy or label, and were delivered. `test` counts how many of the\n"
+        "newest 200,000 objects the subscription would receive and prints the first of them, without moving the position.\n"
+        "An unused subscription costs nothing.\n"
+        "\n"
+        "A filter (comity-filter(7)) consists of tests, combined with and, or, not and parentheses; a space means and:\n"
+        "  kind = domain, url          ipv4 ipv6 domain url email md5 sha1 sha256 sha512 text, ip, hash\n"
+        "  value = *.example.com       a value, all below a name, a network; value ~ \"*login*\" a pattern\n"
+        "  type = indicator            also id, author, group, label (or tag), name; each with = != ~ !~\n"
+        "  tlp <= green                also pap; with = != < <= > >=\n"
+        "  confidence >= 70            0 to 100\n"
+        "  grading >= B2               at least as good; europol-4x4:A1, uk-3x5x2:1A\n"
+        "  age < 30d                   45s 30m 8h 3d 2w\n"
+        "  modified > 2026-05-12T08:17:27Z     also arrived; after= and before= for modified\n"
+        "  revoked = no",
     .prints_json = true,
     .options = options,
     .verbs = verbs,

@@ -61,19 +61,19 @@ static enum outcome run(const struct invocation *invocation) {
 }
 
 static const struct command_option options[] = {
-    {"hours", "HOURS", "how long a period is, 24 to 168; 24 when not given"},
+    {"hours", "HOURS", "the length of a period, 24 to 168; 24 by default"},
     {0},
 };
 
 const struct command cmd_today = {
     .name = "today",
     .synopsis = "[--hours HOURS]",
-    .summary = "show what came lately, by source and kind, against the period before, and what concerns this agency",
+    .summary = "show recent objects by source and kind, compared with the previous period, and those that concern this agency",
     .details =
-        "An object concerns this agency when it names something on the lists of DIR/never-block.txt or this node, or a host or\n"
-        "mail address below that; or when this agency's own logs had shown its value before (`comity observed`).\n"
-        "All this is kept as objects come and go, so that the answer is there at once. The first question begins it where no\n"
-        "user of the console has. `comity matter` lists what waits for somebody.",
+        "An object concerns this agency if it names this node, an entry of DIR/never-block.txt, or a host or mail address\n"
+        "below one of these. It also does if its value appeared earlier in this agency's own logs (`comity observed`).\n"
+        "The node updates these figures as objects arrive and are withdrawn, so the answer is immediate. Counting starts with\n"
+        "the first query, from this command or from the console. `comity matter` lists the open matters.",
     .prints_json = true,
     .options = options,
     .run = run,

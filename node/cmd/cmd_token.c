@@ -242,17 +242,17 @@ static enum outcome remove_one(const struct invocation *invocation) {
 static const struct command_verb verbs[] = {{"add", "NAME", add}, {"list", "", list}, {"remove", "NAME", remove_one}, {0}};
 
 static const struct command_option options[] = {
-    {"max-label", "LABEL", "add: the most restrictive label that it shows, TLP:AMBER when not given; never TLP:RED"},
+    {"max-label", "LABEL", "add: the most restrictive label that the token shows (default: TLP:AMBER); never TLP:RED"},
     {"collections", "C[,C...]",
-     "add: only these of all, clear, green, amber, amber-strict, and group:NAME; objects of groups show to no token that names "
-     "collections without theirs"},
-    {"read", NULL, "add: may read; so may every token without --write"},
+     "add: only these of all, clear, green, amber, amber-strict, and group:NAME; the token then shows a group's objects only if "
+     "that group is listed"},
+    {"read", NULL, "add: may read; this is the default for a token without --write"},
     {"write", NULL, "add: may post objects, which the node publishes"},
-    {"publish-to", "NAME[,NAME...]", "add: who may read what it posts, by the names they are pinned under; * for all"},
+    {"publish-to", "NAME[,NAME...]", "add: the pinned agencies that may read the posted objects; * for all"},
     {"certificate", "FINGERPRINT",
-     "add: good only together with this client certificate, which is enough alone too (web.client_ca)"},
-    {"expires", "TIME", "add: 30d, 12h, or a date; without it the token holds until it is removed"},
-    {"rate", "N", "add: requests a second, 50 when not given"},
+     "add: valid only with this client certificate; the certificate alone also gives access (web.client_ca)"},
+    {"expires", "TIME", "add: 30d, 12h, or a date (default: the token is valid until it is removed)"},
+    {"rate", "N", "add: requests per second, 50 by default"},
     {0},
 };
 
@@ -261,10 +261,10 @@ const struct command cmd_token = {
     .synopsis = "add NAME [--max-label LABEL] [--collections C,...] [--read] [--write --publish-to NAME,...] [--expires TIME] "
                 "[--certificate FINGERPRINT] | "
                 "list | remove NAME",
-    .summary = "make, list and revoke the tokens by which tools use the web process",
+    .summary = "create, list and revoke the tokens that give tools access to the web process",
     .details =
-        "The token is printed once; the node keeps its hash. A tool sends it as the password of user NAME (HTTP Basic), or as a\n"
-        "Bearer token. A removed token is refused from then on. All nodes of this agency accept the same tokens.",
+        "The token is printed once; the node stores its hash. A tool sends the token as the password of user NAME (HTTP Basic),\n"
+        "or as a Bearer token. A removed token is refused from then on. All nodes of this agency accept the same tokens.",
     .prints_json = true,
     .options = options,
     .verbs = verbs,

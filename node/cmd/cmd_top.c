@@ -192,16 +192,17 @@ static enum outcome run(const struct invocation *invocation) {
 }
 
 static const struct command_option options[] = {
-    {"once", NULL, "print one page and leave, as when the output is no terminal"},
-    {"every", "SECONDS", "between two pages, and for the rates (1)"},
+    {"once", NULL, "print one page and exit, as when output is not a terminal"},
+    {"every", "SECONDS", "the interval between pages, and for rates (default 1)"},
     {0},
 };
 
 const struct command cmd_top = {
     .name = "top",
     .synopsis = "[--once] [--every SECONDS]",
-    .summary = "watch the node's figures and how fast they change; q leaves",
-    .details = "They are those of /metrics. With --json all of them once, each as value / 10^decimals.",
+    .summary = "watch the node's metrics and their rates of change; q quits",
+    .details = "The metrics are those of /metrics. --json prints them all once, as value /\n"
+               "10^decimals.",
     .prints_json = true,
     .options = options,
     .run = run,

@@ -363,12 +363,12 @@ static const struct command_verb verbs[] = {{"add", "FILE", add},
 
 static const struct command_option options[] = {
     {"as", "NAME", "add, accept: your name for the agency: letters, digits, '.', '_', '-'"},
-    {"fingerprint", "FP", "add: what your partner read to you; it must be the card's"},
-    {"yes", NULL, "add: pin without any comparison; accept: without a question"},
-    {"create", "FILE", "psk: make a pre-shared key with this partner, and write it to FILE"},
-    {"file", "FILE", "psk: the key that the partner has made"},
-    {"remove", NULL, "psk: seal nothing more with it"},
-    {"with-history", NULL, "add: it also gets what was published for everybody before, as far as it may have it"},
+    {"fingerprint", "FP", "add: the fingerprint that your partner read to you; it must match the card"},
+    {"yes", NULL, "add: pin without comparing fingerprints; accept: pin without asking"},
+    {"create", "FILE", "psk: create a pre-shared key for this partner, and write it to FILE"},
+    {"file", "FILE", "psk: the key that the partner created"},
+    {"remove", NULL, "psk: stop sealing with the key"},
+    {"with-history", NULL, "add: also send the objects published for everybody earlier, as far as the agency may have them"},
     {0},
 };
 
@@ -377,18 +377,20 @@ const struct command cmd_trust = {
     .synopsis = "add FILE --as NAME [--fingerprint FP | --yes] [--with-history] | accept [NAME | FINGERPRINT] [--as NAME] | update "
                 "FILE | confirm NAME | list | card NAME | "
                 "remove NAME | psk [NAME --create FILE | --file FILE | --remove]",
-    .summary = "pin an agency's card, update it, list what is pinned, or remove one",
+    .summary = "pin an agency's card, update it, list the pinned agencies, or remove one",
     .details =
-        "Pinning is the only way into the trust list: a node connects to, accepts, stores and relays only what comes from pinned\n"
-        "agencies. `update` takes a newer card of a pinned agency, or of this one: a revocation or a new node that the mesh "
-        "cannot\n"
-        "bring. FILE may be - for standard input. A change takes effect in the running node at once; `remove` closes its links.\n"
-        "`accept` pins an agency that partners introduce (`comity introduce`); without a name it lists who waits for that.\n"
-        "`confirm` vouches for the nodes that a pinned agency has added since, once you have asked it; `comity matter` names "
-        "them.\n"
-        "`card` prints the newest card of a pinned agency that the running node knows of: for a partner that lost all its nodes.\n"
-        "`psk` is for a key that two agencies hand to each other on paper or a stick: what is sealed between their nodes stays\n"
-        "closed to who breaks the mesh's own key exchange. Alone it lists with whom there is one.",
+        "Pinning is the only way into the trust list: a node connects only to pinned agencies, and accepts, stores and relays\n"
+        "only their data. FILE may be - for standard input. A change takes effect in the running node at once; `remove` closes\n"
+        "the links to the agency.\n"
+        "`update` loads a newer card of a pinned agency or of this agency, for a revocation or a new node that the mesh cannot\n"
+        "deliver.\n"
+        "`accept` pins an agency that partners have introduced (`comity introduce`); without a name it lists the candidates.\n"
+        "`confirm` approves the nodes that a pinned agency has since added. Ask the agency first; `comity matter` names the\n"
+        "nodes.\n"
+        "`card` prints a pinned agency's newest card known to the running node, for a partner that has lost all its nodes.\n"
+        "`psk` manages a pre-shared key that two agencies exchange on paper or a USB stick. Data sealed between their nodes then\n"
+        "stays secret even from an attacker who breaks the mesh's own key exchange. Without arguments, `psk` lists the partners\n"
+        "with such a key.",
     .prints_json = true,
     .options = options,
     .verbs = verbs,

@@ -147,9 +147,9 @@ static const struct command_verb verbs[] = {
     {"remove", "NAME", named},     {"sessions", "", list}, {"end", "NAME [NUMBER]", end}, {0}};
 
 static const struct command_option options[] = {
-    {"role", "ROLE", "add, change: reader, analyst, officer or operator; each may what the ones before it may"},
-    {"max-label", "LABEL", "add, change: the most restrictive label that is shown, TLP:AMBER when not given; never TLP:RED"},
-    {"groups", "NAME[,NAME...]", "add, change: the groups whose objects are shown; * for all, as when not given, - for none"},
+    {"role", "ROLE", "add, change: reader, analyst, officer or operator; each role includes the ones before it"},
+    {"max-label", "LABEL", "add, change: the most restrictive label that the user sees (default: TLP:AMBER); never TLP:RED"},
+    {"groups", "NAME[,NAME...]", "add, change: the groups whose objects the user sees; * for all (the default), - for none"},
     {0},
 };
 
@@ -157,12 +157,12 @@ const struct command cmd_user = {
     .name = "user",
     .synopsis = "add NAME --role ROLE [--max-label LABEL] [--groups NAME,...] | list | link NAME | change NAME [--role ROLE] "
                 "[--max-label LABEL] [--groups NAME,...] | remove NAME | sessions | end NAME [NUMBER]",
-    .summary = "make, list and end the accounts of people who use the console in a browser",
+    .summary = "create, list and remove the accounts of people who use the console in a browser",
     .details =
-        "A reader sees objects. An analyst also sees what waits for a person, the mesh, and why an agency may read an object; an\n"
-        "officer also the ledger; an operator also this node's own state. Nobody changes anything there.\n"
-        "`add` and `link` print a link that works once within three days: there the user chooses a passphrase. A session lasts\n"
-        "twelve hours, or two without use, and ends with the node.",
+        "A reader sees objects. An analyst also sees open matters, the mesh, and why an agency may read an object. An officer\n"
+        "also sees the ledger, and an operator also this node's own state. The console is read-only.\n"
+        "`add` and `link` print a link that works once within three days; there the user chooses a passphrase. A session lasts\n"
+        "twelve hours, or two hours without use. It survives a restart of the node, and ends when the user's passphrase changes.",
     .prints_json = true,
     .options = options,
     .verbs = verbs,

@@ -33,24 +33,24 @@ static enum outcome run(const struct invocation *invocation) {
 }
 
 static const struct command_option options[] = {
-    {"with", "NAME", "the pinned agency whose node is asked; a link to it must be open"},
+    {"with", "NAME", "the pinned agency whose node to compare with; a link to it must be open"},
     {NULL, NULL, NULL},
 };
 
 const struct command cmd_verify = {
     .name = "verify",
     .synopsis = "--with NAME",
-    .summary = "show whether this node and a peer hold the same of every log both trust",
+    .summary = "check whether this node and a peer have the same content in every log that both trust",
     .details =
-        "The peer signs where each common log ends at it, and this node compares that with its own logs: equal, ahead (the\n"
-        "peer lacks entries), behind (this node does) or different (two entries at one number). The command then names the\n"
-        "reasons that speak against \"the same\": payloads on their way, refused for a full quota, taken out before their\n"
-        "author's date, or unreadable. A peer of an older version cannot tell all of that, and a line says so. Objects that\n"
-        "are recalled, or over by their author's date, are not missing.\n"
+        "The peer signs the end of its copy of each common log, and this node compares that with its own logs: equal, ahead\n"
+        "(the peer lacks entries), behind (this node lacks entries) or different (two entries with the same number). The\n"
+        "command then lists other differences: payloads that are in transit, refused because a quota is full, removed\n"
+        "before their author's expiry date, or unreadable. A peer with an older version cannot report all of these, and the\n"
+        "output says so. Objects that were recalled, or are past their author's expiry date, do not count as missing.\n"
         "\n"
-        "With --json, 'missing' counts the payloads that this node should hold and does not hold or cannot read, and\n"
-        "'missing_there' those of the peer. Exit 0 only when all is equal and nothing is known to be missing, 1 when not or\n"
-        "when NAME is not pinned, 3 when the peer cannot be asked, 4 when no node runs.",
+        "With --json, 'missing' counts the payloads that this node should have but lacks or cannot read, and\n"
+        "'missing_there' counts the same for the peer. Exit 0 only when all logs are equal and nothing is known to be\n"
+        "missing, 1 when they are not or NAME is not pinned, 3 when the peer cannot be asked, 4 when no node is running.",
     .prints_json = true,
     .options = options,
     .run = run,

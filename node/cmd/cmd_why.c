@@ -85,12 +85,13 @@ static const struct command_option options[] = {
 const struct command cmd_why = {
     .name = "why",
     .synopsis = "OBJECT-ID NAME|EXIT",
-    .summary = "tell whether an object may go to an agency or leave by an exit, which rule says so, and whether it went there",
-    .details = "NAME is a pinned agency: own objects would be published to it, others' re-shared. EXIT is local, search, feed, "
-               "export-stix,\n"
-               "export-list, export-blocking, taxii, live, hook, console or metrics (exit:NAME where an agency has that name).\n"
-               "Exit 0 when it could be told, whatever the answer is; 1 when no such object is held here or\n"
-               "there is no such agency or exit.",
+    .summary = "show whether an object may go to an agency or leave by an exit, which rule decides, and whether it went there",
+    .details =
+        "NAME is a pinned agency: own objects would be published to it, other agencies' objects re-shared. EXIT is local, search,\n"
+        "feed, export-stix, export-list, export-blocking, taxii, live, hook, console or metrics (write exit:NAME if an agency has\n"
+        "the same name).\n"
+        "Exit 0 when there is an answer, whether yes or no; 1 when no such object is stored here, or there is no such agency or\n"
+        "exit.",
     .arguments_min = 2,
     .arguments_max = 2,
     .prints_json = true,

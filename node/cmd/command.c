@@ -23,10 +23,11 @@ static void usage_all(FILE *out, const struct command *const *table) {
     fprintf(out, "Usage: comity COMMAND [--dir DIR] [OPTIONS] [ARGUMENTS]\n\nCommands:\n");
     for (; *table; table++) fprintf(out, "  %-14s%s\n", (*table)->name, (*table)->summary);
     fprintf(out, "  %-14s%s\n", "help",
-            "tell more about a command, or how to do something: comity help wanted person; all of it: comity help steps");
-    fprintf(out, "\nThe node's directory DIR is --dir, else $COMITY_DIR, else /var/lib/comity (root, and who may write there)\n"
-                 "or ~/.local/share/comity. Exit codes: 0 success, 1 not found, 2 usage, 3 refused (some or all),\n"
-                 "4 not running, 5 internal.\n");
+            "explain a command, or find the command for a task: comity help wanted person; all tasks: comity help steps");
+    fprintf(out, "\n"
+                 "The node's directory DIR is --dir, else $COMITY_DIR, else /var/lib/comity (for root and for users who\n"
+                 "may write there) or ~/.local/share/comity. Exit codes: 0 success, 1 not found, 2 usage,\n"
+                 "3 refused (some or all), 4 not running, 5 internal.\n");
 }
 
 #define OPTION_COLUMNS 24 /* an option that is longer has a line of its own */
@@ -48,7 +49,7 @@ static void usage_command(FILE *out, const struct command *command) {
         usage_option(out, option->name, option->argument, option->help);
     usage_option(out, "dir", "DIR", "the node's directory");
     if (command->prints_json) usage_option(out, "json", NULL, "print JSON with stable keys");
-    usage_option(out, "help", NULL, "print this");
+    usage_option(out, "help", NULL, "print this help");
 }
 
 static const struct command *command_find(const struct command *const *table, const char *name) {
@@ -79,7 +80,7 @@ static enum outcome command_help(const struct command *const *table, int count, 
     bool all = count == 1 && strcmp(name, "steps") == 0;
     if (guide_print(stdout, all ? 0 : count, words)) return OUTCOME_SUCCESS;
     (void)command_unknown(name);
-    fprintf(stderr, "Nor does a step have these words; `comity help steps` lists all of them\n");
+    fprintf(stderr, "No step has these words either; `comity help steps` lists all steps\n");
     return OUTCOME_USAGE;
 }
 

@@ -25,7 +25,7 @@ struct command_option {
 };
 
 #define REASON_OPTION                                                                                                              \
-    { "reason", "TEXT", "why you look: the ledger keeps it" }
+    { "reason", "TEXT", "the reason for the query, which the ledger records" }
 
 struct invocation;
 

@@ -17,7 +17,7 @@ void complete_offer(struct complete *complete, struct bytes word, const char *wh
 
 static void offer_commands(struct complete *complete, const struct command *const *table) {
     for (; *table; table++) complete_offer(complete, bytes_of_text((*table)->name), (*table)->summary);
-    complete_offer(complete, bytes_of_text("help"), "tell more about a command");
+    complete_offer(complete, bytes_of_text("help"), "explain a command");
 }
 
 /* An option is offered once. */

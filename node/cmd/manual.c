@@ -162,7 +162,7 @@ static void put_options(struct buf *out, const struct command *command) {
     buf_put_text(out, ".Pp\nIts options are:\n.Bl -tag -width Ds\n");
     for (const struct command_option *option = command->options; option && option->name; option++)
         put_option(out, option->name, option->argument, option->help);
-    put_option(out, "dir", "DIR", "the node's directory; else `COMITY_DIR` names it, see comity(1)");
+    put_option(out, "dir", "DIR", "the node's directory; by default `COMITY_DIR`, see comity(1)");
     if (command->prints_json) put_option(out, "json", NULL, "print JSON with stable keys");
     put_option(out, "help", NULL, "print the command's help and do nothing else");
     buf_put_text(out, ".El\n");

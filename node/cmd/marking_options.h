@@ -12,13 +12,14 @@
         {"handling-text", "TEXT", "the other restrictions that H3 stands for"},                                                    \
         {"level", "AUTHORITY:LEVEL", "a national or organisation level, such as EU:R-UE/EU-R"},                                    \
         {"caveat", "NAMES", "caveats of that level, such as NOFORN,ORCON"},                                                        \
-        {"releasable-to", "NATIONS", "which it may be released to: FR,DE"}, {"purpose", "NAMES", "purposes, comma-separated"},     \
-        {"legal-basis", "TEXT", "on which ground"}, {"case", "TEXT", "the case it belongs to"},                                    \
-        {"grading", "SCHEME:CODE", "source and information: B2, europol-4x4:A1 or uk-3x5x2:1AP"},                                  \
-        {"retain-until", "TIME", "nobody keeps it longer: 2027-01-31T00:00:00Z"},                                                  \
-        {"sightings", "WHOM", "who hears of readers' sightings and opinions: author (as if not said) or audience"},                \
-        {"personal", NULL, "it holds personal data: purpose, legal basis and retention are needed"}, {                             \
-        "police-data", NULL, "it holds police data: the same, and only police may have it"                                         \
+        {"releasable-to", "NATIONS", "the nations that it may be released to: FR,DE"},                                             \
+        {"purpose", "NAMES", "purposes, comma-separated"}, {"legal-basis", "TEXT", "the legal basis"},                             \
+        {"case", "TEXT", "the case it belongs to"},                                                                                \
+        {"grading", "SCHEME:CODE", "the grade of source and information: B2, europol-4x4:A1 or uk-3x5x2:1AP"},                     \
+        {"retain-until", "TIME", "no agency keeps the data after this time: 2027-01-31T00:00:00Z"},                                \
+        {"sightings", "WHOM", "the recipients of readers' sightings and opinions: author (the default) or audience"},              \
+        {"personal", NULL, "contains personal data: purpose, legal basis and retention are required"}, {                           \
+        "police-data", NULL, "contains police data: the same is required, and only police may receive it"                          \
     }
 
 /* Reads the options; says what is wrong with them and returns the exit code. Views point into argv. */

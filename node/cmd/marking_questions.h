@@ -13,9 +13,9 @@
 
 /* Rows for the table of options of a command that takes such answers. */
 #define ANSWER_OPTIONS                                                                                                             \
-    {"marking", "NAME=MEANING", "what a marking means that is not understood: TLP:AMBER, AUTHORITY:LEVEL, none; may be repeated"}, \
-        {"remember", NULL, "keep the answers of --marking for who made these objects, in DIR/markings.yaml"}, {                    \
-        "made-by", "NAME", "who made the objects that do not say so themselves; left out: the file's name"                         \
+    {"marking", "NAME=MEANING", "the meaning of an unknown marking: TLP:AMBER, AUTHORITY:LEVEL, none; may be repeated"},           \
+        {"remember", NULL, "save the --marking answers for the creator of these objects, in DIR/markings.yaml"}, {                 \
+        "made-by", "NAME", "the creator of objects that do not name one (default: the file's name)"                                \
     }
 
 struct marking_question {
