@@ -80,7 +80,7 @@ static enum outcome all_copy(struct backing *backing) {
     enum err err = folder_remove(backing->part); /* of one that was cut short */
     if (err == OK && mkdir(backing->part, 0700) != 0) err = dir_err_of(errno);
     if (err == ERR_NOT_FOUND)
-        return command_fail(backing->invocation, OUTCOME_NOT_FOUND, "%s: the folder in which the backup is to stand does not exist",
+        return command_fail(backing->invocation, OUTCOME_NOT_FOUND, "%s: the parent folder of the backup does not exist",
                             backing->path);
     if (err != OK) return failed(backing, backing->part, err);
     err = folder_copy(backing->store, backing->target);
@@ -113,7 +113,7 @@ static void told(const struct backing *backing) {
         json_out_map(&json, KEY("path", backing->path), KEY("running", backing->running));
         json_out_line(&json);
     } else {
-        buf_put_format(&out, "The backup stands in %s. It holds keys: keep it as you keep the node's directory.\n", backing->path);
+        buf_put_format(&out, "The backup is in %s. It contains keys: protect it like the node's directory.\n", backing->path);
     }
     command_print_buf(&out);
     buf_free(&out);

@@ -40,7 +40,7 @@ static enum outcome clients_load(const struct invocation *invocation, struct hel
     if (err == OK) return outcome;
     if (err == ERR_EXISTS)
         return command_fail(invocation, OUTCOME_INTERNAL,
-                            "%s/" DIR_CLIENTS ": a name or a key stands twice; remove one of the lines", invocation->dir);
+                            "%s/" DIR_CLIENTS ": a name or a key appears twice; remove one of the lines", invocation->dir);
     return command_fail(invocation, OUTCOME_INTERNAL, "%s/" DIR_CLIENTS ":%zu: %s; remove that line, or the file with all clients",
                         invocation->dir, line, err_text(err));
 }
@@ -83,9 +83,8 @@ static enum outcome client_read(const struct invocation *invocation, struct live
                              invocation->arguments[2]);
     if (label && (!tlp_parse(&client->label_max, bytes_of_text(label)) || client->label_max < TLP_CLEAR ||
                   client->label_max > TLP_AMBER_STRICT))
-        return command_usage(invocation,
-                             "--max-label %s: give TLP:CLEAR, TLP:GREEN, TLP:AMBER or TLP:AMBER+STRICT; TLP:RED leaves by no feed",
-                             label);
+        return command_usage(
+            invocation, "--max-label %s: give TLP:CLEAR, TLP:GREEN, TLP:AMBER or TLP:AMBER+STRICT; no feed carries TLP:RED", label);
     if (!live_subscriptions_valid(client->subscriptions))
         return command_usage(invocation, "--subscription %s: give at most %d names of subscriptions with commas between",
                              subscriptions, LIVE_SUBSCRIPTIONS_MAX);

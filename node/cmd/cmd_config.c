@@ -31,7 +31,7 @@ static enum outcome run(const struct invocation *invocation) {
         buf_put_text(&out, "\n");
     } else {
         buf_put_format(&out, "%s/" DIR_CONFIG " is good.\n", invocation->dir);
-        if (!config.sync) buf_put_text(&out, "Beware: sync is false; a power cut loses what was acknowledged.\n");
+        if (!config.sync) buf_put_text(&out, "Beware: sync is false; a power cut loses acknowledged data.\n");
         if (config.web_metrics[0] && !loopback(config.web_metrics))
             buf_put_format(&out, "Beware: web.metrics (%s) is not on the loopback, and has neither TLS nor a password.\n",
                            config.web_metrics);

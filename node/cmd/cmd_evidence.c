@@ -167,7 +167,7 @@ static enum outcome ids_find(const struct invocation *invocation, struct client 
         client, QUESTION(FEED, ask_feed, .exit = POLICY_LOCAL, .filter = bytes_of_text(filter), .subscription = bytes_of_text("")),
         client_answer, &answers, NULL);
     if (outcome == OUTCOME_SUCCESS && finding->count == 0)
-        outcome = command_fail(invocation, OUTCOME_NOT_FOUND, "no object that is held fits; nothing was done");
+        outcome = command_fail(invocation, OUTCOME_NOT_FOUND, "no stored object matches; nothing was done");
     return outcome;
 }
 

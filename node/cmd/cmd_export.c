@@ -254,7 +254,7 @@ static enum outcome objects_write(struct work *work, const struct client *client
     while ((answer = answer_pipe_next(pipe, &err, &end)) != NULL) {
         err = wanted(work, answer) ? export_add(work->export, answer) : OK;
         if (err != OK)
-            return command_fail(work->invocation, command_outcome(err), "%s: %s; the old file stands as it was",
+            return command_fail(work->invocation, command_outcome(err), "%s: %s; the old file is unchanged",
                                 work->path ? work->path : "standard output", err_text(err));
     }
     enum outcome outcome = client_ended(client, err, &end);

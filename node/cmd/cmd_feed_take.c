@@ -153,9 +153,8 @@ static enum outcome options_read(struct feeding *feeding) {
     if (name && !pack_utf8_valid(bytes_of_text(name))) return command_usage(invocation, "--subscription: this is no name");
     for (size_t i = 0; name && i < sizeof others / sizeof *others; i++)
         if (command_has(invocation, others[i]))
-            return command_usage(invocation,
-                                 "--%s: the subscription says what is printed, and from where on; `comity subscription` changes it",
-                                 others[i]);
+            return command_usage(
+                invocation, "--%s: the subscription sets the filter and the position; `comity subscription` changes it", others[i]);
     if (after && !position_read(&feeding->end.at, after))
         return command_usage(invocation, "--after %s: this is no position; give a cursor, or CURSOR.GONE", after);
     return name ? OUTCOME_SUCCESS : filter_make(feeding);
@@ -179,10 +178,9 @@ static void reset_tell(struct feeding *feeding) {
     if (feeding->invocation->json)
         buf_put_text(&feeding->out, "{\"reset\":true}\n");
     else
-        command_fail(
-            feeding->invocation, OUTCOME_SUCCESS,
-            "the position is older than the withdrawals that this node remembers, or of another store: drop what you have; "
-            "all that there is follows");
+        command_fail(feeding->invocation, OUTCOME_SUCCESS,
+                     "the position is older than the withdrawals that this node remembers, or of another store: discard your copy; "
+                     "all current objects follow");
 }
 
 static enum outcome page(struct feeding *feeding, bool follow) {

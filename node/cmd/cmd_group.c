@@ -29,7 +29,7 @@ static enum err group_words(struct buf *out, struct bytes document) {
                    "admins contradicted each other in version %llu: the one listed first wins, but removals of both hold",
                    (unsigned long long)contradicted);
     if (bytes_equal_text(document_string(document, "history"), "all"))
-        print_line(out, "newcomers", "also get what went to the group before");
+        print_line(out, "newcomers", "also get the group's earlier objects");
     if (document_flag(document, "hidden")) print_line(out, "members", "are known to the admins only");
     print_fact(out, "this agency", document, "membership");
     if (document_count(document, "changes_waiting") > 0) buf_put_u8(out, '\n');
@@ -103,8 +103,8 @@ static enum outcome close_foresee(const struct invocation *invocation) {
         outcome = client_objects(invocation, QUESTION_OF(FEED, ask_feed, &ask), answer_line_marked, &count, 1);
     if (outcome == OUTCOME_SUCCESS)
         command_fail(invocation, outcome,
-                     "nothing was changed. `comity group close %s` deletes %llu object%s here, and what all members and former "
-                     "members hold of the group",
+                     "nothing was changed. `comity group close %s` deletes %llu object%s here, and the group's objects at all "
+                     "members and former members",
                      name, (unsigned long long)count, count == 1 ? "" : "s");
     buf_free(&document), buf_free(&filter);
     return outcome;
@@ -113,8 +113,7 @@ static enum outcome close_foresee(const struct invocation *invocation) {
 static enum outcome link_run(const struct invocation *invocation) {
     const struct ask_group_link ask = {bytes_of_text(invocation->arguments[1]), dealing_value(invocation, "agreement"),
                                        dealing_value(invocation, "case")};
-    if (!ask.agreement.data && !ask.case_ref.data)
-        return command_usage(invocation, "say to what: --agreement ID, --case TEXT, or both");
+    if (!ask.agreement.data && !ask.case_ref.data) return command_usage(invocation, "give --agreement ID, --case TEXT, or both");
     return client_print(invocation, QUESTION_OF(GROUP, ask_group_link, &ask), group_words);
 }
 

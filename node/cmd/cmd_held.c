@@ -103,9 +103,10 @@ static enum err list_words(struct buf *out, struct bytes document) {
     size_t before = out->size;
     buf_put_text(out, "ENTRY  SINCE (UTC)          OBJECTS  FROM\n");
     if (document_each(document, "entries", entry_words, &words) > 0) {
-        buf_put_text(out,
-                     "\n`comity held release ENTRY` lets it block, with --always whatever comes of this source for this reason; "
-                     "`comity held refuse ENTRY`\nkeeps it out for good; `comity held undo ENTRY` takes a decision back.\n");
+        buf_put_text(out, "\n"
+                          "`comity held release ENTRY` lets it block, with --always also this source's future objects with this "
+                          "reason; `comity held refuse ENTRY`\n"
+                          "keeps it out for good; `comity held undo ENTRY` takes a decision back.\n");
         return OK;
     }
     out->size = before;

@@ -78,7 +78,7 @@ static enum outcome check_print(const struct invocation *invocation, const struc
     } else {
         buf_put_format(&out, "%zu hook%s%s. A running node reads the file at `comity hook reload`, or when it starts again.\n",
                        hooks->count, hooks->count == 1 ? "" : "s",
-                       good ? ", good" : ", the file is good, but what it names is not all there");
+                       good ? ", good" : ", the file is good, but some paths that it names cannot be used");
     }
     command_print_buf(&out);
     buf_free(&out);
@@ -166,8 +166,8 @@ static enum outcome run_now(const struct invocation *invocation) {
     while (outcome == OUTCOME_SUCCESS && row.answered < number) {
         if (row.running) idle_ms = clock_monotonic_ms();
         if (clock_monotonic_ms() - idle_ms > PATIENCE_MS) {
-            outcome = command_fail(invocation, OUTCOME_INTERNAL,
-                                   "%s: the hook process does not say what became of it; the node's log tells more", name);
+            outcome =
+                command_fail(invocation, OUTCOME_INTERNAL, "%s: the hook process reported no result; see the node's log", name);
             break;
         }
         poll(NULL, 0, ASK_AGAIN_MS);
@@ -211,7 +211,7 @@ static enum outcome reload_ask(struct client *client) {
     enum err err = link_ask(&client->link, &question, &end);
     if (err == ERR_TIMEOUT)
         return command_fail(client->invocation, OUTCOME_INTERNAL,
-                            "the file was taken, and no hook process came up with it within %d s: the node's log says why",
+                            "the file was accepted, but no hook process started with it within %d s: the node's log says why",
                             PATIENCE_MS / 1000);
     enum outcome outcome = client_ended(client, err, &end);
     if (outcome == OUTCOME_SUCCESS) reload_tell(client->invocation, told.hooks, told.changed);

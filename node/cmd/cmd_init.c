@@ -119,7 +119,9 @@ static void told_text(struct buf *out, const struct invocation *invocation, cons
     buf_put_text(out, "  " DIR_OPS_KEY "      the running node renews its own certificate with it\n"
                       "  " DIR_ROOT_KEY "     adds and revokes this agency's nodes; take it off line\n"
                       "  " DIR_ROOT_NEXT "  replaces that one when it was stolen: take it to another place, it is the agency\n"
-                      "  " DIR_CARD "         what partners pin\n\nNext:\n");
+                      "  " DIR_CARD "         the card that partners pin\n"
+                      "\n"
+                      "Next:\n");
     if (strcmp(dir, DIR_SYSTEM) == 0)
         buf_put_text(out, "  1. systemctl enable --now comity; where the service finds the passphrase: man 8 comity\n");
     else
@@ -170,7 +172,9 @@ static enum outcome seals_get(const struct invocation *invocation, struct seals 
     if (err == OK && !seals->next.text) err = passphrase_copy(&seals->next, &seals->keys);
     if (err == OK) return OUTCOME_SUCCESS;
     return command_fail(invocation, OUTCOME_REFUSED, "%s%s", problem[0] ? problem : err_text(err),
-                        file ? "" : "\n(tests and appliances may say --no-passphrase: whoever reads the files then has the keys)");
+                        file ? ""
+                             : "\n"
+                               "(tests and appliances may say --no-passphrase: anyone who can read the files then has the keys)");
 }
 
 static enum outcome run(const struct invocation *invocation) {

@@ -12,7 +12,7 @@ static enum outcome run(const struct invocation *invocation) {
     const char *name = invocation->arguments[0], *to = command_value(invocation, "to"), *note = command_value(invocation, "note");
     struct buf names = {0}, out = {0};
     uint64_t count = 0;
-    if (!to) return command_usage(invocation, "--to is missing: name the partners that are to hear of %s, or all", name);
+    if (!to) return command_usage(invocation, "--to is missing: name the partners to introduce %s to, or all", name);
     if (note && strlen(note) > INTRODUCTION_NOTE_BYTES)
         return command_usage(invocation, "--note is longer than %d bytes", INTRODUCTION_NOTE_BYTES);
     enum outcome outcome = partner_names_put(invocation, "to", to, name, &names);

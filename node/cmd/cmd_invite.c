@@ -118,7 +118,8 @@ static enum outcome run(const struct invocation *invocation) {
     struct buf document = {0};
     enum outcome outcome;
     if (verb[0] && strcmp(verb, "show") != 0 && strcmp(verb, "accept") != 0 && strcmp(verb, "end") != 0)
-        return command_usage(invocation, "unexpected '%s': it is `comity invite`, or with show, accept or end behind it", verb);
+        return command_usage(invocation, "unexpected '%s': it is `comity invite`, optionally followed by show, accept or end",
+                             verb);
     if (verb[0]) {
         outcome = verb_ask(invocation, strcmp(verb, "accept") == 0 ? "show" : verb, &document);
         if (outcome == OUTCOME_SUCCESS && strcmp(verb, "accept") == 0) outcome = guest_accept(invocation, &document);

@@ -142,7 +142,7 @@ static void object_put(struct letter *letter, const struct held *held, unsigned 
              purposes.size > 0 ? NULL : "no purpose is noted");
     line_put(&letter->out, "legal basis", marks.legal_basis.size > 0 ? marks.legal_basis : bytes_of_text("(name it)"),
              marks.legal_basis.size > 0 ? NULL : "no legal basis is noted");
-    line_put(&letter->out, "case", marks.case_ref, "it tells of an investigation");
+    line_put(&letter->out, "case", marks.case_ref, "it concerns an investigation");
     const uint64_t end_ms = marks.retain_until_ms ? marks.retain_until_ms : item.valid_until_ms;
     if (held->on_hold)
         line_put(&letter->out, "held until", bytes_of_text("a court lifts its order to keep it as evidence"), NULL);
@@ -199,7 +199,7 @@ static void letter_put(struct letter *letter) {
     buf_put_format(out,
                    "<p>Searched: the index of values, and %" PRIu64
                    " texts of objects, alerts, requests and their answers.%s</p>\n<p>Not searched: ",
-                   subject->read, subject->more ? " <b>More was found than is told here.</b>" : "");
+                   subject->read, subject->more ? " <b>More was found than is listed here.</b>" : "");
     for (size_t i = 0; subject_not_searched(place, subject, i); i++) buf_put_format(out, "%s%s", i ? "; " : "", place);
     buf_put_text(out, ".</p></div>\n");
 }

@@ -208,7 +208,7 @@ enum outcome ledger_show(const struct invocation *invocation) {
     enum outcome outcome = ledger_filter_read(&showing.filter, invocation);
     if (outcome != OUTCOME_SUCCESS) return outcome;
     if (showing.with_objects && showing.filter.kind_set && showing.filter.kind != DISCLOSURE_OUT)
-        return command_usage(invocation, "--objects tells what left: of rows of kind out");
+        return command_usage(invocation, "--objects lists disclosed objects: it needs rows of kind out");
     outcome = ledger_source_open(&showing.source, invocation, showing.with_objects);
     if (outcome == OUTCOME_SUCCESS) {
         ledger_names_read(&showing.names, &showing.source);

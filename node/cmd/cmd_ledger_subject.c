@@ -122,7 +122,7 @@ static void answer_put_text(struct buf *out, const struct subject *subject) {
                        (const char *)item.id.data, tlp_name(item.tlp), moment, held->author, held->seq,
                        held->at[0] ? ", at node " : "", held->at);
     }
-    if (subject->more) buf_put_text(out, "  and more, which are not told: ask for more of the name, or erase and ask again\n");
+    if (subject->more) buf_put_text(out, "  and more, which are not listed: ask for more of the name, or erase and ask again\n");
     buf_put_format(out, "searched: the index of values, and %" PRIu64 " texts of objects, alerts, requests and their answers\n",
                    subject->read);
     buf_put_text(out, "not searched: ");
@@ -224,15 +224,14 @@ enum outcome ledger_erase(const struct invocation *invocation, const char *value
         buf_put_format(&out,
                        "%" PRIu64 " own objects recalled, %" PRIu64 " taken out of the outbox, %" PRIu64
                        " of others erased here, details of %" PRIu64 " rows erased, %" PRIu64
-                       " rows taken out of what clients are told of their posts\n",
+                       " rows removed from the status reports of clients' posts\n",
                        erased.own, erased.told.waited, erased.told.others, rows, erased.told.statuses);
     if (outcome == OUTCOME_SUCCESS && !invocation->json && kept > 0)
         buf_put_format(&out, "%" PRIu64 " stay as evidence, by a court's order: `comity evidence list`\n", kept);
     if (outcome == OUTCOME_SUCCESS && !invocation->json && similar > 0 && !all)
         buf_put_format(&out,
-                       "%" PRIu64
-                       " with a similar name stay: read them (`comity ledger subject`); if all tell of this person, --similar "
-                       "erases them, too\n",
+                       "%" PRIu64 " with a similar name stay: read them (`comity ledger subject`); if all are about this person, "
+                                  "--similar erases them, too\n",
                        similar);
     if (outcome == OUTCOME_SUCCESS) (invocation->json ? erased_nodes_json : agency_nodes_erased)(&out, &nodes);
     agency_nodes_free(&nodes);

@@ -117,7 +117,7 @@ static enum outcome input_fail(const struct matching *matching, const struct mat
     /* 1 would say that nothing was found in it. */
     enum outcome outcome = err == ERR_NOT_FOUND ? OUTCOME_USAGE : command_outcome(err);
     return command_fail(matching->invocation, outcome, "%s: %s", input->path,
-                        err == ERR_CORRUPT  ? "what gzip packed is damaged, or ends early: the lines before were looked at"
+                        err == ERR_CORRUPT  ? "the gzip data is damaged, or ends early: the lines before that were checked"
                         : err == ERR_MEMORY ? err_text(err)
                                             : strerror(errno));
 }

@@ -39,8 +39,8 @@ void node_told(const struct invocation *invocation, const char *change, const ui
         json_out_line(&json);
     } else if (request) {
         buf_put_format(&out,
-                       "The request stands in %s; nothing is changed yet. Where a key is: `comity root sign` it;\n"
-                       "then here: `comity root apply` it.\n",
+                       "The request is in %s; nothing is changed yet. Run `comity root sign` on it where a key is kept,\n"
+                       "then `comity root apply` here.\n",
                        command_value(invocation, "request"));
     } else {
         buf_put_format(&out, "Node %s is %s%s.\n", hex, change,

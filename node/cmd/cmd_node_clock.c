@@ -29,8 +29,8 @@ static enum err words(struct buf *out, struct bytes document) {
     put_safe(out, document_string(document, "reason"));
     buf_put_text(out, ".\n");
     if (!document_flag(document, "confirmed"))
-        buf_put_text(out,
-                     "What is over is hidden and not erased meanwhile. If the clock is right: `comity node clock --confirm`.\n");
+        buf_put_text(
+            out, "Until it is, expired objects are hidden but not erased. If the clock is right: `comity node clock --confirm`.\n");
     document_each(document, "partners", partner_put, out);
     return buf_result(out);
 }

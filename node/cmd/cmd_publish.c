@@ -314,11 +314,10 @@ static enum outcome settle(struct work *work) {
                            : work->lint ? OUTCOME_SUCCESS
                                         : misp_side_settle(&work->misp, work->invocation);
     if (outcome == OUTCOME_SUCCESS && losses->memory && (err = misp_memory_save(losses->memory)) != OK)
-        command_fail(
-            work->invocation, OUTCOME_SUCCESS,
-            "note: %s/misp-events cannot be written (%s): what is deleted in these events before they are published again will not "
-            "be recalled",
-            work->invocation->dir, err_text(err));
+        command_fail(work->invocation, OUTCOME_SUCCESS,
+                     "note: %s/misp-events cannot be written (%s): attributes deleted from these events before they are published "
+                     "again will not be recalled",
+                     work->invocation->dir, err_text(err));
     if (outcome == OUTCOME_SUCCESS && work->folder && !work->lint && work->counts.refused == 0) misp_folder_remember(work->folder);
     return outcome;
 }
@@ -372,7 +371,7 @@ static enum outcome folder_open(struct work *work) {
     const struct invocation *invocation = work->invocation;
     work->path = work->task->path;
     if (command_has(invocation, "format") && strcmp(command_value(invocation, "format"), "misp") != 0)
-        return command_usage(invocation, "--misp-feed is a folder of MISP events: leave --format away");
+        return command_usage(invocation, "--misp-feed is a folder of MISP events: omit --format");
     work->options.format = work->format = INTAKE_MISP;
     return misp_folder_open(&work->folder, invocation, work->task->path);
 }
@@ -453,7 +452,7 @@ enum outcome publish_run(const struct invocation *invocation, const struct publi
 static enum outcome run_again(const struct invocation *invocation) {
     bool others = invocation->argument_count > 0 || command_has(invocation, "to") || command_has(invocation, "to-all");
     if (others || invocation->command != &cmd_publish)
-        return command_usage(invocation, "--again-to NAME stands alone: it gives NAME what was published for everybody before");
+        return command_usage(invocation, "--again-to NAME stands alone: it sends NAME the objects published for everybody before");
     return history_run(invocation, command_value(invocation, "again-to"));
 }
 

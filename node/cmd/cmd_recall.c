@@ -154,7 +154,7 @@ static enum outcome recall(struct recalling *recalling, const char *reason) {
 }
 
 static enum outcome status(const struct invocation *invocation) {
-    if (invocation->argument_count != 2) return command_usage(invocation, "whose? comity recall status OBJECT-ID");
+    if (invocation->argument_count != 2) return command_usage(invocation, "name the object: comity recall status OBJECT-ID");
     return client_print(invocation, QUESTION(RECALL_STATUS, ask_name, asked_text(invocation->arguments[1])), NULL);
 }
 

@@ -92,9 +92,9 @@ static enum outcome show(const struct invocation *invocation, struct related_loo
     buf_free(&out);
     free(list);
     if (err != OK) return command_fail(invocation, OUTCOME_INTERNAL, "%s", err_text(err));
-    if (look->objects == 0) return command_fail(invocation, OUTCOME_NOT_FOUND, "no object here tells of it");
+    if (look->objects == 0) return command_fail(invocation, OUTCOME_NOT_FOUND, "no object here mentions it");
     if (count == 0)
-        return command_fail(invocation, OUTCOME_NOT_FOUND, "nothing hangs together with it%s",
+        return command_fail(invocation, OUTCOME_NOT_FOUND, "nothing is related to it%s",
                             command_has(invocation, "all") ? "" : " (--all shows weak links)");
     return OUTCOME_SUCCESS;
 }

@@ -20,10 +20,10 @@ enum outcome root_charter(const struct invocation *invocation) {
     struct request request = {0};
     unsigned restored = 0;
     bool sealed = false, running = false;
-    if (invocation->argument_count != 1) return command_usage(invocation, "it is: comity root charter");
+    if (invocation->argument_count != 1) return command_usage(invocation, "usage: comity root charter");
     enum outcome outcome = setup_own_card(invocation, &own);
     if (outcome == OUTCOME_SUCCESS && request_open(&request, own.card.chain) != OK)
-        outcome = command_fail(invocation, OUTCOME_INTERNAL, "the own chain cannot be read");
+        outcome = command_fail(invocation, OUTCOME_INTERNAL, "this agency's chain cannot be read");
     if (outcome == OUTCOME_SUCCESS) outcome = root_suspended(invocation, &request.agency, &restored);
     if (outcome == OUTCOME_SUCCESS) {
         struct agency wanted = request.agency;

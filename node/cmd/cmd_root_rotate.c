@@ -408,7 +408,7 @@ static enum outcome rotate_alone(const struct invocation *invocation, struct req
 static enum outcome rotate_together(const struct invocation *invocation, struct request *request, struct agency_root_draft *draft) {
     bool sealed = false;
     if (!command_value(invocation, "request"))
-        return command_usage(invocation, "--request FILE is missing: what the holders are to sign");
+        return command_usage(invocation, "--request FILE is missing: the file for the holders to sign");
     if (command_has(invocation, "new-ops")) return command_usage(invocation, "--new-ops is for a single holder");
     enum outcome outcome = offers_add(invocation, draft, &request->agency);
     if (outcome == OUTCOME_SUCCESS) outcome = threshold_set(invocation, draft);
@@ -426,7 +426,7 @@ enum outcome root_rotate(const struct invocation *invocation) {
     struct agency_root_draft draft;
     enum outcome outcome = setup_own_card(invocation, &own);
     if (outcome == OUTCOME_SUCCESS && request_open(&request, own.card.chain) != OK)
-        outcome = command_fail(invocation, OUTCOME_INTERNAL, "the own chain cannot be read");
+        outcome = command_fail(invocation, OUTCOME_INTERNAL, "this agency's chain cannot be read");
     if (outcome == OUTCOME_SUCCESS) {
         outcome = draft_begin(invocation, &draft, &own.card.agency);
         if (outcome == OUTCOME_SUCCESS && command_value(invocation, "request") &&

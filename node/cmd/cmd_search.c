@@ -99,7 +99,7 @@ static enum outcome above_tell(struct search *search, struct observable name) {
         outcome = client_counts(&search->client, &question, object_pass, NULL, &count, 1);
     }
     if (outcome == OUTCOME_SUCCESS)
-        buf_put_format(&search->out, "held is the name above it: comity search %.*s\n", (int)name.value.size,
+        buf_put_format(&search->out, "a parent domain is stored: comity search %.*s\n", (int)name.value.size,
                        (const char *)name.value.data);
     return outcome;
 }

@@ -12,8 +12,7 @@ static enum outcome run(const struct invocation *invocation) {
     if (opinion_text) ask.kind = SIGHTING_OPINION;
     for (int i = 0; i < SIGHTING_KINDS; i++)
         if (command_has(invocation, sighting_kind_name((enum sighting_kind)i))) ask.kind = (enum sighting_kind)i, given++;
-    if (given != 1)
-        return command_usage(invocation, "say what it was, once: --seen, --false-positive, --expired or --opinion WORD");
+    if (given != 1) return command_usage(invocation, "give exactly one of --seen, --false-positive, --expired or --opinion WORD");
     if (opinion_text && count_text) return command_usage(invocation, "an opinion has no count");
     enum outcome outcome = dealing_word(invocation, "opinion", opinion_name, &ask.count);
     if (outcome != OUTCOME_SUCCESS) return outcome;

@@ -27,7 +27,7 @@ static void source_put(void *context, struct bytes source) {
     if (document_count(source, "one_voice_with") > 0) {
         buf_put_text(out, "  one voice with ");
         document_cell(out, source, "one_voice_with");
-        buf_put_text(out, ": they share errors, or come together where there is dispute, and count as one\n");
+        buf_put_text(out, ": they share errors, or vote together on disputed claims, and count as one\n");
     }
     buf_put_format(out, "  its word about others' reports weighs %" PRIu64 " %%%s\n", document_number(source, "weight"),
                    document_number(source, "weight") == 0 ? ": nobody independent has confirmed it yet" : "");

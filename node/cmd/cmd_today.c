@@ -42,7 +42,8 @@ static enum err words(struct buf *out, struct bytes document) {
                    " were published, %" PRIu64 " before\n",
                    document_number(document, "now"), document_number(document, "hours"), document_number(document, "before"),
                    document_number(document, "own_now"), document_number(document, "own_before"));
-    if (document_flag(document, "counting")) buf_put_text(out, "What came before the node started is still being counted.\n");
+    if (document_flag(document, "counting"))
+        buf_put_text(out, "Objects that arrived before the node started are still being counted.\n");
     document_each(document, "sources", source_words, out);
     document_each(document, "concerns", concern_words, &concerns);
     buf_put(out, bytes_of_buf(&concerns));

@@ -73,7 +73,7 @@ static enum outcome token_rights(const struct invocation *invocation, struct tok
     bool group = !token_groups_all(token) && token_groups_some(token);
     if (to && !token->write) return command_usage(invocation, "--publish-to needs --write");
     if (token->write && !to && !group)
-        return command_usage(invocation, "--write needs --publish-to NAME[,NAME...]: to whom what is posted shall go (* for all "
+        return command_usage(invocation, "--write needs --publish-to NAME[,NAME...]: the recipients of posted objects (* for all "
                                          "pinned), or --collections group:NAME: to that group");
     if (to && !recipients_good(token->recipients))
         return command_usage(invocation, "--publish-to %s: give the names of at most %d pinned agencies with commas between, or *",
@@ -90,7 +90,8 @@ static enum outcome token_options(const struct invocation *invocation, struct to
     if (label && (!tlp_parse(&token->label_max, bytes_of_text(label)) || token->label_max > TLP_AMBER_STRICT))
         return command_usage(
             invocation,
-            "--max-label %s: give TLP:CLEAR, TLP:GREEN, TLP:AMBER or TLP:AMBER+STRICT; TLP:RED leaves by no web process", label);
+            "--max-label %s: give TLP:CLEAR, TLP:GREEN, TLP:AMBER or TLP:AMBER+STRICT; the web process never serves TLP:RED",
+            label);
     if (collections_parse(token, bytes_of_text(collections ? collections : "*")) != OK)
         return command_usage(
             invocation,

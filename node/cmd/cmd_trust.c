@@ -33,9 +33,10 @@ static enum outcome fingerprint_confirm(const struct invocation *invocation, con
                             "Nothing was pinned");
     if (given || command_has(invocation, "yes")) return OUTCOME_SUCCESS;
     if (!isatty(STDIN_FILENO))
-        return command_usage(invocation,
-                             "nobody compared the fingerprint: give --fingerprint with what your partner read to you (or --yes,\n"
-                             "and whoever handled the card is believed)");
+        return command_usage(
+            invocation,
+            "nobody compared the fingerprint: give --fingerprint with the one that your partner read to you (or --yes,\n"
+            "which trusts everyone who handled the card)");
     log_escape(name, sizeof name, bytes_of_text(card->agency.name));
     snprintf(prompt, sizeof prompt, "This card says that it is %s's.\nType the fingerprint that your partner read to you: ", name);
     if (terminal_ask(prompt, typed, sizeof typed) != OK)

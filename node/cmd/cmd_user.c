@@ -108,7 +108,7 @@ static enum outcome facts_change(const struct invocation *invocation) {
     const char *role = command_value(invocation, "role"), *label = command_value(invocation, "max-label"),
                *groups = command_value(invocation, "groups");
     if (fresh && !role)
-        return command_usage(invocation, "say what %s may: --role reader, analyst, officer or operator", invocation->arguments[1]);
+        return command_usage(invocation, "give %s a role: --role reader, analyst, officer or operator", invocation->arguments[1]);
     if (!fresh && !role && !label && !groups) return command_usage(invocation, "say what changes: --role, --max-label or --groups");
     char *collections = collections_of(groups ? groups : "*");
     if (!collections) return command_fail(invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
@@ -118,7 +118,7 @@ static enum outcome facts_change(const struct invocation *invocation) {
                                  .label = asked_text(!label && fresh ? "TLP:AMBER" : label),
                                  .collections = asked_text(groups || fresh ? collections : NULL)};
     enum outcome outcome =
-        change(invocation, QUESTION_OF(USER, ask_user, &ask), fresh ? NULL : "is changed: that holds from now on.");
+        change(invocation, QUESTION_OF(USER, ask_user, &ask), fresh ? NULL : "is changed, with immediate effect.");
     free(collections);
     return outcome;
 }

@@ -23,7 +23,7 @@ static enum err words(struct buf *out, struct bytes document) {
 static enum outcome run(const struct invocation *invocation) {
     const char *name = command_value(invocation, "with");
     struct buf document = {0};
-    if (!name) return command_usage(invocation, "with whom? give --with NAME");
+    if (!name) return command_usage(invocation, "name the peer: give --with NAME");
     enum outcome outcome = client_fetch(invocation, QUESTION(VERIFY, ask_name, asked_text(name)), &document);
     if (outcome == OUTCOME_SUCCESS) outcome = client_document_print(invocation, bytes_of_buf(&document), words);
     if (outcome == OUTCOME_SUCCESS && !document_flag(bytes_of_buf(&document), "same"))

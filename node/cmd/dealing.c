@@ -14,7 +14,8 @@ enum outcome dealing_names(const struct invocation *invocation, const char *opti
     for (const char *at = list, *end; at; at = *end ? end + 1 : NULL) {
         end = at + strcspn(at, ",");
         if (end == at)
-            return command_fail(invocation, OUTCOME_REFUSED, "--%s: an empty name stands in '%s'; nothing was done", option, list);
+            return command_fail(invocation, OUTCOME_REFUSED, "--%s: there is an empty name in '%s'; nothing was done", option,
+                                list);
         if (count == NAMES_MAX)
             return command_fail(invocation, OUTCOME_REFUSED, "--%s: more than %d names; nothing was done", option, NAMES_MAX);
         names[count++] = bytes_of(at, (size_t)(end - at));

@@ -19,17 +19,15 @@ static enum err words(struct buf *out, struct bytes document) {
     size_t listed = document_each(document, "objects", id_show, out);
     if (listed < count) buf_put_format(out, "... and %" PRIu64 " more\n", count - listed);
     if (count == 0)
-        buf_put_text(out, "Nothing stands behind a fork of an earlier log of this node.\n");
+        buf_put_text(out, "There are no objects after a fork in an earlier log of this node.\n");
     else if (published > 0)
         buf_put_format(out, "%" PRIu64 " objects are published again under the node's new key, to the readers that they had.\n",
                        published);
     else
-        buf_put_format(
-            out,
-            "%" PRIu64
-            " objects were acknowledged, and stood behind a fork of this node's earlier log, where partners take nothing: "
-            "`comity publish --again-forked`\n",
-            count);
+        buf_put_format(out,
+                       "%" PRIu64 " objects were acknowledged, but came after a fork in this node's earlier log, where partners "
+                                  "accept nothing: `comity publish --again-forked`\n",
+                       count);
     return buf_result(out);
 }
 

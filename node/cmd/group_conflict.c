@@ -20,7 +20,8 @@ static void member_look(void *context, struct bytes member) {
 static enum outcome person_asks(const struct invocation *invocation) {
     char answer[ANSWER_BYTES] = "";
     if (invocation->json || !isatty(STDIN_FILENO) || !isatty(STDERR_FILENO)) return OUTCOME_SUCCESS;
-    if (terminal_ask("Change the group so? (yes/no) ", answer, sizeof answer) == OK && (answer[0] == 'y' || answer[0] == 'Y'))
+    if (terminal_ask("Make this change to the group? (yes/no) ", answer, sizeof answer) == OK &&
+        (answer[0] == 'y' || answer[0] == 'Y'))
         return OUTCOME_SUCCESS;
     return command_fail(invocation, OUTCOME_REFUSED, "nothing was changed");
 }
@@ -33,9 +34,8 @@ enum outcome group_conflict(const struct invocation *invocation) {
     if (outcome == OUTCOME_SUCCESS) document_each(bytes_of_buf(&document), "members", member_look, &names);
     if (outcome == OUTCOME_SUCCESS && names.size > 0) {
         command_fail(invocation, OUTCOME_SUCCESS,
-                     "the admins of %s contradicted each other: one of them removed %.*s, and another one's change, which they did "
-                     "not know of, went by it. "
-                     "The removal holds. Your change puts it down for good, unless it adds them again",
+                     "the admins of %s contradicted each other: one of them removed %.*s, and a concurrent change by another admin "
+                     "did not include that. The removal holds. Your change makes it permanent, unless it adds them again",
                      name, (int)names.size, (const char *)names.data);
         outcome = person_asks(invocation);
     }

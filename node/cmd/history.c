@@ -25,7 +25,7 @@ void history_text(struct buf *out, const char *name, uint64_t objects) {
         return;
     }
     buf_put_format(out,
-                   "%s gets what was published for everybody, as far as it may have it and lacks it: %" PRIu64
+                   "%s gets the objects published for everybody that it may have and lacks: %" PRIu64
                    " objects at most. This goes on in the\nbackground; `comity status` tells how many wait.\n",
                    name, objects);
 }

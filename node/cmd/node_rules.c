@@ -88,8 +88,7 @@ void node_rules_told(const struct invocation *invocation, const char *from, bool
             invocation->dir);
     command_fail(invocation, OUTCOME_SUCCESS, "comity.yaml and hooks.yaml are each node's own: set them up in %s", invocation->dir);
     if (!complete)
-        command_fail(
-            invocation, OUTCOME_SUCCESS,
-            "the new node does not know this agency's agreements, groups and partners yet: it asks the agency's other nodes, and "
-            "publishes nothing until one has told");
+        command_fail(invocation, OUTCOME_SUCCESS,
+                     "the new node does not know this agency's agreements, groups and partners yet: it asks the agency's other "
+                     "nodes, and publishes nothing until one has answered");
 }

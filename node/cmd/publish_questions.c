@@ -18,7 +18,7 @@ bool publish_source_asked(const struct invocation *invocation, const struct publ
     fprintf(
         stderr,
         "%" PRIu64
-        " of them tell of values that are held here under a stricter label. If you have these values from a source of your own,\n"
+        " of them contain values that are held here under a stricter label. If you have these values from a source of your own,\n"
         "say which, for the ledger (nothing: they stay here): ",
         *task->sourceless);
     if (!fgets(out, AUDIENCE_SOURCE_BYTES + 1, stdin)) return false;

@@ -82,9 +82,9 @@ static void authors_put(const struct search_sum *sum, struct buf *out) {
 
 static const char *unblocked_text(enum blockable_answer answer) {
     switch (answer) {
-    case BLOCKABLE_REVOKED: return "nobody asks for it any more: what was said has expired or was revoked";
+    case BLOCKABLE_REVOKED: return "nobody asks for it any more: the reports have expired or were revoked";
     case BLOCKABLE_BENIGN: return "its author says that it is harmless";
-    case BLOCKABLE_TOLD: return "its author tells of it, and wants nobody alarmed (to_ids)";
+    case BLOCKABLE_TOLD: return "its author reports it, but not for alerting (to_ids)";
     case BLOCKABLE_JOINED: return "it means something together with other values only";
     default: return "no indicator asks for it";
     }

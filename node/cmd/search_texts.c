@@ -114,7 +114,7 @@ static void words_put(struct search_texts *search) {
     if (search->read_objects) buf_put_format(&search->words, ", %s texts of objects and alerts", count);
     buf_put_format(&search->words, "\nnot searched: %s%s%s", search->read_objects || !host ? "" : "URLs at this host, and other ",
                    search->read_objects ? "" : "texts of objects and alerts (--texts reads them); ",
-                   "what waits to be sent; titles of groups and agreements; other nodes of this agency\n");
+                   "objects waiting to be sent; titles of groups and agreements; other nodes of this agency\n");
 }
 
 enum outcome search_texts_run(struct search_texts *search) {
@@ -123,7 +123,7 @@ enum outcome search_texts_run(struct search_texts *search) {
     if (outcome == OUTCOME_SUCCESS && search->more)
         command_fail(search->client->invocation, outcome, "note: more than %d objects have these words; add others", SHOWN_MAX);
     if (outcome == OUTCOME_SUCCESS && search->requests > 0 && search->client->invocation->json)
-        command_fail(search->client->invocation, outcome, "note: requests tell of it, too: `comity request list --json`");
+        command_fail(search->client->invocation, outcome, "note: requests mention it, too: `comity request list --json`");
     words_put(search);
     return outcome;
 }

@@ -62,7 +62,7 @@ enum outcome setup_owner(const struct invocation *invocation) {
     char name[SETUP_USER_BYTES];
     user_name(name, facts.st_uid);
     return command_fail(invocation, OUTCOME_REFUSED,
-                        "%s belongs to the user %s, and what root makes there the node could not read; nothing was done.\n"
+                        "%s belongs to the user %s, and the node could not read files that root creates there; nothing was done.\n"
                         "Give the command as that user: sudo -u '%s' comity %s ...",
                         invocation->dir, name, name, invocation->command->name);
 }
@@ -193,7 +193,7 @@ enum outcome setup_next_key(const struct invocation *invocation, const struct ag
         if (node && !node->revoked) err = dir_write(invocation->dir, DIR_NODE_KEY, bytes_of_buf(&sealed), 0600);
         if (node && err == OK) err = dir_remove(invocation->dir, DIR_NODE_NEXT);
         if (node && err == OK && dir_remove(invocation->dir, DIR_NODE_SIGNING) == OK)
-            log_info("the key in the token is no node's any more");
+            log_info("the key in the token no longer belongs to a node");
     }
     secret_free(keys);
     buf_free(&sealed);

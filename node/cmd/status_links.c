@@ -80,8 +80,8 @@ void status_links(struct bytes document, status_say *wrong, void *context) {
     }
     if (dropped > 0) {
         snprintf(text, sizeof text,
-                 "since its start this node left out %" PRIu64
-                 " times what had waited in the outbox: the log says why (outbox.dropped)",
+                 "since its start this node dropped recipients or objects from the outbox %" PRIu64
+                 " times: the log says why (outbox.dropped)",
                  dropped);
         wrong(context, text);
     }

@@ -61,14 +61,13 @@ static void node_judge(struct page *page) {
     safe(why, document_string(page->document, "publishing_reason"));
     if (!document_flag(page->document, "publishing")) wrong(page, "publications are refused: %s", why);
     if (document_flag(page->document, "publishing") && !writes)
-        wrong(page, "what is published waits in the outbox (%llu objects now): %s", (unsigned long long)number(page, "outbox"),
-              why);
+        wrong(page, "each publication waits in the outbox (%llu objects now): %s", (unsigned long long)number(page, "outbox"), why);
     if (document_flag(page->document, "policy_changed"))
         wrong(page, "policy.yaml has changed, and this node still goes by what it said before: `comity policy check`, then restart "
                     "the node");
     if (document_flag(page->document, "revoked")) wrong(page, "this node was revoked by its agency: `comity node add`");
     if (!document_flag(page->document, "showing"))
-        wrong(page, "restored from a backup: nothing is shown until a partner has told of the recalls since then");
+        wrong(page, "restored from a backup: nothing is shown until a partner has reported the recalls since then");
     if (prekey < STATUS_PAGE_WARN_DAYS)
         wrong(page, "partners can seal to this node for %llu days more: it publishes a new prekey as soon as it can write its log",
               (unsigned long long)prekey);
@@ -97,7 +96,7 @@ static void mesh_judge(struct page *page) {
     const struct logs *logs = &page->logs;
     if (number(page, "links") == 0 && logs->others > 0)
         wrong(page, "no link to any of %zu other nodes: is the network up, and the port open? `comity peers`", logs->others);
-    if (logs->frozen > 0) wrong(page, "frozen, for two entries contradict each other: %s", logs->frozen_names);
+    if (logs->frozen > 0) wrong(page, "frozen, because two entries contradict each other: %s", logs->frozen_names);
     if (number(page, "links") > 0 && logs->pathless > 0) wrong(page, "no link leads to the logs of %s", logs->pathless_names);
     if (logs->refused > 0) wrong(page, "over their payload quota, so that new payloads are not fetched: %s", logs->refused_names);
     document_each(page->document, "lacking_there", lacking_judge, page);
@@ -110,7 +109,7 @@ static void rest_judge(struct page *page) {
     uint64_t room = number(page, "disk_free_bytes"), size = number(page, "disk_size_bytes");
     human_size(space, room);
     if (size > 0 && (room < 512ull << 20 || (room < 10ull << 30 && room < size / 20)))
-        wrong(page, "only %s are free where the store stands: make room, or publications will be refused", space);
+        wrong(page, "only %s are free on the store's disk: make room, or publications will be refused", space);
 }
 
 /* --- logs --- */
@@ -250,7 +249,7 @@ static void mesh_show(struct page *page) {
         buf_put_format(page->out, "%-12s %llu connections of nodes that are not pinned here were refused: `comity peers`\n", "",
                        (unsigned long long)number(page, "strangers_refused"));
     if (logs->behind + logs->missing == 0)
-        buf_put_format(page->out, "%-12s %zu, and all that was heard of is here\n", "logs", logs->count);
+        buf_put_format(page->out, "%-12s %zu, and all known entries are here\n", "logs", logs->count);
     else
         buf_put_format(page->out, "%-12s %zu; %s entries and %s payloads are on their way\n", "logs", logs->count, behind, missing);
     buf_put_format(page->out, "%-12s %s; own log at %llu, outbox %llu, direct blocks that wait %llu\n", "publishing",
@@ -259,10 +258,10 @@ static void mesh_show(struct page *page) {
     document_each(page->document, "direct_pending", direct_show, page);
     char released[SAFE_BYTES];
     if (!document_flag(page->document, "chartered"))
-        buf_put_format(page->out, "%-12s whoever copies ops.key can add nodes to this agency, until `comity root charter`\n",
+        buf_put_format(page->out, "%-12s anyone who copies ops.key can add nodes to this agency, until `comity root charter`\n",
                        "keys");
     else if (document_string(page->document, "partners_released").size > 0)
-        buf_put_format(page->out, "%-12s partners of an earlier version would believe whoever copied ops.key: %s\n", "keys",
+        buf_put_format(page->out, "%-12s partners of an earlier version would trust anyone who copied ops.key: %s\n", "keys",
                        safe(released, document_string(page->document, "partners_released")));
     buf_put_format(page->out, "%-12s %llu wait for readers, %llu of them for more than a day; %llu receipts are missing\n",
                    "recalls", (unsigned long long)number(page, "recalls_waiting"),

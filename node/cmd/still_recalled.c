@@ -27,7 +27,7 @@ static enum outcome value_read(struct still_recalled *recalled, const struct inv
             return command_usage(invocation, "--again: more than %d ids", STILL_RECALLED_AGAIN_MAX);
         id_put(&recalled->again, bytes_of(value, size));
         value += size;
-        if (*value == ',' && *++value == 0) return command_usage(invocation, "--again: nothing stands behind the last comma");
+        if (*value == ',' && *++value == 0) return command_usage(invocation, "--again: an id is missing after the last comma");
     }
     return OUTCOME_SUCCESS;
 }

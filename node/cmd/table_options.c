@@ -40,7 +40,7 @@ static const char *by_text(const struct table *table, const struct table_column 
 
 void table_options_text(struct buf *out, const struct table *table) {
     char delimiter[4], name[512];
-    buf_put_format(out, "Table with %zu columns, parted by %s; ", table->count, delimiter_text(table->delimiter, delimiter));
+    buf_put_format(out, "Table with %zu columns, separated by %s; ", table->count, delimiter_text(table->delimiter, delimiter));
     if (table->names_line > 0)
         buf_put_format(out, "line %" PRIu64 " names them.\n", table->names_line);
     else
