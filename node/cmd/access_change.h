@@ -1,5 +1,5 @@
-/* access_change: what `comity token` and `comity client` do alike: a file of lines that say who may use the node's services is held and read, written
-   again with a line more or less, and the running node is told of it. */
+/* access_change: code shared by `comity token` and `comity client`. It locks and reads the file that lists who may use the
+   node's services, rewrites it with one line added or removed, and notifies the running node. */
 #ifndef NODE_ACCESS_CHANGE_H
 #define NODE_ACCESS_CHANGE_H
 

@@ -10,7 +10,7 @@ struct agency_nodes {
     struct buf list
         [AGENCY_NODES_MAX]; /* documents: {answered, here, node, why}, with the keys of what the node summed up; this node's own comes first */
     size_t count;
-    link_part *part; /* what a node answered before that; the node is the last one of the list */
+    link_part *part; /* receives the parts of a node's answer before its summary; that node is the last one in the list */
     void *context;
 };
 
@@ -27,7 +27,7 @@ struct bytes agency_node_silent(const struct buf *node);
 /* The key "nodes" and its array. */
 void agency_nodes_json(struct json_out *json, const struct agency_nodes *nodes);
 
-/* What became of an erasure at the others, a line each. */
+/* Prints the result of an erasure at the other nodes, one line each. */
 void agency_nodes_erased(struct buf *out, const struct agency_nodes *nodes);
 
 #endif

@@ -1,4 +1,5 @@
-/* alert_list: what `comity alert` tells: all alerts that are held, own ones among them, oldest first; one of them; and who has received and seen own ones. */
+/* alert_list: the output of `comity alert`: all stored alerts (including own ones), oldest first; a single alert; and the
+   agencies that have received and seen own alerts. */
 #ifndef NODE_ALERT_LIST_H
 #define NODE_ALERT_LIST_H
 

@@ -1,4 +1,4 @@
-/* audience: whom a publication goes to, as the command line names them and as the engine resolved them. */
+/* audience: the recipients of a publication, as the command line names them and as the engine resolved them. */
 #ifndef NODE_AUDIENCE_H
 #define NODE_AUDIENCE_H
 

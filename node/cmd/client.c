@@ -58,7 +58,7 @@ void client_close(struct client *client) {
     client->reader = NULL;
 }
 
-/* --- what went wrong --- */
+/* --- errors --- */
 
 enum outcome client_lost(const struct client *client, enum err error) {
     if (error == ERR_CLOSED)

@@ -21,7 +21,7 @@ struct backing {
     const char *path;
     char part[DIR_PATH_MAX];   /* PATH.part, until all of it is there */
     char folder[DIR_PATH_MAX]; /* DIR/backup, where the engine puts its copy */
-    char store[DIR_PATH_MAX];  /* what is copied: the engine's, or that of a node that stands still */
+    char store[DIR_PATH_MAX];  /* the store to copy: the engine's, or that of a stopped node */
     char target[DIR_PATH_MAX];
     int folder_fd, lock;
     bool running;

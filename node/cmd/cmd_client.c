@@ -94,7 +94,7 @@ static enum outcome client_read(const struct invocation *invocation, struct live
     return OUTCOME_SUCCESS;
 }
 
-/* Whoever lets a client in at each node, as was necessary once, says the same of it again. */
+/* Adding the same client at each node of the agency is not an error: *again is set. */
 static enum outcome client_free_place(const struct invocation *invocation, const struct held_clients *held,
                                       const struct live_client *client, bool *again) {
     const struct live_clients *clients = &held->clients;

@@ -36,7 +36,7 @@ struct work {
     struct write_behind *behind; /* of the file */
     struct export *export;
     uint64_t withheld;                         /* by the policy */
-    uint64_t held;                             /* what waits for a decision before it may block */
+    uint64_t held;                             /* objects that need a decision before they may block */
     struct bytes definitions[DEFINITIONS_MAX]; /* of what is asked for, only these; none: all */
     size_t definition_count;
     struct stops stopped;        /* values, by the never-block list */
@@ -67,7 +67,7 @@ static enum err sink_write(void *context, struct bytes text) {
     return OK;
 }
 
-/* What of the objects waits for a decision before it may block. */
+/* The number of objects that need a decision before they may block. */
 static uint64_t held_count(struct client *client) {
     struct buf status = {0};
     uint64_t count = 0;

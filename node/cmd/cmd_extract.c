@@ -139,7 +139,7 @@ static void labels_tell(const struct invocation *invocation, struct bytes text) 
     }
 }
 
-/* --- what to leave out --- */
+/* --- values to leave out --- */
 
 static bool is_network(enum observable_kind kind) { return kind == OBSERVABLE_IPV4 || kind == OBSERVABLE_IPV6; }
 

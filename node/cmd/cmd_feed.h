@@ -1,4 +1,4 @@
-/* cmd_feed: what the files of `comity feed` share. */
+/* cmd_feed: declarations shared by the files of `comity feed`. */
 #ifndef NODE_CMD_FEED_H
 #define NODE_CMD_FEED_H
 

@@ -97,7 +97,7 @@ static enum err part_take(void *context, const struct frame *frame) {
                                             : client_answer(&(struct client_answers){&feeding->client, object_put, feeding}, frame);
 }
 
-/* --- what is asked for --- */
+/* --- the request --- */
 
 static void filter_and(struct buf *out, const char *name, const char *sign, const char *value) {
     if (!value) return;

@@ -88,7 +88,7 @@ static enum outcome create_run(const struct invocation *invocation) {
     return outcome;
 }
 
-/* What the end of the group would delete here, object by object. */
+/* Lists each object that closing the group would delete on this node. */
 static enum outcome close_foresee(const struct invocation *invocation) {
     struct buf document = {0}, filter = {0};
     const char *name = invocation->arguments[1];

@@ -31,7 +31,7 @@ static enum outcome list(const struct invocation *invocation) {
 
 /* --- check --- */
 
-/* Null: what the hook needs is there. */
+/* Returns null if everything that the hook needs exists. */
 static const char *hook_problem(const struct hook *hook, char why[static 256]) {
     static struct program_paths paths;
     struct stat facts;

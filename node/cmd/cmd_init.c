@@ -13,7 +13,7 @@
 
 #include <string.h>
 
-/* What seals the key files; no text: nothing does. */
+/* The passphrases that seal the key files; without text the files stay unsealed. */
 struct seals {
     struct passphrase keys; /* the node's, the ops and the root key */
     struct passphrase next; /* the next root key */

@@ -16,7 +16,7 @@
 #define LOOK_MS   300
 #define LISTEN_MS 20 /* between questions whether the listener is open */
 
-/* What the engine knows of the invitation; `document` is freed before. */
+/* Fetches the state of the invitation from the engine; `document` is freed first. */
 static enum outcome ask(const struct invocation *invocation, const struct link_question *question, struct buf *document) {
     buf_free(document);
     return client_fetch(invocation, question, document);
@@ -43,7 +43,7 @@ static enum outcome make(const struct invocation *invocation, struct buf *docume
     return command_fail(invocation, OUTCOME_REFUSED, "no invitation: %.*s", (int)problem.size, (const char *)problem.data);
 }
 
-/* --- who came --- */
+/* --- the agency that used the code --- */
 
 static enum outcome guest_accept(const struct invocation *invocation, struct buf *document) {
     struct bytes facts = bytes_of_buf(document), name = document_string(facts, "name");
@@ -82,7 +82,7 @@ static enum outcome stay(const struct invocation *invocation, struct buf *docume
     return outcome;
 }
 
-/* --- what is printed --- */
+/* --- output --- */
 
 static enum err words(struct buf *out, struct bytes document) {
     struct bytes name = document_string(document, "name"), problem = document_string(document, "problem"),

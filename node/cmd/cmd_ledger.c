@@ -14,7 +14,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* --- what the parts share --- */
+/* --- shared helpers --- */
 
 static bool moment_of(uint64_t *out, const char *text) {
     char whole[64];

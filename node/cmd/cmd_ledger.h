@@ -1,4 +1,4 @@
-/* cmd_ledger: what the parts of `comity ledger` share. */
+/* cmd_ledger: declarations shared by the parts of `comity ledger`. */
 #ifndef NODE_CMD_LEDGER_H
 #define NODE_CMD_LEDGER_H
 

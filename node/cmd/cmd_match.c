@@ -53,7 +53,7 @@ static void hit_json(struct matching *matching, const struct match_input *input,
     json_out_line(&json);
 }
 
-/* What would move or colour a terminal is shown as \x1b. */
+/* Control characters that would move the cursor or change colours are shown escaped, such as \x1b. */
 static void log_line_put(struct buf *out, struct bytes line) {
     for (size_t i = 0; i < line.size; i++) {
         uint8_t byte = line.data[i];
@@ -122,7 +122,7 @@ static enum outcome input_fail(const struct matching *matching, const struct mat
                                             : strerror(errno));
 }
 
-/* What the lines showed goes to the node from time to time, and what authors shall hear of. */
+/* From time to time, sends the node the values seen in the lines and the sightings for authors. */
 static enum outcome hand_in(struct matching *matching, bool now) {
     enum outcome outcome = OUTCOME_SUCCESS;
     bool fresh = false;

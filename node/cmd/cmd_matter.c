@@ -49,7 +49,7 @@ static enum err act_take(void *context, const struct frame *frame) {
     return buf_result(document);
 }
 
-/* What was confirmed here is erased at the agency's other nodes, too. */
+/* An erasure that was confirmed here also runs at the agency's other nodes. */
 static enum outcome erase_elsewhere(struct client *client, struct bytes act, struct buf *out) {
     struct agency_nodes nodes = {0};
     const struct bytes value = document_string(act, "value"), reason = document_string(act, "reason");
@@ -98,7 +98,7 @@ static enum err one_words(struct buf *out, struct bytes document) {
     return buf_result(out);
 }
 
-/* What somebody is asked to confirm is shown in full. */
+/* An action that needs confirmation is shown in full. */
 static enum outcome show(const struct invocation *invocation, const char *id) {
     const bool act = strncmp(id, "signature-act-", strlen("signature-act-")) == 0;
     return client_print(invocation, QUESTION(MATTER, ask_named, asked_text(act ? "act" : "show"), asked_text(id)),

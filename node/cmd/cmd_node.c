@@ -22,7 +22,7 @@
 
 #define PREFIX_CHARS_MIN 4
 
-/* --- what the parts share --- */
+/* --- shared helpers --- */
 
 void node_told(const struct invocation *invocation, const char *change, const uint8_t node_id[static NODE_ID_BYTES],
                const struct agency *agency, const char *where) {

@@ -1,4 +1,4 @@
-/* cmd_node: what the parts of `comity node` and `comity root` share. */
+/* cmd_node: declarations shared by the parts of `comity node` and `comity root`. */
 #ifndef NODE_CMD_NODE_H
 #define NODE_CMD_NODE_H
 

@@ -64,7 +64,7 @@ static void id_remove(struct publish_ids *ids, struct bytes id) {
     }
 }
 
-/* --- what was refused --- */
+/* --- refusals --- */
 
 /* The file in which a place is: answers come later than their objects were read. */
 static const char *path_of(const struct work *work, const struct intake_place *place) {
@@ -305,7 +305,7 @@ static enum outcome folder_read(struct work *work) {
 
 /* --- all of it --- */
 
-/* What comes after the sync: the events' withdrawals, and the memory of what is done. */
+/* The steps after the sync: withdraws objects that the events no longer contain, and records the finished work. */
 static enum outcome settle(struct work *work) {
     struct misp_losses *losses = &work->losses;
     enum err err = OK;

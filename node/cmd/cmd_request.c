@@ -128,7 +128,7 @@ static enum outcome list_run(const struct invocation *invocation) {
     return client_print(invocation, QUESTION(REQUEST, ask_number, VERB_REQUEST_LIST), list_words);
 }
 
-/* --- what is said to the other side --- */
+/* --- replies to the other side --- */
 
 static enum outcome tell(const struct invocation *invocation, enum inquiry_state state, const struct publish_ids *ids) {
     struct ask_request_tell ask = {.id = bytes_of_text(invocation->arguments[1]), .state = state};

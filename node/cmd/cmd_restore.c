@@ -70,7 +70,7 @@ static void heir_put(struct buf *out, const struct keyfile *old, const struct ad
     sign_public_of_seed(public_key, old->sign_seed);
     agency_node_id(heir.lost, agency->id, public_key);
     if (old->prekey_count == 0 || !agency_node_find(agency, heir.lost)) return;
-    heir.since_ms = old->prekeys[0].public_half.created_ms; /* what was sealed to it may have been on its way ever since */
+    heir.since_ms = old->prekeys[0].public_half.created_ms; /* data sealed to the lost node may have been in transit since then */
     agency_node_id(node_id, agency->id, adding->node.sign_public);
     heir_subject(&subject, &heir, agency->id, node_id);
     sign_make(heir.signature, &subject, old->sign_seed);

@@ -4,7 +4,7 @@
 #include "node/cmd/ownchain.h"
 #include "node/cmd/setup.h"
 
-/* What the charter is to say: all nodes as they are, but for those that come back or end. */
+/* Builds the charter's node list: all nodes unchanged, except those that are restored or ended. */
 static void nodes_settle(const struct invocation *invocation, struct agency *agency, unsigned restored) {
     size_t kept = 0;
     for (size_t i = 0; i < agency->node_count; i++) {

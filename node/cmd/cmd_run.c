@@ -29,7 +29,7 @@
 
 #define KEY_SETTINGS_BYTES_MAX 8192
 
-/* What proc_run borrows, one buffer for each role. The key role's holds the passphrase and is guarded. */
+/* The settings that proc_run borrows, one buffer for each role. The key role's buffer contains the passphrase and is guarded. */
 struct settings {
     struct buf net, engine, key, web, live, hook;
     void *key_memory;
@@ -142,7 +142,7 @@ static enum outcome hooks_make(const struct invocation *invocation, const char *
     return command_fail(invocation, err == ERR_SYNTAX ? OUTCOME_REFUSED : command_outcome(err), "%s", why);
 }
 
-/* What hooks are made of when they are read again, while the node runs. */
+/* The settings needed to reload the hooks while the node runs. */
 struct again {
     const char *dir;
     enum log_level level;
@@ -242,7 +242,7 @@ static enum outcome policy_good(const struct invocation *invocation) {
     return outcome;
 }
 
-/* What stopped a start before there were processes. Another one may be running there: its directory is left alone. */
+/* Records why a start failed before any process existed. If another node is running in the directory, nothing is written. */
 static void refusal_keep(const struct invocation *invocation, int lock) {
     int own = -1;
     long holder;

@@ -149,7 +149,7 @@ static enum outcome add(const struct invocation *invocation) {
     enum outcome outcome = token_options(invocation, &token);
     if (outcome != OUTCOME_SUCCESS) return outcome;
     outcome = tokens_load(invocation, &held, true);
-    /* Whoever makes a token at each node, as was necessary once, gets one at each. */
+    /* Creating a token of the same name at each node of the agency is allowed: each node issues one. */
     if (outcome == OUTCOME_SUCCESS && !access_is_elsewhere(bytes_of_buf(&held.change.file), token.name))
         outcome = command_fail(invocation, OUTCOME_REFUSED, "%s has a token already: `comity token remove %s` revokes it",
                                invocation->arguments[1], invocation->arguments[1]);

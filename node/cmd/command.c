@@ -241,7 +241,7 @@ const char *command_value_at(const struct invocation *invocation, const char *na
 
 bool command_has(const struct invocation *invocation, const char *name) { return command_value(invocation, name) != NULL; }
 
-/* --- what is said --- */
+/* --- messages --- */
 
 /* A line at a time, so that a text may have several and no foreign byte in it forges one. */
 static void say(const struct invocation *invocation, char *text) {

@@ -1,4 +1,5 @@
-/* command: what a subcommand is, how its line is read, and what it exits with. Help prints itself from the table in main.c. */
+/* command: the definition of a subcommand, its command line parsing and its exit codes. Help is generated from the table in
+   main.c. */
 #ifndef NODE_COMMAND_H
 #define NODE_COMMAND_H
 
@@ -38,7 +39,7 @@ struct command_verb {
 
 struct command {
     const char *name;
-    const char *synopsis;                 /* what follows the name, without the options that all commands have */
+    const char *synopsis;                 /* the text after the name, without the options that all commands have */
     const char *summary;                  /* one line */
     const char *details;                  /* further lines of help, or null */
     size_t arguments_min, arguments_max;  /* 0 and 0 where it has verbs */

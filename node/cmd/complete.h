@@ -1,9 +1,9 @@
-/* complete: what may stand next on a command line: `comity --complete WORD...` for the shells' scripts in deploy/completion.
+/* complete: command line completion. The shell scripts in deploy/completion call `comity --complete WORD...`. WORDs are the
+   words after "comity"; the last one is partly typed (empty at the start of a new word). The output lists the candidates for
+   that word, one per line, each with a tab and a description; or ":file" or ":folder" where the shell completes paths.
 
-   WORDs are those behind "comity", the last one as far as it is typed (empty where a new one begins). Printed are the words that may
-   stand in its place, one a line, each with a tab and what it is; or ":file" or ":folder" where the shell completes paths. Commands,
-   verbs and options come from the table of commands; names of pinned agencies and of tokens from the node's directory, groups from a
-   node that runs. Values that cannot be found out are left out quietly. */
+   Commands, verbs and options come from the command table; names of pinned agencies and of tokens from the node's directory;
+   groups from a running node. Values that cannot be determined are silently omitted. */
 #ifndef NODE_COMPLETE_H
 #define NODE_COMPLETE_H
 

@@ -57,7 +57,7 @@ static bool offer_fixed(struct complete *complete, const char *option) {
     return false;
 }
 
-/* --- what this node knows --- */
+/* --- names known to this node --- */
 
 static bool directory(const struct complete *complete, char dir[static COMMAND_DIR_MAX]) {
     if (!complete->dir) return dir_default(dir, COMMAND_DIR_MAX);

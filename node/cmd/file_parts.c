@@ -72,7 +72,7 @@ static void bundle_put(struct buf *out, const char *path, struct bytes content) 
     json_out_key(&json, "name"), json_out_text(&json, slash ? slash + 1 : path);
     json_out_key(&json, "size"), json_out_uint(&json, content.size);
     sha256_put(&json, content);
-    if (count == 1) json_out_key(&json, "content_ref"), json_out_text(&json, ids[0]); /* what every reader of STIX understands */
+    if (count == 1) json_out_key(&json, "content_ref"), json_out_text(&json, ids[0]); /* every STIX reader understands this key */
     json_out_key(&json, PARTS_KEY), json_out_array(&json);
     for (size_t i = 0; i < count; i++) json_out_text(&json, ids[i]);
     json_out_array_end(&json);

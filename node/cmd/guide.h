@@ -1,4 +1,4 @@
-/* guide: what officers and lawyers want to do, in their words, with the command for each step: `comity help WORDS`. */
+/* guide: the tasks of officers and lawyers, in their words, with the command for each step: `comity help WORDS`. */
 #ifndef NODE_GUIDE_H
 #define NODE_GUIDE_H
 

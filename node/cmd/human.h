@@ -4,7 +4,7 @@
 
 #include <stdint.h>
 
-#define HUMAN_BYTES 32 /* what each of these writes at most, terminated */
+#define HUMAN_BYTES 32 /* the most that each function here writes, with the terminator */
 
 void human_count(char out[static HUMAN_BYTES], uint64_t count); /* "12,345" */
 void human_size(char out[static HUMAN_BYTES], uint64_t bytes);  /* "512 B", "4.2 MiB" */

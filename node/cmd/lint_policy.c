@@ -33,7 +33,7 @@ struct linting {
     struct buf out;
 };
 
-/* --- what is told of an object --- */
+/* --- the report on an object --- */
 
 static void object_json(struct linting *linting, const struct intake_place *place, struct bytes id, bool allow, struct bytes rule,
                         struct bytes reason) {

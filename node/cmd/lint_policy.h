@@ -1,5 +1,6 @@
-/* lint_policy: `comity lint FILE --policy FILE`: what a policy file would refuse, before any node has it. No node is asked, and nothing is counted.
-   What a running node knows beside its policy (groups, agreements, what it holds) has no part in it. */
+/* lint_policy: `comity lint FILE --policy FILE` shows the objects that a policy file would refuse, before any node uses the
+   file. No node is asked, and nothing is counted. The other state of a running node (groups, agreements, stored objects) is
+   ignored. */
 #ifndef NODE_LINT_POLICY_H
 #define NODE_LINT_POLICY_H
 

@@ -24,7 +24,8 @@
 
 /* Reads the options; says what is wrong with them and returns the exit code. Views point into argv. */
 enum outcome marking_options(const struct invocation *invocation, struct marks *out) MUST_USE;
-/* The same without --purpose and --legal-basis, for a command that takes longer texts there. What is written is checked by who encodes it. */
+/* The same without --purpose and --legal-basis, for a command that takes longer texts there. The code that encodes the marks
+   validates them. */
 enum outcome marking_options_without_grounds(const struct invocation *invocation, struct marks *out) MUST_USE;
 
 #endif

@@ -49,7 +49,7 @@ void marking_questions_add(struct marking_questions *questions, const struct int
         question->sources[question->source_count++] = arena_copy(&questions->texts, unsure->source);
 }
 
-/* --- what is refused --- */
+/* --- refusals --- */
 
 /* NAME for a shell, inside single quotes. */
 static void name_quoted(struct buf *out, struct bytes name) {

@@ -1,4 +1,5 @@
-/* match_held: what `comity match` knows of what the node holds: the values, in memory of its own, and of those that were found their objects, asked once. */
+/* match_held: the cache that `comity match` keeps of the node's data: the values, in its own memory, and the objects of each
+   value that was found, fetched once. */
 #ifndef NODE_MATCH_HELD_H
 #define NODE_MATCH_HELD_H
 
@@ -32,7 +33,7 @@ enum outcome match_held_again(struct match_held *held) MUST_USE;
 /* Asks what is held of this value, unless it is known: many questions go out together before match_held_text reads an answer. */
 enum outcome match_held_ask(struct match_held *held, struct observable value) MUST_USE;
 enum outcome match_held_settle(struct match_held *held) MUST_USE; /* reads what was asked */
-/* What is held of this value, as a line's columns or JSON; empty: nothing any more. Valid until the next call. */
+/* The stored data about this value, as a line's columns or JSON; empty if none is left. Valid until the next call. */
 enum outcome match_held_text(struct match_held *held, struct observable value, struct bytes *text) MUST_USE;
 
 #endif

@@ -97,7 +97,7 @@ enum err match_input_next(struct match_input *input, struct bytes *lines) {
     if (!input->begun) input->err = begin(input);
     while (input->given == 0) {
         if (input->err == OK) input->err = fill(input);
-        if (input->err != OK) input->ended = true; /* what came before it is looked at */
+        if (input->err != OK) input->ended = true; /* the data before the error is still scanned */
         const uint8_t *end = input->size > 0 ? memrchr(input->data, '\n', input->size) : NULL;
         if (end)
             input->given = (size_t)(end - input->data) + 1;

@@ -101,7 +101,7 @@ static enum outcome file_read(struct matching *matching, const char *path) {
     json_free(json);
     if (size < 0) return command_fail(matching->invocation, OUTCOME_USAGE, "%s: %s", path, strerror(error));
     if (err == ERR_MEMORY) return command_fail(matching->invocation, OUTCOME_INTERNAL, "%s", err_text(err));
-    return OUTCOME_SUCCESS; /* what cannot be read was said, and what came before it counts */
+    return OUTCOME_SUCCESS; /* the read error was reported, and the data before it counts */
 }
 
 /* --- the patterns --- */

@@ -7,7 +7,7 @@
 #include <string.h>
 #include <sys/stat.h>
 
-/* What the log is known by: `whole` by its first 4 KiB. */
+/* Computes the hash that identifies the log; with `whole`, from its first 4 KiB. */
 static void start_of(uint8_t out[static HASH_BYTES], const struct match_place *place, const struct match_input *input, bool whole) {
     struct stat there = {0};
     uint8_t disk[16];

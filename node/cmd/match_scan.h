@@ -1,4 +1,4 @@
-/* match_scan: looks for held values in a piece of a log, on all processors at once. What was found comes in the order of the lines. */
+/* match_scan: searches a piece of a log for stored values, on all processors at once. Matches are returned in line order. */
 #ifndef NODE_MATCH_SCAN_H
 #define NODE_MATCH_SCAN_H
 
@@ -22,7 +22,7 @@ void match_scan_free(struct match_scan *scan); /* null is fine */
 bool match_scan_run(struct match_scan *scan, struct bytes lines, uint64_t *count) MUST_USE;
 /* From now on it notes the fingerprints of all values of the lines, too, under this key (node/formats/fingerprint.h); null: no more. */
 void match_scan_remember(struct match_scan *scan, const uint8_t *key);
-/* What worker 0, 1, ... of MATCH_WORKERS_MAX noted in the last run: uint64_t, one behind the other. */
+/* The fingerprints that worker 0, 1, ... of MATCH_WORKERS_MAX noted in the last run: an array of uint64_t. */
 struct bytes match_scan_met(const struct match_scan *scan, size_t worker);
 
 /* The next hit of the last run; false: there is none. Views into the lines, and into the scan until its next run. */

@@ -1,4 +1,4 @@
-/* matter_list: what waits for a person, as the running node tells it, and in words. */
+/* matter_list: fetches the open matters from the running node, and formats them as text. */
 #ifndef NODE_MATTER_LIST_H
 #define NODE_MATTER_LIST_H
 

@@ -23,9 +23,9 @@ struct misp_folder {
     char memory[64]; /* the file's name in the node's directory */
 };
 
-/* --- what was published before --- */
+/* --- earlier publications --- */
 
-/* Whoever publishes to others, or under another label, begins anew. */
+/* Publishing to other recipients, or under another label, starts with an empty memory. */
 static enum err memory_name(struct misp_folder *folder, const uint8_t *agency_id, struct bytes audience, enum tlp tlp,
                             const struct marks *marks) {
     struct buf key = {0};

@@ -63,7 +63,7 @@ static size_t missing_count(const struct misp_remembered *before, const struct m
     return count;
 }
 
-/* What is missing now stays remembered. */
+/* Attributes that are missing now stay remembered. */
 static bool merge(struct misp_remembered *now, const struct misp_remembered *before) {
     uint8_t(*all)[UUID_BYTES] = realloc(now->attributes, (now->count + before->count + 1) * UUID_BYTES);
     size_t count = now->count;

@@ -1,6 +1,7 @@
-/* misp_losses: what MISP events, and feeds, had when they were published last and have no more: it is to be recalled. An event or a feed that is
-   suddenly empty, or lost most of what it had, may as well be a broken export: it loses nothing unless the operator says so. MISP raises an event's
-   time when an attribute is deleted: one that has the time that it had may be a part of the event, and loses nothing either. */
+/* misp_losses: finds the items that MISP events and feeds had at their last publication and no longer have; these must be
+   recalled. An event or feed that is suddenly empty, or has lost most of its content, may be a broken export: nothing is
+   recalled unless the operator says so. MISP raises an event's timestamp when an attribute is deleted, so an event with an
+   unchanged timestamp may be a partial export, and nothing is recalled for it either. */
 #ifndef NODE_CMD_MISP_LOSSES_H
 #define NODE_CMD_MISP_LOSSES_H
 

@@ -1,5 +1,5 @@
-/* misp_side: what a publication of MISP events does beside publishing objects: it counts what was left out, and takes back what the events
-   say is gone. */
+/* misp_side: the side effects of publishing MISP events: counts the items left out, and recalls those that the events mark as
+   gone. */
 #ifndef NODE_CMD_MISP_SIDE_H
 #define NODE_CMD_MISP_SIDE_H
 

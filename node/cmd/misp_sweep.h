@@ -6,7 +6,8 @@
 #include "node/cmd/command.h"
 #include "node/formats/misp_manifest.h"
 
-/* What the folder lists now; without a manifest, or with a broken one: nothing. ERR_MEMORY. Release with misp_manifest_free. */
+/* Reads the folder's current manifest; a missing or broken manifest gives an empty list. ERR_MEMORY. Release with
+   misp_manifest_free. */
 enum err misp_sweep_begin(struct misp_manifest *before, const char *dir) MUST_USE;
 
 /* The new manifest stands there. Says which file cannot be removed, and returns the exit code. */

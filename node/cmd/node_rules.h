@@ -1,4 +1,4 @@
-/* node_rules: what decides what may leave a node, taken along to a new node of the same agency: the policy file and the agreements. */
+/* node_rules: passes the release rules (the policy file and the agreements) on to a new node of the same agency. */
 #ifndef NODE_NODE_RULES_H
 #define NODE_NODE_RULES_H
 

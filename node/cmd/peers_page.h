@@ -1,4 +1,4 @@
-/* peers_page: what `comity peers` tells people: each partner's nodes, whether they are linked, and why not. Pure. */
+/* peers_page: the text output of `comity peers`: each partner's nodes, whether they are linked, and if not, why. Pure. */
 #ifndef NODE_PEERS_PAGE_H
 #define NODE_PEERS_PAGE_H
 

@@ -1,4 +1,4 @@
-/* place: what `init` and `node add` share: the endpoints on the command line, an empty directory, sealed key files. */
+/* place: code shared by `init` and `node add`: the endpoints on the command line, an empty directory, sealed key files. */
 #ifndef NODE_PLACE_H
 #define NODE_PLACE_H
 

@@ -1,5 +1,5 @@
-/* publish_questions: what `comity publish` asks at a terminal when it is done, before it reads its file again: what is known already is not doubled.
-   Where nobody sits, nothing is asked. */
+/* publish_questions: the questions that `comity publish` asks on a terminal after a run, before it reads its file again; known
+   objects are not duplicated. Without a terminal, nothing is asked. */
 #ifndef NODE_PUBLISH_QUESTIONS_H
 #define NODE_PUBLISH_QUESTIONS_H
 

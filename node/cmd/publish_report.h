@@ -20,7 +20,7 @@ struct work {
     const char *path;          /* "standard input" for - */
     struct publication *publication;
     struct publication_counts counts;
-    struct derived derived; /* what the input under way says of all its objects */
+    struct derived derived; /* the label check on the current input as a whole */
     uint64_t sourceless;    /* refused for want of a word on their source */
     bool lint;
     struct buf refusals; /* JSON: one object after the other, commas between; text: the line under construction */
@@ -37,9 +37,9 @@ struct work {
     } sound;
     struct misp_folder *folder; /* a feed's; null: one file */
     struct intake_options options;
-    struct column_choices columns; /* what the operator said of a table's */
+    struct column_choices columns; /* the operator's choices for a table's columns */
     struct buf layout;             /* how they are read, for lint */
-    enum intake_format format;     /* what the input was */
+    enum intake_format format;     /* the input's format */
     struct still_recalled recalled;
     const struct publish_task *task;
     struct publish_ids *ids; /* null: nobody asked for them */

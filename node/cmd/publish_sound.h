@@ -5,7 +5,7 @@
 
 #include "node/cmd/publish_report.h"
 
-/* False: it is refused, with a reason. What was made here of lists, tables and MISP events is not looked at. */
+/* Returns false, with a reason, if the object is refused. Objects built here from lists, tables and MISP events are not checked. */
 bool publish_sound(struct work *work, const struct item *item, const struct intake_place *place,
                    char reason[static STIXCHECK_REASON_BYTES]);
 

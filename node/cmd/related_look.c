@@ -83,7 +83,7 @@ static void end_add(struct related_look *look, uint32_t node) {
     if (node != 0) look->ends[look->end_count++] = node;
 }
 
-/* --- what an object names --- */
+/* --- an object's references --- */
 
 static void end_put(struct buf *ends, uint8_t kind, struct bytes text) {
     buf_put_u8(ends, kind), buf_put_u16(ends, (uint16_t)text.size), buf_put(ends, text);
@@ -171,7 +171,7 @@ static uint32_t id_node(struct related_look *look, struct bytes id) {
     return related_node(&look->related, true, id, bytes_of((const uint8_t *)label, sizeof event - 1 + UUID_CHARS));
 }
 
-/* What it names, and what names it. */
+/* Follows the references from the object and to the object. */
 static enum outcome object_look(struct related_look *look, uint32_t number, struct bytes id) {
     enum outcome outcome = OUTCOME_SUCCESS;
     struct related_held *held = held_of(look, number);

@@ -7,7 +7,7 @@
 #include <string.h>
 #include <unistd.h>
 
-/* What waits in FILE.next. */
+/* The pending key in FILE.next. */
 struct waiting {
     char path[DIR_PATH_MAX + sizeof ".next"];
     struct keyfile *keys; /* guarded; kind 0: nothing waits */

@@ -1,4 +1,5 @@
-/* search_sum: what all objects about one value say together: who reports it, since when, how sure they are, and whether anybody may block it. */
+/* search_sum: summarises all objects about one value: the agencies that report it, since when, their confidence, and whether the
+   value may be blocked. */
 #ifndef NODE_SEARCH_SUM_H
 #define NODE_SEARCH_SUM_H
 

@@ -1,5 +1,5 @@
-/* search_texts: what `comity search` finds besides the index of values: the texts of objects and alerts, in which a name may be spelled otherwise, and
-   requests for information. Says what was searched and what was not. */
+/* search_texts: the part of `comity search` beyond the index of values: the texts of objects and alerts, where a name may be
+   spelled differently, and requests for information. Reports which data was searched and which was not. */
 #ifndef NODE_SEARCH_TEXTS_H
 #define NODE_SEARCH_TEXTS_H
 
@@ -14,7 +14,7 @@ struct search_texts {
     uint64_t read, found;  /* texts; objects that only their texts led to */
     uint64_t requests;     /* that tell of the value */
     bool more;             /* there are more than are shown */
-    struct buf out, words; /* words: what was searched, for people */
+    struct buf out, words; /* words: a readable list of the data that was searched */
 };
 
 /* Is this a name or some other word, for which texts are read without being asked to? An address has an index, which is complete. */

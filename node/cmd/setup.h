@@ -1,4 +1,4 @@
-/* setup: what several commands read from the node's directory before they start, with the words for what can be wrong. */
+/* setup: reads the files that several commands need from the node's directory before they start, and reports errors in them. */
 #ifndef NODE_SETUP_H
 #define NODE_SETUP_H
 

@@ -51,7 +51,7 @@ static enum err key_open(struct signer *out, const struct invocation *invocation
     return err;
 }
 
-/* --- what follows a key --- */
+/* --- key files and their successors --- */
 
 static bool listed(const uint8_t (*keys)[SIGN_PUBLIC_BYTES], size_t count, const uint8_t *key) {
     for (size_t i = 0; i < count; i++)
@@ -210,7 +210,8 @@ static const char *const *files_of(const struct request *request) {
     return request->body.data[1] == AGENCY_REVOKE ? revoke : any;
 }
 
-/* Whoever names an ops key for what takes the root key has that one beside it, as in a node's directory. */
+/* If the given key is an ops key but the request needs the root key, tries the root key in the same folder, as in a node's
+   directory. */
 static bool beside_open(struct signer *out, const struct invocation *invocation, const struct request *request) {
     char folder[DIR_PATH_MAX], problem[PASSPHRASE_PROBLEM_MAX];
     if (!out->keys || out->keys->kind != KEYFILE_OPS || request_is_root(request) || !request_needs_root(request)) return false;

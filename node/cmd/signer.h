@@ -34,7 +34,7 @@ enum err signer_settle(struct signer *signer, const struct agency *agency, struc
 enum err signer_write(const struct signer *signer, const char *path, const char *suffix, const struct keyfile *keys) MUST_USE;
 /* After signer_open_file: opens the token of a key that lives in one, for `key`. signer_open has done so. */
 enum outcome signer_ready(struct signer *signer, const struct invocation *invocation) MUST_USE;
-/* What a key file holds: a keyfile, or (with ref->kind set) one without its seed. */
+/* Reads a key file: a keyfile, or (with ref->kind set) a keyfile without its seed. */
 enum err signer_read(struct keyfile *keys, struct keyref *ref, struct bytes file, struct bytes passphrase) MUST_USE;
 /* The public half of its key; of a root key file of released versions, the one in force. */
 void signer_public(uint8_t out[static SIGN_PUBLIC_BYTES], const struct keyfile *keys, const struct keyref *ref);

@@ -12,7 +12,7 @@ struct source {
     struct bytes data; /* borrowed */
     bool sealed;       /* fd is the temporary file */
     off_t first;       /* where a file was when it was given to us */
-    uint64_t at;       /* what was read so far */
+    uint64_t at;       /* bytes read so far */
     uint8_t key[32], nonce[24];
 };
 

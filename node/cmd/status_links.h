@@ -1,5 +1,5 @@
-/* status_links: what status finds wrong between this node and its readers: links that are missing, with their cause, and what waits or failed to
-   go out. Pure. */
+/* status_links: the problems that status finds between this node and its readers: missing links with their cause, and objects
+   that are waiting or could not be sent. Pure. */
 #ifndef NODE_STATUS_LINKS_H
 #define NODE_STATUS_LINKS_H
 

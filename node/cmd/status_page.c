@@ -41,7 +41,7 @@ static const char *safe(char out[static SAFE_BYTES], struct bytes text) {
 
 static uint64_t number(const struct page *page, const char *key) { return document_number(page->document, key); }
 
-/* --- what is wrong --- */
+/* --- problems --- */
 
 static void wrong(struct page *page, const char *format, ...) __attribute__((format(printf, 2, 3)));
 static void wrong(struct page *page, const char *format, ...) {
@@ -96,7 +96,7 @@ static void mesh_judge(struct page *page) {
     const struct logs *logs = &page->logs;
     if (number(page, "links") == 0 && logs->others > 0)
         wrong(page, "no link to any of %zu other nodes: is the network up, and the port open? `comity peers`", logs->others);
-    if (logs->frozen > 0) wrong(page, "frozen, because two entries contradict each other: %s", logs->frozen_names);
+    if (logs->frozen > 0) wrong(page, "frozen, for two entries contradict each other: %s", logs->frozen_names);
     if (number(page, "links") > 0 && logs->pathless > 0) wrong(page, "no link leads to the logs of %s", logs->pathless_names);
     if (logs->refused > 0) wrong(page, "over their payload quota, so that new payloads are not fetched: %s", logs->refused_names);
     document_each(page->document, "lacking_there", lacking_judge, page);

@@ -1,5 +1,5 @@
-/* status_page: what the engine tells of itself (FRAME_ASK_STATUS) as a screenful for an operator: what is wrong first, each with what
-   to do; then the figures; then the logs that are not complete, and the last notices. Pure. */
+/* status_page: formats the engine's status (FRAME_ASK_STATUS) as one screen for an operator: first the problems, each with its
+   remedy; then the figures; then the incomplete logs and the last notices. Pure. */
 #ifndef NODE_STATUS_PAGE_H
 #define NODE_STATUS_PAGE_H
 

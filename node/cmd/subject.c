@@ -110,7 +110,7 @@ static enum outcome texts_ask(struct subject *subject) {
     return OUTCOME_SUCCESS;
 }
 
-/* --- what a court has ordered to keep: nobody finds it any more, and it is held all the same --- */
+/* --- objects kept by court order: no search finds them, but they are still stored --- */
 
 struct keeping {
     struct subject *subject;

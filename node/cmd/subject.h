@@ -1,4 +1,5 @@
-/* subject: what a node holds about a value or a person, what its ledger tells of it, and what was not looked at: for `comity ledger subject` and `erase`. */
+/* subject: collects a node's data about a value or a person, the related ledger rows, and the places that were not searched; for
+   `comity ledger subject` and `erase`. */
 #ifndef NODE_SUBJECT_H
 #define NODE_SUBJECT_H
 
@@ -50,7 +51,7 @@ struct subject {
     bool memory_failed;
     bool scanning;                  /* texts are read; what the index knows has come before: */
     size_t indexed_count;           /* so many */
-    bool readers_wanted;            /* who got each object is looked up, too */
+    bool readers_wanted;            /* also look up the recipients of each object */
     struct agency_nodes nodes;      /* asked by subject_nodes */
     char at[2 * NODE_ID_BYTES + 1]; /* whose answer is read; empty: this node's */
 };

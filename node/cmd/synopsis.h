@@ -1,9 +1,9 @@
-/* synopsis: what the lines of a command look like, read from its own help, so that manual pages and completion tell the same as it.
-   Pure; views point into the command.
+/* synopsis: parses a command's syntax from its own help, so that manual pages and completion agree with the help. Pure; views
+   point into the command.
 
-   A synopsis is forms with " | " between them, outside brackets: "add|remove NAME AGENCY | list". A form may begin with verbs (small
-   letters, "|" between several); words in capitals are what a user puts there. The help of an option that belongs to some verbs only
-   begins with their names: "show, export: rows from this moment on". */
+   A synopsis is a list of forms separated by " | " outside brackets: "add|remove NAME AGENCY | list". A form may begin with
+   verbs (lower case, several separated by "|"); words in capitals are placeholders. The help of an option that belongs to only
+   some verbs begins with their names: "show, export: rows from this time on". */
 #ifndef NODE_SYNOPSIS_H
 #define NODE_SYNOPSIS_H
 
@@ -12,7 +12,7 @@
 struct synopsis_form {
     struct bytes text;  /* the whole form */
     struct bytes verbs; /* "add|remove"; empty when the form has none */
-    struct bytes rest;  /* what follows the verbs */
+    struct bytes rest;  /* the text after the verbs */
 };
 
 /* The next form of `*at`, which is moved behind it; false at the end. Start with the synopsis itself. */

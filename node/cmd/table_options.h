@@ -1,4 +1,4 @@
-/* table_options: what an operator says of a table's columns on the command line, and what a command tells of how they are read. */
+/* table_options: the command line options that describe a table's columns, and the report on how the columns are read. */
 #ifndef NODE_CMD_TABLE_OPTIONS_H
 #define NODE_CMD_TABLE_OPTIONS_H
 

@@ -29,7 +29,7 @@ enum err token_key_write(struct token_key *key, const char *dir, const char *nam
                          const uint8_t agency_id[static AGENCY_ID_BYTES]) MUST_USE;
 void token_key_close(struct token_key *key);
 
-/* For crypto/sign_key.h; borrows the key. What the token says when it does not sign goes to standard error. */
+/* For crypto/sign_key.h; borrows the key. If the token does not sign, its error goes to standard error. */
 struct sign_key token_key_signing(struct token_key *key);
 
 #endif

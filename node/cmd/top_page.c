@@ -143,7 +143,7 @@ static void syncs_put(struct buf *out, const struct top_page *page) {
     buf_put_text(out, "\n");
 }
 
-/* --- who is behind, and what happened --- */
+/* --- backlog by agency, refusals and events --- */
 
 struct row {
     char name[NAME_BYTES];
