@@ -16,11 +16,11 @@ enum access_file {
     ACCESS_FILE_END,
     ACCESS_SUBSCRIPTION = 128, /* node/engine/query/subscription_share.c: which there are, */
     ACCESS_TAKER = 129,        /* and at which node its consumer goes on from the place that is kept for it */
-    ACCESS_HELD = 130,         /* node/engine/query/held_share.c: what was decided about held values */
+    ACCESS_HELD = 130,         /* node/engine/query/held_share.c: decisions about held values */
     ACCESS_MATTER = 131,       /* node/engine/matters/: which matters were acknowledged */
     ACCESS_POLICY = 132,       /* node/engine/sharing/shared_policy.c */
     ACCESS_HISTORY = 133,      /* node/engine/sharing/history.c: since when each node has objects */
-    ACCESS_HOLD = 134,         /* node/engine/evidence/hold_share.c: what courts have ordered to keep */
+    ACCESS_HOLD = 134,         /* node/engine/evidence/hold_share.c: court orders to keep data */
     ACCESS_PLAIN_END
 };
 
@@ -33,7 +33,8 @@ struct access_kind {
 /* Null: a file of a later version. */
 const struct access_kind *access_kind(uint64_t file);
 
-/* Whoever reads a file to write it again holds all of them meanwhile. Not `wait`: ERR_BUSY when somebody has them. Ends with access_let_go, which may be called again. */
+/* Locks all access files. A caller that reads a file in order to rewrite it holds this lock meanwhile. Without `wait`, returns
+   ERR_BUSY if the lock is taken. Release it with access_let_go, which may be called more than once. */
 enum err access_hold(int *fd, const char *dir, bool wait) MUST_USE;
 void access_let_go(int *fd);
 

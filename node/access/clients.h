@@ -1,6 +1,7 @@
-/* clients: who may follow the live feed: names, CURVE keys and what each may see, as the lines of DIR/live.clients. Pure.
-   A line is, with tabs between: name, public key (Z85), label, end (milliseconds, 0: none), subscriptions (names with commas between,
-   or "*" for all). Lines that begin with "# " are comments. */
+/* clients: the clients that may follow the live feed: names, CURVE keys and read permissions, as the lines of DIR/live.clients.
+   Pure.
+   A line has these tab-separated fields: name, public key (Z85), label, expiry (milliseconds, 0: none), subscriptions
+   (comma-separated names, or "*" for all). Lines that begin with "# " are comments. */
 #ifndef NODE_CLIENTS_H
 #define NODE_CLIENTS_H
 

@@ -1,6 +1,6 @@
-/* login_limits: how often somebody may try to log in. Each address has a few tries, and so has each account, counted over all addresses. A
-   browser in which its user has logged in before is counted by itself: whoever tries an account's passphrases elsewhere does not lock its
-   owner out. Buckets that fill with time. Pure. */
+/* login_limits: rate limits for login attempts, as token buckets. Each address has a few attempts, and so has each account, counted
+   over all addresses. A browser in which the user has logged in before is counted separately, so that guessing an account's
+   passphrase elsewhere does not lock its owner out. Pure. */
 #ifndef NODE_LOGIN_LIMITS_H
 #define NODE_LOGIN_LIMITS_H
 
@@ -15,13 +15,13 @@ enum login_limit { LOGIN_ADDRESS, LOGIN_ACCOUNT, LOGIN_DEVICE, LOGIN_LIMIT_COUNT
 struct login_bucket {
     uint64_t key; /* 0: free */
     uint64_t at_ms;
-    uint32_t tries_ms; /* what is left, in the milliseconds that it takes to earn it */
+    uint32_t tries_ms; /* remaining attempts, as the milliseconds needed to earn them */
 };
 struct login_limits {
     struct login_bucket buckets[LOGIN_LIMIT_COUNT][LOGIN_LIMITS_PLACES];
 };
 
-/* Who tries: keys are hashes, never 0. */
+/* The origin of a login attempt. Keys are hashes, never 0. */
 struct login_try {
     uint64_t address;
     uint64_t account; /* 0: there is none of that name */

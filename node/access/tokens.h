@@ -1,8 +1,8 @@
-/* tokens: who may use the web process: names, hashes of tokens and what each may, as the lines of DIR/web.tokens. Pure.
-   A token is 32 random bytes as text; only its hash is kept, so it is shown once. A line is, with tabs between: name, hash, label,
-   rights ("r", "w", "rw"), end (milliseconds, 0: none), requests a second, collections ("all,green,group:nightfall" or "*"), recipients
-   (names, "*" for all that are pinned, "-" for none), and where it is bound to a client certificate that one's fingerprint (SHA-256,
-   hexadecimal). */
+/* tokens: the clients that may use the web process: names, token hashes and permissions, as the lines of DIR/web.tokens. Pure.
+   A token is 32 random bytes as text. Only its hash is stored, so the token is shown once. A line has these tab-separated fields:
+   name, hash, label, rights ("r", "w", "rw"), expiry (milliseconds, 0: none), requests per second, collections
+   ("all,green,group:nightfall" or "*"), recipients (names, "*" for all pinned agencies, "-" for none) and, if the token is bound to
+   a client certificate, the certificate's fingerprint (SHA-256, hexadecimal). */
 #ifndef NODE_TOKENS_H
 #define NODE_TOKENS_H
 
@@ -61,7 +61,8 @@ const struct token *tokens_of_certificate(const struct tokens *tokens, const uin
 void token_hash(uint8_t out[static HASH_BYTES], struct bytes text);
 /* The web process holds marks in place of the hashes, and shows the engine the hash of the token that it was sent: from a mark nobody makes one. */
 void token_mark(uint8_t out[static HASH_BYTES], const uint8_t hash[static HASH_BYTES]);
-/* What the web process shows the engine of a request's sender: one of these, then a token's hash, the fingerprint of a client certificate, or the hash of a person's session. */
+/* The web process identifies a request's sender to the engine by one of these bytes, followed by a token's hash, the fingerprint of
+   a client certificate, or the hash of a user's session. */
 #define TOKEN_PROOF_HASH        'h'
 #define TOKEN_PROOF_CERTIFICATE 'c'
 #define TOKEN_PROOF_SESSION     's' /* then user_session_hash (node/access/users.h) */

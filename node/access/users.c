@@ -138,7 +138,8 @@ void users_remove(struct users *users, struct bytes name) {
 struct token user_token(const struct user *user) {
     struct token token = {
         .name = bytes_of_text(user->name), .label_max = user->label_max, .read = true, .rate = TOKENS_RATE_DEFAULT};
-    /* A group's name means to a user the group that had it when the user was made: whoever gets the name again is another one. */
+    /* For a user, a group name means the group that had this name when the user was created. A later user with the same user name
+       is a different user. */
     hash_of(token.hash, "comity-user", bytes_of(user->salt, sizeof user->salt), bytes_of_text(user->name));
     if (collections_parse(&token, bytes_of_text(user->scope)) != OK) token.read = false;
     return token;

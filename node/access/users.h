@@ -1,7 +1,8 @@
-/* users: the people who use the console: names, roles, what each may see, and how each proves who it is, as the lines of DIR/web.users. Pure.
-   A user's passphrase becomes a key by Argon2id in the web process; only a hash of that key is kept. Who has none yet has a link instead,
-   which works once. A line is, with tabs between: name, role, label, collections ("*", or "all,group:nightfall": node/access/tokens.h), made
-   (milliseconds), salt, hash of the key, hash of the link (hexadecimal; "-": none), end of the link (milliseconds, 0: none). */
+/* users: the users of the console: names, roles, read permissions and credentials, as the lines of DIR/web.users. Pure.
+   The web process derives a key from a user's passphrase with Argon2id; only a hash of that key is stored. A user without a
+   passphrase has a one-time link instead. A line has these tab-separated fields: name, role, label, collections ("*", or
+   "all,group:nightfall": node/access/tokens.h), creation time (milliseconds), salt, hash of the key, hash of the link (hexadecimal;
+   "-": none), expiry of the link (milliseconds, 0: none). */
 #ifndef NODE_USERS_H
 #define NODE_USERS_H
 
@@ -55,12 +56,13 @@ struct user *users_of_link(const struct users *users, const uint8_t link[static 
 enum err users_add(struct users *users, const struct user *user) MUST_USE;
 void users_remove(struct users *users, struct bytes name);
 
-/* What it may see, said as of a token: node/access/tokens.h says what follows from that. Views point into `user`. */
+/* The user's read permissions, expressed as a token (see node/access/tokens.h). Views point into `user`. */
 struct token user_token(const struct user *user);
 
 void user_key_hash(uint8_t out[static HASH_BYTES], const uint8_t key[static USERS_SECRET_BYTES]);
 void user_link_hash(uint8_t out[static HASH_BYTES], const uint8_t link[static USERS_SECRET_BYTES]);
-/* What the web process shows the engine of a session (TOKEN_PROOF_SESSION): from it nobody makes the secret that the browser holds. */
+/* The hash by which the web process identifies a session to the engine (TOKEN_PROOF_SESSION). The browser's secret cannot be
+   derived from it. */
 void user_session_hash(uint8_t out[static HASH_BYTES], const uint8_t session[static USERS_SECRET_BYTES]);
 
 /* Known again: a browser in which this user has logged in with the passphrase of today. `random` makes a new one. */

@@ -9,7 +9,7 @@
 #include <stdlib.h>
 #include <time.h>
 
-/* A century either way: whatever is larger is a typing error. */
+/* A century either way: a larger offset is a typing error. */
 #define CLOCK_OFFSET_MS_MAX (100LL * 366 * 24 * 3600 * 1000)
 
 static int64_t offset_read(void) {

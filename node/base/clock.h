@@ -19,7 +19,7 @@ struct clock {
 uint64_t clock_wall_ms_of(const struct clock *clock);
 uint64_t clock_monotonic_ns_of(const struct clock *clock);
 
-/* What clock_wall_ms adds; 0 when the variable is unset or not a number. */
+/* The offset that clock_wall_ms adds; 0 when the variable is unset or not a number. */
 int64_t clock_offset_ms(void);
 
 #endif

@@ -19,21 +19,21 @@
 #define DIR_CARD      "card"          /* this agency's card, text form; rewritten when prekeys rotate */
 #define DIR_TRUST     "trust"         /* pinned cards, NAME.card */
 #define DIR_STORE     "store"         /* RocksDB */
-#define DIR_TOKENS    "web.tokens"    /* 0600; who may use the web process, with hashes of their tokens */
-#define DIR_USERS     "web.users"     /* 0600; who may use the console, with hashes of what they show (node/access/users.h) */
+#define DIR_TOKENS    "web.tokens"    /* 0600; clients of the web process, with hashes of their tokens */
+#define DIR_USERS     "web.users"     /* 0600; console users, with hashes of their credentials (node/access/users.h) */
 #define DIR_WEB_CERT  "web.crt"       /* PEM; made at the first start, unless the configuration names another */
 #define DIR_WEB_KEY   "web.key"       /* PEM, 0600; its key */
-#define DIR_CLIENTS   "live.clients"  /* 0600; who may follow the live feed: names, public keys, labels (node/access/clients.h) */
+#define DIR_CLIENTS   "live.clients"  /* 0600; live feed clients: names, public keys, labels (node/access/clients.h) */
 #define DIR_LIVE_KEY  "live.key"      /* 0600; the live feed's own CURVE keys, made at its first start */
-#define DIR_HOOKS     "hooks.yaml"    /* what is called and written as objects come and go (node/config/hook_file.h) */
+#define DIR_HOOKS     "hooks.yaml"    /* programs to run and files to write when objects change (node/config/hook_file.h) */
 #define DIR_RESTORED                                                                                                               \
     "restored" /* came from a backup, and has not heard yet what was recalled since (node/engine/admin/recovery.h) */
-#define DIR_JOINED                                                                                                                 \
-    "joined" /* a new node of an agency: what the first one knows of the agency (node/engine/sharing/common_records.h) */
+/* A new node of an agency: the first node's records of the agency (node/engine/sharing/common_records.h). */
+#define DIR_JOINED  "joined"
 #define DIR_STOPPED "stopped" /* why the node is not running, when it ended in a failure (node/process/laststop.h) */
 #define DIR_BACKUP  "backup"  /* a folder, while a backup is made; flock */
 #define DIR_LOCK    "lock"    /* flock, held while the node runs; holds its pid as text */
-/* misp-feed-HASH: what of a MISP feed was published already (node/cmd/misp_folder.h); */
+/* misp-feed-HASH: the parts of a MISP feed that were already published (node/cmd/misp_folder.h); */
 /* misp-events: a folder, which attributes MISP events had when they were published (node/cmd/misp_memory.h); */
 /* and control.sock, while it runs (node/control/protocol.h). */
 

@@ -1,4 +1,4 @@
-/* endpoint_text: what is wrong with an endpoint that a person wrote into a configuration or an option. Pure. */
+/* endpoint_text: finds errors in an endpoint that a person wrote in a configuration file or an option. Pure. */
 #ifndef NODE_ENDPOINT_TEXT_H
 #define NODE_ENDPOINT_TEXT_H
 

@@ -1,4 +1,4 @@
-/* fields: what files of one record a line are made of: parts between separators, whole numbers, names. Pure. */
+/* fields: parses the fields of files with one record per line: separated parts, integers, names. Pure. */
 #ifndef NODE_FIELDS_H
 #define NODE_FIELDS_H
 
@@ -6,7 +6,7 @@
 
 #define FIELDS_NAME_BYTES_MAX 64
 
-/* What stands before the next `end`, or all; the rest is left in `text`. */
+/* Returns the text before the next `end`, or all of it; the rest is left in `text`. */
 struct bytes fields_split(struct bytes *text, char end);
 /* The next line of a file that is not empty and does not begin with '#'; *number is counted up by all lines passed. False: no more. */
 bool fields_line(struct bytes *line, struct bytes *text, size_t *number);

@@ -11,8 +11,8 @@
 /* Copies one file as a new one of this mode. ERR_EXISTS, ERR_NOT_FOUND, ERR_DENIED, ERR_FULL, ERR_IO; ERR_FORMAT: no plain file. */
 enum err folder_file_copy(const char *from, const char *to, mode_t mode) MUST_USE;
 
-/* Makes `to` (0700), which must not exist, a copy of the folder `from`: plain files (0600) and folders; all is synced. ERR_LIMIT: deeper
-   than FOLDER_DEPTH_MAX; else as above. What was copied before a failure stays. */
+/* Copies the folder `from` to `to` (0700), which must not exist. Copies regular files (0600) and folders, and syncs everything.
+   ERR_LIMIT: deeper than FOLDER_DEPTH_MAX; other errors as above. After a failure, the files already copied remain. */
 enum err folder_copy(const char *from, const char *to) MUST_USE;
 
 /* Removes a folder and all that is in it. OK when there is none. */

@@ -13,12 +13,13 @@
 #include <unistd.h>
 
 #define READ_BYTES_MAX  (1024 * 1024)     /* one channel_fill */
-#define READ_BYTES_STEP (256 * 1024)      /* what one read asks for at least: more than a socket buffer holds */
+#define READ_BYTES_STEP (256 * 1024)      /* minimum size of one read request: more than a socket buffer holds */
 #define BODY_COPY_MAX   (16 * 1024)       /* larger bodies go to the socket without a copy when nothing waits before them */
 #define KEEP_BYTES_MAX  (4 * 1024 * 1024) /* an empty buffer larger than this is given back */
 #define SEND_FD_MS      5000
 
-/* Of the clients' numbers some have no meaning yet: who is asked closes the connection then, who asked takes them for no answer. */
+/* Some frame types in the clients' range are unassigned. A server that receives one closes the connection; a client does not accept
+   one as a reply. */
 static bool type_known(uint16_t type) {
     return (type >= FRAME_SETTINGS && type <= FRAME_LOGIN) || (type >= FRAME_READY && type <= FRAME_WHO) ||
            (type >= FRAME_NET_ALLOW && type <= FRAME_NET_HOST) || (type >= FRAME_NET_UP && type <= FRAME_NET_GUEST) ||

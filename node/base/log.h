@@ -38,7 +38,7 @@ void log_debug(const char *format, ...) __attribute__((format(printf, 1, 2)));
 /* Says that the process cannot go on; the caller still has to end it. */
 void log_fatal(const char *format, ...) __attribute__((format(printf, 1, 2)));
 
-/* What log_event.h makes its lines of. */
+/* The parts from which log_event.h builds its lines. */
 struct log_field;
 struct log_said {
     enum log_level level;
@@ -47,7 +47,8 @@ struct log_said {
 };
 void log_said(const struct log_said *said, const char *format, va_list arguments) __attribute__((format(printf, 2, 0)));
 
-/* Makes `text` safe for one line: what the log does with its own; `out` is always terminated. Returns the length written. */
+/* Escapes `text` for use on one line, as the log does with its own lines. `out` is always terminated. Returns the length
+   written. */
 size_t log_escape(char *out, size_t out_bytes, struct bytes text);
 /* Appends a whole text of lines, with \uHHHH for each such character beyond ASCII: JSON stays the same JSON. False: there is none in it, and nothing
    was appended. */

@@ -34,7 +34,7 @@
     X(LOG_FORKED, "log.forked", WARN, "a partner's node signed two histories: its log is frozen")                                  \
     X(LOG_FORKED_OWN, "log.forked-own", WARN, "this node's key signed two histories: it publishes nothing more")                   \
     X(AGENCY_SPLIT, "agency.split", WARN, "an agency's root keys signed two chains: nothing is sealed to it")                      \
-    X(BLOCK_UNREADABLE, "block.unreadable", WARN, "what is addressed to this node cannot be read")                                 \
+    X(BLOCK_UNREADABLE, "block.unreadable", WARN, "a block addressed to this node cannot be read")                                 \
     /* recall */                                                                                                                   \
     X(RECALL_ASKED, "recall.asked", INFO, "a local user recalled objects of this node")                                            \
     X(RECALL_WITHDRAWN, "recall.withdrawn", INFO, "a recalled block is shown to nobody here any more")                             \
@@ -45,7 +45,7 @@
     /* publishing */                                                                                                               \
     X(BLOCKING_HELD, "blocking.held", WARN, "a partner's objects stay out of exports that block until somebody decides")           \
     X(POLICY_REFUSED, "policy.refused", WARN, "objects of a publication were refused by the policy")                               \
-    X(OUTBOX_DROPPED, "outbox.dropped", WARN, "what waited in the outbox lost recipients or objects")                              \
+    X(OUTBOX_DROPPED, "outbox.dropped", WARN, "an outbox entry lost recipients or objects")                                        \
     /* disk */                                                                                                                     \
     X(DISK_LOW, "disk.low", WARN, "the file system of the node's directory is nearly full")                                        \
     X(DISK_FULL, "disk.full", WARN, "publications are refused and payloads wait until there is room again; reading goes on")       \
@@ -63,8 +63,8 @@
     X(LIVE_LOSSY, "live.lossy", WARN, "the lossy publisher of the live feed is on")                                                \
     X(HOOK_FAILED, "hook.failed", WARN, "a hook's program failed, or its file could not be written; it is tried again")            \
     X(HOOK_WORKS, "hook.works", INFO, "a hook that had failed works again")                                                        \
-    X(CONSUMER_ANEW, "consumer.anew", INFO, "what a token, key or hook may have has changed: its consumers begin anew")            \
-    X(CONSUMERS_ANEW, "consumers.anew", INFO, "what may be shown has changed: consumers are told to forget what they have")
+    X(CONSUMER_ANEW, "consumer.anew", INFO, "the permissions of a token, key or hook changed: its consumers are reset")            \
+    X(CONSUMERS_ANEW, "consumers.anew", INFO, "the visibility of objects changed: consumers are reset")
 
 enum log_event {
     LOG_EVENT_NONE, /* a line for people only */
@@ -79,7 +79,7 @@ const char *log_event_id(enum log_event event);
 const char *log_event_text(enum log_event event);
 enum log_level log_event_level(enum log_event event);
 
-/* What a program wants to know beside the text: "text" when it is not null, else the number. A list ends with a null name. */
+/* A machine-readable field of a log line: `text` if it is not null, otherwise the number. A null name ends a list. */
 struct log_field {
     const char *name; /* of our own: a-z and _ */
     const char *text;

@@ -1,5 +1,5 @@
-/* log_json: one line of the log as a JSON object: ts, level, role, event (of a line that has one), the event's fields, text.
-   Pure. What goes in is escaped for the log already or is our own, so quotes and backslashes are all that is left to be escaped. */
+/* log_json: one log line as a JSON object: ts, level, role, event (if the line has one), the event's fields, text. Pure.
+   The input is either already escaped for the log or the node's own text, so only quotes and backslashes need escaping. */
 #ifndef NODE_LOG_JSON_H
 #define NODE_LOG_JSON_H
 

@@ -1,5 +1,5 @@
-/* log_limit: whether the operator needs to read one more line of a kind: who floods a node does not flood its log, and does not push
-   from the list what others did. Pure. */
+/* log_limit: rate limiter for log lines of one kind. A sender that floods a node cannot flood its log, or push the entries about
+   other senders out of the list. Pure. */
 #ifndef NODE_LOG_LIMIT_H
 #define NODE_LOG_LIMIT_H
 

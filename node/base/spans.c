@@ -59,7 +59,7 @@ enum err spans_add(struct spans *spans, uint64_t from, uint64_t until) {
 
 enum err spans_remove(struct spans *spans, uint64_t from, uint64_t until) {
     if (from >= until) return OK;
-    if (!grow(spans)) return ERR_MEMORY; /* what is cut in its middle becomes two */
+    if (!grow(spans)) return ERR_MEMORY; /* a span that is cut in the middle becomes two */
     for (size_t at = place(spans, from + 1); at < spans->count && spans->list[at].from < until;) {
         struct span span = spans->list[at];
         uint64_t cut_from = from > span.from ? from : span.from, cut_until = until < span.until ? until : span.until;

@@ -13,7 +13,7 @@ void *wide_new(size_t bytes) {
     size_t size = rounded(bytes);
     uint8_t *all = mmap(NULL, size + PAGE_BYTES, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
     if (all == MAP_FAILED) return NULL;
-    /* A large page begins at a multiple of its size: what stands before and behind goes back. */
+    /* A large page begins at a multiple of its size: unmap the excess before and after the aligned range. */
     size_t before = (PAGE_BYTES - ((uintptr_t)all & (PAGE_BYTES - 1))) & (PAGE_BYTES - 1);
     if (before > 0) munmap(all, before);
     munmap(all + before + size, PAGE_BYTES - before);

@@ -101,7 +101,7 @@ static void size_write(struct json_out *json, const void *member, bool yaml) {
 
 /* --- the file --- */
 
-/* What holds between settings; a file without advertise tells listen. */
+/* Checks the rules that span several settings. If the file has no advertise, listen is advertised. */
 static bool config_whole(struct yaml_tree *tree, const struct yaml_node *map, void *record) {
     struct config *config = record;
     if (!config->web_certificate[0] != !config->web_key[0])
@@ -127,13 +127,13 @@ static YAML_TABLE(
         ENDPOINT("listen", listen, endpoint_text_problem,
                  .about = "Where partners' nodes connect to: tcp://HOST:PORT, or \"\" for a node that only dials out."),
         ENDPOINT("advertise", advertise, advertise_problem,
-                 .about = "What cards tell partners to dial; \"\" means the same as listen."),
+                 .about = "The endpoint that cards tell partners to dial; \"\" means the same as listen."),
         OWN("payload_quota", payload_quota_bytes, .read = size_read, .write = size_write,
             .about = "Disk for sealed payloads of one other agency; new ones beyond it are refused."),
         OWN("cache", cache_bytes, .read = size_read, .write = size_write, .about = "Memory for the store's cache."),
         FLAG("sync", sync, "false", "true",
              .about = "Wait for the disk before anything is acknowledged. With false, a power cut loses what was acknowledged."),
-        TEXT("log_level", log_level, .words = {"debug", "info", "warn"}, .about = "What the log tells: warn, info or debug."),
+        TEXT("log_level", log_level, .words = {"debug", "info", "warn"}, .about = "The log level: warn, info or debug."),
         TEXT("log.format", log_format, .words = {"json", "text"},
              .about = "How the log is written: text, or json for programs that collect it."),
         HOST("web.listen", web_listen, config_web_problem,

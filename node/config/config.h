@@ -11,7 +11,7 @@
 struct config {
     char agency_name[AGENCY_NAME_BYTES_MAX + 1];
     char listen[CONFIG_TEXT_MAX];          /* mesh listener "tcp://HOST:PORT"; empty: only dials out */
-    char advertise[CONFIG_TEXT_MAX];       /* what cards tell; defaults to listen */
+    char advertise[CONFIG_TEXT_MAX];       /* endpoint published in cards; defaults to listen */
     uint64_t payload_quota_bytes;          /* per foreign agency, default 1 GiB */
     uint64_t cache_bytes;                  /* of the store, default 64 MiB */
     bool sync;                             /* fsync before acknowledging, default true */
@@ -23,13 +23,13 @@ struct config {
     char web_key[CONFIG_TEXT_MAX];
     char web_url
         [CONFIG_TEXT_MAX]; /* "https://NAME[:PORT][/PATH]" by which clients reach it through a proxy, without a slash at its end; empty: there is none */
-    char web_client_ca[CONFIG_TEXT_MAX]; /* a PEM file: who vouches for clients' certificates; empty: none is asked for */
+    char web_client_ca[CONFIG_TEXT_MAX]; /* PEM file of the CAs for client certificates; empty: none is requested */
     char live_listen[CONFIG_TEXT_MAX];   /* the live feed's listener (ZeroMQ, CURVE), "HOST:PORT"; empty: there is none */
     char live_pub[CONFIG_TEXT_MAX]; /* its lossy publisher for tools that know MISP's ZeroMQ plugin, on the loopback; empty: none */
-    enum tlp live_pub_label_max;    /* what that one shows at most: CLEAR to AMBER_STRICT */
+    enum tlp live_pub_label_max;    /* strictest label that the lossy publisher sends: CLEAR to AMBER_STRICT */
 };
 
-/* What holds where a file says nothing; the agency's name and the endpoints are empty. */
+/* The defaults for settings that a file omits; the agency's name and the endpoints are empty. */
 void config_defaults(struct config *out);
 
 /* Null when the web process can listen on this "HOST:PORT"; else the reason. */
@@ -42,7 +42,7 @@ const char *config_loopback_problem(const char *text);
 const char *config_name_problem(const char *name);
 
 #define CONFIG_ERROR_TEXT_MAX 1024
-/* On an error `message` holds "FILE:LINE:COLUMN: what, and what to do". */
+/* On an error, `message` contains "FILE:LINE:COLUMN: problem and fix". */
 enum err config_parse(struct config *out, struct bytes yaml, const char *file_name,
                       char message[static CONFIG_ERROR_TEXT_MAX]) MUST_USE;
 /* Writes a commented file that config_parse reads back to the same settings. */

@@ -104,7 +104,7 @@ static bool matters_read(struct yaml_tree *tree, const struct yaml_node *node, v
 
 /* --- a hook --- */
 
-/* What the lines say together. */
+/* Checks the rules that span several keys of a hook. */
 static bool hook_whole(struct yaml_tree *tree, const struct yaml_node *map, void *record) {
     struct hook *hook = record;
     const struct yaml_node *command = yaml_tree_find(map, hook->file ? "reload" : "command");

@@ -1,6 +1,6 @@
-/* hook_file: DIR/hooks.yaml: what the node calls or writes when objects come and go. Strict: unknown keys, wrong types and doubled keys are
-   refused with line and column. Pure: whether a path is there is looked at by whoever uses it. The example that ships is
-   deploy/hooks.yaml.example. */
+/* hook_file: parses DIR/hooks.yaml: the programs that the node runs and the files that it writes when objects arrive or are
+   withdrawn. Strict: unknown keys, wrong types and duplicate keys are refused with line and column. Pure: the code that uses a path
+   checks that it exists. The shipped example is deploy/hooks.yaml.example. */
 #ifndef NODE_HOOK_FILE_H
 #define NODE_HOOK_FILE_H
 
@@ -36,9 +36,9 @@ struct hook {
     /* of a command */
     size_t batch;     /* objects in one call, at most */
     uint64_t wait_ms; /* for more to come before it is called */
-    bool from_now;    /* what was there before the hook is not for it */
-    bool matters;     /* it is also told what waits for a person */
-    bool urgent;      /* only what is urgent of that, and no objects: a pager */
+    bool from_now;    /* skip the objects that arrived before the hook existed */
+    bool matters;     /* the command also receives open matters */
+    bool urgent;      /* only urgent matters, and no objects: for a pager */
     /* of a file */
     const struct export_format *format;
     const char *zone;     /* null: the format's own */
@@ -46,7 +46,7 @@ struct hook {
     unsigned mode;        /* of the file */
     uint64_t interval_ms; /* between two writings, at least */
     /* of whatever is called */
-    struct hook_words runs, reads, writes; /* what else it may run, read, and write below */
+    struct hook_words runs, reads, writes; /* other paths that the program may run, read, and write below */
     bool network;
     uint64_t limit_ms; /* it is ended when it takes longer */
 };
@@ -61,8 +61,8 @@ struct hook_file {
 /* Of a hook: the exit that the policy is asked about. */
 enum policy_exit hook_exit(const struct hook *hook);
 
-/* ERR_SYNTAX with out->tree.message "FILE:LINE:COLUMN: what, and what to do"; ERR_MEMORY. `dir` is the node's directory: no path of a hook may
-   lead there. Release with hook_file_free, also after an error. */
+/* ERR_SYNTAX with out->tree.message "FILE:LINE:COLUMN: problem and fix"; ERR_MEMORY. `dir` is the node's directory: no path of a
+   hook may lead into it. Release with hook_file_free, also after an error. */
 enum err hook_file_parse(struct hook_file *out, struct bytes yaml, const char *file_name, const char *dir) MUST_USE;
 void hook_file_free(struct hook_file *file);
 

@@ -148,8 +148,8 @@ static void accepting_set(struct curve_guard *guard, bool paused) {
 }
 
 void curve_guard_limit(struct curve_guard *guard, size_t strangers_max, uint64_t now_ms) {
-    /* Who floods pays, whatever address it has; and the oldest goes, who is slow or holds a place on purpose: an honest handshake takes
-       three round trips. */
+    /* Cut connections from the network that has the most, whichever network that is. The oldest goes first: it is slow or holds its
+       slot on purpose, because an honest handshake takes three round trips. */
     while (guard->strangers > strangers_max) crowd_cut(guard);
     for (int fd = 0; guard->strangers > 0 && fd < guard->used_end; fd++) {
         struct curve_connection *connection = &guard->connections[fd];

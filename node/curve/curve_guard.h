@@ -57,7 +57,7 @@ uint64_t curve_guard_undelivered_bytes(const struct curve_connection *connection
 uint64_t curve_guard_acknowledged_bytes(const struct curve_connection *connection);
 /* "ADDRESS:PORT" of the other side. */
 void curve_guard_address(const struct curve_connection *connection, char out[static 64]);
-/* What a message of `size` bytes takes on the wire: ZMTP frame header and CURVE's envelope. */
+/* The size on the wire of a message of `size` bytes, including the ZMTP frame header and CURVE's envelope. */
 uint64_t curve_guard_wire_bytes(size_t size);
 
 #endif

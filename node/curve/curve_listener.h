@@ -18,11 +18,11 @@ struct curve_listener {
     struct curve_zap zap;
     struct curve_guard guard;
     char bound[ENDPOINT_BYTES_MAX];        /* where it listens: "" while it does not */
-    void (*closed)(void *context, int fd); /* a connection ended; what it sent before may still wait in the router */
+    void (*closed)(void *context, int fd); /* a connection ended; its earlier messages may still be queued in the router */
     void *context;
 };
 
-/* Whose message it is. */
+/* The sender of a message. */
 struct curve_origin {
     int fd; /* ZeroMQ's number of the connection, for the guard */
     uint8_t key[CURVE_KEY_BYTES];

@@ -8,14 +8,15 @@
 
 /* Live in Debian's libzmq 4.3.4, although its header shows it to users of the draft interface only. */
 #define OPTION_ZAP_ENFORCE_DOMAIN 93
-/* What CURVE adds inside a frame: "\x07MESSAGE", short nonce, authenticator, flags. ZeroMQ compares the limit with the whole. */
+/* CURVE's overhead inside a frame: "\x07MESSAGE", short nonce, authenticator, flags. ZeroMQ applies the size limit to the whole
+   frame. */
 #define CURVE_BYTES    33
 #define CONNECT_MS     8000
 #define LISTEN_BACKLOG 128
-/* libzmq 4.3.4 and 4.3.5 overwrite errno while they send the event of a protocol failure. The damaged connection is then kept, and a later
-   heartbeat aborts the process. Whoever watches hears ZMQ_EVENT_DISCONNECTED in any case. */
+/* libzmq 4.3.4 and 4.3.5 overwrite errno while they send the event of a protocol failure. The damaged connection is then kept, and
+   a later heartbeat aborts the process. The monitor receives ZMQ_EVENT_DISCONNECTED in any case. */
 #define MONITOR_EVENTS (ZMQ_EVENT_ALL & ~ZMQ_EVENT_HANDSHAKE_FAILED_PROTOCOL)
-#define DIAL_LINGER_MS 500 /* what was sent just before a close */
+#define DIAL_LINGER_MS 500 /* time to deliver messages sent just before a close */
 
 void curve_socket_setup(void) {
     setenv("ZSYS_SIGHANDLER", "false", 1);
@@ -45,7 +46,7 @@ static bool socket_new(struct curve_socket *out, int type) {
     return zmq_getsockopt(out->handle, ZMQ_FD, &out->fd, &size) == 0;
 }
 
-/* What both ends of a link share. */
+/* Sets the socket options that are common to both ends of a link. */
 static bool options_link(struct curve_socket *socket, const struct curve_limits *limits) {
     int64_t message_bytes_max = (int64_t)limits->message_bytes_max + CURVE_BYTES;
     return option_bytes(socket, ZMQ_MAXMSGSIZE, &message_bytes_max, sizeof message_bytes_max) &&

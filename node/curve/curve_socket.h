@@ -9,7 +9,7 @@
 #define CURVE_ZAP_DOMAIN   "comity"
 #define CURVE_ZAP_ENDPOINT "inproc://zeromq.zap.01"
 
-/* What is bounded on both ends of a connection. Queues are in messages for each peer. */
+/* Limits for both ends of a connection. Queue sizes are in messages per peer. */
 struct curve_limits {
     size_t message_bytes_max; /* that is received */
     int receive_hwm, send_hwm;

@@ -1,4 +1,4 @@
-/* curve_zap: who may connect. */
+/* curve_zap: decides which keys may connect. */
 #include "node/curve/curve_zap.h"
 
 #include <stdlib.h>

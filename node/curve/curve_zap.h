@@ -1,5 +1,5 @@
-/* curve_zap: who may connect. Answers ZeroMQ's authentication requests (RFC 27) from an allow list in memory.
-   What is not exactly a CURVE request with an allowed key is refused; nobody in the list, nobody enters. */
+/* curve_zap: decides which keys may connect. Answers ZeroMQ's authentication requests (RFC 27) from an allow list in memory.
+   Anything but a well-formed CURVE request with an allowed key is refused. An empty list admits nobody. */
 #ifndef NODE_CURVE_ZAP_H
 #define NODE_CURVE_ZAP_H
 

@@ -71,7 +71,7 @@ static const struct {
     [EXPORT_UNSOUND] = {"unsound", "its text is not what its author indexed"},
     [EXPORT_CONJUNCTION] = {"conjunction",
                             "its pattern joins values by AND or FOLLOWEDBY, or negates: none of them means anything alone"},
-    [EXPORT_OBSERVED] = {"observation", "an observation, not an indicator: what was seen is not what to block"},
+    [EXPORT_OBSERVED] = {"observation", "an observation, not an indicator: seen, but not meant to be blocked"},
     [EXPORT_OBSERVABLE] = {"observable", "an observable, not an indicator: nobody asked to block it"},
     [EXPORT_BENIGN] = {"benign", "an indicator of something benign"},
     [EXPORT_TO_IDS] = {"to-ids", "its author switched MISP's to_ids off: nobody asked to block it"},
@@ -204,7 +204,7 @@ static bool carries_values(struct bytes type) {
 
 /* Of an object that may hold values: does it ask to block them, whenever that is? */
 static enum export_reason blockable_judge(const struct answer *answer) {
-    /* What somebody saw (in MISP: without to_ids) is no call to block it. */
+    /* An observation (in MISP: an attribute without to_ids) is not a request to block the value. */
     if (bytes_equal_text(answer->item.type, "observed-data")) return EXPORT_OBSERVED;
     switch (answer->blockable.answer) {
     case BLOCKABLE_VALUES: return EXPORT_FITS;
@@ -334,7 +334,7 @@ static void conditions_remark(struct export *work, const struct export_condition
         buf_put_format(&work->out, "%s" CONDITIONS_REMARK "others, which `comity export csv` tells with each value\n", remark);
 }
 
-/* What a format finds that it cannot carry when it comes to write it. */
+/* Counts the values that a format left out at write time because it cannot represent them. */
 static uint64_t left_by_format(const struct export *work) {
     const uint64_t *left = work->counts.left_out;
     return left[EXPORT_NAME] + left[EXPORT_CHARACTERS] + left[EXPORT_SCHEME];

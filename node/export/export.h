@@ -1,5 +1,5 @@
-/* export: what a node holds, as files that other tools load. Pure: rows in, text out through a sink; the formats are one file each
-   (export_*.c). A value that does not fit a format is left out with a count and a reason and never spoils the file. */
+/* export: writes a node's objects as files that other tools load. Pure: rows in, text out through a sink. Each format has its own
+   file (export_*.c). A value that does not fit a format is left out, with a count and a reason, and never corrupts the file. */
 #ifndef NODE_EXPORT_H
 #define NODE_EXPORT_H
 
@@ -22,7 +22,7 @@ enum export_reason {
     EXPORT_REVOKED,     /* its author withdrew it */
     EXPORT_UNSOUND,     /* its text is not what its author indexed */
     EXPORT_CONJUNCTION, /* a pattern that joins values by AND or FOLLOWEDBY, negates, or counts: no value alone means anything */
-    EXPORT_OBSERVED,    /* observed-data: what was seen, not what to block */
+    EXPORT_OBSERVED,    /* observed-data: a value that was seen, not one to block */
     EXPORT_OBSERVABLE,  /* a bare observable: it says that a value is there, not that it is to be blocked */
     EXPORT_BENIGN,      /* an indicator of something harmless */
     EXPORT_TO_IDS,      /* MISP's to_ids is off */
@@ -51,12 +51,13 @@ struct export;
 struct export_format {
     const char *name, *summary;
     unsigned kinds; /* a bit for each observable_kind that it can carry */
-    bool blocking;  /* what loads it blocks or raises alarms */
+    bool blocking;  /* tools that load this format block or raise alarms */
     bool unique;
     bool folder; /* makes several files */
     bool values; /* takes objects for the sake of their values: those that hold none are left out; counts by export_written */
-    const char *
-        remark; /* what begins a remark, such as "# ": behind the head they tell the strictest label of the file, and the conditions of use; null: none does */
+    /* Comment prefix, such as "# ". Comments after the header give the file's strictest label and the conditions of use. Null: the
+       format has no comments. */
+    const char *remark;
     bool conditions; /* each row tells the conditions of its object */
     bool dated;      /* its head tells the moment of its making; the sink gets the head alone, before all else */
     void (*head)(struct export *work);
@@ -68,7 +69,7 @@ struct export_format {
 /* All formats, ended by null. */
 extern const struct export_format *const export_formats[];
 const struct export_format *export_format_find(const char *name);
-/* What the policy calls the exit by which a file of this format leaves. */
+/* The policy's exit for files of this format. */
 enum policy_exit export_exit(const struct export_format *format);
 /* May a response policy zone have this name? */
 #define EXPORT_ZONE_BYTES_MAX 128
@@ -119,7 +120,8 @@ struct export_source {
 };
 /* Of a format with `row`, instead of export_add and export_finish: writes the whole file of these rows. Views of a row live until the end. */
 enum err export_write_rows(struct export *work, const struct export_source *source) MUST_USE;
-/* Does export_add take values of this object, and which, at a time when it is in force? What it would leave out, or pass over, does not fit. */
+/* Does export_add accept values of this object while the object is in force, and which ones? Values that it would leave out or skip
+   do not fit. */
 bool export_object_fits(const struct export_options *options, const struct answer *answer);
 bool export_value_fits(const struct export_options *options, const struct answer *answer, size_t index);
 

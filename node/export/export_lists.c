@@ -6,7 +6,7 @@
 
 #include <string.h>
 
-/* Who reads the file takes such a line for a remark. */
+/* A reader of the file would take a line that starts with '#' for a comment. */
 static bool remark_like(struct export *work, const struct export_row *row) {
     if (row->value.kind < OBSERVABLE_DOMAIN || row->value.value.size == 0 || row->value.value.data[0] != '#') return false;
     if (row->value.kind >= OBSERVABLE_MD5 && row->value.kind <= OBSERVABLE_SHA512) return false;

@@ -1,6 +1,6 @@
-/* MISP core format (draft-dulaunoy-misp-core-format): as one answer, or as a feed folder with manifest.json and hashes.csv, which a MISP
-   fetches by itself. What was a MISP attribute becomes the same one again, in its event, with its UUIDs, tags and object; of other objects
-   there is one event for each author and label. */
+/* MISP core format (draft-dulaunoy-misp-core-format): as one response, or as a feed folder with manifest.json and hashes.csv, which
+   a MISP server fetches by itself. An object made from a MISP attribute becomes the same attribute again, in its event, with its
+   UUIDs, tags and MISP object. Other objects are grouped into one event per author and label. */
 #include "node/export/export_misp.h"
 
 #include "node/export/misp_events.h"
@@ -33,7 +33,7 @@ static uint64_t seconds_read(struct bytes text) {
     return value;
 }
 
-/* What its author says about the event stands in each of its attributes: the newest word holds. */
+/* Each attribute carries its author's data about the event; the newest data wins. */
 static void event_learn(struct export *work, struct misp_made *event, const struct misp_back *back) {
     uint64_t said_s = seconds_read(back->event_timestamp);
     struct buf tags = {0};

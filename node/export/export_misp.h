@@ -1,5 +1,6 @@
-/* export_misp: what the formats of MISP take beside objects: what was withdrawn. A MISP fetches an event again when its time rose, and deletes what the
-   event calls deleted; it keeps what an event merely does not have any more. */
+/* export_misp: withdrawals, which the MISP formats take in addition to objects. A MISP server fetches an event again when the
+   event's timestamp has increased, and deletes the attributes marked as deleted. It keeps attributes that are merely missing from
+   the event. */
 #ifndef NODE_EXPORT_MISP_H
 #define NODE_EXPORT_MISP_H
 

@@ -5,8 +5,8 @@
 
 #define ROWS_FIRST 1024
 
-/* What is sorted: small, so that a million of them are moved and compared without touching the rows. The head is the kind and the first
-   15 octets of the value, as numbers that compare as those octets do; they settle almost every comparison. */
+/* The sort key. It is small, so that a million keys can be moved and compared without touching the rows. The head holds the kind
+   and the first 15 octets of the value, as numbers that compare like those octets; it decides almost every comparison. */
 struct export_place {
     uint64_t high, low;
     const struct export_row *row;

@@ -259,7 +259,8 @@ static void dataset_row(struct export *work, const struct export_row *row) {
     buf_put_u8(export_out(work), '\n');
 }
 
-/* The rules come last: what they load stands then. Kinds without a value get an empty file, so that the rules load. */
+/* The rules are written last, so the datasets that they load already exist. Kinds without values get an empty file, so that the
+   rules load. */
 static void dataset_tail(struct export *work) {
     struct dataset_state *state = export_state(work, sizeof *state);
     if (!state) return;

@@ -75,7 +75,7 @@ void export_table_init(struct export_table *table, const struct export_options *
     memcpy(table->key, key, EXPORT_TABLE_KEY_BYTES);
 }
 
-/* What was in it may have been withdrawn. */
+/* Wipes the block, because its content may have been withdrawn. */
 static void held_free(struct export_held *held) {
     if (held) sodium_memzero(held, held->bytes);
     free(held);
@@ -195,7 +195,7 @@ static void place_free(struct export_table *table, size_t at) {
 
 /* --- coming and going --- */
 
-/* What it takes out stays in the order until that is settled. */
+/* The removed object's values stay in the sort order until the order is next updated. */
 static enum err held_take(struct export_table *table, size_t at) {
     struct export_held **grown = array_room(table->gone, table->tombstone_count, &table->tombstone_capacity, sizeof *grown);
     if (!grown) return ERR_MEMORY;
@@ -309,7 +309,7 @@ uint64_t export_table_cursor(const struct export_table *table, struct bytes auth
 
 /* --- the order --- */
 
-/* What is sorted of those that are new: the head settles almost every comparison without touching the records (export_rows.c). */
+/* The sort key of a new value. The head decides almost every comparison without touching the records (export_rows.c). */
 struct place {
     uint64_t high, low;
     const uint8_t *record;
@@ -343,7 +343,8 @@ static size_t order_before(const struct export_table *table, size_t count, const
     return from;
 }
 
-/* Each to its place among the sorted ones, the last one first: what stands behind it moves once, by as many as are still to come. */
+/* Inserts each new value among the sorted ones, the last one first. Each existing entry moves once, by the number of values still
+   to be inserted. */
 static void fresh_merge(struct export_table *table, const struct place *fresh, size_t count) {
     size_t end = table->sorted;
     for (size_t i = count; i-- > 0;) {

@@ -1,14 +1,15 @@
-/* export_table: the values of a file that is kept up to date: held by object, in the order in which they are written, so that a change costs what
-   came and went and one run over what is written, and not a question about all objects.
+/* export_table: the values of a file that is kept up to date, stored by object and in output order. A change costs work for the
+   added and removed objects and one pass over the output, not a query for all objects.
 
-   What it yields is at any time what an export of the same objects would write (export_rows_sort), byte for byte. It lives in memory alone: what was
-   withdrawn is nowhere once it was taken out here and the file was replaced; who restarts gathers anew.
+   The output always equals an export of the same objects (export_rows_sort), byte for byte. The table is in memory only: a
+   withdrawn object is gone once it has been removed here and the file has been replaced. After a restart the table is filled again.
 
-   An indicator is held before and after the time in which it is in force, and written in that time only.
+   An indicator is also stored before and after the time in which it is in force, but is written only during that time.
 
-   Memory: an object has one block of 60 bytes, its id, and 7 bytes and the value for each value that fits the format; a place in the order for each
-   value and one to two places for the object, 8 bytes each. About 176 bytes for an indicator of one domain (measured: `make bench`, hooks). Objects
-   without a value that fits are not held. While many are added at once (the first time) sorting them takes 48 bytes more of each. */
+   Memory: an object has one block of 60 bytes, its id, and 7 bytes plus the value for each value that fits the format. Each value
+   has a slot in the order and each object has one to two slots, 8 bytes each. An indicator of one domain takes about 176 bytes
+   (measured: `make bench`, hooks). Objects without a value that fits are not stored. While many are added at once (the first fill),
+   sorting takes 48 more bytes for each. */
 #ifndef NODE_EXPORT_TABLE_H
 #define NODE_EXPORT_TABLE_H
 

@@ -70,7 +70,7 @@ struct misp_made *misp_made_find(const struct misp_events *state, struct bytes a
     return found;
 }
 
-/* Who came first under a UUID keeps it: nobody writes into another author's event by naming it. */
+/* The first author to use a UUID keeps it, so nobody can write into another author's event by naming it. */
 static bool uuid_taken(const struct misp_events *state, struct bytes author, const char *uuid) {
     for (size_t i = 0; i < state->count; i++)
         if (strcmp(state->events[i].uuid, uuid) == 0 && !bytes_equal(state->events[i].author, author)) return true;

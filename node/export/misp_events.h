@@ -1,5 +1,5 @@
-/* misp_events: inside the export of MISP events: the events under construction, each found again by its author and its UUID, or by its author
-   and label where it is made here. Who came first under a UUID keeps it. */
+/* misp_events: internal to the export of MISP events: the events under construction. An event is looked up by its author and UUID,
+   or by its author and label if it is created here. The first author to use a UUID keeps it. */
 #ifndef NODE_MISP_EVENTS_H
 #define NODE_MISP_EVENTS_H
 
@@ -53,7 +53,8 @@ struct misp_events {
 /* Of this export. Null without memory, which the export then hears. */
 struct misp_events *misp_events_of(struct export *work);
 void misp_events_release(void *events);
-/* The event that an object belongs to, a new one if need be; `back`: what it was, or null: it was no attribute. Null without memory. */
+/* The event that an object belongs to, created if necessary. `back`: the attribute that the object was made from, or null if there
+   is none. Returns null when out of memory. */
 struct misp_made *misp_made_of(struct export *work, struct misp_events *events, const struct answer *answer,
                                const struct misp_back *back);
 

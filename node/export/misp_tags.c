@@ -21,7 +21,7 @@ struct tagging {
     const struct misp_own_tags *own;
 };
 
-/* Once: what was a MISP attribute before may have the tag from there. */
+/* Adds a tag only once: an object made from a MISP attribute may already have it. */
 static void tag_add(struct tagging *tagging, struct bytes tag) {
     for (size_t i = 0; tagging->own && i < tagging->own->count; i++)
         if (bytes_equal(tagging->own->tags[i], tag)) return;

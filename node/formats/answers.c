@@ -94,7 +94,7 @@ const struct answer *answers_find(const struct answers *answers, struct bytes so
                                                              : 0;
         if (score == 0 || (one->source.size > 0 && !same(one->source, source))) continue;
         if (one->source.size > 0) score += 4;
-        if (one->fresh) score += 8; /* what is said now holds against what was kept */
+        if (one->fresh) score += 8; /* a new answer overrides a stored one */
         if (score > score_best) best = one, score_best = score;
     }
     return best;

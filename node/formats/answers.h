@@ -1,5 +1,5 @@
-/* answers: what markings mean that are understood by nobody but those who made them, as the operator said it: "Acme Restricted" of one source
-   is TLP:AMBER, another one restricts nothing. Pure. */
+/* answers: the operator's definitions of markings that only their creators understand: for example, "Acme Restricted" from one
+   source is TLP:AMBER, and another marking restricts nothing. Pure. */
 #ifndef NODE_ANSWERS_H
 #define NODE_ANSWERS_H
 
@@ -11,10 +11,10 @@
 #define ANSWERS_HARMLESS       "none" /* the meaning of a marking that restricts nothing */
 
 struct answer {
-    struct bytes source;  /* who made the objects: an identity's id, a MISP organisation, a file or a token; empty: anybody */
+    struct bytes source;  /* the objects' creator: an identity's id, a MISP organisation, a file or a token; empty: any */
     struct bytes name;    /* of the marking, or its id */
     struct bytes meaning; /* "TLP:AMBER", "PAP:RED", "EU:R-UE/EU-R", "none" */
-    struct marks marks;   /* what that is; views live as long as the answers */
+    struct marks marks;   /* `meaning`, parsed; views live as long as the answers */
     enum tlp tlp;
     bool fresh; /* given while the input was read: the caller's own */
 };

@@ -7,7 +7,7 @@
 #include <string.h>
 
 #define HEAD                                                                                                                       \
-    "# What markings mean that only their makers understand (comity-policy(5), section 4). comity publish --remember adds to the " \
+    "# Meanings of markings that only their makers know (comity-policy(5), section 4). comity publish --remember adds to the "     \
     "end.\n"                                                                                                                       \
     "version: 1\nmarkings:\n"
 

@@ -11,7 +11,7 @@
 /* Adds the file's answers. ERR_SYNTAX: `message` says file, line and column, and what to do; none of them was added. ERR_MEMORY. */
 enum err answers_file_read(struct answers *out, struct bytes yaml, char message[static ANSWERS_ERROR_BYTES]) MUST_USE;
 
-/* Appends an answer to the text of such a file, which may be empty; what people wrote there stays. */
+/* Appends an answer to the text of such a file, which may be empty. The existing text is kept. */
 void answers_file_add(struct buf *yaml, struct bytes source, struct bytes name, struct bytes meaning);
 
 #endif

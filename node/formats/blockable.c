@@ -37,7 +37,7 @@ struct blockable_reader {
     struct blockable *out;
     unsigned depth;
     uint8_t inside[5]; /* by depth: which container this is */
-    uint8_t expected;  /* what the last key announced */
+    uint8_t expected;  /* the value expected after the last key */
     unsigned forms;    /* indexed values that were compared in another way than byte for byte */
     bool revoked, benign, told, other_language, valued, broken;
     uint64_t valid_from_ms, valid_until_ms, start_ms, stop_ms;

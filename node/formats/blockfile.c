@@ -20,7 +20,7 @@ enum grammar { GRAMMAR_NONE, GRAMMAR_ZONE, GRAMMAR_NFTABLES, GRAMMAR_SURICATA };
 struct blockfile {
     const struct intake_options *options;
     enum grammar grammar;
-    struct buf line;         /* what the last chunk left of a line */
+    struct buf line;         /* the incomplete line at the end of the last chunk */
     char last[NAME_BYTES];   /* the name of the line before: "*.name" behind it says nothing new */
     char origin[NAME_BYTES]; /* of the zone, with its dots around */
     struct blockrule rule;

@@ -32,7 +32,7 @@ static struct bytes content_read(struct buf *out, struct bytes text) {
     return bytes_of(text.data + i, text.size - i);
 }
 
-/* What a request is compared with. */
+/* The values that a request is compared with. */
 struct request {
     struct buf host, header, path, sent; /* http.host, http.host.raw, http.uri, http.uri.raw */
     size_t header_below;                 /* the header has fewer bytes: those of the host and of the usual port tell the scheme */

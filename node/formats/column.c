@@ -21,7 +21,7 @@ struct column column_of_name(struct bytes name) {
     return (struct column){kinds ? COLUMN_VALUE : COLUMN_LEFT_OUT, kinds, false};
 }
 
-/* What an operator calls them, and what we call them. */
+/* The words that an operator may use for columns, and their internal meanings. */
 static const struct word {
     const char *word;
     enum column_use use;

@@ -1,4 +1,5 @@
-/* column: what a column of a table stands for, by its name or by what an operator says. node/formats/CSV.md has the table for people. Pure. */
+/* column: the meaning of a table column, from its name or from the operator's choice. node/formats/CSV.md documents the names.
+   Pure. */
 #ifndef NODE_COLUMN_H
 #define NODE_COLUMN_H
 
@@ -38,7 +39,7 @@ extern const char column_words[]; /* all of them, for a message */
 /* "SHA-256 hashes", "description". */
 const char *column_text(struct column column);
 
-/* What an operator says about the columns of a table. */
+/* The operator's choice for a column of a table. */
 struct column_choice {
     struct bytes name; /* as in the table, in any case, or its number from 1 */
     struct column column;

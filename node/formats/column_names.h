@@ -1,4 +1,4 @@
-/* column_names: what tables call their columns, in English and the other languages of agencies' spreadsheets. Pure. */
+/* column_names: known column names, in English and the other languages of agencies' spreadsheets. Pure. */
 #ifndef NODE_COLUMN_NAMES_H
 #define NODE_COLUMN_NAMES_H
 

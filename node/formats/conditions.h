@@ -32,8 +32,8 @@ void conditions_json(struct json_out *json, const struct marks *marks);
 /* Appends the object of our extension (stixmarks.h) that says them, but for labels and IEP, which are markings. */
 void conditions_extension(struct json_out *json, const struct marks *marks);
 
-/* conditions_put.c: the STIX object that stands in `out` from `start` on gets that extension, as far as the marks (encoded) say something and its text
-   does not: whoever gives the object to another tool hands on the conditions. */
+/* conditions_put.c: adds that extension to the STIX object that begins at `start` in `out`, for the conditions that the encoded
+   marks contain and the object's text lacks. The conditions then stay with the object when it is passed to another tool. */
 void conditions_put(struct buf *out, size_t start, struct bytes marks);
 
 #endif

@@ -12,7 +12,7 @@
 
 struct csv {
     const struct intake_options *options;
-    struct buf window; /* what was not read yet: the begin of the table until it is learned, then the begin of a row */
+    struct buf window; /* unread input: the start of the table until its layout is learned, then the start of a row */
     bool learned;
     bool skipping; /* the rest of a line that is too long */
     struct table table;
@@ -179,7 +179,7 @@ static size_t rows_read(struct csv *csv, struct bytes text, bool last) {
     return at;
 }
 
-/* What stands above the first row of values. */
+/* Processes the lines above the first row of values. */
 static size_t head_pass(struct csv *csv, struct bytes text) {
     size_t at = 0;
     while (at < csv->table.first_at) {

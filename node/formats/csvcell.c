@@ -22,7 +22,7 @@ static bool formula_like(struct bytes text) {
 
 enum { QUOTED = 1, DOUBLED = 2 };
 
-/* What a byte in a field asks for. Some programs split at semicolons, too. */
+/* The quoting that each byte in a field requires. Some programs also split at semicolons. */
 static const uint8_t asks[256] = {
     [0 ... ' ' - 1] = QUOTED,
     [','] = QUOTED,

@@ -7,7 +7,7 @@
 
 /* Appends the field, quoted where that is needed. */
 void csvcell_put(struct buf *out, struct bytes text);
-/* What csvcell_put was given, from the field with its quotes undone: a view of it. */
+/* Returns a view of the text that csvcell_put was given. `field` must already be unquoted. */
 struct bytes csvcell_bare(struct bytes field);
 
 #endif

@@ -20,7 +20,7 @@ struct csvmarks {
     struct marks marks; /* of the row under way */
 };
 
-/* Remembers such a column. `otherwise`: what one holds whose name says nothing. */
+/* Registers such a column. `otherwise`: the column's scheme if its heading names none. */
 void csvmarks_column(struct csvmarks *marks, size_t field, struct bytes heading, enum scheme_name otherwise,
                      struct arena *headings);
 

@@ -165,7 +165,7 @@ static void remark_read(struct bytes text, struct generate_source *source) {
     size_t size = 0;
     if (text.size < 4 || strncasecmp((const char *)text.data, "tlp:", 4) != 0) return;
     while (size < text.size && text.data[size] != 0 && !strchr(" ,;.", text.data[size])) size++;
-    (void)!scheme_tag(bytes_of(text.data, size), &marks, &source->tlp); /* what is no label after all changes nothing */
+    (void)!scheme_tag(bytes_of(text.data, size), &marks, &source->tlp); /* text that turns out not to be a label changes nothing */
 }
 
 bool csvsource_row(struct csvsource *reader, const struct csvrow *row, struct generate_source *source) {

@@ -1,4 +1,4 @@
-/* csvsource: what one row of a table says: its values, and what holds for each of them. Pure. */
+/* csvsource: reads one row of a table: its values, and the properties that apply to each of them. Pure. */
 #ifndef NODE_CSVSOURCE_H
 #define NODE_CSVSOURCE_H
 
@@ -42,7 +42,8 @@ struct csvsource {
 void csvsource_init(struct csvsource *reader, const struct intake_options *options, const struct table *table, struct arena *names);
 void csvsource_free(struct csvsource *reader);
 
-/* What holds for all values of the row; views into the row and the reader, until the next row. False: `reason` says why the row is refused. */
+/* Reads the properties common to all values of the row. Views point into the row and the reader and are valid until the next row.
+   False: the row is refused, and `reason` says why. */
 bool csvsource_row(struct csvsource *reader, const struct csvrow *row, struct generate_source *source) MUST_USE;
 
 enum csvsource_said { CSVSOURCE_NOTHING, CSVSOURCE_VALUES, CSVSOURCE_REFUSED };

@@ -10,7 +10,7 @@
 
 #define DAY_MS (24ull * 3600 * 1000)
 
-/* What of a text is still to be read. */
+/* The unread part of a text. */
 struct reader {
     const uint8_t *at, *end;
 };

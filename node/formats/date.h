@@ -5,7 +5,7 @@
 
 #include "crypto/bytes.h"
 
-/* What stands first in 01/02/2031. */
+/* The field that comes first in 01/02/2031. */
 enum date_order { DATE_ORDER_UNKNOWN, DATE_DAY_FIRST, DATE_MONTH_FIRST };
 
 enum date_said {
@@ -18,7 +18,7 @@ enum date_said date_parse(uint64_t *out_ms, struct bytes text, enum date_order o
 /* The same of a date until which something holds: a day without a time is over when it has passed, not when it begins. */
 enum date_said date_parse_until(uint64_t *out_ms, struct bytes text, enum date_order order) MUST_USE;
 
-/* What order this text proves: "31/01/2031" has the day first. */
+/* The order that this text proves: "31/01/2031" has the day first. */
 enum date_order date_order_of(struct bytes text);
 
 #endif

@@ -1,6 +1,7 @@
-/* derived: does an object of an input tell of something that the same input marks more strictly: by a reference, or by a value? Whatever its place in
-   the input. What an input says is learned before its first object is published: by a quick look (glance.h), and where that is not enough
-   by reading all of it once more. Also finds the references that the engine compares with what the node holds. Pure. */
+/* derived: checks whether an object of an input mentions, by a reference or a value, something that the same input marks more
+   strictly. The position in the input does not matter: the input is examined before its first object is published, by a quick scan
+   (glance.h) and, if that is not enough, by an extra full pass. Also finds the references that the engine compares with the node's
+   stored objects. Pure. */
 #ifndef NODE_DERIVED_H
 #define NODE_DERIVED_H
 
@@ -29,7 +30,7 @@ struct derived {
 
 void derived_free(struct derived *derived);
 
-/* An input begins, of which these are the first bytes (all, or at least 64 KB). What was learned of the one before is forgotten. ERR_MEMORY. */
+/* Starts a new input and discards the state of the previous one. `head`: its first bytes (all, or at least 64 KB). ERR_MEMORY. */
 enum err derived_begin(struct derived *derived, const struct intake_options *options, struct bytes head) MUST_USE;
 /* Is the quick look of use? Else derived_reads tells at once. */
 bool derived_glances(const struct derived *derived);
@@ -45,8 +46,8 @@ enum err derived_finish(struct derived *derived) MUST_USE;
 /* Can an object of the input have others that it refers to by object_refs (intake_options.containers)? */
 bool derived_containers(const struct derived *derived);
 
-/* What speaks against the item: the rule; null: nothing. Its references go to `out` as protocol.h has them behind an item; nothing when there are
-   none. An item that cannot be read is let through here: the engine has the same word on it. */
+/* Returns the rule that refuses the item, or null. The item's references, if any, go to `out` in the form in which they follow an
+   item in protocol.h. An item that cannot be read passes here, because the engine makes the same check. */
 const char *derived_refuses(struct derived *derived, const struct item *item, struct buf *out,
                             char reason[static DERIVED_REASON_BYTES]);
 

@@ -9,7 +9,7 @@
 struct encoding {
     enum { ENCODING_PLAIN, ENCODING_UTF16_LITTLE, ENCODING_UTF16_BIG } form;
     bool carriage;    /* lines end in a carriage return */
-    uint8_t kept[3];  /* what the last piece left of a character */
+    uint8_t kept[3];  /* the incomplete character at the end of the last piece */
     size_t kept_size; /* of it */
     struct buf text;
 };
@@ -22,13 +22,15 @@ bool encoding_find(struct encoding *encoding, struct bytes head) MUST_USE;
 /* Finds out how lines end, from the input's first lines in UTF-8 (`last`: there are no more). */
 void encoding_find_lines(struct encoding *encoding, struct bytes text, bool last);
 
-/* The next piece as UTF-8; the piece itself where nothing changes, else a view until the next call. What is no character becomes U+FFFD. */
+/* The next piece as UTF-8: the piece itself if nothing changes, otherwise a view that is valid until the next call. Invalid
+   sequences become U+FFFD. */
 struct bytes encoding_read(struct encoding *encoding, struct bytes piece);
 
 /* Appends text in Windows-1252, as which spreadsheets save where nobody asks for UTF-8. False: it has bytes that mean nothing there. */
 bool encoding_windows(struct buf *out, struct bytes text) MUST_USE;
 
-/* The text as UTF-8: itself, or out of Windows-1252 in `room`, which is emptied. What is neither stays as it is. */
+/* The text as UTF-8: the text itself, or its conversion from Windows-1252 in `room`, which is cleared first. Text in neither
+   encoding is returned unchanged. */
 struct bytes encoding_utf8(struct buf *room, struct bytes text);
 
 #endif

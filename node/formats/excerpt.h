@@ -6,7 +6,7 @@
 
 #define EXCERPT_BYTES(most) ((most) + 4) /* of `out`, for at most so many bytes of the text */
 
-/* What is no UTF-8, and control characters, become question marks. Returns `out`. */
+/* Invalid UTF-8 and control characters become question marks. Returns `out`. */
 const char *excerpt(char *out, size_t most, struct bytes text);
 
 #endif

@@ -1,5 +1,5 @@
-/* explain: what a record says, field by field, for people who look into a file: where each field stands, its name and its value, up to the first that is
-   wrong. It goes by the same tables as the decoders (gossip/schema.h). Pure. */
+/* explain: describes a record field by field, for people who inspect a file: each field's position, name and value, up to the first
+   invalid field. It uses the same tables as the decoders (gossip/schema.h). Pure. */
 #ifndef NODE_EXPLAIN_H
 #define NODE_EXPLAIN_H
 

@@ -5,7 +5,7 @@
 
 #include "gossip/schema.h"
 
-/* What every entry begins with, and the body of one of this type; null: a body without fields. */
+/* The header common to all entries, and the body of an entry of this type; null: a body without fields. */
 extern const struct schema explain_entry_head;
 const struct schema *explain_entry_body(unsigned type);
 extern const struct schema explain_card_head, explain_request_head, explain_offer, explain_record_head, explain_root, explain_node,

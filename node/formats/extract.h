@@ -9,7 +9,7 @@
 /* `defanged`: written so that nobody follows it by accident (refang.h). `sentence`: on one line, at most EXTRACT_SENTENCE_BYTES. Views end with the call. */
 typedef void extract_found(void *context, struct observable value, bool defanged, struct bytes sentence);
 
-/* Tells of each value where it stands first: what could be published as it is written there, but for a file's name. */
+/* Reports each value at its first occurrence. A value is any text that could be published as written, except a file name. */
 enum err extract_text(struct bytes text, extract_found *found, void *context) MUST_USE;
 
 /* The text of an HTML page: without tags, scripts and styles, with a line end for each block. */

@@ -42,7 +42,7 @@ static const char *found(const struct parser *parser, char out[static SHOWN_MAX 
     const struct filter_lex *lex = &parser->lex;
     if (lex->token == FILTER_TOKEN_END) return "the end";
     size_t size = lex->size < SHOWN_MAX ? lex->size : SHOWN_MAX;
-    /* Whole characters: what cannot begin one starts none here. */
+    /* Show whole characters: do not cut before a UTF-8 continuation byte. */
     while (lex->at + size < lex->text.size && (lex->text.data[lex->at + size] & 0xc0) == 0x80 && size < SHOWN_MAX + 3) size++;
     snprintf(out, SHOWN_MAX + 8, "'%.*s'", (int)size, (const char *)lex->text.data + lex->at);
     return out;
@@ -91,7 +91,7 @@ static bool word_is(const struct parser *parser, const char *word) {
 
 /* --- a test --- */
 
-/* What a string means: \" \' and \\ stand for what follows the backslash. */
+/* The value of a string: \" \' and \\ stand for the character after the backslash. */
 static struct bytes unescaped(struct parser *parser) {
     const struct filter_lex *lex = &parser->lex;
     if (lex->token != FILTER_TOKEN_STRING || !lex->escaped) return lex->content;

@@ -12,7 +12,7 @@
 
 struct filter;
 
-/* What is wrong with a text, and where; `text` says what was found and what is possible. */
+/* An error in a filter and its position; `text` says what was found and what is allowed. */
 struct filter_problem {
     unsigned line, column; /* from 1; a column is a byte */
     char text[400];

@@ -124,7 +124,7 @@ static bool number_read(struct filter_value *out, struct bytes text, uint64_t mo
     return out->number <= most;
 }
 
-/* What the known schemes hold, from the best on; behind the blank what says "not known". */
+/* The grades of the known schemes, best first. The grade after the space means "not known". */
 static const struct scheme {
     const char *name, *source, *information;
 } schemes[] = {
@@ -184,7 +184,7 @@ static bool value_read(struct filter_value *out, enum filter_sign sign, struct b
         return true;
     }
     if (!quoted && text.size > 0 && memchr(text.data, '*', text.size)) return false;
-    struct bytes copy = arena_copy(arena, text); /* what is found in it are views */
+    struct bytes copy = arena_copy(arena, text); /* the observables found are views into this copy */
     out->observable_count = observable_guess(out->observables, copy, arena);
     return out->observable_count > 0;
 }

@@ -39,7 +39,7 @@ static void string_take(struct filter_lex *lex) {
     lex->content = bytes_of(lex->text.data + lex->at + 1, size - 1);
 }
 
-/* What looks the same in both: blanks, the end, quotes, parentheses, commas. False: something else. */
+/* Reads the tokens common to names and values: whitespace, the end, quotes, parentheses, commas. False: another token. */
 static bool common_take(struct filter_lex *lex) {
     lex->unclosed = false;
     lex->at = lex->next;

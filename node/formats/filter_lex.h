@@ -1,4 +1,5 @@
-/* filter_lex: the tokens of a filter. What a name may hold and what a value may hold differ: the parser says which it expects. */
+/* filter_lex: the tokens of a filter. Names and values allow different characters, so the parser says which of the two it
+   expects. */
 #ifndef NODE_FILTER_LEX_H
 #define NODE_FILTER_LEX_H
 

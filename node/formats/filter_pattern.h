@@ -9,7 +9,7 @@ struct filter_pattern;
 /* Null: it is no pattern that can be evaluated, or there is no memory. The text is borrowed for its life. */
 struct filter_pattern *filter_pattern_new(struct bytes text);
 void filter_pattern_free(struct filter_pattern *pattern); /* null is fine */
-/* Indicators observe nothing. What would take too long does not fit. */
+/* Indicators contain no observations. An evaluation that would take too long counts as no match. */
 bool filter_pattern_fits(struct filter_pattern *pattern, const struct item *item);
 
 #endif

@@ -1,4 +1,4 @@
-/* filter_tree: a filter as it stands in memory: what the parser makes and the evaluation walks. Shared by the files filter*.c only. */
+/* filter_tree: a filter's syntax tree, which the parser builds and the evaluator walks. Shared by the files filter*.c only. */
 #ifndef NODE_FILTER_TREE_H
 #define NODE_FILTER_TREE_H
 
@@ -52,7 +52,7 @@ struct filter_value {
     struct bytes text;        /* as it is compared: in small letters, but for ids; in the filter's arena */
     uint64_t number;          /* label, PAP, confidence, moment, span; of a kind: bits by enum observable_kind */
     char source, information; /* of a grading; 0: not said */
-    bool suffix;              /* *.example.com: what ends in `text`, which begins with the dot */
+    bool suffix;              /* *.example.com: matches names that end in `text`, which begins with the dot */
     struct observable observables[OBSERVABLE_CANDIDATES_MAX];
     size_t observable_count;
     struct filter_pattern *pattern;
@@ -69,7 +69,7 @@ struct filter_node {
     uint16_t value, value_count; /* any of them */
 };
 
-/* What an object's own text says, read when the first test asks. */
+/* Properties from an object's own text, read when the first test needs them. */
 struct filter_text {
     bool read;
     bool confident;
@@ -111,7 +111,7 @@ bool filter_value_read(struct filter_value *out, enum filter_field field, enum f
 bool filter_glob(struct bytes pattern, struct bytes text);
 
 /* --- filter_text.c --- */
-/* Reads the labels, name and confidence of an object's JSON into filter->text. What is no JSON says nothing. */
+/* Reads the labels, name and confidence of an object's JSON into filter->text. Invalid JSON yields no properties. */
 void filter_text_read(struct filter *filter, struct bytes json);
 
 #endif

@@ -4,7 +4,7 @@
 
 #include "crypto/bytes.h"
 
-/* What the file is that begins like this, and how to get its values; null: nothing that is known here. */
+/* Describes the file type that begins with `head`, and how to get its values; null: unknown type. */
 const char *foreign_file(struct bytes head);
 
 #endif

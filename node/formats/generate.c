@@ -33,7 +33,7 @@ void generate_free(struct generate *generate) {
     arena_free(&generate->texts);
 }
 
-/* A JSON string's inside: what must be escaped is, and nothing else. */
+/* Writes the content of a JSON string, escaping only the characters that require it. */
 static void put_json(struct buf *out, struct bytes text) {
     for (size_t i = 0; i < text.size; i++) {
         size_t plain = i;
@@ -121,7 +121,7 @@ static void put_description(struct buf *text, const char *name, const struct gen
     buf_put_text(text, "\"");
 }
 
-/* What an indicator says of its own: the value is to be looked for from now on. */
+/* Writes the properties specific to an indicator: the value is to be detected from now on. */
 static void put_indicator(struct generate *generate, const struct generate_source *source) {
     struct buf *text = &generate->text;
     char until[MOMENT_TEXT_BYTES];
@@ -135,7 +135,8 @@ static void put_indicator(struct generate *generate, const struct generate_sourc
     buf_put_format(text, ",\"valid_until\":\"%s\"", until);
 }
 
-/* What an observation says: the value was seen, as MISP's attributes without to_ids are told (misp_put.h), which also have the place for a comment. */
+/* Writes the properties of an observation: the value was seen. The form is that of MISP attributes without to_ids (misp_put.h),
+   which also has a place for a comment. */
 static void put_observation(struct generate *generate, const struct generate_source *source) {
     static const char *const types[OBSERVABLE_KIND_COUNT] = {
         [OBSERVABLE_IPV4] = "ip-dst", [OBSERVABLE_IPV6] = "ip-dst",   [OBSERVABLE_DOMAIN] = "domain",
@@ -168,7 +169,7 @@ static void put_extras(struct buf *text, const struct generate_source *source) {
     if (source->label_count > 0) buf_put_text(text, "\"]");
 }
 
-/* What `comity export` says of a whole file. */
+/* Reads the conditions comment that `comity export` writes for a whole file. */
 static bool conditions_comment(struct generate *generate, struct bytes text) {
     static const char begin[] = CONDITIONS_REMARK;
     struct generate_heading *heading = &generate->heading;
@@ -229,7 +230,7 @@ static enum err put_marks(struct generate *generate, const struct generate_sourc
     return err;
 }
 
-/* One value is an indicator or an observation: what it was before is taken back. */
+/* A value is either an indicator or an observation: withdraw its object of the other type. */
 static void other_withdraw(const struct generate *generate, const struct generate_source *source, const char *uuid,
                            const struct intake_place *place) {
     char id[sizeof "observed-data--" + UUID_CHARS];

@@ -44,7 +44,7 @@ struct generate {
     struct repeats repeats;
     struct unclear unclear;   /* of the value under way */
     struct arena texts;       /* of the heading's marks */
-    struct generate_heading { /* what comments said so far, for all that follows */
+    struct generate_heading { /* markings from the comments so far; they apply to all later values */
         struct marks marks;
         enum tlp tlp;
         bool said;
@@ -59,8 +59,8 @@ void generate_free(struct generate *generate);
 /* A comment among the values: a classification that it names ("# TLP:AMBER") holds for all that follows it. */
 void generate_comment(struct generate *generate, struct bytes text);
 
-/* Makes the indicator, or the observation, and hands it to options->accept, whose result it returns; ERR_MEMORY. What an input says of a value
-   again, in other words, is left out and counted (options->leave_out). */
+/* Creates the indicator or observation, passes it to options->accept and returns that result; ERR_MEMORY. If the input repeats a
+   value with different details, the repetition is left out and counted (options->leave_out). */
 enum err generate_indicator(struct generate *generate, const struct generate_source *source, struct intake_place place) MUST_USE;
 
 #endif

@@ -80,7 +80,7 @@ static void marking_read(struct glance *glance, struct bytes id) {
     if (id.size == glance->last_size && memcmp(id.data, glance->last, id.size) == 0) return;
     enum tlp tlp = tlp_of_marking(id);
     if (tlp == TLP_NONE)
-        glance->unsure = true; /* what it says stands elsewhere */
+        glance->unsure = true; /* the marking is defined elsewhere */
     else
         glance->labels |= 1u << tlp;
     glance->last_size = id.size <= sizeof glance->last ? id.size : 0;

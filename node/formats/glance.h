@@ -21,7 +21,7 @@ struct glance {
 /* Looks at the next piece of the input and returns how much of it is done: the rest comes again, in front of what follows it. `last`: nothing does. */
 size_t glance_look(struct glance *glance, struct bytes window, bool last);
 
-/* What another look at the same input found, too. */
+/* Merges in the results of another scan of the same input. */
 void glance_join(struct glance *glance, const struct glance *other);
 
 /* May two objects have different labels, when each gets at least `least` (TLP_NONE: those without a label are refused)? */

@@ -85,7 +85,7 @@ static enum err labels_join(struct holders *holders, uint32_t a, uint32_t b, uin
     if (a == b || a == 0 || b == 0) return OK;
     struct holders_marks one = holders->labels[a - 1], other = holders->labels[b - 1];
     if (marks_decode(&into, one.marks) != OK || marks_decode(&more, other.marks) != OK) return ERR_FORMAT;
-    /* Whatever else is said: with a marking that is not understood it goes nowhere. */
+    /* A marking that is not understood overrides all others: the object is sent to nobody. */
     if (into.unknown.size > 0 || more.unknown.size > 0) {
         *out = into.unknown.size > 0 ? a : b;
         return OK;

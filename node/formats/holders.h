@@ -10,11 +10,11 @@
 #define HOLDERS_LABELS_MAX 4096          /* different ones of them, their TLP labels aside */
 #define HOLDERS_DEPTH_MAX  64            /* holders inside holders that have no label of their own */
 
-/* What a holder is marked with. Views are borrowed. */
+/* The markings of a holder. Views are borrowed. */
 struct holders_label {
     enum tlp tlp;
     struct bytes marks;     /* encoded; empty: none */
-    struct bytes unsure;    /* the marking that is not understood: what people call it, */
+    struct bytes unsure;    /* the marking that is not understood: its display name, */
     struct bytes unsure_id; /* and its definition's id */
 };
 

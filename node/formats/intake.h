@@ -29,37 +29,37 @@ struct intake_place {
     uint64_t shape; /* of a STIX object's text, by node/formats/jsonwalk.h; 0 when it was made here */
     bool generated; /* the object was made here from a list or CSV value: its id depends on agency, kind and value only, so
                              that an id which is known already means "nothing new", whatever its times say */
-    bool
-        converted; /* it was made here of another format, whose times are those of more than this object: what it says tells whether
-                             it is new */
+    /* The object was converted here from another format, whose timestamps cover more than this object. Its content therefore
+       decides whether it is new. */
+    bool converted;
 };
 
 /* A marking of one object that is not understood. */
 struct intake_unsure {
-    struct bytes name;   /* what people call it: a tag, "column: value", the name or text of a marking-definition */
+    struct bytes name;   /* display name: a tag, "column: value", the name or text of a marking-definition */
     struct bytes id;     /* of the marking-definition; empty: it is none */
-    struct bytes source; /* who made the object: created_by_ref, a MISP event's organisation, or options->source */
+    struct bytes source; /* the object's creator: created_by_ref, a MISP event's organisation, or options->source */
 };
 #define INTAKE_UNSURE_MAX 8 /* told of one object */
 
 struct intake_options {
     enum intake_format format;
-    uint8_t agency_id[INTAKE_AGENCY_BYTES]; /* who publishes: the namespace of generated ids */
+    uint8_t agency_id[INTAKE_AGENCY_BYTES]; /* the publishing agency: the namespace of generated ids */
     uint64_t now_ms;                        /* created, modified and valid_from of generated objects */
     enum tlp tlp;                           /* from --tlp; the stricter of this and the object's own markings holds */
     const struct marks *marks;              /* from --pap and the like, borrowed; null: none. Likewise added to the object's own */
     size_t object_bytes_max;                /* 0: ITEM_TEXT_BYTES_MAX, which is also the most */
-    const struct answers *answers;          /* what the operator said that markings mean, borrowed; null: nothing */
+    const struct answers *answers;          /* the operator's definitions of markings, borrowed; null: none */
     struct bytes source;                    /* of objects that do not say who made them */
-    const struct column_choices *columns;   /* what the operator said about a table's columns, borrowed; null: nothing */
+    const struct column_choices *columns;   /* the operator's choices for a table's columns, borrowed; null: none */
 
     void *context;
     /* One object. Everything is borrowed until the return. Anything but OK stops the intake, and feed or finish returns it. */
     enum err (*accept)(void *context, const struct item *item, const struct intake_place *place);
     /* One thing that was not taken, and why. `id` is the STIX id when it could be read, else null. Never null: reason. */
     void (*refuse)(void *context, const struct intake_place *place, const char *id, const char *reason);
-    /* An object that was not taken because of markings that are not understood; what is told lives until the return. Null: it goes to
-       `accept`, and its marks say so. */
+    /* Called for an object that was not accepted because it has markings that are not understood. The arguments are valid during
+       the call only. If null, the object goes to `accept`, and its marks record the unknown marking. */
     void (*unsure)(void *context, const struct intake_place *place, struct bytes id, const struct intake_unsure *unsure,
                    size_t count);
     /* An answer was used for the object of this source that comes next to `accept` or `unsure`; may be null. */
@@ -88,15 +88,15 @@ struct intake;
 struct intake *intake_new(const struct intake_options *options);
 void intake_free(struct intake *intake);
 
-/* The next piece of the input, of any size. OK also when objects of it were refused. ERR_SYNTAX for input that cannot be read
-   further (reported through `refuse` once; what stood before it was delivered), or what `accept` returned; every later call
-   returns the same. ERR_MEMORY. */
+/* Feeds the next piece of the input, of any size. Returns OK even if objects in it were refused. Returns ERR_SYNTAX if the input
+   cannot be read further (reported once through `refuse`; the objects before the error were delivered), or the error that `accept`
+   returned; every later call returns the same error. ERR_MEMORY. */
 enum err intake_feed(struct intake *intake, struct bytes chunk) MUST_USE;
 
 /* The end of the input: delivers what was pending. ERR_TRUNCATED when it ends inside an object. */
 enum err intake_finish(struct intake *intake) MUST_USE;
 
-/* What AUTO decided for; INTAKE_AUTO while nothing but blanks was seen. */
+/* The format that AUTO detected; INTAKE_AUTO while only whitespace has been seen. */
 enum intake_format intake_format(const struct intake *intake);
 const char *intake_format_name(enum intake_format format);
 

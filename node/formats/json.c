@@ -51,7 +51,7 @@ struct json {
     struct collector collectors[2]; /* of top-level values, and of a bundle's elements */
     struct collector *open;         /* the value being collected, or null between values */
     const struct collector *told;   /* the one in a callback */
-    const uint8_t *chunk;           /* what is being fed, and where it begins in the input */
+    const uint8_t *chunk;           /* the chunk being fed, and its offset in the input */
     uint64_t chunk_offset;
     uint64_t line, index;
     uint64_t line_offset;   /* where the line begins */

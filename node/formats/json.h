@@ -25,7 +25,7 @@ struct json;
 struct json *json_new(const struct json_handlers *handlers, size_t value_bytes_max, uint64_t offset_first);
 void json_free(struct json *json);
 
-/* ERR_SYNTAX and ERR_TRUNCATED are told through `refuse` once; what a callback returned is not. Errors are sticky. */
+/* ERR_SYNTAX and ERR_TRUNCATED are reported once through `refuse`; errors from a callback are not. Errors are sticky. */
 enum err json_feed(struct json *json, struct bytes chunk) MUST_USE;
 enum err json_finish(struct json *json) MUST_USE;
 

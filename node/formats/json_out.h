@@ -16,7 +16,7 @@ void json_out_object_end(struct json_out *json);
 void json_out_array(struct json_out *json);
 void json_out_array_end(struct json_out *json);
 void json_out_key(struct json_out *json, const char *key);
-/* Escapes quotes, backslashes, control characters (DEL and C1 too); what is not UTF-8 becomes U+FFFD. */
+/* Escapes quotes, backslashes and control characters (also DEL and C1). Invalid UTF-8 becomes U+FFFD. */
 void json_out_string(struct json_out *json, struct bytes text);
 void json_out_text(struct json_out *json, const char *text);
 void json_out_uint(struct json_out *json, uint64_t value);

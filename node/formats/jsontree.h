@@ -39,7 +39,8 @@ enum err jsontree_init(struct jsontree *tree) MUST_USE; /* ERR_MEMORY */
 void jsontree_free(struct jsontree *tree);
 void jsontree_clear(struct jsontree *tree); /* forgets all values, and keeps the memory */
 
-/* Adds a value; its strings are copied. Errors of jsonwalk_run, and ERR_LIMIT beyond 2^32 nodes; what was read of it is left out again. */
+/* Adds a value and copies its strings. Returns the errors of jsonwalk_run, and ERR_LIMIT beyond 2^32 nodes; the partly read value
+   is then removed. */
 enum err jsontree_add(struct jsontree *tree, struct bytes text, uint32_t *root, struct jsonwalk_fault *fault) MUST_USE;
 
 static inline const struct jsontree_node *jsontree_at(const struct jsontree *tree, uint32_t node) { return &tree->nodes[node]; }

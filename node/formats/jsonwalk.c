@@ -45,7 +45,7 @@ static uint64_t mixed(uint64_t hash, uint64_t word) {
     return hash ^ hash >> 32;
 }
 
-/* What an event adds to the shape, beside a key's hash and a short number. */
+/* The codes that events add to the shape, in addition to a key's hash and a short number. */
 enum shape { SHAPE_OPEN = 1, SHAPE_OPEN_OBJECT, SHAPE_CLOSE, SHAPE_STRING, SHAPE_SCALAR };
 
 static int open_level(struct jsonwalk *walk, bool object) {

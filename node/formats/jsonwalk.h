@@ -22,7 +22,7 @@ struct jsonwalk; /* reusable; one per thread */
 struct jsonwalk *jsonwalk_new(const struct jsonwalk_events *events);
 void jsonwalk_free(struct jsonwalk *walk);
 
-/* What is wrong, and where in the text. */
+/* An error and its position in the text. */
 struct jsonwalk_fault {
     size_t offset;
     bool malformed; /* not JSON at all, against: JSON that is not taken here */

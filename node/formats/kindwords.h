@@ -24,11 +24,11 @@ enum kindwords_said {
     KINDWORDS_THREAT /* a sort of threat ("phishing", "botnet_cc"), which says nothing of the value's form */
 };
 
-/* What a type says of the value beside it. Every word of it counts: "email subject" is no e-mail address. */
+/* Derives the kind of a value from the type given next to it. Every word counts: "email subject" is not an e-mail address. */
 enum kindwords_said kindwords_type(struct bytes type, unsigned *kinds) MUST_USE;
 
-/* What the name of a column says of its cells; 0: no values. Words that are not known are passed over ("Distribution URL Observed"), and those that
-   name something else decide ("URL status", "Domain registrar"). */
+/* Derives the kinds of a column's cells from its name; 0: no values. Unknown words are ignored ("Distribution URL Observed"), and
+   words that name something else take precedence ("URL status", "Domain registrar"). */
 unsigned kindwords_column(struct bytes name) MUST_USE;
 
 /* "IPv4 and IPv6 addresses", "SHA-256 hashes", for people. */

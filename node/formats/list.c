@@ -17,7 +17,7 @@
 
 struct list {
     const struct intake_options *options;
-    struct buf line; /* what the last chunk left of a line */
+    struct buf line; /* the incomplete line at the end of the last chunk */
     bool skipping;   /* the line is too long: its rest is left out */
     uint64_t line_bytes;
     struct intake_place place; /* of the line being read */
@@ -107,7 +107,7 @@ static void comment_read(struct list *list, struct bytes comment, struct generat
     if (!marks_empty(&list->marks)) source->marks = &list->marks;
 }
 
-/* What an ad blocker's list writes around a name: ||name^, ||name^$third-party, *.name */
+/* Strips the ad blocker syntax around a name: ||name^, ||name^$third-party, *.name */
 static struct bytes name_bared(struct bytes text) {
     if (starts(text, "||")) {
         const uint8_t *end = memchr(text.data, '^', text.size);

@@ -8,7 +8,7 @@
 #include <string.h>
 #include <strings.h>
 
-/* What a byte may be part of. Words are runs of bytes that are any of these; all else stands between values. */
+/* Byte classes. A word is a run of bytes of any of these classes; all other bytes separate values. */
 enum class {
     DIGIT = 1,
     HEX = 2,

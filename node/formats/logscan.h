@@ -6,8 +6,9 @@
 #include "node/formats/arena.h"
 #include "node/formats/valueset.h"
 
-/* `held`: what the set has, in normal form: of a name the listed one; of an address in a network that address. `line`: from its start, without its end.
-   Views end with the call. The same value may come several times for one line. */
+/* `held`: the set's entry, in normal form: for a name, the listed name; for an address in a network, that address. `line`: the line
+   from its start, without the line ending. Views are valid during the call only. The same value may be reported several times for
+   one line. */
 typedef void logscan_found(void *context, struct bytes line, struct observable held);
 
 /* Any value of a line, held or not, in normal form. A URL is one where it stands whole; names are told once, without those above them. */

@@ -8,7 +8,7 @@ static bool names_merge(struct marks_names *into, const struct marks_names *more
     return true;
 }
 
-/* Both lists of nations bind: what is in both is left, and nothing left can be said by no list. */
+/* Both lists of nations apply, so their intersection remains. A list cannot express an empty intersection. */
 static bool nations_merge(struct marks_names *into, const struct marks_names *more) {
     size_t kept = 0;
     if (more->count == 0) return true;

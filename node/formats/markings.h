@@ -10,7 +10,7 @@
 struct marking_entry {
     struct bytes id;
     struct bytes encoded; /* marks; empty: it says nothing that a rule looks at */
-    struct bytes title;   /* what people call it; may be empty */
+    struct bytes title;   /* display name; may be empty */
     enum tlp tlp;
     bool understood;
 };
@@ -24,7 +24,7 @@ struct markings {
 
 void markings_free(struct markings *markings);
 
-/* What a definition says. */
+/* The content of a marking definition. */
 struct marking_said {
     const struct marks *marks;
     enum tlp tlp;

@@ -7,7 +7,7 @@
 #include "gossip/marks.h"
 #include "node/formats/markdefs.h"
 
-/* What holds for an object: the strictest of all that was said of it. */
+/* The effective label of an object: the strictest of all its labels. */
 struct markrefs_label {
     enum tlp tlp;
     enum pap pap;
@@ -23,12 +23,13 @@ struct markrefs_seen {
     void (*other)(void *context, struct bytes id); /* of another definition, as often as it is referred to; null: not wanted */
 };
 
-/* Appends a text with the references that say the label. A reference to a weaker TLP or PAP label gives way to the stricter one; those to
-   other markings stay. `text` is a JSON object that jsonwalk took; what is none is copied. `seen` may be null. */
+/* Appends the text with the references that express the label. A reference to a weaker TLP or PAP label is replaced by the stricter
+   one; references to other markings stay. `text` is a JSON object that jsonwalk accepted; any other text is copied unchanged.
+   `seen` may be null. */
 void markrefs_put(struct buf *out, struct bytes text, struct markrefs_label label, struct markrefs_seen *seen);
 
-/* Where things stand in a text that matter here. Who walks over a text anyway (jsonwalk.h) notes them, and spares markrefs_put_at a walk
-   of its own. */
+/* The relevant positions in a text. A caller that walks the text anyway (jsonwalk.h) records them, which saves markrefs_put_at a
+   walk of its own. */
 struct markrefs_places {
     bool known;                       /* they were noted */
     bool spec_said, spec_21, created; /* spec_version, whether it is 2.1, and created */
@@ -64,7 +65,7 @@ void markrefs_put_at(struct buf *out, struct bytes text, struct markrefs_label l
 /* For a text under construction: appends ,"object_marking_refs":[...] in the form that markrefs_put knows at once; nothing for no label. */
 void markrefs_member(struct buf *out, struct markrefs_label label, bool old);
 
-/* Appends a minified text without its references to TLP and PAP labels, and without a list that then is empty: what is left is the same
+/* Appends a minified text without its references to TLP and PAP labels, and drops a list that becomes empty. The result is the same
    before and after markrefs_put. */
 void markrefs_strip(struct buf *out, struct bytes text);
 

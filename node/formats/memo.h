@@ -1,5 +1,5 @@
-/* memo: what was found out about short texts that come again and again (names of properties, labels), so that it is found out once.
-   Zero-initialise it. A text of the same place pushes another one out. */
+/* memo: a cache of results for short texts that recur (property names, labels), so that each result is computed once.
+   Zero-initialise it. A text evicts the previous text in the same slot. */
 #ifndef NODE_MEMO_H
 #define NODE_MEMO_H
 

@@ -139,8 +139,9 @@ static void private_tags(struct misp *misp, struct misp_put *put) {
         }
 }
 
-/* Core format 2.2.1.14. A distribution is never widened: what is for this organisation or for a sharing group goes nowhere, because no
-   audience here is known to be the same. Of the rest the narrower holds, as the label that says as much. Null: it may go. */
+/* Core format 2.2.1.14. A distribution is never widened. Data for this organisation only or for a sharing group is refused, because
+   no audience here is known to be the same. For other distributions the narrower one applies, as the equivalent label. Returns null
+   if the data may be shared. */
 static const char *distribution_bar(struct bytes value, enum tlp *least) {
     if (value.size == 0 || bytes_equal_text(value, "5") || bytes_equal_text(value, "3")) return NULL;
     if (bytes_equal_text(value, "0"))
@@ -153,7 +154,7 @@ static const char *distribution_bar(struct bytes value, enum tlp *least) {
     return *least == TLP_NONE ? "distribution: this number is not known (0 to 5 are); nobody can say who may read it" : NULL;
 }
 
-/* What its tags say and, where there is a label at all, no less than its distribution. */
+/* The label comes from the tags. If there is a label at all, it is at least as strict as the distribution. */
 static const char *label_find(struct misp *misp, struct misp_put *put) {
     const struct misp_event *event = put->event;
     enum tlp least = TLP_NONE;
@@ -307,7 +308,7 @@ static enum err form_of(struct misp *misp, struct misp_put *put, enum misp_form 
     return OK;
 }
 
-/* What the author took back, or may no longer be here. */
+/* Handles an attribute that its author withdrew, or that may no longer be kept here. */
 static bool gone(struct misp *misp, const struct misp_put *put, const char *bar) {
     const struct misp_attribute *attribute = put->attribute;
     if (yes(attribute->deleted) || (put->object && yes(put->object->deleted))) {
@@ -399,7 +400,7 @@ static void extras_leave(struct misp *misp, const struct misp_event *event) {
         if (event->extras[i] > 0) leave_out(misp, event->extras[i], bytes_of(NULL, 0), reasons[i]);
 }
 
-/* True: it can be taken. What may not be here any more is withdrawn; a damaged event withdraws nothing. */
+/* True: the event can be accepted. Attributes that may no longer be kept here are withdrawn; a damaged event withdraws nothing. */
 static bool event_judge(struct misp *misp, const struct misp_event *event) {
     char reason[INTAKE_REASON_BYTES] = "";
     enum tlp least = TLP_NONE;
@@ -419,13 +420,12 @@ static bool event_judge(struct misp *misp, const struct misp_event *event) {
         if (uuid_valid(event->attributes[i].uuid)) withdraw_all(misp, event->attributes[i].uuid);
     if (copy && misp->options->note)
         misp->options->note(misp->options->context, &misp->place,
-                            "the event has the time that it had when it was published: what went out stays, since its distribution "
-                            "may be that of a "
-                            "copy. --recall-missing recalls it");
+                            "the event's timestamp is unchanged, so its distribution may be that of a copy: the published "
+                            "objects stay. --recall-missing recalls them");
     if (!bar) bar = narrow;
     if (bar) refuse(misp, event->uuid, bar);
     if (!bar && least != TLP_NONE && misp->options->note) {
-        snprintf(reason, sizeof reason, "event %.*s has distribution %.*s: what it holds is %s, or more restrictive", UUID_CHARS,
+        snprintf(reason, sizeof reason, "event %.*s has distribution %.*s: its content is %s, or more restrictive", UUID_CHARS,
                  (const char *)event->uuid.data, (int)event->distribution.size, (const char *)event->distribution.data,
                  tlp_name(least));
         misp->options->note(misp->options->context, &misp->place, reason);
@@ -535,7 +535,7 @@ static size_t value_end(struct bytes text, size_t at) {
     return at;
 }
 
-/* What a key of the outermost object says of its format: 1 it is MISP's, -1 another one's, 0 nothing. */
+/* The format that a key of the outermost object indicates: 1 MISP, -1 another format, 0 unknown. */
 static int key_tells(struct bytes key) {
     static const char *const misp[] = {
         "Event",           "response",        "Attribute",          "Object", "Orgc", "orgc_id", "analysis", "Org",

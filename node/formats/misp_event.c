@@ -5,8 +5,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* What an open container is. IN_WRAP is the top and an answer's wrapping: whose keys are those of an event, too, because some tools write
-   an event without {"Event": ...} around it. */
+/* The kind of an open container. IN_WRAP is the top level or the wrapper of a response. It also accepts the keys of an event,
+   because some tools write an event without {"Event": ...} around it. */
 enum where {
     IN_NOTHING,
     IN_WRAP,
@@ -42,9 +42,9 @@ struct misp_reader {
     size_t attribute_room, object_room, sighting_room, tag_room, cluster_room;
     enum where where[LEVELS_MAX];
     size_t depth;
-    enum where next;        /* what the key announced, for a container */
+    enum where next;        /* the destination that the key selected, for a container */
     struct bytes *target;   /* and for a scalar; null: not wanted */
-    enum misp_extra extra;  /* what IN_COUNTED counts */
+    enum misp_extra extra;  /* the counter that IN_COUNTED increments */
     size_t galaxy;          /* the one under way, from 1 */
     struct misp_span *tags; /* where tags belong now */
     bool memory_short, too_many;

@@ -1,5 +1,5 @@
-/* misp_event: one event of the MISP core format (draft-dulaunoy-misp-core-format), read from its JSON: what of it matters to a node,
-   in the order of the text. Judges nothing. */
+/* misp_event: reads one event of the MISP core format (draft-dulaunoy-misp-core-format) from its JSON: the parts that a node needs,
+   in the order of the text. Does not validate them. */
 #ifndef NODE_MISP_EVENT_H
 #define NODE_MISP_EVENT_H
 
@@ -49,13 +49,13 @@ struct misp_cluster {
     bool stays;
 };
 
-/* What has no place in a node's objects, counted. */
+/* Parts of an event that have no place in a node's objects and are only counted. */
 enum misp_extra { MISP_PROPOSALS, MISP_REPORTS, MISP_REFERENCES, MISP_OPINIONS, MISP_EXTRA_COUNT };
 
 struct misp_event {
     struct bytes uuid, info, date, timestamp, threat_level, analysis, distribution, published, extends, sharing_group;
     struct bytes group_name;                  /* of the sharing group */
-    struct bytes organisation, creator;       /* names: who has it, who made it (Orgc) */
+    struct bytes organisation, creator;       /* names of the owner and of the creator (Orgc) */
     struct bytes organisation_id, creator_id; /* their UUIDs */
     struct misp_span tags;
     size_t event_count; /* "Event" in the text; 0: the text is the event itself */

@@ -1,4 +1,4 @@
-/* What MISP saw, as STIX observables. The last part of misp_type.h. */
+/* Converts values observed in MISP to STIX observables. Implements the last part of misp_type.h. */
 #include "node/formats/document_map.h"
 #include "node/formats/json_out.h"
 #include "node/formats/misp_type.h"
@@ -121,7 +121,8 @@ static struct bytes blanks_escaped(struct bytes text, struct arena *arena) {
     return bytes_of(out, (size_t)(at - out));
 }
 
-/* What people call a URL is often a name or an address alone, has no scheme, or blanks in it. Nothing is blocked because it was seen, so the likeliest meaning does. */
+/* A value declared as a URL is often a bare name or address, lacks a scheme, or contains spaces. An observation blocks nothing, so
+   the most likely interpretation is good enough. */
 static bool put_called_url(struct json_out *json, struct bytes text) {
     struct arena arena = {0};
     struct observable value;

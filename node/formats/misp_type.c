@@ -223,7 +223,7 @@ static enum err part_read(struct misp_value *out, size_t at, int kind, struct by
     if (kind == (int)OBSERVABLE_TEXT) return observable_written(&observable, OBSERVABLE_TEXT, text, arena, reason);
     text = observable_refang(text, arena);
     if (kind == (int)ADDRESS) kind = address_ipv6(address, text) ? OBSERVABLE_IPV6 : OBSERVABLE_IPV4;
-    /* What people call a URL often has no scheme: it can be found as it was written. */
+    /* A value declared as a URL often has no scheme. It is then searchable as written. */
     enum err err = observable_written(&observable, (enum observable_kind)kind, text, arena, reason);
     if (err == ERR_SYNTAX && kind == OBSERVABLE_URL) err = observable_written(&observable, OBSERVABLE_TEXT, text, arena, reason);
     if (err != OK) return err;

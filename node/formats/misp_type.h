@@ -1,5 +1,5 @@
-/* misp_type: what each MISP attribute type (draft-dulaunoy-misp-core-format 2.3.2.3) stands for: values that can be searched, a STIX pattern,
-   a STIX observable. deploy/MISP.md has the table for people. */
+/* misp_type: maps each MISP attribute type (draft-dulaunoy-misp-core-format 2.3.2.3) to searchable values, a STIX pattern and a
+   STIX observable. deploy/MISP.md documents the mapping. */
 #ifndef NODE_MISP_TYPE_H
 #define NODE_MISP_TYPE_H
 
@@ -38,7 +38,8 @@ const char *misp_type_name(const struct misp_type *type);
 /* How STIX calls the hash of a file that the value holds, in its last part; empty: it holds none. */
 struct bytes misp_type_hash(const struct misp_type *type);
 
-/* misp_observable.c: the value as STIX observables ("0":{...}), appended, comma between: what stands in observed-data. False: it has no such form. */
+/* misp_observable.c: appends the value as comma-separated STIX observables ("0":{...}), the content of observed-data. False: the
+   value has no such form. */
 bool misp_type_observables(struct buf *out, const struct misp_type *type, const struct misp_value *value);
 
 #endif

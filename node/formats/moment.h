@@ -6,11 +6,11 @@
 
 #define MOMENT_TEXT_BYTES 32 /* "2016-05-12T08:17:27.000Z" and a zero, with room */
 
-/* "2016-05-12T08:17:27.123456Z": a date that exists, a capital T and Z, seconds up to 60. Moments before 1970 become 1 ms, because
-   0 means "none" everywhere; what is finer than a millisecond is cut off. False: not such a timestamp. */
+/* Parses "2016-05-12T08:17:27.123456Z": a valid date, a capital T and Z, seconds up to 60. Times before 1970 become 1 ms, because 0
+   means "none" everywhere. The time is truncated to milliseconds. False: not such a timestamp. */
 bool moment_parse(uint64_t *out_ms, struct bytes text);
 
-/* The same in microseconds; what is finer is cut off. */
+/* The same in microseconds; finer digits are truncated. */
 bool moment_parse_us(uint64_t *out_us, struct bytes text);
 /* The same for any year: moments before 1970 are negative. */
 bool moment_parse_signed(int64_t *out_us, struct bytes text);

@@ -270,7 +270,7 @@ enum err observable_or_text(struct observable *out, enum observable_kind kind, s
     return observable_valid(*out) ? OK : ERR_TOO_BIG;
 }
 
-/* What else the normal form changes, older versions find by the form of what is asked for. */
+/* For all other changes of the normal form, older versions find the value through the form of the query. */
 bool observable_apart(struct observable now, struct observable written) {
     if (written.kind == OBSERVABLE_IPV6) return now.kind == OBSERVABLE_IPV4;
     return now.kind == OBSERVABLE_URL && written.kind != 0 && !bytes_equal(now.value, written.value);

@@ -7,10 +7,12 @@
 #include "node/formats/arena.h"
 #include "node/formats/refang.h"
 
-/* The normal form has versions, since stores and partners hold values in the older one.
-   1: gossip/item.h; of a URL only scheme and host change. Texts that are made here and ids that are made of values keep to it for good.
-   2: besides, equivalent spellings of URLs are one (url_form.h), an IPv4-mapped IPv6 address is the IPv4 address, and an address that was called a
-      domain is an address. Values are indexed, compared and exported in it. What it changes is indexed in form 1, too, for nodes of older versions. */
+/* The normal form has versions, because stores and partners hold values in the older one.
+   1: gossip/item.h; in a URL only the scheme and host change. Texts generated here and ids derived from values always use this
+   form.
+   2: in addition, equivalent spellings of a URL are merged (url_form.h), an IPv4-mapped IPv6 address is the IPv4 address, and an
+   address declared as a domain is an address. Values are indexed, compared and exported in this form. A value that it changes is
+   also indexed in form 1, for nodes of older versions. */
 #define OBSERVABLE_FORM 2
 
 #define OBSERVABLE_CANDIDATES_MAX 12
@@ -40,18 +42,18 @@ bool observable_apart(struct observable now, struct observable written);
 /* Is this value of an item such a form of another one of its values? */
 bool observable_doubles(const struct item *item, size_t index);
 
-/* One value whose kind its form tells: URL, e-mail address, address or network, hash (by length), domain; defanged forms, and a port behind an
-   address or name, are undone. What people publish is read more strictly (reading.h). */
+/* Reads one value and derives its kind from its form: URL, e-mail address, address or network, hash (by length), domain. Defanging
+   is undone, and a port after an address or name is removed. Values to be published are read more strictly (reading.h). */
 enum err observable_of_list(struct observable *out, struct bytes text, struct arena *arena, const char **reason) MUST_USE;
 
-/* What `text` may stand for in a search: the kind a list would give it, if any, also as older versions indexed it, and always OBSERVABLE_TEXT last.
-   Returns how many (0: empty or too long). Blanks around it are ignored. */
+/* The possible meanings of `text` in a search: the kind that a list would give it, if any, also in the form that older versions
+   indexed, and always OBSERVABLE_TEXT last. Returns their number (0: empty or too long). Surrounding whitespace is ignored. */
 size_t observable_guess(struct observable out[static OBSERVABLE_CANDIDATES_MAX], struct bytes text, struct arena *arena);
 
 /* The kind of a hash algorithm's name as STIX and others write it ("SHA-256", "sha256"); OBSERVABLE_TEXT for others. */
 enum observable_kind observable_kind_of_hash(struct bytes algorithm);
 
-/* Appends the normal form as text: what people read, and what generated patterns hold. */
+/* Appends the normal form as text, as shown to people and used in generated patterns. */
 void observable_text(struct buf *out, struct observable observable);
 
 #endif

@@ -1,4 +1,4 @@
-/* What may a value stand for? For searches, and for lists of the node's own. The second half of observable.h. */
+/* Guesses the kind of a value, for searches and for the node's own lists. Implements the second half of observable.h. */
 #include "node/formats/address.h"
 #include "node/formats/reading.h"
 #include "node/formats/sought.h"

@@ -136,7 +136,7 @@ static int observation_order(const void *a, const void *b) {
                                     : (x->object > y->object) - (x->object < y->object);
 }
 
-/* Objects inside, and those that are referred to. What is referred to and is not there is left out. */
+/* Collects the embedded and the referenced objects. A referenced object that is missing is left out. */
 static enum err objects_find(struct observed *observed, struct observation *observation) {
     const struct jsontree *tree = &observed->tree;
     uint32_t own = observation->object, inside = jsontree_member(tree, own, bytes_of_text("objects"));

@@ -44,12 +44,12 @@ struct pattern_comparison {
     struct bytes value; /* strings unescaped; others as written between their quotes */
 };
 
-/* What holds comparisons together: told when its operands were, so that the whole arrives in postfix order. */
+/* Operators that join comparisons. Each is reported after its operands, so the pattern arrives in postfix order. */
 enum pattern_joint {
     PATTERN_SET,         /* the values of an IN were told, `count` of them */
     PATTERN_AND,         /* joins the last two comparisons, or joints of them */
     PATTERN_OR,          /* the same */
-    PATTERN_OBSERVATION, /* ']': what stands in these brackets is told */
+    PATTERN_OBSERVATION, /* ']': the content of these brackets has been reported */
     PATTERN_ALL,         /* AND between observation expressions: joins the last two; likewise the next two */
     PATTERN_ANY,
     PATTERN_FOLLOWEDBY,

@@ -1,5 +1,6 @@
-/* Every temporal condition becomes a bound on single observations: WITHIN picks where its window begins, FOLLOWEDBY a moment between its sides. What is left
-   is to give each bracket an observation of its own, which is a matching in a bipartite graph and takes no guessing. */
+/* Every temporal condition becomes a bound on single observations: WITHIN chooses the start of its window, FOLLOWEDBY a time
+   between its two sides. The remaining task is to assign each bracket its own observation, which is a matching in a bipartite graph
+   and needs no guessing. */
 #include "node/formats/pattern_match.h"
 
 #include <stdlib.h>
@@ -18,7 +19,7 @@ struct pattern_candidate {
     int64_t first_least; /* of this one and all behind it: beyond a window's end none of them matters */
 };
 
-/* What is still to be fulfilled, as a list: `next` is an index + 1. */
+/* The goals not yet satisfied, as a linked list: `next` is an index + 1. */
 struct pattern_goal {
     uint32_t part, next;
     uint32_t times;

@@ -11,7 +11,7 @@
 /* One observation that is taken for one bracket of the pattern. */
 struct pattern_binding {
     uint32_t part;
-    int64_t first_max, last_min; /* what FOLLOWEDBY and the qualifiers leave it */
+    int64_t first_max, last_min; /* the bounds that FOLLOWEDBY and the qualifiers impose */
     uint32_t observation;
     uint32_t before, after; /* others that took the same one (number_observed is more than 1) */
 };

@@ -1,4 +1,4 @@
-/* What stands in the brackets of a pattern, for one object: its paths are followed from there (STIX 2.1, 9.5 and 9.7). */
+/* Evaluates the content of a pattern's brackets for one object, following the paths from that object (STIX 2.1, 9.5 and 9.7). */
 #include "node/formats/pattern_match.h"
 #include "node/formats/pattern_value.h"
 

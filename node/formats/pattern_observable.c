@@ -1,9 +1,9 @@
-/* What a comparison of a pattern asks for, as an observable; the second half of pattern.h. */
+/* Converts the value in a pattern's comparison to an observable. Implements the second half of pattern.h. */
 #include "node/formats/address.h"
 #include "node/formats/observable.h"
 #include "node/formats/pattern.h"
 
-/* What a path's last ".value" holds, by the object or the reference before it. OBSERVABLE_KIND_COUNT: an address or a name. */
+/* The kind of a path's final ".value", given the object or reference before it. OBSERVABLE_KIND_COUNT: an address or a name. */
 static enum observable_kind value_kind(struct bytes owner) {
     static const struct {
         const char *name;

@@ -1,5 +1,5 @@
-/* pattern_regex: what MATCHES and LIKE of a STIX pattern ask of a value. Patterns come from partners: the work on each value is counted and ends with its
-   budget, whatever the expression. */
+/* pattern_regex: evaluates MATCHES and LIKE of a STIX pattern on a value. Patterns come from partners, so the work on each value is
+   counted and stops when its budget is used up, for any expression. */
 #ifndef NODE_PATTERN_REGEX_H
 #define NODE_PATTERN_REGEX_H
 

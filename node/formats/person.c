@@ -6,7 +6,7 @@
 
 #define WORD_BYTES 96 /* of a word before its key is made; longer ones are cut */
 
-/* --- letters: what each is in plain Latin --- */
+/* --- letters: their plain Latin equivalents --- */
 
 /* From U+00C0 to U+017F. */
 static const char *const latin[] = {
@@ -61,7 +61,7 @@ static uint32_t escaped(struct bytes text) {
     return letter;
 }
 
-/* Takes it off the text's begin. What is no UTF-8, and JSON's escape of a line end or tab, counts as a blank. */
+/* Takes the next character off the start of the text. Invalid UTF-8, and JSON escapes of a line ending or tab, count as a space. */
 static uint32_t next(struct bytes *text) {
     const uint8_t *at = text->data;
     uint32_t letter = escaped(*text);
@@ -208,7 +208,7 @@ static const uint8_t *word_in(const struct wanted *wanted, struct bytes text) {
             for (size_t i = 0; i < size; i++) letters |= gives((uint8_t)word[i]);
             if (!may_be(wanted, letters)) continue;
         } else {
-            at++; /* what parts words */
+            at++; /* skip the word separator */
             if (size < 3 || !may_be(wanted, letters)) continue;
             if (size > WORD_BYTES) size = WORD_BYTES;
             for (size_t i = 0; i < size; i++) word[i] = (char)(first[i] | 0x20); /* digits have that bit */

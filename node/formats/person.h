@@ -17,7 +17,8 @@ struct person {
 /* False: there is no word of three letters or more in it. Shorter ones ("de", "J.") are passed over. */
 bool person_parse(struct person *out, struct bytes name);
 
-/* Do all words stand in the text? Escapes of JSON (\u00fc) are read; whatever is no letter or digit parts words. */
+/* Does the text contain all the words? JSON escapes (\u00fc) are decoded. Any character other than a letter or digit separates
+   words. */
 bool person_in(const struct person *person, struct bytes text);
 
 /* Does the value itself stand in the text, as a word of its own, in small or large letters? */

@@ -82,7 +82,7 @@ static bool port_valid(struct bytes digits) {
 
 /* --- all kinds --- */
 
-/* No top-level domain is a number: what ends in one is a mistyped address. */
+/* No top-level domain is a number, so a name that ends in a number is a mistyped address. */
 static bool ends_in_number(struct bytes text) {
     size_t digits = 0;
     while (digits < text.size && digit(text.data[text.size - 1 - digits])) digits++;

@@ -18,8 +18,8 @@ struct reading {
     struct bytes port;         /* digits that stood behind an address or a name; empty: none */
 };
 
-/* `kind`: what the input calls it; OBSERVABLE_TEXT: nothing, so that its form decides. Addresses, names and URLs are told apart by their form in any
-   case. Without a scheme a URL is one of http. Results are views into `text` or `arena`. */
+/* `kind`: the kind that the input declares; OBSERVABLE_TEXT: none, so the value's form decides. Addresses, names and URLs are
+   always distinguished by their form. A URL without a scheme is an http URL. Results are views into `text` or `arena`. */
 enum err reading_value(struct reading *out, enum observable_kind kind, enum reading_purpose purpose, struct bytes text,
                        struct arena *arena, const char **reason) MUST_USE;
 

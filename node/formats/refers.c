@@ -24,7 +24,7 @@ static bool everywhere(struct bytes id) {
     return begins(id, "identity--") || begins(id, "marking-definition--") || begins(id, "extension-definition--");
 }
 
-/* What was made of an event's attribute stands in that event: as misp_put.c writes it. */
+/* An object made from an attribute belongs to the attribute's event. Reads the event's id as misp_put.c writes it. */
 static bool event_of(const struct item *item, char id[static sizeof REFERS_EVENT + UUID_CHARACTERS]) {
     static const char behind[] = "\":{\"extension_type\":\"property-extension\",\"event\":{\"uuid\":\"";
     const size_t extension = strlen(MISP_EXTENSION), between = sizeof behind - 1;

@@ -1,5 +1,6 @@
-/* refers: which objects an object's text names by their ids: what a relationship joins, what a report is about. A search, not a reader of JSON, as said.h: for
-   processes that hold the store. Creators, markings and definitions are left out: nearly every object names them. Pure. */
+/* refers: finds the objects that an object's text names by id, such as the ends of a relationship or the subjects of a report. Like
+   said.h, it searches the text and does not parse JSON, so that processes that hold the store can use it. Creators, markings and
+   definitions are left out, because nearly every object names them. Pure. */
 #ifndef NODE_REFERS_H
 #define NODE_REFERS_H
 
@@ -7,7 +8,7 @@
 
 #define REFERS_MAX 10000 /* of one object */
 
-/* In front of the UUID of a MISP event: what was made of its attributes refers to it, though no object has this id. */
+/* Prefix for the UUID of a MISP event. Objects made from the event's attributes refer to this id, although no object has it. */
 #define REFERS_EVENT "x-misp-event--"
 
 /* Ids in the text but for the object's own, each as often as it stands there, and the event. Indicators say nothing else of others, and are not searched.

@@ -70,7 +70,7 @@ void related_found(struct related *related, uint32_t number, uint32_t degree, do
     node->strength *= 1 - RELATED_HOSTED * hosted;
 }
 
-/* What a node hands to each of its ends. */
+/* The share of its strength that a node passes to each of its neighbours. */
 static double share_of(const struct related_node *node) {
     bool start = node->from == 0;
     if (node->object && start) return 1;

@@ -1,11 +1,12 @@
-/* related: what hangs together with a value, through objects that name several values or refer to each other. Follows the strongest link first; a link through
-   something that many objects share is weak (deploy/RELATED.md has the rules). Pure: the caller looks up what stands where. */
+/* related: finds the values and objects related to a value, through objects that name several values or refer to each other.
+   Follows the strongest link first; a link through something that many objects share is weak (deploy/RELATED.md has the rules).
+   Pure: the caller does the lookups. */
 #ifndef NODE_RELATED_H
 #define NODE_RELATED_H
 
 #include "node/formats/arena.h"
 
-#define RELATED_SHOWN      0.33 /* what is weaker is only told on request: see the measurement in deploy/RELATED.md */
+#define RELATED_SHOWN      0.33 /* weaker results are shown only on request: see the measurement in deploy/RELATED.md */
 #define RELATED_FOLLOWED   0.05 /* nothing weaker is looked up */
 #define RELATED_HOSTED     0.9 /* of what an object counts whose names all stand where anybody gets one (dynamic DNS) is taken away */
 #define RELATED_VALUES_BIG 50 /* an object with more values is a list: it says less of each */
@@ -14,13 +15,13 @@
 /* A value, or an object by its id. Numbers of nodes are indices; 0 is none. */
 struct related_node {
     bool object;
-    struct bytes key;   /* what it is looked up by */
+    struct bytes key;   /* the lookup key */
     struct bytes label; /* for people */
     double strength;    /* 0 to 1 */
     uint32_t from;      /* through which node it was reached best, */
     double share;       /* and how much that one gave it */
     uint32_t degree;    /* how many it leads to; 0: not looked up */
-    bool asserts;       /* malware, a campaign: whoever refers to it says that they belong together, however many do */
+    bool asserts;       /* malware or a campaign: objects that refer to it belong together, however many they are */
     bool done;
 };
 
@@ -41,8 +42,8 @@ void related_start(struct related *related, uint32_t node);
 
 /* The strongest node that was not looked up yet, or 0: no other is worth it. It counts as looked up now. */
 uint32_t related_next(struct related *related);
-/* What was found at it: `degree` ends, of which each takes its part by one call. `hosted`: of an object, the share of its names that stand below a suffix where
-   anybody gets one. */
+/* Reports the lookup result for a node: `degree` neighbours, each of which gets its share by one call of related_link. `hosted`:
+   for an object, the fraction of its names that are under a suffix where anyone can get a name. */
 void related_found(struct related *related, uint32_t node, uint32_t degree, double hosted);
 void related_link(struct related *related, uint32_t node, uint32_t end);
 

@@ -3,17 +3,18 @@
 #include <math.h>
 #include <stdlib.h>
 
-/* An expectation-maximisation in the manner of Dawid and Skene, with these changes. A vote is judged by the votes of others, never by itself. A new
-   source's rates are those of a coin, and each moves away from that by evidence. Sources that are one voice share one vote: who copies has another one's
-   errors more often than chance explains; a bloc votes together where the claims are that divide everybody. And a source has a second record for votes
-   that it casts together with its bloc, so that a good name earned elsewhere does not help there. */
+/* Expectation-maximisation in the manner of Dawid and Skene, with these changes. A vote is judged by the votes of other sources,
+   never by itself. A new source starts with the rates of a coin toss, and evidence moves each rate away from that. Dependent
+   sources share one vote: a source that copies another repeats its errors more often than chance explains, and a bloc votes
+   together on the claims that divide all sources. A source has a second record for votes cast together with its bloc, so that a
+   good reputation earned elsewhere does not help there. */
 
 #define ROUNDS      12
 #define COIN        1.0  /* votes' worth of doubt in a new source, on either side */
 #define COMMON      10.0 /* votes' worth of belief that it errs alike on true and false claims */
 #define USUAL       6.0  /* votes' worth of belief that it is as good together with others as alone */
 #define WEIGHT_MAX  3.0  /* 95 % sure, whatever its record */
-#define PRIOR_MAX   3.0  /* what most claims are says little of one */
+#define PRIOR_MAX   3.0  /* the truth of most claims says little about a single claim */
 #define PRIOR_VOTES 10.0
 #define SAME_FROM   2.0 /* standard deviations */
 #define SAME_FULL   4.0
@@ -26,7 +27,7 @@
 
 enum { RIGHT_YES, WRONG_NO, RIGHT_NO, WRONG_YES, COUNTS };
 
-/* What became of a source's votes, and what its next one weighs. */
+/* The outcomes of a source's votes, and the weight of its next vote. */
 struct record {
     double counts[COUNTS], error, yes, no;
 };
@@ -38,7 +39,7 @@ struct work {
     struct record *records; /* of each source two: when it speaks for itself, and together with its bloc */
     float *together;        /* pairs, the lower number first: votes for the same side, */
     float *disputed;        /* and how disputed those claims are */
-    float *blocs;           /* what follows from that: 0 to 1 */
+    float *blocs;           /* the bloc strength derived from these two: 0 to 1 */
     float *errors;          /* votes for the same side that others contradict, */
     float *by_chance;       /* and how many of these independent sources would share */
 };
@@ -56,7 +57,7 @@ static float *pair_of(float *pairs, const struct reliability *all, uint32_t one,
     return one < other ? pair(pairs, all, one, other) : pair(pairs, all, other, one);
 }
 
-/* How much the source of a vote is one voice with the source of another one on this claim: who copies always, a bloc where it has gathered. */
+/* The dependence between the sources of two votes on this claim. Copying always counts; a bloc counts where it has gathered. */
 static double same_on(const struct work *work, size_t vote, size_t other) {
     const struct reliability *all = work->out;
     uint32_t one = all->votes[vote].source, two = all->votes[other].source;
@@ -129,7 +130,7 @@ static void sources_judge(struct work *work) {
             bool yes = all->votes[i].yes;
             double *counts = record_of(work, i)->counts;
             double odds = odds_without(work, from, to, i), truth = chance(odds + all->prior);
-            double sure = fabs(2 * chance(odds) - 1); /* what nobody else knows of says nothing of the source */
+            double sure = fabs(2 * chance(odds) - 1); /* a claim that no other source knows says nothing about this source */
             counts[yes ? RIGHT_YES : WRONG_NO] += sure * truth;
             counts[yes ? WRONG_YES : RIGHT_NO] += sure * (1 - truth);
         }
@@ -185,7 +186,8 @@ struct habit {
     double votes, disputed, calm;
 };
 
-/* Who looks into disputes meets others there, and is no bloc with them for that: unless neither is known for anything else. */
+/* Sources that often vote on disputed claims meet there, which does not make them a bloc, unless neither source is known for
+   anything else. */
 static double habit_of(const struct habit *one, const struct habit *other, double usual) {
     double a = one->disputed / (one->votes + 1), b = other->disputed / (other->votes + 1), most = HABIT * (a > b ? a : b);
     bool strangers = one->calm < CALM_LEAST && other->calm < CALM_LEAST;
@@ -234,7 +236,7 @@ static enum err blocs_find(struct work *work) {
     return OK;
 }
 
-/* Who copies has the errors of another one, too. */
+/* Finds sources that copy: they repeat the errors of another source. */
 static void voices_find(struct work *work) {
     struct reliability *all = work->out;
     size_t bytes = sizeof(float) * all->source_count * all->source_count;
@@ -259,7 +261,8 @@ static void voices_find(struct work *work) {
         }
 }
 
-/* For who reads the result: what became of each source's votes, and who is one voice, for whatever reason and both ways round. */
+/* Fills in the result: the outcomes of each source's votes, and which sources are dependent, for any reason and in both
+   directions. */
 static void result_fill(struct work *work) {
     struct reliability *all = work->out;
     for (uint32_t one = 0; one < all->source_count; one++) {

@@ -16,7 +16,7 @@ struct reliability_vote {
 
 struct reliability_source {
     double right, wrong; /* so many of its votes were confirmed, or contradicted, by independent sources */
-    double yes, no;      /* what its vote for and against a claim weighs, as logarithm of odds; 0: nothing yet */
+    double yes, no;      /* weight of its vote for and against a claim, as log odds; 0: none yet */
 };
 
 struct reliability {

@@ -20,7 +20,7 @@ static uint64_t mix(uint64_t hash, uint64_t word) {
     return hash ^ hash >> 29;
 }
 
-/* Eight bytes at a time. Who writes the input gains nothing by two texts with one hash: the first one counts in any case. */
+/* Hashes eight bytes at a time. The input's author gains nothing from a collision, because the first text counts in any case. */
 static uint64_t hash_of(struct bytes text) {
     uint64_t hash = text.size, word;
     size_t at = 0;

@@ -86,7 +86,7 @@ static size_t comma_drop(struct buf *out, struct bytes text, size_t at) {
     return at;
 }
 
-/* What a text says that was made of a MISP event, but for what passes. */
+/* Appends a text that was made from a MISP event, without its volatile members (see `passing`). */
 static void lasting_put(struct buf *out, struct bytes text) {
     static const char labels[] = "\"labels\":[";
     struct bytes created = created_of(text);

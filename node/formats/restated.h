@@ -1,5 +1,6 @@
-/* restated: does a text of an object say what another one said before? What exits, intakes and conversions write by themselves does not
-   count: the references to labels, which are compared beside the text, and in what was made of a MISP event when and by whom. Pure. */
+/* restated: checks whether a text of an object has the same content as an earlier text. Parts that exits, intakes and conversions
+   write by themselves are ignored: the references to labels, which are compared separately, and, in objects made from a MISP event,
+   the time and the creator. Pure. */
 #ifndef NODE_RESTATED_H
 #define NODE_RESTATED_H
 
@@ -11,7 +12,7 @@ void restated_begin(uint8_t *text, size_t size, struct bytes before);
 /* Both are minified texts of one id. `converted`: they were made here of another format. Without memory they are not the same. */
 bool restated_same(struct bytes a, struct bytes b, bool converted);
 
-/* What a text says, but for that and for when it was said: of any version of it the same. */
+/* Appends the content of a text without those parts and without its timestamps. The result is the same for every restatement. */
 void restated_plain(struct buf *out, struct bytes text);
 
 #endif

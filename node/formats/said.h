@@ -1,5 +1,6 @@
-/* said: what an object's text says of who made it. A search in minified JSON, not a reader of it: for processes that hold keys or the store, which
-   parse no JSON. No string of JSON has an unescaped quote in it, so what looks like a key is one; at which level it stands is not known. Pure. */
+/* said: finds the creator of an object in its text. It searches minified JSON and does not parse it, because processes that hold
+   keys or the store parse no JSON. A JSON string never contains an unescaped quote, so text that looks like a key is a key; its
+   nesting level is unknown. Pure. */
 #ifndef NODE_SAID_H
 #define NODE_SAID_H
 

@@ -28,8 +28,8 @@ static const char *past(const char *words, const char *word) {
     return words[size] == ' ' ? words + size + 1 : words + size;
 }
 
-/* The colour that these words begin with, behind what may stand between "TLP" and its colour: "TLP 2.0: AMBER", tlp:color="red".
-   TLP_NONE: none does. *rest: what stands behind it. */
+/* The colour that these words begin with, after any filler words between "TLP" and its colour: "TLP 2.0: AMBER", tlp:color="red".
+   TLP_NONE: no colour. *rest: the words after the colour. */
 static enum tlp colour_first(const char *words, const char **rest) {
     static const char *const fillers[] = {"v1", "v2", "1", "2", "0", "color", "colour", "marking", "level", "label"};
     static const struct {
@@ -242,7 +242,7 @@ enum scheme_name scheme_name_of(struct bytes name) {
     if (fold_find(text, "tlp") || fold_find(text, "traffic light protocol") || tlp_words(text)) return SCHEME_NAME_TLP;
     if (strncmp(text, "tlpmarking", 10) == 0 || strcmp(text, "tlplevel") == 0) return SCHEME_NAME_TLP;
     if (fold_find(text, "pap")) return SCHEME_NAME_PAP;
-    /* What something was classified as is said by such names as "malware classification". */
+    /* A name such as "malware classification" gives the category of a thing, not a classification level. */
     bool of_something = strcmp(last, "classification") == 0 && last != words && !(own && strchr(words, ' ') == last - 1);
     if (AMONG(words, levels) || (AMONG(last, level_ends) && !of_something)) return SCHEME_NAME_LEVEL;
     if (AMONG(words, labels)) return SCHEME_NAME_LABEL;

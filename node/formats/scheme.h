@@ -1,6 +1,6 @@
-/* scheme: texts that name a level of a classification scheme (TLP, PAP, national and alliance levels), as people and tools spell them:
-   tags, cells, property values and statements. What follows a scheme and is not understood is told apart from what follows none.
-   deploy/policies/POLICY.md section 4 lists the spellings. Pure. */
+/* scheme: texts that name a level of a classification scheme (TLP, PAP, national and alliance levels), as people and tools spell
+   them: tags, cells, property values and statements. A text that follows a scheme but is not understood is distinguished from a
+   text that follows no scheme. deploy/policies/POLICY.md section 4 lists the spellings. Pure. */
 #ifndef NODE_SCHEME_H
 #define NODE_SCHEME_H
 
@@ -12,7 +12,7 @@ enum scheme_said {
     SCHEME_UNKNOWN /* it follows a scheme, and what it says is not known */
 };
 
-/* What the name of a column or property says of its values. */
+/* The kind of values that the name of a column or property indicates. */
 enum scheme_name {
     SCHEME_NAME_NONE,  /* no classification */
     SCHEME_NAME_TLP,   /* a TLP label, also without "TLP:" */

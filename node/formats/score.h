@@ -17,7 +17,7 @@ enum score_count {
 };
 
 struct score_report {
-    char author[SCORE_NAME_BYTES], origin[SCORE_ORIGIN_BYTES]; /* whom it comes from, and who said it first */
+    char author[SCORE_NAME_BYTES], origin[SCORE_ORIGIN_BYTES]; /* the report's sender, and its original source */
     unsigned confidence;
     bool said; /* it says its confidence */
     uint64_t age_ms;
@@ -31,7 +31,7 @@ struct score {
     struct score_report reports[SCORE_REPORTS_MAX]; /* after score_end: the most worth first */
     size_t count, more;                             /* more: beyond them */
     uint64_t seen, harmless;                        /* agencies that saw it; that call it a false positive */
-    double sources;                                 /* what the reports give together */
+    double sources;                                 /* the combined value of the reports */
     unsigned points;
 };
 

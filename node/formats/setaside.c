@@ -19,7 +19,7 @@ void setaside_free(struct setaside *aside) {
     *aside = (struct setaside){0};
 }
 
-/* What was filled becomes a piece. */
+/* Compresses the filled buffer into a piece. */
 static enum err compress(struct setaside *aside) {
     struct setaside_piece *grown = array_room(aside->pieces, aside->count, &aside->capacity, sizeof *grown);
     if (!grown) return ERR_MEMORY;

@@ -21,7 +21,8 @@ static void refuse(struct stix *stix, const struct intake_place *place, const ch
     stix->options->refuse(stix->options->context, place, known ? id : NULL, reason);
 }
 
-/* Reads a text into stix->object. Malformed JSON ends everything; what is merely not taken here, is refused (*taken false). */
+/* Reads a text into stix->object. Malformed JSON ends the input; valid JSON that is not accepted here is only refused (*taken
+   false). */
 static enum err read_object(struct stix *stix, struct bytes text, bool *taken) {
     struct jsonwalk_fault fault;
     arena_reset(&stix->arena);
@@ -157,7 +158,7 @@ static enum err holder_learn(void *context, struct bytes text, const struct inta
     return error == OK ? stixlabel_hold(stix) : error;
 }
 
-/* The stream is at its end, a good one or not: what waited is taken with what is known now. */
+/* The stream has ended, normally or not: process the deferred objects with the information now available. */
 static enum err waiting_take(struct stix *stix) {
     enum err error = OK;
     stix->last = true;

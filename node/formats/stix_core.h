@@ -30,10 +30,10 @@ struct stix {
     struct holders holders; /* of the objects so far */
     int containers;         /* can there be holders? -1: not asked yet */
     bool holders_wait;      /* some of those that wait are holders */
-    bool last;              /* nothing more will come: what is not there is not known */
+    bool last;              /* the input has ended: anything still missing stays unknown */
 };
 
-/* stixlabel.c: what a marking-definition of this stream says is kept for those that refer to it. */
+/* stixlabel.c: stores the meaning of a marking-definition of this stream for the objects that refer to it. */
 enum err stixlabel_learn(struct stix *stix) MUST_USE;
 
 /* All that marks the object, put into the item: its TLP label, and its marks encoded. *complete is false when a marking-definition has not
@@ -43,7 +43,7 @@ enum err stixlabel_collect(struct stix *stix, bool *complete) MUST_USE;
 /* After that: the object holds others, which its label holds for. */
 enum err stixlabel_hold(struct stix *stix) MUST_USE;
 
-/* The object was refused: what it holds has its label all the same, and nobody can say one that is malformed. */
+/* For a refused object: its label still applies to the objects that it holds. A malformed marking counts as unknown. */
 enum err stixlabel_hold_refused(struct stix *stix) MUST_USE;
 
 /* It has no label of its own, so that those of its holders hold for it. */

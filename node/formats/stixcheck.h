@@ -1,5 +1,6 @@
-/* stixcheck: is an object what STIX 2.1 demands of its type? Looks at what a node does not need to understand the object, and therefore does not refuse:
-   properties that have to be there, names, empty lists, nulls, ranges. What a node needs is in stixrules.h. Pure. */
+/* stixcheck: checks an object against the requirements of STIX 2.1 for its type. Covers the rules that a node does not need in
+   order to understand the object, and for which it therefore refuses nothing: required properties, names, empty lists, nulls,
+   ranges. The rules that a node needs are in stixrules.h. Pure. */
 #ifndef NODE_STIXCHECK_H
 #define NODE_STIXCHECK_H
 

@@ -1,4 +1,4 @@
-/* stixid: what the id of a STIX object tells by itself: its type, its UUID, and whether that UUID is random. Pure. */
+/* stixid: the information in the id of a STIX object: its type, its UUID, and whether that UUID is random. Pure. */
 #ifndef NODE_STIXID_H
 #define NODE_STIXID_H
 

@@ -55,7 +55,7 @@ static enum err extension_add(struct stix *stix) {
     return OK;
 }
 
-/* What is said of the object by those that hold it. */
+/* Adds the labels that the object inherits from its holders. */
 static void holders_add_label(struct stix *stix) {
     struct holders_label label;
     struct marks marks;

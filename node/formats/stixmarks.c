@@ -413,7 +413,7 @@ void stixmarks_free(struct stixmarks *reader) {
     free(reader);
 }
 
-/* What was read must also be writable: sizes, counts, levels that have an authority. */
+/* Marks that were read must also be writable: checks sizes, counts, and that levels have an authority. */
 static bool writable(const struct marks *marks) {
     struct buf scratch = {0};
     enum err err = marks_empty(marks) ? OK : marks_write(&scratch, marks);
@@ -428,7 +428,7 @@ static bool scheme_is(const struct stixmarks *reader, const char *scheme) {
     return same_any_case(reader->words.opencti.size > 0 ? reader->words.of_type : reader->type, scheme);
 }
 
-/* What the texts of a definition say: of its scheme, or to people. */
+/* Interprets the texts of a definition, as a level of its scheme or as a statement for people. */
 static enum scheme_said texts_judge(struct stixmarks *reader) {
     const struct words *words = &reader->words;
     struct bytes text = words->opencti.size > 0 ? words->opencti : words->text.size > 0 ? words->text : words->name;

@@ -12,7 +12,7 @@
 
 enum stixmarks_result {
     STIXMARKS_GOOD,    /* all of it was understood; it may say nothing that a rule looks at (a statement) */
-    STIXMARKS_UNKNOWN, /* some of it was not: what it forbids cannot be known */
+    STIXMARKS_UNKNOWN, /* some of it was not understood, so its restrictions are unknown */
     STIXMARKS_NO_MEMORY
 };
 
@@ -25,11 +25,11 @@ void stixmarks_free(struct stixmarks *reader);
 enum stixmarks_result stixmarks_read(struct stixmarks *reader, struct bytes text, struct arena *arena, struct marks *out,
                                      struct bytes *what) MUST_USE;
 
-/* What a marking-definition means, in views into `arena`. */
+/* The meaning of a marking-definition, as views into `arena`. */
 struct stixmarks_definition {
     struct marks marks;
     enum tlp tlp;       /* TLP_NONE: it defines none */
-    struct bytes title; /* what people call it: OpenCTI's definition, its name, or its text; may be empty */
+    struct bytes title; /* display name: OpenCTI's definition, its name, or its text; may be empty */
 };
 
 /* Reads a marking-definition of this definition_type (empty: it has none): all that defines it must be known. */

@@ -5,7 +5,8 @@
 
 #include "node/formats/stixobject.h"
 
-/* The key of a property that has no meaning of its own here. `foreign`: what stands below tells of evidence or is read elsewhere. */
+/* Handles the key of a property that has no meaning of its own here. `foreign`: the property's content describes evidence or is
+   read elsewhere. */
 void stixnaming_key(struct stixobject *object, struct bytes key, bool foreign);
 /* A value, and a container's begin and end: both are told while object->depth is that of the container. */
 void stixnaming_string(struct stixobject *object, struct bytes value);
@@ -13,7 +14,7 @@ void stixnaming_scalar(struct stixobject *object, enum jsonwalk_scalar scalar, s
 void stixnaming_open(struct stixobject *object, bool is_object);
 void stixnaming_close(struct stixobject *object);
 
-/* What a label of the object says. */
+/* Interprets one of the object's labels. */
 void stixnaming_label(struct stixobject *object, struct bytes label);
 
 #endif

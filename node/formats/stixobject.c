@@ -10,7 +10,7 @@
 
 #define TLP_EXTENSION "extension-definition--60a3c5c5-0d10-413e-aab3-9e08dde9e88d"
 
-/* What the container on a level is. */
+/* The kind of container at a nesting level. */
 enum where {
     OUTSIDE,
     ROOT,
@@ -30,7 +30,7 @@ enum where {
     ELSEWHERE
 };
 
-/* What a key below the root announces; numbers beyond those of enum stix_property. */
+/* The value expected after a key below the root. The numbers follow those of enum stix_property. */
 enum pending {
     NOTHING = -1,
     MARKING_REF = STIX_PROPERTY_COUNT,
@@ -324,7 +324,7 @@ static void on_scalar(void *context, enum jsonwalk_scalar scalar, struct bytes n
     if (here(object) == MARKING_REFS || here(object) == GRANULARS) object->marking_malformed = true;
 }
 
-/* What a container that opens here is. */
+/* The kind of a container that opens at the current position. */
 static enum where inside(struct stixobject *object, bool is_object) {
     switch (here(object)) {
     case OUTSIDE: return is_object ? ROOT : ELSEWHERE;
@@ -378,7 +378,7 @@ static void on_open(void *context, bool is_object) {
 static void definition_end(struct stixobject *object) {
     const struct bytes texts[] = {object->values[STIX_OPENCTI_DEFINITION].text, object->values[STIX_DEFINITION].text,
                                   object->statement, object->values[STIX_NAME].text};
-    /* What it defines is no marking of its own. */
+    /* The label that a definition defines is not a marking of the definition itself. */
     object->labelled = false;
     object->label_tlp = TLP_NONE;
     object->label_bad = bytes_of(NULL, 0);

@@ -1,5 +1,5 @@
-/* stixobject: what of one STIX object's JSON matters to a node, collected while jsonwalk reads it; nothing is judged here but
-   where a thing stands. */
+/* stixobject: the parts of one STIX object's JSON that a node needs, collected while jsonwalk reads it. Only their position is
+   checked here. */
 #ifndef NODE_STIXOBJECT_H
 #define NODE_STIXOBJECT_H
 
@@ -77,7 +77,7 @@ struct stixobject {
     size_t marking_count;
     bool markings_full;
     bool labelled;          /* some label, or property whose name says that it is a classification, names a level */
-    enum tlp label_tlp;     /* what those say */
+    enum tlp label_tlp;     /* the TLP level that they name */
     struct bytes label_bad; /* the first that follows a classification scheme and is not understood: "tlp:ex:chr", "x_pap: pink" */
     bool extended;          /* our extension is there */
     struct bytes marking_bad; /* the first marking reference that is no marking-definition id */
@@ -95,11 +95,11 @@ struct stixobject {
     /* Walking state. */
     size_t depth;
     uint8_t where[STIX_WHERE_LEVELS];
-    int pending;                                                  /* what the key announced */
+    int pending;                                                  /* the value expected after the key */
     struct bytes pending_name;                                    /* of a hash */
     struct stix_value part_type, part_value, part_name, part_key; /* of an object inside observed-data */
     struct stixnaming {        /* of a property whose name says that it is a classification (stixnaming.c) */
-        enum scheme_name name; /* what it says; SCHEME_NAME_NONE: it does not */
+        enum scheme_name name; /* the scheme that the name indicates; SCHEME_NAME_NONE: none */
         struct bytes key;
         size_t depth;    /* of the container that is its value; 0: it is of the next value only */
         bool closed;     /* nothing in that container is a classification */

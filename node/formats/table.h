@@ -10,7 +10,7 @@
 #define TABLE_SAMPLE_BYTES (64 * 1024)
 #define TABLE_REASON_BYTES 256
 
-/* What tells what a column holds. */
+/* The evidence that determined a column's meaning. */
 enum table_by { TABLE_BY_NAME, TABLE_BY_CELLS, TABLE_BY_OPERATOR };
 
 struct table_column {

@@ -12,7 +12,7 @@
 
 #define SHOWN_BYTES 40
 
-/* What was seen in one column. */
+/* Statistics of one column's cells. */
 struct seen {
     unsigned filled, kinds[OBSERVABLE_KIND_COUNT];
     unsigned numbers, dates;
@@ -339,7 +339,8 @@ static void dates_settle(struct judging *judging, const struct column_choices *c
     }
 }
 
-/* "http://a.example/x,5": a URL may have the delimiter in it. What stands behind URLs proves a table when no URL ends so. */
+/* "http://a.example/x,5": a URL may contain the delimiter. The cells after the URLs prove that the input is a table only if they
+   could not be the end of a URL. */
 static bool delimiter_unclear(const struct judging *judging, const struct column_choices *choices) {
     struct table *table = judging->table;
     size_t url = 0, numbers = 0;

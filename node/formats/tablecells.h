@@ -1,4 +1,4 @@
-/* tablecells: what the first cells of each column look like, and what its column therefore holds, together with its name and an operator's word. Pure. */
+/* tablecells: determines each column's meaning from its first cells, its name and the operator's choice. Pure. */
 #ifndef NODE_TABLECELLS_H
 #define NODE_TABLECELLS_H
 

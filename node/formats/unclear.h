@@ -7,7 +7,7 @@
 
 struct unclear {
     const struct intake_options *options; /* borrowed */
-    struct bytes source;                  /* who made the object */
+    struct bytes source;                  /* the object's creator */
     struct intake_unsure list[INTAKE_UNSURE_MAX];
     size_t count;
     bool silent; /* the object is only looked at: no answer is told as used */

@@ -1,5 +1,5 @@
-/* valueset: is this value held? A set of values that is asked millions of times a second, by their hashes: what it says yes to is looked up where the
-   values are. Adding is for one thread, while nobody asks. Pure. */
+/* valueset: a set of value hashes, for millions of membership tests per second. The caller looks up each positive result where the
+   values are stored. Only one thread may add, and only while no thread tests. Pure. */
 #ifndef NODE_VALUESET_H
 #define NODE_VALUESET_H
 

@@ -46,7 +46,7 @@ static struct duration_text duration_text(uint64_t ms) {
     return out;
 }
 
-/* Only units between the limits are known: what lasts an hour at least is not written in minutes. */
+/* Only units within the field's limits are accepted: a duration of at least an hour cannot be written in minutes. */
 static bool duration_ms(const struct yaml_field *field, uint64_t number, const char *unit_name, uint64_t *out) {
     for (const struct unit *unit = units; unit < units + UNIT_COUNT; unit++) {
         if (strcmp(unit_name, unit->one) != 0 && strcmp(unit_name, unit->many) != 0) continue;

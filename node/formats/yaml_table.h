@@ -48,7 +48,7 @@ struct yaml_field {
 
     /* Limits of the value. */
     const char *needed;   /* the key must be there: an example of its value; null: it may be left out */
-    uint64_t least, most; /* numbers, milliseconds, labels, or bytes of a text; most 0: what the member can hold */
+    uint64_t least, most; /* numbers, milliseconds, labels, or bytes of a text; most 0: the member's capacity */
     uint64_t unit;        /* of a duration: the member counts so many milliseconds; 0: one */
     const char *words[YAML_WORDS_MAX];
     const struct yaml_table *(*of)(void);
@@ -62,7 +62,7 @@ struct yaml_field {
 
     /* The value while the file does not say it. */
     uint32_t said_at;     /* of the bool that tells whether it does; 0: there is none */
-    const void *defaults; /* the whole member; null: what stands there */
+    const void *defaults; /* the whole member; null: keep the member's current value */
 
     /* How it is written, instead of what its kind does; null and YAML_OWN: not at all. `yaml`: as the file has it, else for programs. */
     void (*write)(struct json_out *json, const void *member, bool yaml);
@@ -79,8 +79,8 @@ struct yaml_table {
     size_t count;
 };
 
-/* Reads a map, in the table's order; what the file does not say stays as it is in the record. Null: the file says nothing. On false
-   tree->message says what is wrong, and nothing in the record counts. */
+/* Reads a map, in the table's order. Members that the file omits keep their value in the record. A null map sets nothing. On false,
+   tree->message describes the error and the record must not be used. */
 bool yaml_table_read(struct yaml_tree *tree, const struct yaml_node *map, const struct yaml_table *table, void *record);
 /* A whole file; readers find the record in tree->context. ERR_SYNTAX or ERR_TOO_BIG with the message filled in; ERR_MEMORY. Views into the file end
    with this call: `whole` can use them. */

@@ -20,7 +20,7 @@ struct building {
 
 /* --- messages --- */
 
-/* FILE:LINE:COLUMN: KEY: what is wrong; a null key is left out. */
+/* Formats "FILE:LINE:COLUMN: KEY: problem". A null key is left out. */
 static bool refuse_at(struct yaml_tree *tree, size_t line, size_t column, const char *key, const char *format, va_list arguments) {
     char what[YAML_TREE_ERROR_MAX / 2], safe[YAML_TREE_ERROR_MAX];
     if (tree->message[0]) return false;
@@ -177,7 +177,8 @@ static yaml_mark_t problem_place(struct bytes yaml, const yaml_parser_t *parser)
     return mark;
 }
 
-/* What libyaml cannot name: blanks that look like others. Null: there is none up to the problem's line. */
+/* Finds an error that libyaml cannot name: whitespace that looks like plain spaces. Null: there is none up to the problem's
+   line. */
 static const char *blank_problem(struct bytes yaml, yaml_mark_t *mark) {
     yaml_mark_t at = {0};
     bool indent = true;

@@ -30,7 +30,7 @@ struct yaml_tree {
     struct yaml_node *nodes;
     size_t node_count;
     struct arena texts;
-    char message[YAML_TREE_ERROR_MAX]; /* FILE:LINE:COLUMN: what, and what to do; the first one stays */
+    char message[YAML_TREE_ERROR_MAX]; /* "FILE:LINE:COLUMN: problem and fix"; the first message is kept */
     void *context;                     /* the caller's own, for those who read the tree */
 };
 

@@ -180,7 +180,7 @@ static bool start(struct hooks *hooks, char why[static 256]) {
 
 /* --- loop, end --- */
 
-/* Another one waits to take this one's place: what runs may end, and its place is kept. */
+/* Another process waits to replace this one: running calls may finish, and their position is saved. */
 static void leave(struct hooks *hooks) {
     if (hooks->leave_ms == 0) hooks->leave_ms = clock_monotonic_ms() + LEAVE_MS;
     pthread_mutex_lock(&hooks->lock);

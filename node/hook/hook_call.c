@@ -12,7 +12,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#define OUTPUT_BYTES_MAX 4096 /* of one run that the log gets; what follows is read and counted */
+#define OUTPUT_BYTES_MAX 4096 /* output of one run that is logged; the rest is read and counted */
 #define READ_BYTES       4096
 
 /* Our ends: the first two without blocking; -1: closed. */
@@ -83,7 +83,7 @@ static void output_log(const struct call *call) {
         log_info("hook %s says: ... and %llu bytes more", call->hook->name, (unsigned long long)call->output_left_out);
 }
 
-/* What it said last, for the operator. */
+/* The last line of the program's output, for the operator. */
 static void last_line(const struct call *call, char *out, size_t size) {
     size_t end = call->output_bytes;
     while (end > 0 && (call->output[end - 1] == '\n' || call->output[end - 1] == ' ')) end--;

@@ -19,8 +19,8 @@ struct batch {
     struct hook_work *work;
     struct buf lines;
     uint64_t objects, withdrawals;
-    struct fetch_position known;    /* what the engine has on disk, as far as it was heard */
-    struct hook_matters matters[2]; /* what the program was told of, and what it is about to be */
+    struct fetch_position known;    /* the position that the engine has on disk, as far as it is known here */
+    struct hook_matters matters[2]; /* the matters already sent to the program, and those about to be sent */
 };
 
 /* One line, as the feeds of the web process have them: {"cursor","added","author","tlp","object"}, or of what is gone
@@ -55,7 +55,7 @@ static enum err on_record(void *context, const struct page_record *record) {
     if (batch->work->hook->urgent) return OK;
     if (answer_of_item(reader, record->cursor, record->author, record->tlp, record->added_us / 1000, record->encoded) != OK)
         return ERR_FORMAT;
-    /* What is not what its author indexed is given to no program. */
+    /* An object that differs from its author's index data is not passed to any program. */
     if (!page_record_gone(record) && reader->answer.problem) return OK;
     line_put(&batch->lines, record, &reader->answer);
     *(page_record_gone(record) ? &batch->withdrawals : &batch->objects) += 1;
@@ -108,7 +108,7 @@ void hook_command_main(struct hook_work *work) {
     bool more = false, over = false;
     buf_init(&batch.lines, BATCH_BYTES_MAX);
     while (!over && hook_await(work, more ? 1 : work->hook->matters ? clock_monotonic_ms() + MATTERS_MS : 0, &asked)) {
-        /* What arrives together is given together. */
+        /* Wait, so that objects that arrive together are passed in one call. */
         if (!more && !hook_pause(work, clock_monotonic_ms() + work->hook->wait_ms, true)) break;
         why[0] = 0;
         enum err err = turn(&batch, &more, why);

@@ -1,4 +1,4 @@
-/* hook_links: what a hook asks the engine. */
+/* hook_links: a hook's requests to the engine. */
 #include "node/hook/hook_state.h"
 
 #include <stdio.h>

@@ -1,4 +1,4 @@
-/* hook_report: what is told of the hooks. */
+/* hook_report: the status report of the hooks. */
 #include "node/hook/hook_state.h"
 
 #include "gossip/pack.h"

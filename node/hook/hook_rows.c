@@ -72,7 +72,7 @@ static enum err fill(struct hook_rows *rows, char why[static HOOK_WHY_BYTES]) {
         err = pages_take(rows, why);
     }
     if (err == OK && rows->anew) {
-        snprintf(why, HOOK_WHY_BYTES, "what may be shown, or which version of an object counts, changed while all of it was read");
+        snprintf(why, HOOK_WHY_BYTES, "the visibility or the current version of objects changed while all objects were being read");
         err = ERR_BUSY;
     }
     rows->filled = err == OK;

@@ -1,23 +1,25 @@
-/* hook_rows: the values of a file's hook, kept in memory from one writing to the next.
+/* hook_rows: the values of a file hook, kept in memory from one write to the next.
 
-   A file that firewalls and resolvers load is written whole, for they load it whole; but who writes it needs not ask the engine for all that it
-   holds, unseal it, decide on it and sort it, each time something arrives. So the hook keeps what it wrote of (node/export/export_table.h) and asks for
-   what came and what was withdrawn since, as every consumer does (node/engine/query/fetch.h). It begins from the start
-
-   - when the process starts, an operator asks for it (`comity hook run`), and once an hour;
-   - when the engine says that less may be shown (a reset), or that the terms are others: policy, agencies and their names, groups, subscription;
-   - at the moment from which on the clock alone decides otherwise: dates in IEP policies and of groups. A filter that asks for an `age` has every moment
-     as such a one: it is asked of all objects each time something comes or goes;
-   - when the version that is held was withdrawn and another one, or another agency's copy, is held: which one now counts the engine knows;
-   - for objects of agencies that are pinned no longer and share one name;
+   A file for firewalls and resolvers is written whole, because they load it whole. But the hook need not request, unseal, check and
+   sort all objects each time one arrives. It keeps the values that it wrote (node/export/export_table.h) and requests only the
+   objects added and withdrawn since then, as every consumer does (node/engine/query/fetch.h). It reloads everything
+   - when the process starts, when an operator requests it (`comity hook run`), and once an hour;
+   - when the engine reports that less may be shown (a reset), or that the terms changed: policy, agencies and their names, groups,
+     subscription;
+   - when a date in an IEP policy or of a group changes a decision. A filter on `age` can change at any time, so it is applied to
+     all objects each time an object arrives or is withdrawn;
+   - when the version in the table was withdrawn and the node has another version or another agency's copy: only the engine knows
+     which one now counts;
+   - for objects of agencies that are no longer pinned and share one name;
    - after any error.
 
-   An indicator that comes into force, or ends, while the file stands costs one more writing at that moment and no question: the table holds it all the
-   time (table.turns_ms).
+   An indicator that comes into force or expires between writes costs one more write at that time and no request, because the table
+   holds it throughout (table.turns_ms).
 
-   Nothing of it is on disk: what is withdrawn leaves the memory at once and the file with its next writing.
-   Formats that carry objects (stix, jsonl, misp, misp-feed) are asked for anew each time: they are made of the authors' texts, which are ten times the
-   size, and few tools that need a change within seconds load them; those read the feeds. */
+   The table is never on disk: a withdrawn object leaves memory at once, and leaves the file with the next write.
+
+   Formats that carry objects (stix, jsonl, misp, misp-feed) are requested in full each time. They consist of the authors' texts,
+   which are ten times as large, and tools that need a change within seconds rarely load them; such tools read the feeds. */
 #ifndef NODE_HOOK_ROWS_H
 #define NODE_HOOK_ROWS_H
 
@@ -26,7 +28,7 @@
 
 struct hook_rows {
     struct hook_work *work;
-    struct export_options options; /* what of them chooses values */
+    struct export_options options; /* only the options that select values */
     struct export_table table;
     struct fetch_position at;
     uint64_t terms;

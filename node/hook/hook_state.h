@@ -20,7 +20,7 @@
 #define HOOK_PAUSE_FIRST_MS 1000 /* after a failure; it doubles */
 #define HOOK_PAUSE_LAST_MS  300000
 
-/* A hook at work. What stands behind `lock` is for whoever holds it. */
+/* A running hook. Access the members marked below only while holding hooks->lock. */
 struct hook_work {
     struct hooks *hooks;
     const struct hook *hook;
@@ -59,16 +59,16 @@ struct hooks {
     pthread_mutex_t lock;
     pthread_cond_t changed; /* news, questions, the end */
     bool stopping;
-    bool leaving; /* nothing is begun any more; what is under way goes on to its end */
-    size_t ended; /* threads that are at theirs */
+    bool leaving; /* no new work starts; work in progress is finished */
+    size_t ended; /* threads that have finished */
     struct hook_work work[HOOKS_MAX];
     struct hook_folder folders[HOOKS_MAX]; /* when the sandbox closed; of files' hooks */
     size_t started;                        /* threads */
-    bool told;                             /* what the engine was told is what is */
+    bool told;                             /* the last report to the engine is up to date */
     uint64_t leave_ms;                     /* the main thread's: monotonic, when it goes at the latest; 0: it stays */
 };
 
-/* --- hook_work.c: what both kinds of threads do --- */
+/* --- hook_work.c: functions common to both kinds of threads --- */
 /* Waits until there is news, or a question; `until_ms` (monotonic; 0: for ever) at most. False: it is over. *asked: the number of the question that
    what follows will answer. */
 bool hook_await(struct hook_work *work, uint64_t until_ms, uint64_t *asked);
@@ -99,7 +99,7 @@ enum err hook_ask(struct hook_work *work, const struct link_question *question, 
 enum err hook_fetch(struct hook_work *work, link_visit *visit, void *context, struct fetch_end *taken,
                     char why[static HOOK_WHY_BYTES]) MUST_USE;
 
-/* --- hook_matters.c: what waits for a person, as far as the hook may know --- */
+/* --- hook_matters.c: the open matters that the hook may see --- */
 #define HOOK_MATTERS_MAX 500 /* the most pressing ones */
 struct hook_matters {
     char ids[HOOK_MATTERS_MAX][MATTER_ID_BYTES];
@@ -110,7 +110,7 @@ enum err hook_matters(struct hook_work *work, const struct hook_matters *before,
                       char why[static HOOK_WHY_BYTES]) MUST_USE;
 
 /* --- hook_report.c --- */
-/* What `comity hook list` shows, for the engine to keep. Returns how many hooks failed last. */
+/* Writes the report that the engine keeps for `comity hook list`. Returns the number of hooks whose last attempt failed. */
 uint64_t hook_report(struct hooks *hooks, struct buf *out);
 
 #endif

@@ -18,9 +18,9 @@
 #define DIGEST_BYTES   32
 #define FILES_MAX      4096 /* of a folder */
 #define NAME_BYTES_MAX 100
-#define AGAIN_MS       3600000        /* also without news: what the policy allows depends on the time */
+#define AGAIN_MS       3600000        /* rewrite even without changes: the policy's decisions depend on the time */
 #define REST           1              /* a file that takes long to make is made less often: this many times as long is rested */
-#define MARK           ".comity-hook" /* the folder is this hook's: what else is in it goes */
+#define MARK           ".comity-hook" /* marks the folder as this hook's: other files in it are deleted */
 
 struct written {
     char name[NAME_BYTES_MAX + 1]; /* of a file in the folder; "": the file itself */
@@ -126,7 +126,7 @@ static void folder_of(const struct view *view, char out[static HOOK_PATH_BYTES_M
     snprintf(out, HOOK_PATH_BYTES_MAX + 1, "%s", view->hook->format->folder ? view->hook->file : dirname(copy));
 }
 
-/* What a process left that was ended while it wrote (outfile.c): "NAME.tmp-PID". */
+/* Is this a temporary file, "NAME.tmp-PID", left by a process that was killed while writing (outfile.c)? */
 static bool unfinished(const struct view *view, const char *name) {
     char copy[HOOK_PATH_BYTES_MAX + 1];
     const char *end = strstr(name, ".tmp-");

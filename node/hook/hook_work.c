@@ -81,7 +81,7 @@ uint64_t hook_failed(struct hook_work *work, uint64_t asked, const char *why) {
     memcpy(work->problem, problem, sizeof problem);
     work->next_ms = clock_monotonic_ms() + pause_ms;
     uint64_t until_ms = work->next_ms;
-    work->news = true; /* what was to be done still is */
+    work->news = true; /* the work is still pending */
     if (asked > work->answered) work->answered = asked;
     tell(hooks);
     pthread_mutex_unlock(&hooks->lock);

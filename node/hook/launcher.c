@@ -92,7 +92,7 @@ static void result_send(int fd, enum launch_end end, int status) {
     struct buf bytes = {0};
     buf_put_u32(&bytes, end);
     buf_put_u32(&bytes, (uint32_t)status);
-    /* Whoever asked may be gone. */
+    /* The requester may be gone. */
     ssize_t ignored = bytes.failed ? 0 : write(fd, bytes.data, bytes.size);
     (void)ignored;
     buf_free(&bytes);
@@ -150,7 +150,7 @@ static void ended_collect(struct launcher *launcher) {
         for (size_t i = 0; i < HOOKS_MAX; i++) {
             struct run *run = &launcher->runs[i];
             if (run->pid != pid) continue;
-            kill(-pid, SIGKILL); /* what it started and left behind */
+            kill(-pid, SIGKILL); /* kill the processes that the program left running */
             result_send(run->result_fd, run->late ? LAUNCH_TIME : LAUNCH_ENDED, status);
             close(run->result_fd);
             *run = (struct run){0};

@@ -13,7 +13,7 @@
 /* Forks it, with one thread. `fd` is for launcher_start, from any thread; closing it ends the launcher. ERR_IO with errno. */
 enum err launcher_open(const struct hook_file *hooks, int *fd) MUST_USE;
 
-/* What became of a program. */
+/* The outcome of running a program. */
 enum launch_end { LAUNCH_ENDED, LAUNCH_TIME, LAUNCH_FAILED }; /* by itself; by its time limit; it was not started */
 struct launch_result {
     enum launch_end end;

@@ -14,7 +14,8 @@
 #define HEAD_BYTES  4096
 #define FOLLOWS_MAX 4 /* interpreters of interpreters */
 
-/* What every program may read: libraries and their data, and the machine's settings. Neither the node's directory nor /proc, /run, /var, /tmp. */
+/* Paths that every program may read: libraries and their data, and the machine's settings. The node's directory, /proc, /run, /var
+   and /tmp are not included. */
 static const struct landlock_path common[] = {
     {"/usr", LANDLOCK_READ, true},         {"/bin", LANDLOCK_READ, true},
     {"/sbin", LANDLOCK_READ, true},        {"/lib", LANDLOCK_READ, true},

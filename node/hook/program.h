@@ -1,5 +1,5 @@
-/* program: what a program of the operator's needs to be started: itself, the interpreter that its first line names, the loader of shared
-   libraries; and the paths that it may use. */
+/* program: the files needed to start an operator's program (the program, the interpreter named in its first line, the dynamic
+   loader), and the paths that the program may use. */
 #ifndef NODE_PROGRAM_H
 #define NODE_PROGRAM_H
 

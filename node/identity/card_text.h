@@ -1,4 +1,4 @@
-/* card_text: what a card says, for people and as JSON. Pure. */
+/* card_text: the content of a card, as text for people and as JSON. Pure. */
 #ifndef NODE_CARD_TEXT_H
 #define NODE_CARD_TEXT_H
 

@@ -14,7 +14,8 @@ struct genesis_options {
     const struct sign_key *root, *next, *ops, *node; /* a key that lives elsewhere; null: it is drawn */
 };
 
-/* What init writes. The key files are guarded memory, and without a seed where the key lives elsewhere; the buffers are owned. */
+/* The data that init writes. The key files are in guarded memory and have no seed if the key is stored elsewhere. The buffers are
+   owned. */
 struct genesis {
     struct keyfile *root; /* certifies nodes, and takes them out */
     struct keyfile *next; /* the committed next root key: takes the place of the root key when that was stolen */
@@ -26,8 +27,8 @@ struct genesis {
     struct buf card;      /* binary */
 };
 
-/* Draws everything from `random`. ERR_RANGE or ERR_TOO_BIG for a name or endpoint that no record may hold, ERR_MEMORY. Whatever it
-   returns, genesis_free releases `out`. */
+/* Takes all randomness from `random`. ERR_RANGE or ERR_TOO_BIG for a name or endpoint that a record cannot hold; ERR_MEMORY.
+   Release `out` with genesis_free, also after an error. */
 enum err genesis_make(struct genesis *out, const struct genesis_options *options, struct random *random) MUST_USE;
 void genesis_free(struct genesis *genesis);
 

@@ -1,4 +1,4 @@
-/* newnode: what a node of an agency begins with, or is renewed with: secrets, certificate, first log entry. Pure: no clock, no file. */
+/* newnode: the data for a new or renewed node of an agency: secrets, certificate, first log entry. Pure: no clock, no file. */
 #ifndef NODE_NEWNODE_H
 #define NODE_NEWNODE_H
 

@@ -6,7 +6,7 @@
 
 /* Does it live in a token? */
 bool node_signing_apart(const struct keyfile *keys);
-/* Its public half; `dir` is the node's directory. What reading signing.key returns, if it is needed. */
+/* Gets the public signing key; `dir` is the node's directory. If signing.key has to be read, returns the errors of reading it. */
 enum err node_signing_public(uint8_t out[static SIGN_PUBLIC_BYTES], const char *dir, const struct keyfile *keys) MUST_USE;
 
 #endif

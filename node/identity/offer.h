@@ -1,4 +1,5 @@
-/* offer: what one holder of root keys brings to the next ROOT: a key for it, and the hash of the key after that. Pure. PROTOCOL.md 3.7 */
+/* offer: one root key holder's contribution to the next ROOT: a key for it, and the hash of the key after that. Pure. PROTOCOL.md
+   3.7 */
 #ifndef NODE_OFFER_H
 #define NODE_OFFER_H
 

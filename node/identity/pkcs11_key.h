@@ -18,7 +18,8 @@ enum err pkcs11_key_find(struct pkcs11_key *key, char problem[static PKCS11_PROB
 /* Makes it: sensitive, never extractable. ERR_RANGE: the token does not make Ed25519 keys. */
 enum err pkcs11_key_make(struct pkcs11_key *key, char problem[static PKCS11_PROBLEM_MAX]) MUST_USE;
 
-/* Signs a string (crypto/sign.h). The signature was checked: what comes from a token that is broken, or has another key, is refused. */
+/* Signs a string (crypto/sign.h) and verifies the signature. A signature from a token that is broken or has another key is
+   refused. */
 enum err pkcs11_key_sign(struct pkcs11_key *key, const uint8_t string[static SIGN_STRING_BYTES], uint8_t out[static SIGN_BYTES],
                          char problem[static PKCS11_PROBLEM_MAX]) MUST_USE;
 

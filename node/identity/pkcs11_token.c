@@ -60,7 +60,7 @@ void pkcs11_url_label(char out[static PKCS11_LABEL_BYTES], const char *url) {
 
 /* --- finding the token --- */
 
-/* What was met while looking for the token: for the message when it is not there. */
+/* The tokens seen during the search, for the error message if the wanted token is missing. */
 struct search {
     size_t found, seen;
     char labels[256];

@@ -22,8 +22,8 @@ struct request {
 enum err request_open(struct request *out, struct bytes chain) MUST_USE;
 void request_free(struct request *request);
 
-/* The text form, and back: ERR_FORMAT, ERR_HASH, ERR_TOO_BIG and what agency_parse returns. What comes out has a body that follows
-   the chain and well-formed content; its signatures are not looked at. */
+/* Converts to and from the text form. Errors: ERR_FORMAT, ERR_HASH, ERR_TOO_BIG and those of agency_parse. A request that was read
+   has a body that follows the chain and well-formed content; its signatures are not checked. */
 enum err request_write(struct buf *out, const struct request *request) MUST_USE;
 enum err request_read(struct request *out, struct bytes text) MUST_USE;
 
@@ -42,7 +42,7 @@ bool request_is_root(const struct request *request);
 bool request_needs_root(const struct request *request);
 /* How many signatures it needs: one of an ops key, or so many of root keys. */
 size_t request_threshold(const struct request *request);
-/* Lines for people: what will be true when this is signed. */
+/* Describes, in lines for people, the effect of signing this request. */
 void request_text(struct buf *out, const struct request *request);
 
 #endif

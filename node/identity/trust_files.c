@@ -177,7 +177,7 @@ enum err trust_name_of(const char *dir, const uint8_t agency_id[static AGENCY_ID
     return err == OK && !search.found[0] ? ERR_NOT_FOUND : err;
 }
 
-/* What a name may not hold becomes '-'. */
+/* Characters that are not allowed in a name become '-'. */
 static void name_derive(char out[static TRUST_NAME_BYTES_MAX + 1], const char *from) {
     size_t size = 0;
     for (; *from && size < TRUST_NAME_BYTES_MAX - 4; from++) {

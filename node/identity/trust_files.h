@@ -46,8 +46,8 @@ enum err trust_name_for(const char *dir, const struct agency *agency, const char
 
 enum trust_change { TRUST_NEW, TRUST_UPDATE, TRUST_SAME };
 
-/* What pinning this card as NAME would mean: pure. `pinned` is what NAME holds now, or null. ERR_EXISTS: the name belongs to another
-   agency; ERR_CHAIN: the card's chain does not extend the pinned one. */
+/* Determines the effect of pinning this card as NAME. Pure. `pinned` is the card now pinned as NAME, or null. ERR_EXISTS: the name
+   belongs to another agency; ERR_CHAIN: the card's chain does not extend the pinned one. */
 enum err trust_compare(enum trust_change *out, const struct card *pinned, const struct card *card) MUST_USE;
 
 /* Judges a card before it is pinned as NAME, over all that is pinned in DIR; `own_id` is DIR's agency. On an error `problem` tells a

@@ -14,7 +14,7 @@ struct trust_origin {
 
 /* All zeros where the file says nothing, or is not there. */
 void trust_origin_read(struct trust_origin *out, const char *dir, const char *name);
-/* Appends these lines: what stands in front of the card. */
+/* Appends the origin lines, which precede the card. */
 void trust_origin_put(struct buf *out, const struct trust_origin *origin);
 /* Writes the card as trust_file_write does, with another origin than it had. */
 enum err trust_origin_write(const char *dir, const char *name, const struct card_file *file,

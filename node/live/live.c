@@ -44,7 +44,7 @@ static void clients_take(struct live *live, struct bytes file) {
     size_t line;
     enum err err = live_clients_parse(&fresh, file, &line);
     if (err != OK) {
-        /* Fail closed: what cannot be read permits nobody. */
+        /* Fail closed: a file that cannot be read admits nobody. */
         log_event(LOG_CLIENTS_BAD, LOG_FIELDS(LOG_NUMBER("line", line)),
                   DIR_CLIENTS ":%zu: %s: nobody is let in until it is corrected", line, err_text(err));
         live_clients_free(&fresh);

@@ -11,7 +11,7 @@ static enum err identity_make(const char *dir, uint8_t keys[static 2 * CURVE_KEY
     struct buf file = {0};
     curve_keys_make(keys);
     curve_certificate_write(&file, keys,
-                            "Comity, the live feed's own keys. Whoever reads this file can pretend to be this node's feed.");
+                            "Comity, the live feed's own keys. Anyone who can read this file can impersonate this node's feed.");
     enum err err = buf_result(&file);
     if (err == OK) err = dir_create(dir, DIR_LIVE_KEY, bytes_of_buf(&file), 0600);
     if (file.data) secret_wipe(file.data, file.capacity);

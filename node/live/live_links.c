@@ -1,4 +1,5 @@
-/* live_links: what the live process asks the engine: one question at a time on each connection, without waiting for its answer. */
+/* live_links: the live process's requests to the engine: one request at a time on each connection, without blocking for the
+   reply. */
 #include "node/control/requests/objects.h"
 #include "node/formats/document.h"
 #include "node/live/live_state.h"

@@ -1,4 +1,4 @@
-/* live_message: what a client of the live feed and its server say to each other: LIVE.md. Pure: bytes in, struct out, and back.
+/* live_message: the messages between a live feed client and its server (LIVE.md). Pure: converts bytes to structs and back.
    One frame is one message: a MessagePack array whose first element is the message's name. Every value has its shortest form. */
 #ifndef NODE_LIVE_MESSAGE_H
 #define NODE_LIVE_MESSAGE_H
@@ -47,7 +47,7 @@ struct live_withdrawn {
 SCHEMA_FOR(live_withdrawn);
 /* Messages that hold nothing else: of a struct fetch_position. */
 const struct schema *live_welcome_schema(void), *live_reset_schema(void), *live_still_schema(void);
-/* `code`: a word of LIVE.md that programs compare; `text`: what and what to do, for people. */
+/* `code`: an error code from LIVE.md, for programs; `text`: the problem and its fix, for people. */
 void live_write_error(struct buf *out, const char *code, const char *text);
 
 #endif

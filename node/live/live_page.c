@@ -56,7 +56,7 @@ static void record_queue(struct live *live, struct live_link *link, const struct
         withdrawn_put(live, session, item, record->author, record->cursor);
     } else if (!gone) {
         session->position.cursor = record->cursor;
-        /* A stranger's text: what is no JSON object, or not the one that its author indexed, is not shown. */
+        /* The text is untrusted. It is not sent unless it is a JSON object and matches its author's index data. */
         if (!shown || web_facts_read(live->facts, item, &facts) != OK) return;
         struct buf text = {0};
         markrefs_put_at(&text, item->text, markrefs_label_of(item, record->tlp), &facts.places, NULL);
@@ -79,7 +79,7 @@ static void record_queue(struct live *live, struct live_link *link, const struct
 }
 
 static void reset_put(struct live *live, struct live_session *session, struct fetch_position position) {
-    /* What the client had is worth nothing: it begins again, and so does the subscription's own position. */
+    /* The client's data is no longer valid: the client starts again, and so does the subscription's stored position. */
     session->position = session->acknowledged = position;
     session->taken = (struct fetch_position){0};
     size_t start = live_send_begin(session);

@@ -1,4 +1,4 @@
-/* live_pub: the lossy publisher: what arrives, once, to whoever listens on the loopback at that moment. */
+/* live_pub: the lossy publisher: sends each new object once, to the subscribers connected on the loopback at that time. */
 #include "gossip/pack.h"
 #include "node/control/page_record.h"
 #include "node/live/live_state.h"
@@ -31,11 +31,10 @@ enum err live_pub_open(struct live *live, char why[static 256]) {
         return ERR_IO;
     }
     live->pub.position = live->newest.cursor;
-    log_event(
-        LOG_LIVE_LOSSY, NULL,
-        "live.pub: publishing up to %s on %s as MISP does: LOSSY and not encrypted; who does not listen misses it, and nobody "
-        "hears of recalls",
-        tlp_name(live->settings.pub_label_max), live->settings.pub);
+    log_event(LOG_LIVE_LOSSY, NULL,
+              "live.pub: publishing up to %s on %s as MISP does: LOSSY and not encrypted; disconnected clients miss objects, and "
+              "recalls are not sent",
+              tlp_name(live->settings.pub_label_max), live->settings.pub);
     return OK;
 }
 

@@ -1,4 +1,4 @@
-/* live_session: the clients: who they are, what they say, and how they end. */
+/* live_session: client sessions: identification, requests, and termination. */
 #include "node/live/live_state.h"
 
 #include "node/base/clock.h"
@@ -12,7 +12,7 @@
 #define STARVED_MS     1000 /* without credit: longer than an answer is on its way */
 #define LINES_A_SECOND 10   /* of the log, about sessions that begin and end: a client may do so as often as it likes */
 
-/* Is there room in the log's second? What is not said is counted by `comity status` all the same. */
+/* Does the log's limit per second allow another line? `comity status` also counts the events that are not logged. */
 static bool loud(uint64_t now_ms) {
     static uint64_t second_ms, lines; /* one thread, one log */
     if (now_ms - second_ms >= 1000) second_ms = now_ms, lines = 0;
@@ -50,7 +50,7 @@ void live_connection_ended(void *context, int fd) {
     }
 }
 
-/* What it said before it left still waits in ZeroMQ, perhaps an acknowledgement, which then goes to the engine. */
+/* A departed client's last messages may still be queued in ZeroMQ. One may be an acknowledgement, which must go to the engine. */
 static bool session_over(const struct live *live, const struct live_session *session) {
     return session->left && !live->door.router.check && !(session->stored && session->begun && session->asking) &&
            !live_session_wants_taken(session);
@@ -77,7 +77,7 @@ void live_session_welcome(struct live_session *session, struct fetch_position po
 void live_session_end(struct live_session *session, const char *code, const char *text, uint64_t now_ms) {
     if (session->ending != LIVE_GOES_ON) return;
     if (loud(now_ms)) log_info("%s: the session ends: %s: %s", session->name[0] ? session->name : "a client", code, text);
-    /* What waits is left out: its position was not told, so it comes again. What is under way in ZeroMQ is whole. */
+    /* Drop the queued messages: their position was not sent, so they will come again. Messages already in ZeroMQ are complete. */
     if (live_queued_bytes(session) > 0) session->queue.size = session->queue_sent;
     session->queue.failed = session->queue.memory_failed = false;
     size_t start = live_send_begin(session);
@@ -126,7 +126,7 @@ static void hello(struct live *live, struct live_session *session, const struct 
     session->stored = ask->stored;
     session->position = ask->position;
     session->credit = ask->credit;
-    /* In the same words as for one that is not there: who may not follow it does not learn that it is. */
+    /* Use the same error as for an unknown subscription, so that a client without permission does not learn that it exists. */
     if (!live_client_follows(client, ask->subscription))
         live_session_end(session, "subscription",
                          "there is no such subscription here; its name is to be asked of the node's operator", now_ms);
@@ -276,7 +276,7 @@ void live_sessions_review(struct live *live, uint64_t now_ms) {
             live_session_end(session, "removed", "this key may not follow the feed any more, or under other terms: connect again",
                              now_ms);
     }
-    /* Whoever was admitted and has not spoken yet has no session to look at: all of those try again. */
+    /* An admitted client that has sent nothing yet has no session to check, so all such clients must reconnect. */
     curve_guard_cut_strangers(&live->door.guard);
 }
 

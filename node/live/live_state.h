@@ -1,5 +1,5 @@
-/* live_state: what the live process holds, shared by its files (live*.c) and nobody else. One thread: a loop over the engine's answers,
-   the door and its clients. */
+/* live_state: the state of the live process, shared only by its files (live*.c). One thread loops over the engine's replies, the
+   listener and its clients. */
 #ifndef NODE_LIVE_STATE_H
 #define NODE_LIVE_STATE_H
 
@@ -50,7 +50,7 @@ struct live_session {
 
     bool left; /* its connection ended */
     enum live_ending ending;
-    uint64_t end_ms; /* the connection is cut then: what was said last has left by that time */
+    uint64_t end_ms; /* time at which the connection is cut; the last message has been sent by then */
 };
 
 enum live_job { LIVE_JOB_NONE, LIVE_JOB_PLACE, LIVE_JOB_PAGE, LIVE_JOB_ACKNOWLEDGE, LIVE_JOB_PUBLISH };

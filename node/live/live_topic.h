@@ -10,7 +10,7 @@ struct live_topics;
 struct live_topics *live_topics_new(void (*publish)(void *context, struct bytes message), void *context);
 void live_topics_free(struct live_topics *topics);
 
-/* Takes an object of a batch. ERR_MEMORY. What has no values of its own (a report, a relationship) tells nothing. */
+/* Adds an object of a batch. ERR_MEMORY. An object without values of its own (a report, a relationship) produces no message. */
 enum err live_topics_add(struct live_topics *topics, const struct answer *answer) MUST_USE;
 /* One event, in JSON that we wrote ourselves: {"Event":{...}}. */
 void live_topics_event(struct live_topics *topics, struct bytes json);

@@ -1,5 +1,5 @@
-/* address_kind: what an address is good for, so that no certificate leads a node's dials to places that are nobody's business: services on its
-   own machine, or the neighbours in its own network. PROTOCOL.md 7.1 */
+/* address_kind: classifies addresses, so that a certificate cannot make a node dial services on its own machine or other hosts in
+   its own network. PROTOCOL.md 7.1 */
 #ifndef NODE_ADDRESS_KIND_H
 #define NODE_ADDRESS_KIND_H
 

@@ -1,8 +1,9 @@
-/* net: the network process: ZeroMQ and CURVE, nothing else. It knows links, keys and opaque
-   messages. What it may be told and what it tells stands in node/base/frame.h (FRAME_NET_*).
+/* net: the network process: ZeroMQ and CURVE, nothing else. It knows links, keys and opaque messages. The frames that it receives
+   and sends are in node/base/frame.h (FRAME_NET_*).
 
-   Caveats first. CURVE and ZAP are the first of two locks: the engine's signed HELLO is the second.
-   What it shares with the live feed stands in node/curve/.
+   Note that CURVE and ZAP are only the first of two checks: the engine's signed HELLO is the second.
+
+   The code that it shares with the live feed is in node/curve/.
 
    FRAME_READY carries the bound endpoint as its body. */
 #ifndef NODE_NET_H

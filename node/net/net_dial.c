@@ -57,7 +57,8 @@ static const char *handshake_failed(const struct net_link *link) {
     return link->reason != NULL ? link->reason : reach_text(REACH_STRANGER);
 }
 
-/* No connection came about. Whoever was silent for as long as ZeroMQ waits does not answer; otherwise the system knows why. */
+/* No connection was established. A peer that was silent for ZeroMQ's whole timeout does not answer; in other cases the operating
+   system knows the reason. */
 static void unconnected(struct net_link *link, uint64_t now_ms) {
     enum reach reach = REACH_SILENT;
     if (now_ms + REACH_ASK_MS < link->deadline_ms) link->reach_fd = reach_ask(link->endpoint, &reach);

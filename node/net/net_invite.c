@@ -191,7 +191,7 @@ static void guest_hear(struct net *net, zmq_msg_t *routing_id, zmq_msg_t *conten
         curve_guard_cut(&net->door.guard, fd);
         return;
     }
-    /* One at a time: whoever comes again has lost the earlier connection. */
+    /* One connection at a time: a guest that connects again has lost its earlier connection. */
     if (invite->connection >= 0 && invite->connection != fd) curve_guard_cut(&net->door.guard, invite->connection);
     curve_guard_linked(&net->door.guard, fd);
     invite->connection = fd;

@@ -105,7 +105,7 @@ void net_links_review(struct net *net) {
         struct net_link *link = net->links[i];
         if (!curve_zap_allowed(&net->door.zap, link->key)) net_link_cut(net, link, "its key may no longer connect");
     }
-    /* Whoever was admitted and has not spoken yet has no link to look at: all of those try again. */
+    /* An admitted peer that has sent nothing yet has no link to check, so all such peers must reconnect. */
     curve_guard_cut_strangers(&net->door.guard);
 }
 

@@ -100,7 +100,7 @@ void net_send(struct net *net, struct net_link *link, struct bytes body) {
         link->dropped_bytes += body.size;
         return;
     }
-    /* What the engine said after it had heard of the first loss is lost as well. */
+    /* Messages that the engine sent after it was notified of the first loss were dropped too. */
     if (link->lossy_again) net_tell(net, FRAME_NET_LOSSY, link->number, bytes_of(NULL, 0));
     link->lossy = link->lossy_again = false;
     enum err error = queued_bytes(link) > 0 ? ERR_BUSY : message_hand(net, link, body.data, body.size);

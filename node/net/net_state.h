@@ -1,4 +1,4 @@
-/* net_state: what the network process holds, shared by its files (net*.c) and nobody else. */
+/* net_state: the state of the network process, shared only by its files (net*.c). */
 #ifndef NODE_NET_STATE_H
 #define NODE_NET_STATE_H
 
@@ -16,7 +16,7 @@ struct net_link {
     uint64_t number; /* odd: we dialled */
     uint8_t key[CURVE_KEY_BYTES];
     bool up;          /* NET_UP was told */
-    bool closing;     /* the connection ended; what still waits in ZeroMQ is delivered, then NET_DOWN */
+    bool closing;     /* the connection ended; messages queued in ZeroMQ are delivered, then NET_DOWN */
     bool lossy;       /* messages are dropped until the queue is half empty */
     bool lossy_again; /* more than the one that was told of */
     int connection;   /* ZeroMQ's descriptor number for the guard; -1: none yet, or no longer */
@@ -119,7 +119,8 @@ void net_invite_open(struct net *net, struct bytes body);
 void net_invite_close(struct net *net);
 void net_invite_send(struct net *net, struct bytes message);
 void net_invite_step(struct net *net, uint64_t now_ms);
-/* A connection of no link ended: who has an invitation's code tries the node's own key first, since it does not know better. */
+/* A connection without a link ended. It may be a guest with an invitation code, which cannot know better than to try the node's own
+   key first. */
 void net_invite_called(struct net *net, int fd);
 
 #endif

@@ -1,4 +1,5 @@
-/* reach: what became of a dial, as the network process found it and everybody calls it: a word for programs, a sentence for people. */
+/* reach: the outcome of a dial, as the network process found it and all processes name it: a word for programs, a sentence for
+   people. */
 #ifndef NODE_REACH_H
 #define NODE_REACH_H
 
@@ -11,7 +12,7 @@
     X(FORBIDDEN, "forbidden", "this machine does not allow connections to this address")                                           \
     X(BROKEN, "broken", "the connection broke off at once, though something listens there")                                        \
     X(NOT_ADMITTED, "not-admitted", "it does not admit this node: it has not pinned this agency, or refuses it")                   \
-    X(STRANGER, "stranger", "what answers there has another key, or is no Comity node")                                            \
+    X(STRANGER, "stranger", "the server there has another key, or is not a Comity node")                                           \
     X(ADDRESS_KIND, "address", "its address is private or of this machine, as neither this node's nor its pinned card's is")       \
     X(NO_NAME, "no-name", "its host name cannot be resolved")                                                                      \
     X(FULL, "full", "this node has as many links as it may")                                                                       \

@@ -1,7 +1,8 @@
-/* collect: gathers the never-block list from all its sources and writes it in its compact form as DIR/never-block.made, which the engine reads. Done
-   by `comity run` before it starts the engine, and by `comity never-block reload`: MISP's files are JSON, which the engine never parses.
+/* collect: gathers the never-block list from all its sources and writes it in compact form to DIR/never-block.made, which the
+   engine reads. `comity run` does this before it starts the engine, and so does `comity never-block reload`, because MISP's files
+   are JSON, which the engine never parses.
 
-   What cannot be read, or is not understood, is said and left out; all other lists are in force. */
+   Input that cannot be read or is not understood is reported and left out; all other lists are in force. */
 #ifndef NODE_NEVERBLOCK_COLLECT_H
 #define NODE_NEVERBLOCK_COLLECT_H
 
@@ -10,7 +11,7 @@
 #include "node/neverblock/lists.h"
 #include "node/config/config.h"
 
-#define COLLECT_MADE          "never-block.made"  /* what the engine reads; made anew at each start */
+#define COLLECT_MADE          "never-block.made"  /* the file that the engine reads; rebuilt at each start */
 #define COLLECT_OWN           "never-block.txt"   /* the operator's own entries (deploy/never-block.txt.example) */
 #define COLLECT_POPULAR       "popular-names.txt" /* instead of the popular names that come with the program */
 #define COLLECT_POPULAR_NAMES 1000

@@ -160,7 +160,7 @@ static struct lists_verdict place_verdict(const struct lists *lists, const struc
     return verdict_of(lists, lists->about[place->list].refuses ? LISTS_STOPPED : LISTS_FLAGGED, place->list);
 }
 
-/* What is compared as text. */
+/* Judges a value that is compared as text. */
 static struct lists_verdict text_judge(const struct lists *lists, struct bytes text) {
     const struct place *found = regex_find(lists, text);
     if (found) return place_verdict(lists, found);

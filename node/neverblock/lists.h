@@ -1,12 +1,12 @@
-/* lists: names and addresses that no blocking file may hold, each from a list with a name. One question: is this value stopped, flagged or
-   free, and by which list? Pure; the engine asks it through neverblock.h.
+/* lists: names and addresses that no blocking file may contain, each from a named list. Answers one question: is this value
+   stopped, flagged or free, and by which list? Pure; the engine calls it through neverblock.h.
 
-   A list either refuses (stops) or flags. What a refusing list stops is exactly a listed name, the same name with "www." in front, a listed
-   address, and every network that shares an address with a listed one. Names below a listed name, URLs and hashes are free: a partner can
-   still block evil.popular.example. MISP's warninglists match more than that (names below a listed one, parts of a name): such a match
-   only flags. The operator's exceptions ("block anyway") come before all lists.
+   A list either refuses (stops) or flags. A refusing list stops exactly these values: a listed name, the same name with "www." in
+   front, a listed address, and every network that shares an address with a listed one. Names below a listed name, URLs and hashes
+   are free: a partner can still block evil.popular.example. MISP's warninglists match more than that (names below a listed one,
+   parts of a name); such a match only flags. The operator's exceptions ("block anyway") take precedence over all lists.
 
-   The lists travel from the process that read their files to the engine in a compact form: lists_read is its strict reader. */
+   The process that reads the files passes the lists to the engine in a compact form; lists_read is its strict parser. */
 #ifndef NODE_NEVERBLOCK_LISTS_H
 #define NODE_NEVERBLOCK_LISTS_H
 
@@ -38,12 +38,12 @@ enum lists_match {
     LISTS_MATCH_COUNT = 8
 };
 
-/* What a list is, for people: `comity status`. */
+/* The description of a list for `comity status`. */
 struct lists_about {
     char name[LISTS_NAME_BYTES_MAX + 1];
     char date[LISTS_DATE_BYTES_MAX + 1]; /* "2026-11-23", as the list says of itself; "": it says nothing */
     bool refuses;                        /* else it flags */
-    bool own;                            /* what it names, and all names below that, belong to this agency */
+    bool own;                            /* the listed names, and all names below them, belong to this agency */
     uint32_t entries;
 };
 
@@ -84,7 +84,7 @@ enum err lists_write_end(struct lists_writer *writer) MUST_USE;
 
 /* ERR_FORMAT, ERR_VERSION, ERR_TOO_BIG, ERR_MEMORY. Copies what it keeps. */
 enum err lists_read(struct lists **out, struct bytes compact) MUST_USE;
-struct bytes lists_compact(const struct lists *lists); /* what it was read from */
+struct bytes lists_compact(const struct lists *lists); /* the bytes that the lists were read from */
 void lists_free(struct lists *lists);
 
 #endif

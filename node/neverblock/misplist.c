@@ -162,7 +162,7 @@ static void entry_take(struct reading *reading, struct bytes entry) {
             put(reading, LISTS_PART, (struct observable){OBSERVABLE_TEXT, text});
         return;
     }
-    /* What a list holds besides names (URLs, hashes) is no mistake of its. */
+    /* Entries other than names (URLs, hashes) are not errors in a list. */
     if (!good && reading->type == TYPE_CIDR) refuse(reading, entry, reason);
 }
 
@@ -231,7 +231,7 @@ static enum err fail(struct reading *reading, unsigned line, const char *what) {
     return ERR_SYNTAX;
 }
 
-/* What kind of list is it? */
+/* Determines the kind of list. */
 static enum err head_read(struct reading *reading, struct jsonwalk *walk) {
     struct jsonwalk_fault fault;
     enum err err = jsonwalk_run(walk, reading->json, reading, &fault);

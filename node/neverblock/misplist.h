@@ -14,11 +14,11 @@
 struct misplist_result {
     uint32_t taken, refused;
     bool silent;                          /* it is about neither names nor addresses */
-    char problem[MISPLIST_PROBLEM_BYTES]; /* "FILE:LINE: what, and what to do"; of entries that were refused the first */
+    char problem[MISPLIST_PROBLEM_BYTES]; /* "FILE:LINE: problem and fix"; if entries were refused, for the first one */
 };
 
-/* ERR_SYNTAX with result->problem: nothing of it was written. ERR_MEMORY. OK: entries that are not understood were left out and counted.
-   `name`: what the list is called here. */
+/* ERR_SYNTAX with result->problem: nothing of the list was written. ERR_MEMORY. OK: entries that are not understood were left out
+   and counted. `name`: the list's local name. */
 enum err misplist_write(struct lists_writer *writer, struct bytes json, const char *file, const char *name, bool refuses,
                         struct misplist_result *result) MUST_USE;
 

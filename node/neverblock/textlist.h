@@ -18,15 +18,15 @@ enum err textlist_value(struct observable *out, struct bytes text, struct arena 
 struct textlist_options {
     const char *file;     /* for messages */
     const char *list;     /* the name of the entries before a "# list:" */
-    const char *date;     /* what holds where the file tells none; may be null */
-    uint32_t entries_max; /* what stands behind them is not taken; 0: no bound but LISTS_ENTRIES_MAX */
+    const char *date;     /* the default if the file has no date; may be null */
+    uint32_t entries_max; /* further entries are ignored; 0: only LISTS_ENTRIES_MAX applies */
     bool exceptions;      /* may it say "block anyway"? */
     bool own;             /* it names what belongs to this agency */
 };
 
 struct textlist_result {
     uint32_t taken, refused;
-    char problem[TEXTLIST_PROBLEM_BYTES]; /* of the first line that was refused: "FILE:LINE: what, and what to do" */
+    char problem[TEXTLIST_PROBLEM_BYTES]; /* for the first refused line: "FILE:LINE: problem and fix" */
 };
 
 /* Lines that are not understood are left out and counted; all others are taken. */

@@ -42,7 +42,7 @@ struct keyd {
     uint8_t node_id[NODE_ID_BYTES];
     struct random random;
     uint64_t floor;                /* never sign an entry at or below this number again */
-    uint8_t floor_hash[32];        /* what was signed at it in this life: the same may be signed again */
+    uint8_t floor_hash[32];        /* hash that this process signed at `floor`; the same may be signed again */
     uint64_t ledger_floor;         /* nor an end of the disclosure ledger below this number */
     uint64_t started_ms;           /* monotonic */
     struct found found[FOUND_MAX]; /* the last ones */
@@ -503,7 +503,7 @@ enum err keyd_begin(struct keyd *keyd) {
     enum err err = curve_send(keyd);
     if (err == OK) err = proc_child_ready(&keyd->child);
     if (err != OK) return err;
-    /* What start-up left in the buffers, and no poll would tell of. */
+    /* Process the frames that start-up left in the buffers; poll would not report them. */
     serve(keyd, &keyd->child.parent, true, false);
     serve(keyd, &keyd->child.peers[ROLE_ENGINE], false, false);
     serve(keyd, &keyd->child.peers[ROLE_NET], false, false);

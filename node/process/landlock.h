@@ -1,5 +1,5 @@
-/* landlock: the kernel's file and port rules, which a process puts on itself. Debian 12's header is older than its kernel, so the
-   numbers stand in landlock.c; what the running kernel does not know is left out. */
+/* landlock: the kernel's file and port rules, which a process applies to itself. Debian 12's header is older than its kernel, so
+   the constants are defined in landlock.c. Rules that the running kernel does not support are left out. */
 #ifndef NODE_LANDLOCK_H
 #define NODE_LANDLOCK_H
 
@@ -8,12 +8,12 @@
 #include <stdbool.h>
 #include <stddef.h>
 
-/* What may be done with a file, or with all below a folder. */
+/* Access rights for a file, or for everything below a folder. */
 enum { LANDLOCK_READ = 1, LANDLOCK_WRITE = 2, LANDLOCK_RUN = 4 };
 struct landlock_path {
     const char *path;
     unsigned may;  /* LANDLOCK_READ and others */
-    bool optional; /* what is not there is passed over */
+    bool optional; /* skip the path if it does not exist */
 };
 
 struct landlock_wish {

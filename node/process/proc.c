@@ -44,7 +44,7 @@ struct parent {
     size_t failure_count;
     uint64_t restarts[ROLE_COUNT];  /* deaths that nobody asked for */
     uint64_t pauses_ms[ROLE_COUNT]; /* after the next death of net or an outer role */
-    bool proven[ROLE_COUNT];        /* net or an outer role was ready once: what ends it now came from outside */
+    bool proven[ROLE_COUNT];        /* net or an outer role was ready once, so a later death has an external cause */
     bool running;                   /* READY was told */
     bool stopping;
     bool asked;      /* to stop, by a signal: the next one means at once */
@@ -222,7 +222,7 @@ static void child_failed(struct parent *parent, int role) {
         parent->children[role].restart_ms = restart_ms;
         return;
     }
-    /* What the others know belongs to the engine that died: all start again. */
+    /* The state of the other processes depends on the engine that died, so restart them all. */
     proc_names_end(&parent->names);
     parent->restarting = true;
     for (int other = ROLE_NET; other <= ROLE_LAST; other++) {
@@ -239,7 +239,7 @@ static void exit_describe(int status, char out[static 64]) {
     }
 }
 
-/* What the outer roles need to begin. */
+/* Are the inner roles ready? The outer roles need them in order to start. */
 static bool inner_ready(const struct parent *parent) {
     for (int role = ROLE_NET; role <= ROLE_KEY; role++) {
         if (!child_alive(parent, role) || !parent->children[role].ready) return false;
@@ -408,7 +408,7 @@ static void children_reap(struct parent *parent) {
     }
 }
 
-/* Who was to make room and did not. */
+/* Kills the children that were asked to exit for a replacement and did not. */
 static void leavers_end(struct parent *parent) {
     uint64_t now_ms = clock_monotonic_ms();
     for (int role = ROLE_NET; role <= ROLE_LAST; role++) {

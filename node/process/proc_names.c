@@ -81,7 +81,7 @@ static bool helper_step(struct proc_names *names, size_t index, struct channel *
     bool over = channel_fill(channel) != OK || clock_monotonic_ms() >= names->running[index].deadline_ms;
     enum err error = channel_next(channel, &frame);
     if (error == ERR_NOT_FOUND && !over) return false;
-    /* The helper has read foreign bytes: what it says is checked again. */
+    /* The helper has read untrusted data, so its reply is validated again. */
     bool good = error == OK && frame.type == FRAME_RESOLVED && endpoint_list_valid(frame.body);
     answer_send(engine, names->running[index].tag, good ? frame.body : bytes_of(NULL, 0));
     return true;

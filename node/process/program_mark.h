@@ -1,12 +1,12 @@
-/* program_mark: tells the programs of hooks, and all that they start, from every other process.
+/* program_mark: distinguishes the programs of hooks, and all their descendants, from every other process.
 
-   A hook's program runs as the node's own user, so that the user of a local client says nothing about it. The mark is a resource limit that
-   Linux has kept without a use since version 2.4 (RLIMIT_LOCKS). The launcher sets it between fork and exec. Whatever becomes of the
-   program's children, they keep the limit: fork, exec, a second fork, a new session, another parent and a restarted node change nothing. Nobody
-   raises a hard limit without the right to, and sandbox_program.c refuses every change of this one, to root as well.
+   A hook's program runs as the node's own user, so the user id of a local client does not identify it. The mark is a resource limit
+   that Linux has kept unused since version 2.4 (RLIMIT_LOCKS). The launcher sets it between fork and exec. The program's children
+   always keep the limit: fork, exec, a second fork, a new session, another parent and a node restart do not change it. Raising a
+   hard limit needs a privilege, and sandbox_program.c refuses every change of this limit, even for root.
 
-   It needs no namespace, no Landlock, no cgroup, no other user and no /proc: it holds on every kernel that runs the node, and in the systemd
-   unit. When the mark cannot be set, no program is started. */
+   The mark needs no namespace, no Landlock, no cgroup, no other user and no /proc: it works on every kernel that runs the node, and
+   in the systemd unit. If the mark cannot be set, no program is started. */
 #ifndef NODE_PROGRAM_MARK_H
 #define NODE_PROGRAM_MARK_H
 
@@ -17,7 +17,7 @@
 
 /* From now on this process, and all that it starts, is marked. False: it is not. */
 bool program_mark_set(void);
-/* Is this process marked? `pid` as the kernel told it of a connected socket. What ended already counts as marked. */
+/* Is this process marked? `pid`: as the kernel reports it for a connected socket. A process that has exited counts as marked. */
 bool program_marked(pid_t pid);
 
 #endif

@@ -1,7 +1,7 @@
 /* sandbox: one table, process x rights.
 
-   What a call not in the table does: it ends the process (SIGSYS). What is refused softly, with an error, are calls that libraries
-   make in passing and take a refusal of. Landlock then says which files the allowed calls reach:
+   A system call that is not in the table kills the process (SIGSYS). Calls that libraries make in passing, and whose failure they
+   tolerate, return an error instead. Landlock then limits the files that the allowed calls can access:
 
                  files            sockets                         processes, memory
      net         none             TCP over IPv4 and IPv6          threads; no exec, fork, ptrace; no new executable memory
@@ -15,12 +15,12 @@
                                   over UDP, TCP or a local one)
      token       any              any but servers                 no exec, ptrace
 
-   The token process runs the module of a token's maker, of which nobody knows what it opens: devices, sockets, files of its own. It holds the PIN, and no
-   key. The key process stays closed for that.
+   The token process runs the token vendor's module, which may open any devices, sockets and files of its own. That process holds
+   the PIN and no key, so the key process can stay confined.
 
-   The hook process reads strangers' objects and starts nothing. What it wants started it asks of its launcher (node/hook/launcher.c), which
-   was forked before and reads nothing but numbers: of a hook of the operator's file, whose words it has from there. The program itself
-   is confined by sandbox_program.c: by name what it may not, because nobody knows what a program of the operator's needs.             */
+   The hook process reads untrusted objects and starts nothing. It asks its launcher (node/hook/launcher.c) to start programs. The
+   launcher was forked earlier and reads only numbers: each selects a hook of the operator's file, from which the launcher has the
+   command line. The program itself is confined by sandbox_program.c with a deny list, because its needs are unknown. */
 #define _GNU_SOURCE /* AT_EMPTY_PATH, CLONE_THREAD */
 #include "node/process/sandbox.h"
 
@@ -233,7 +233,7 @@ static const struct refusal {
     {"get_mempolicy", ALL, EPERM},
 };
 
-/* What helpers may not, for names and for tokens: all else is as it was. */
+/* System calls denied to the helpers for name resolution and for tokens. All other calls stay allowed. */
 static const char *const resolve_denied[] = {
     "execve",     "execveat",    "ptrace",       "process_vm_readv", "process_vm_writev", "fork", "vfork", "bpf", "mount",
     "kexec_load", "init_module", "finit_module", "listen",           "unshare",           "setns"};

@@ -1,5 +1,5 @@
-/* sandbox: one table, process x rights. Entered by each role after its settings were read and before its first socket or foreign
-   byte. What is denied: see the table in sandbox.c. */
+/* sandbox: one table, process x rights. Each role enters the sandbox after reading its settings, and before its first socket or
+   untrusted byte. The table in sandbox.c shows the restrictions. */
 #ifndef NODE_SANDBOX_H
 #define NODE_SANDBOX_H
 
@@ -12,10 +12,11 @@
    read and write; it must exist. sodium_init must have run. `why` (256 bytes) gets a text on an error: ERR_IO when the kernel refuses
    seccomp, so nothing runs without it. Landlock is used as far as the kernel knows it. */
 enum err sandbox_enter(enum role role, const char *dir, char why[static 256]) MUST_USE;
-/* The same for a role with several folders (the hook process: those of its files; what is missing stays out of its reach). ERR_TOO_BIG: too many. */
+/* The same for a role with several folders (the hook process: the folders of its files). A missing folder stays inaccessible.
+   ERR_TOO_BIG: too many folders. */
 enum err sandbox_enter_folders(enum role role, const char *const *folders, size_t count, char why[static 256]) MUST_USE;
 
-/* What the kernel offers, for status: landlock's ABI version, 0 without. */
+/* The kernel's Landlock ABI version, for the status; 0 without Landlock. */
 int sandbox_landlock_abi(void);
 
 #endif

@@ -1,4 +1,4 @@
-/* sandbox_program: what a program may do that the node starts for its operator. */
+/* sandbox_program: the sandbox for a program that the node starts for its operator. */
 #define _GNU_SOURCE /* CLONE_NEWNS and others */
 #include "node/process/sandbox_program.h"
 

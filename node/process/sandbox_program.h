@@ -1,6 +1,7 @@
-/* sandbox_program: what a program may do that the node starts for its operator, a hook's command (node/hook/launcher.c). Nobody here knows what it
-   needs, so its row of the sandbox is the other way round than those of the roles: files and programs by a list of paths, and of the kernel's
-   calls all but those that no such program has any business with. It holds for all that the program starts, for ever. */
+/* sandbox_program: the sandbox for a program that the node starts for its operator: a hook's command (node/hook/launcher.c). The
+   program's needs are unknown, so its rules are the reverse of those of the roles: files and programs are allowed by a list of
+   paths, and all system calls are allowed except those that no such program should need. The sandbox applies permanently, and to
+   all processes that the program starts. */
 #ifndef NODE_SANDBOX_PROGRAM_H
 #define NODE_SANDBOX_PROGRAM_H
 
@@ -10,7 +11,7 @@
 #include <stdint.h>
 
 struct sandbox_program {
-    const struct landlock_path *paths; /* what it reaches */
+    const struct landlock_path *paths; /* the paths that the program may access */
     size_t count;
     bool network;         /* sockets of the internet and local ones; without, only those to ask the kernel (netlink) */
     uint64_t cpu_seconds; /* of processor time */

@@ -22,8 +22,8 @@ struct buckets;
 struct buckets *buckets_new(struct rocks *rocks, const struct keyring *vault);
 void buckets_free(struct buckets *buckets);
 
-/* The bucket of an expiry as seen at arrival: what lies too far off is drawn near, so that nobody can make a store keep keys without
-   number. */
+/* The bucket for an expiry time, as seen at arrival. An expiry too far in the future is capped, so that nobody can make a store
+   keep an unlimited number of keys. */
 uint32_t buckets_number(uint64_t expires_ms, uint64_t arrived_ms);
 
 /* The key of a stored bucket. ERR_NOT_FOUND, ERR_CORRUPT, ERR_IO. Valid until the next call. */

@@ -20,10 +20,11 @@ struct committer *committer_new(struct rocks *rocks, bool sync, int event_fd);
 void committer_free(struct committer *committer);
 
 void committer_add(struct committer *committer, struct commit *commit);
-/* While it is on, no new group begins: what is added becomes one group, with one sync, when it goes off. committer_wait ends it. */
+/* While gathering is on, no new group begins. The commits added meanwhile become one group, with one sync, when it is turned off.
+   committer_wait also turns it off. */
 void committer_gather(struct committer *committer, bool gather);
-/* The next completed one, in the order of adding; null: none. After a refusal by the disk every further result is that error:
-   what a failed sync left behind is unknown, so nothing is ever tried again. */
+/* The next completed commit, in the order of adding; null: none. After a disk error every further result is that error: the state
+   after a failed sync is unknown, so nothing is ever retried. */
 struct commit *committer_take(struct committer *committer);
 size_t committer_pending(struct committer *committer); /* added and not completed */
 void committer_wait(struct committer *committer);      /* until nothing is pending */

@@ -1,4 +1,5 @@
-/* erasure: places in the store's families whose old bytes have to leave every file: what a batch took out, and what a round cleans. */
+/* erasure: ranges in the store's column families whose old bytes must be removed from every file: the ranges that a batch deleted,
+   and those that a round cleans. */
 #ifndef NODE_ERASURE_H
 #define NODE_ERASURE_H
 
@@ -22,7 +23,7 @@ bool erasure_add(struct erasure *erasure, enum rocks_family family, struct bytes
 void erasure_join(struct erasure *into, const struct erasure *from);
 bool erasure_empty(const struct erasure *erasure);
 
-/* What stays free of the disk while files are rewritten: what the store's buffers and its log may take meanwhile, and ends of files that
+/* Disk space kept free while files are rewritten: room for the store's buffers and log meanwhile, and for the ends of files that
    overlap a range. */
 #define ERASURE_SPARE_BYTES (128ull * 1024 * 1024)
 

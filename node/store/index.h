@@ -43,7 +43,7 @@ enum err index_add(struct index *index, const struct term *terms, size_t count, 
 bool index_writing(struct index *index);
 /* The term is not found in memory any more; files are the caller's to change. Not while index_writing. */
 void index_forget(struct index *index, struct term term);
-/* What was read is let go: old files may be deleted. */
+/* Releases the data held for reading, so that old files may be deleted. */
 void index_rest(struct index *index);
 
 /* Cursors under this hash: oldest first, at most `max`. OK, or ERR_CORRUPT, ERR_IO: then some may be missing. */
@@ -54,7 +54,7 @@ enum err index_find_observable(struct index *index, struct observable observable
 
 /* Forgets everything, on disk too; the mark is 0 then. */
 enum err index_clear(struct index *index) MUST_USE;
-/* What ended ingestion for good, or OK. */
+/* The error that stopped ingestion permanently, or OK. */
 enum err index_error(struct index *index, char *why);
 void index_wait(struct index *index); /* until no ingestion is under way */
 uint64_t index_terms_in_memory(const struct index *index);

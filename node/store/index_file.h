@@ -6,7 +6,7 @@
 
 #define INDEX_KEY_BYTES 16 /* hash 8, cursor 8, big-endian; no value */
 
-/* What stands in meta: see index_mark. */
+/* The record stored in meta: see index_mark. */
 struct index_mark {
     uint64_t cursor;
     struct index_lengths lengths;

@@ -6,7 +6,7 @@
 #include "gossip/label.h"
 
 #define LABELMAP_SPAN      64
-#define LABELMAP_BYTES_MAX (64 * 1024 * 1024) /* four thousand million items; what is beyond is looked at */
+#define LABELMAP_BYTES_MAX (64 * 1024 * 1024) /* four thousand million items; items beyond that are never skipped */
 
 struct labelmap {
     uint8_t *spans; /* bits of enum tlp; LABELMAP_KNOWN: all items of the span were noted */

@@ -258,7 +258,7 @@ enum err observed_file_find(const struct observed_file *file, uint64_t first, ui
 
 /* --- writing --- */
 
-/* What is joined: entries in memory, or a file from its first block on. */
+/* One input of a merge: entries in memory, or a file from its first block on. */
 struct source {
     const uint64_t *entries;
     size_t left;

@@ -13,7 +13,7 @@
 #define OBSERVED_MISS_BITS   20
 #define OBSERVED_SOURCES_MAX 64
 
-/* How often, roughly: what the low byte of an entry tells. */
+/* The approximate count that the low byte of an entry encodes. */
 #define OBSERVED_OFTEN_END 9
 unsigned observed_often(uint64_t times);
 uint64_t observed_times(unsigned often);
@@ -29,7 +29,7 @@ uint64_t observed_file_bytes(const struct observed_file *file);
 /* About how often those from `first` to `last` were met; 0: never. Of a large range only the beginning is looked at. */
 enum err observed_file_find(const struct observed_file *file, uint64_t first, uint64_t last, uint64_t *times) MUST_USE;
 
-/* What a new file holds: entries (a fingerprint with observed_often in its low byte), sorted, and other files. */
+/* The content of a new file: sorted entries (a fingerprint with observed_often in its low byte), and other files. */
 struct observed_sources {
     const uint64_t *entries;
     size_t entry_count;

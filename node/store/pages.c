@@ -8,7 +8,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* A page is borrowed until the next one is asked for. Under a sanitizer its memory is gone then: whoever looks at it longer is found. */
+/* A page is borrowed until the next one is requested. Under a sanitizer its memory is released then, so that any later use is
+   detected. */
 #ifdef __SANITIZE_ADDRESS__
 #define SLOTS 1
 #else

@@ -33,9 +33,9 @@ enum err pages_seal_plain(struct pages *pages, rocksdb_writebatch_t *batch, stru
 /* The key of this bucket is deleted: no page of it is left. */
 void pages_bucket_end(struct pages *pages, uint32_t number);
 
-/* A commit has completed: what is read next shall see it. */
+/* Call after a commit has completed, so that later reads see it. */
 void pages_changed(struct pages *pages);
-/* Pages were changed: what the cache holds is wiped. */
+/* Call after pages were changed: wipes the cache. */
 void pages_forget(struct pages *pages);
 void pages_random(struct pages *pages, uint8_t *out, size_t bytes);
 

@@ -108,8 +108,8 @@ static rocksdb_options_t *database_options_of(bool torn_log) {
     rocksdb_options_set_bytes_per_sync(options, MIB);
     rocksdb_options_set_max_log_file_size(options, MIB);
     rocksdb_options_set_keep_log_file_num(options, 2);
-    /* 4: nothing after the opening. On a full disk a line that cannot be written to RocksDB's own log makes the next one abort the process
-       (Debian 12 builds it with its assertions). What matters comes back as an error. */
+    /* Level 4 logs nothing after opening. On a full disk, a line that cannot be written to RocksDB's own log makes the next one
+       abort the process (Debian 12 builds RocksDB with assertions). Important failures are returned as errors. */
     rocksdb_options_set_info_log_level(options, 4);
     rocksdb_options_set_stats_dump_period_sec(options, 0);
     rocksdb_options_set_stats_persist_period_sec(options, 0);

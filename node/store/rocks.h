@@ -16,7 +16,7 @@ enum rocks_family {
     ROCKS_PAGES,
     ROCKS_INDEX,
     ROCKS_BLOCKS, /* where a block's pages stand */
-    ROCKS_DUE,    /* what falls due, by time */
+    ROCKS_DUE,    /* due records, ordered by time */
     ROCKS_FAMILY_COUNT
 };
 
@@ -42,7 +42,7 @@ enum err rocks_open(struct rocks *rocks, const char *path, uint64_t cache_bytes,
                     char why[static ROCKS_WHY_BYTES]) MUST_USE;
 void rocks_close(struct rocks *rocks);
 
-/* What RocksDB said, as one of our errors; releases its text after copying it to `why` (ROCKS_WHY_BYTES, may be null). Null is OK. */
+/* Converts a RocksDB error to an enum err. Copies its text to `why` (ROCKS_WHY_BYTES, may be null) and frees it. Null yields OK. */
 enum err rocks_err(char *error, char *why);
 
 /* Empties a family by making it anew; nobody may hold an iterator on it. */

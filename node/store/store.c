@@ -222,7 +222,7 @@ const char *store_why(struct store *store) { return store->why; }
 
 uint64_t store_cursor_next(const struct store *store) { return store->totals.cursor_next; }
 
-/* What the directory's files take on disk; 0 when it can't be listed. */
+/* The disk space that the directory's files use; 0 if the directory cannot be listed. */
 static uint64_t disk_bytes(const char *path) {
     DIR *directory = opendir(path);
     if (directory == NULL) return 0;
@@ -277,7 +277,8 @@ struct referring {
     uint64_t cursor;
 };
 
-/* Under the id of another object, as if it were a value that it has: what refers to an object is found by a search for its id. */
+/* Indexes the item under the id of another object, as if that id were one of its values. A search for an id then finds the objects
+   that refer to it. */
 static void on_reference(void *context, struct bytes id) {
     struct referring *referring = context;
     const struct observable named = {OBSERVABLE_TEXT, id};
@@ -289,7 +290,7 @@ bool store_terms_of(const struct store *store, const struct item *item, uint64_t
                     struct term **terms, size_t *count, size_t *capacity) {
     static struct item original; /* one thread */
     struct share_facts facts;
-    /* What was passed on is found as what it is. */
+    /* A re-shared object is indexed as the original object. */
     if (bytes_equal_text(item->type, SHARE_TYPE) && share_read(&facts, &original, item->text) == OK) item = &original;
     size_t references = refers_each(item, NULL, NULL), needed = *count + 1 + 2 * item->observable_count + references;
     if (needed > *capacity) {
@@ -338,7 +339,7 @@ enum err store_index_replay(struct store *store, uint64_t cursor, store_progress
         enum err error = store_page_from(store, cursor, &page);
         if (error == ERR_NOT_FOUND) return OK;
         if (error == OK) error = page_replay(store, &page);
-        /* One damaged page must not keep a node from starting: what it held is fetched again by whoever misses it. */
+        /* One damaged page must not keep a node from starting: its content is fetched again when it is found missing. */
         if (error == ERR_CORRUPT && page.head.item_count > 0)
             store->pages_damaged++;
         else if (error != OK)

@@ -1,24 +1,29 @@
-/* store: entries and payloads as received, decoded items in encrypted pages, and where a value stands. On RocksDB.
-   Opaque, because a lifetime hides behind it: a committer thread syncs batches in groups.
+/* store: entries and payloads as received, decoded items in encrypted pages, and an index of values. Built on RocksDB.
+
+   The type is opaque because it owns a committer thread, which syncs batches in groups.
 
    Column families: entries (node id 16, seq 8 -> u8 flags, entry bytes, tag 8), payloads (node id, seq -> bytes, tag 8), places
-   (node id, seq -> u32 payload size, key 32), pages (last cursor 8 -> head in clear, packed frame sealed under its bucket's key), index (keyed
-   hash 8, cursor 8 -> nothing), blocks (node id, seq -> first cursor 8, items 4), due (time, kind, what -> nothing), meta (text key ->
-   bytes; keys beginning "store/", "secret/bucket/", "ledger/", "ledger-end/" and "secret/ledger/" are the store's own). Payloads are locked with a key each, which stands in places:
-   a small family that is soon rewritten, so that a payload is gone when its key is.
-   A cursor numbers an item in arrival order and only grows; a page holds the items of one frame, consecutive cursors.
-   No plaintext value or object stands on disk: pages are sealed (XChaCha20-Poly1305) under a random key per retention bucket, which
-   stands in meta sealed under a key derived from the store key; index keys are SipHash-2-4 under another derived key.
-   Below that RocksDB checks every block; the tags (SipHash-2-4 under derived keys, over place and value) find what it can't, such as
-   a sound record at another record's place.
+   (node id, seq -> u32 payload size, key 32), pages (last cursor 8 -> head in clear, packed frame sealed under its bucket's key),
+   index (keyed hash 8, cursor 8 -> nothing), blocks (node id, seq -> first cursor 8, items 4), due (time, kind, subject ->
+   nothing), meta (text key -> bytes; keys beginning "store/", "secret/bucket/", "ledger/", "ledger-end/" and "secret/ledger/" are
+   the store's own). Each payload is encrypted with its own key, which is stored in places. That family is small and soon rewritten,
+   so a payload is gone when its key is.
 
-   Index: new terms go to an in-memory table at once; every STORE_TABLE_TERMS terms the table is written as a sorted file and ingested.
-   What the table held at a crash is made again from the pages past the mark in meta.
+   A cursor numbers an item in arrival order and only grows; a page holds the items of one frame, with consecutive cursors.
 
-   After a write or sync failed, nothing is tried again: every later commit completes with that error, and only reading goes on.
+   No value or object is on disk in plaintext: pages are sealed (XChaCha20-Poly1305) under a random key per retention bucket, which
+   is stored in meta, sealed under a key derived from the store key. Index keys are SipHash-2-4 under another derived key.
 
-   Threads: all functions here are called by one thread. Threads of its own (committer, index, two of RocksDB) start in store_open, with
-   all signals blocked. */
+   Below that, RocksDB checks every block. The tags (SipHash-2-4 under derived keys, over place and value) detect the damage that
+   RocksDB cannot, such as a valid record at another record's place.
+
+   Index: new terms go to an in-memory table at once; every STORE_TABLE_TERMS terms the table is written as a sorted file and
+   ingested. After a crash, the table is rebuilt from the pages past the mark in meta.
+
+   After a write or sync has failed, nothing is retried: every later commit completes with that error, and only reading continues.
+
+   Threads: one thread calls all functions here. The store's own threads (committer, index, two of RocksDB) start in store_open,
+   with all signals blocked. */
 #ifndef NODE_STORE_H
 #define NODE_STORE_H
 
@@ -39,7 +44,7 @@ struct store_options {
     uint64_t cache_bytes;
     bool sync;              /* false: acknowledge without fsync (for measuring, and as an operator's choice) */
     bool read_only_rebuild; /* open without replaying the index, for rebuild */
-    bool torn_log;          /* open although the write-ahead log is damaged before its end: what stands behind the damage is lost */
+    bool torn_log;          /* open even if the write-ahead log is damaged before its end; all data after the damage is lost */
     size_t table_terms;     /* 0: STORE_TABLE_TERMS; for tests */
     uint64_t now_ms;
 };
@@ -57,7 +62,7 @@ void store_instance(const struct store *store, uint8_t out[static 16]);
 /* Functions without a result note a failure (memory) in the batch; its commit then completes with that error. */
 struct store_batch *store_batch_new(struct store *store); /* null without memory */
 void store_batch_free(struct store_batch *batch);         /* of a batch that was not committed */
-/* What it will write, about. */
+/* The approximate number of bytes that the batch will write. */
 size_t store_batch_bytes(const struct store_batch *batch);
 
 void store_batch_entry(struct store_batch *batch, const struct entry *entry, bool verified);
@@ -77,7 +82,8 @@ void store_batch_disclosure(struct store_batch *batch, enum disclosure_kind kind
                             const uint8_t salt[static DISCLOSURE_SALT_BYTES], struct bytes details);
 /* The details of a row go, and are to leave all files (store_erase); its head stays. */
 void store_batch_disclosure_erase(struct store_batch *batch, uint64_t number);
-/* The salt of a row's details goes, and the rest stays: who asked, when and how is known, and for what nobody can find out any more. */
+/* Deletes the salt of a row's details and keeps the rest. The requester, time and method stay known, but the subject of the request
+   can no longer be determined. */
 void store_batch_disclosure_unsalt(struct store_batch *batch, uint64_t number);
 /* The signed end of the ledger, kept beside it. */
 void store_batch_disclosure_head(struct store_batch *batch, const struct disclosure_head *head);
@@ -120,7 +126,7 @@ bool store_terms_ready(struct store *store);
 void store_batch_terms_delete(struct store_batch *batch, uint64_t cursor, const struct item *item);
 /* As the functions without "erase", and the old bytes are to leave all files. */
 void store_batch_payload_erase(struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq);
-/* What was deleted between these two keys of meta, in this batch or before, leaves all files with the next round. */
+/* The next round removes from all files the records deleted between these two keys of meta, in this batch or earlier. */
 void store_batch_erase_between(struct store_batch *batch, const char *first, const char *last);
 void store_batch_erase_meta(struct store_batch *batch, const char *key);
 
@@ -140,7 +146,7 @@ uint64_t store_erased(struct store *store);
    finished: the next one, which the caller begins after a while, does its work as well. */
 bool store_erase_unfinished(const struct store *store);
 
-/* What falls due at a time: a page of which an item expires, an older version of an object that is over, or a payload. */
+/* The kinds of due records: a page with an expiring item, an older version of an object whose time is over, or a payload. */
 enum store_due_kind { STORE_DUE_PAGE = 1, STORE_DUE_PAYLOAD = 2, STORE_DUE_ITEM = 3 };
 struct store_due {
     uint64_t due_ms;
@@ -157,7 +163,8 @@ size_t store_due(struct store *store, uint64_t after_ms, uint64_t now_ms, struct
 
 /* Gives the batch to the committer (takes ownership). `ticket` comes back from store_completed. */
 void store_commit(struct store *store, struct store_batch *batch, uint64_t ticket);
-/* Commits between (true) and (false) share one sync: what one message brings becomes durable at once. store_wait ends it too. */
+/* Commits between (true) and (false) share one sync, so that the data of one message becomes durable together. store_wait also ends
+   the gathering. */
 void store_gather(struct store *store, bool gather);
 /* Readable when commits have completed: for poll. */
 int store_fd(const struct store *store);
@@ -168,7 +175,7 @@ size_t store_pending(const struct store *store); /* commits under way */
 /* Waits until all commits have completed (they are still returned by store_completed). */
 void store_wait(struct store *store);
 
-/* What RocksDB said with that error; empty before. */
+/* RocksDB's message for that error; empty until an error occurs. */
 const char *store_why(struct store *store);
 
 /* --- reading: sees what completed (entries, payloads and meta: perhaps also what is about to) --- */
@@ -218,7 +225,7 @@ enum disclosure_state { DISCLOSURE_GOOD, DISCLOSURE_MISSING, DISCLOSURE_DAMAGED 
 struct disclosure_record {
     enum disclosure_state row_state, details_state;
     uint8_t row[DISCLOSURE_ROW_BYTES];
-    uint8_t written[DISCLOSURE_ROW_BYTES]; /* what the row was when its details were sealed; valid with good details */
+    uint8_t written[DISCLOSURE_ROW_BYTES]; /* the row as it was when its details were sealed; valid if the details are good */
     uint8_t salt[DISCLOSURE_SALT_BYTES];
     struct buf details; /* the caller's to free; cleared first */
 };
@@ -280,7 +287,8 @@ enum err store_copy(struct store *store, const char *path, char *why, size_t why
 struct store_counts {
     uint64_t items, pages, payloads, payload_bytes, entries, disk_bytes, terms_in_memory;
     uint64_t pages_damaged; /* met while the index was made again */
-    uint64_t log_bytes_cut; /* at opening, from the end of the log: what a power cut had left of the last, unacknowledged group */
+    /* Cut from the end of the log at opening: the remains of the last, unacknowledged group after a power cut. */
+    uint64_t log_bytes_cut;
 };
 void store_counts(struct store *store, struct store_counts *out);
 /* How long writing and syncing a group of batches took, since the store was opened. */

@@ -136,7 +136,7 @@ void store_batch_buckets_end(struct store_batch *batch, uint64_t now_ms) {
 /* --- rounds --- */
 
 uint64_t store_erase(struct store *store) {
-    (void)store_erased(store); /* what the last round left is done again with this one */
+    (void)store_erased(store); /* this round retries the work that the last round left unfinished */
     if (erasure_empty(&store->erasure) || eraser_busy(store->eraser)) return 0;
     pages_changed(store->pages);
     index_rest(store->index);
@@ -165,7 +165,7 @@ bool store_erase_unfinished(const struct store *store) { return store->erase_unf
 uint64_t store_erased(struct store *store) {
     if (store->erase_rounds == store->erase_finished || store->erase_unfinished || eraser_busy(store->eraser))
         return store->erase_finished;
-    /* What still looked at the old files lets them go; RocksDB then deletes them. */
+    /* Release the readers of the old files, so that RocksDB deletes those files. */
     pages_changed(store->pages);
     index_rest(store->index);
     if (store->error == OK) store->error = eraser_error(store->eraser, store->why);

@@ -114,7 +114,7 @@ void store_batch_disclosure_head(struct store_batch *batch, const struct disclos
 
 /* --- reading --- */
 
-/* The chain goes on behind the last row as it stands: what was done to that row shows when the ledger is checked. */
+/* The chain continues after the last row as stored. Any tampering with that row shows when the ledger is verified. */
 enum err store_ledger_open(struct store *store) {
     rocksdb_iterator_t *iterator =
         rocksdb_create_iterator_cf(store->rocks.db, store->rocks.read, store->rocks.families[ROCKS_META]);
@@ -259,7 +259,7 @@ enum err store_disclosure_heads(struct store *store, uint64_t number, store_visi
     struct heads_walk walk = {visit, context, number};
     const struct disclosure_head damaged = {0};
     enum err error = store_meta_each(store, END_PREFIX, head_visit, &walk);
-    /* What is behind the damage is not reached; the rows may be whole all the same. */
+    /* The heads after the damage cannot be reached; the rows may still be intact. */
     if (error == ERR_CORRUPT) (void)visit(context, &damaged);
     return error == ERR_CORRUPT ? OK : error;
 }

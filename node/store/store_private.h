@@ -1,4 +1,4 @@
-/* store_private: what the store's own files share. */
+/* store_private: declarations shared by the store's own files. */
 #ifndef NODE_STORE_PRIVATE_H
 #define NODE_STORE_PRIVATE_H
 
@@ -15,7 +15,7 @@
 #define STORE_SECRET_PREFIX    "secret/"
 #define STORE_ENTRY_VERIFIED   1 /* flag in front of an entry's bytes */
 
-/* What stands in meta as "store/counts": the state after all commits before it and its own. */
+/* The record "store/counts" in meta: the totals after the commit that writes it and all earlier commits. */
 struct store_totals {
     uint64_t cursor_next, items, pages, payloads, payload_bytes, entries;
 };
@@ -43,7 +43,7 @@ struct store {
     struct committer *committer;
     struct eraser *eraser;
     struct bucket_counts bucket_counts; /* of all that was batched */
-    struct erasure erasure;             /* what completed batches took out since the last round began */
+    struct erasure erasure;             /* ranges that completed batches deleted since the last round began */
     uint64_t erase_rounds, erase_finished;
     bool erase_unfinished; /* the last round ended and could not rewrite all files */
     int event_fd;
@@ -78,7 +78,7 @@ struct store_batch {
     size_t term_capacity;
     size_t bytes;
     struct erasure erasure;
-    bool rewrote;                                  /* pages: what the cache holds of them is old */
+    bool rewrote;                                  /* pages were rewritten: their cached copies are stale */
     struct store_disclosure_row *rows, *rows_last; /* in the order of adding */
 };
 

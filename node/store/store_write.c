@@ -56,7 +56,7 @@ static void drop(struct store_batch *batch, enum rocks_family family, struct byt
     batch->bytes += key.size;
 }
 
-/* What stands at a key now, for the counts only. */
+/* Looks up the record now stored at a key, for the counts only. */
 static bool stands(struct store *store, enum rocks_family family, struct bytes key, uint32_t *number) {
     rocksdb_pinnableslice_t *slice;
     struct bytes value;
@@ -119,7 +119,7 @@ void store_batch_payload_delete(struct store_batch *batch, const uint8_t node_id
     drop(batch, ROCKS_PLACES, key);
 }
 
-/* By keys alone: what is damaged goes as well. */
+/* Works by keys alone, so damaged records are deleted too. */
 enum err store_batch_truncate(struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq) {
     uint8_t raw[STORE_RECORD_KEY_BYTES];
     struct bytes from = store_record_key(raw, node_id, seq), key, value;

@@ -37,7 +37,7 @@ struct log {
     size_t size;
 };
 
-/* What has been seen so far, over all logs in order. */
+/* The state of the scan so far, over all logs in order. */
 struct scan {
     uint32_t crc_table[256];
     struct log logs[LOGS_MAX];
@@ -47,7 +47,7 @@ struct scan {
     size_t damaged_log; /* where the first spoilt record begins */
     size_t damaged_at;
     bool holed;  /* zeros that were never written lie in it */
-    bool synced; /* what follows shows that it had been synced */
+    bool synced; /* later records show that the damaged one had been synced */
     struct waltail_place after;
     uint8_t tail[MARK_HEAD_BYTES + MARK_BYTES]; /* end of the record under way */
     size_t tail_bytes;

@@ -1,10 +1,10 @@
-/* waltail: what a power cut leaves at the end of RocksDB's write-ahead log, told from damage elsewhere in it.
+/* waltail: distinguishes the torn tail that a power cut leaves in RocksDB's write-ahead log from damage elsewhere in the log.
 
-   The committer writes a group of batches, syncs, and only then begins the next group. So a power cut can spoil the last group only:
-   its sectors reach the disk in any order, and those that did not are zeros, since log files are never written twice. Such a tail is
-   cut off here, from the first spoilt record on: nothing of it was acknowledged. RocksDB alone would either refuse to open or, when a
-   record's head is among the zeros, go on behind the hole without a word. Anything else that does not check is damage to what was
-   acknowledged, and refused: bytes that changed in place, or a hole with a later group behind it. */
+   The committer writes a group of batches, syncs, and only then begins the next group. So a power cut can damage only the last
+   group: its sectors reach the disk in any order, and the missing ones are zeros, because log files are never written twice. Such a
+   tail is cut off here, from the first damaged record on; none of it was acknowledged. RocksDB alone would either refuse to open
+   or, if a record's header is among the zeros, silently continue after the hole. Any other failed check is damage to acknowledged
+   data, and is refused: bytes that changed in place, or a hole followed by a later group. */
 #ifndef NODE_WALTAIL_H
 #define NODE_WALTAIL_H
 

@@ -12,7 +12,7 @@
 #define PARTS_MAX      6
 #define PART_BYTES_MAX (ITEM_ID_BYTES_MAX + 1)
 
-/* What stands between the slashes of a path behind the API root. */
+/* The segments of a path after the API root. */
 struct path {
     char parts[PARTS_MAX][PART_BYTES_MAX];
     size_t count;
@@ -38,8 +38,8 @@ static enum MHD_Result json_answer(struct web_request *request, struct buf *body
     return web_answer(request, &answer);
 }
 
-/* The URL as the client knows this server: what the operator says, or else its own Host header, if that is one. What a proxy may add
-   (X-Forwarded-Host and the like) anybody can send: it counts for nothing. */
+/* The URL by which the client knows this server: the operator's setting, or else the client's Host header if it is valid. Proxy
+   headers (X-Forwarded-Host and the like) are ignored, because anyone can send them. */
 static void root_url(const struct web_request *request, char out[static 320]) {
     static const char allowed[] = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789.-_:[]";
     const char *host = web_header(request, "Host");
@@ -59,7 +59,7 @@ static enum MHD_Result discovery(struct web_request *request) {
     root_url(request, url);
     json_out_object(&json);
     json_out_keys(&json, KEY("title", request->web->settings.agency_name),
-                  KEY("description", "A Comity node: what this agency and its partners share, as far as this token may see it"),
+                  KEY("description", "A Comity node: the objects shared by this agency and its partners that this token may see"),
                   KEY("default", url));
     json_out_key(&json, "api_roots");
     json_out_array(&json);

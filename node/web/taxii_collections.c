@@ -23,7 +23,7 @@ static void of_label(const struct web_request *request, unsigned number, struct 
     out->writes = token->write && !bytes_equal_text(token->recipients, "-");
 }
 
-/* What is posted to it goes to the group: the token needs no recipients of its own. */
+/* Objects posted to this collection go to the group, so the token needs no recipients of its own. */
 static void of_group(const struct web_request *request, const struct web_group *group, struct web_collection *out) {
     char name[32 + 2 * HASH_BYTES], digits[2 * HASH_BYTES + 1];
     *out = (struct web_collection){

@@ -1,7 +1,8 @@
-/* taxii_delete: DELETE of an object, or of some of its versions (TAXII 2.1, 5.7). What was published by this node is recalled, at every reader.
+/* taxii_delete: DELETE of an object, or of some of its versions (TAXII 2.1, 5.7). Versions that this node published are recalled
+   from every reader.
 
-   A DELETE takes back only versions that a GET of the same collection shows to the same token. A filter that it cannot honour is refused:
-   one that is left out of account would delete more than the client meant. */
+   A DELETE recalls only versions that a GET of the same collection shows to the same token. An unsupported filter is refused,
+   because ignoring it would delete more than the client meant. */
 #include "node/control/protocol.h"
 #include "node/web/taxii_media.h"
 #include "node/web/taxii_versions.h"

@@ -1,7 +1,7 @@
-/* taxii_filter: what a TAXII client asks to see of a collection, and the `next` by which it goes on. Pure.
-   A `next` holds filter, position and collection under a MAC: the server keeps no state between pages, and a client that changes or
-   forgets its filters while it pages gets the pages of what it first asked for. One that comes with a `next` of another collection
-   (a connector that keeps it from one collection to the next does) begins this one as if it had none. */
+/* taxii_filter: a TAXII client's filter on a collection, and the `next` value with which the client pages. Pure.
+   A `next` holds the filter, position and collection under a MAC. The server keeps no state between pages, and a client that
+   changes or omits its filters while paging gets the pages of its first request. A client that sends a `next` of another collection
+   (as a connector does that keeps it between collections) starts this collection from the beginning. */
 #ifndef NODE_TAXII_FILTER_H
 #define NODE_TAXII_FILTER_H
 
@@ -26,16 +26,17 @@ struct taxii_filter {
     uint64_t limit;    /* 1 to TAXII_LIMIT_MAX */
     unsigned versions; /* CONTROL_VERSION_ bits; 0 with `all` or moments only */
     bool all_versions;
-    enum policy_exit exit;               /* what the engine's policy is asked about: POLICY_TAXII, unless a feed or a list asks */
+    /* The exit checked against the engine's policy: POLICY_TAXII, except for a feed or a list. */
+    enum policy_exit exit;
     uint64_t moments[TAXII_MOMENTS_MAX]; /* versions by their `modified`, microseconds */
     size_t moment_count;
     unsigned specs; /* TAXII_SPEC_ bits; 0: any */
     /* No part of a `next`: */
-    bool chosen_later;           /* all versions come: whoever visits them chooses (taxii_versions.h) */
+    bool chosen_later;           /* all versions are returned, and the visitor chooses (taxii_versions.h) */
     bool gone;                   /* withdrawals are asked for, behind the number in `position` (node/engine/query/query_page.c) */
     bool copies;                 /* it is told whether the same version is there several times (PAGE_RECORD_COPIED) */
     struct scope scope;          /* of which groups */
-    const struct web_user *user; /* who asks */
+    const struct web_user *user; /* the requesting user */
     /* And again part of it: */
     char types[TAXII_VALUES_MAX][ITEM_TYPE_BYTES_MAX + 1];
     size_t type_count;
@@ -49,10 +50,10 @@ enum err taxii_filter_add(struct taxii_filter *filter, const char *key, const ch
 /* One parameter of a DELETE, which honours match[version] and match[spec_version]; every other one is refused by name. */
 enum err taxii_filter_add_delete(struct taxii_filter *filter, const char *key, const char *value,
                                  char why[static TAXII_WHY_MAX]) MUST_USE;
-/* After the last: what holds where nothing was said. */
+/* Call after the last parameter: applies the defaults. */
 void taxii_filter_finish(struct taxii_filter *filter);
 
-/* What to ask the engine: CONTROL_VERSION_ bits, or 0 for all. */
+/* The versions to request from the engine: CONTROL_VERSION_ bits, or 0 for all. */
 unsigned taxii_filter_ask(const struct taxii_filter *filter);
 /* May a version be visited: `versions` as the engine told, and its `modified` (0: it has none)? */
 bool taxii_filter_version(const struct taxii_filter *filter, unsigned versions, uint64_t modified_us);
@@ -67,7 +68,7 @@ enum err taxii_next_write(struct buf *out, const struct taxii_filter *filter, co
    collection. */
 enum err taxii_next_read(struct taxii_filter *out, const char *text, const uint8_t collection[static UUID_BYTES],
                          const uint8_t key[static TAXII_KEY_BYTES]) MUST_USE;
-/* What stands in it behind its MAC: our own bytes, read as if they were not. */
+/* Parses the content of a `next` after its MAC. The server wrote these bytes, but they are read as untrusted. */
 bool taxii_next_plain(struct taxii_filter *out, uint8_t collection[static UUID_BYTES], struct bytes plain) MUST_USE;
 
 #endif

@@ -3,7 +3,7 @@
 #include <string.h>
 #include <strings.h>
 
-/* One media range: what stands before a comma. */
+/* One media range: the text before a comma. */
 struct range {
     const char *at, *end;
 };
@@ -13,7 +13,7 @@ static void trim(struct range *range) {
     while (range->at < range->end && (range->end[-1] == ' ' || range->end[-1] == '\t')) range->end--;
 }
 
-/* What stands before `mark`, without blanks around it; the rest stays in `text`. False at the end. */
+/* Takes the text before `mark`, without surrounding whitespace; the rest stays in `text`. False at the end. */
 static bool part_next(struct range *text, char mark, struct range *out) {
     if (text->at == NULL || text->at > text->end) return false;
     const char *found = memchr(text->at, mark, (size_t)(text->end - text->at));

@@ -1,6 +1,7 @@
-/* taxii_objects: what stands in a collection: objects, manifest, versions, all from the same ordered pages. Each object has its label in
-   its object_marking_refs. The marking-definitions of TLP and PAP (node/formats/markdefs.h) are in every collection for who asks for them, by id
-   or by type; they do not show among other objects, so that counts and pages are those of what was published. */
+/* taxii_objects: the content of a collection: objects, manifest and versions, all from the same ordered pages. Each object has its
+   label in its object_marking_refs. Every collection returns the marking-definitions of TLP and PAP (node/formats/markdefs.h) to a
+   client that requests them by id or by type. They are not listed among other objects, so that counts and pages cover only
+   published objects. */
 #define _GNU_SOURCE /* memmem */
 #include "node/base/clock.h"
 #include "node/control/page_record.h"
@@ -55,7 +56,8 @@ static bool on_record(void *context, const struct web_record *record) {
     const struct web_facts *facts = &record->facts;
     const struct taxii_filter *filter = listing->filter;
     size_t start = listing->page.text.size;
-    /* What the engine calls last is the last of its specification as well; what it does not may be it all the same. */
+    /* A version that the engine reports as last is also the last of its specification version. Any other version may still be the
+       last of its own specification version. */
     bool asked = taxii_filter_asks(filter, record->versions, filter->moment_count > 0 ? web_facts_version_us(facts) : 0);
     if (!asked && filter->versions == 0) return true;
     char added[MOMENT_TEXT_BYTES] = "";
@@ -108,8 +110,8 @@ static enum err definitions_list(struct taxii_filter *filter, struct listing *li
     return OK;
 }
 
-/* A definition that was published may have a weaker label than the objects that refer to it: who asks for definitions only gets them in
-   the collection of those, too. */
+/* A published definition may have a weaker label than the objects that refer to it. A client that requests only definitions
+   therefore also gets them in the collection of those objects. */
 static unsigned labels_shown(const struct web_request *request, const struct web_collection *collection,
                              const struct taxii_filter *filter) {
     unsigned weaker = collection->labels;
@@ -238,7 +240,7 @@ static enum MHD_Result list_filtered(struct web_request *request, const struct w
         err = web_page(web, filter, labels, on_record, &listing, &end);
         if (err == OK) err = taxii_page_settle(&listing.page, web, filter, labels);
         if (err != OK) return listing_failed(request, &listing, err);
-        /* What was passed over does not make an empty page, as long as there is more behind it. */
+        /* If all objects were skipped and more follow, continue instead of returning an empty page. */
         if (!end.more || listing.page.count > 0 || clock_monotonic_ms() > deadline_ms) break;
         filter->position = end.after;
     }

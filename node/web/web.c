@@ -69,7 +69,7 @@ static void tokens_take(struct web *web, struct bytes file) {
     size_t line;
     enum err err = tokens_parse(&fresh, file, &line);
     if (err != OK) {
-        /* Fail closed: what cannot be read permits nobody. */
+        /* Fail closed: a file that cannot be read admits nobody. */
         log_event(LOG_TOKENS_BAD, LOG_FIELDS(LOG_NUMBER("line", line)),
                   DIR_TOKENS ":%zu: %s: no token is accepted until it is corrected", line, err_text(err));
         tokens_free(&fresh);

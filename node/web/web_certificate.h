@@ -1,6 +1,7 @@
-/* web_certificate: what a node shows to its web clients when its operator has no certificate for it: an authority of ten years, which clients are
-   given and trust, and below it the server's certificate, which is made anew in time. Apple's programs refuse a server's certificate that holds
-   for more than 825 days. Both have the same key. Certificates are PEM: the server's first, then the authority's. Pure. */
+/* web_certificate: the certificates that a node presents to its web clients if the operator supplies none: an authority valid for
+   ten years, which clients are given and trust, and below it the server's certificate, which is renewed in time. Apple's programs
+   refuse a server certificate that is valid for more than 825 days. Both certificates have the same key. They are PEM: the server's
+   first, then the authority's. Pure. */
 #ifndef NODE_WEB_CERTIFICATE_H
 #define NODE_WEB_CERTIFICATE_H
 

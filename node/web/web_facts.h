@@ -1,5 +1,5 @@
-/* web_facts: what the web process reads in an object's text before it shows it: is it JSON and what its author indexed, and when was
-   this version made? The text is a stranger's. */
+/* web_facts: the facts that the web process reads from an object's text before serving it: whether it is JSON and matches its
+   author's index data, and when this version was made. The text is untrusted. */
 #ifndef NODE_WEB_FACTS_H
 #define NODE_WEB_FACTS_H
 
@@ -11,7 +11,7 @@
 struct web_facts {
     char modified[WEB_FACTS_TEXT_MAX], created[WEB_FACTS_TEXT_MAX]; /* as they stand; "" when there is none */
     char spec_version[8];
-    struct blockable blockable;    /* what it asks to block */
+    struct blockable blockable;    /* the values that the object asks to block */
     struct markrefs_places places; /* where its label is written */
 };
 

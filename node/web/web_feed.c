@@ -1,6 +1,6 @@
-/* web_feed: what arrives, as it arrives, and what is withdrawn: Server-Sent Events (GET /feed, with Last-Event-ID) and JSON lines (GET
-   /feed.jsonl?after=), of all that a token may see, of a filter (filter=) or of a subscription (subscription=).
-   A stream that has said all waits outside the server's loop until something is new. */
+/* web_feed: new objects, as they arrive, and withdrawals: Server-Sent Events (GET /feed, with Last-Event-ID) and JSON lines (GET
+   /feed.jsonl?after=). A feed covers all that a token may see, a filter (filter=) or a subscription (subscription=).
+   A stream that has sent everything waits outside the server's loop until there is new data. */
 #include "node/base/clock.h"
 #include "node/control/protocol.h"
 #include "node/control/page_record.h"
@@ -31,7 +31,7 @@ struct stream {
     uint64_t news;    /* as counted when it last had all */
     uint64_t told;    /* the cursor of the last id that was sent */
     uint64_t told_ms; /* when something was sent last */
-    struct buf text;  /* what is to be sent, from `sent` on */
+    struct buf text;  /* output to send, starting at `sent` */
     size_t sent;
     struct web_share *share; /* where it is counted; null: it is not */
     bool started;            /* its first position was sent */
@@ -187,7 +187,7 @@ static void stream_free(void *context) {
     free(stream);
 }
 
-/* Is the token still good? What was revoked ends its streams. */
+/* Is the token still valid? Revoking a token ends its streams. */
 static bool stream_permitted(struct stream *stream) {
     struct web *web = stream->web;
     pthread_rwlock_rdlock(&web->tokens_lock);
@@ -266,7 +266,7 @@ static void quiet_put(struct stream *stream) {
     place_put(stream);
 }
 
-/* Before the first event: whoever is cut off before it comes back to this place, and misses nothing. */
+/* Sends the position before the first event, so that a client disconnected before that event resumes here and misses nothing. */
 static void start_put(struct stream *stream) {
     buf_clear(&stream->text);
     stream->sent = 0;
@@ -313,7 +313,7 @@ static enum err subscription_check(const struct web_request *request, const char
     return err;
 }
 
-/* What `subscription` and `filter` ask for. False: it was answered. */
+/* Reads the parameters `subscription` and `filter`. False: the request has been answered. */
 static bool selection_read(struct web_request *request, struct web_taking *taking, enum MHD_Result *result) {
     const char *name = argument(request, "subscription"), *text = argument(request, "filter");
     struct filter *filter = NULL;
@@ -356,9 +356,9 @@ static bool place_read(struct web_request *request, struct web_taking *taking, c
         *result = web_error(request, MHD_HTTP_BAD_REQUEST, "%s: give a number, or CURSOR.GONE", what);
         return false;
     }
-    /* Who has no word for withdrawals has none for a beginning either. */
+    /* A client that sends no withdrawal position does not handle resets either. */
     taking->fresh = strchr(from, '.') == NULL;
-    /* What it asks behind it has. */
+    /* A request for the objects after a position acknowledges everything up to that position. */
     if (taking->subscription[0] && web_taken(request->web, taking) != OK) {
         *result = web_error(request, MHD_HTTP_SERVICE_UNAVAILABLE, "The node does not answer at this moment");
         return false;

@@ -8,7 +8,7 @@
 #include <string.h>
 
 #define CONNECTIONS_MAX 32
-#define OF_ADDRESS_MAX  16 /* of them: who holds connections open keeps no other watcher out */
+#define OF_ADDRESS_MAX  16 /* per address, so that one client's open connections cannot lock out other monitors */
 #define IDLE_SECONDS    15
 
 static void counter(struct metrics *out, const char *name, const char *help, uint64_t value) {
@@ -19,7 +19,7 @@ static void gauge(struct metrics *out, const char *name, const char *help, uint6
     metrics_one(out, METRIC_GAUGE, name, help, value);
 }
 
-/* What this process counts by itself. */
+/* Writes the metrics that this process counts itself. */
 static void own_put(struct metrics *out, struct web *web, bool engine) {
     gauge(out, "comity_engine_up", "1 when the engine answered; without it there are the figures of the web process only.", engine);
     gauge(out, "comity_web_uptime_seconds", "How long the web process has run.", (clock_monotonic_ms() - web->started_ms) / 1000);
@@ -74,7 +74,8 @@ static unsigned health(struct buf *out, struct web *web) {
     return broken ? MHD_HTTP_SERVICE_UNAVAILABLE : MHD_HTTP_OK;
 }
 
-/* Ready: the engine answers now, and shows objects. That it cannot publish is for an alert: whoever reads is served. */
+/* Ready means that the engine answers now and shows objects. An engine that cannot publish is a case for an alert, but readers are
+   still served. */
 static unsigned readiness(struct buf *out, struct web *web) {
     uint64_t showing, publishing;
     if (atomic_load(&web->links.broken) || web_figures_ask(web) != OK) {

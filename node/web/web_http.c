@@ -1,4 +1,4 @@
-/* web_http: requests over HTTPS: who asks, what is asked, and how an answer goes out. */
+/* web_http: HTTPS requests: authentication, routing, and sending the response. */
 #include "node/base/clock.h"
 #include "node/formats/document_map.h"
 #include "node/formats/json_out.h"
@@ -229,8 +229,8 @@ static enum MHD_Result route(struct web_request *request) {
     return web_error(request, MHD_HTTP_NOT_FOUND, "There is no %.200s; TAXII 2.1 begins at /taxii2/", url);
 }
 
-/* Is the body wanted? One that is not is read to its end all the same, and kept nowhere: who is answered before it has sent all of it
-   often sees a broken connection and no answer. 0: it is. */
+/* Returns 0 if the body is wanted, otherwise the HTTP status. An unwanted body is still read to its end and discarded, because a
+   client that is answered before it has sent everything often sees a broken connection instead of the response. */
 static unsigned body_unwanted(const struct web_request *request) {
     const char *coding = web_header(request, "Content-Encoding");
     bool taxii = strncmp(request->url, "/taxii2/", 8) == 0;

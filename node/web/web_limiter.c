@@ -48,7 +48,8 @@ static size_t strangers_of(const struct web_door *door, uint64_t address) {
     return count;
 }
 
-/* Who floods pays: an honest client's handshake goes on beside it. Asked seldom: above the limit only. */
+/* Cuts a connection of the address that floods, so that an honest client's handshake continues. Called rarely: only above the
+   limit. */
 static void crowd_cut(struct web_door *door) {
     struct web_guest *worst = NULL;
     size_t most = 0;

@@ -26,7 +26,8 @@ void web_limiter_leave(struct web_door *door, struct web_guest *guest);
 
 /* A request with the good token `key` came over it. False: this token has too many connections; the guest is what it was. */
 bool web_limiter_know(struct web_door *door, struct web_guest *guest, uint64_t key) MUST_USE;
-/* A request without a good token: who was known is a stranger again, whose time begins now. */
+/* Call for a request without a valid token: an authenticated connection becomes unauthenticated again, and its time limit starts
+   now. */
 void web_limiter_doubt(struct web_door *door, struct web_guest *guest, uint64_t now_ms);
 
 /* For who watches: connections now, and strangers that were ended so far. */

@@ -1,4 +1,4 @@
-/* web_links: what the web process asks the engine: pages of objects, for TAXII, lists and feeds, and what belongs to them. */
+/* web_links: the web process's requests to the engine: pages of objects for TAXII, lists and feeds, and related data. */
 #include "node/control/fetch_wire.h"
 #include "node/web/web_state.h"
 #include "node/control/requests/objects.h"

@@ -1,5 +1,6 @@
-/* web_lists: what is held, as plain lists and CSV for firewalls and resolvers that pull: GET /lists/KIND.txt and KIND.csv, where KIND is
-   ipv4, domain, url, ... or all. With an ETag, so that who has it already gets nothing, and gzip for who takes it. */
+/* web_lists: stored values as plain lists and CSV, for firewalls and resolvers that pull: GET /lists/KIND.txt and KIND.csv, where
+   KIND is ipv4, domain, url, ... or all. Supports ETag, so that a client with the current list gets no body, and gzip for clients
+   that accept it. */
 #include "node/base/clock.h"
 #include "node/control/protocol.h"
 #include "node/export/export.h"

@@ -13,7 +13,7 @@ void web_markings_open(struct web_markings *markings, struct web *web) {
     *markings = (struct web_markings){0};
     enum err err = web_kept_markings(web, &file);
     if (err == OK && file.size > 0) err = answers_file_read(&markings->answers, bytes_of_buf(&file), message);
-    if (err != OK) log_warn("what markings mean is not known to the web process: %s", message[0] ? message : err_text(err));
+    if (err != OK) log_warn("the web process cannot load the meanings of markings: %s", message[0] ? message : err_text(err));
     buf_free(&file);
 }
 

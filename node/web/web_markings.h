@@ -1,4 +1,4 @@
-/* web_markings: what the operator said that markings mean (DIR/markings.yaml), for what clients post. */
+/* web_markings: the operator's definitions of markings (DIR/markings.yaml), applied to objects that clients post. */
 #ifndef NODE_WEB_MARKINGS_H
 #define NODE_WEB_MARKINGS_H
 

@@ -4,7 +4,7 @@
 
 /* Without the engine's answer a monitoring system is told so before it gives up by itself. */
 #define METRICS_MS 5000
-/* Who asks more often than that gets what was answered before: the listener has no tokens and no rates. */
+/* More frequent requests get the cached response, because the listener has no tokens and no rate limits. */
 #define METRICS_AGE_MS 200
 
 enum err web_figures_open(struct web *web) { return proc_child_link(&web->child, &web->figures_link.channel); }

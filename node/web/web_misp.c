@@ -20,7 +20,7 @@ struct file {
     size_t start, end; /* in the text */
 };
 
-/* What one token may see, as it was at one moment. */
+/* A snapshot of the feed that one token may see. */
 struct feed {
     uint8_t token[HASH_BYTES];
     uint64_t news, gone, made_ms;
@@ -160,9 +160,8 @@ static bool feed_good(const struct feed *feed, const struct web_request *request
 static enum MHD_Result refuse(struct web_request *request, enum err err) {
     if (err == ERR_TOO_BIG)
         return web_error(request, MHD_HTTP_SERVICE_UNAVAILABLE,
-                         "What this token may see makes a feed of more than %d MB: ask for a token of fewer collections, or let "
-                         "the node write the "
-                         "feed with `comity export misp-feed --out FOLDER`",
+                         "The feed for this token is larger than %d MB: ask for a token with fewer collections, or let the node "
+                         "write the feed with `comity export misp-feed --out FOLDER`",
                          FEED_BYTES_MAX / 1000000);
     return web_error(request, MHD_HTTP_SERVICE_UNAVAILABLE, "The feed cannot be made at this moment: %s", err_text(err));
 }

@@ -6,7 +6,7 @@
 
 #include "node/web/web_state.h"
 
-/* `file`: what stands behind /misp/. */
+/* `file`: the path after /misp/. */
 enum MHD_Result web_misp(struct web_request *request, const char *file);
 
 #endif

@@ -1,6 +1,6 @@
-/* web_publish: what clients post, published by one thread of its own, in order, through the engine's usual door; and the status
-   resources that tell what became of it. The engine keeps them: before a POST is answered one that tells what holds if this process is
-   ended before it is published, and then what became of it. */
+/* web_publish: publishes the objects that clients post, in order, on a thread of its own and through the engine's usual interface.
+   Also writes the status resources that report the outcome, which the engine stores. Before a POST is answered, a provisional
+   status is stored in case this process ends before publishing; the final status replaces it. */
 #include "node/control/requests/publish.h"
 #include "node/control/items_body.h"
 #include "node/base/clock.h"
@@ -25,7 +25,7 @@
 #define ROWS_BYTES_MAX   (CONTROL_KEPT_BYTES_MAX - 4096) /* that a status tells one by one; refused ones first */
 #define INTERRUPTED      "the node was stopped before it was known what became of it: post it again, which doubles nothing"
 
-/* What became of one object. */
+/* The outcome for one object. */
 struct row {
     char id[ITEM_ID_BYTES_MAX + 1];
     char version[MOMENT_TEXT_BYTES];
@@ -63,7 +63,7 @@ struct work {
     struct web *web;
     struct link *link;
     struct post *post;
-    struct derived derived; /* what the body says of all its objects */
+    struct derived derived; /* facts about all objects of the body */
     struct buf references;  /* of the object under way */
     struct web_markings markings;
     struct buf frame;
@@ -108,7 +108,7 @@ static void verdicts_read(struct work *work, struct bytes body) {
     struct pack_reader in = pack_reader_of(body);
     struct told_item told;
     for (uint32_t left = pack_read_array(&in); left > 0 && schema_next(&told, told_item_schema(), &in); left--) {
-        /* What was recalled and is passed over for that is named: it is not shared. */
+        /* An object that is skipped because it was recalled is reported as refused, since it is not shared. */
         bool passes = told.err == ERR_EXISTS && !bytes_equal_text(told.rule, CONTROL_RULE_RECALLED);
         if (told.index < work->items && !passes) row_refuse(work->post, work->rows[told.index], told.rule, told.reason);
     }
@@ -121,7 +121,7 @@ static enum err answer_read(void *context, const struct frame *frame) {
     return OK;
 }
 
-/* What the engine refuses becomes the reason of all that stands or fails with it. */
+/* If the engine refuses the request, its reason applies to all objects that depend on the request. */
 static enum err ask(struct work *work, struct link_question question) {
     struct link_end end;
     question.part = answer_read, question.context = work;
@@ -238,7 +238,7 @@ static void on_answered(void *context, const struct answer *answer, struct bytes
     web_markings_answered(&work->markings, answer);
 }
 
-/* What the body says of all its objects, before the first is published. False: it can't be known, and nothing is. */
+/* Examines all objects of the body before the first is published. False: the examination failed, and nothing is published. */
 static bool body_look(struct work *work, const struct intake_options *options) {
     struct bytes body = bytes_of_buf(&work->post->body);
     struct derived *derived = &work->derived;
@@ -380,7 +380,7 @@ static void complete_write(struct buf *out, const struct post *post) {
     buf_free(&rows);
 }
 
-/* What holds unless it is replaced. */
+/* Writes the provisional status, which applies unless it is replaced. */
 static void interrupted_write(struct buf *out, const struct post *post) {
     struct buf row = {0};
     post_row_write(&row, &(struct post_row){.message = bytes_of_text(INTERRUPTED)});

@@ -2,7 +2,7 @@
 
 #include "gossip/schema_table.h"
 
-/* Whoever is served sees who serves. */
+/* An HTTPS listener needs a certificate and a key, so that clients can identify the server. */
 static bool sound(const void *record) {
     const struct web_settings *settings = record;
     return settings->listen[0] ? settings->certificate.size > 0 && settings->key.size > 0 : settings->metrics[0] != 0;

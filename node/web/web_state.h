@@ -1,9 +1,9 @@
-/* web_state: the web process's state, shared by the files that act on it: web.c (start, loop), web_links.c (questions to the engine),
-   web_http.c (requests, tokens, answers), web_limiter.c (connections), web_clients.c (what one client may have), web_peer.c (certificates of
-   clients), web_groups.c, taxii*.c, web_publish.c, web_status.c and web_posts.c (status resources), web_feed.c, web_lists.c,
-   web_metrics.c and web_health.c (the listener for metrics). Where only that listener is
-   wanted there is no HTTPS server, and nothing that it needs.
-   Several threads of libmicrohttpd handle requests; what they share is locked or atomic, and said so. */
+/* web_state: the web process's state, shared by the files that act on it: web.c (start, loop), web_links.c (requests to the
+   engine), web_http.c (requests, tokens, responses), web_limiter.c (connections), web_clients.c (limits per client), web_peer.c
+   (client certificates), web_groups.c, taxii*.c, web_publish.c, web_status.c and web_posts.c (status resources), web_feed.c,
+   web_lists.c, web_metrics.c and web_health.c (the metrics listener). If only the metrics listener is configured, the HTTPS server
+   and its resources do not exist.
+   Several threads of libmicrohttpd handle requests. Shared state is locked or atomic, and is marked as such. */
 #ifndef NODE_WEB_STATE_H
 #define NODE_WEB_STATE_H
 
@@ -46,7 +46,7 @@ struct web_client {
     double tokens;
 };
 
-/* What one token holds at this moment. */
+/* The resources that one token currently uses. */
 struct web_share {
     _Atomic uint64_t bytes; /* of its answers and POSTs under way */
     _Atomic uint64_t streams;
@@ -85,7 +85,7 @@ struct web {
     _Atomic uint64_t answers_bytes; /* of answers under way */
     _Atomic uint64_t bodies_bytes;  /* of POSTs that are being received */
     _Atomic uint64_t requests, refused_unknown, refused_rate, objects_sent, objects_unsound, bytes_sent;
-    _Atomic uint64_t lists_sent, lists_same;                      /* same: who asked has it already */
+    _Atomic uint64_t lists_sent, lists_same;                      /* same: the client already had the list */
     _Atomic uint64_t feed_objects, feed_withdrawals, feed_resets; /* of streams and lines */
     _Atomic uint64_t streams, streams_opened, streams_refused;    /* streams: open now */
 };
@@ -129,10 +129,10 @@ struct web_taking {
     bool stored;                                        /* begin where the subscription stands itself; otherwise at end.at */
     bool fresh;                                         /* end.at is not the client's word: it begins with what comes now */
     uint64_t limit;
-    struct fetch_end end; /* what the last page said */
+    struct fetch_end end; /* the end state of the last page */
 };
-/* The next page: objects, and withdrawals with CONTROL_VERSION_GONE (node/control/protocol.h), whose added_us is their number. What the
-   visitor returns does not count. Errors as of web_page. */
+/* Fetches the next page: objects, and withdrawals with CONTROL_VERSION_GONE (node/control/protocol.h), whose added_us is their
+   number. The visitor's return value is ignored. Errors as for web_page. */
 enum err web_take(struct web *web, struct web_taking *taking, unsigned labels, web_visit *visit, void *context) MUST_USE;
 /* The client has all up to here: the subscription's own place moves. */
 enum err web_taken(struct web *web, const struct web_taking *taking) MUST_USE;
@@ -163,7 +163,7 @@ struct web_request {
     struct web_share *share; /* its token's; null: it has none */
     size_t answer_bytes;     /* counted in web->answers_bytes and the share */
     size_t body_bytes;       /* counted in web->bodies_bytes and the share */
-    bool bodied;             /* of a method that brings a body: who asks was looked at before it was read */
+    bool bodied;             /* the method has a body: the sender was checked before the body was read */
     bool console;            /* of a browser (node/web/console/console.h): it has a session, and no token */
     unsigned refused;        /* the body is not taken: with this status; 0: it is */
 };
@@ -226,7 +226,7 @@ enum MHD_Result taxii_list(struct web_request *request, const struct web_collect
 /* taxii_delete.c */
 enum MHD_Result taxii_delete(struct web_request *request, const struct web_collection *collection, const char *id);
 
-/* --- web_publish.c: what was posted, published by a thread of its own --- */
+/* --- web_publish.c: publishes posted objects on a thread of its own --- */
 enum err web_publisher_start(struct web *web) MUST_USE;
 void web_publisher_stop(struct web *web);
 /* Takes the body over. ERR_SYNTAX, ERR_TRUNCATED: it is no JSON; nothing was taken. ERR_FULL: too much waits, or too many status

@@ -1,4 +1,4 @@
-/* web_status: what became of a POST, as the standard's status resource (TAXII 2.1, 4.3). */
+/* web_status: the outcome of a POST, as the standard's status resource (TAXII 2.1, 4.3). */
 #include "node/control/post_status.h"
 #include "node/formats/document_map.h"
 #include "node/formats/json_out.h"

@@ -1,8 +1,9 @@
-/* console: the web page for analysts and officers, served by the web process under /console/. Its files are part of the program. What they show
-   is asked of the engine, as the user whose session the browser's cookie stands for: this process decides nothing about anybody's rights.
+/* console: the web page for analysts and officers, served by the web process under /console/. Its files are built into the program.
+   The data that they show is requested from the engine, as the user of the session in the browser's cookie; this process makes no
+   access decisions.
 
-   A question is a POST to /console/api/NAME with fields as a form has them ("value=evil.example&limit=20"), so that what people search for stands in
-   no proxy's log. The header "Comity-Console" is demanded with it: no other site's page can send that. An answer is JSON. */
+   A request is a POST to /console/api/NAME with form-encoded fields ("value=evil.example&limit=20"), so that search terms appear in
+   no proxy's log. The request must have the header "Comity-Console", which no other site's page can send. The response is JSON. */
 #ifndef NODE_CONSOLE_H
 #define NODE_CONSOLE_H
 
@@ -36,7 +37,7 @@ struct console_ask {
 };
 /* Empty when it was not sent. */
 struct bytes console_field(const struct console_ask *ask, const char *name);
-/* The same for the engine: what is not UTF-8 names nothing. */
+/* The same, for a field that goes to the engine: empty if it is not valid UTF-8. */
 struct bytes console_text(const struct console_ask *ask, const char *name);
 uint64_t console_number(const struct console_ask *ask, const char *name, uint64_t otherwise);
 
@@ -44,8 +45,8 @@ uint64_t console_number(const struct console_ask *ask, const char *name, uint64_
 bool console_takes(const char *url);
 enum MHD_Result console_handle(struct web_request *request);
 
-/* Asks the engine as the user of the session; `done` (may be null) gets the body of DONE. What the engine refuses becomes the answer, {"error": its
-   code, "text": its words}, and false is returned. */
+/* Sends a request to the engine as the session's user; `done` (may be null) receives the body of DONE. If the engine refuses, the
+   response becomes {"error": its code, "text": its message}, and false is returned. */
 bool console_engine(struct console_ask *ask, const struct link_question *question, struct buf *done, struct buf *out);
 /* Likewise for what the web process asks by itself. */
 bool console_engine_alone(struct console_ask *ask, const struct link_question *question, struct buf *done, struct buf *out);
@@ -60,7 +61,8 @@ console_answer console_self, console_today, console_matters, console_readers, co
 console_answer console_search, console_newest; /* console_objects.c */
 
 /* --- console_http.c --- */
-/* What this agency's console has set. The name of a cookie ends with the agency: browsers mix up what several ports of one host set. */
+/* Reads a cookie that this agency's console has set. A cookie's name ends with the agency, because browsers share cookies between
+   the ports of one host. */
 bool console_cookie_read(const struct web_request *request, enum console_cookie which, uint8_t *out, size_t size);
 void console_cookie_write(struct console_ask *ask, enum console_cookie which, struct bytes value, uint64_t seconds);
 enum MHD_Result console_file_answer(struct web_request *request, const struct console_file *file);

@@ -95,7 +95,7 @@ static bool link_read(struct console_ask *ask, uint8_t link[static USERS_SECRET_
     return false;
 }
 
-/* Whose link is it? */
+/* Responds with the name of the user that the link belongs to. */
 void console_welcome(struct console_ask *ask, struct buf *out) {
     uint8_t link[USERS_SECRET_BYTES];
     struct buf salt = {0}, name = {0};

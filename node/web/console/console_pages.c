@@ -1,4 +1,4 @@
-/* console_pages: what the pages show, as the engine tells it to this user. */
+/* console_pages: the data of the console's pages, as the engine returns it to this user. */
 #include "node/control/requests/console.h"
 #include "node/control/requests/node.h"
 #include "node/control/requests/objects.h"
@@ -39,7 +39,7 @@ static void documents(struct console_ask *ask, const struct link_question *quest
     buf_free(&told);
 }
 
-/* Who is it? Nobody, where nobody is logged in: that is no error. */
+/* Responds with the current user, or with an empty object if nobody is logged in, which is not an error. */
 void console_self(struct console_ask *ask, struct buf *out) {
     if (ask->logged_in) document(ask, QUESTION(USER, ask_verb, asked_text("self")), out);
     if (ask->logged_in && ask->status != MHD_HTTP_UNAUTHORIZED) return;
@@ -52,13 +52,13 @@ void console_today(struct console_ask *ask, struct buf *out) {
     document(ask, QUESTION(TODAY, ask_number, console_number(ask, "hours", 24)), out);
 }
 
-/* What waits for a person: the rows, and their counts as the last one. */
+/* Responds with the open matters: their rows, followed by one row with their counts. */
 void console_matters(struct console_ask *ask, struct buf *out) {
     documents(ask, QUESTION(MATTER, ask_matters, .kind = console_text(ask, "kind"), .limit = console_number(ask, "limit", 100)),
               out);
 }
 
-/* What the policy says of every pinned agency and this object. */
+/* Responds with the policy's decision on this object for every pinned agency. */
 void console_readers(struct console_ask *ask, struct buf *out) {
     document(ask, QUESTION(LOOK, ask_named, asked_text("readers"), console_text(ask, "id")), out);
 }
@@ -76,7 +76,7 @@ void console_mesh(struct console_ask *ask, struct buf *out) {
     document(ask, QUESTION(PEERS, ask_nothing), &peers);
     if (ask->status == 0) document(ask, QUESTION(LINKS, ask_flag, true), &links);
     if (ask->status != 0) {
-        buf_put(out, links.size > 0 ? bytes_of_buf(&links) : bytes_of_buf(&peers)); /* what was refused, and why */
+        buf_put(out, links.size > 0 ? bytes_of_buf(&links) : bytes_of_buf(&peers)); /* the refusal and its reason */
     } else {
         buf_put_text(out, "{\"peers\":");
         buf_put(out, bytes_of_buf(&peers));
