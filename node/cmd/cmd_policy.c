@@ -23,7 +23,8 @@ static enum outcome show(const struct invocation *invocation) {
         json_out_line(&json);
     } else {
         buf_put_format(&out, "# The policy of the node in %s: %s.\n", invocation->dir,
-                       found ? "what " DIR_POLICY " says, and the defaults for the rest" : "the defaults; there is no " DIR_POLICY);
+                       found ? "the settings of " DIR_POLICY ", and the defaults for the rest"
+                             : "the defaults; there is no " DIR_POLICY);
         if (!settings.green_to_communities) buf_put_text(&out, "# No communities: TLP:GREEN may go to every pinned agency.\n");
         yaml_table_print(&out, policy_table(), &settings);
     }

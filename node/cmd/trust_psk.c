@@ -118,7 +118,7 @@ enum outcome trust_psk(const struct invocation *invocation) {
         if (outcome == OUTCOME_SUCCESS)
             told(invocation, name, "created", "Bring the file to ",
                  " by other means than this mesh. On each further node of both agencies: `comity trust psk NAME --file FILE`.\n"
-                 "What is sealed to nodes that hold the key needs it from then on.");
+                 "From then on, objects sealed to nodes with the key need that key.");
         return outcome;
     }
     enum outcome outcome = from ? key_read(invocation, from, key) : OUTCOME_SUCCESS;

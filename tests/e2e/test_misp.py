@@ -191,7 +191,7 @@ def versions(place):
                 "the newest version of them")
     result = publish(a, dict(second, distribution="0"))
     check_equal((result.code, result.value["accepted"], result.value["withdrawn"]), (REFUSED, 0, 0), "a copy for nobody else takes nothing back", result)
-    check(b"what went out stays" in result.err, "and says so", result)
+    check(b"the published objects stay" in result.err, "and says so", result)
     result = publish(a, dict(second, distribution="0", timestamp="1767229300"))
     check_equal((result.code, result.value["accepted"], result.value["withdrawn"]), (REFUSED, 0, 3), "an event that became private is withdrawn", result)
     must(lambda: not b.finds("keep.example"), 30, "and gone at B", b.log_tail)

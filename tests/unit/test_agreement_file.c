@@ -61,7 +61,7 @@ static void test_mistakes(void **state) {
         {HEAD "clause: []\n", "FILE:3:1: clause: there is no such line in an agreement; known are agreement, parties"},
         {HEAD "parties: []\n", "FILE:3:1: parties: stands twice"},
         {HEAD "until: 2020-01-01T00:00:00Z\nclauses: []\n", "FILE:3:8: until: it ends before it begins"},
-        {HEAD "from: yesterday\nclauses: []\n", "FILE:3:7: from: \"yesterday\" is no time"},
+        {HEAD "from: yesterday\nclauses: []\n", "FILE:3:7: from: \"yesterday\" is not a time"},
         {HEAD "clauses:\n  - {from: self, to: cert.b}\n", "FILE:4:5: label_max is missing"},
         {HEAD "clauses:\n  - {from: self, to: cert.c, label_max: green}\n", "FILE:4:22: to: \"cert.c\" is none of the parties"},
         {HEAD "clauses:\n  - {from: self, to: self, label_max: green}\n", "FILE:4:22: to: from and to are one party"},

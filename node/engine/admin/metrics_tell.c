@@ -211,7 +211,8 @@ static void store_put(struct engine *engine, struct metrics *out) {
     gauge(out, "comity_entries", "Entries of logs held.", counts.entries);
     gauge(out, "comity_payloads", "Sealed payloads held.", counts.payloads);
     gauge(out, "comity_payloads_readable", "Stored payloads that are addressed to this node.", engine->counters.blocks_read);
-    gauge(out, "comity_payloads_damaged", "Payloads addressed to this node that were not as signed.", engine->counters.blocks_bad);
+    gauge(out, "comity_payloads_damaged", "Payloads addressed to this node that were unreadable or invalid.",
+          engine->counters.blocks_bad);
     gauge(out, "comity_payloads_bytes", "Bytes of payloads.", counts.payload_bytes);
     gauge(out, "comity_objects", "Objects that can be read here, including control messages of nodes.", counts.items);
     gauge(out, "comity_store_bytes", "The size of the store on disk.", counts.disk_bytes);

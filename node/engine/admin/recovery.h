@@ -8,7 +8,7 @@
 
 struct engine;
 
-/* This text is also used as a notice, and notices are truncated at 159 bytes. */
+/* This text is also used as a notice. */
 #define RECOVERY_REASON                                                                                                            \
     "restored from a backup: objects are shown once a peer has reported the later recalls. If no peer will come, stop the node "   \
     "and remove its file \"restored\""

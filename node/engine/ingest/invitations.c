@@ -14,8 +14,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define LISTEN_WAIT_MS 5000
-
 /* --- life cycle --- */
 
 void invitation_free(struct engine *engine) {

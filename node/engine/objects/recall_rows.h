@@ -50,9 +50,6 @@ bool recall_place_find(struct engine *engine, const uint8_t node_id[static NODE_
 bool recall_page_next(struct engine *engine, const struct recall_place *place, uint64_t *cursor, struct page *page);
 /* Maps item `index` of the block to an item of the holder; false: there is none (a notice, or beyond the end). */
 bool recall_place_of(const struct recall_place *place, uint32_t index, uint32_t *held);
-
-/* Was the object withdrawn with its node, which was revoked before it wrote this entry? */
-bool revocation_hides(const struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq);
 /* May `via` pass this object on, by the rules of the object's group? */
 bool reshare_admitted(const struct engine *engine, const uint8_t via[static AGENCY_ID_BYTES], const struct item *original);
 /* Did the author recall item `index` of this block, or of one that replaced it? */
@@ -71,10 +68,11 @@ struct node_cuts {
     size_t count;
 };
 MODULE_STATE(node_cuts);
-/* revocation_hides: is this entry past the cut of its node? Like gossip_retracted, but it stays true after the agency is unpinned,
+
+/* Is this entry past the cut of its node? Like gossip_retracted, but it stays true after the agency is unpinned,
    when no other record of the cut remains. */
+bool revocation_hides(const struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq);
 /* Is the entry dated since_ms or later? */
 bool revocation_doubts(const struct engine *engine, const struct tombstone_cut_known *cut, uint64_t seq);
-bool revocation_hides(const struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq);
 
 #endif

@@ -36,7 +36,7 @@ struct agreements {
     bool awaited;                   /* this node is new and still lacks its agency's records: nothing is published */
 };
 MODULE_STATE(agreements);
-/* This text is also a notice, and notices are cut at 159 bytes. */
+/* This text is also used as a notice. */
 #define AGREEMENTS_AWAITED                                                                                                         \
     "a new node: its agency's agreements, groups and partners have not arrived. If no other node will come, stop this one and "    \
     "remove its file \"joined\""
@@ -48,7 +48,7 @@ struct agreement_known *agreements_find(const struct engine *engine, const uint8
 /* Finds an agreement by at least 8 digits of its id. ERR_NOT_FOUND; ERR_EXISTS: several ids match. */
 enum err agreements_named(const struct engine *engine, struct bytes digits, struct agreement_known **out) MUST_USE;
 
-/* Applies a statement of a party, which may be this node's own agency. `out` may be null. ERR_DENIED: the author or this agency is
+/* Applies a statement of a party, which may be this node's own agency. ERR_DENIED: the author or this agency is
    not a party; ERR_EXISTS: a repeated statement. Otherwise errors of agreement_decode, or ERR_LIMIT. The new state goes into the
    batch. */
 enum err agreements_take(struct engine *engine, struct store_batch *batch, const uint8_t author[static AGENCY_ID_BYTES],

@@ -15,7 +15,7 @@ struct frame;
 enum err forked_keep(struct engine *engine, const uint8_t old_node[static NODE_ID_BYTES]) MUST_USE;
 /* The number of recorded objects. */
 uint64_t forked_count(const struct engine *engine);
-/* FRAME_ASK_FORKED: array of 1: publish (bool). A document: "agencies", "count", "objects" (ids, at most FORKED_IDS_MAX), "left_out" follows. */
+/* FRAME_ASK_FORKED is answered with a document {count, objects, published}; `objects` has at most this many ids. */
 #define FORKED_IDS_MAX 4096
 
 #endif

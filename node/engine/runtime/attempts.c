@@ -3,7 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define ATTEMPTS_MAX 16384 /* nodes of pinned agencies; those that are no longer pinned make room */
+#define ATTEMPTS_MAX 16384 /* nodes of pinned agencies; a full table is cleared, which drops unpinned ones */
 
 void attempts_free(struct attempts *attempts) {
     free(attempts->list);
