@@ -1,4 +1,6 @@
 /* Several nodes of one agency: what it has settled, whom it trusts, and what it takes back are the agency's, not one node's. */
+#include "node/engine/nodes/erasures.h"
+#include "node/engine/runtime/runtime.h"
 #include "tests/world/parts.h"
 
 #include <setjmp.h>
@@ -417,6 +419,39 @@ static void test_erasure_reaches_all(void **state) {
     world_close(world);
 }
 
+/* The final search for one erased value becomes due while the search for another value is running: both values are erased. */
+static void test_erasures_overlap(void **state) {
+    (void)state;
+    struct world *world = world_open(2, 16);
+    struct engine *engine = world->nodes[A].engine;
+    struct erasures *erasures;
+    world_publish(world, B, "jane.example", "amber", "a"); /* stands for an object that came after the first search */
+    world_publish(world, B, "joe.example", "amber", "a");
+    world_run(world, 5 * SECOND);
+    const struct erasure answered = {.id = {1},
+                                     .since_ms = world_now_ms(world),
+                                     .by = bytes_of_text("node"),
+                                     .value = bytes_of_text("jane.example"),
+                                     .reason = bytes_of_text("her wish"),
+                                     .left = bytes_of(engine->node_id, NODE_ID_BYTES)};
+    struct erasure asked = answered;
+    asked.id[0] = 2, asked.value = bytes_of_text("joe.example"), asked.left = bytes_of(NULL, 0);
+    /* A second list of erasures beside the engine's own, so that this test decides when it works. */
+    assert_int_equal(erasures_load(engine, &erasures), OK);
+    struct store_batch *batch = store_batch_new(engine->store);
+    assert_int_equal(erasure_begin(engine, batch, erasures, &answered), OK);
+    assert_int_equal(erasure_begin(engine, batch, erasures, &asked), OK);
+    store_commit(engine->store, batch, 0);
+    world_run(world, SECOND);
+    erasures_work(engine, erasures); /* begins the search for joe.example */
+    world_run(world, 11 * MINUTE);
+    for (size_t turn = 0; turn < 200; turn++) erasures_work(engine, erasures), world_run(world, 100);
+    erasures_free(erasures);
+    assert_false(world_holds(world, A, "joe.example"));
+    assert_false(world_holds(world, A, "jane.example"));
+    world_close(world);
+}
+
 /* A strict object goes from its author to its readers only. When the author is lost before they came for it, another node of its agency gives it, and to them alone. */
 static void test_serves_the_lost_ones(void **state) {
     (void)state;
@@ -457,6 +492,7 @@ int main(void) {
         world_test(test_erasure_reaches_all),    world_test(test_subscriptions_are_shared),
         world_test(test_decisions_are_shared),   world_test(test_answer_to_another),
         world_test(test_dies_while_it_hears),    world_test(test_dies_while_it_tells),
+        world_test(test_erasures_overlap),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

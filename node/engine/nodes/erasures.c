@@ -27,8 +27,8 @@ SCHEMA(erasure, IS(1), FIXED(id), FIXED(node_id), UINT(since_ms), STR(by, 0, PRI
 
 struct erasures {
     struct records records;
-    struct subject_look *look; /* of the row `number` */
-    uint64_t number;
+    struct subject_look *look; /* the running search, for the row `id` */
+    uint8_t id[QUESTION_ID_BYTES];
     bool erasing;       /* the search is complete and its results are being removed */
     unsigned rounds;    /* number of erasure rounds */
     struct buf cursors; /* packed: cursors of items whose text contains the value */
@@ -188,8 +188,15 @@ void erasures_work(struct engine *engine, struct erasures *erasures) {
     const uint64_t now_ms = engine_monotonic_ms(engine);
     struct erasure erasure;
     if (now_ms < erasures->due_ms) return;
-    const size_t at = row_next(engine, erasures, &erasure, &erasures->due_ms);
+    /* A running search keeps its row, even if an earlier row has become due: its result says nothing about that row's value. */
+    size_t at = erasures->look ? row_find(erasures, erasures->id, &erasure) : SIZE_MAX;
+    if (at == SIZE_MAX) {
+        look_end(erasures);
+        at = row_next(engine, erasures, &erasure, &erasures->due_ms);
+    }
     if (at == SIZE_MAX) return;
+    if (memcmp(erasures->id, erasure.id, sizeof erasure.id) != 0) erasures->rounds = 0;
+    memcpy(erasures->id, erasure.id, sizeof erasure.id);
     erasures->due_ms = 0, erasures->before_ms = erasure.since_ms;
     if (!erasures->look) {
         erasures->look = subject_look_new(engine, erasure.value, erasure.by, found, erasures);
