@@ -7,6 +7,7 @@
 #include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
+#include <unistd.h>
 
 #include <cmocka.h>
 
@@ -333,6 +334,20 @@ static void test_decisions_are_shared(void **state) {
     world_close(world);
 }
 
+/* A policy file that the node cannot read is not taken for an absent one: another node's change leaves it in place. */
+static void test_unreadable_policy_stays(void **state) {
+    (void)state;
+    struct world *world = world_open(1, 17);
+    char path[512], target[16];
+    size_t second = sister(world, A);
+    (void)snprintf(path, sizeof path, "%s/policy.yaml", world_dir(world, second));
+    assert_int_equal(symlink("policy.yaml", path), 0); /* a loop, which root cannot read either */
+    policy_write(world, A, "version: 1\nmin_sources: 2\n");
+    assert_int_equal(readlink(path, target, sizeof target), strlen("policy.yaml"));
+    assert_true(says(world, second, "status", "compare them"));
+    world_close(world);
+}
+
 static void indicator_publish(struct world *world, size_t node, const char *value, int number, int day) {
     char text[512];
     (void)snprintf(text, sizeof text,
@@ -492,7 +507,7 @@ int main(void) {
         world_test(test_erasure_reaches_all),    world_test(test_subscriptions_are_shared),
         world_test(test_decisions_are_shared),   world_test(test_answer_to_another),
         world_test(test_dies_while_it_hears),    world_test(test_dies_while_it_tells),
-        world_test(test_erasures_overlap),
+        world_test(test_erasures_overlap),       world_test(test_unreadable_policy_stays),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
