@@ -88,8 +88,8 @@ void retro_day_end(struct engine *engine, struct store_batch *batch, size_t inde
     day_name(name, day->day);
     store_batch_meta_delete(batch, name);
     store_batch_erase_meta(batch, name);
-    sodium_memzero(day->key, sizeof day->key);
     memmove(day, day + 1, (--retro->day_count - index) * sizeof *day);
+    sodium_memzero(&retro->days[retro->day_count], sizeof *day); /* this day's keys, or a stale copy of the last day's */
     if (recalls_of(engine)->round_due_ms == 0) recalls_of(engine)->round_due_ms = engine_monotonic_ms(engine) + RECALL_ROUND_MS;
 }
 
