@@ -252,7 +252,9 @@ static bool record_feed(struct engine *engine) {
             outbox->items_left = before;
             return false;
         }
-        if (verdict.err != OK && verdict.err != ERR_EXISTS) outbox->refused++, outbox->refused_why = verdict.reason;
+        if (verdict.err == OK || verdict.err == ERR_EXISTS) continue;
+        outbox->refused++;
+        snprintf(outbox->refused_why, sizeof outbox->refused_why, "%s", verdict.reason);
     }
     if (owed_keep(engine, &outbox->publication) != OK) return false;
     return publisher_flush(engine, &outbox->publication) == OK;

@@ -18,7 +18,7 @@ struct outbox {
     struct buf record;
     struct cursor items_left;
     uint64_t record_items, refused;
-    const char *refused_why;
+    char refused_why[POLICY_REASON_BYTES]; /* of the last refused item */
     struct publication publication;
 };
 MODULE_STATE(outbox);
