@@ -31,7 +31,7 @@ static const struct fixed {
     {"export", "kind", "ipv4 ipv6 domain url email md5 sha1 sha256 sha512 text"},
     {"ledger", "kind", "begin out in look act erase"},
     {"request", "urgency", "normal urgent immediate"},
-    {"matter", "kind", "trust certificate clock alert request permission signature agreement held delivery problem"},
+    {"matter", "kind", "trust certificate clock alert request permission signature agreement held seen delivery problem"},
     {NULL, "tlp", LABELS},
     {NULL, "tlp-max", LABELS},
     {NULL, "max-label", LABELS},

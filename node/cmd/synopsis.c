@@ -92,16 +92,24 @@ struct bytes synopsis_argument(const struct command *command, const struct synop
     return repeats && index >= count ? last : bytes_of(NULL, 0);
 }
 
-bool synopsis_option_of(const struct command *command, const struct command_option *option, struct bytes verb) {
-    const char *colon = strstr(option->help, ": ");
-    struct bytes verbs = bytes_of((const uint8_t *)option->help, colon ? (size_t)(colon - option->help) : 0), each, rest = verbs;
-    bool found = false;
-    if (!colon) return true;
+/* Does `text` begin with "VERB, VERB: "? Then *found is set if `verb` is one of them. */
+static bool verbs_lead(const struct command *command, const char *text, struct bytes verb, bool *found) {
+    const char *colon = strstr(text, ": ");
+    struct bytes rest = bytes_of((const uint8_t *)text, colon ? (size_t)(colon - text) : 0), each, first;
+    bool among = false;
     while (synopsis_word(&each, &rest, ",")) {
-        struct bytes first;
         /* "offer --new: ..." belongs to offer. */
-        if (!synopsis_word(&first, &each, " ") || !synopsis_has(command, first)) return true;
-        found = found || bytes_equal(first, verb);
+        if (!synopsis_word(&first, &each, " ") || !synopsis_has(command, first)) return false;
+        among = among || bytes_equal(first, verb);
     }
+    *found = *found || among;
+    return colon != NULL;
+}
+
+bool synopsis_option_of(const struct command *command, const struct command_option *option, struct bytes verb) {
+    bool found = false;
+    if (!verbs_lead(command, option->help, verb, &found)) return true;
+    /* "add: ...; accept: ..." belongs to both. */
+    for (const char *at = option->help; (at = strstr(at, "; ")) != NULL;) verbs_lead(command, at += 2, verb, &found);
     return found;
 }

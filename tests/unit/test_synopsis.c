@@ -10,9 +10,13 @@
 #include <cmocka.h>
 
 static const struct command_option options[] = {
-    {"tlp-max", "LABEL", "create: a ceiling"},        {"reason", "TEXT", "close, show: why"},
-    {"new", "FILE", "offer --new: not a verb of it"}, {"quiet", NULL, "of rpz: no verb either"},
-    {"to", "NAME[,NAME...]", "who gets it"},          {0},
+    {"tlp-max", "LABEL", "create: a ceiling"},
+    {"reason", "TEXT", "close, show: why"},
+    {"new", "FILE", "offer --new: not a verb of it"},
+    {"quiet", NULL, "of rpz: no verb either"},
+    {"to", "NAME[,NAME...]", "who gets it"},
+    {"note", "TEXT", "create: its purpose; close: the reason; at most: one line"},
+    {0},
 };
 
 static struct command command_of(const char *synopsis) {
@@ -97,6 +101,7 @@ static void test_verbs(void **state) {
     } rows[] = {
         {0, "create", true},  {0, "close", false}, {1, "close", true}, {1, "show", true},
         {1, "create", false}, {2, "create", true}, {3, "list", true},  {4, "list", true},
+        {5, "create", true},  {5, "close", true},  {5, "show", false},
     };
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++)
         assert_int_equal(synopsis_option_of(&command, &options[rows[i].option], bytes_of_text(rows[i].verb)), rows[i].belongs);
