@@ -94,7 +94,7 @@ else
 fi
 
 # --- records ----------------------------------------------------------------------------------------------------------------
-/usr/bin/python3 -B tests/fields.py --most 792 >"$found" 2>&1
+/usr/bin/python3 -B tests/fields.py --most 730 >"$found" 2>&1
 verdict "records are written and read by tables of fields, but for few"
 
 # --- planted bugs (make mutants, policy-mutants, engine-mutants) ------------------------------------------------------------

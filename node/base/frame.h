@@ -18,7 +18,7 @@ enum frame_type {
     FRAME_STOP = 3, /* finish what is under way and exit 0; of a tag other than 0 (hook only): programs that run may end first */
     FRAME_RESOLVED = 4, /* tag as asked; body: literal "tcp://ADDRESS:PORT" texts, each u8 length; empty: not found */
     FRAME_RESTARTS = 5, /* to the engine, when there was one; body: u8 role, u64 how often it was started again, for each role */
-    FRAME_RELOADED = 6, /* to the engine, tag as asked; body: u16 enum err, u8 changed, u32 how many hooks, text of what is wrong */
+    FRAME_RELOADED = 6, /* to the engine, tag as asked; body: struct proc_reloaded (node/process/proc.h) */
     FRAME_HOOKS = 7,    /* to the engine, before the connections of a hook process: that one's settings */
     FRAME_LOGIN = 8,    /* to the engine, tag as asked; body: u32 id of the user who logged in */
     /* child -> parent */

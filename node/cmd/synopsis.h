@@ -30,7 +30,7 @@ bool synopsis_has(const struct command *command, struct bytes verb);
    stands at all further places. Empty: nothing belongs there. */
 struct bytes synopsis_argument(const struct command *command, const struct synopsis_form *form, size_t index);
 
-/* Does the option belong to this verb? Without verbs before its help it belongs to all. */
+/* Does the option belong to this verb? Its help names its verbs ("add, remove: ...; accept: ..."); if it names none, it belongs to all. */
 bool synopsis_option_of(const struct command *command, const struct command_option *option, struct bytes verb);
 
 #endif

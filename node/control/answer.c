@@ -102,6 +102,12 @@ void answer_reader_free(struct answer_reader *reader) {
 
 SCHEMA(sighter_told, STR(name), UINT(counts[0]), UINT(counts[1]), UINT(counts[2]), UINT(opinion));
 SCHEMA(sightings_told, UINT(counts[0]), UINT(counts[1]), UINT(counts[2]), UINT(agencies), RECORDS(by, sighter_told));
+#define TOLD_OBJECT                                                                                                                \
+    UINT(cursor), STR(author), BIN(agency_id, AGENCY_ID_BYTES, AGENCY_ID_BYTES), UINT(tlp, 0, TLP_RED), UINT(arrived_ms),          \
+        BIN(encoded), STR_OR_NIL(via)
+SCHEMA(told_object, TOLD_OBJECT, NIL);
+SCHEMA_NAMED(told_counted, told_object, SCHEMA_ARRAY, 8, NULL, TOLD_OBJECT, RECORD(sightings, sightings_told), UINT(trust, 0, 100),
+             UINT(voice));
 
 static enum err item_judge(struct answer_reader *reader, struct bytes encoded) {
     static struct marks marks; /* large; one thread */
@@ -114,25 +120,16 @@ static enum err item_judge(struct answer_reader *reader, struct bytes encoded) {
 }
 
 enum err answer_read(struct answer_reader *reader, struct bytes body) {
-    struct pack_reader in = pack_reader_of(body);
     struct answer *answer = &reader->answer;
-    uint32_t count = pack_read_array(&in);
-    answer->cursor = pack_read_uint(&in);
-    answer->author = pack_read_str(&in);
-    answer->agency_id = pack_read_bin(&in);
-    uint64_t tlp = pack_read_uint(&in);
-    answer->arrived_ms = pack_read_uint(&in);
-    struct bytes encoded = pack_read_bin(&in);
-    answer->via = pack_skip_nil(&in) ? bytes_of(NULL, 0) : pack_read_str(&in);
-    answer->counted = !pack_skip_nil(&in);
-    if (answer->counted && !schema_next(&answer->sightings, sightings_told_schema(), &in)) return ERR_FORMAT;
-    answer->trust = 100, answer->voice = 0;
-    if (count == 10) answer->trust = (unsigned)pack_read_uint(&in), answer->voice = (unsigned)pack_read_uint(&in);
-    if (pack_done(&in) != OK || (count != 8 && count != 10) || answer->trust > 100 || tlp > TLP_RED ||
-        answer->agency_id.size != AGENCY_ID_BYTES)
-        return ERR_FORMAT;
-    answer->tlp = (enum tlp)tlp;
-    return item_judge(reader, encoded);
+    struct pack_reader fields = pack_reader_of(body);
+    struct told_object told;
+    answer->counted = !told_object_read(&told, body);
+    if (answer->counted && !told_counted_read(&told, body)) return ERR_FORMAT;
+    answer->cursor = told.cursor, answer->arrived_ms = told.arrived_ms, answer->tlp = told.tlp;
+    answer->author = told.author, answer->agency_id = told.agency_id, answer->via = told.via;
+    answer->sightings = told.sightings, answer->voice = told.voice;
+    answer->trust = pack_read_array(&fields) > told_counted_schema()->least ? told.trust : 100;
+    return item_judge(reader, told.encoded);
 }
 
 enum err answer_of_item(struct answer_reader *reader, uint64_t cursor, struct bytes author, enum tlp tlp, uint64_t arrived_ms,

@@ -24,6 +24,20 @@ struct sightings_told {
 SCHEMA_FOR(sighter_told);
 SCHEMA_FOR(sightings_told);
 
+/* The body of ANSWER_OBJECT. It has two forms: told_object, and told_counted with sightings and the author's reliability. */
+struct told_object {
+    uint64_t cursor;
+    struct bytes author, agency_id; /* the author's local name, and its id */
+    enum tlp tlp;
+    uint64_t arrived_ms;
+    struct bytes encoded; /* the item */
+    struct bytes via;     /* the name of the agency that passed it on; no data: none did */
+    struct sightings_told sightings;
+    unsigned trust, voice; /* node/engine/sources/sources.h; the first release sends neither */
+};
+SCHEMA_FOR(told_object);
+SCHEMA_AS(told_counted, told_object);
+
 struct answer {
     uint64_t cursor;
     struct bytes author; /* the operator's name for the agency */

@@ -1,6 +1,7 @@
 /* proc: the parent of a node's processes: starts them, watches them, restarts what dies, stops all in order. */
 #include "node/process/proc.h"
 
+#include "gossip/schema_table.h"
 #include "node/base/clock.h"
 #include "node/base/log_event.h"
 #include "node/process/login.h"
@@ -302,6 +303,8 @@ static void hooks_replace(struct parent *parent) {
         child_kill(parent, ROLE_HOOK);
 }
 
+LAYOUT(proc_reloaded, U16(err, 0, ERR_COUNT - 1), FLAG(changed), U32(hooks), REST(why));
+
 static void hooks_reload(struct parent *parent, uint64_t tag) {
     struct buf fresh = {0}, body = {0};
     char why[PROC_WHY_BYTES] = "";
@@ -317,10 +320,7 @@ static void hooks_reload(struct parent *parent, uint64_t tag) {
     } else {
         buf_free(&fresh);
     }
-    buf_put_u16(&body, (uint16_t)error);
-    buf_put_u8(&body, changed);
-    buf_put_u32(&body, count);
-    buf_put_text(&body, why);
+    proc_reloaded_write(&body, &(struct proc_reloaded){error, changed, count, bytes_of_text(why)});
     if (body.failed || channel_send(&parent->children[ROLE_ENGINE].channel, FRAME_RELOADED, tag, bytes_of_buf(&body)) != OK)
         log_debug("the engine was not told of the hooks");
     buf_free(&body);

@@ -11,6 +11,7 @@
 #ifndef NODE_PROC_H
 #define NODE_PROC_H
 
+#include "gossip/schema.h"
 #include "node/base/frame.h"
 #include "node/base/role.h"
 
@@ -79,5 +80,14 @@ int hook_main(int parent_fd);    /* node/hook/hook.c */
 int resolve_main(int parent_fd); /* node/process/resolve.c */
 /* For main.c: runs the role of `--role NAME` on PROC_PARENT_FD; -1 when there is no such role. */
 int proc_role_main(const char *name);
+
+/* The body of FRAME_RELOADED: the outcome of reading DIR/hooks.yaml again. */
+struct proc_reloaded {
+    enum err err;
+    bool changed;
+    uint32_t hooks;
+    struct bytes why; /* of an error */
+};
+SCHEMA_FOR(proc_reloaded);
 
 #endif

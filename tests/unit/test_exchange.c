@@ -3,6 +3,7 @@
 #include "tests/unit/fixture_agencies.h"
 
 #include "gossip/permit.h"
+#include "node/control/answer.h"
 #include "node/engine/policy/facts.h"
 #include "node/engine/sharing/topic.h"
 #include "node/formats/document.h"
@@ -406,7 +407,11 @@ static const char *totals(size_t which) {
     struct buf out = {0}, words = {0};
     view.item.id = bytes_of_text("indicator--1");
     view.author = fixture_id_of(A);
-    sighting_totals(fixture_agencies[which].engine, &out, &view);
+    struct sightings_told told;
+    struct buf by = {0};
+    sighting_totals(fixture_agencies[which].engine, &told, &by, &view);
+    assert_int_equal(sightings_told_write(&out, &told), OK);
+    buf_free(&by);
     struct pack_reader reader = pack_reader_of(bytes_of_buf(&out));
     pack_read_array(&reader);
     for (int i = 0; i < 4; i++) buf_put_format(&words, "%llu ", (unsigned long long)pack_read_uint(&reader));

@@ -2,9 +2,7 @@
    node/control/requests.h explains the notation. */
 #ifdef REQUEST
 
-/* ANSWER_OBJECT is [cursor uint, author str, agency bin, tlp uint, arrived_ms uint, encoded item bin, via str or nil, sightings or nil]. `via`: the agency
-   that passed the object on. Sightings: [seen uint, false positive uint, expired uint, agencies uint, [[agency str, seen uint, false positive uint,
-   expired uint, opinion uint or 0]...]]. */
+/* The body of ANSWER_OBJECT is struct told_object (node/control/answer.h). */
 
 /* ANSWER_OBJECT..., DONE [count uint]. An address also matches the stored CIDRs that contain it. */
 REQUEST(83, ASK_SEARCH, "search", TABLE(ask_values), BY_LOGIN, SHOWS, query_search)

@@ -40,18 +40,16 @@ enum err hooks_ask_reload(struct engine *engine, struct client *client, const st
 
 void hooks_reloaded(struct engine *engine, const struct frame *frame) {
     struct hook_desk *desk = hook_desk_of(engine);
-    struct cursor in = cursor_of(frame->body);
-    unsigned code = cursor_u16(&in);
-    bool changed = cursor_u8(&in) != 0;
-    desk->reload_count = cursor_u32(&in);
-    struct bytes why = cursor_take(&in, in.left);
-    if (in.failed || frame->tag != desk->reload_number || !desk->reloader) return;
-    if (code != OK) {
-        server_error(desk->reloader, desk->reload_tag, code < ERR_COUNT ? (enum err)code : ERR_INTERNAL, "%.*s", (int)why.size,
-                     why.size > 0 ? (const char *)why.data : "");
+    struct proc_reloaded told;
+    if (!proc_reloaded_read(&told, frame->body)) return;
+    desk->reload_count = told.hooks;
+    if (frame->tag != desk->reload_number || !desk->reloader) return;
+    if (told.err != OK) {
+        server_error(desk->reloader, desk->reload_tag, told.err, "%.*s", (int)told.why.size,
+                     told.why.size > 0 ? (const char *)told.why.data : "");
         desk->reloader = NULL;
-    } else if (!changed || desk->reload_count == 0) {
-        reload_done(engine, changed);
+    } else if (!told.changed || told.hooks == 0) {
+        reload_done(engine, told.changed);
     } else {
         desk->reload_waits = true;
     }

@@ -13,6 +13,7 @@
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/sharing/exchange.h"
 #include "node/engine/ledger/ledger.h"
+#include "node/control/answer.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -25,37 +26,35 @@
 #define FEED_TURN_ITEMS    4096  /* per turn: if a filter or the policy withholds all items, nothing else ends a turn */
 
 void query_object_body(struct engine *engine, struct buf *body, const struct object_view *view, bool counted) {
-    pack_write_array(body, counted ? 10 : 8);
-    pack_write_uint(body, view->cursor);
-    pack_write_str(body, bytes_of_text(engine_agency_name(engine, view->author)));
-    pack_write_bin(body, bytes_of(view->author, AGENCY_ID_BYTES));
-    pack_write_uint(body, view->item.tlp);
-    pack_write_uint(body, view->head.arrived_ms);
-    pack_write_bin(body, view->encoded);
-    if (view->via)
-        pack_write_str(body, bytes_of_text(engine_agency_name(engine, view->via)));
-    else
-        pack_write_nil(body);
+    struct told_object told = {.cursor = view->cursor,
+                               .author = bytes_of_text(engine_agency_name(engine, view->author)),
+                               .agency_id = bytes_of(view->author, AGENCY_ID_BYTES),
+                               .tlp = view->item.tlp,
+                               .arrived_ms = view->head.arrived_ms,
+                               .encoded = view->encoded};
+    if (view->via) told.via = bytes_of_text(engine_agency_name(engine, view->via));
     if (!counted) {
-        pack_write_nil(body);
+        told_object_write(body, &told);
         return;
     }
-    sighting_totals(engine, body, view);
+    struct buf sighters = {0};
     const struct source_record *source = sources_record(engine, view->author);
-    pack_write_uint(body, source ? source->trust : 100);
-    pack_write_uint(body, source ? source->voice : 0);
+    told.trust = source ? source->trust : 100, told.voice = source ? source->voice : 0;
+    sighting_totals(engine, &told.sightings, &sighters, view);
+    told_counted_write(body, &told);
+    body->failed = body->failed || sighters.failed;
+    buf_free(&sighters);
 }
 
 /* Sightings are counted only in requests for single objects: a feed has millions of objects. */
-static void answer_object(struct engine *engine, struct client *client, uint64_t tag, const struct object_view *view,
-                          bool counted) {
+static void object_send(struct engine *engine, struct client *client, uint64_t tag, const struct object_view *view, bool counted) {
     buf_clear(&engine->scratch);
     query_object_body(engine, &engine->scratch, view, counted);
     server_answer(client, FRAME_ANSWER_OBJECT, tag, bytes_of_buf(&engine->scratch));
 }
 
 void query_object_answer(struct engine *engine, struct client *client, uint64_t tag, const struct object_view *view) {
-    answer_object(engine, client, tag, view, false);
+    object_send(engine, client, tag, view, false);
 }
 
 /* The policy applies to a local user of this node too. */
@@ -105,7 +104,7 @@ static bool hit_answer(struct engine *engine, struct client *client, uint64_t ta
     if (query_newest_other(newest, engine, &view)) return false;
     /* Looking up other versions may have evicted the page. */
     if (object_view_at(engine, &view, cursor) != OK) return false;
-    answer_object(engine, client, tag, &view, true);
+    object_send(engine, client, tag, &view, true);
     return true;
 }
 
@@ -246,7 +245,7 @@ static bool feed_page(struct engine *engine, struct client *client, const struct
         if (versions_superseded(engine, &view)) continue;
         const struct egress leaving = egress_of(&view, NULL);
         view.encoded = egress_item(engine, feed->exit, &leaving, view.encoded, &feed->stopped);
-        answer_object(engine, client, feed->tag, &view, false);
+        object_send(engine, client, feed->tag, &view, false);
         if (++feed->count == feed->limit) return false;
     }
     return true;

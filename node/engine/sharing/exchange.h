@@ -17,6 +17,7 @@
 struct client;
 struct engine;
 struct object_view;
+struct sightings_told;
 struct withdrawn;
 
 statement_handler topic_hear;
@@ -68,8 +69,8 @@ enum err reshare_object_proof(struct engine *engine, const struct object_view *v
 void sighting_uuid(uint8_t out[static INQUIRY_ID_BYTES], const struct sighting *sighting,
                    const uint8_t node_id[static NODE_ID_BYTES]);
 void sighting_withdrawn(struct engine *engine, struct store_batch *batch, const struct withdrawn *object);
-/* Appends [seen, false positive, expired, agencies, [[agency's name, seen, false positive, expired, opinion or 0]...]]. */
-void sighting_totals(struct engine *engine, struct buf *out, const struct object_view *view);
+/* Sums up the sightings of an object. `by` holds the rows of out->by. */
+void sighting_totals(struct engine *engine, struct sightings_told *out, struct buf *by, const struct object_view *view);
 void sightings_pump(struct engine *engine); /* forwards readers' sightings to the audiences */
 
 /* inquiries.c */

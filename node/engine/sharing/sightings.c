@@ -111,22 +111,19 @@ static void sighters_add(struct sighters *sighters, const struct sighting_told *
         sighter->told.opinion = sighting->total, sighter->opinion_ms = sighting->last_ms;
 }
 
-void sighting_totals(struct engine *engine, struct buf *out, const struct object_view *view) {
+void sighting_totals(struct engine *engine, struct sightings_told *out, struct buf *by, const struct object_view *view) {
     static struct sighters sighters;
     struct sightings_told *told = &sighters.told;
     struct sighting_told row;
-    struct buf by = {0};
     *told = (struct sightings_told){0};
     for (size_t i = 0; row_next(engine, view, &i, &row); i++) sighters_add(&sighters, &row);
     for (; told->by.count < told->agencies && told->by.count < SIGHTERS_TOLD_MAX; told->by.count++) {
         struct sighter *sighter = &sighters.list[told->by.count];
         sighter->told.name = bytes_of_text(AGENCY(engine, sighter->agency_id));
-        sighter_told_write(&by, &sighter->told);
+        sighter_told_write(by, &sighter->told);
     }
-    told->by.values = bytes_of_buf(&by);
-    sightings_told_write(out, told);
-    out->failed = out->failed || by.failed;
-    buf_free(&by);
+    told->by.values = bytes_of_buf(by);
+    *out = *told;
 }
 
 void sighting_each(struct engine *engine, const struct object_view *view, sighting_said *said, void *context) {
