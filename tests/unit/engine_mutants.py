@@ -199,6 +199,9 @@ MUTANTS = [
     ("world/test_admins", "whose removal was contradicted cannot be added again",
      "    if (err == OK && removal_stands(known->group, change))\n", "    if (err == OK && !known)\n"),
     ("world/test_admins", "a change that was overtaken is forgotten", "(ours ? version->version > group->roster.version :", "(ours ? true :"),
+    ("world/test_sisters", "an erasure is finished with the search for another value", "erasures->look ? row_find(erasures, erasures->id, &erasure) : SIZE_MAX;",
+     "erasures->look ? row_next(engine, erasures, &erasure, &erasures->due_ms) : SIZE_MAX;"),
+    ("world/test_sisters", "an unreadable policy file counts as absent", "const bool known = err == OK || err == ERR_NOT_FOUND;", "const bool known = true;"),
 ]
 
 
