@@ -6,7 +6,7 @@ own:
   nation: PL
   purposes: [network-defence, incident-response, research]
 
-# Who TLP:GREEN may reach. Once this section is there, nobody else gets it.
+# The agencies that TLP:GREEN may reach. Once this section is there, nobody else gets it.
 communities:
   national-csirts: [cert.at, cert.ee, csirt.fr]
   sector: [energy-isac, bank-isac]

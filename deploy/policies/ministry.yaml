@@ -2,7 +2,7 @@
 # accreditation: this file only says what the node refuses. Copy it to DIR/policy.yaml. POLICY.md explains every line.
 version: 1
 
-# Whose levels are understood. What names another authority, or another level, is refused: never guessed, never translated. That a level
+# The authorities whose levels are understood. An object that names another authority, or another level, is refused: never guessed, never translated. That a level
 # of one state counts for another's is said by agreements that both signed, and nowhere else.
 authorities:
   FR: known

@@ -1,5 +1,5 @@
 # Alerts on Comity's figures. For Prometheus: rule_files: [ comity.rules.yml ], and a job whose name holds "comity" that scrapes web.metrics
-# of each node. What to do on each: comity-operations(8), section "Alerts", under the alert's name.
+# of each node. The steps for each alert are in comity-operations(8), section "Alerts", under the alert's name.
 # Severities: page (a person now), ticket (a person today), info (for the next look).
 groups:
   - name: comity-node
