@@ -26,7 +26,7 @@ static enum err words(struct buf *out, struct bytes document) {
     else
         buf_put_format(out,
                        "%" PRIu64 " objects were acknowledged, but came after a fork in this node's earlier log, where partners "
-                                  "accept nothing: `comity publish --again-forked`\n",
+                       "accept nothing: `comity publish --again-forked`\n",
                        count);
     return buf_result(out);
 }

@@ -40,7 +40,7 @@ def logs(place):
     check(said.text.startswith("reported by  agency.a\n") and "of 60 days)" in said.text, "a search begins with what its objects say together", said)
     check_equal(len(b("search", "listed.example", "--json").value["object"]["id"]), len(listed["id"]), "as JSON it gives the objects, as ever")
     below = b("search", "www.listed.example")
-    check("above it: comity search listed.example\n" in below.text, "who asks for a name below it hears of the listed one", below)
+    check("a parent domain is stored: comity search listed.example\n" in below.text, "who asks for a name below it hears of the listed one", below)
     check_equal(below.code, NOT_FOUND, "which is another one")
     text = "10.0.0.1 GET other.example\n10.0.0.2 GET www.listed.example twice listed.example\n\x1b[2J public.example"
     path = place.path("proxy.log", text)

@@ -405,21 +405,17 @@ static const char *totals(size_t which) {
     static struct object_view view;
     static char text[256];
     struct buf out = {0}, words = {0};
+    struct sightings_told told;
+    struct sighter_told one;
     view.item.id = bytes_of_text("indicator--1");
     view.author = fixture_id_of(A);
-    struct sightings_told told;
-    struct buf by = {0};
-    sighting_totals(fixture_agencies[which].engine, &told, &by, &view);
-    assert_int_equal(sightings_told_write(&out, &told), OK);
-    buf_free(&by);
-    struct pack_reader reader = pack_reader_of(bytes_of_buf(&out));
-    pack_read_array(&reader);
-    for (int i = 0; i < 4; i++) buf_put_format(&words, "%llu ", (unsigned long long)pack_read_uint(&reader));
-    for (uint32_t left = pack_read_array(&reader); left > 0; left--) {
-        pack_read_array(&reader);
-        buf_put_format(&words, "| %.1s", (const char *)pack_read_str(&reader).data);
-        for (int i = 0; i < 4; i++) buf_put_format(&words, " %llu", (unsigned long long)pack_read_uint(&reader));
-        buf_put_u8(&words, ' ');
+    sighting_totals(fixture_agencies[which].engine, &told, &out, &view);
+    for (int i = 0; i < 4; i++) buf_put_format(&words, "%llu ", (unsigned long long)(i < 3 ? told.counts[i] : told.agencies));
+    struct pack_reader reader = pack_reader_of(told.by.values);
+    for (uint32_t left = told.by.count; left > 0; left--) {
+        assert_true(schema_next(&one, sighter_told_schema(), &reader));
+        buf_put_format(&words, "| %.1s ", (const char *)one.name.data);
+        for (int i = 0; i < 4; i++) buf_put_format(&words, "%llu ", (unsigned long long)(i < 3 ? one.counts[i] : one.opinion));
     }
     assert_int_equal(pack_done(&reader), OK);
     snprintf(text, sizeof text, "%.*s", (int)words.size - 1, (const char *)words.data);

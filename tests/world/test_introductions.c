@@ -80,7 +80,7 @@ static void test_no_force(void **state) {
     struct world *world = *state = newcomer_world(5, 3);
     policy_set(world, E, "version: 1\nintroductions:\n  accept: 1 of [a]\n");
     policy_set(world, B, "version: 1\nintroductions:\n  accept: 2 of [a, c]\n");
-    world_refused(world, A, "to whom", "introduce d --to d,a");
+    world_refused(world, A, "no recipient", "introduce d --to d,a");
     world_must(world, A, "introduce c --to b");
     world_must(world, A, "introduce d --to b");
     world_run(world, 5 * SECOND);

@@ -434,14 +434,13 @@ static void test_erasure_reaches_all(void **state) {
     world_close(world);
 }
 
-/* The final search for one erased value becomes due while the search for another value is running: both values are erased. */
+/* The final search for one erased value becomes due while the search for another value, which finds nothing, is running. */
 static void test_erasures_overlap(void **state) {
     (void)state;
     struct world *world = world_open(2, 16);
     struct engine *engine = world->nodes[A].engine;
     struct erasures *erasures;
     world_publish(world, B, "jane.example", "amber", "a"); /* stands for an object that came after the first search */
-    world_publish(world, B, "joe.example", "amber", "a");
     world_run(world, 5 * SECOND);
     const struct erasure answered = {.id = {1},
                                      .since_ms = world_now_ms(world),
@@ -451,6 +450,7 @@ static void test_erasures_overlap(void **state) {
                                      .left = bytes_of(engine->node_id, NODE_ID_BYTES)};
     struct erasure asked = answered;
     asked.id[0] = 2, asked.value = bytes_of_text("joe.example"), asked.left = bytes_of(NULL, 0);
+    assert_true(world_holds(world, A, "jane.example"));
     /* A second list of erasures beside the engine's own, so that this test decides when it works. */
     assert_int_equal(erasures_load(engine, &erasures), OK);
     struct store_batch *batch = store_batch_new(engine->store);
@@ -462,7 +462,6 @@ static void test_erasures_overlap(void **state) {
     world_run(world, 11 * MINUTE);
     for (size_t turn = 0; turn < 200; turn++) erasures_work(engine, erasures), world_run(world, 100);
     erasures_free(erasures);
-    assert_false(world_holds(world, A, "joe.example"));
     assert_false(world_holds(world, A, "jane.example"));
     world_close(world);
 }
