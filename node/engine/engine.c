@@ -1,9 +1,7 @@
 #include "node/engine/engine.h"
 
 #include "crypto/selftest.h"
-#include "node/engine/ingest/tallies.h"
 #include "node/engine/modules.h"
-#include "node/engine/nodes/questions.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/policy/policy_file.h"
 #include "node/engine/policy/principals.h"
@@ -13,7 +11,6 @@
 #include "node/engine/ingest/logs.h"
 #include "node/engine/ingest/reader.h"
 #include "node/engine/objects/versions.h"
-#include "node/engine/query/turns.h"
 #include "node/engine/upkeep.h"
 #include "node/engine/publish/publishing.h"
 #include "node/engine/query/fetch.h"
@@ -153,15 +150,10 @@ static void poll_handle(struct engine *engine, struct pollfd *fds) {
 }
 
 uint64_t engine_due_ms(const struct engine *engine) {
-    uint64_t due_ms = gossip_deadline(engine->gossip);
-    const uint64_t others[] = {engine->upkeep_due_ms, recalls_of(engine)->due_ms, ledger_of(engine)->due_ms,
-                               ledger_of(engine)->sessions_due_ms, questions_due_ms(engine)};
-    if (engine->emptied || turns_busy(engine) || versions_busy(engine)) return 0;
-    if (tallies_busy(engine)) return 0;
-    if (valueids_of(engine)->going_on) return 0;
-    for (size_t i = 0; i < sizeof others / sizeof *others; i++)
-        if (others[i] < due_ms) due_ms = others[i];
-    return due_ms;
+    if (engine->emptied || valueids_of(engine)->going_on) return 0;
+    uint64_t due_ms = modules_due_ms(engine), core_ms = gossip_deadline(engine->gossip);
+    if (core_ms < due_ms) due_ms = core_ms;
+    return engine->upkeep_due_ms < due_ms ? engine->upkeep_due_ms : due_ms;
 }
 
 bool engine_round(struct engine *engine, int wait_ms) {

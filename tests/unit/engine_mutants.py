@@ -202,6 +202,7 @@ MUTANTS = [
     ("world/test_sisters", "an erasure is finished with the search for another value", "erasures->look ? row_find(erasures, erasures->id, &erasure) : SIZE_MAX;",
      "erasures->look ? row_next(engine, erasures, &erasure, &erasures->due_ms) : SIZE_MAX;"),
     ("world/test_sisters", "an unreadable policy file counts as absent", "const bool known = err == OK || err == ERR_NOT_FOUND;", "const bool known = true;"),
+    ("test_module", "the last module's due time counts, not the earliest", "        if (due_ms < earliest_ms) earliest_ms = due_ms;", "        if (module->due_ms) earliest_ms = due_ms;"),
 ]
 
 

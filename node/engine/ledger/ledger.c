@@ -175,6 +175,11 @@ void ledger_key_restarted(struct engine *engine) {
     if (ledger_of(engine)->asked) head_ask(engine);
 }
 
+uint64_t ledger_due_ms(const struct engine *engine) {
+    const struct ledger *ledger = ledger_of(engine);
+    return ledger->due_ms < ledger->sessions_due_ms ? ledger->due_ms : ledger->sessions_due_ms;
+}
+
 void ledger_stored(struct engine *engine, uint64_t ticket) {
     struct ledger *ledger = ledger_of(engine);
     if (ticket >> 61 != 1) return;

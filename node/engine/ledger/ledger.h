@@ -142,6 +142,7 @@ void ledger_policy(struct engine *engine);
 bool ledger_policy_changed(const struct engine *engine); /* the file has changed since it was read */
 void ledger_tick(struct engine *engine, uint64_t monotonic_ms);
 void ledger_stored(struct engine *engine, uint64_t ticket);
+uint64_t ledger_due_ms(const struct engine *engine);
 void ledger_key_restarted(struct engine *engine);
 /* The key process's answer; null: refused. */
 void ledger_signed(struct engine *engine, const uint8_t *signature);

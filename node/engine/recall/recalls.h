@@ -171,7 +171,8 @@ size_t withdraw_items(struct engine *engine, struct store_batch *batch, const st
 /* Erases the payload and subtracts it from the counters. */
 void withdraw_payload(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq);
 void withdraw_stored(struct engine *engine, uint64_t ticket); /* a commit has completed */
-void withdraw_pump(struct engine *engine);                    /* continues all pending withdrawals and erasures */
+uint64_t withdraw_due_ms(const struct engine *engine);
+void withdraw_pump(struct engine *engine); /* continues all pending withdrawals and erasures */
 /* Do the pages still contain anything that this node recalled? */
 bool withdraw_waits(const struct engine *engine);
 /* Erases the block's payload, which could bring the marked items back, and never accepts it again, as if the author had recalled

@@ -481,6 +481,8 @@ static void trace(struct engine *engine, struct recall_waiting *waiting) {
     withdraw_commit(engine, batch);
 }
 
+uint64_t withdraw_due_ms(const struct engine *engine) { return recalls_of(engine)->due_ms; }
+
 void withdraw_pump(struct engine *engine) {
     struct recalls *recalls = recalls_of(engine);
     recalls->due_ms = UINT64_MAX;

@@ -71,6 +71,16 @@ void modules_work(struct engine *engine) {
         if (module->work && !engine->stopping) module->work(engine);
 }
 
+uint64_t modules_due_ms(const struct engine *engine) {
+    uint64_t earliest_ms = UINT64_MAX;
+    for (const struct module *module = first(engine); module->name; module++) {
+        if (module->busy && module->busy(engine)) return 0;
+        const uint64_t due_ms = module->due_ms ? module->due_ms(engine) : UINT64_MAX;
+        if (due_ms < earliest_ms) earliest_ms = due_ms;
+    }
+    return earliest_ms;
+}
+
 void modules_stored(struct engine *engine, uint64_t ticket) {
     for (const struct module *module = first(engine); module->name; module++)
         if (module->stored) module->stored(engine, ticket);

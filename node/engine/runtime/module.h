@@ -32,11 +32,14 @@ struct module_state {
 
 struct module {
     const char *name;
-    struct module_state state;                              /* in the engine */
-    enum err (*prepare)(struct engine *engine);             /* at start-up: work that the sandbox would not allow */
-    enum err (*load)(struct engine *engine);                /* at start-up: the store is open, the core knows its logs */
-    void (*free)(struct engine *engine);                    /* called even if load was not */
-    void (*work)(struct engine *engine);                    /* once a round of the loop: a bounded piece of work, if there is any */
+    struct module_state state;                  /* in the engine */
+    enum err (*prepare)(struct engine *engine); /* at start-up: work that the sandbox would not allow */
+    enum err (*load)(struct engine *engine);    /* at start-up: the store is open, the core knows its logs */
+    void (*free)(struct engine *engine);        /* called even if load was not */
+    void (*work)(struct engine *engine);        /* once a round of the loop: a bounded piece of work, if there is any */
+    /* The monotonic time at which the loop has to run a round at the latest; UINT64_MAX: any time. Asked before each wait. */
+    uint64_t (*due_ms)(const struct engine *engine);
+    bool (*busy)(const struct engine *engine);              /* true: work remains, so the loop does not wait at all */
     void (*stored)(struct engine *engine, uint64_t ticket); /* this commit is durable */
     void (*withdrawn)(struct engine *engine, struct store_batch *batch, const struct withdrawn *object);
     /* A recall of objects in a block of node `node_id` was carried out. */
@@ -77,7 +80,8 @@ void modules_end(struct engine *engine, const struct modules *modules); /* frees
 enum err modules_client_new(const struct modules *modules, struct client *client) MUST_USE;
 void modules_client_end(const struct modules *modules, struct client *client);
 void modules_client_left(struct engine *engine, struct client *client);
-void modules_work(struct engine *engine); /* skips the rest once the engine is stopping */
+void modules_work(struct engine *engine);             /* skips the rest once the engine is stopping */
+uint64_t modules_due_ms(const struct engine *engine); /* the earliest due time; 0 if a module is busy */
 void modules_stored(struct engine *engine, uint64_t ticket);
 void modules_withdrawn(struct engine *engine, struct store_batch *batch, const struct withdrawn *object);
 void modules_recalled(struct engine *engine, struct store_batch *batch, const uint8_t *node_id, const struct recall *recall);

@@ -1,0 +1,89 @@
+/* A module needs only its own declarations and a row: the row gives it state in each engine and connection, and wakes the loop for it. */
+#include "node/engine/runtime/runtime.h"
+
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stdlib.h>
+
+#include <cmocka.h>
+
+struct timer {
+    uint64_t due_ms;
+    bool busy;
+};
+MODULE_STATE(timer);
+MODULE_STATE_AS(other_timer, timer);
+struct visit {
+    unsigned count;
+};
+CLIENT_STATE(visit);
+struct cache {
+    unsigned hits;
+};
+MODULE_LATE_STATE(cache);
+
+static uint64_t timer_due_ms(const struct engine *engine) { return timer_of(engine)->due_ms; }
+static uint64_t other_due_ms(const struct engine *engine) { return other_timer_of(engine)->due_ms; }
+static bool other_busy(const struct engine *engine) { return other_timer_of(engine)->busy; }
+
+static const struct module list[] = {
+    {.name = "timer", .state = {&timer_slot, sizeof(struct timer)}, .due_ms = timer_due_ms},
+    {.name = "without state"},
+    {.name = "cache", .state = {&cache_slot, 0}, .client = {&visit_slot, sizeof(struct visit)}},
+    {.name = "other timer", .state = {&other_timer_slot, sizeof(struct timer)}, .due_ms = other_due_ms, .busy = other_busy},
+    {0},
+};
+static const struct modules modules = {list, NULL};
+
+static struct engine *engine_make(void) {
+    struct engine *engine = calloc(1, sizeof *engine);
+    assert_non_null(engine);
+    engine->modules = &modules;
+    assert_int_equal(modules_new(engine, &modules), OK);
+    return engine;
+}
+
+static void engine_drop(struct engine *engine) {
+    modules_end(engine, &modules);
+    assert_null(timer_of(engine));
+    free(engine);
+}
+
+static void states_are_separate(void **state) {
+    (void)state;
+    struct engine *one = engine_make(), *two = engine_make();
+    struct cache cache = {0};
+    timer_of(one)->due_ms = 7;
+    assert_int_equal(timer_of(one)->due_ms, 7);
+    assert_int_equal(other_timer_of(one)->due_ms, 0);
+    assert_int_equal(timer_of(two)->due_ms, 0);
+
+    cache_set(one, &cache); /* modules_end must not free it */
+    assert_ptr_equal(cache_of(one), &cache);
+    assert_null(cache_of(two));
+
+    for (size_t i = 0; i < 2; i++) assert_int_equal(modules_client_new(&modules, &one->clients[i]), OK);
+    visit_of(&one->clients[0])->count = 3;
+    assert_int_equal(visit_of(&one->clients[1])->count, 0);
+    for (size_t i = 0; i < 2; i++) modules_client_end(&modules, &one->clients[i]);
+    engine_drop(one), engine_drop(two);
+}
+
+static void the_earliest_module_wakes_the_loop(void **state) {
+    (void)state;
+    struct engine *engine = engine_make();
+    timer_of(engine)->due_ms = other_timer_of(engine)->due_ms = UINT64_MAX;
+    assert_int_equal(modules_due_ms(engine), UINT64_MAX);
+    timer_of(engine)->due_ms = 500, other_timer_of(engine)->due_ms = 900;
+    assert_int_equal(modules_due_ms(engine), 500);
+    other_timer_of(engine)->due_ms = 200;
+    assert_int_equal(modules_due_ms(engine), 200);
+    other_timer_of(engine)->busy = true;
+    assert_int_equal(modules_due_ms(engine), 0);
+    engine_drop(engine);
+}
+
+int main(void) {
+    const struct CMUnitTest tests[] = {cmocka_unit_test(states_are_separate), cmocka_unit_test(the_earliest_module_wakes_the_loop)};
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
