@@ -138,8 +138,9 @@ static enum err request_good(struct engine *engine, struct client *client, struc
         struct buf body = {0};
         schema_describe(&body, request->table());
         buf_put_u8(&body, 0);
-        enum err err = server_refuse(client, ERR_FORMAT, "the request '%s' is not well formed: its body is %s", request->name,
-                                     body.failed ? "another" : (const char *)body.data);
+        enum err err = server_refuse(client, ERR_FORMAT, "the request '%s' is not well formed: its body is %s%s", request->name,
+                                     body.failed ? "another" : (const char *)body.data,
+                                     request->table()->sound ? ", with a condition between its fields" : "");
         buf_free(&body);
         return err;
     }
