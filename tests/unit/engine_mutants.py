@@ -170,7 +170,7 @@ MUTANTS = [
     ("world/test_sisters", "what was decided about held values stays with its node", "quarantine_of(engine)->decided = decided_here;",
      "(void)decided_here;"),
     ("world/test_sisters", "what was acknowledged is open at the other node", "if (!acknowledgement_read(out, line.text)) return false;", "if (engine) return false;"),
-    ("world/test_sisters", "a changed policy stays with its node", "    if (!known || (!fresh && !replaces(&told, here))) {", "    if (engine) {"),
+    ("world/test_sisters", "a changed policy stays with its node", "    if (!fresh && !replaces(&told, here)) {", "    if (engine) {"),
     ("world/test_sisters", "a new node does not say what it lacks", "here_ms - first_ms > TOGETHER_MS ? here_ms : 0", "here_ms - first_ms > TOGETHER_MS ? 0 : 0"),
     ("world/test_evidence", "a court's order counts at one node only", "    access_do(engine, ACCESS_HOLD, heard);\n", "    (void)heard;\n"),
     ("world/test_evidence", "what a court released at one node is kept at the other one",
@@ -201,7 +201,7 @@ MUTANTS = [
     ("world/test_admins", "a change that was overtaken is forgotten", "(ours ? version->version > group->roster.version :", "(ours ? true :"),
     ("world/test_sisters", "an erasure is finished with the search for another value", "erasures->look ? row_find(erasures, erasures->id, &erasure) : SIZE_MAX;",
      "erasures->look ? row_next(engine, erasures, &erasure, &erasures->due_ms) : SIZE_MAX;"),
-    ("world/test_sisters", "an unreadable policy file counts as absent", "const bool known = err == OK || err == ERR_NOT_FOUND;", "const bool known = true;"),
+    ("world/test_sisters", "an unreadable policy file counts as absent", "may replace. */\n    if (err != OK && err != ERR_NOT_FOUND) {", "may replace. */\n    if (!engine) {"),
     ("test_module", "the last module's due time counts, not the earliest", "        if (due_ms < earliest_ms) earliest_ms = due_ms;", "        if (module->due_ms) earliest_ms = due_ms;"),
 ]
 

@@ -344,7 +344,7 @@ static void test_unreadable_policy_stays(void **state) {
     assert_int_equal(symlink("policy.yaml", path), 0); /* a loop, which root cannot read either */
     policy_write(world, A, "version: 1\nmin_sources: 2\n");
     assert_int_equal(readlink(path, target, sizeof target), strlen("policy.yaml"));
-    assert_true(says(world, second, "status", "compare them"));
+    assert_true(says(world, second, "status", "cannot be read for comparison"));
     world_close(world);
 }
 

@@ -57,13 +57,19 @@ static void heard(struct engine *engine, const struct access_line *line) {
     struct buf file = {0};
     if (!told_read(&told, line->text)) return;
     enum err err = dir_read(&file, engine->settings.dir, DIR_POLICY, FILE_BYTES);
-    /* An unreadable file must not pass for an absent one, which the other node's file may replace. */
-    const bool known = err == OK || err == ERR_NOT_FOUND;
     file_hash(here, bytes_of_buf(&file)), file_hash(there, told.file);
     bool fresh = err == ERR_NOT_FOUND && agreements_of(engine)->awaited;
     buf_free(&file);
-    if (known && memcmp(here, there, HASH_BYTES) == 0) return;
-    if (!known || (!fresh && !replaces(&told, here))) {
+    /* An unreadable file must not pass for an absent one, which the other node's file may replace. */
+    if (err != OK && err != ERR_NOT_FOUND) {
+        engine_notice(engine,
+                      DIR_POLICY " was changed at another node of this agency, and the file here cannot be read for comparison "
+                                 "(%s): compare them by hand",
+                      err_text(err));
+        return;
+    }
+    if (memcmp(here, there, HASH_BYTES) == 0) return;
+    if (!fresh && !replaces(&told, here)) {
         engine_notice(engine,
                       DIR_POLICY " was changed at another node of this agency and differs from the file here: compare them");
         return;
