@@ -43,6 +43,9 @@ lint() {
 annotated=$(added '*.py' | grep -v '^tests/' | while read -r file; do grep -lE '^ *def .*(->|: *[A-Za-z])' "$file"; done)
 flags=$(pkg-config --cflags libczmq libzmq msgpack gnutls libsystemd 2>/dev/null)
 
+# Two tests include the list of tables that make generates.
+make -s build/generated/tests/unit/schemas_found.h >/dev/null
+
 # The analyzer does not know that a failed assertion of cmocka ends a test: it judges the product alone.
 # shellcheck disable=SC2016 # the inner shell expands them
 tidy='flags=$1 checks=$2; shift 2; clang-tidy --quiet --config-file=tests/clang-tidy.yaml --checks="$checks" "$@" -- -std=gnu11 -I. -Ibuild/generated $flags'
