@@ -126,6 +126,11 @@ def main():
 
 # --- waiting ---------------------------------------------------------------------------------------------------------------
 
+def json_lines(text):
+    """The complete lines of a file that another process may be writing: its last line can be cut anywhere."""
+    return [json.loads(line) for line in text.split("\n")[:-1]]
+
+
 def wait_until(condition, seconds, every=0.05):
     """The first true value of condition(), or its last value when the time is up."""
     deadline = time.monotonic() + seconds * PATIENCE

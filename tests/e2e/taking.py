@@ -1,7 +1,7 @@
 """taking: what consumers are told, by every way in which a node tells them: a subscription, lines, a command of a hook, the live feed."""
 import json
 
-from lib import OK, check_equal
+from lib import OK, check_equal, json_lines
 
 TAKER = """#!/usr/bin/python3 -IB
 import sys
@@ -32,7 +32,7 @@ def told(path):
     """What the command of a hook was told, in order."""
     try:
         with open(path) as file:
-            lines = [json.loads(line) for line in file.read().splitlines()]
+            lines = json_lines(file.read())
     except FileNotFoundError:
         return []
     return heard(lines)

@@ -7,7 +7,7 @@ import socket
 import subprocess
 import threading
 
-from lib import COMITY, NOT_FOUND, Node, NOT_RUNNING, OK, REFUSED, USAGE, alive, check, check_equal, children, comity, happens, indicator, indicators, labelled, main, must, skip, story, wait_until
+from lib import COMITY, NOT_FOUND, Node, NOT_RUNNING, OK, REFUSED, USAGE, alive, check, check_equal, children, comity, happens, indicator, indicators, json_lines, labelled, main, must, skip, story, wait_until
 
 ENVIRONMENT = dict(os.environ, PATH=os.environ["PATH"] + ":/usr/sbin:/sbin")
 
@@ -52,7 +52,7 @@ def read(path):
 
 
 def lines(path):
-    return [json.loads(line) for line in read(path).splitlines()]
+    return json_lines(read(path))
 
 
 NONE = {"problem": "", "last": "", "objects": 0, "calls_failed": 0, "withdrawals": 0}

@@ -5,7 +5,7 @@ import json
 import os
 import time
 
-from lib import OK, PATIENCE, check, check_equal, indicators, main, must, skip, story
+from lib import OK, PATIENCE, check, check_equal, indicators, json_lines, main, must, skip, story
 from world import virtual
 from taking import RESET, TAKER, everything, heard, ids_of, lines, take
 from web import Web, enable, start, token, web_mesh
@@ -172,7 +172,7 @@ def a_subscription(place):
     def called():
         try:
             with open(taken) as file:
-                return heard([json.loads(line) for line in file.read().splitlines()])
+                return heard(json_lines(file.read()))
         except FileNotFoundError:
             return []
 

@@ -6,7 +6,7 @@ import signal
 import subprocess
 import time
 
-from lib import BUILD, COMITY, NOT_FOUND, OK, REFUSED, USAGE, check, check_equal, indicator, indicators, main, must, story
+from lib import BUILD, COMITY, NOT_FOUND, OK, REFUSED, USAGE, check, check_equal, indicator, indicators, json_lines, main, must, story
 from world import now, virtual
 
 
@@ -260,7 +260,7 @@ def follow(place):
 
     def lines():
         with open(path) as file:
-            return [json.loads(line) for line in file.read().splitlines()]
+            return json_lines(file.read())
 
     process = begin()
     objects, _ = indicators("stay", 40)
