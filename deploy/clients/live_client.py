@@ -40,7 +40,7 @@ def follow(socket):
             print("%s: %s" % tuple(fields[:2]), file=sys.stderr, flush=True)
             return fields[0] not in FINAL
         if kind in ("object", "withdrawn", "reset"):
-            print(json.dumps(line(kind, fields)), flush=True)
+            print(json.dumps(line(kind, fields)) + "\n", end="", flush=True)  # one write: a kill must not part a line from its end
         position_save(fields[:2])
         quiet, taken = 0, taken + (kind in ("object", "withdrawn"))
         if taken >= CREDIT // 2 or kind == "still":
