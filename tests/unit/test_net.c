@@ -388,8 +388,9 @@ static void test_lossy(void **state) {
     net_node_dial(&b, 3, c.public_key, c.endpoint);
     assert_true(net_node_expect(&b, FRAME_NET_UP, &frame));
     assert_int_equal(frame.tag, 3);
-    /* So that more than one is dropped. Not before, for waiting for the link passes over what is told of them. */
-    for (int i = 0; i < 8; i++) net_node_send(&b, 1, bytes_of(message, sizeof message));
+    /* So that more than one is dropped. Not before, for waiting for the link passes over what is told of them.
+       As many as filled the empty queue: the kernel may have taken part of the queue meanwhile. */
+    for (uint64_t i = 0; i < sent + 8; i++) net_node_send(&b, 1, bytes_of(message, sizeof message));
     /* Once a's engine reads again, what was accepted arrives, and new messages pass. */
     bool passed = false;
     for (int i = 0; i < 400 && !passed; i++) {
