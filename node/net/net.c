@@ -99,7 +99,7 @@ static void key_step(struct net *net) {
     enum err filled = channel_fill(key), error;
     while ((error = channel_next(key, &frame)) == OK && (error = key_take(net, &frame)) == OK) {
     }
-    channel_wipe(key);
+    if (key->in_used > 0) channel_wipe(key); /* not in every round: the buffer is large */
     if (error != ERR_NOT_FOUND) log_warn("the key process sent what it may not: %s", err_text(error));
     /* A new channel comes through the parent. */
     if (filled != OK || error != ERR_NOT_FOUND) channel_close(key);
