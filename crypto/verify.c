@@ -9,7 +9,7 @@ static const uint8_t order_less_one[32] = {0xec, 0xd3, 0xf5, 0x5c, 0x1a, 0x63, 0
                                            0xa2, 0xde, 0xf9, 0xde, 0x14, 0,    0,    0,    0,    0,    0,
                                            0,    0,    0,    0,    0,    0,    0,    0,    0,    0x10};
 
-enum err verify_key_import(const uint8_t key[static SIGN_PUBLIC_BYTES]) {
+static enum err key_check(const uint8_t key[static SIGN_PUBLIC_BYTES]) {
     if (crypto_core_ed25519_is_valid_point(key) != 1) return ERR_KEY;
     /* CVE-2025-69277: libsodium 1.0.18 looks at x alone after multiplying by the order, and so takes points with a part of
        order two. (L-1)P = -P holds for points of prime order only, and the negative differs in the sign bit alone. */
@@ -18,6 +18,20 @@ enum err verify_key_import(const uint8_t key[static SIGN_PUBLIC_BYTES]) {
     memcpy(negative, key, sizeof negative);
     negative[31] ^= 0x80;
     return memcmp(product, negative, sizeof product) == 0 ? OK : ERR_KEY;
+}
+
+/* A check takes three scalar multiplications, and reading one card asks for each of its keys about nine times. So the last good keys are
+   remembered. They are public, and the answer depends on the key alone. */
+#define GOOD_KEYS_MAX 16
+
+enum err verify_key_import(const uint8_t key[static SIGN_PUBLIC_BYTES]) {
+    static _Thread_local uint8_t good[GOOD_KEYS_MAX][SIGN_PUBLIC_BYTES];
+    static _Thread_local size_t good_count;
+    for (size_t i = 0; i < good_count && i < GOOD_KEYS_MAX; i++)
+        if (memcmp(good[i], key, SIGN_PUBLIC_BYTES) == 0) return OK;
+    enum err err = key_check(key);
+    if (err == OK) memcpy(good[good_count++ % GOOD_KEYS_MAX], key, SIGN_PUBLIC_BYTES);
+    return err;
 }
 
 enum err verify_signature(const uint8_t signature[static SIGN_BYTES], const struct sign_subject *subject,

@@ -12,6 +12,24 @@ static void key_of(uint8_t out[32], uint8_t number) {
     sign_public_of_seed(out, seed);
 }
 
+/* Good keys are remembered. That must not let a bad one pass: one that differs in a single bit, one that was asked before, or an empty place. */
+static void test_remembered_keys(void **state) {
+    (void)state;
+    static const uint8_t zeros[32] = {0};
+    uint8_t key[32], other[32];
+    for (uint8_t number = 0; number < 40; number++) {
+        assert_int_equal(verify_key_import(zeros), ERR_KEY);
+        key_of(key, number);
+        assert_int_equal(verify_key_import(key), OK);
+        assert_int_equal(verify_key_import(key), OK);
+        memcpy(other, key, sizeof other);
+        other[number % 32] ^= 1;
+        if (crypto_core_ed25519_is_valid_point(other) == 1) continue;
+        assert_int_equal(verify_key_import(other), ERR_KEY);
+        assert_int_equal(verify_key_import(other), ERR_KEY);
+    }
+}
+
 static void test_good_keys(void **state) {
     (void)state;
     uint8_t key[32];
@@ -112,8 +130,8 @@ static void test_malleable(void **state) {
 }
 
 int main(void) {
-    const struct CMUnitTest tests[] = {cmocka_unit_test(test_good_keys), cmocka_unit_test(test_bad_points),
-                                       cmocka_unit_test(test_mixed_order), cmocka_unit_test(test_signature),
-                                       cmocka_unit_test(test_malleable)};
+    const struct CMUnitTest tests[] = {cmocka_unit_test(test_remembered_keys), cmocka_unit_test(test_good_keys),
+                                       cmocka_unit_test(test_bad_points),      cmocka_unit_test(test_mixed_order),
+                                       cmocka_unit_test(test_signature),       cmocka_unit_test(test_malleable)};
     return sodium_init() < 0 ? 1 : cmocka_run_group_tests_name("verify", tests, NULL, NULL);
 }
