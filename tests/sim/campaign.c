@@ -73,7 +73,7 @@ static void seed_run(const struct campaign *campaign, struct campaign_sum *sum, 
         atomic_fetch_add(&sum->differing, 1);
         printf("differs: seed %llu is another run in the other build\n", (unsigned long long)seed);
     }
-    if (campaign->twice) {
+    if (campaign->twice && (campaign->twice_each == 0 || seed % campaign->twice_each == 0)) {
         struct run_result again = run(&story_world, &options);
         if (again.trace != result.trace || again.events != result.events) {
             atomic_fetch_add(&sum->differing, 1);

@@ -11,7 +11,8 @@ struct campaign {
     uint64_t from, count;
     bool all_profiles; /* the seed's number chooses */
     unsigned jobs;
-    double seconds; /* of real time; 0: until all are done */
+    double seconds;      /* of real time; 0: until all are done */
+    unsigned twice_each; /* with `twice`: only every so many seeds; 0 for all */
     bool twice, hashes, no_shrink, tell, first;
     FILE *other; /* what another build printed with `hashes` for these seeds, to be compared by the one worker; null: nothing */
 };

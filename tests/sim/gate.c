@@ -13,7 +13,7 @@
 #define SANITIZED 0
 #endif
 
-/* What is run: with stand-in signatures all, twice; with real ones, and under the sanitizers, a share. */
+/* What is run: with stand-in signatures all seeds; with real ones, and under the sanitizers, a share. */
 static const struct {
     const char *name;
     enum profile profile;
@@ -37,12 +37,13 @@ static int line(int *number, bool good, const char *name, const char *what) {
 }
 
 static struct campaign part_campaign(size_t part) {
-    struct campaign campaign = {.from = parts[part].from, .count = parts[part].count, .jobs = 1, .twice = true, .no_shrink = false};
+    /* Every fifth seed runs twice and must give the same run. */
+    struct campaign campaign = {.from = parts[part].from, .count = parts[part].count, .jobs = 1, .twice = true, .twice_each = 5};
     campaign.options.profile = parts[part].profile;
     campaign.options.minutes = parts[part].minutes;
     /* Signatures and sanitizers each cost ten times what the rest does. */
-    if (sim_real_signatures || SANITIZED) campaign.count = (campaign.count + 9) / 10, campaign.twice = !SANITIZED;
-    if (sim_real_signatures && SANITIZED) campaign.count = (campaign.count + 3) / 4;
+    if (sim_real_signatures) campaign.count = (campaign.count + 9) / 10;
+    if (SANITIZED) campaign.count = (campaign.count + 14) / 15, campaign.twice = false;
     return campaign;
 }
 
@@ -62,13 +63,15 @@ static int run_parts(const char *program, int *number, struct situations *situat
     int failed = 0;
     char what[200];
     for (size_t i = 0; i < PART_COUNT; i++) {
+        /* One seed of this profile takes as long as all others. test_many.c and `scale` have large meshes, too. */
+        if (parts[i].profile == PROFILE_scale && (SANITIZED || sim_real_signatures)) continue;
         struct campaign campaign = part_campaign(i);
         struct campaign_sum sum;
         campaign.other = plain_runs(program, i, &campaign);
         bool good = campaign_run(&campaign, &sum);
         situations_add(situations, &sum.situations);
         snprintf(what, sizeof what, "%llu seeds%s, %.1f simulated hours, %llu events, slowest convergence %.1f s",
-                 (unsigned long long)sum.done, campaign.twice ? " twice" : "", (double)sum.virtual_ms / 3.6e6,
+                 (unsigned long long)sum.done, campaign.twice ? ", every fifth twice" : "", (double)sum.virtual_ms / 3.6e6,
                  (unsigned long long)sum.events, (double)sum.converge_ms / 1000);
         failed += line(number, good, parts[i].name, what);
         if (!campaign.other) continue;

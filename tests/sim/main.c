@@ -18,7 +18,7 @@ static int long_stories(void) {
 #ifdef __SANITIZE_ADDRESS__
     return 0;
 #else
-    return test_absence() + test_lapse();
+    return test_lapse() + test_survive_weeks();
 #endif
 }
 
@@ -33,7 +33,7 @@ int main(int count, char **words) {
     if (count > 1) return campaign_main(count, words);
     int failed = 0;
     if (sim_real_signatures)
-        failed += long_stories() + test_delivery() + test_confidential() + test_hostile() + test_fork() + test_survive() +
-                  test_trust() + test_many() + test_recall() + test_groups() + test_bounds();
+        failed += long_stories() + test_absence() + test_delivery() + test_confidential() + test_hostile() + test_fork() +
+                  test_survive() + test_trust() + test_many() + test_recall() + test_groups() + test_bounds();
     return failed + gate(words[0]);
 }

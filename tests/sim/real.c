@@ -1,4 +1,4 @@
-/* real: the simulator, and the worlds of tests/world, with real signatures. A mesh verifies every signature and key at every node, and each seed runs twice: the linker
+/* real: the simulator, and the worlds of tests/world, with real signatures. A mesh verifies every signature and key at every node, and some seeds run twice: the linker
    (--wrap) sends these calls through a table of what was calculated before. All of them depend on their arguments alone, which the table holds completely. */
 #include "tests/sim/real.h"
 

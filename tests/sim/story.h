@@ -26,6 +26,7 @@ int test_confidential(void);
 int test_hostile(void);
 int test_fork(void);
 int test_survive(void);
+int test_survive_weeks(void);
 int test_trust(void);
 int test_lapse(void);
 int test_many(void);

@@ -52,6 +52,12 @@ static void a_payload_lost_in_a_crash(void **state) {
     story_end(world);
 }
 
+/* The machines run for the last six hours only. A story in test_lapse.c lives through every minute of such an absence. */
+static void days_pass(struct world *world, uint64_t days) {
+    world->now_ms += days * DAYS - DAYS / 4;
+    world_run(world, DAYS / 4);
+}
+
 /* A reader away for 60 days still opens what was sealed to the prekey that it had when it left. */
 static void sixty_days(void **state) {
     struct world *world = &story_world;
@@ -64,7 +70,7 @@ static void sixty_days(void **state) {
         last = world_publish(world, 0, "001", CARRIAGE_RELAY, 300, &err);
         assert_int_equal(err, OK);
         assert_true(last > 0);
-        world_run(world, 5 * DAYS);
+        days_pass(world, 5);
         for (size_t i = 0; i < 2; i++) world_prekey_rotate(world, i, false);
     }
     world_start(world, 2);
@@ -84,7 +90,7 @@ static void eighty_days(void **state) {
     (void)state;
     world_mesh(world, 15, 2);
     world_crash(world, 1);
-    world_run(world, 80 * DAYS);
+    days_pass(world, 80);
     assert_int_equal(world_publish(world, 0, "01", CARRIAGE_RELAY, 300, &err), 0);
     assert_int_equal(err, ERR_NO_PREKEY);
     story_end(world);

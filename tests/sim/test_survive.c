@@ -141,9 +141,14 @@ static void memory_runs_out(void **state) {
 
 int test_survive(void) {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(half_the_nodes_crash), cmocka_unit_test(last_weeks_backup), cmocka_unit_test(one_honest_neighbour),
-        cmocka_unit_test(a_slow_reader),        cmocka_unit_test(a_flood),           cmocka_unit_test(a_month_apart),
+        cmocka_unit_test(half_the_nodes_crash), cmocka_unit_test(one_honest_neighbour),
+        cmocka_unit_test(a_slow_reader),        cmocka_unit_test(a_flood),
         cmocka_unit_test(memory_runs_out),
     };
     return cmocka_run_group_tests_name("sim: what a mesh survives", tests, NULL, NULL);
+}
+
+int test_survive_weeks(void) {
+    const struct CMUnitTest tests[] = {cmocka_unit_test(last_weeks_backup), cmocka_unit_test(a_month_apart)};
+    return cmocka_run_group_tests_name("sim: what a mesh survives over weeks", tests, NULL, NULL);
 }
