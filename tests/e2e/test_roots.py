@@ -1,9 +1,10 @@
 #!/usr/bin/python3
 """Root keys: rotated by one holder and by several, kept off line with requests that go there and back; and what a thief can't do."""
+import functools
 import os
 import shutil
 
-from lib import NOT_FOUND, OK, REFUSED, USAGE, check, check_equal, comity, indicators, main, must, must_hold, story
+from lib import BUILD, NOT_FOUND, OK, REFUSED, USAGE, check, check_equal, comity, indicators, main, must, must_hold, story
 
 
 def records(node):
@@ -68,27 +69,28 @@ def stolen(place):
 @story
 def passphrases(place):
     """The next root key has a passphrase of its own, and keeps it from one rotation to the next; the other keys keep theirs."""
+    quick = functools.partial(comity, program=os.path.join(BUILD, "tests", "e2e", "comity_quick_passphrase"))
     path = lambda name: os.path.join(place.dir, name)
     for name in ("agency", "next"):
         with open(path(name), "w") as file:
             file.write("the passphrase of " + name)
     agency, both = ("--passphrase-file", path("agency")), ("--passphrase-file", path("agency"), "--next-passphrase-file", path("next"))
     at = ("--dir", path("node"))
-    check_equal(comity("init", "--agency", "A", *both, *at).code, OK, "an agency with two passphrases")
-    check_equal(comity("root", "rotate", *agency, *at).code, REFUSED, "that of the agency does not rotate")
+    check_equal(quick("init", "--agency", "A", *both, *at).code, OK, "an agency with two passphrases")
+    check_equal(quick("root", "rotate", *agency, *at).code, REFUSED, "that of the agency does not rotate")
     for number in (1, 2):
-        result = comity("root", "rotate", "--new-ops", "--json", *both, *at)
+        result = quick("root", "rotate", "--new-ops", "--json", *both, *at)
         check_equal((result.code, result.value and result.value["generation"]), (OK, number), "both do, to %d" % number, str(result))
     with open(path("later"), "w") as file:
         file.write("another passphrase for the next root key")
     key = os.path.join(path("node"), "root-next.key")
-    result = comity("root", "passphrase", key, "--passphrase-file", path("next"), "--new-passphrase-file", path("later"), "--json", *at)
+    result = quick("root", "passphrase", key, "--passphrase-file", path("next"), "--new-passphrase-file", path("later"), "--json", *at)
     check_equal((result.code, result.value), (OK, {"change": "passphrase", "file": key}), "a key gets another passphrase", str(result))
-    check_equal(comity("root", "rotate", *both, *at).code, REFUSED, "the old one opens it no more")
-    check_equal(comity("root", "rotate", "--passphrase-file", path("agency"), "--next-passphrase-file", path("later"), *at).code, OK, "and the new one does")
-    check_equal(comity("node", "renew", *agency, *at).code, OK, "the new ops key has the agency's")
+    check_equal(quick("root", "rotate", *both, *at).code, REFUSED, "the old one opens it no more")
+    check_equal(quick("root", "rotate", "--passphrase-file", path("agency"), "--next-passphrase-file", path("later"), *at).code, OK, "and the new one does")
+    check_equal(quick("node", "renew", *agency, *at).code, OK, "the new ops key has the agency's")
     os.remove(os.path.join(path("node"), "ops.key"))
-    check_equal(comity("node", "renew", *agency, *at).code, OK, "and so has the root key")
+    check_equal(quick("node", "renew", *agency, *at).code, OK, "and so has the root key")
 
 
 @story

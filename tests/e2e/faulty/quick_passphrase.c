@@ -1,0 +1,16 @@
+/* quick_passphrase: linked into a node of its own, in which Argon2id has its lowest cost. The real cost is a second for each key file that is read
+   or written. The released program cannot open this one's key files. */
+#include <sodium.h>
+
+/* What the linker makes of calls of crypto_pwhash, and the function itself (ld, --wrap). */
+int __real_crypto_pwhash(unsigned char *out, unsigned long long out_size, const char *passphrase, unsigned long long size,
+                         const unsigned char *salt, unsigned long long passes, size_t memory, int algorithm);
+int __wrap_crypto_pwhash(unsigned char *out, unsigned long long out_size, const char *passphrase, unsigned long long size,
+                         const unsigned char *salt, unsigned long long passes, size_t memory, int algorithm);
+
+int __wrap_crypto_pwhash(unsigned char *out, unsigned long long out_size, const char *passphrase, unsigned long long size,
+                         const unsigned char *salt, unsigned long long passes, size_t memory, int algorithm) {
+    (void)passes, (void)memory;
+    return __real_crypto_pwhash(out, out_size, passphrase, size, salt, crypto_pwhash_OPSLIMIT_MIN, crypto_pwhash_MEMLIMIT_MIN,
+                                algorithm);
+}
