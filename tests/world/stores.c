@@ -1,0 +1,77 @@
+/* Cheap new stores. RocksDB writes and parses its options again for each column family that it creates, and fills 40 MB for its log: together a
+   third of a short story. So only a program's first database is created; later ones start as copies of it, and no room is set aside. */
+#define _GNU_SOURCE /* fallocate64 */
+#include "node/base/dir.h"
+
+#include <assert.h>
+#include <dirent.h>
+#include <fcntl.h>
+#include <rocksdb/c.h>
+#include <stdio.h>
+#include <string.h>
+
+#define FILES_MAX      16
+#define FILE_BYTES_MAX (1 << 20)
+
+/* The files of an empty database. */
+static struct {
+    char name[256];
+    struct buf bytes;
+} files[FILES_MAX];
+static size_t file_count;
+
+static bool of_database(const char *name) {
+    return strcmp(name, "CURRENT") == 0 || strncmp(name, "MANIFEST-", 9) == 0 || (name[0] >= '0' && name[0] <= '9');
+}
+
+static bool has_database(const char *path) {
+    DIR *folder = opendir(path);
+    bool found = false;
+    assert(folder);
+    for (const struct dirent *entry; !found && (entry = readdir(folder));) found = of_database(entry->d_name);
+    closedir(folder);
+    return found;
+}
+
+static void files_keep(const char *path) {
+    DIR *folder = opendir(path);
+    assert(folder);
+    for (const struct dirent *entry; (entry = readdir(folder));) {
+        if (!of_database(entry->d_name)) continue;
+        assert(file_count < FILES_MAX);
+        (void)snprintf(files[file_count].name, sizeof files->name, "%s", entry->d_name);
+        enum err err = dir_read(&files[file_count++].bytes, path, entry->d_name, FILE_BYTES_MAX);
+        assert(err == OK);
+    }
+    closedir(folder);
+}
+
+static void files_put(const char *path) {
+    for (size_t i = 0; i < file_count; i++) {
+        enum err err = dir_write(path, files[i].name, bytes_of_buf(&files[i].bytes), 0600);
+        assert(err == OK);
+    }
+}
+
+rocksdb_t *__real_rocksdb_open_column_families(const rocksdb_options_t *options, const char *path, int count,
+                                               const char *const *names, const rocksdb_options_t *const *family_options,
+                                               rocksdb_column_family_handle_t **families, char **error);
+rocksdb_t *__wrap_rocksdb_open_column_families(const rocksdb_options_t *options, const char *path, int count,
+                                               const char *const *names, const rocksdb_options_t *const *family_options,
+                                               rocksdb_column_family_handle_t **families, char **error);
+
+rocksdb_t *__wrap_rocksdb_open_column_families(const rocksdb_options_t *options, const char *path, int count,
+                                               const char *const *names, const rocksdb_options_t *const *family_options,
+                                               rocksdb_column_family_handle_t **families, char **error) {
+    bool fresh = !has_database(path);
+    if (fresh) files_put(path);
+    rocksdb_t *db = __real_rocksdb_open_column_families(options, path, count, names, family_options, families, error);
+    if (db && fresh && file_count == 0) files_keep(path);
+    return db;
+}
+
+/* RocksDB finds this function before the C library's. */
+int fallocate64(int fd, int mode, off64_t offset, off64_t size) {
+    (void)fd, (void)mode, (void)offset, (void)size;
+    return 0;
+}
