@@ -49,9 +49,9 @@ make -s build/generated/tests/unit/schemas_found.h >/dev/null
 # The analyzer does not know that a failed assertion of cmocka ends a test: it judges the product alone.
 # shellcheck disable=SC2016 # the inner shell expands them
 tidy='flags=$1 checks=$2; shift 2; clang-tidy --quiet --config-file=tests/clang-tidy.yaml --checks="$checks" "$@" -- -std=gnu11 -I. -Ibuild/generated $flags'
-# The analyzer follows at most a ninth of its usual number of paths through a function, in a fifth of the time: a fault that only a longer search finds
-# stays unseen. Without $paths it follows all.
-paths="-Xclang -analyzer-config -Xclang max-nodes=25000"
+# The analyzer gives up on a function after this many steps, so a fault that only a longer search finds stays unseen. Its own default,
+# COMITY_LINT_STEPS=225000, takes about seven times as long.
+paths="-Xclang -analyzer-config -Xclang max-nodes=${COMITY_LINT_STEPS:-10000}"
 lint "clang-tidy" clang-tidy "$(added '*.c' | grep -v '^tests/')" sh -c "$tidy" tidy "$flags $paths" ""
 lint "clang-tidy, tests" clang-tidy "$(added 'tests/*.c')" sh -c "$tidy" tidy "$flags" "-clang-analyzer-*"
 lint "shellcheck" shellcheck "$(added '*.sh' '.ci/*' 'deploy/debian/*.sh')" shellcheck

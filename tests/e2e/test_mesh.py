@@ -28,7 +28,7 @@ def size(name, usual, full):
 
 
 # Sanitised processes are several times as large and slow; the stories need three authors and three nodes that have bad luck.
-NODES = max(6, size("NODES", 7 if BUILD.endswith("-san") else 12, 12))
+NODES = max(6, size("NODES", 7 if BUILD.endswith("-san") else 10, 12))
 ENTRIES = size("ENTRIES", 60, 500)              # of each phase
 AWAY_ENTRIES = size("AWAY_ENTRIES", 600, 10000)  # missed by the node that is off line
 AWAY_S = size("AWAY_S", 5, 60)

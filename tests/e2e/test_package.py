@@ -18,6 +18,7 @@ SANITIZED = BUILD.endswith("-san")
 def make(*words):
     """make with a variable or two, as a person calls it."""
     environment = {name: value for name, value in os.environ.items() if name not in ("MAKEFLAGS", "MAKELEVEL", "MFLAGS")}
+    environment["DPKG_DEB_COMPRESSOR_LEVEL"] = "0"  # xz takes six seconds a package at its usual level
     done = subprocess.run(["make", "--no-print-directory", "SAN=%s" % ("1" if SANITIZED else "")] + list(words), cwd=ROOT, env=environment,
                           stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, timeout=300 * PATIENCE,
                           check=False)
