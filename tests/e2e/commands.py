@@ -21,7 +21,7 @@ LIBRARY = os.path.join(ROOT, os.environ.get("COMITY_BUILD", "build"), "tests", "
 READ_EARLY = ("LD_", "GLIBC_", "MALLOC_", "ASAN_", "LSAN_", "UBSAN_", "GNUTLS_", "NETTLE_")
 PIPE_BYTES = 65536
 WORDS_BYTES = 50000
-SANITISED = "san" in os.environ.get("COMITY_BUILD", "")
+SANITISED = os.environ.get("COMITY_BUILD", "").endswith("-san")
 _leaks_sought = set()  # forms of commands: to look for leaks costs as much as the command, so once a form
 _servers = threading.local()  # one for each thread, as a server does one thing at a time
 

@@ -20,7 +20,7 @@ except ImportError:
     live = None
 
 API = "/taxii2/api/"
-FREED = (512 << 20) if "san" in os.environ.get("COMITY_BUILD", "") else 0  # that sanitised builds keep of what was freed, with a fence around it
+FREED = (512 << 20) if os.environ.get("COMITY_BUILD", "").endswith("-san") else 0  # that sanitised builds keep of what was freed, with a fence around it
 CROWD = 1100  # more than the server has places
 FLOOD, FLOOD_SECONDS = 6000, 90  # handshakes; whatever comes first
 
