@@ -5,12 +5,18 @@
 ifeq ($(MAKELEVEL)$(filter -j% --jobs% --jobserver%,$(MAKEFLAGS) $(shell echo "$$MAKEFLAGS")),0)
 MAKEFLAGS += -j$(shell nproc)
 endif
+# Without make's own rules: trying them for two thousand files takes longer than finding that nothing changed.
+MAKEFLAGS += --no-builtin-rules
 
 PREFIX  ?= /usr/local
 CC      ?= cc
 SAN     ?=
-# Under sanitizers much of the time goes into compiling: only what the simulator repeats millions of times is optimised, and unit tests are not.
-CFLAGS  ?= $(if $(SAN),$(if $(filter $(B)/tests/unit/%,$@),-O0,$(if $(filter $(B)/node/% $(B)/tests/e2e/%,$@),-O1,-O2)) -g1,-O2 -g)
+# DEBUG=-g1 gives the same code with line numbers only, and compiles a fifth faster.
+DEBUG   ?= $(if $(SAN),-g1,-g)
+# Unit and world tests are not optimised: that would take longer than they run. Under sanitizers, only the code that the simulator repeats
+# millions of times gets more than -Og.
+IN_TESTS = $(filter $(B)/tests/unit/% $(B)/tests/world/%,$@)
+CFLAGS  ?= $(if $(IN_TESTS),-O0,$(if $(SAN),$(if $(filter $(B)/node/% $(B)/tests/e2e/%,$@),-Og,-O1),-O2)) $(DEBUG)
 # V=1 shows the commands.
 Q := $(if $(V),,@)
 
@@ -46,13 +52,19 @@ WERROR := $(if $(and $(filter 12,$(shell $(CC) -dumpversion)),$(filter file,$(or
 endif
 WARNINGS = -Wall -Wextra $(WERROR:1=-Werror) -Wshadow -Wmissing-prototypes -Wstrict-prototypes -Wpointer-arith -Wcast-qual -Wwrite-strings \
            -Wconversion -Wno-sign-conversion -Wundef -Wvla -Wformat=2 -Wold-style-definition -Wimplicit-fallthrough
-# Under sanitizers a program at a fixed address: their tables hold 200,000 pointers that every start would have to relocate.
-HARDEN   = -fstack-protector-strong $(if $(SAN),-fno-pie,-fPIE -D_FORTIFY_SOURCE=2)
-# GCC turns comparisons of a few bytes into code that AddressSanitizer does not see. Warnings are for the plain build: they depend on optimisation.
-SANFLAGS = $(if $(SAN),-fsanitize=address$(,)undefined -fno-sanitize-recover=all -fno-omit-frame-pointer -fno-builtin-memcmp -w)
+# Under sanitizers the program has a fixed address, so that addr2line finds the addresses of a report.
+HARDEN   = -fstack-protector-strong $(if $(SAN),-fno-pie,-fPIE $(if $(IN_TESTS),,-D_FORTIFY_SOURCE=2))
+# Undefined behaviour ends the program by an illegal instruction, and AddressSanitizer reports the place. With TRAP= the report also names the
+# fault, at the price of 9 MB of tables that take time to compile and to set up at every start.
+TRAP    ?= -fsanitize-undefined-trap-on-error
+# GCC turns comparisons of a few bytes into code that AddressSanitizer does not see. Optimised code gets its warnings in the plain build, because
+# the sanitizers cause false ones.
+SANFLAGS = $(if $(SAN),-fsanitize=address$(,)undefined $(TRAP) -fno-sanitize-recover=all -fno-omit-frame-pointer -fno-builtin-memcmp $(if $(IN_TESTS),,-w))
 , := ,
-ALL_CFLAGS  = -std=gnu11 -I. -Ibuild/generated -MMD -MP $(WARNINGS) $(HARDEN) $(SANFLAGS) $(PKG_CFLAGS) $(CFLAGS)
-ALL_LDFLAGS = $(if $(SAN),-no-pie,-pie) -Wl,-z,relro,-z,now $(SANFLAGS) $(LDFLAGS)
+# Without optimisation GCC does not know how large a number can be, and takes any text of one to be too long.
+ALL_CFLAGS  = -std=gnu11 -I. -Ibuild/generated -MMD -MP $(WARNINGS) $(if $(IN_TESTS),-Wno-format-truncation) $(HARDEN) $(SANFLAGS) $(PKG_CFLAGS) $(CFLAGS)
+SAN_OPTIONS = $(if $(SAN),$(B)/tests/sanitizers.o)
+ALL_LDFLAGS = $(if $(SAN),-no-pie $(SAN_OPTIONS),-pie) -Wl,-z,relro,-z,now $(SANFLAGS) $(LDFLAGS)
 
 LIBS_CRYPTO = -lsodium -lzstd
 LIBS_GOSSIP = $(if $(filter msgpack-c,$(MSGPACK)),-lmsgpack-c,-lmsgpackc)
@@ -94,6 +106,7 @@ $(B)/%.gz: %
 $(B)/crypto.a: $(call objects,$(CRYPTO_SOURCES))
 $(B)/gossip.a: $(call objects,$(GOSSIP_SOURCES))
 $(B)/node.a: $(call objects,$(NODE_SOURCES))
+$(ARCHIVES) $(B)/tests/e2e/link_relay: | $(SAN_OPTIONS)
 $(B)/%.a:
 	@rm -f $@
 	$(Q)ar rcs $@ $^

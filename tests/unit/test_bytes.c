@@ -67,7 +67,7 @@ static void test_buf_bound(void **state) {
 
 /* A sanitizer's allocator must answer like the real one when it is asked for too much. */
 const char *__asan_default_options(void);
-const char *__asan_default_options(void) { return "allocator_may_return_null=1"; }
+const char *__asan_default_options(void) { return "allocator_may_return_null=1:handle_sigill=1:handle_sigtrap=1"; }
 
 static void test_buf_memory(void **state) {
     (void)state;

@@ -101,7 +101,7 @@ SCHEMA(row, STR(name), RECORDS_BEHIND(inners, inner));
 SCHEMA(nothing);
 
 static void reads_row(const char *hex, bool good, uint32_t count) {
-    uint8_t text[16];
+    uint8_t text[16] = {0};
     struct row row;
     struct buf again = {0};
     const struct bytes given = bytes_of(text, strlen(hex) / 2);
