@@ -35,7 +35,7 @@ MODULES = libsodium libzstd libczmq libzmq $(MSGPACK) yaml-0.1 libidn2 libpsl gn
 # Everything that needs a package asks for this stamp first, so that a fresh machine is set up before pkg-config is asked.
 ifneq ($(filter-out packages clean format,$(or $(MAKECMDGOALS),all)),)
 ifndef COMITY_PACKAGES_CHECKED
-PACKAGES_DONE := $(shell sh deploy/packages.sh $(PACKAGES_BUILD) $(if $(filter check tests bench fuzz% tidy golden sim-% mutants policy-mutants engine-mutants kills,$(MAKECMDGOALS)),$(PACKAGES_TEST)) $(if $(filter demo,$(MAKECMDGOALS)),$(PACKAGES_DEMO)) $(if $(filter deb,$(MAKECMDGOALS)),$(PACKAGES_DEB)) $(if $(filter fuzz%,$(MAKECMDGOALS)),$(PACKAGES_FUZZ)) >&2 && echo yes)
+PACKAGES_DONE := $(shell sh deploy/packages.sh $(PACKAGES_BUILD) $(if $(filter check check-plain tests bench fuzz% tidy golden sim-% mutants policy-mutants engine-mutants kills,$(MAKECMDGOALS)),$(PACKAGES_TEST)) $(if $(filter demo,$(MAKECMDGOALS)),$(PACKAGES_DEMO)) $(if $(filter deb,$(MAKECMDGOALS)),$(PACKAGES_DEB)) $(if $(filter fuzz%,$(MAKECMDGOALS)),$(PACKAGES_FUZZ)) >&2 && echo yes)
 ifneq ($(PACKAGES_DONE),yes)
 $(error packages are missing, see above)
 endif
@@ -82,7 +82,7 @@ ARCHIVES = $(B)/node.a $(B)/gossip.a $(B)/crypto.a
 UNIT_TESTS = $(patsubst tests/unit/%.c,$(B)/tests/unit/%,$(wildcard tests/unit/test_*.c))
 TEST_HELPERS = $(call objects,$(filter-out $(wildcard tests/unit/test_*.c),$(wildcard tests/unit/*.c)))
 
-.PHONY: all check tests sim-gate sim-night sim-plain mutants policy-mutants engine-mutants kills demo bench evaluate figures install deb clean packages format tidy fuzz fuzz-build golden
+.PHONY: all check check-plain programs test-tools story-programs tests sim-gate sim-night sim-plain mutants policy-mutants engine-mutants kills demo bench evaluate figures install deb clean packages format tidy fuzz fuzz-build golden
 .DELETE_ON_ERROR:
 .SECONDARY:
 
@@ -206,14 +206,24 @@ E2E_TOOLS = $(patsubst %.c,$(B)/%,$(wildcard tests/e2e/*.c)) $(B)/tests/e2e/host
 TESTS     = $(UNIT_TESTS) $(WORLD_TESTS) $(SIM_TESTS) $(E2E_TOOLS)
 
 # JOBS=N tests at once; FILTER=name for a part. Ends with "N passed, N failed".
+# `make check` runs each test on the build that tests/builds.py gives it. `make check-plain` and `make SAN=1 check` run all of them on one build.
 JOBS ?= 2
-check:
-	@$(MAKE) --no-print-directory all tests
+check: RUN = tests/run.py $(if $(SAN),--build build-san)
+check-plain: RUN = tests/run.py --build build
+check check-plain: test-tools
+	@$(MAKE) --no-print-directory SAN= programs PROGRAMS="$$($(RUN) --programs build $(FILTER))"
+	@$(MAKE) --no-print-directory SAN=1 programs PROGRAMS="$$($(RUN) --programs build-san $(FILTER))"
+	@$(RUN) --jobs $(JOBS) $(FILTER)
+
+programs: $(PROGRAMS)
+	@:
+
+test-tools:
 	-@sh deploy/suricata.sh
 	-@sh deploy/chromium.sh
-	-@sh deploy/promtool.sh $(B)/tools
-	@tests/run.py --build $(B) --jobs $(JOBS) $(FILTER)
+	-@sh deploy/promtool.sh build/tools
 
+story-programs: all $(E2E_TOOLS) $(B)/tests/world/test_host
 tests: $(TESTS) $(if $(SAN),sim-plain)
 # The sanitizers must not change what happens: their simulator runs the plain one beside itself.
 sim-plain:

@@ -1,9 +1,10 @@
-#!/usr/bin/python3
+#!/usr/bin/python3 -B
 """run: runs all tests and ends with "N passed, N failed[, N skipped]"; exit 1 when one failed.
 
-Usage: tests/run.py [--build DIR] [--jobs N] [--suite NAME[,NAME]] [--list] [FILTER...]
+Usage: tests/run.py [--build DIR] [--jobs N] [--suite NAME[,NAME]] [--list | --programs DIR] [FILTER...]
+Each test runs on the build that tests/builds.py gives it; with --build, all run on that one. --programs lists what make has to build in DIR for them.
 Suites: tidy (tests/tidy.sh, tests/lint.sh), unit, world and sim (binaries below DIR/tests), e2e (tests/e2e/test_*.py). A FILTER is a part of a test's name.
-Each test is a process that prints TAP (cmocka does with CMOCKA_MESSAGE_OUTPUT=TAP). Its output is kept in DIR/tests/log and shown
+Each test is a process that prints TAP (cmocka does with CMOCKA_MESSAGE_OUTPUT=TAP). Its output is kept below tests/log of its build and shown
 only when it fails. JOBS sets how many processors to fill (default 2): as many tests that compute run at once, or three times as many
 stories, which mostly wait, and up to six times as many while processors are idle. COMITY_TEST_SECONDS is the longest time of one process.
 """
@@ -16,18 +17,13 @@ import sys
 import threading
 import time
 
+import builds
+
 ROOT = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
 RESULT = re.compile(r"^\s*(not ok|ok)\b(?:\s+\d+)?(.*)$")
 PLAN = re.compile(r"^\s*1\.\.(\d+)\b")
 SKIP = re.compile(r"#\s*SKIP", re.IGNORECASE)
 PRINTING = threading.Lock()
-# Stories that run without sanitizers only. Those about texts, packages and other builds; and those whose functions the sanitizers see in others,
-# in the unit tests or in the world tests, which run whole nodes in simulated time.
-PLAIN_ONLY = {"test_package", "test_versions", "test_manual", "test_conventions", "test_cli", "test_service",
-              "test_absence", "test_closed", "test_confidential", "test_conformance", "test_delivery", "test_doors", "test_erasure", "test_full_disk", "test_mesh",
-              "test_narrowed", "test_outbox", "test_own_terms", "test_refusals", "test_slow_line", "test_subscribers", "test_taxii_clients",
-              "test_trust",
-              "test_clocks", "test_console", "test_groups", "test_ledger", "test_nodes", "test_owed", "test_permits", "test_recall", "test_roots"}
 
 # Stories that take longest by the clock, and world and unit tests that compute longest.
 LONG = {"test_hook_files", "test_hostile", "test_groups", "test_versions", "test_links", "test_doors", "test_hooks", "test_live", "test_permits",
@@ -35,35 +31,57 @@ LONG = {"test_hook_files", "test_hostile", "test_groups", "test_versions", "test
         "test_sisters", "test_restored", "test_common", "test_seeds", "test_store_faults", "test_exchange", "test_matters"}
 
 
+# The longest time of one process, in seconds.
+SECONDS = {"tidy": 1200, "unit": 600, "world": 600, "sim": 900, "e2e": 1800}
+
+
 class Test:
-    def __init__(self, suite, name, words, seconds):
-        self.suite, self.name, self.words, self.seconds = suite, name, words, seconds
+    def __init__(self, suite, name, build, arguments):
+        self.suite, self.name, self.build, self.arguments = suite, name, os.path.join(ROOT, build), arguments
+        self.sanitized = build.rstrip("/").endswith("-san")
         self.passed = self.failed = self.skipped = 0
         self.trouble, self.output, self.took, self.used = "", "", 0.0, 0.0
 
+    def __str__(self):
+        return "%-5s %s%s" % (self.suite, self.name, " (sanitized)" if self.sanitized else "")
 
-def binaries(build, suite, seconds):
-    """Built unit tests whose source still stands (a leftover of another branch is not run), and the simulations."""
-    folder = os.path.join(build, "tests", suite)
-    for name in sorted(os.listdir(folder)) if os.path.isdir(folder) else []:
-        path = os.path.join(folder, name)
-        source = os.path.join(ROOT, "tests", suite, name + ".c")
-        wanted = suite == "sim" or (name.startswith("test_") and os.path.isfile(source))
-        if wanted and "." not in name and os.path.isfile(path) and os.access(path, os.X_OK):
-            yield Test(suite, name, [path], seconds)
+    @property
+    def words(self):
+        if self.suite == "tidy":
+            return ["sh", os.path.join(ROOT, "tests", self.name + ".sh"), self.build]
+        if self.suite == "e2e":
+            return ["/usr/bin/python3", "-B", os.path.join(ROOT, "tests", "e2e", self.name + ".py")]
+        return [os.path.join(self.build, "tests", self.suite, self.name)]
+
+    @property
+    def programs(self):
+        """Targets of make."""
+        if self.suite in ("tidy", "e2e"):
+            return ["all" if self.suite == "tidy" else "story-programs"]
+        return [os.path.relpath(self.words[0], ROOT)] + (["sim-plain"] if self.sanitized and self.name == "simfast" else [])
+
+    @property
+    def log(self):
+        return os.path.join(self.build, "tests", "log", self.suite, self.name + ".log")
 
 
-def discover(build):
-    yield Test("tidy", "tidy", ["sh", os.path.join(ROOT, "tests", "tidy.sh"), build], 300)
-    if not build.endswith("-san"):  # the same sources: once is enough
-        yield Test("tidy", "lint", ["sh", os.path.join(ROOT, "tests", "lint.sh")], 900)
-    yield from binaries(build, "unit", 600)
-    yield from binaries(build, "world", 600)
-    yield from binaries(build, "sim", 900)
-    folder = os.path.join(ROOT, "tests", "e2e")
-    for name in sorted(os.listdir(folder)) if os.path.isdir(folder) else []:
-        if name.startswith("test_") and name.endswith(".py") and not (build.endswith("-san") and name[:-3] in PLAIN_ONLY):
-            yield Test("e2e", name[:-3], ["/usr/bin/python3", "-B", os.path.join(folder, name)], 1800)
+def discover():
+    """Suite and name of every test, by the sources: a program that was not built is a failed test."""
+    yield from [("tidy", "tidy"), ("tidy", "lint"), ("sim", "sim"), ("sim", "simfast"), ("sim", "scale")]
+    for suite, ending in (("unit", ".c"), ("world", ".c"), ("e2e", ".py")):
+        for name in sorted(os.listdir(os.path.join(ROOT, "tests", suite))):
+            if name.startswith("test_") and name.endswith(ending):
+                yield suite, name[:-len(ending)]
+
+
+def chosen(options):
+    known = list(discover())
+    gone = (builds.ONLY_PLAIN | builds.BOTH | set(builds.PLAIN_STORIES)) - {"/".join(each) for each in known}
+    if gone:
+        sys.exit("tests/builds.py names tests that do not exist; remove or rename them there: " + ", ".join(sorted(gone)))
+    return [Test(suite, name, build, arguments) for suite, name in known
+            if suite in options.suite.split(",") and (not options.filters or any(each in name for each in options.filters))
+            for build, arguments in ([(options.build, [])] if options.build else builds.of(suite + "/" + name))]
 
 
 def count(test, text):
@@ -85,11 +103,22 @@ def count(test, text):
         test.trouble = test.trouble or "ended after %d of %d tests" % (seen, planned)
 
 
-def run(test, build, environment):
+def environment(test):
+    # Tests that run at once wait for each other, and sanitized ones are slower: no time limit here is a measurement.
+    usual = {"COMITY_PATIENCE": "3" if test.sanitized else "2"}
+    return {**usual, **os.environ, "CMOCKA_MESSAGE_OUTPUT": "TAP", "COMITY_BUILD": test.build, "PYTHONDONTWRITEBYTECODE": "1"}
+
+
+def run(test):
     started = time.monotonic()
-    process = subprocess.Popen(test.words, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, cwd=ROOT,
-                               env=environment, start_new_session=True)
-    limit = float(os.environ.get("COMITY_TEST_SECONDS", test.seconds))
+    try:
+        process = subprocess.Popen(test.words + test.arguments, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, cwd=ROOT,
+                                   env=environment(test), start_new_session=True)
+    except OSError as error:
+        test.trouble, test.failed = "does not start (%s); `make check` builds it" % error.strerror, 1
+        report(test)
+        return
+    limit = float(os.environ.get("COMITY_TEST_SECONDS", SECONDS[test.suite]))
     killing = threading.Timer(30, os.killpg, [process.pid, signal.SIGKILL])
 
     def end():
@@ -119,7 +148,8 @@ def run(test, build, environment):
         test.trouble = test.trouble or "no test in it"
     if test.trouble:
         test.failed += 1
-    with open(os.path.join(build, "tests", "log", test.name + ".log"), "w", encoding="utf-8") as log:
+    os.makedirs(os.path.dirname(test.log), exist_ok=True)
+    with open(test.log, "w", encoding="utf-8") as log:
         log.write(test.output)
     report(test)
 
@@ -154,7 +184,7 @@ class Idleness:
         return free
 
 
-def run_all(tests, jobs, build, environment):
+def run_all(tests, jobs):
     """Stories leave much of a processor to others: while there are some, half of the processors compute, and the rest of the time is theirs."""
     room = threading.Condition()
     left = sorted(tests, key=order)
@@ -163,7 +193,7 @@ def run_all(tests, jobs, build, environment):
 
     def carry_out(test):
         try:
-            run(test, build, environment)
+            run(test)
         finally:
             with room:
                 running[test.suite == "e2e"] -= 1
@@ -193,15 +223,15 @@ def run_all(tests, jobs, build, environment):
 
 def report(test):
     with PRINTING:
-        print("%-7s %-5s %-34s %4d passed%s%s  %.1f s, computed %.1f s" % (
-            "FAILED" if test.failed else "ok", test.suite, test.name, test.passed,
+        print("%-7s %-44s %4d passed%s%s  %.1f s, computed %.1f s" % (
+            "FAILED" if test.failed else "ok", test, test.passed,
             ", %d failed" % test.failed if test.failed else "", ", %d skipped" % test.skipped if test.skipped else "", test.took, test.used))
         if test.failed:
             lines = test.output.splitlines()
             for line in lines[-120:]:
                 print("    " + line)
             if len(lines) > 120:
-                print("    (the last 120 of %d lines; all of them: tests/log/%s.log in the build folder)" % (len(lines), test.name))
+                print("    (the last 120 of %d lines; all of them: %s)" % (len(lines), os.path.relpath(test.log, ROOT)))
             if test.trouble:
                 print("    " + test.name + ": " + test.trouble)
         sys.stdout.flush()
@@ -209,32 +239,28 @@ def report(test):
 
 def main():
     parser = argparse.ArgumentParser(add_help=True, usage=__doc__)
-    parser.add_argument("--build", default="build")
+    parser.add_argument("--build")
     parser.add_argument("--jobs", type=int, default=int(os.environ.get("JOBS", "2")))
     parser.add_argument("--suite", default="tidy,unit,world,sim,e2e")
     parser.add_argument("--list", action="store_true")
+    parser.add_argument("--programs")
     parser.add_argument("filters", nargs="*")
     options = parser.parse_args()
-    build = os.path.join(ROOT, options.build)
-    tests = [test for test in discover(build) if test.suite in options.suite.split(",")
-             and (not options.filters or any(each in test.name for each in options.filters))]
+    tests = chosen(options)
+    if options.programs:
+        print(" ".join(dict.fromkeys(each for test in tests if test.build == os.path.join(ROOT, options.programs) for each in test.programs)))
+        return 0
     if options.list:
         for test in tests:
-            print(test.suite, test.name)
+            print(test)
         return 0
-    os.makedirs(os.path.join(build, "tests", "log"), exist_ok=True)
-    environment = dict(os.environ, CMOCKA_MESSAGE_OUTPUT="TAP", COMITY_BUILD=build, PYTHONDONTWRITEBYTECODE="1")
-    # Several at once wait for each other: a limit that passes for a failure is no measurement.
-    environment.setdefault("COMITY_PATIENCE", "2")
-    # AddressSanitizer keeps so many callers of each allocation for its reports: thirty, as it has them, take a tenth of all time.
-    environment.setdefault("ASAN_OPTIONS", "malloc_context_size=8")
-    run_all(tests, max(1, options.jobs), build, environment)
+    run_all(tests, max(1, options.jobs))
     passed, failed, skipped = (sum(getattr(test, field) for test in tests) for field in ("passed", "failed", "skipped"))
     if not tests:
         print("no test matches")
     for test in tests:
         if test.failed:
-            print("FAILED: %s %s" % (test.suite, test.name))
+            print("FAILED: %s" % test)
     used = sum(test.used for test in tests)
     print("processor time %.0f s: on %d processors no less than %.0f s" % (used, options.jobs, used / max(1, options.jobs)))
     print("%d passed, %d failed%s" % (passed, failed, ", %d skipped" % skipped if skipped else ""))

@@ -87,15 +87,21 @@ def story(function):
     return function
 
 
+def _chosen(words):
+    if words[:1] not in (["--only"], ["--without"]):
+        return [each for each in _stories if not words or any(word in each.__name__ for word in words)]
+    unknown = set(words[1:]) - {each.__name__ for each in _stories}
+    if unknown:
+        sys.exit("no such story here: %s; see tests/builds.py" % ", ".join(sorted(unknown)))
+    return [each for each in _stories if (each.__name__ in words) == (words[0] == "--only")]
+
+
 def main():
-    """Runs the stories of this file, or those whose names contain an argument."""
+    """Runs the stories of this file, or those whose names contain an argument. With --only or --without, arguments are whole names."""
     global _checks
     _libc.prctl(_PR_SET_CHILD_SUBREAPER, 1)
-    wanted = [word for word in sys.argv[1:]]
     bad = 0
-    for function in _stories:
-        if wanted and not any(word in function.__name__ for word in wanted):
-            continue
+    for function in _chosen(sys.argv[1:]):
         note("%s: %s" % (function.__name__, (function.__doc__ or "").strip()))
         started = time.monotonic()
         try:

@@ -40,13 +40,9 @@ class Case:
         self.reads = reads          # every payload that came meanwhile is addressed to the victim, which must have read it
 
 
-CASES = [
+LIES = [
     Case("heads-stale"),
-    Case("heads-absent", slow_own=30),  # 20 s of claims that are not kept (PROTOCOL.md 4.4), and the delivery itself
     Case("heads-range", named="malformed", ends="refused"),
-    Case("heads-unknown"),
-    Case("heads-million", named="malformed", ends="refused"),
-    Case("promise"),
     Case("gap"),
     Case("dates", named="dated in the future"),
     Case("signatures", named="bad signature", ends="refused"),
@@ -54,12 +50,26 @@ CASES = [
     Case("fork", named="bad signature", ends="refused"),
     Case("bomb", named="cannot be read"),
     Case("audience", named="nobody can open it"),
+    Case("chain-bad", named="bad signature", ends="refused"),
+    Case("revoked", ends="refused"),
+    Case("canonical", named="shortest form", ends="refused"),
+    Case("behind", named="behind the last field", ends="refused"),
+    Case("nesting", named="malformed", ends="refused"),
+    Case("map", named="malformed", ends="refused"),
+    Case("later"),
+    Case("length", named="malformed", ends="refused"),
+    Case("oversize", named="malformed", ends="refused"),
+]
+
+FLOODS = [
+    Case("heads-absent", slow_own=30),  # 20 s of claims that are not kept (PROTOCOL.md 4.4), and the delivery itself
+    Case("heads-unknown"),
+    Case("heads-million", named="malformed", ends="refused"),
+    Case("promise"),
     Case("epochs", reads=True),
     Case("epochs-run", others=True, reads=True),
     Case("chain-old"),
-    Case("chain-bad", named="bad signature", ends="refused"),
     Case("revocations"),
-    Case("revoked", ends="refused"),
     Case("keys"),
     Case("have-flood"),
     Case("want-flood"),
@@ -68,13 +78,6 @@ CASES = [
     Case("graft-flood"),
     Case("sums-flood"),
     Case("tags-flood", named="over its budget", ends="cut"),
-    Case("canonical", named="shortest form", ends="refused"),
-    Case("behind", named="behind the last field", ends="refused"),
-    Case("nesting", named="malformed", ends="refused"),
-    Case("map", named="malformed", ends="refused"),
-    Case("later"),
-    Case("length", named="malformed", ends="refused"),
-    Case("oversize", named="malformed", ends="refused"),
     Case("slow"),
     Case("multipart", named="without ever completing", ends="cut"),
     Case("giant", ends="cut"),
@@ -231,9 +234,7 @@ def run(place, case, victim, honest):
         (member.said().splitlines() or ["nothing"])[-1]))
 
 
-@story
-def behaviours(place):
-    """Every behaviour that one member can show to one node."""
+def run_all(place, cases):
     wanted = os.environ.get("COMITY_HOSTILE", "")
     victim, honest = place.mesh("victim", "honest")
     objects, _ = indicators("stock", 3000)
@@ -241,11 +242,23 @@ def behaviours(place):
     must(lambda: len(victim.feed()) == len(objects), 30, "the nodes have something to give")
     check(delivery_s(victim, honest, "first", 30) is not None, "and each publishes")
     before = descriptors(victim)
-    for case in CASES:
+    for case in cases:
         if not wanted or case.name in wanted.split(","):
             run(place, case, victim, honest)
     must(lambda: descriptors(victim) <= before + 4, 15, "no connection is left behind", lambda: "%d, before %d" % (descriptors(victim), before))
     check(not any("honest" in each for each in victim("peers", "--json").value["notices"]), "nothing was said of the honest node")
+
+
+@story
+def lies(place):
+    """One member sends one node false or malformed messages."""
+    run_all(place, LIES)
+
+
+@story
+def floods(place):
+    """One member tries to use up one node's memory or time."""
+    run_all(place, FLOODS)
 
 
 @story

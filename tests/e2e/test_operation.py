@@ -10,7 +10,7 @@ import shutil
 import signal
 import subprocess
 
-from lib import (BUILD, COMITY, NOT_RUNNING, OK, PATIENCE, REFUSED, ROOT, USAGE, check, check_equal, free_port, indicator, indicators, main, must, skip,
+from lib import (COMITY, NOT_RUNNING, OK, PATIENCE, REFUSED, ROOT, USAGE, check, check_equal, free_port, indicator, indicators, main, must, skip,
                  story)
 from web import Web, enable, token
 
@@ -18,9 +18,9 @@ PROMETHEUS = os.path.join(ROOT, "deploy", "prometheus")
 
 
 def promtool():
-    found = shutil.which("promtool") or os.path.join(BUILD, "tools", "promtool")
+    found = shutil.which("promtool") or os.path.join(ROOT, "build", "tools", "promtool")
     if not os.access(found, os.X_OK):
-        skip("promtool is not here: sh deploy/promtool.sh %s/tools" % os.path.basename(BUILD))
+        skip("promtool is not here: sh deploy/promtool.sh build/tools")
     return found
 
 
