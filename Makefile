@@ -11,12 +11,12 @@ MAKEFLAGS += --no-builtin-rules
 PREFIX  ?= /usr/local
 CC      ?= cc
 SAN     ?=
-# DEBUG=-g1 gives the same code with line numbers only, and compiles a fifth faster.
-DEBUG   ?= $(if $(SAN),-g1,-g)
+# DEBUG_INFO=-g1 gives the same code with line numbers only, and compiles a fifth faster.
+DEBUG_INFO ?= $(if $(SAN),-g1,-g)
 # Unit and world tests are not optimised: that would take longer than they run. Under sanitizers, only the code that the simulator repeats
 # millions of times gets more than -Og.
 IN_TESTS = $(filter $(B)/tests/unit/% $(B)/tests/world/%,$@)
-CFLAGS  ?= $(if $(IN_TESTS),-O0,$(if $(SAN),$(if $(filter $(B)/node/% $(B)/tests/e2e/%,$@),-Og,-O1),-O2)) $(DEBUG)
+CFLAGS  ?= $(if $(IN_TESTS),-O0,$(if $(SAN),$(if $(filter $(B)/node/% $(B)/tests/e2e/%,$@),-Og,-O1),-O2)) $(DEBUG_INFO)
 # V=1 shows the commands.
 Q := $(if $(V),,@)
 
@@ -54,12 +54,12 @@ WARNINGS = -Wall -Wextra $(WERROR:1=-Werror) -Wshadow -Wmissing-prototypes -Wstr
            -Wconversion -Wno-sign-conversion -Wundef -Wvla -Wformat=2 -Wold-style-definition -Wimplicit-fallthrough
 # Under sanitizers the program has a fixed address, so that addr2line finds the addresses of a report.
 HARDEN   = -fstack-protector-strong $(if $(SAN),-fno-pie,-fPIE $(if $(IN_TESTS),,-D_FORTIFY_SOURCE=2))
-# Undefined behaviour ends the program by an illegal instruction, and AddressSanitizer reports the place. With TRAP= the report also names the
+# Undefined behaviour ends the program by an illegal instruction, and AddressSanitizer reports the place. With UBSAN_TRAP= the report also names the
 # fault, at the price of 9 MB of tables that take time to compile and to set up at every start.
-TRAP    ?= -fsanitize-undefined-trap-on-error
+UBSAN_TRAP ?= -fsanitize-undefined-trap-on-error
 # GCC turns comparisons of a few bytes into code that AddressSanitizer does not see. Optimised code gets its warnings in the plain build, because
 # the sanitizers cause false ones.
-SANFLAGS = $(if $(SAN),-fsanitize=address$(,)undefined $(TRAP) -fno-sanitize-recover=all -fno-omit-frame-pointer -fno-builtin-memcmp $(if $(IN_TESTS),,-w))
+SANFLAGS = $(if $(SAN),-fsanitize=address$(,)undefined $(UBSAN_TRAP) -fno-sanitize-recover=all -fno-omit-frame-pointer -fno-builtin-memcmp $(if $(IN_TESTS),,-w))
 , := ,
 # Without optimisation GCC does not know how large a number can be, and takes any text of one to be too long.
 ALL_CFLAGS  = -std=gnu11 -I. -Ibuild/generated -MMD -MP $(WARNINGS) $(if $(IN_TESTS),-Wno-format-truncation) $(HARDEN) $(SANFLAGS) $(PKG_CFLAGS) $(CFLAGS)

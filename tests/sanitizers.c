@@ -1,6 +1,6 @@
 /* Options of AddressSanitizer. This file is linked into every sanitized program, so they hold in any environment; ASAN_OPTIONS overrides them.
 
-   handle_sigill, handle_sigtrap   report the place of undefined behaviour (TRAP in the Makefile)
+   handle_sigill, handle_sigtrap   report the place of undefined behaviour (UBSAN_TRAP in the Makefile)
    exitcode                        the usual 1 would pass for a command's "not found"
    malloc_context_size             callers kept for each allocation. The usual 30 take a sixth of all time, and with fewer than 2 no leak is
                                    reported. For a longer trace, run the test again with ASAN_OPTIONS=malloc_context_size=30. */
