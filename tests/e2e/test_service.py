@@ -71,8 +71,8 @@ def notified(place):
                 pass
             return heard.count(word) >= count
         node.env = {"NOTIFY_SOCKET": path, "WATCHDOG_USEC": "600000"}
-        node.start()
-        must(lambda: told("READY=1", 1), 20, "it is ready", node.log_tail)
+        node.spawn()  # and read from now on, as systemd does: the node waits when ten messages are unread
+        must(lambda: told("READY=1", 1), 30, "it is ready", node.log_tail)
         must(lambda: told("WATCHDOG=1", 5), 20, "it goes on telling", node.log_tail)
         node.stop()
         must(lambda: told("STOPPING=1", 1), 20, "it tells that it stops", node.log_tail)
