@@ -61,7 +61,7 @@ UBSAN_TRAP ?= -fsanitize-undefined-trap-on-error
 # the sanitizers cause false ones.
 SANFLAGS = $(if $(SAN),-fsanitize=address$(,)undefined $(UBSAN_TRAP) -fno-sanitize-recover=all -fno-omit-frame-pointer -fno-builtin-memcmp $(if $(IN_TESTS),,-w))
 , := ,
-# Without optimisation GCC does not know how large a number can be, and takes any text of one to be too long.
+# Without optimisation GCC does not know the range of a number, and warns wrongly that snprintf may cut it.
 ALL_CFLAGS  = -std=gnu11 -I. -Ibuild/generated -MMD -MP $(WARNINGS) $(if $(IN_TESTS),-Wno-format-truncation) $(HARDEN) $(SANFLAGS) $(PKG_CFLAGS) $(CFLAGS)
 SAN_OPTIONS = $(if $(SAN),$(B)/tests/sanitizers.o)
 ALL_LDFLAGS = $(if $(SAN),-no-pie $(SAN_OPTIONS),-pie) -Wl,-z,relro,-z,now $(SANFLAGS) $(LDFLAGS)

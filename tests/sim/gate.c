@@ -63,7 +63,7 @@ static int run_parts(const char *program, int *number, struct situations *situat
     int failed = 0;
     char what[200];
     for (size_t i = 0; i < PART_COUNT; i++) {
-        /* One seed of this profile takes as long as all others. test_many.c and `scale` have large meshes, too. */
+        /* This profile is the slowest by far for each seed. test_many.c and `scale` have large meshes, too. */
         if (parts[i].profile == PROFILE_scale && (SANITIZED || sim_real_signatures)) continue;
         struct campaign campaign = part_campaign(i);
         struct campaign_sum sum;

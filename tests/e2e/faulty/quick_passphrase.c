@@ -1,5 +1,5 @@
 /* quick_passphrase: linked into a node of its own, in which Argon2id has its lowest cost. The real cost is a second for each key file that is read
-   or written. The released program cannot open this one's key files. */
+   or written. The real program cannot open key files that this program locked. */
 #include <sodium.h>
 
 /* What the linker makes of calls of crypto_pwhash, and the function itself (ld, --wrap). */
