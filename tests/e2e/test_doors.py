@@ -11,6 +11,7 @@ import subprocess
 import sys
 import time
 
+from commands import SANITISED
 from lib import PATIENCE, ROOT, _die_with_parent, check, check_equal, indicator, indicators, main, must, note, skip, story
 from web import MEDIA, Web, enable, start, token, web_mesh
 
@@ -20,7 +21,7 @@ except ImportError:
     live = None
 
 API = "/taxii2/api/"
-FREED = (512 << 20) if os.environ.get("COMITY_BUILD", "").endswith("-san") else 0  # that sanitised builds keep of what was freed, with a fence around it
+FREED = (512 << 20) if SANITISED else 0  # that sanitised builds keep of what was freed, with a fence around it
 CROWD = 1100  # more than the server has places
 FLOOD, FLOOD_SECONDS = 6000, 90  # handshakes; whatever comes first
 
