@@ -35,7 +35,7 @@ MODULES = libsodium libzstd libczmq libzmq $(MSGPACK) yaml-0.1 libidn2 libpsl gn
 # Everything that needs a package asks for this stamp first, so that a fresh machine is set up before pkg-config is asked.
 ifneq ($(filter-out packages clean format,$(or $(MAKECMDGOALS),all)),)
 ifndef COMITY_PACKAGES_CHECKED
-PACKAGES_DONE := $(shell sh deploy/packages.sh $(PACKAGES_BUILD) $(if $(filter check check-plain tests bench fuzz% tidy golden sim-% mutants policy-mutants engine-mutants kills,$(MAKECMDGOALS)),$(PACKAGES_TEST)) $(if $(filter demo,$(MAKECMDGOALS)),$(PACKAGES_DEMO)) $(if $(filter deb,$(MAKECMDGOALS)),$(PACKAGES_DEB)) $(if $(filter fuzz%,$(MAKECMDGOALS)),$(PACKAGES_FUZZ)) >&2 && echo yes)
+PACKAGES_DONE := $(shell sh deploy/package/packages.sh $(PACKAGES_BUILD) $(if $(filter check check-plain tests bench fuzz% tidy golden sim-% mutants policy-mutants engine-mutants kills,$(MAKECMDGOALS)),$(PACKAGES_TEST)) $(if $(filter demo,$(MAKECMDGOALS)),$(PACKAGES_DEMO)) $(if $(filter deb,$(MAKECMDGOALS)),$(PACKAGES_DEB)) $(if $(filter fuzz%,$(MAKECMDGOALS)),$(PACKAGES_FUZZ)) >&2 && echo yes)
 ifneq ($(PACKAGES_DONE),yes)
 $(error packages are missing, see above)
 endif
@@ -68,19 +68,17 @@ ALL_LDFLAGS = $(if $(SAN),-no-pie $(SAN_OPTIONS),-pie) -Wl,-z,relro,-z,now $(SAN
 
 LIBS_CRYPTO = -lsodium -lzstd
 LIBS_GOSSIP = $(if $(filter msgpack-c,$(MSGPACK)),-lmsgpack-c,-lmsgpackc)
-# Only the processes of a node need the first ones: elsewhere they would take three quarters of a command's start. See node/process/libraries.h.
-LIBS_LATE   = czmq zmq rocksdb gnutls p11-kit microhttpd seccomp systemd qrencode pcre2-8
-LIBS_EARLY  = -lyajl -lyaml -lidn2 -lunistring -lpsl -lnettle -lz -lpthread -lm
-LIBS_NODE   = $(LIBS_LATE:%=-l%) $(LIBS_EARLY)
+LIBS_NODE   = -lczmq -lzmq -lrocksdb -lgnutls -lp11-kit -lmicrohttpd -lseccomp -lsystemd -lqrencode -lpcre2-8 \
+              -lyajl -lyaml -lidn2 -lunistring -lpsl -lnettle -lz -lpthread -lm
 
 CRYPTO_SOURCES = $(wildcard crypto/*.c)
-GOSSIP_SOURCES = $(wildcard gossip/*.c)
-NODE_SOURCES   = $(filter-out node/main.c node/process/libraries.c,$(wildcard node/*.c node/*/*.c node/*/*/*.c))
+GOSSIP_SOURCES = $(wildcard gossip/*/*.c)
+NODE_SOURCES   = $(filter-out node/main.c,$(wildcard node/*.c node/*/*.c node/*/*/*.c))
 objects = $(patsubst %.c,$(B)/%.o,$(1))
 ARCHIVES = $(B)/node.a $(B)/gossip.a $(B)/crypto.a
 
-UNIT_TESTS = $(patsubst tests/unit/%.c,$(B)/tests/unit/%,$(wildcard tests/unit/test_*.c))
-TEST_HELPERS = $(call objects,$(filter-out $(wildcard tests/unit/test_*.c),$(wildcard tests/unit/*.c)))
+UNIT_TESTS = $(patsubst %.c,$(B)/%,$(wildcard tests/unit/*/test_*.c tests/unit/node/*/test_*.c))
+TEST_HELPERS = $(call objects,$(wildcard tests/unit/support/*.c))
 
 .PHONY: all check check-plain programs test-tools story-programs tests sim-gate sim-night sim-plain mutants policy-mutants engine-mutants kills demo bench evaluate figures install deb clean packages format tidy fuzz fuzz-build golden
 .DELETE_ON_ERROR:
@@ -111,13 +109,7 @@ $(B)/%.a:
 	@rm -f $@
 	$(Q)ar rcs $@ $^
 
-LATE := $(if $(SAN),,$(filter x86_64%,$(shell $(CC) -dumpmachine)))
-$(B)/comity: $(B)/node/main.o $(if $(LATE),$(B)/libraries.o $(B)/node/process/libraries.o) $(ARCHIVES)
-	$(Q)$(CC) $(ALL_LDFLAGS) $^ $(if $(LATE),$(LIBS_EARLY),$(LIBS_NODE)) $(LIBS_GOSSIP) $(LIBS_CRYPTO) -o $@
-$(B)/libraries.o: node/process/libraries.sh $(B)/node/main.o $(ARCHIVES)
-	$(Q)sh $< "$(CC)" $(LIBS_LATE) -- $(filter-out $<,$^) >$(B)/libraries.s && $(CC) -c $(B)/libraries.s -o $@
-# With all libraries from the start: a package learns from it what it depends on.
-$(B)/comity_linked: $(B)/node/main.o $(ARCHIVES)
+$(B)/comity: $(B)/node/main.o $(ARCHIVES)
 	$(Q)$(CC) $(ALL_LDFLAGS) $^ $(LIBS_NODE) $(LIBS_GOSSIP) $(LIBS_CRYPTO) -o $@
 
 # Hundreds of programs of the same archives: gold links them in a third of the time.
@@ -130,20 +122,20 @@ $(B)/tests/unit/%: $(B)/tests/unit/%.o $(B)/helpers.a $(ARCHIVES)
 
 # Every table of fields is tested and fuzzed: their list is made from the sources, and replaced only when it changes.
 SCHEMAS_FOUND = build/generated/tests/unit/schemas_found.h
-$(SCHEMAS_FOUND): tests/unit/schemas.sh $(wildcard gossip/*.[ch] node/*.[ch] node/*/*.[ch] node/*/*/*.[ch])
+$(SCHEMAS_FOUND): tests/unit/support/schemas.sh $(wildcard gossip/*/*.[ch] node/*.[ch] node/*/*.[ch] node/*/*/*.[ch])
 	@mkdir -p $(@D)
 	$(Q)sh $^ >$@.$$$$ && if cmp -s $@.$$$$ $@; then rm $@.$$$$; else mv $@.$$$$ $@; fi
-$(B)/tests/unit/test_schema.o build-fuzz/tests/fuzz/fuzz_schema.o: $(SCHEMAS_FOUND)
+$(B)/tests/unit/gossip/test_schema.o build-fuzz/tests/fuzz/fuzz_schema.o: $(SCHEMAS_FOUND)
 
 # Thousands of chains: with signatures that cost nothing.
-$(B)/tests/unit/test_thefts $(B)/tests/unit/test_introducers: STAND_IN = $(B)/tests/sim/fake_sign.o
-$(B)/tests/unit/test_thefts $(B)/tests/unit/test_introducers: $(B)/tests/sim/fake_sign.o
+$(B)/tests/unit/node/identity/test_thefts $(B)/tests/unit/node/engine/test_introducers: STAND_IN = $(B)/tests/sim/fake_sign.o
+$(B)/tests/unit/node/identity/test_thefts $(B)/tests/unit/node/engine/test_introducers: $(B)/tests/sim/fake_sign.o
 # Chains of the greatest length: what was verified once is known.
-$(B)/tests/unit/test_agency_choice: STAND_IN = $(B)/tests/sim/real.o $(SIM_KNOWN)
-$(B)/tests/unit/test_agency_choice: $(B)/tests/sim/real.o
+$(B)/tests/unit/crypto/test_agency_choice: STAND_IN = $(B)/tests/sim/real.o $(SIM_KNOWN)
+$(B)/tests/unit/crypto/test_agency_choice: $(B)/tests/sim/real.o
 # Made-up communities, as `make evaluate` has them.
-$(B)/tests/unit/test_conduct: STAND_IN = $(B)/tests/community/community.o
-$(B)/tests/unit/test_conduct: $(B)/tests/community/community.o
+$(B)/tests/unit/node/assess/test_conduct: STAND_IN = $(B)/tests/community/community.o
+$(B)/tests/unit/node/assess/test_conduct: $(B)/tests/community/community.o
 
 SCALE_SOURCES = $(wildcard tests/sim/scale*.c tests/sim/baseline*.c)
 # The stand-ins for signatures and hashes come before the archive's and the library's own.
@@ -165,7 +157,7 @@ $(B)/tests/sim/simfast: $(SIM_OBJECTS) $(STAND_INS) $(B)/gossip.a $(B)/crypto.a
 WORLD_TESTS = $(patsubst %.c,$(B)/%,$(wildcard tests/world/test_*.c))
 WORLD_PARTS = $(call objects,$(filter-out $(wildcard tests/world/test_*.c),$(wildcard tests/world/*.c)))
 WORLD_WRAPS = $(patsubst %,-Wl$(,)--wrap=%,clock_wall_ms clock_monotonic_ms clock_monotonic_ns random_init_kernel channel_wait rocksdb_write rocksdb_open_column_families)
-$(B)/tests/world/test_control: $(B)/tests/unit/schema_fixture.o
+$(B)/tests/world/test_control: $(B)/tests/unit/support/schema_fixture.o
 $(B)/tests/world/test_%: $(B)/tests/world/test_%.o $(WORLD_PARTS) $(B)/tests/sim/real.o $(ARCHIVES)
 	$(Q)$(CC) $(ALL_LDFLAGS) $(WORLD_WRAPS) $(SIM_KNOWN) $^ $(LIBS_NODE) $(LIBS_GOSSIP) $(LIBS_CRYPTO) -lcmocka -o $@
 
@@ -219,9 +211,9 @@ programs: $(PROGRAMS)
 	@:
 
 test-tools:
-	-@sh deploy/suricata.sh
-	-@sh deploy/chromium.sh
-	-@sh deploy/promtool.sh build/tools
+	-@sh tests/tools/suricata.sh
+	-@sh tests/tools/chromium.sh
+	-@sh tests/tools/promtool.sh build/tools
 
 story-programs: all $(E2E_TOOLS) $(B)/tests/world/test_host
 tests: $(TESTS) $(if $(SAN),sim-plain)
@@ -239,20 +231,20 @@ sim-night: $(B)/tests/sim/simfast $(B)/tests/sim/sim
 	@$(B)/tests/sim/simfast --seeds 400000:$$(($(SEEDS) / 10)) --profile confidential --jobs $(JOBS)
 	@$(B)/tests/sim/sim --seeds 300000:$$(($(SEEDS) / 40)) --jobs $(JOBS)
 mutants: $(B)/tests/sim/simfast
-	@/usr/bin/python3 -B tests/sim/mutants.py --build $(B) --jobs $(JOBS)
+	@/usr/bin/python3 -B tests/mutants/sim_mutants.py --build $(B) --jobs $(JOBS)
 # Ten minutes in which an agency's nodes die in turn, every ten seconds, under tools that read; `make check` has one minute of it.
 kills: $(B)/tests/world/test_switch
 	@COMITY_KILL_MINUTES=10 $<
 # Planted bugs in the engine, each of which a quick unit test must catch.
 engine-mutants: tests
-	@/usr/bin/python3 -B tests/unit/engine_mutants.py --build $(B) --jobs $(JOBS)
+	@/usr/bin/python3 -B tests/mutants/engine_mutants.py --build $(B) --jobs $(JOBS)
 # Every comparison in the policy's rules, changed one at a time: the table of decisions must notice.
-policy-mutants: $(B)/tests/unit/test_golden_policy
-	@/usr/bin/python3 -B tests/unit/policy_mutants.py --build $(B) --jobs $(JOBS)
+policy-mutants: $(B)/tests/unit/gossip/test_golden_policy
+	@/usr/bin/python3 -B tests/mutants/policy_mutants.py --build $(B) --jobs $(JOBS)
 
 demo:
 	@$(MAKE) --no-print-directory all
-	@COMITY=$(B)/comity bash deploy/demo.sh
+	@COMITY=$(B)/comity bash deploy/demo/demo.sh
 
 # --- fuzzing: make fuzz [SECONDS=600] [TARGETS="fuzz_wire fuzz_card"] runs every target that long; see tests/fuzz/ ---
 FUZZ_B       = build-fuzz
@@ -299,10 +291,10 @@ figures: $(B)/tests/sim/scale
 	@GLIBC_TUNABLES=glibc.malloc.hugetlb=1 $(B)/tests/sim/scale --figures $(FIGURES)
 
 # --- manual pages, installation, package ---
-VERSION := $(shell sed -n 's/^.define COMITY_VERSION "\(.*\)"/\1/p' node/version.h)
+VERSION := $(shell sed -n 's/^.define COMITY_VERSION "\(.*\)"/\1/p' node/base/version.h)
 # What is made of one commit is the same everywhere: its time stands for all times in it.
-SOURCE_DATE_EPOCH := $(or $(SOURCE_DATE_EPOCH),$(shell git log -1 --format=%ct 2>/dev/null),$(shell stat -c %Y node/version.h))
-MANUALS = $(wildcard deploy/man/* deploy/*.md deploy/*/*.md node/*/*.md) deploy/comity.yaml.example
+SOURCE_DATE_EPOCH := $(or $(SOURCE_DATE_EPOCH),$(shell git log -1 --format=%ct 2>/dev/null),$(shell stat -c %Y node/base/version.h))
+MANUALS = $(wildcard deploy/man/* deploy/manual/*.md gossip/*.md) deploy/examples/comity.yaml.example
 
 $(B)/man/made: $(B)/comity $(MANUALS)
 	$(Q)sh deploy/man/build.sh $(B)/comity $(@D) $(SOURCE_DATE_EPOCH)
@@ -313,42 +305,49 @@ SHARE  = $(DESTDIR)$(PREFIX)/share
 LIB    = $(DESTDIR)$(PREFIX)/lib
 DOC    = $(SHARE)/doc/comity
 ZSHDIR = $(PREFIX)/share/zsh/site-functions
+# Pages that are installed beside the files that they explain.
+POLICY_PAGES = $(patsubst %,deploy/manual/%.md,POLICY AGREEMENTS ORIGIN)
+AUDIT_PAGES  = $(patsubst %,deploy/manual/%.md,LEDGER EVIDENCE)
 # A text whose paths are those of the installation: from, to, more of sed.
 put = install -D -m 0644 /dev/null $(2) && sed $(3) -e 's,/usr/share/doc/comity,$(PREFIX)/share/doc/comity,g' $(1) >$(2)
 install: all
 	install -D -m 0755 $(B)/comity $(DESTDIR)$(PREFIX)/bin/comity
-	install -D -m 0755 deploy/comity-setup $(DESTDIR)$(PREFIX)/sbin/comity-setup
+	install -D -m 0755 deploy/package/comity-setup $(DESTDIR)$(PREFIX)/sbin/comity-setup
 	for page in $(B)/man/*.[0-9]; do $(call put,$$page,$(SHARE)/man/man$${page##*.}/$${page##*/},) || exit 1; done
-	install -D -m 0644 deploy/completion/comity.bash $(SHARE)/bash-completion/completions/comity
-	install -D -m 0644 deploy/completion/comity.zsh $(DESTDIR)$(ZSHDIR)/_comity
-	install -D -m 0644 deploy/completion/comity.fish $(SHARE)/fish/vendor_completions.d/comity.fish
+	install -D -m 0644 deploy/package/completion/comity.bash $(SHARE)/bash-completion/completions/comity
+	install -D -m 0644 deploy/package/completion/comity.zsh $(DESTDIR)$(ZSHDIR)/_comity
+	install -D -m 0644 deploy/package/completion/comity.fish $(SHARE)/fish/vendor_completions.d/comity.fish
 	install -d $(LIB)/systemd/system
-	for unit in $(wildcard deploy/systemd/*.service deploy/systemd/*.timer deploy/systemd/*.socket); do \
+	for unit in $(wildcard deploy/package/systemd/*.service deploy/package/systemd/*.timer deploy/package/systemd/*.socket); do \
 	    sed 's,/usr/bin/comity,$(PREFIX)/bin/comity,' $$unit >$(LIB)/systemd/system/$${unit##*/} && \
 	    chmod 0644 $(LIB)/systemd/system/$${unit##*/} || exit 1; done
-	install -D -m 0644 deploy/systemd/comity.sysusers $(LIB)/sysusers.d/comity.conf
-	install -D -m 0644 deploy/systemd/comity.tmpfiles $(LIB)/tmpfiles.d/comity.conf
-	for page in README.md $(wildcard gossip/*.md node/*/*.md deploy/*.md); do $(call put,$$page,$(DOC)/$${page##*/},-f deploy/man/installed.sed) || exit 1; done
-	for page in $(wildcard deploy/policies/* deploy/audit/*); do $(call put,$$page,$(DOC)/$${page#deploy/},-f deploy/man/installed.sed) || exit 1; done
-	install -D -m 0644 -t $(DOC)/examples $(wildcard deploy/*.example) deploy/demo/sample.json
-	for folder in $(wildcard deploy/prometheus deploy/grafana deploy/clients deploy/hooks); do \
+	install -D -m 0644 deploy/package/systemd/comity.sysusers $(LIB)/sysusers.d/comity.conf
+	install -D -m 0644 deploy/package/systemd/comity.tmpfiles $(LIB)/tmpfiles.d/comity.conf
+	for page in README.md $(wildcard gossip/*.md) $(filter-out $(POLICY_PAGES) $(AUDIT_PAGES),$(wildcard deploy/manual/*.md)); do \
+	    $(call put,$$page,$(DOC)/$${page##*/},-f deploy/man/installed.sed) || exit 1; done
+	for page in $(POLICY_PAGES) $(wildcard deploy/examples/policies/*); do \
+	    $(call put,$$page,$(DOC)/policies/$${page##*/},-f deploy/man/installed.sed) || exit 1; done
+	for page in $(AUDIT_PAGES) $(wildcard deploy/audit/*.py); do \
+	    $(call put,$$page,$(DOC)/audit/$${page##*/},-f deploy/man/installed.sed) || exit 1; done
+	install -D -m 0644 -t $(DOC)/examples $(wildcard deploy/examples/*.example) deploy/demo/sample.json
+	for folder in deploy/examples/prometheus deploy/examples/clients; do \
 	    install -D -m 0644 -t $(DOC)/examples/$${folder##*/} $$folder/* || exit 1; done
 
 # DEBDIR/comity_VERSION_ARCHITECTURE.deb, for the Debian release that it is made on.
 DEBDIR     = $(B)/deb
 MAINTAINER ?= The Comity developers <comity@comity.invalid>
-deb: all $(B)/comity_linked
-	$(Q)LINKED=$(B)/comity_linked SOURCE_DATE_EPOCH=$(SOURCE_DATE_EPOCH) MAKE="$(MAKE_COMMAND)" sh deploy/debian/build.sh $(DEBDIR) $(VERSION) "$(MAINTAINER)"
+deb: all
+	$(Q)SOURCE_DATE_EPOCH=$(SOURCE_DATE_EPOCH) MAKE="$(MAKE_COMMAND)" sh deploy/package/debian/build.sh $(DEBDIR) $(VERSION) "$(MAINTAINER)"
 
 # Writes the golden files anew; the difference is the review.
 golden: tests
 	@for test in $(foreach test,$(UNIT_TESTS),$(if $(or $(findstring golden,$(test)),$(findstring wire,$(test)),$(findstring test_schema,$(test)),$(findstring vectors,$(test))),$(test))); do COMITY_GOLDEN_UPDATE=1 $$test >/dev/null || exit 1; done; git diff --stat -- tests/golden
 
 tidy: all
-	@sh tests/tidy.sh $(B)
+	@sh tests/rules/tidy.sh $(B)
 
 packages:
-	sh deploy/packages.sh $(PACKAGES_BUILD) $(PACKAGES_TEST)
+	sh deploy/package/packages.sh $(PACKAGES_BUILD) $(PACKAGES_TEST)
 
 clean:
 	rm -rf build build-san build-fuzz

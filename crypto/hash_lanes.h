@@ -1,6 +1,6 @@
 /* hash_lanes: BLAKE2b-256 (RFC 7693) of four texts at a time. Of each object published two processes hash a leaf of the block's Merkle tree, which was
    a quarter of all their work; the registers of today's processors hold four such hashes, and libsodium fills one. The results are the same, and
-   tests/unit/test_hash.c compares them. Where the processor or the compiler cannot do it, hash.c asks libsodium. */
+   tests/unit/crypto/test_hash.c compares them. Where the processor or the compiler cannot do it, hash.c asks libsodium. */
 #ifndef CRYPTO_HASH_LANES_H
 #define CRYPTO_HASH_LANES_H
 

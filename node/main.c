@@ -1,7 +1,7 @@
 /* comity: one binary; a table of commands. The processes of a node are this program too: `comity --role NAME`. */
 #include "crypto/selftest.h"
-#include "gossip/policy.h"
-#include "node/cmd/cmd.h"
+#include "gossip/policy/policy.h"
+#include "node/cmd/cli/cmd.h"
 #include "node/process/proc.h"
 
 #include <signal.h>

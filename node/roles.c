@@ -1,10 +1,8 @@
 /* roles: from the name on the command line to the role: what `--role NAME` runs. */
-#include "node/process/libraries.h"
 #include "node/process/proc.h"
 #include "node/process/tokend.h"
 
 int proc_role_main(const char *name) {
-    if (libraries_load) libraries_load();
     switch (role_of(name)) {
     case ROLE_NET: return net_main(PROC_PARENT_FD);
     case ROLE_ENGINE: return engine_main(PROC_PARENT_FD);

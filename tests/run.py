@@ -3,12 +3,13 @@
 
 Usage: tests/run.py [--build DIR] [--jobs N] [--suite NAME[,NAME]] [--list | --programs DIR] [FILTER...]
 Each test runs on the build that tests/builds.py gives it; with --build, all run on that one. --programs lists what make has to build in DIR for them.
-Suites: tidy (tests/tidy.sh, tests/lint.sh), unit, world and sim (binaries below DIR/tests), e2e (tests/e2e/test_*.py). A FILTER is a part of a test's name.
+Suites: tidy (tests/rules/tidy.sh, tests/rules/lint.sh), unit, world and sim (binaries below DIR/tests), e2e (tests/e2e/test_*.py). A FILTER is a part of a test's name.
 Each test is a process that prints TAP (cmocka does with CMOCKA_MESSAGE_OUTPUT=TAP). Its output is kept below tests/log of its build and shown
 only when it fails. JOBS sets how many processors to fill (default 2): as many tests that compute run at once, or three times as many
 stories, which mostly wait, and up to six times as many while processors are idle. COMITY_TEST_SECONDS is the longest time of one process.
 """
 import argparse
+import glob
 import os
 import re
 import signal
@@ -48,7 +49,7 @@ class Test:
     @property
     def words(self):
         if self.suite == "tidy":
-            return ["sh", os.path.join(ROOT, "tests", self.name + ".sh"), self.build]
+            return ["sh", os.path.join(ROOT, "tests", "rules", self.name + ".sh"), self.build]
         if self.suite == "e2e":
             return ["/usr/bin/python3", "-B", os.path.join(ROOT, "tests", "e2e", self.name + ".py")]
         return [os.path.join(self.build, "tests", self.suite, self.name)]
@@ -69,9 +70,9 @@ def discover():
     """Suite and name of every test, by the sources: a program that was not built is a failed test."""
     yield from [("tidy", "tidy"), ("tidy", "lint"), ("sim", "sim"), ("sim", "simfast"), ("sim", "scale")]
     for suite, ending in (("unit", ".c"), ("world", ".c"), ("e2e", ".py")):
-        for name in sorted(os.listdir(os.path.join(ROOT, "tests", suite))):
-            if name.startswith("test_") and name.endswith(ending):
-                yield suite, name[:-len(ending)]
+        folder = os.path.join(ROOT, "tests", suite)
+        for path in sorted(glob.glob("**/test_*" + ending, root_dir=folder, recursive=True)):
+            yield suite, path[:-len(ending)]
 
 
 def chosen(options):
@@ -157,8 +158,8 @@ def run(test):
 def order(test):
     """The longest first, so that none is left alone at the end; unit tests, which are short, last."""
     if test.suite != "e2e":
-        return ["sim", "tidy", "world", "unit"].index(test.suite), test.name not in LONG
-    return test.name not in LONG, -os.path.getsize(test.words[-1])
+        return ["sim", "tidy", "world", "unit"].index(test.suite), os.path.basename(test.name) not in LONG
+    return os.path.basename(test.name) not in LONG, -os.path.getsize(test.words[-1])
 
 
 class Idleness:
@@ -223,7 +224,7 @@ def run_all(tests, jobs):
 
 def report(test):
     with PRINTING:
-        print("%-7s %-44s %4d passed%s%s  %.1f s, computed %.1f s" % (
+        print("%-7s %-56s %4d passed%s%s  %.1f s, computed %.1f s" % (
             "FAILED" if test.failed else "ok", test, test.passed,
             ", %d failed" % test.failed if test.failed else "", ", %d skipped" % test.skipped if test.skipped else "", test.took, test.used))
         if test.failed:

@@ -16,7 +16,7 @@ for page in "$here"/comity.1.in "$here"/*.[578].in; do
     awk -v date="$date" -v comity="$comity" -v deploy="$deploy" -v here="$here" '
         function run(command) { while ((command | getline line) > 0) print line; close(command) }
         /^@COMMANDS@$/ { run("\"" comity "\" --manual"); next }
-        /^@SETTINGS@$/ { run("sed -f \"" here "/installed.sed\" \"" deploy "/comity.yaml.example\" | awk -f \"" here "/settings.awk\""); next }
+        /^@SETTINGS@$/ { run("sed -f \"" here "/installed.sed\" \"" deploy "/examples/comity.yaml.example\" | awk -f \"" here "/settings.awk\""); next }
         /^@MARKDOWN .*@$/ { sub(/@$/, ""); run("sed -f \"" here "/installed.sed\" \"" deploy "/../" $2 "\" | awk -f \"" here "/markdown.awk\""); next }
         { gsub(/@DATE@/, date); print }' "$here/$page.in" >"$folder/$page"
 done

@@ -5,7 +5,7 @@
 #ifndef NODE_CLIENTS_H
 #define NODE_CLIENTS_H
 
-#include "gossip/label.h"
+#include "gossip/records/label.h"
 #include "node/curve/curve_key.h"
 #include "node/base/fields.h"
 

@@ -7,7 +7,7 @@
 #define NODE_TOKENS_H
 
 #include "crypto/hash.h"
-#include "gossip/label.h"
+#include "gossip/records/label.h"
 #include "node/base/fields.h"
 
 #define TOKENS_MAX            1024

@@ -25,7 +25,7 @@
 #define DIR_WEB_KEY   "web.key"       /* PEM, 0600; its key */
 #define DIR_CLIENTS   "live.clients"  /* 0600; live feed clients: names, public keys, labels (node/access/clients.h) */
 #define DIR_LIVE_KEY  "live.key"      /* 0600; the live feed's own CURVE keys, made at its first start */
-#define DIR_HOOKS     "hooks.yaml"    /* programs to run and files to write when objects change (node/config/hook_file.h) */
+#define DIR_HOOKS     "hooks.yaml"    /* programs to run and files to write when objects change (node/hook/settings/hook_file.h) */
 #define DIR_RESTORED                                                                                                               \
     "restored" /* came from a backup, and has not heard yet what was recalled since (node/engine/admin/recovery.h) */
 /* A new node of an agency: the first node's records of the agency (node/engine/sharing/common_records.h). */
@@ -33,8 +33,8 @@
 #define DIR_STOPPED "stopped" /* why the node is not running, when it ended in a failure (node/process/laststop.h) */
 #define DIR_BACKUP  "backup"  /* a folder, while a backup is made; flock */
 #define DIR_LOCK    "lock"    /* flock, held while the node runs; holds its pid as text */
-/* misp-feed-HASH: the parts of a MISP feed that were already published (node/cmd/misp_folder.h); */
-/* misp-events: a folder, which attributes MISP events had when they were published (node/cmd/misp_memory.h); */
+/* misp-feed-HASH: the parts of a MISP feed that were already published (node/cmd/publish/misp_folder.h); */
+/* misp-events: a folder, which attributes MISP events had when they were published (node/cmd/publish/misp_memory.h); */
 /* and control.sock, while it runs (node/control/protocol.h). */
 
 #define DIR_PATH_MAX 1024

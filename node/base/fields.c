@@ -1,6 +1,6 @@
 #include "node/base/fields.h"
 
-#include "node/formats/moment.h"
+#include "node/base/moment.h"
 
 #include <string.h>
 

@@ -1,9 +1,9 @@
 #include "node/config/config.h"
 
-#include "gossip/pack.h"
+#include "gossip/codec/pack.h"
 #include "node/base/endpoint_text.h"
 #include "node/base/log.h"
-#include "node/formats/yaml_table.h"
+#include "node/formats/yaml/yaml_table.h"
 
 #include <inttypes.h>
 #include <stdio.h>

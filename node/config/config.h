@@ -4,7 +4,7 @@
 #define NODE_CONFIG_H
 
 #include "crypto/agency.h"
-#include "gossip/label.h"
+#include "gossip/records/label.h"
 
 #define CONFIG_TEXT_MAX 256
 

@@ -1,15 +1,15 @@
 #include "node/control/answer.h"
 
 #include "crypto/agency.h"
-#include "gossip/schema_table.h"
-#include "node/formats/conditions.h"
-#include "node/formats/document_map.h"
-#include "node/formats/json_out.h"
-#include "node/formats/markrefs.h"
+#include "gossip/codec/schema_table.h"
+#include "node/formats/markings/conditions.h"
+#include "node/formats/json/document_map.h"
+#include "node/formats/json/json_out.h"
+#include "node/formats/markings/markrefs.h"
 #include "node/base/log.h"
-#include "node/formats/moment.h"
-#include "node/formats/observable.h"
-#include "node/formats/oneline.h"
+#include "node/base/moment.h"
+#include "node/formats/values/observable.h"
+#include "node/formats/json/oneline.h"
 
 #include <inttypes.h>
 #include <string.h>

@@ -3,12 +3,12 @@
 #ifndef NODE_ANSWER_H
 #define NODE_ANSWER_H
 
-#include "gossip/item.h"
-#include "gossip/marks.h"
-#include "gossip/schema.h"
-#include "gossip/sighting.h"
-#include "node/formats/blockable.h"
-#include "node/formats/markrefs.h"
+#include "gossip/records/item.h"
+#include "gossip/records/marks.h"
+#include "gossip/codec/schema.h"
+#include "gossip/statements/sighting.h"
+#include "node/formats/stix/blockable.h"
+#include "node/formats/markings/markrefs.h"
 
 /* Readers' sightings of an object: the count of each kind, the number of agencies, and (struct sighter_told) the counts of each
    named agency. */

@@ -4,7 +4,7 @@
 #define NODE_ANSWER_SCORE_H
 
 #include "node/control/answer.h"
-#include "node/formats/score.h"
+#include "node/assess/score.h"
 
 struct answer_score {
     struct score score;

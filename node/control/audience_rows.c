@@ -1,6 +1,6 @@
 #include "node/control/audience_rows.h"
 
-#include "gossip/schema_table.h"
+#include "gossip/codec/schema_table.h"
 
 struct audience_rows audience_rows_of(struct bytes answer) {
     struct audience_rows rows = {.reader = pack_reader_of(answer)};

@@ -3,7 +3,7 @@
 #ifndef NODE_AUDIENCE_ROWS_H
 #define NODE_AUDIENCE_ROWS_H
 
-#include "gossip/schema.h"
+#include "gossip/codec/schema.h"
 
 struct audience_rows {
     struct pack_reader reader;

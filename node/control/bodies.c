@@ -1,6 +1,6 @@
 #include "node/control/bodies.h"
 
-#include "gossip/schema_table.h"
+#include "gossip/codec/schema_table.h"
 
 struct bytes asked_text(const char *text) {
     if (!text) return bytes_of(NULL, 0);

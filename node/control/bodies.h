@@ -3,8 +3,8 @@
 #ifndef NODE_BODIES_H
 #define NODE_BODIES_H
 
-#include "gossip/item.h"
-#include "gossip/schema_struct.h"
+#include "gossip/records/item.h"
+#include "gossip/codec/schema_struct.h"
 
 /* A command line argument as a field. Null gives a view without data. A text that is not UTF-8 becomes the empty text: neither can name anything. */
 struct bytes asked_text(const char *text);

@@ -1,8 +1,7 @@
 #include "node/control/fetch_wire.h"
 
-#include "gossip/schema_table.h"
-#include "node/formats/filter.h"
-#include "node/engine/query/subscriptions.h"
+#include "gossip/codec/schema_table.h"
+#include "node/formats/filter/filter.h"
 
 #include <string.h>
 

@@ -3,9 +3,12 @@
 #ifndef NODE_FETCH_WIRE_H
 #define NODE_FETCH_WIRE_H
 
-#include "gossip/policy_facts.h"
+#include "gossip/policy/policy_facts.h"
+#include "node/base/fields.h"
 #include "node/control/scope.h"
 #include "node/neverblock/stops.h"
+
+#define SUBSCRIPTION_NAME_BYTES_MAX FIELDS_NAME_BYTES_MAX
 
 /* A consumer's position: it has all objects up to `cursor`, and all rows of the withdrawal list up to `gone`. */
 struct fetch_position {

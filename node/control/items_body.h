@@ -2,7 +2,7 @@
 #ifndef NODE_ITEMS_BODY_H
 #define NODE_ITEMS_BODY_H
 
-#include "gossip/item.h"
+#include "gossip/records/item.h"
 
 #define ITEMS_PREFIX_BYTES 5 /* in front of each encoded item: flags 1, length 4 */
 

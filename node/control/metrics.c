@@ -1,6 +1,6 @@
 #include "node/control/metrics.h"
 
-#include "gossip/schema_table.h"
+#include "gossip/codec/schema_table.h"
 
 #include <inttypes.h>
 #include <stdio.h>

@@ -6,7 +6,7 @@
 #ifndef NODE_METRICS_H
 #define NODE_METRICS_H
 
-#include "gossip/schema.h"
+#include "gossip/codec/schema.h"
 #include "node/base/histogram.h"
 
 enum metric_type { METRIC_GAUGE = 1, METRIC_COUNTER = 2, METRIC_HISTOGRAM = 3 };

@@ -1,6 +1,6 @@
 #include "node/control/page_record.h"
 
-#include "gossip/schema_table.h"
+#include "gossip/codec/schema_table.h"
 
 #define FIXED_BYTES 23
 

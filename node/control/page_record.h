@@ -4,8 +4,8 @@
 #define NODE_PAGE_RECORD_H
 
 #include "crypto/bytes.h"
-#include "gossip/label.h"
-#include "gossip/schema.h"
+#include "gossip/records/label.h"
+#include "gossip/codec/schema.h"
 #include "node/control/protocol.h"
 
 /* A bit in addition to the CONTROL_VERSION_ bits of an ASK_PAGE, reported only on request: the store holds the same version of the
@@ -16,7 +16,7 @@ struct page_record {
     uint64_t cursor, added_us; /* for a withdrawal, added_us is the number of its row; 0: it has none */
     enum tlp tlp;
     unsigned versions;            /* CONTROL_VERSION_ bits, PAGE_RECORD_COPIED */
-    struct bytes author, encoded; /* the operator's name for the agency, at most 255 bytes; gossip/item.h */
+    struct bytes author, encoded; /* the operator's name for the agency, at most 255 bytes; gossip/records/item.h */
 };
 SCHEMA_FOR(page_record);
 

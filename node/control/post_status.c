@@ -1,8 +1,8 @@
 #include "node/control/post_status.h"
 
-#include "gossip/schema_table.h"
-#include "node/formats/observable.h"
-#include "node/formats/scoid.h"
+#include "gossip/codec/schema_table.h"
+#include "node/formats/values/observable.h"
+#include "node/formats/values/scoid.h"
 
 #include <string.h>
 

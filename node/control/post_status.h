@@ -4,7 +4,7 @@
 #ifndef NODE_POST_STATUS_H
 #define NODE_POST_STATUS_H
 
-#include "gossip/schema_struct.h"
+#include "gossip/codec/schema_struct.h"
 #include "node/control/bodies.h"
 
 /* The result for one object. */

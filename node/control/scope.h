@@ -4,7 +4,7 @@
 #define NODE_SCOPE_H
 
 #include "crypto/hash.h"
-#include "gossip/schema.h"
+#include "gossip/codec/schema.h"
 #include "node/access/tokens.h"
 
 #include <string.h>

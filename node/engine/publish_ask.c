@@ -10,7 +10,7 @@
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/publish/publishing.h"
 #include "node/engine/publish/sender.h"
-#include "node/control/requests/publish.h"
+#include "node/control/requests_publish.h"
 
 #include <stdio.h>
 #include <string.h>

@@ -1,7 +1,7 @@
 #include "node/export/export.h"
 
 #include "node/export/export_value.h"
-#include "node/formats/conditions.h"
+#include "node/formats/markings/conditions.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -3,11 +3,11 @@
 #ifndef NODE_EXPORT_H
 #define NODE_EXPORT_H
 
-#include "gossip/policy_facts.h"
+#include "gossip/policy/policy_facts.h"
 #include "node/export/export_rows.h"
 #include "node/control/answer.h"
-#include "node/formats/arena.h"
-#include "node/formats/markrefs.h"
+#include "node/formats/text/arena.h"
+#include "node/formats/markings/markrefs.h"
 
 /* Where the text goes. A format that makes several files opens each by its name; the others are opened once, without one. */
 struct export_sink {
@@ -95,7 +95,7 @@ size_t export_definitions_missing(struct export *work, struct bytes *ids, size_t
 /* Writes what is left. */
 enum err export_finish(struct export *work) MUST_USE;
 
-/* The conditions of use of all that a file holds, each once and in order, whichever came first: lines of node/formats/conditions.h, without PAP, which is a label.
+/* The conditions of use of all that a file holds, each once and in order, whichever came first: lines of node/formats/markings/conditions.h, without PAP, which is a label.
    Views. */
 #define EXPORT_CONDITIONS_MAX 8
 struct export_conditions {

@@ -1,8 +1,8 @@
 /* CSV (RFC 4180): a table for people and programs that tells what is held; nothing in it says that a value is to be blocked. */
 #include "node/export/export.h"
-#include "node/formats/csvcell.h"
-#include "node/formats/moment.h"
-#include "node/formats/observable.h"
+#include "node/formats/text/csvcell.h"
+#include "node/base/moment.h"
+#include "node/formats/values/observable.h"
 
 static void csv_moment(struct buf *out, uint64_t ms) {
     char text[MOMENT_TEXT_BYTES];

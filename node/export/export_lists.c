@@ -1,8 +1,8 @@
 /* The plain formats: one value a line, a hosts file, Zeek's intelligence framework. */
-#include "gossip/pack.h"
+#include "gossip/codec/pack.h"
 #include "node/export/export.h"
 #include "node/export/export_url.h"
-#include "node/formats/observable.h"
+#include "node/formats/values/observable.h"
 
 #include <string.h>
 

@@ -5,12 +5,12 @@
 
 #include "node/export/misp_events.h"
 #include "node/export/misp_tags.h"
-#include "node/formats/document_map.h"
-#include "node/formats/json_out.h"
-#include "node/formats/markrefs.h"
-#include "node/formats/moment.h"
-#include "node/formats/observable.h"
-#include "node/formats/stixid.h"
+#include "node/formats/json/document_map.h"
+#include "node/formats/json/json_out.h"
+#include "node/formats/markings/markrefs.h"
+#include "node/base/moment.h"
+#include "node/formats/values/observable.h"
+#include "node/formats/values/stixid.h"
 
 #include <gnutls/crypto.h>
 #include <stdio.h>

@@ -1,7 +1,7 @@
 /* nftables: two interval sets in a table of their own, replaced in one transaction by `nft -f`. Networks inside wider ones are left
    away, since rows come in order of address and intervals may not overlap. */
 #include "node/export/export.h"
-#include "node/formats/observable.h"
+#include "node/formats/values/observable.h"
 
 #include <string.h>
 

@@ -2,14 +2,14 @@
 #ifndef NODE_EXPORT_ROWS_H
 #define NODE_EXPORT_ROWS_H
 
-#include "gossip/marks.h"
-#include "node/formats/observable.h"
+#include "gossip/records/marks.h"
+#include "node/formats/values/observable.h"
 
 /* One value of one object. Views are the caller's and must live as long as the rows. */
 struct export_row {
     struct observable value;
     struct bytes id, author;
-    struct bytes conditions; /* a line of node/formats/conditions.h */
+    struct bytes conditions; /* a line of node/formats/markings/conditions.h */
     enum tlp tlp;
     enum pap pap;
     uint64_t modified_ms, arrived_ms, valid_until_ms;

@@ -1,9 +1,9 @@
 /* STIX 2.1: a bundle, or one object a line; objects as their authors gave them, with their labels. Behind them stand the marking-definitions
    that they refer to: those of TLP only in a bundle, because readers of lines know them by their ids. */
 #include "node/export/export.h"
-#include "node/formats/conditions.h"
-#include "node/formats/markrefs.h"
-#include "node/formats/uuid.h"
+#include "node/formats/markings/conditions.h"
+#include "node/formats/markings/markrefs.h"
+#include "node/formats/text/uuid.h"
 
 #define DEFINITIONS_MAX 1024 /* others than those of markdefs.h that are looked for; beyond, they are left to who reads the file */
 

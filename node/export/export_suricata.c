@@ -2,7 +2,7 @@
 #include "crypto/hash.h"
 #include "node/export/export.h"
 #include "node/export/export_url.h"
-#include "node/formats/observable.h"
+#include "node/formats/values/observable.h"
 
 #include <sodium.h>
 #include <stdio.h>

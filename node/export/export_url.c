@@ -1,7 +1,7 @@
 #define _GNU_SOURCE /* memmem, memrchr */
 #include "node/export/export_url.h"
 
-#include "node/formats/address.h"
+#include "node/formats/values/address.h"
 
 #include <string.h>
 

@@ -19,7 +19,7 @@ struct export_url {
         steady; /* each server and sensor undoes them in the same way: no escaped slash, no double slash, only ASCII in the path, ... */
 };
 
-/* `url` in normal form (gossip/item.h). EXPORT_SCHEME, EXPORT_NAME (no host): there is no such request. */
+/* `url` in normal form (gossip/records/item.h). EXPORT_SCHEME, EXPORT_NAME (no host): there is no such request. */
 enum export_reason export_url_read(struct export_url *out, struct bytes url);
 
 #endif

@@ -4,8 +4,8 @@
 #define NODE_MISP_EVENTS_H
 
 #include "node/export/export.h"
-#include "node/formats/misp_back.h"
-#include "node/formats/misp_uuid.h"
+#include "node/formats/misp/misp_back.h"
+#include "node/formats/misp/misp_uuid.h"
 
 /* An attribute that stands in an object. */
 struct misp_part {

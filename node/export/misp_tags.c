@@ -1,10 +1,10 @@
 #include "node/export/misp_tags.h"
-#include "node/formats/document_map.h"
+#include "node/formats/json/document_map.h"
 
 #include "node/export/misp_events.h"
-#include "node/formats/conditions.h"
-#include "node/formats/leveltag.h"
-#include "node/formats/markrefs.h"
+#include "node/formats/markings/conditions.h"
+#include "node/formats/markings/leveltag.h"
+#include "node/formats/markings/markrefs.h"
 
 #include <string.h>
 #include <strings.h>

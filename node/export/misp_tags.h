@@ -3,8 +3,8 @@
 #ifndef NODE_MISP_TAGS_H
 #define NODE_MISP_TAGS_H
 
-#include "gossip/item.h"
-#include "node/formats/json_out.h"
+#include "gossip/records/item.h"
+#include "node/formats/json/json_out.h"
 
 /* {"name": ...}, an element of an array. */
 void misp_tag(struct json_out *json, struct bytes name);

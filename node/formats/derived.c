@@ -1,10 +1,10 @@
 #include "node/formats/derived.h"
 
-#include "gossip/pack.h"
-#include "node/formats/answers.h"
-#include "node/formats/observable.h"
-#include "node/formats/references.h"
-#include "node/formats/table.h"
+#include "gossip/codec/pack.h"
+#include "node/formats/markings/answers.h"
+#include "node/formats/values/observable.h"
+#include "node/formats/stix/references.h"
+#include "node/formats/table/table.h"
 
 #include <sodium.h>
 #include <stdio.h>

@@ -5,7 +5,7 @@
 #ifndef NODE_DERIVED_H
 #define NODE_DERIVED_H
 
-#include "node/formats/glance.h"
+#include "node/formats/stix/glance.h"
 #include "node/formats/intake.h"
 #include "node/formats/strictest.h"
 

@@ -1,13 +1,13 @@
 #include "node/formats/intake.h"
 
-#include "node/formats/blockfile.h"
-#include "node/formats/csv.h"
-#include "node/formats/encoding.h"
-#include "node/formats/list.h"
-#include "node/formats/misp.h"
-#include "node/formats/jsonrows.h"
-#include "node/formats/stix.h"
-#include "node/formats/table.h"
+#include "node/formats/table/blockfile.h"
+#include "node/formats/table/csv.h"
+#include "node/formats/text/encoding.h"
+#include "node/formats/table/list.h"
+#include "node/formats/misp/misp.h"
+#include "node/formats/table/jsonrows.h"
+#include "node/formats/stix/stix.h"
+#include "node/formats/table/table.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -1,7 +1,7 @@
 #include "node/formats/strictest.h"
 
-#include "node/formats/scoid.h"
-#include "node/formats/sought.h"
+#include "node/formats/values/scoid.h"
+#include "node/formats/values/sought.h"
 
 #include <sodium.h>
 #include <stdlib.h>

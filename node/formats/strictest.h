@@ -1,9 +1,9 @@
 /* strictest: the strictest label that one input gives to each object and each value in it, so that no other object of the input tells of them under a
-   weaker one. A value's own observable object (node/formats/scoid.h) counts as the value. Keyed hashes in memory; pure. */
+   weaker one. A value's own observable object (node/formats/values/scoid.h) counts as the value. Keyed hashes in memory; pure. */
 #ifndef NODE_STRICTEST_H
 #define NODE_STRICTEST_H
 
-#include "gossip/item.h"
+#include "gossip/records/item.h"
 
 #define STRICTEST_MAX (4u * 1024 * 1024) /* ids and values: 64 MB */
 #define STRICTEST_KEY 16

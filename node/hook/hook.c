@@ -1,6 +1,6 @@
 #include "node/hook/hook_state.h"
 
-#include "node/control/requests/processes.h"
+#include "node/control/requests_processes.h"
 #include "node/control/protocol.h"
 #include "node/neverblock/suffixes.h"
 #include "node/hook/launcher.h"

@@ -3,10 +3,10 @@
    at least once, and twice only when the node, or the program, ended in between. */
 #include "node/hook/hook_state.h"
 
-#include "node/control/requests/objects.h"
-#include "node/formats/document_map.h"
-#include "node/formats/json_out.h"
-#include "node/formats/moment.h"
+#include "node/control/requests_objects.h"
+#include "node/formats/json/document_map.h"
+#include "node/formats/json/json_out.h"
+#include "node/base/moment.h"
 #include "node/base/clock.h"
 
 #include <stdio.h>

@@ -1,8 +1,8 @@
 /* hook_matters: open matters as lines for a command: {"matter": {...}}, as `comity matter --json` has them. */
-#include "node/control/requests/node.h"
+#include "node/control/requests_node.h"
 #include "node/hook/hook_state.h"
 
-#include "node/formats/document.h"
+#include "node/formats/json/document.h"
 
 #include <stdio.h>
 #include <string.h>

@@ -1,11 +1,11 @@
 /* hook_report: the status report of the hooks. */
 #include "node/hook/hook_state.h"
 
-#include "gossip/pack.h"
-#include "node/formats/moment.h"
+#include "gossip/codec/pack.h"
+#include "node/base/moment.h"
 #include "node/base/clock.h"
-#include "node/formats/document_map.h"
-#include "node/formats/document_put.h"
+#include "node/formats/json/document_map.h"
+#include "node/formats/json/document_put.h"
 
 /* Keys in order. Behind the lock. */
 static void hook_put(struct buf *out, const struct hook_work *work) {

@@ -5,11 +5,10 @@
 #ifndef NODE_HOOK_STATE_H
 #define NODE_HOOK_STATE_H
 
-#include "node/control/link_pool.h"
-#include "node/config/hook_settings.h"
+#include "node/client/link_pool.h"
+#include "node/hook/settings/hook_settings.h"
 #include "node/control/answer.h"
-#include "node/engine/query/subscriptions.h"
-#include "node/engine/runtime/matter.h"
+#include "node/control/matter.h"
 #include "node/control/fetch_wire.h"
 
 #include <sys/types.h>

@@ -1,7 +1,7 @@
 /* hook_work: waiting, retrying and counting, the same for both kinds of hooks. */
 #include "node/hook/hook_state.h"
 
-#include "gossip/pack.h"
+#include "gossip/codec/pack.h"
 #include "node/base/clock.h"
 #include "node/base/log_event.h"
 

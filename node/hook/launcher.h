@@ -8,7 +8,7 @@
 #ifndef NODE_LAUNCHER_H
 #define NODE_LAUNCHER_H
 
-#include "node/config/hook_file.h"
+#include "node/hook/settings/hook_file.h"
 
 /* Forks it, with one thread. `fd` is for launcher_start, from any thread; closing it ends the launcher. ERR_IO with errno. */
 enum err launcher_open(const struct hook_file *hooks, int *fd) MUST_USE;

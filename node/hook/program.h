@@ -3,7 +3,7 @@
 #ifndef NODE_PROGRAM_H
 #define NODE_PROGRAM_H
 
-#include "node/config/hook_file.h"
+#include "node/hook/settings/hook_file.h"
 #include "node/process/landlock.h"
 
 #define PROGRAM_PATHS_MAX 256

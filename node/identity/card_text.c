@@ -1,8 +1,8 @@
 #include "node/identity/card_text.h"
-#include "node/formats/document_map.h"
+#include "node/formats/json/document_map.h"
 
 #include "node/base/log.h"
-#include "node/formats/moment.h"
+#include "node/base/moment.h"
 
 #include <stdio.h>
 #include <string.h>

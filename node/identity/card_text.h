@@ -2,8 +2,8 @@
 #ifndef NODE_CARD_TEXT_H
 #define NODE_CARD_TEXT_H
 
-#include "gossip/card.h"
-#include "node/formats/json_out.h"
+#include "gossip/records/card.h"
+#include "node/formats/json/json_out.h"
 
 /* Why nothing could be sealed to this node at this moment ("its certificate ended"); null when it can. */
 const char *card_node_problem(const struct card *card, const struct agency_node *node, uint64_t now_ms);

@@ -5,7 +5,7 @@
 #include "crypto/keyfile.h"
 #include "crypto/random.h"
 #include "crypto/sign_key.h"
-#include "gossip/card.h"
+#include "gossip/records/card.h"
 
 struct genesis_options {
     const char *agency_name;

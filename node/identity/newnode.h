@@ -4,8 +4,8 @@
 
 #include "crypto/keyfile.h"
 #include "crypto/sign_key.h"
-#include "gossip/clocks.h"
-#include "gossip/entry.h"
+#include "gossip/core/clocks.h"
+#include "gossip/records/entry.h"
 
 #define NEWNODE_DAY_MS UINT64_C(86400000)
 /* With so much left of its certificate a node asks for the next one. */

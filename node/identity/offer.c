@@ -1,6 +1,6 @@
 #include "node/identity/offer.h"
 
-#include "gossip/armour.h"
+#include "gossip/codec/armour.h"
 
 #include <string.h>
 

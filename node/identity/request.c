@@ -3,8 +3,8 @@
 #include "crypto/agency_charter.h"
 #include "crypto/agency_choice.h"
 #include "crypto/agency_record.h"
-#include "gossip/armour.h"
-#include "gossip/schema_table.h"
+#include "gossip/codec/armour.h"
+#include "gossip/codec/schema_table.h"
 #include "node/base/log.h"
 #include "node/identity/newnode.h"
 

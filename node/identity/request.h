@@ -4,7 +4,7 @@
 #define NODE_REQUEST_H
 
 #include "crypto/sign_key.h"
-#include "gossip/card.h"
+#include "gossip/records/card.h"
 
 #define REQUEST_BYTES_MAX (512 * 1024)
 

@@ -300,3 +300,32 @@ enum err trust_file_remove(const char *dir, const char *name) {
     enum err err = dir_path(folder, dir, DIR_TRUST);
     return err == OK ? dir_remove(folder, file_name) : err;
 }
+
+/* The newest valid PREKEY entry of this node in either list; false when there is none. */
+static bool prekey_newest(const struct agency_node *node, const struct bytes *lists, size_t count, struct bytes *out) {
+    uint64_t seq = 0;
+    for (size_t i = 0; i < count; i++) {
+        struct entry entry;
+        for (struct bytes rest = lists[i]; rest.size > 0 && entry_parse(&entry, rest) == OK;
+             rest = bytes_of(rest.data + entry.size, rest.size - entry.size)) {
+            if (memcmp(entry.node_id, node->id, NODE_ID_BYTES) != 0 || entry.type != ENTRY_PREKEY || entry.seq <= seq) continue;
+            if (entry_verify(&entry, node->sign_public) != OK) continue;
+            seq = entry.seq;
+            *out = bytes_of(rest.data, entry.size);
+        }
+    }
+    return seq > 0;
+}
+
+enum err card_of_chain(struct buf *binary, struct bytes chain, struct bytes prekeys, struct bytes more) {
+    struct agency agency;
+    struct bytes lists[] = {prekeys, more}, newest;
+    struct buf chosen = {0};
+    enum err err = agency_parse(&agency, chain, NULL);
+    for (size_t i = 0; err == OK && i < agency.node_count; i++)
+        if (!agency.nodes[i].revoked && prekey_newest(&agency.nodes[i], lists, 2, &newest)) buf_put(&chosen, newest);
+    if (err == OK) err = buf_result(&chosen);
+    if (err == OK) err = card_write(binary, chain, bytes_of_buf(&chosen));
+    buf_free(&chosen);
+    return err;
+}

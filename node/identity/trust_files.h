@@ -2,7 +2,7 @@
 #ifndef NODE_TRUST_FILES_H
 #define NODE_TRUST_FILES_H
 
-#include "gossip/card.h"
+#include "gossip/records/card.h"
 
 #define TRUST_NAME_BYTES_MAX 64
 #define TRUST_FILES_MAX      1024
@@ -59,5 +59,8 @@ enum err trust_judge(enum trust_change *out, const char *dir, const char *name, 
 enum err trust_file_write(const char *dir, const char *name, const struct card_file *file) MUST_USE;
 /* ERR_NOT_FOUND. */
 enum err trust_file_remove(const char *dir, const char *name) MUST_USE;
+
+/* The card of a chain: of each node that is not revoked the newest of the given PREKEY entries that verify. Pure. Appends. */
+enum err card_of_chain(struct buf *binary, struct bytes chain, struct bytes prekeys, struct bytes more) MUST_USE;
 
 #endif

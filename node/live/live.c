@@ -3,7 +3,7 @@
 
 #include "crypto/secret.h"
 #include "crypto/selftest.h"
-#include "node/control/requests/processes.h"
+#include "node/control/requests_processes.h"
 #include "node/control/protocol.h"
 #include "node/live/live_state.h"
 #include "node/base/log_event.h"

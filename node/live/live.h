@@ -7,8 +7,8 @@
 #ifndef NODE_LIVE_H
 #define NODE_LIVE_H
 
-#include "gossip/schema.h"
-#include "gossip/label.h"
+#include "gossip/codec/schema.h"
+#include "gossip/records/label.h"
 #include "node/base/endpoint.h"
 #include "node/base/dir.h"
 #include "node/base/log.h"

@@ -1,7 +1,7 @@
 /* live_links: the live process's requests to the engine: one request at a time on each connection, without blocking for the
    reply. */
-#include "node/control/requests/objects.h"
-#include "node/formats/document.h"
+#include "node/control/requests_objects.h"
+#include "node/formats/json/document.h"
 #include "node/live/live_state.h"
 
 #define RETRY_MS 1000

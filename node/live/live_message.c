@@ -1,7 +1,7 @@
 #include "node/live/live_message.h"
 
-#include "gossip/schema_table.h"
-#include "node/formats/oneline.h"
+#include "gossip/codec/schema_table.h"
+#include "node/formats/json/oneline.h"
 #include "node/live/live.h"
 
 bool live_position_within(struct fetch_position a, struct fetch_position b) { return a.cursor <= b.cursor && a.gone <= b.gone; }

@@ -4,7 +4,7 @@
 #define NODE_LIVE_MESSAGE_H
 
 #include "crypto/bytes.h"
-#include "gossip/label.h"
+#include "gossip/records/label.h"
 #include "node/base/fields.h"
 #include "node/control/fetch_wire.h"
 

@@ -1,8 +1,8 @@
 /* live_page: from the records of the engine's pages to the messages of one client. They are gathered until the page's end tells how far
    the withdrawals among them reach, so that every message says where the client then stands. */
-#include "gossip/pack.h"
+#include "gossip/codec/pack.h"
 #include "node/control/page_record.h"
-#include "node/formats/markrefs.h"
+#include "node/formats/markings/markrefs.h"
 #include "node/live/live_state.h"
 
 #include <string.h>

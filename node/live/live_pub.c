@@ -1,10 +1,10 @@
 /* live_pub: the lossy publisher: sends each new object once, to the subscribers connected on the loopback at that time. */
-#include "gossip/pack.h"
+#include "gossip/codec/pack.h"
 #include "node/control/page_record.h"
 #include "node/live/live_state.h"
 #include "node/live/live_topic.h"
 #include "node/base/log_event.h"
-#include "node/control/requests/objects.h"
+#include "node/control/requests_objects.h"
 
 #include <errno.h>
 #include <stdio.h>

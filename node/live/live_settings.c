@@ -1,7 +1,7 @@
 #include "node/live/live.h"
 
 #include "crypto/agency.h"
-#include "gossip/schema_table.h"
+#include "gossip/codec/schema_table.h"
 
 static bool sound(const void *record) {
     const struct live_settings *settings = record;

@@ -4,13 +4,13 @@
 #define NODE_LIVE_STATE_H
 
 #include "node/curve/curve_listener.h"
-#include "node/control/requests/objects.h"
+#include "node/control/requests_objects.h"
 #include "node/control/fetch_wire.h"
-#include "node/control/link_pool.h"
+#include "node/client/link_pool.h"
 #include "node/live/live.h"
 #include "node/access/clients.h"
 #include "node/live/live_message.h"
-#include "node/web/web_facts.h"
+#include "node/formats/stix/web_facts.h"
 
 #define LIVE_LINKS 3 /* connections to the engine over which objects are asked for */
 

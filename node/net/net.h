@@ -1,5 +1,5 @@
 /* net: the network process: ZeroMQ and CURVE, nothing else. It knows links, keys and opaque messages. The frames that it receives
-   and sends are in node/base/frame.h (FRAME_NET_*).
+   and sends are in node/control/frame.h (FRAME_NET_*).
 
    Note that CURVE and ZAP are only the first of two checks: the engine's signed HELLO is the second.
 
@@ -9,7 +9,7 @@
 #ifndef NODE_NET_H
 #define NODE_NET_H
 
-#include "gossip/schema.h"
+#include "gossip/codec/schema.h"
 #include "node/base/endpoint.h"
 #include "node/base/log.h"
 

@@ -1,4 +1,4 @@
-/* net_invite: a listener for one guest, who knows an invitation's code and no key of this node (gossip/invitation.h).
+/* net_invite: a listener for one guest, who knows an invitation's code and no key of this node (gossip/statements/invitation.h).
 
    ZeroMQ gives each listening socket one CURVE key, and the guest can speak only to a key that follows from the code. So the invitation has a
    socket of its own. It shares the port of the node's: firewalls let that one pass already. Of sockets that share a port the kernel chooses one

@@ -1,6 +1,6 @@
 #include "node/net/net.h"
 
-#include "gossip/schema_table.h"
+#include "gossip/codec/schema_table.h"
 
 #define PEERS_MAX 1024
 

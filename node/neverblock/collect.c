@@ -1,7 +1,7 @@
 #include "node/neverblock/collect.h"
 
-#include "node/formats/address.h"
-#include "node/formats/observable.h"
+#include "node/formats/values/address.h"
+#include "node/formats/values/observable.h"
 #include "node/neverblock/misplist.h"
 #include "node/neverblock/shipped.h"
 #include "node/neverblock/suffixes.h"

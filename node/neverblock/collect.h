@@ -7,12 +7,12 @@
 #define NODE_NEVERBLOCK_COLLECT_H
 
 #include "crypto/agency.h"
-#include "gossip/policy_warninglists.h"
+#include "gossip/policy/policy_warninglists.h"
 #include "node/neverblock/lists.h"
 #include "node/config/config.h"
 
 #define COLLECT_MADE          "never-block.made"  /* the file that the engine reads; rebuilt at each start */
-#define COLLECT_OWN           "never-block.txt"   /* the operator's own entries (deploy/never-block.txt.example) */
+#define COLLECT_OWN           "never-block.txt"   /* the operator's own entries (deploy/examples/never-block.txt.example) */
 #define COLLECT_POPULAR       "popular-names.txt" /* instead of the popular names that come with the program */
 #define COLLECT_POPULAR_NAMES 1000
 

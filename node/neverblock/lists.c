@@ -1,8 +1,8 @@
 #define _GNU_SOURCE /* memmem */
 #include "node/neverblock/lists.h"
 
-#include "node/formats/address.h"
-#include "node/formats/moment.h"
+#include "node/formats/values/address.h"
+#include "node/base/moment.h"
 #include "node/neverblock/ranges.h"
 
 #include <regex.h>

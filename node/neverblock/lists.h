@@ -10,7 +10,7 @@
 #ifndef NODE_NEVERBLOCK_LISTS_H
 #define NODE_NEVERBLOCK_LISTS_H
 
-#include "gossip/item.h"
+#include "gossip/records/item.h"
 
 #define LISTS_MAX            512
 #define LISTS_NAME_BYTES_MAX 64

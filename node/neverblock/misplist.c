@@ -1,6 +1,6 @@
 #include "node/neverblock/misplist.h"
 
-#include "node/formats/jsonwalk.h"
+#include "node/formats/json/jsonwalk.h"
 #include "node/neverblock/textlist.h"
 
 #include <regex.h>

@@ -1,7 +1,7 @@
 #include "node/neverblock/partners.h"
 
-#include "gossip/schema_table.h"
-#include "node/formats/observable.h"
+#include "gossip/codec/schema_table.h"
+#include "node/formats/values/observable.h"
 
 #include <stdio.h>
 #include <stdlib.h>

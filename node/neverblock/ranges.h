@@ -2,7 +2,7 @@
 #ifndef NODE_NEVERBLOCK_RANGES_H
 #define NODE_NEVERBLOCK_RANGES_H
 
-#include "node/formats/address.h"
+#include "node/formats/values/address.h"
 
 #define RANGES_ADDRESS_BYTES 16
 #define RANGES_ADDRESS_BITS  128

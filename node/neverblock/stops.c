@@ -1,6 +1,6 @@
 #include "node/neverblock/stops.h"
 
-#include "gossip/schema_table.h"
+#include "gossip/codec/schema_table.h"
 
 #include <stdio.h>
 

@@ -2,7 +2,7 @@
 #ifndef NODE_NEVERBLOCK_STOPS_H
 #define NODE_NEVERBLOCK_STOPS_H
 
-#include "gossip/schema.h"
+#include "gossip/codec/schema.h"
 #include "node/neverblock/lists.h"
 
 #define STOPS_ROWS_MAX 16

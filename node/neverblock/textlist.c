@@ -1,7 +1,7 @@
 #define _GNU_SOURCE /* memmem */
 #include "node/neverblock/textlist.h"
 
-#include "node/formats/observable.h"
+#include "node/formats/values/observable.h"
 
 #include <stdio.h>
 #include <stdlib.h>

@@ -1,5 +1,5 @@
 /* textlist: lists of names and addresses as text, one a line, into the compact form of lists.h. Three files have this form: well-known.txt,
-   a list of popular names, and the operator's own (deploy/never-block.txt.example). Pure.
+   a list of popular names, and the operator's own (deploy/examples/never-block.txt.example). Pure.
 
    A line holds a name, an address or a network, also defanged; "*.name" covers all names below it too; "rank,name" as lists of popular
    sites have it; "block anyway VALUE" frees a value. Everything behind # is a comment; "# list: NAME" begins a new list and "# date: DATE"
@@ -7,7 +7,7 @@
 #ifndef NODE_NEVERBLOCK_TEXTLIST_H
 #define NODE_NEVERBLOCK_TEXTLIST_H
 
-#include "node/formats/arena.h"
+#include "node/formats/text/arena.h"
 #include "node/neverblock/lists.h"
 
 #define TEXTLIST_PROBLEM_BYTES 320

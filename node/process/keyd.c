@@ -7,7 +7,7 @@
 #include "crypto/secret.h"
 #include "crypto/selftest.h"
 #include "crypto/sign.h"
-#include "gossip/schema_table.h"
+#include "gossip/codec/schema_table.h"
 #include "node/base/clock.h"
 #include "node/base/dir.h"
 #include "node/identity/newnode.h"

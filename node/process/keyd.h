@@ -3,7 +3,7 @@
 #ifndef NODE_KEYD_H
 #define NODE_KEYD_H
 
-#include "gossip/schema.h"
+#include "gossip/codec/schema.h"
 #include "node/base/dir.h"
 #include "node/base/log.h"
 

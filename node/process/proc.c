@@ -1,7 +1,7 @@
 /* proc: the parent of a node's processes: starts them, watches them, restarts what dies, stops all in order. */
 #include "node/process/proc.h"
 
-#include "gossip/schema_table.h"
+#include "gossip/codec/schema_table.h"
 #include "node/base/clock.h"
 #include "node/base/log_event.h"
 #include "node/process/login.h"

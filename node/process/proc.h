@@ -11,8 +11,8 @@
 #ifndef NODE_PROC_H
 #define NODE_PROC_H
 
-#include "gossip/schema.h"
-#include "node/base/frame.h"
+#include "gossip/codec/schema.h"
+#include "node/control/frame.h"
 #include "node/base/role.h"
 
 #define PROC_PARENT_FD    3

@@ -1,7 +1,7 @@
 #include "node/process/tokend.h"
 
 #include "crypto/secret.h"
-#include "gossip/schema_table.h"
+#include "gossip/codec/schema_table.h"
 #include "node/base/clock.h"
 #include "node/base/log_event.h"
 #include "node/identity/pkcs11_key.h"

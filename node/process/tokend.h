@@ -7,8 +7,8 @@
 #ifndef NODE_TOKEND_H
 #define NODE_TOKEND_H
 
-#include "gossip/schema.h"
-#include "node/base/frame.h"
+#include "gossip/codec/schema.h"
+#include "node/control/frame.h"
 #include "node/base/log.h"
 #include "node/identity/keyref.h"
 

@@ -6,7 +6,7 @@
 #ifndef NODE_INDEX_H
 #define NODE_INDEX_H
 
-#include "gossip/item.h"
+#include "gossip/records/item.h"
 #include "node/store/rocks.h"
 #include "node/store/terms.h"
 #include "node/store/keyring.h"

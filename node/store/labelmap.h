@@ -3,7 +3,7 @@
 #ifndef NODE_LABELMAP_H
 #define NODE_LABELMAP_H
 
-#include "gossip/label.h"
+#include "gossip/records/label.h"
 
 #define LABELMAP_SPAN      64
 #define LABELMAP_BYTES_MAX (64 * 1024 * 1024) /* four thousand million items; items beyond that are never skipped */

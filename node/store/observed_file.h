@@ -1,4 +1,4 @@
-/* observed_file: which fingerprints (node/formats/fingerprint.h) were met, and about how often, as a file that is written once and read at random. Sorted,
+/* observed_file: which fingerprints (node/formats/values/fingerprint.h) were met, and about how often, as a file that is written once and read at random. Sorted,
    in blocks that are compressed (Rice codes of the distances) and sealed with the key of their day: ten million cost 32 MB. It keeps as many bits of
    each fingerprint as its number of them needs, so that a value that was never met is found in one of 2^OBSERVED_MISS_BITS files. Without the key it
    tells how many there are, and nothing else. */

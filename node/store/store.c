@@ -1,9 +1,9 @@
 #include "node/store/store_private.h"
 
 #include "crypto/secret.h"
-#include "gossip/share.h"
-#include "node/formats/refers.h"
-#include "node/formats/sought.h"
+#include "gossip/statements/share.h"
+#include "node/formats/stix/refers.h"
+#include "node/formats/values/sought.h"
 #include "node/store/waltail.h"
 
 #include <dirent.h>

@@ -27,9 +27,9 @@
 #ifndef NODE_STORE_H
 #define NODE_STORE_H
 
-#include "gossip/disclosure.h"
-#include "gossip/entry.h"
-#include "gossip/item.h"
+#include "gossip/records/disclosure.h"
+#include "gossip/records/entry.h"
+#include "gossip/records/item.h"
 #include "node/base/histogram.h"
 
 #define STORE_TABLE_TERMS        (512 * 1024) /* 12 MB in memory, twice that while one is written; 13 MB as a file */

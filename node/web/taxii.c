@@ -1,6 +1,6 @@
 /* taxii: the resources of TAXII 2.1 (OASIS Standard, June 2021): which URL is which, discovery, API root, collections, status. */
-#include "node/formats/document_map.h"
-#include "node/formats/json_out.h"
+#include "node/formats/json/document_map.h"
+#include "node/formats/json/json_out.h"
 #include "node/web/taxii_media.h"
 #include "node/web/web_state.h"
 

@@ -1,7 +1,7 @@
 /* taxii_collections: which collections there are for a token: everything that it may see, one for each label, and one for each group that it
    may see. Their ids are made of the agency and what they hold, and never change. */
-#include "node/formats/document_map.h"
-#include "node/formats/json_out.h"
+#include "node/formats/json/document_map.h"
+#include "node/formats/json/json_out.h"
 #include "node/web/taxii_media.h"
 #include "node/web/web_state.h"
 

@@ -7,8 +7,8 @@
 #include "node/web/taxii_media.h"
 #include "node/web/taxii_versions.h"
 #include "node/web/web_state.h"
-#include "node/control/requests/objects.h"
-#include "node/control/requests/publish.h"
+#include "node/control/requests_objects.h"
+#include "node/control/requests_publish.h"
 
 #include <stdio.h>
 #include <stdlib.h>

@@ -2,7 +2,7 @@
 
 #include "crypto/hash.h"
 #include "node/control/page_record.h"
-#include "node/formats/moment.h"
+#include "node/base/moment.h"
 
 #include <sodium.h>
 #include <stdio.h>

@@ -5,10 +5,10 @@
 #ifndef NODE_TAXII_FILTER_H
 #define NODE_TAXII_FILTER_H
 
-#include "gossip/item.h"
-#include "gossip/policy_facts.h"
+#include "gossip/records/item.h"
+#include "gossip/policy/policy_facts.h"
 #include "node/control/scope.h"
-#include "node/formats/uuid.h"
+#include "node/formats/text/uuid.h"
 
 #define TAXII_LIMIT_DEFAULT 1000
 #define TAXII_LIMIT_MAX     10000

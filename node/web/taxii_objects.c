@@ -1,18 +1,18 @@
 /* taxii_objects: the content of a collection: objects, manifest and versions, all from the same ordered pages. Each object has its
-   label in its object_marking_refs. Every collection returns the marking-definitions of TLP and PAP (node/formats/markdefs.h) to a
+   label in its object_marking_refs. Every collection returns the marking-definitions of TLP and PAP (node/formats/markings/markdefs.h) to a
    client that requests them by id or by type. They are not listed among other objects, so that counts and pages cover only
    published objects. */
 #define _GNU_SOURCE /* memmem */
 #include "node/base/clock.h"
 #include "node/control/page_record.h"
-#include "node/formats/document_map.h"
-#include "node/formats/json_out.h"
-#include "node/formats/conditions.h"
-#include "node/formats/markrefs.h"
+#include "node/formats/json/document_map.h"
+#include "node/formats/json/json_out.h"
+#include "node/formats/markings/conditions.h"
+#include "node/formats/markings/markrefs.h"
 #include "node/web/taxii_media.h"
 #include "node/web/taxii_page.h"
 #include "node/web/web_state.h"
-#include "node/control/requests/objects.h"
+#include "node/control/requests_objects.h"
 
 #include <stdio.h>
 #include <stdlib.h>

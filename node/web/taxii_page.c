@@ -1,7 +1,7 @@
 #include "node/web/taxii_page.h"
 
 #include "node/web/taxii_versions.h"
-#include "node/control/requests/objects.h"
+#include "node/control/requests_objects.h"
 
 #include <stdio.h>
 #include <stdlib.h>

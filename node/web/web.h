@@ -7,7 +7,7 @@
 #ifndef NODE_WEB_H
 #define NODE_WEB_H
 
-#include "gossip/schema.h"
+#include "gossip/codec/schema.h"
 #include "crypto/agency.h"
 #include "node/base/dir.h"
 #include "node/base/endpoint.h"

@@ -4,11 +4,11 @@
 #include "node/base/clock.h"
 #include "node/control/protocol.h"
 #include "node/control/page_record.h"
-#include "node/formats/document.h"
-#include "node/formats/document_map.h"
-#include "node/formats/json_out.h"
-#include "node/formats/markrefs.h"
-#include "node/formats/oneline.h"
+#include "node/formats/json/document.h"
+#include "node/formats/json/document_map.h"
+#include "node/formats/json/json_out.h"
+#include "node/formats/markings/markrefs.h"
+#include "node/formats/json/oneline.h"
 #include "node/web/web_state.h"
 
 #include <stdio.h>

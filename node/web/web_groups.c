@@ -1,5 +1,5 @@
 /* web_groups: which groups' objects a token may see: those that it names, of those that the node's agency is a member of. */
-#include "gossip/schema_table.h"
+#include "gossip/codec/schema_table.h"
 #include "node/web/web_state.h"
 
 #include <stdlib.h>

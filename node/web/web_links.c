@@ -1,7 +1,7 @@
 /* web_links: the web process's requests to the engine: pages of objects for TAXII, lists and feeds, and related data. */
 #include "node/control/fetch_wire.h"
 #include "node/web/web_state.h"
-#include "node/control/requests/objects.h"
+#include "node/control/requests_objects.h"
 
 #include <stdlib.h>
 

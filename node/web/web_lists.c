@@ -5,7 +5,7 @@
 #include "node/control/protocol.h"
 #include "node/export/export.h"
 #include "node/web/web_state.h"
-#include "node/control/requests/objects.h"
+#include "node/control/requests_objects.h"
 
 #include <stdio.h>
 #include <stdlib.h>

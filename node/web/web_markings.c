@@ -1,6 +1,6 @@
 #include "node/web/web_markings.h"
 
-#include "node/formats/answers_file.h"
+#include "node/formats/markings/answers_file.h"
 #include "node/web/web_state.h"
 
 #include <stdio.h>

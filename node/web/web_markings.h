@@ -2,7 +2,7 @@
 #ifndef NODE_WEB_MARKINGS_H
 #define NODE_WEB_MARKINGS_H
 
-#include "node/formats/answers.h"
+#include "node/formats/markings/answers.h"
 #include "node/formats/intake.h"
 
 struct web;

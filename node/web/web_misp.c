@@ -4,8 +4,8 @@
 #include "node/base/clock.h"
 #include "node/control/protocol.h"
 #include "node/export/export_misp.h"
-#include "node/formats/said.h"
-#include "node/control/requests/objects.h"
+#include "node/formats/stix/said.h"
+#include "node/control/requests_objects.h"
 
 #include <stdio.h>
 #include <stdlib.h>

@@ -1,12 +1,12 @@
 /* web_publish: publishes the objects that clients post, in order, on a thread of its own and through the engine's usual interface.
    Also writes the status resources that report the outcome, which the engine stores. Before a POST is answered, a provisional
    status is stored in case this process ends before publishing; the final status replaces it. */
-#include "node/control/requests/publish.h"
+#include "node/control/requests_publish.h"
 #include "node/control/items_body.h"
 #include "node/base/clock.h"
 #include "node/control/post_status.h"
 #include "node/formats/derived.h"
-#include "node/formats/json.h"
+#include "node/formats/json/json.h"
 #include "node/web/web_away.h"
 #include "node/web/web_markings.h"
 #include "node/web/web_state.h"

@@ -1,6 +1,6 @@
 #include "node/web/web.h"
 
-#include "gossip/schema_table.h"
+#include "gossip/codec/schema_table.h"
 
 /* An HTTPS listener needs a certificate and a key, so that clients can identify the server. */
 static bool sound(const void *record) {

@@ -1,5 +1,5 @@
-/* web_state: the web process's state, shared by the files that act on it: web.c (start, loop), web_links.c (requests to the
-   engine), web_http.c (requests, tokens, responses), web_limiter.c (connections), web_clients.c (limits per client), web_peer.c
+/* web_state: the web process's state, shared by the files that act on it: server/ (start, routes), web_links.c (requests to the
+   engine), web_http.c (responses), web_limiter.c (connections), web_clients.c (limits per client), web_peer.c
    (client certificates), web_groups.c, taxii*.c, web_publish.c, web_status.c and web_posts.c (status resources), web_feed.c,
    web_lists.c, web_metrics.c and web_health.c (the metrics listener). If only the metrics listener is configured, the HTTPS server
    and its resources do not exist.
@@ -7,17 +7,16 @@
 #ifndef NODE_WEB_STATE_H
 #define NODE_WEB_STATE_H
 
-#include "node/control/requests/objects.h"
-#include "node/control/link_pool.h"
-#include "node/formats/moment.h"
+#include "node/control/requests_objects.h"
+#include "node/client/link_pool.h"
+#include "node/base/moment.h"
 #include "node/base/log_event.h"
-#include "node/engine/query/subscriptions.h"
 #include "node/web/taxii_filter.h"
 #include "node/access/tokens.h"
 #include "node/web/web.h"
 #include "node/web/web_limiter.h"
 #include "node/control/fetch_wire.h"
-#include "node/web/web_facts.h"
+#include "node/formats/stix/web_facts.h"
 
 #include <microhttpd.h>
 #include <pthread.h>
@@ -185,6 +184,11 @@ const char *web_header(const struct web_request *request, const char *name); /* 
 uint64_t web_address_key(const struct web_request *request);
 /* Somebody whom the engine knows sent it: the connection is no stranger's any more. */
 void web_request_known(struct web_request *request, uint64_t key);
+uint64_t web_sockaddr_key(const struct sockaddr *from, const char *purpose);
+uint64_t web_connection_key(struct MHD_Connection *connection);
+struct web_guest *web_guest_of(const struct web_request *request);
+
+/* --- server/web_routes.c --- */
 bool web_http_start(struct web *web, char why[static 256]);
 void web_http_stop(struct web *web);
 

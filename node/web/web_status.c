@@ -1,7 +1,7 @@
 /* web_status: the outcome of a POST, as the standard's status resource (TAXII 2.1, 4.3). */
 #include "node/control/post_status.h"
-#include "node/formats/document_map.h"
-#include "node/formats/json_out.h"
+#include "node/formats/json/document_map.h"
+#include "node/formats/json/json_out.h"
 #include "node/web/web_state.h"
 
 /* `away`: of a success, who gets it later. */

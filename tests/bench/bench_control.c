@@ -2,15 +2,15 @@
    bench_control latency DIR-A DIR-B COUNT CURSOR   one indicator at a time, published at A on an open connection, until B's feed
                                                     (followed from CURSOR on) shows it: microseconds
    bench_control search DIR COUNT FILE              look-ups, 64 on the way: values of FILE ("KIND VALUE" lines, KIND as in
-                                                    gossip/item.h), or values that nobody has when FILE is -
+                                                    gossip/records/item.h), or values that nobody has when FILE is -
    bench_control turns DIR COUNT FILE               one publication, then one look-up, COUNT times, each alone on an open connection:
                                                     microseconds until it is acknowledged and answered */
-#include "gossip/item.h"
-#include "gossip/pack.h"
+#include "gossip/records/item.h"
+#include "gossip/codec/pack.h"
 #include "node/control/answer.h"
 #include "node/base/clock.h"
 #include "node/control/protocol.h"
-#include "node/formats/observable.h"
+#include "node/formats/values/observable.h"
 
 #include <inttypes.h>
 #include <stdio.h>

@@ -3,7 +3,7 @@
 
    Usage: bench_observed FOLDER COUNT */
 #include "crypto/random.h"
-#include "node/formats/fingerprint.h"
+#include "node/formats/values/fingerprint.h"
 #include "node/store/observed_file.h"
 
 #include <sodium.h>

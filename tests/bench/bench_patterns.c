@@ -1,5 +1,5 @@
 /* bench_patterns: how many STIX patterns are read and made ready a second of processor time. Prints "patterns N", "patterns_us N". */
-#include "node/formats/pattern_plan.h"
+#include "node/formats/pattern/pattern_plan.h"
 
 #include <inttypes.h>
 #include <stdio.h>

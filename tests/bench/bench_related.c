@@ -4,7 +4,7 @@
    A block is an address that several reports name; its pairs are those of reports. Shares are means over the blocks, so that an address of a thousand reports
    counts as one. */
 #include "node/base/clock.h"
-#include "node/formats/related.h"
+#include "node/assess/related.h"
 #include "node/neverblock/hosted.h"
 #include "node/neverblock/suffixes.h"
 

@@ -4,7 +4,7 @@
 #define TESTS_COMMUNITY_H
 
 #include "crypto/random.h"
-#include "node/formats/reliability.h"
+#include "node/assess/reliability.h"
 
 /* What the last member does besides: it reports all targets. */
 enum community_burst {

@@ -1,11 +1,11 @@
-/* How well is the truth found when agencies err, copy and collude? The product's estimate (node/formats/reliability.h) beside a majority and Dawid-Skene.
+/* How well is the truth found when agencies err, copy and collude? The product's estimate (node/assess/reliability.h) beside a majority and Dawid-Skene.
 
    Usage: community [SEEDS] [NAME=VALUE...]   parameters of community.h, such as members=200; with nothing: both sizes that `make evaluate` shows
           community --votes FILE              real votes: lines of "source claim 0|1 TRUTH", in words without blanks; TRUTH, 0 or 1, where it is known */
 #define _GNU_SOURCE /* tdestroy */
 #include "tests/community/community.h"
 
-#include "node/formats/conduct.h"
+#include "node/assess/conduct.h"
 
 #include <search.h>
 #include <stddef.h>

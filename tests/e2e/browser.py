@@ -87,7 +87,7 @@ class Browser:
 
     def __init__(self, width=1280, height=860):
         if webdriver is None or not shutil.which("chromedriver"):
-            skip("python3-selenium and chromium-driver are not installed (deploy/chromium.sh)")
+            skip("python3-selenium and chromium-driver are not installed (tests/tools/chromium.sh)")
         self.profile = tempfile.mkdtemp()
         options = webdriver.ChromeOptions()
         for each in ("--headless=new", "--no-sandbox", "--disable-dev-shm-usage", "--disable-gpu", "--lang=en-GB", "--user-data-dir=" + self.profile,

@@ -144,7 +144,7 @@ check "init with a systemd credential" 0 "sealed under" env CREDENTIALS_DIRECTOR
 check "an empty passphrase file" 3 "empty" "$comity" init --dir "$place/r" --agency R --passphrase-file "$place/empty"
 
 # lint by a policy file: no node, and not even a directory of one.
-sample=deploy/demo/sample.json policy=deploy/policies/cert.yaml
+sample=deploy/demo/sample.json policy=deploy/examples/policies/cert.yaml
 check "lint --policy names the rule" 3 "tlp.green.community" "$comity" lint $sample --tlp green --to police.example --policy $policy --dir "$place/none"
 check "and lets through what the file allows" 0 "110 could be published, 0 would be refused" "$comity" lint $sample --tlp green --to cert.at --policy $policy --dir "$place/none"
 check "a bad policy file is told by its line" 3 "bad.yaml:2" sh -c "printf 'version: 1\nlables: 1\n' >'$place/bad.yaml'; '$comity' lint $sample --to cert.at --policy '$place/bad.yaml'"

@@ -11,7 +11,7 @@ import zmq.auth
 
 from lib import BUILD, PATIENCE, ROOT, _die_with_parent, free_port
 
-CLIENTS = os.path.join(ROOT, "deploy", "clients")
+CLIENTS = os.path.join(ROOT, "deploy", "examples", "clients")
 
 
 def configure(node, key, value):

@@ -1,7 +1,7 @@
 #!/usr/bin/python3
 """The README's picture of the console: two days at one agency, told in half a minute by nodes whose clocks are set back.
 
-tests/e2e/picture_console.py writes deploy/console.png, with the program in build/."""
+tests/e2e/picture_console.py writes deploy/manual/console.png, with the program in build/."""
 import collections
 import os
 import random
@@ -93,7 +93,7 @@ def picture(place):
         page.sees("Welcome, anna")
         page.type("correct horse battery staple", Keys.TAB, "correct horse battery staple", Keys.ENTER)
         page.sees("police.example", "Waiting for somebody")
-        path = os.path.join(ROOT, "deploy", "console.png")
+        path = os.path.join(ROOT, "deploy", "manual", "console.png")
         with open(path, "wb") as file:
             file.write(small(page.driver.get_screenshot_as_png()))
         check(os.path.getsize(path) < 50000, "a small picture of Today", os.path.getsize(path))

@@ -16,11 +16,11 @@ from lib import (BUILD, PATIENCE, _die_with_parent, check, check_equal, indicato
 HOSTILE = os.path.join(BUILD, "tests", "e2e", "hostile", "hostile")
 SANITISED = BUILD.endswith("-san")
 
-# What one connection may make the three processes hold (node/net/net.h, gossip/limits.h): 8 MiB received and not delivered, 8 MiB accepted and
+# What one connection may make the three processes hold (node/net/net.h, gossip/records/limits.h): 8 MiB received and not delivered, 8 MiB accepted and
 # not sent, 4 MiB on the way to the engine, 8 MiB charged in the engine; and as much again for what the allocator keeps of it.
 GROWTH_MAX = 2 * (8 + 8 + 4 + 8) << 20
 DELIVERY_S = 2
-# What pushes do not bring, a digest to a random link does, one each 15 s (gossip/limits.h): with two links, this many seconds are plenty.
+# What pushes do not bring, a digest to a random link does, one each 15 s (gossip/records/limits.h): with two links, this many seconds are plenty.
 SYNC_S = 90
 # A delivery without any hostile member takes less on a machine that is ours alone; on a busy one all times are longer by as much.
 USUAL_S = 0.08

@@ -8,7 +8,7 @@ import subprocess
 from lib import BUILD, COMITY, ROOT, check, check_equal, comity, main, note, skip, story
 
 MAN = os.path.join(BUILD, "man")
-COMPLETION = os.path.join(ROOT, "deploy", "completion")
+COMPLETION = os.path.join(ROOT, "deploy", "package", "completion")
 # Files that only the source tree has.
 TREE = re.compile(r"\b(deploy|node|gossip|tests)/[\w.]|\b[A-Za-z0-9-]+\.md\b")
 
@@ -79,19 +79,19 @@ def files(place):
     del place
     if not shutil.which("mandoc"):
         skip("mandoc is not installed")
-    with open(os.path.join(ROOT, "deploy/comity.yaml.example"), encoding="utf-8") as file:
+    with open(os.path.join(ROOT, "deploy/examples/comity.yaml.example"), encoding="utf-8") as file:
         example = file.read()
     text = shown("comity.yaml.5")
     settings = re.findall(r"^([a-z_.]+: ?.*)$", example, re.MULTILINE)
     check(len(settings) > 5, "the example has settings")
     for setting in settings:
         check(setting.strip() in text, "comity.yaml(5) tells of %s" % setting.split(":")[0], text)
-    for name, source in (("comity-policy.5", "deploy/policies/POLICY.md"), ("comity-agreement.5", "deploy/policies/AGREEMENTS.md"),
-                         ("comity-ledger.5", "deploy/audit/LEDGER.md"), ("comity-backup.8", "deploy/BACKUP.md"), ("comity-filter.7", "node/formats/FILTER.md"),
-                         ("comity-operations.8", "deploy/OPERATIONS.md"), ("comity-taxii.7", "deploy/response-teams.md"), ("comity-hooks.5", "deploy/HOOKS.md"),
-                         ("comity-misp.7", "deploy/MISP.md"), ("comity-csv.5", "node/formats/CSV.md"), ("comity-links.7", "deploy/LINKS.md"),
-                         ("comity-recipients.7", "deploy/RECIPIENTS.md"), ("comity-console.7", "deploy/CONSOLE.md"), ("comity-origin.7", "deploy/policies/ORIGIN.md"),
-                         ("comity-pkcs11.7", "deploy/PKCS11.md")):
+    for name, source in (("comity-policy.5", "deploy/manual/POLICY.md"), ("comity-agreement.5", "deploy/manual/AGREEMENTS.md"),
+                         ("comity-ledger.5", "deploy/manual/LEDGER.md"), ("comity-backup.8", "deploy/manual/BACKUP.md"), ("comity-filter.7", "deploy/manual/FILTER.md"),
+                         ("comity-operations.8", "deploy/manual/OPERATIONS.md"), ("comity-taxii.7", "deploy/manual/response-teams.md"), ("comity-hooks.5", "deploy/manual/HOOKS.md"),
+                         ("comity-misp.7", "deploy/manual/MISP.md"), ("comity-csv.5", "deploy/manual/CSV.md"), ("comity-links.7", "deploy/manual/LINKS.md"),
+                         ("comity-recipients.7", "deploy/manual/RECIPIENTS.md"), ("comity-console.7", "deploy/manual/CONSOLE.md"), ("comity-origin.7", "deploy/manual/ORIGIN.md"),
+                         ("comity-pkcs11.7", "deploy/manual/PKCS11.md")):
         with open(os.path.join(ROOT, source), encoding="utf-8") as file:
             manual = file.read()
         text = shown(name)

@@ -9,7 +9,7 @@ import subprocess
 from clone import Clone
 from lib import BUILD, NOT_RUNNING, PATIENCE, ROOT, check, check_equal, free_port, main, must, note, skip, story
 
-with open(os.path.join(ROOT, "node/version.h"), encoding="utf-8") as _file:
+with open(os.path.join(ROOT, "node/base/version.h"), encoding="utf-8") as _file:
     VERSION = re.search(r'COMITY_VERSION "(.*)"', _file.read()).group(1)
 NEXT = VERSION + "+1"
 SANITIZED = BUILD.endswith("-san")
@@ -236,7 +236,7 @@ def setup_command(place):
 
 def instructions():
     """The lines of the container file, as [(stage, word, rest)]."""
-    with open(os.path.join(ROOT, "deploy/Containerfile"), encoding="utf-8") as file:
+    with open(os.path.join(ROOT, "deploy/package/Containerfile"), encoding="utf-8") as file:
         text = "".join(line for line in file if not line.startswith("#"))
     found, stage = [], -1
     for line in text.replace("\\\n", " ").splitlines():
@@ -268,7 +268,7 @@ def container_build(place):
     # -n: every file that the package is made of has a rule or is there; what a compiler does with it other tests show.
     done = subprocess.run(["sh", "-c", made.replace("make ", "make -n ", 1)], cwd=tree, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True,
                           check=False, timeout=120 * PATIENCE, env={"PATH": os.environ["PATH"], "SOURCE_DATE_EPOCH": ""})
-    check(done.returncode == 0 and "deploy/debian/build.sh /out " + VERSION in done.stdout, "`%s` has all that it needs there" % made, done.stdout[-2000:])
+    check(done.returncode == 0 and "deploy/package/debian/build.sh /out " + VERSION in done.stdout, "`%s` has all that it needs there" % made, done.stdout[-2000:])
     check("SOURCE_DATE_EPOCH= " not in done.stdout, "and a time for all files")
     check([rest for stage, word, rest in lines if word == "COPY" and stage == 1] == ["--from=build /out/ /tmp/comity/"], "the second stage takes the package")
 

@@ -12,7 +12,7 @@ import live
 import web
 from lib import BUILD, COMITY, ROOT, check, check_equal, free_port, main, must, note, skip, story
 
-DEPLOY = os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "..", "deploy", "systemd")
+DEPLOY = os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "..", "deploy", "package", "systemd")
 EXPOSURE_MAX = 2.0
 
 
@@ -79,22 +79,11 @@ def notified(place):
 
 
 @story
-def damaged_library(place):
-    """A library that only a node needs is damaged: commands work without it, and the node says which one it is."""
+def libraries_are_named(_):
+    """The program names its libraries where the loader, packagers and scanners look for them."""
     needed = subprocess.run(["readelf", "-d", COMITY], stdout=subprocess.PIPE, text=True, check=True).stdout
-    if "librocksdb" in needed:
-        skip("all libraries of this program are loaded at its start")
-    with open(COMITY, "rb") as file:
-        name = next(word for word in file.read().split(b"\0") if word.startswith(b"librocksdb.so")).decode()
-    node = place.node("agency.a", relayed=False)
-    os.mkdir(place.path("damaged"))
-    place.path("damaged/" + name, "no library")
-    env = dict(os.environ, LD_LIBRARY_PATH=place.path("damaged"))
-    call = lambda *words: subprocess.run([COMITY] + list(words) + ["--dir", node.dir], env=env, stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
-                                         text=True, timeout=60, check=False)
-    check_equal(call("card").returncode, 0, "a command works")
-    run = call("run")
-    check(run.returncode != 0 and name in run.stdout and "install" in run.stdout, "the node names the library, and says what to do", run.stdout)
+    for library in ("czmq", "zmq", "sodium", "rocksdb", "gnutls", "p11-kit", "microhttpd", "seccomp", "systemd", "qrencode", "pcre2-8"):
+        check("[lib%s.so" % library in needed, "lib%s is needed" % library, needed)
 
 
 @story

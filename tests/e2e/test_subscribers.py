@@ -60,7 +60,7 @@ class Events(Lines):
 
 
 class Live(Lines):
-    """The ZeroMQ client that ships (deploy/clients)."""
+    """The ZeroMQ client that ships (deploy/examples/clients)."""
     name = "the ZeroMQ client"
 
     def __init__(self, place, node):
@@ -70,7 +70,7 @@ class Live(Lines):
         result = node("client", "add", "soc", public, "--max-label", "TLP:GREEN")
         check_equal(result.code, OK, "the ZeroMQ client is admitted", result)
         self.log = open(place.path("client.log"), "w+")
-        self.process = subprocess.Popen([sys.executable, "-B", os.path.join(ROOT, "deploy/clients/live_client.py"), "tcp://127.0.0.1:%d" % node.live_port, here["key"], keys, "",
+        self.process = subprocess.Popen([sys.executable, "-B", os.path.join(ROOT, "deploy/examples/clients/live_client.py"), "tcp://127.0.0.1:%d" % node.live_port, here["key"], keys, "",
                                          place.path("client.position")], stdout=subprocess.PIPE, stderr=self.log, preexec_fn=_die_with_parent)
         threading.Thread(target=self.follow, daemon=True).start()
 

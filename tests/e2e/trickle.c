@@ -1,8 +1,8 @@
 /* trickle: publishes small indicators one by one, so that each is an entry of its own.
    Usage: trickle DIR PREFIX COUNT [PER-SECOND]   to all pinned agencies, TLP:GREEN; prints "accepted N" when all are durable.
    The value of indicator I is "PREFIX-I.example". */
-#include "gossip/item.h"
-#include "gossip/pack.h"
+#include "gossip/records/item.h"
+#include "gossip/codec/pack.h"
 #include "node/base/clock.h"
 #include "node/control/protocol.h"
 

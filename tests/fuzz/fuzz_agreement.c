@@ -1,5 +1,5 @@
 /* Agreements from foreign agencies: one that decodes encodes to the same bytes. */
-#include "gossip/agreement.h"
+#include "gossip/statements/agreement.h"
 
 static struct agreement agreement;
 

@@ -1,7 +1,7 @@
 /* Cards from files: the text form, the binary form, and a binary one whose sum the target mends, so that the parts are reached. */
 #include "crypto/hash.h"
 #include "crypto/selftest.h"
-#include "gossip/card.h"
+#include "gossip/records/card.h"
 
 #include <string.h>
 

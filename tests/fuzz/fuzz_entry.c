@@ -1,5 +1,5 @@
 /* Log entries from peers: sizes add up, and what was parsed is written back to the same bytes. */
-#include "gossip/entry.h"
+#include "gossip/records/entry.h"
 
 #include <stdlib.h>
 #include <string.h>

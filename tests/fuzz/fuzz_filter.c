@@ -1,5 +1,5 @@
 /* Filters: what is parsed is asked, twice with the same answer; its bounds hold, and the place of a fault lies in the text. */
-#include "node/formats/filter.h"
+#include "node/formats/filter/filter.h"
 
 #include <string.h>
 

@@ -1,6 +1,6 @@
 /* Fork proofs from peers: the input is where it is cut in two (4), and two runs of entries. A proof has one form, in whatever order its
    runs came, and what is left of a run is its front. */
-#include "gossip/fork.h"
+#include "gossip/records/fork.h"
 
 #include <stdlib.h>
 #include <string.h>

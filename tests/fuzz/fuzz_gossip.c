@@ -1,8 +1,8 @@
 /* A core with one trusted, linked peer that sends whatever it likes: no crash, a bounded number of questions and actions. */
 #include "crypto/selftest.h"
 #include "crypto/sign.h"
-#include "gossip/gossip.h"
-#include "gossip/limits.h"
+#include "gossip/core/gossip.h"
+#include "gossip/records/limits.h"
 #include "node/identity/genesis.h"
 
 #include <stdlib.h>

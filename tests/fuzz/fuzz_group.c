@@ -1,6 +1,6 @@
 /* Rosters from foreign agencies: one that decodes encodes to the same bytes, and a group takes it, saves and loads. */
-#include "gossip/group.h"
-#include "gossip/membership.h"
+#include "gossip/statements/group.h"
+#include "gossip/statements/membership.h"
 
 #include <string.h>
 

@@ -1,5 +1,5 @@
 /* Whatever stands in DIR/hooks.yaml: it is refused with a message, or every hook is whole: a label, and either a program or a file with a format. */
-#include "node/config/hook_file.h"
+#include "node/hook/settings/hook_file.h"
 
 #include <stdlib.h>
 

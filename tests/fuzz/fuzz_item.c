@@ -1,5 +1,5 @@
 /* Items from the wire: what decodes, encodes to bytes that decode to the same and are no longer; msgpack-c reads it too. */
-#include "gossip/item.h"
+#include "gossip/records/item.h"
 
 #include <msgpack.h>
 #include <stdlib.h>

@@ -1,5 +1,5 @@
 /* What a client of the live feed says; and the file of its clients. What is read is in range, and what is written of it is read the same. */
-#include "gossip/pack.h"
+#include "gossip/codec/pack.h"
 #include "node/live/live.h"
 #include "node/access/clients.h"
 #include "node/live/live_message.h"

@@ -1,7 +1,7 @@
 /* A stranger's object, and the label that is written into it: what was JSON is JSON, says the label, and is not changed again. */
-#include "node/formats/jsonwalk.h"
-#include "node/formats/markrefs.h"
-#include "node/formats/restated.h"
+#include "node/formats/json/jsonwalk.h"
+#include "node/formats/markings/markrefs.h"
+#include "node/formats/stix/restated.h"
 
 #include <stdlib.h>
 

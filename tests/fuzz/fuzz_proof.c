@@ -1,5 +1,5 @@
 /* Item proofs from peers: what decodes, encodes to the same bytes; what is read of one lies inside it. */
-#include "gossip/proof.h"
+#include "gossip/records/proof.h"
 
 #include <stdlib.h>
 #include <string.h>

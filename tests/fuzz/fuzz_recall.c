@@ -1,5 +1,5 @@
 /* RECALL bodies: one that was read is written back to the same bytes. */
-#include "gossip/recall.h"
+#include "gossip/records/recall.h"
 
 #include <stdlib.h>
 

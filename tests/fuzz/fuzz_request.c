@@ -2,7 +2,7 @@
    reached. */
 #include "crypto/hash.h"
 #include "crypto/selftest.h"
-#include "gossip/armour.h"
+#include "gossip/codec/armour.h"
 #include "node/identity/offer.h"
 #include "node/identity/request.h"
 

@@ -1,5 +1,5 @@
 /* Every record that is a table of its fields: what is read is written as the same text. */
-#include "tests/unit/schemas.h"
+#include "tests/unit/support/schemas.h"
 
 #include <assert.h>
 

@@ -1,5 +1,5 @@
 /* Recipient expressions: whatever is parsed is evaluated, and stays within its bounds. */
-#include "gossip/setexpr.h"
+#include "gossip/policy/setexpr.h"
 
 static struct setexpr expression;
 

@@ -1,7 +1,7 @@
 /* The texts of statements about objects, from peers: whatever decodes, encodes to the same bytes. The first byte says which. */
-#include "gossip/inquiry.h"
-#include "gossip/share.h"
-#include "gossip/sighting.h"
+#include "gossip/statements/inquiry.h"
+#include "gossip/statements/share.h"
+#include "gossip/statements/sighting.h"
 
 #include <stdlib.h>
 

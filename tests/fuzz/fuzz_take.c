@@ -2,7 +2,7 @@
    is read is in range and, written again, the same; a subject that was taken out of a document is not in it any more. */
 #include "node/control/page_record.h"
 #include "node/control/post_status.h"
-#include "node/formats/filter.h"
+#include "node/formats/filter/filter.h"
 #include "node/engine/query/subscriptions.h"
 
 #include <assert.h>

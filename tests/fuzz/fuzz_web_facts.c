@@ -1,5 +1,5 @@
 /* A stranger's object as the web process reads it before it shows it: id, type, text behind each other, with a line end between. */
-#include "node/web/web_facts.h"
+#include "node/formats/stix/web_facts.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -1,5 +1,5 @@
 /* Messages from peers: what decodes is also MessagePack to msgpack-c, and is written again to the same bytes from its fields alone. */
-#include "gossip/wire.h"
+#include "gossip/records/wire.h"
 
 #include <msgpack.h>
 #include <stdlib.h>

@@ -1,5 +1,5 @@
 #define _GNU_SOURCE
-#include "gossip/core.h"
+#include "gossip/core/core.h"
 #include "tests/sim/world.h"
 
 #include "crypto/hash.h"

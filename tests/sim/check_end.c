@@ -1,4 +1,4 @@
-#include "gossip/core.h"
+#include "gossip/core/core.h"
 #include "tests/sim/world.h"
 
 #include <assert.h>

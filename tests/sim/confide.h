@@ -4,8 +4,8 @@
 #ifndef TESTS_SIM_CONFIDE_H
 #define TESTS_SIM_CONFIDE_H
 
-#include "gossip/group.h"
-#include "gossip/policy.h"
+#include "gossip/statements/group.h"
+#include "gossip/policy/policy.h"
 #include "tests/sim/plan.h"
 
 #define CONFIDE_NODES_MAX    32 /* sets of nodes are bits of a word */

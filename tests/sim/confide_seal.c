@@ -105,7 +105,7 @@ uint32_t confide_decide(struct world *world, size_t node, const struct confide_o
 
 /* --- sealing --- */
 
-/* Pinned, not revoked as far as the core knows, and with a prekey: what gossip/audience.c says. */
+/* Pinned, not revoked as far as the core knows, and with a prekey: what gossip/core/audience.c says. */
 static bool sealable(struct world *world, size_t node, size_t reader) {
     const struct gossip *gossip = world->nodes[node].gossip;
     struct audience audience = {0};

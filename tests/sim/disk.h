@@ -3,7 +3,7 @@
 #ifndef TESTS_SIM_DISK_H
 #define TESTS_SIM_DISK_H
 
-#include "gossip/gossip.h"
+#include "gossip/core/gossip.h"
 #include "tests/sim/blob.h"
 
 struct disk_entry {

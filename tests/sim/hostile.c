@@ -1,6 +1,6 @@
 #include "tests/sim/hostile.h"
 
-#include "gossip/core.h"
+#include "gossip/core/core.h"
 
 #include <assert.h>
 #include <stdlib.h>

@@ -3,7 +3,7 @@
 #define TESTS_SIM_IDENTITY_H
 
 #include "crypto/epoch.h"
-#include "gossip/gossip.h"
+#include "gossip/core/gossip.h"
 
 #define IDENTITY_PREKEYS_MAX 8
 

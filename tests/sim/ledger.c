@@ -1,6 +1,6 @@
 #include "tests/sim/ledger.h"
 
-#include "gossip/recall.h"
+#include "gossip/records/recall.h"
 
 #include <assert.h>
 #include <stdlib.h>

@@ -2,7 +2,7 @@
 #ifndef TESTS_SIM_LEDGER_H
 #define TESTS_SIM_LEDGER_H
 
-#include "gossip/entry.h"
+#include "gossip/records/entry.h"
 #include "tests/sim/blob.h"
 
 struct ledger_row {

@@ -1,6 +1,6 @@
 #include "tests/sim/run.h"
 
-#include "gossip/core.h"
+#include "gossip/core/core.h"
 #include "tests/sim/confide.h"
 #include "tests/sim/hostile.h"
 #include "tests/sim/real.h"

@@ -3,8 +3,8 @@
 #ifndef TESTS_SIM_SCALE_STORE_H
 #define TESTS_SIM_SCALE_STORE_H
 
-#include "gossip/action.h"
-#include "gossip/event.h"
+#include "gossip/core/action.h"
+#include "gossip/core/event.h"
 
 #include <stdio.h>
 

@@ -9,7 +9,7 @@
 #include "tests/sim/scale_tally.h"
 #include "tests/sim/scale_wheel.h"
 
-#include "gossip/agencies.h"
+#include "gossip/core/agencies.h"
 
 #define SCALE_EPOCH_MS     1790000000000ull /* wall clock at virtual time 0: September 2026 */
 #define SCALE_KINDS        32               /* of messages, by number */

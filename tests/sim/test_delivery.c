@@ -1,4 +1,4 @@
-#include "gossip/core.h"
+#include "gossip/core/core.h"
 #include "tests/sim/story.h"
 
 /* A record published in one half reaches the other after the heal. */

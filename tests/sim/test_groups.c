@@ -1,6 +1,6 @@
 #include "tests/sim/story.h"
 
-#include "gossip/group.h"
+#include "gossip/statements/group.h"
 
 #include <assert.h>
 #include <stdlib.h>

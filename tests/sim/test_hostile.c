@@ -1,6 +1,6 @@
 #include "tests/sim/story.h"
 
-#include "gossip/core.h"
+#include "gossip/core/core.h"
 
 #include <string.h>
 

@@ -1,6 +1,6 @@
 #include "tests/sim/story.h"
 
-#include "gossip/core.h"
+#include "gossip/core/core.h"
 #include "tests/sim/hostile.h"
 
 /* What a mesh survives: its own nodes' misfortunes, and members that mean harm. */

@@ -9,9 +9,9 @@
 #define TESTS_SIM_WORLD_H
 
 #include "crypto/block.h"
-#include "gossip/agencies.h"
-#include "gossip/author.h"
-#include "gossip/recall.h"
+#include "gossip/core/agencies.h"
+#include "gossip/core/author.h"
+#include "gossip/records/recall.h"
 #include "tests/sim/disk.h"
 #include "tests/sim/identity.h"
 #include "tests/sim/ledger.h"

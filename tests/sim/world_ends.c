@@ -1,11 +1,11 @@
-#include "gossip/clocks.h"
+#include "gossip/core/clocks.h"
 #include "tests/sim/world.h"
 
 #include <assert.h>
 #include <stdlib.h>
 #include <string.h>
 
-/* Objects end, and nodes take out what is over: by the judgement of gossip/clocks.h. Every other author is of the released version, which went
+/* Objects end, and nodes take out what is over: by the judgement of gossip/core/clocks.h. Every other author is of the released version, which went
    by its own clock alone, and recalls what is over by that. ValidStays: no node throws away what is valid in truth. */
 
 #define SWEEP_MS 3000

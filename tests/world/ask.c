@@ -1,8 +1,8 @@
 /* Command lines at a node: the commands themselves, with what they print caught. */
 #define _GNU_SOURCE
-#include "gossip/item.h"
+#include "gossip/records/item.h"
 #include "node/base/dir.h"
-#include "node/cmd/cmd.h"
+#include "node/cmd/cli/cmd.h"
 #include "tests/world/parts.h"
 
 #include <getopt.h>

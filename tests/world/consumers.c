@@ -1,7 +1,7 @@
 #include "tests/world/consumers.h"
 
-#include "node/control/requests/objects.h"
-#include "node/control/link.h"
+#include "node/control/requests_objects.h"
+#include "node/client/link.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

@@ -1,5 +1,5 @@
 #define _GNU_SOURCE /* memmem */
-/* The network between the nodes: every node's network process, and the lines, as the engines see them (node/base/frame.h). */
+/* The network between the nodes: every node's network process, and the lines, as the engines see them (node/control/frame.h). */
 #include "tests/world/parts.h"
 
 #include <setjmp.h>

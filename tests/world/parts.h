@@ -5,7 +5,7 @@
 #include "crypto/agency.h"
 #include "crypto/random.h"
 #include "node/base/clock.h"
-#include "node/base/frame.h"
+#include "node/control/frame.h"
 #include "node/config/config.h"
 #include "tests/world/world.h"
 

@@ -2,7 +2,7 @@
 #include "node/control/protocol.h"
 #include "node/engine/requests.h"
 #include "node/engine/runtime/runtime.h"
-#include "tests/unit/schema_fixture.h"
+#include "tests/unit/support/schema_fixture.h"
 #include "tests/world/parts.h"
 
 #include <setjmp.h>

@@ -2,7 +2,7 @@
 
 #include "crypto/selftest.h"
 #include "node/base/folder.h"
-#include "node/engine/retro/retro.h"
+#include "node/engine/observed/retro.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/sources/sources.h"
 #include "tests/world/parts.h"

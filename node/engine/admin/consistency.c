@@ -1,10 +1,10 @@
 #include "node/control/bodies.h"
 #include "node/engine/runtime/runtime.h"
-#include "node/formats/document_map.h"
-#include "node/formats/document_put.h"
+#include "node/formats/json/document_map.h"
+#include "node/formats/json/document_put.h"
 #include "node/engine/admin/consistency.h"
 #include "node/engine/runtime/request_answers.h"
-#include "gossip/clocks.h"
+#include "gossip/core/clocks.h"
 
 #include <stdarg.h>
 #include <stdio.h>

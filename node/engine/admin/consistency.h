@@ -3,7 +3,7 @@
 #ifndef NODE_CONSISTENCY_H
 #define NODE_CONSISTENCY_H
 
-#include "gossip/action.h"
+#include "gossip/core/action.h"
 #include "node/engine/runtime/state.h"
 
 struct client;

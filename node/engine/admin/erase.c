@@ -5,14 +5,14 @@
 #include "node/engine/recall/lost_recall.h"
 #include "node/engine/recall/orders.h"
 #include "node/engine/runtime/runtime.h"
-#include "node/formats/document_map.h"
-#include "node/formats/document_put.h"
+#include "node/formats/json/document_map.h"
+#include "node/formats/json/document_put.h"
 #include "node/engine/admin/post_store.h"
 #include "node/engine/publish/outbox.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/admin/erase.h"
 #include "node/engine/recall/recalls.h"
-#include "node/control/requests/ledger.h"
+#include "node/control/requests_ledger.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -1,7 +1,7 @@
 /* The engine's side of the hook process: it stores that process's last report and forwards requests to it. No object passes through
    here. A reload is requested from the parent, which reads the file itself, so nothing that the engine says about hooks can start a
    program. */
-#include "node/control/requests/processes.h"
+#include "node/control/requests_processes.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/admin/hooks.h"
 #include "node/engine/runtime/request_answers.h"

@@ -1,9 +1,9 @@
 #include "node/engine/admin/metrics_consumers.h"
 
 #include "node/engine/runtime/runtime.h"
-#include "node/formats/document.h"
-#include "node/formats/moment.h"
-#include "node/config/hook_file.h"
+#include "node/formats/json/document.h"
+#include "node/base/moment.h"
+#include "node/hook/settings/hook_file.h"
 #include "node/engine/admin/hooks.h"
 #include "node/engine/query/subscriptions.h"
 #include "node/engine/query/watch.h"

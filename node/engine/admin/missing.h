@@ -3,7 +3,7 @@
 #ifndef NODE_MISSING_H
 #define NODE_MISSING_H
 
-#include "gossip/gossip.h"
+#include "gossip/core/gossip.h"
 
 struct client;
 struct engine;

@@ -5,7 +5,7 @@
 #include "node/engine/recall/orders.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/sharing/shared_access.h"
-#include "node/formats/moment.h"
+#include "node/base/moment.h"
 #include "node/identity/newnode.h"
 #include "node/engine/admin/hooks.h"
 #include "node/engine/ingest/reader.h"

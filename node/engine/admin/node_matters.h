@@ -2,7 +2,7 @@
 #ifndef NODE_NODE_MATTERS_H
 #define NODE_NODE_MATTERS_H
 
-#include "node/engine/runtime/matter.h"
+#include "node/control/matter.h"
 
 #define CERTIFICATE_ENDS_MS (14ull * 24 * 3600 * 1000) /* a certificate becomes a matter this long before it expires */
 

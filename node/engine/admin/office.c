@@ -1,12 +1,12 @@
 #define _GNU_SOURCE /* memmem */
-#include "node/control/requests/console.h"
+#include "node/control/requests_console.h"
 #include "node/engine/admin/office.h"
 
 #include "node/engine/ledger/ledger_details.h"
 #include "node/engine/policy/accounts.h"
 #include "node/engine/runtime/runtime.h"
-#include "node/formats/document_map.h"
-#include "node/formats/document_put.h"
+#include "node/formats/json/document_map.h"
+#include "node/formats/json/document_put.h"
 #include "node/engine/policy/groups.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/ledger/ledger.h"

@@ -1,7 +1,7 @@
 #include "node/engine/admin/post_store.h"
 
-#include "gossip/schema_table.h"
-#include "node/control/requests/processes.h"
+#include "gossip/codec/schema_table.h"
+#include "node/control/requests_processes.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/ledger/ledger.h"

@@ -6,7 +6,7 @@
 
 #include "node/control/protocol.h"
 #include "node/control/post_status.h"
-#include "node/formats/uuid.h"
+#include "node/formats/text/uuid.h"
 #include "node/engine/runtime/state.h"
 
 struct engine;

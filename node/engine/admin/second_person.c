@@ -1,12 +1,12 @@
-#include "node/control/requests/ledger.h"
-#include "node/control/requests/sharing.h"
+#include "node/control/requests_ledger.h"
+#include "node/control/requests_sharing.h"
 #include "node/engine/admin/second_person.h"
 
-#include "gossip/schema_table.h"
+#include "gossip/codec/schema_table.h"
 #include "node/engine/runtime/runtime.h"
-#include "node/formats/document_map.h"
-#include "node/formats/moment.h"
-#include "gossip/agreement.h"
+#include "node/formats/json/document_map.h"
+#include "node/base/moment.h"
+#include "gossip/statements/agreement.h"
 #include "node/engine/ledger/ledger.h"
 
 #include <stdio.h>

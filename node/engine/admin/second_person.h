@@ -4,8 +4,8 @@
 #ifndef NODE_SECOND_PERSON_H
 #define NODE_SECOND_PERSON_H
 
-#include "gossip/schema.h"
-#include "node/engine/runtime/matter.h"
+#include "gossip/codec/schema.h"
+#include "node/control/matter.h"
 #include "node/engine/runtime/request.h"
 
 #define WAITING_ACT_DAYS 7   /* a waiting act expires after this time */

@@ -5,8 +5,8 @@
 #ifndef NODE_EGRESS_H
 #define NODE_EGRESS_H
 
-#include "gossip/item.h"
-#include "gossip/marks.h"
+#include "gossip/records/item.h"
+#include "gossip/records/marks.h"
 #include "node/control/scope.h"
 #include "node/neverblock/stops.h"
 #include "node/engine/objects/object.h"

@@ -1,10 +1,10 @@
 #include "node/engine/blocking/neverblock.h"
 
-#include "gossip/pack.h"
+#include "gossip/codec/pack.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/export/export_value.h"
-#include "node/formats/document_map.h"
-#include "node/formats/observable.h"
+#include "node/formats/json/document_map.h"
+#include "node/formats/values/observable.h"
 #include "node/neverblock/collect.h"
 #include "node/neverblock/shipped.h"
 #include "node/base/dir.h"

@@ -9,7 +9,7 @@
 #ifndef NODE_NEVERBLOCK_H
 #define NODE_NEVERBLOCK_H
 
-#include "gossip/policy.h"
+#include "gossip/policy/policy.h"
 #include "node/neverblock/lists.h"
 #include "node/neverblock/partners.h"
 #include "node/neverblock/stops.h"

@@ -1,6 +1,6 @@
 #include "node/engine/blocking/quarantine.h"
 
-#include "gossip/share.h"
+#include "gossip/statements/share.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/blocking/neverblock.h"
 #include "node/engine/recall/recalls.h"

@@ -123,7 +123,7 @@ struct quarantine_sums {
     uint64_t entries, objects;
 };
 struct quarantine_sums quarantine_sums(const struct engine *engine);
-/* Reports those entries as open matters (node/engine/runtime/matter.h). */
+/* Reports those entries as open matters (node/control/matter.h). */
 struct matter_visitor;
 void quarantine_matters(struct engine *engine, const struct matter_visitor *visitor);
 

@@ -1,8 +1,8 @@
 /* FRAME_ASK_QUARANTINE: lists the quarantine's entries with examples from the pages, and takes decisions on them. */
-#include "node/control/requests/node.h"
+#include "node/control/requests_node.h"
 #include "node/engine/runtime/runtime.h"
-#include "node/formats/document_map.h"
-#include "node/formats/observable.h"
+#include "node/formats/json/document_map.h"
+#include "node/formats/values/observable.h"
 #include "node/engine/blocking/quarantine.h"
 #include "node/engine/objects/object.h"
 #include "node/engine/runtime/request_answers.h"

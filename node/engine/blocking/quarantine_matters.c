@@ -1,7 +1,7 @@
 /* Reports the quarantine entries that wait for a decision as open matters. The texts contain no values, because the labels of the
    values are not looked up. */
 #include "node/engine/blocking/quarantine.h"
-#include "node/engine/runtime/matter.h"
+#include "node/control/matter.h"
 #include "node/engine/runtime/runtime.h"
 
 #include <string.h>

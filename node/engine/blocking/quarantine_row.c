@@ -1,6 +1,6 @@
 #include "node/engine/blocking/quarantine_row.h"
 
-#include "gossip/schema_table.h"
+#include "gossip/codec/schema_table.h"
 
 SCHEMA(quarantine_entry, IS(1), UINT(number), UINT(reason, 1, QUARANTINE_REASON_END - 1), UINT(state, 1, QUARANTINE_STATE_END - 1),
        FIXED(agency_id), UINT(since_ms), UINT(decided_ms), UINT(objects), UINT(first), UINT(last), UINT(day), UINT(day_last),

@@ -3,8 +3,8 @@
 #define NODE_QUARANTINE_ROW_H
 
 #include "crypto/agency.h"
-#include "gossip/item.h"
-#include "gossip/schema.h"
+#include "gossip/records/item.h"
+#include "gossip/codec/schema.h"
 
 #define QUARANTINE_VALUE_BYTES_MAX 255 /* maximum size of an entry's value; longer values share an entry */
 #define QUARANTINE_LIST_BYTES_MAX  64

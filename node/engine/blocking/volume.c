@@ -1,6 +1,6 @@
 #include "node/engine/blocking/volume.h"
 
-#include "gossip/schema_table.h"
+#include "gossip/codec/schema_table.h"
 
 #include <string.h>
 

@@ -2,9 +2,9 @@
 
 #include "node/engine/runtime/runtime.h"
 #include "node/export/export_value.h"
-#include "node/formats/address.h"
-#include "node/formats/observable.h"
-#include "node/formats/valueset.h"
+#include "node/formats/values/address.h"
+#include "node/formats/values/observable.h"
+#include "node/formats/values/valueset.h"
 #include "node/engine/blocking/neverblock.h"
 
 #include <stdio.h>

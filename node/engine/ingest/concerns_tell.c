@@ -1,10 +1,10 @@
 /* The concerns of this agency, as a page shows them: objects that mention its names or networks, and indicators whose value had
    already appeared in its own logs. */
 #include "node/engine/ingest/concerns.h"
-#include "node/engine/retro/retro.h"
+#include "node/engine/observed/retro.h"
 #include "node/engine/runtime/runtime.h"
-#include "node/formats/document_map.h"
-#include "node/formats/document_put.h"
+#include "node/formats/json/document_map.h"
+#include "node/formats/json/document_put.h"
 #include "node/engine/objects/versions.h"
 #include "node/engine/objects/object.h"
 

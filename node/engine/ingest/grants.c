@@ -1,11 +1,11 @@
 #include "node/engine/ingest/grants.h"
 
 #include "crypto/secret.h"
-#include "gossip/schema_table.h"
+#include "gossip/codec/schema_table.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/ingest/reader.h"
 #include "node/engine/ownlog/prekeys.h"
-#include "gossip/author.h"
+#include "gossip/core/author.h"
 #include "node/engine/recall/recalls.h"
 
 #include <stdio.h>

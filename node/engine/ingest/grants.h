@@ -7,8 +7,8 @@
 #ifndef NODE_GRANTS_H
 #define NODE_GRANTS_H
 
-#include "gossip/entry.h"
-#include "gossip/schema.h"
+#include "gossip/records/entry.h"
+#include "gossip/codec/schema.h"
 #include "node/engine/ingest/lost_epochs.h"
 #include "node/engine/ownlog/statement.h"
 #include "node/engine/runtime/state.h"

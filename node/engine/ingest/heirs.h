@@ -5,7 +5,7 @@
 #ifndef NODE_HEIRS_H
 #define NODE_HEIRS_H
 
-#include "gossip/heir.h"
+#include "gossip/statements/heir.h"
 #include "node/engine/ownlog/statement.h"
 
 /* Writes the text that `comity restore` leaves in the directory's mark, after its first line. */

@@ -2,7 +2,7 @@
 #ifndef NODE_LOGS_H
 #define NODE_LOGS_H
 
-#include "gossip/entry.h"
+#include "gossip/records/entry.h"
 
 struct engine;
 

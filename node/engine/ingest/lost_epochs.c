@@ -1,7 +1,7 @@
 #include "node/engine/ingest/lost_epochs.h"
 
 #include "crypto/secret.h"
-#include "gossip/schema_table.h"
+#include "gossip/codec/schema_table.h"
 #include "node/engine/ingest/grants.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/ownlog/announced.h"

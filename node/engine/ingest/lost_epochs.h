@@ -7,7 +7,7 @@
 #define NODE_LOST_EPOCHS_H
 
 #include "crypto/agency.h"
-#include "gossip/schema.h"
+#include "gossip/codec/schema.h"
 #include "node/engine/ownlog/statement.h"
 
 #define LOST_ASK_TYPE   "comity-epochs-lost"

@@ -2,8 +2,8 @@
 #ifndef NODE_READER_H
 #define NODE_READER_H
 
-#include "gossip/action.h"
-#include "gossip/entry.h"
+#include "gossip/core/action.h"
+#include "gossip/records/entry.h"
 #include "node/engine/ownlog/epochs.h"
 #include "node/engine/ingest/unread.h"
 #include "node/store/store.h"

@@ -5,7 +5,7 @@
 #ifndef NODE_TALLIES_H
 #define NODE_TALLIES_H
 
-#include "gossip/item.h"
+#include "gossip/records/item.h"
 #include "node/store/store.h"
 #include "node/engine/runtime/state.h"
 

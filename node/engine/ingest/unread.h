@@ -3,7 +3,7 @@
 #ifndef NODE_UNREAD_H
 #define NODE_UNREAD_H
 
-#include "gossip/entry.h"
+#include "gossip/records/entry.h"
 #include "node/store/store.h"
 
 struct engine;

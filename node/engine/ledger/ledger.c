@@ -3,8 +3,8 @@
 #include "crypto/secret.h"
 #include "node/base/dir.h"
 #include "node/engine/runtime/runtime.h"
-#include "node/formats/document_map.h"
-#include "node/formats/document_put.h"
+#include "node/formats/json/document_map.h"
+#include "node/formats/json/document_put.h"
 
 #include <stdio.h>
 #include <string.h>

@@ -1,13 +1,13 @@
 /* ledger: the engine's writes to the disclosure ledger: a row for each own block, each block read, each query of a local user, and
    each administrative act; and the signed end of the chain. The store numbers and keeps the rows (store_ledger.c).
-   deploy/audit/LEDGER.md has the layout of each kind's details. */
+   deploy/manual/LEDGER.md has the layout of each kind's details. */
 #ifndef NODE_LEDGER_H
 #define NODE_LEDGER_H
 
-#include "node/control/requests/ledger.h"
-#include "gossip/entry.h"
-#include "gossip/pack.h"
-#include "gossip/policy.h"
+#include "node/control/requests_ledger.h"
+#include "gossip/records/entry.h"
+#include "gossip/codec/pack.h"
+#include "gossip/policy/policy.h"
 #include "node/engine/runtime/principal.h"
 #include "node/store/store.h"
 #include "node/engine/runtime/state.h"

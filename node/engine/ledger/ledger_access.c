@@ -1,8 +1,8 @@
 /* ledger: access records. One row covers a client's queries of one turn, or those made while its previous row was being written. So
    a bulk search costs one hash a query and one sync a row. */
 #include "node/engine/runtime/runtime.h"
-#include "node/formats/document_map.h"
-#include "node/formats/document_put.h"
+#include "node/formats/json/document_map.h"
+#include "node/formats/json/document_put.h"
 #include "node/engine/ledger/ledger.h"
 
 #include <stdio.h>

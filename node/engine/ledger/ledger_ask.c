@@ -4,8 +4,8 @@
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/ledger/ledger.h"
-#include "node/formats/sought.h"
-#include "node/control/requests/ledger.h"
+#include "node/formats/values/sought.h"
+#include "node/control/requests_ledger.h"
 
 #include <stdio.h>
 #include <string.h>

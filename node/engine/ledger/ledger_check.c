@@ -1,9 +1,9 @@
 #include "node/engine/ledger/ledger_check.h"
 
 #include "node/engine/ledger/ledger_details.h"
-#include "node/formats/document_map.h"
-#include "node/formats/document_put.h"
-#include "node/control/requests/ledger.h"
+#include "node/formats/json/document_map.h"
+#include "node/formats/json/document_put.h"
+#include "node/control/requests_ledger.h"
 
 #include <inttypes.h>
 #include <stdarg.h>

@@ -3,7 +3,7 @@
 #ifndef NODE_LEDGER_CHECK_H
 #define NODE_LEDGER_CHECK_H
 
-#include "node/control/requests/ledger.h"
+#include "node/control/requests_ledger.h"
 #include "node/store/store.h"
 
 #define LEDGER_FAULTS_MAX 100 /* faults listed; all are counted */

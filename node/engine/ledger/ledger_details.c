@@ -1,7 +1,7 @@
 #include "node/engine/ledger/ledger_details.h"
 
-#include "node/formats/json_out.h"
-#include "node/formats/document.h"
+#include "node/formats/json/json_out.h"
+#include "node/formats/json/document.h"
 #include "node/base/log.h"
 
 #include <string.h>

@@ -1,9 +1,9 @@
-/* ledger_details: reads the details of disclosure ledger rows. Pure. deploy/audit/LEDGER.md has the layouts. */
+/* ledger_details: reads the details of disclosure ledger rows. Pure. deploy/manual/LEDGER.md has the layouts. */
 #ifndef NODE_LEDGER_DETAILS_H
 #define NODE_LEDGER_DETAILS_H
 
-#include "gossip/disclosure.h"
-#include "gossip/pack.h"
+#include "gossip/records/disclosure.h"
+#include "gossip/codec/pack.h"
 
 /* Positions a reader at the value of one key of the details map. False: no such key, or the details are not a map. */
 bool ledger_details_find(struct bytes details, const char *key, struct pack_reader *out);

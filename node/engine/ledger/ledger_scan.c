@@ -1,12 +1,12 @@
 #include "node/engine/ledger/ledger_scan.h"
 
-#include "gossip/inquiry.h"
-#include "gossip/share.h"
+#include "gossip/statements/inquiry.h"
+#include "gossip/statements/share.h"
 #include "node/engine/runtime/runtime.h"
-#include "node/formats/person.h"
+#include "node/formats/text/person.h"
 #include "node/engine/ledger/ledger.h"
 #include "node/engine/runtime/records.h"
-#include "node/control/requests/ledger.h"
+#include "node/control/requests_ledger.h"
 
 #include <string.h>
 

@@ -1,4 +1,4 @@
-#include "gossip/inquiry.h"
+#include "gossip/statements/inquiry.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/ledger/ledger.h"
 

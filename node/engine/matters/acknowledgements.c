@@ -1,6 +1,6 @@
 #include "node/engine/matters/acknowledgements.h"
 
-#include "gossip/schema_table.h"
+#include "gossip/codec/schema_table.h"
 #include "node/engine/runtime/records.h"
 
 #include <stdio.h>

@@ -4,8 +4,8 @@
 #ifndef NODE_ACKNOWLEDGEMENTS_H
 #define NODE_ACKNOWLEDGEMENTS_H
 
-#include "gossip/schema.h"
-#include "node/engine/runtime/matter.h"
+#include "gossip/codec/schema.h"
+#include "node/control/matter.h"
 #include "node/engine/runtime/principal.h"
 #include "node/store/store.h"
 

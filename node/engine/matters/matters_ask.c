@@ -1,12 +1,12 @@
 /* FRAME_ASK_MATTER: lists the open matters in parts, shows one matter, or acknowledges a matter. */
 #include "node/engine/matters/matters.h"
 #include "node/access/access_files.h"
-#include "node/control/requests/node.h"
+#include "node/control/requests_node.h"
 #include "node/engine/policy/accounts.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/sharing/shared_access.h"
-#include "node/formats/document_map.h"
-#include "node/formats/document_put.h"
+#include "node/formats/json/document_map.h"
+#include "node/formats/json/document_put.h"
 #include "node/engine/runtime/request_answers.h"
 
 #include <stdio.h>

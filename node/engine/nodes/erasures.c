@@ -1,11 +1,11 @@
 #include "node/engine/nodes/erasures.h"
 
-#include "gossip/schema_table.h"
+#include "gossip/codec/schema_table.h"
 #include "node/engine/ledger/ledger_scan.h"
 #include "node/engine/nodes/subject_look.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/runtime/request_answers.h"
-#include "node/control/requests/ledger.h"
+#include "node/control/requests_ledger.h"
 #include "node/engine/admin/erase.h"
 #include "node/engine/recall/recalls.h"
 

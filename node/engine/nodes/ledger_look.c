@@ -2,7 +2,7 @@
 
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/ownlog/publisher.h"
-#include "node/control/requests/ledger.h"
+#include "node/control/requests_ledger.h"
 
 #define ENTRIES_MAX 4096 /* in one turn */
 #define ROWS_MAX    2048

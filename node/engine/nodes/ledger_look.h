@@ -4,7 +4,7 @@
 #define NODE_LEDGER_LOOK_H
 
 #include "node/engine/ledger/ledger_check.h"
-#include "node/control/requests/ledger.h"
+#include "node/control/requests_ledger.h"
 
 struct engine;
 

@@ -3,9 +3,9 @@
 #include "node/engine/nodes/questions.h"
 #include "node/engine/nodes/subject_look.h"
 #include "node/engine/runtime/runtime.h"
-#include "node/formats/document_map.h"
+#include "node/formats/json/document_map.h"
 #include "node/engine/ledger/ledger.h"
-#include "node/control/requests/ledger.h"
+#include "node/control/requests_ledger.h"
 
 #include <stdio.h>
 #include <stdlib.h>

@@ -1,11 +1,11 @@
-#include "node/control/requests/ledger.h"
+#include "node/control/requests_ledger.h"
 #include "node/engine/nodes/questions.h"
 
-#include "gossip/schema_table.h"
+#include "gossip/codec/schema_table.h"
 #include "node/engine/nodes/erasures.h"
 #include "node/engine/runtime/runtime.h"
-#include "node/formats/document_map.h"
-#include "node/formats/document_put.h"
+#include "node/formats/json/document_map.h"
+#include "node/formats/json/document_put.h"
 #include "node/engine/ownlog/announced.h"
 #include "node/engine/runtime/request_answers.h"
 

@@ -5,7 +5,7 @@
 #define NODE_QUESTIONS_H
 
 #include "crypto/agency.h"
-#include "gossip/schema.h"
+#include "gossip/codec/schema.h"
 #include "node/engine/ownlog/statement.h"
 #include "node/engine/runtime/answer.h"
 #include "node/engine/runtime/state.h"

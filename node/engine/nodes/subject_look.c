@@ -1,6 +1,6 @@
 #include "node/engine/nodes/subject_look.h"
 
-#include "gossip/proof.h"
+#include "gossip/records/proof.h"
 #include "node/engine/ledger/ledger_details.h"
 #include "node/engine/ledger/ledger_scan.h"
 #include "node/engine/recall/holds.h"
@@ -8,7 +8,7 @@
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/ledger/ledger.h"
 #include "node/engine/recall/recalls.h"
-#include "node/control/requests/ledger.h"
+#include "node/control/requests_ledger.h"
 
 #include <stdio.h>
 #include <stdlib.h>

@@ -5,8 +5,8 @@
 #define NODE_SUBJECT_LOOK_H
 
 #include "node/engine/runtime/connection.h"
-#include "node/formats/observable.h"
-#include "node/formats/person.h"
+#include "node/formats/values/observable.h"
+#include "node/formats/text/person.h"
 
 #define SUBJECT_MEANINGS_MAX (OBSERVABLE_CANDIDATES_MAX + 1)
 

@@ -1,6 +1,6 @@
 #include "node/engine/objects/heldlabels.h"
 
-#include "node/formats/sought.h"
+#include "node/formats/values/sought.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -4,7 +4,7 @@
 #ifndef NODE_HELDLABELS_H
 #define NODE_HELDLABELS_H
 
-#include "gossip/item.h"
+#include "gossip/records/item.h"
 #include "node/engine/runtime/state.h"
 
 #define HELDLABELS_PLACES_GREEN (1u << 23) /* 1 MB: one false positive in nine with a million values */

@@ -3,7 +3,7 @@
 #ifndef NODE_OBJECT_H
 #define NODE_OBJECT_H
 
-#include "gossip/share.h"
+#include "gossip/statements/share.h"
 #include "node/store/store.h"
 
 struct engine;

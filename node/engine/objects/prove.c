@@ -1,6 +1,6 @@
 #include "node/engine/objects/prove.h"
 
-#include "gossip/fork.h"
+#include "gossip/records/fork.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/objects/recall_rows.h"
 

@@ -4,7 +4,7 @@
 #ifndef NODE_PROVE_H
 #define NODE_PROVE_H
 
-#include "gossip/proof.h"
+#include "gossip/records/proof.h"
 #include "node/store/store.h"
 
 struct engine;

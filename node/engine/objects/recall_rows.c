@@ -1,6 +1,6 @@
 #include "node/engine/objects/recall_rows.h"
 
-#include "gossip/schema_table.h"
+#include "gossip/codec/schema_table.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/policy/groups.h"
 

@@ -3,7 +3,7 @@
 #ifndef NODE_RECALL_ROWS_H
 #define NODE_RECALL_ROWS_H
 
-#include "gossip/recall.h"
+#include "gossip/records/recall.h"
 #include "node/engine/objects/recall_text.h"
 #include "node/engine/ownlog/epochs.h"
 #include "node/store/store.h"

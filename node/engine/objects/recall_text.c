@@ -1,7 +1,7 @@
 #include "node/engine/objects/recall_text.h"
 
-#include "gossip/item.h"
-#include "gossip/schema_table.h"
+#include "gossip/records/item.h"
+#include "gossip/codec/schema_table.h"
 
 struct schema_list recall_items_pack(struct buf *out, const uint8_t *marked) {
     uint32_t count = 0;

@@ -3,8 +3,8 @@
 #ifndef NODE_RECALL_TEXT_H
 #define NODE_RECALL_TEXT_H
 
-#include "gossip/entry.h"
-#include "gossip/schema.h"
+#include "gossip/records/entry.h"
+#include "gossip/codec/schema.h"
 
 #define RECALL_NOTICE_TYPE      "comity-recall"
 #define RECALL_RECEIPT_TYPE     "comity-receipt"

@@ -2,7 +2,7 @@
 #ifndef NODE_SIGHTING_ROW_H
 #define NODE_SIGHTING_ROW_H
 
-#include "gossip/sighting.h"
+#include "gossip/statements/sighting.h"
 #include "node/engine/runtime/state.h"
 
 SCHEMA_AS(sighting_row, sighting_told);

@@ -1,9 +1,9 @@
 #include "node/engine/objects/valueids.h"
 
 #include "node/engine/runtime/runtime.h"
-#include "node/formats/scoid.h"
+#include "node/formats/values/scoid.h"
 #include "node/engine/ownlog/publisher.h"
-#include "gossip/share.h"
+#include "gossip/statements/share.h"
 
 #include <sodium.h>
 #include <stdlib.h>

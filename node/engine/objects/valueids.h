@@ -1,10 +1,10 @@
-/* valueids: finds a stored value by the STIX id of its observable object (node/formats/scoid.h), since the id alone does not reveal
+/* valueids: finds a stored value by the STIX id of its observable object (node/formats/values/scoid.h), since the id alone does not reveal
    the value. The table is built in turns when such an id is first referred to, and updated at each later query. It covers only
    items above TLP:CLEAR. */
 #ifndef NODE_VALUEIDS_H
 #define NODE_VALUEIDS_H
 
-#include "gossip/item.h"
+#include "gossip/records/item.h"
 #include "node/engine/runtime/state.h"
 
 #define VALUEIDS_MAX (4u * 1024 * 1024) /* 128 MB */

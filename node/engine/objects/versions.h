@@ -3,7 +3,7 @@
 #ifndef NODE_VERSIONS_H
 #define NODE_VERSIONS_H
 
-#include "gossip/item.h"
+#include "gossip/records/item.h"
 #include "node/store/store.h"
 
 struct engine;

@@ -1,6 +1,6 @@
 #include "node/engine/ownlog/announced.h"
 
-#include "gossip/forms.h"
+#include "gossip/records/forms.h"
 #include "node/engine/runtime/runtime.h"
 
 #include <stdio.h>

@@ -8,7 +8,7 @@
 
 #include "crypto/agency.h"
 #include "crypto/epoch.h"
-#include "gossip/entry.h"
+#include "gossip/records/entry.h"
 #include "node/store/store.h"
 #include "node/engine/runtime/state.h"
 

@@ -4,7 +4,7 @@
 #define NODE_INFLIGHT_H
 
 #include "crypto/hash.h"
-#include "gossip/item.h"
+#include "gossip/records/item.h"
 
 /* A table with open addressing. Zero-initialise, then fill the key. */
 struct inflight {

@@ -1,9 +1,9 @@
 /* The ledger row for a block of this node: its recipients, and why it may be sent to them. */
-#include "gossip/pack.h"
+#include "gossip/codec/pack.h"
 #include "node/engine/ledger/ledger.h"
 #include "node/engine/ownlog/publisher.h"
 #include "node/engine/runtime/runtime.h"
-#include "node/formats/document_put.h"
+#include "node/formats/json/document_put.h"
 
 #include <string.h>
 

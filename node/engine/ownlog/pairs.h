@@ -10,8 +10,8 @@
 #ifndef NODE_PAIRS_H
 #define NODE_PAIRS_H
 
-#include "gossip/audience.h"
-#include "gossip/entry.h"
+#include "gossip/core/audience.h"
+#include "gossip/records/entry.h"
 #include "node/engine/runtime/state.h"
 
 #define PAIRS_MAX 2048 /* readers with a shared secret; further readers are sealed to with X25519 alone */

@@ -10,7 +10,7 @@
 #define NODE_PRESHARED_H
 
 #include "crypto/pair.h"
-#include "gossip/preshared.h"
+#include "gossip/statements/preshared.h"
 #include "node/engine/ownlog/statement.h"
 #include "node/engine/runtime/state.h"
 

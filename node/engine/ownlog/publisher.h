@@ -4,10 +4,10 @@
 #ifndef NODE_PUBLISHER_H
 #define NODE_PUBLISHER_H
 
-#include "gossip/action.h"
-#include "gossip/audience.h"
-#include "gossip/author.h"
-#include "gossip/policy.h"
+#include "gossip/core/action.h"
+#include "gossip/core/audience.h"
+#include "gossip/core/author.h"
+#include "gossip/policy/policy.h"
 #include "node/access/tokens.h"
 #include "node/control/scope.h"
 #include "node/engine/runtime/principal.h"

@@ -1,5 +1,5 @@
 #include "node/engine/runtime/runtime.h"
-#include "node/formats/restated.h"
+#include "node/formats/stix/restated.h"
 #include "node/engine/ownlog/owed.h"
 
 #include <stdio.h>

@@ -1,10 +1,10 @@
 #include "node/engine/ownlog/recipients.h"
 
-#include "gossip/setexpr.h"
+#include "gossip/policy/setexpr.h"
 #include "node/control/audience_rows.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/ownlog/exclusion.h"
-#include "gossip/audience.h"
+#include "gossip/core/audience.h"
 #include "node/engine/ownlog/publisher.h"
 #include "node/engine/ownlog/statement.h"
 

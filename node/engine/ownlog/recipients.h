@@ -19,7 +19,7 @@ const char *recipients_unreachable(const struct engine *engine, const uint8_t ag
 enum err recipients_add(struct engine *engine, struct publication *publication, size_t index, struct buf *rows) MUST_USE;
 
 #define RECIPIENTS_PROBLEM_MAX 480
-/* Resolves all recipient expressions (gossip/setexpr.h) together into the publication's audience, agencies and group. `rows`
+/* Resolves all recipient expressions (gossip/policy/setexpr.h) together into the publication's audience, agencies and group. `rows`
    receives each agency's row of ANSWER_AUDIENCE. On an error `problem` says what is wrong and what to do: ERR_SYNTAX,
    ERR_NOT_FOUND, ERR_DENIED, ERR_LIMIT. */
 enum err recipients_resolve(struct engine *engine, struct publication *publication, const struct bytes *expressions, size_t count,

@@ -1,9 +1,9 @@
 #include "node/engine/ownlog/statement.h"
 
 #include "node/engine/ownlog/say.h"
-#include "gossip/schema_table.h"
+#include "gossip/codec/schema_table.h"
 #include "node/engine/runtime/runtime.h"
-#include "node/formats/uuid.h"
+#include "node/formats/text/uuid.h"
 #include "node/engine/ownlog/statement.h"
 
 #include <assert.h>

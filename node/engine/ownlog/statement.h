@@ -9,8 +9,8 @@
 #include "node/engine/ownlog/publisher.h"
 #include "node/engine/runtime/module.h"
 #include "node/engine/runtime/records.h"
-#include "gossip/entry.h"
-#include "gossip/item.h"
+#include "gossip/records/entry.h"
+#include "gossip/records/item.h"
 #include "node/store/store.h"
 #include "node/engine/runtime/state.h"
 

@@ -1,6 +1,6 @@
 #include "node/engine/policy/accounts.h"
 
-#include "gossip/schema_table.h"
+#include "gossip/codec/schema_table.h"
 #include "node/access/login_limits.h"
 #include "node/base/dir.h"
 #include "node/engine/runtime/runtime.h"

@@ -4,7 +4,7 @@
 #ifndef NODE_ACCOUNTS_H
 #define NODE_ACCOUNTS_H
 
-#include "gossip/schema.h"
+#include "gossip/codec/schema.h"
 #include "node/access/users.h"
 #include "node/engine/runtime/state.h"
 
@@ -46,7 +46,7 @@ const struct user *accounts_session(struct engine *engine, const uint8_t hash[st
    minutes. `command` must be a literal. Does nothing for clients without a console session. */
 void accounts_look(struct engine *engine, struct client *client, const char *command);
 
-/* --- for the code that changes accounts: node/engine/query/accounts_ask.h --- */
+/* --- for the code that changes accounts: node/engine/admin/accounts_ask.h --- */
 struct users *accounts_users(struct engine *engine);      /* null: DIR/web.users cannot be read, and nobody is let in */
 struct session *accounts_sessions(struct engine *engine); /* ACCOUNTS_SESSIONS_MAX */
 struct login_limits *accounts_limits(struct engine *engine);

@@ -1,8 +1,8 @@
 #include "node/engine/policy/agreement_file.h"
 
 #include "node/engine/policy/lapsed.h"
-#include "node/formats/moment.h"
-#include "node/formats/yaml_table.h"
+#include "node/base/moment.h"
+#include "node/formats/yaml/yaml_table.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -1,10 +1,10 @@
-/* agreement_file: parses an agreement's YAML file, as described in deploy/policies/AGREEMENTS.md. Strict. Pure except for name
+/* agreement_file: parses an agreement's YAML file, as described in deploy/manual/AGREEMENTS.md. Strict. Pure except for name
    look-ups. */
 #ifndef NODE_AGREEMENT_FILE_H
 #define NODE_AGREEMENT_FILE_H
 
-#include "gossip/agreement.h"
-#include "node/formats/yaml_tree.h"
+#include "gossip/statements/agreement.h"
+#include "node/formats/yaml/yaml_tree.h"
 
 #define AGREEMENT_FILE_TEXT_MAX YAML_TREE_ERROR_MAX
 

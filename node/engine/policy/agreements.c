@@ -1,7 +1,7 @@
 #include "node/engine/policy/agreements.h"
 
 #include "node/base/clock.h"
-#include "gossip/schema_table.h"
+#include "gossip/codec/schema_table.h"
 #include "node/engine/policy/lapsed.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/runtime/records.h"

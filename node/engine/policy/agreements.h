@@ -1,11 +1,11 @@
 /* agreements: the agreements known to this node, as their parties signed them. PROTOCOL.md 5.8; the decisions are made in
-   gossip/agreement.h and gossip/policy_agreement.c. Part of the engine. */
+   gossip/statements/agreement.h and gossip/policy/policy_agreement.c. Part of the engine. */
 #ifndef NODE_AGREEMENTS_H
 #define NODE_AGREEMENTS_H
 
-#include "gossip/agreement.h"
-#include "gossip/policy.h"
-#include "node/base/frame.h"
+#include "gossip/statements/agreement.h"
+#include "gossip/policy/policy.h"
+#include "node/control/frame.h"
 #include "node/engine/runtime/answer.h"
 #include "node/engine/runtime/module.h"
 #include "node/engine/runtime/state.h"

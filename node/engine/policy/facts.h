@@ -3,8 +3,8 @@
 #ifndef NODE_FACTS_H
 #define NODE_FACTS_H
 
-#include "gossip/item.h"
-#include "gossip/policy.h"
+#include "gossip/records/item.h"
+#include "gossip/policy/policy.h"
 #include "node/engine/runtime/state.h"
 
 struct engine;

@@ -4,7 +4,7 @@
 #include "node/base/dir.h"
 #include "node/access/tokens.h"
 #include "node/engine/policy/groups.h"
-#include "node/formats/filter.h"
+#include "node/formats/filter/filter.h"
 
 #include <stdio.h>
 #include <stdlib.h>

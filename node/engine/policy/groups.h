@@ -1,14 +1,14 @@
 /* groups: the groups known to this node. Their rosters determine the recipients of a publication, the agencies to refuse, and the
-   group messages to send. PROTOCOL.md 5.7; the decisions are made in gossip/group.h. Part of the engine. */
+   group messages to send. PROTOCOL.md 5.7; the decisions are made in gossip/statements/group.h. Part of the engine. */
 #ifndef NODE_GROUPS_H
 #define NODE_GROUPS_H
 
-#include "gossip/group.h"
-#include "gossip/marks.h"
-#include "gossip/membership.h"
-#include "gossip/policy.h"
-#include "gossip/schema.h"
-#include "node/base/frame.h"
+#include "gossip/statements/group.h"
+#include "gossip/records/marks.h"
+#include "gossip/statements/membership.h"
+#include "gossip/policy/policy.h"
+#include "gossip/codec/schema.h"
+#include "node/control/frame.h"
 #include "node/engine/runtime/answer.h"
 #include "node/engine/policy/group_names.h"
 #include "node/engine/runtime/module.h"

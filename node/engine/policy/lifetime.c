@@ -1,6 +1,6 @@
 #include "node/engine/policy/lifetime.h"
 
-#include "gossip/share.h"
+#include "gossip/statements/share.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/runtime/records.h"
 

@@ -2,7 +2,7 @@
 #ifndef NODE_LIFETIME_H
 #define NODE_LIFETIME_H
 
-#include "gossip/item.h"
+#include "gossip/records/item.h"
 #include "node/store/store.h"
 
 struct engine;

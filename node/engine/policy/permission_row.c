@@ -1,6 +1,6 @@
 #include "node/engine/policy/permission_row.h"
 
-#include "gossip/schema_table.h"
+#include "gossip/codec/schema_table.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/runtime/records.h"
 #include "node/engine/policy/facts.h"

@@ -3,7 +3,7 @@
 #ifndef NODE_PERMISSION_ROW_H
 #define NODE_PERMISSION_ROW_H
 
-#include "gossip/permit.h"
+#include "gossip/statements/permit.h"
 #include "node/engine/runtime/topic_head.h"
 #include "node/engine/runtime/state.h"
 

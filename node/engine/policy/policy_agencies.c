@@ -1,5 +1,5 @@
 #include "node/engine/policy/policy_file.h"
-#include "node/formats/document_map.h"
+#include "node/formats/json/document_map.h"
 #include "node/engine/policy/policy_section.h"
 #include "node/identity/trust_files.h"
 

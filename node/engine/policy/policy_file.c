@@ -1,10 +1,10 @@
 #include "node/engine/policy/policy_file.h"
-#include "node/formats/document_map.h"
+#include "node/formats/json/document_map.h"
 
 #include "node/base/dir.h"
 #include "node/engine/policy/policy_section.h"
-#include "node/formats/score.h"
-#include "node/formats/stixid.h"
+#include "node/assess/score.h"
+#include "node/formats/values/stixid.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -94,7 +94,7 @@ static YAML_TABLE(labels_table, policy_settings, "label", labels_whole,
                       TABLE("TLP:RED", labels[TLP_RED], label_table),
                   });
 
-/* --- score (deploy/SCORE.md) and source_errors: how many false reports put all of a source's objects into quarantine --- */
+/* --- score (deploy/manual/SCORE.md) and source_errors: how many false reports put all of a source's objects into quarantine --- */
 
 static const struct policy_errors errors_defaults = {.reports = 20, .percent = 25, .sources = 3, .days = 7};
 

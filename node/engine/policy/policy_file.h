@@ -1,10 +1,10 @@
-/* policy_file: parses DIR/policy.yaml into the settings of gossip/policy_facts.h. Strict: anything not fully understood is refused,
-   with file, line, column and a correction. deploy/policies/POLICY.md is the manual of the language. */
+/* policy_file: parses DIR/policy.yaml into the settings of gossip/policy/policy_facts.h. Strict: anything not fully understood is refused,
+   with file, line, column and a correction. deploy/manual/POLICY.md is the manual of the language. */
 #ifndef NODE_POLICY_FILE_H
 #define NODE_POLICY_FILE_H
 
-#include "gossip/policy_facts.h"
-#include "node/formats/yaml_tree.h"
+#include "gossip/policy/policy_facts.h"
+#include "node/formats/yaml/yaml_tree.h"
 
 #define POLICY_FILE_ERROR_MAX    YAML_TREE_ERROR_MAX
 #define POLICY_FILE_AGENCIES_MAX 1024
@@ -16,7 +16,7 @@ enum err policy_file_parse(struct policy_settings *out, struct bytes yaml, const
 void policy_file_free(struct policy_settings *settings);
 
 /* The table that describes the file. It also writes settings, as JSON or as a policy file that parses to the same settings. */
-const struct yaml_table *policy_table(void); /* node/formats/yaml_table.h */
+const struct yaml_table *policy_table(void); /* node/formats/yaml/yaml_table.h */
 
 /* The limits for sources with false reports: from the file, or the defaults. */
 const struct policy_errors *policy_errors_of(const struct policy_settings *settings);

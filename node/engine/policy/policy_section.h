@@ -3,8 +3,8 @@
 #ifndef NODE_POLICY_SECTION_H
 #define NODE_POLICY_SECTION_H
 
-#include "gossip/policy_facts.h"
-#include "node/formats/yaml_table.h"
+#include "gossip/policy/policy_facts.h"
+#include "node/formats/yaml/yaml_table.h"
 
 /* A list of names, each once. */
 #define NAMES(key, m, ...) TEXTS(key, m.names, m.count, .unique = true, __VA_ARGS__)

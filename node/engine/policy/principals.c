@@ -2,7 +2,7 @@
 
 #include "node/access/clients.h"
 #include "node/base/dir.h"
-#include "node/config/hook_settings.h"
+#include "node/hook/settings/hook_settings.h"
 #include "node/engine/policy/accounts.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/policy/groups.h"

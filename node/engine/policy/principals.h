@@ -19,7 +19,7 @@ void principals_free(struct engine *engine);
    access. An unreadable file permits nobody. */
 void principals_tokens(struct engine *engine, struct buf *told);
 void principals_clients(struct engine *engine, struct buf *told);
-/* The parent starts a hook process with these settings (node/config/hook_settings.h). */
+/* The parent starts a hook process with these settings (node/hook/settings/hook_settings.h). */
 void principals_hooks(struct engine *engine, struct bytes settings);
 
 /* Sets the client's principal to the process at the other end of the connection. */

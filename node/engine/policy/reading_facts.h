@@ -4,7 +4,7 @@
 #ifndef NODE_READING_FACTS_H
 #define NODE_READING_FACTS_H
 
-#include "gossip/permit.h"
+#include "gossip/statements/permit.h"
 #include "node/engine/policy/facts.h"
 
 /* Returns the exit's facts extended for this object, or `facts` itself if the marks need nothing more. A null `grant` means that

@@ -1,10 +1,10 @@
 #include "node/control/bodies.h"
 #include "node/engine/publish/forked.h"
 
-#include "gossip/fork.h"
-#include "gossip/schema_table.h"
+#include "gossip/records/fork.h"
+#include "gossip/codec/schema_table.h"
 #include "node/engine/runtime/runtime.h"
-#include "node/formats/document_put.h"
+#include "node/formats/json/document_put.h"
 #include "node/engine/publish/outbox.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/policy/lifetime.h"

@@ -2,7 +2,7 @@
 #include "node/engine/ownlog/owed.h"
 #include "node/engine/publish/items.h"
 #include "node/engine/recall/returning.h"
-#include "node/formats/restated.h"
+#include "node/formats/stix/restated.h"
 #include "node/engine/objects/versions.h"
 #include "node/engine/recall/narrow.h"
 

@@ -1,7 +1,7 @@
 #include "node/engine/publish/marking_answers.h"
 
 #include "node/engine/runtime/runtime.h"
-#include "node/formats/answers_file.h"
+#include "node/formats/markings/answers_file.h"
 #include "node/base/dir.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/publish/publishing.h"

@@ -4,7 +4,7 @@
 #ifndef NODE_ORIGIN_H
 #define NODE_ORIGIN_H
 
-#include "gossip/item.h"
+#include "gossip/records/item.h"
 
 struct engine;
 struct publication;

@@ -1,4 +1,4 @@
-#include "gossip/schema_table.h"
+#include "gossip/codec/schema_table.h"
 #include "node/control/items_body.h"
 #include "node/engine/publish/items.h"
 #include "node/engine/runtime/runtime.h"

@@ -2,8 +2,8 @@
 #include "node/engine/ownlog/owed.h"
 
 #include "node/engine/runtime/runtime.h"
-#include "node/formats/document_map.h"
-#include "node/formats/document_put.h"
+#include "node/formats/json/document_map.h"
+#include "node/formats/json/document_put.h"
 #include "node/control/metrics.h"
 #include "node/engine/ownlog/recipients.h"
 #include "node/engine/publish/outbox.h"

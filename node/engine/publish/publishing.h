@@ -2,7 +2,7 @@
 #ifndef NODE_PUBLISHING_H
 #define NODE_PUBLISHING_H
 
-#include "node/base/frame.h"
+#include "node/control/frame.h"
 #include "node/engine/ownlog/publisher.h"
 #include "node/engine/runtime/state.h"
 

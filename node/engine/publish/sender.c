@@ -2,7 +2,7 @@
 
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/blocking/egress.h"
-#include "node/control/requests/publish.h"
+#include "node/control/requests_publish.h"
 
 #include <string.h>
 

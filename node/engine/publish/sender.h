@@ -5,7 +5,7 @@
 #define NODE_SENDER_H
 
 #include "node/engine/ownlog/publisher.h"
-#include "node/control/requests/publish.h"
+#include "node/control/requests_publish.h"
 #include "node/engine/objects/object.h"
 #include "node/engine/runtime/principal.h"
 

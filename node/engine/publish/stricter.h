@@ -4,7 +4,7 @@
 #ifndef NODE_STRICTER_H
 #define NODE_STRICTER_H
 
-#include "gossip/item.h"
+#include "gossip/records/item.h"
 
 struct engine;
 struct publication;

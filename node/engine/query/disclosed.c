@@ -1,6 +1,6 @@
 /* The objects in this agency's own blocks, and their recipients: rows of the disclosure ledger, joined with the items of these
    blocks that are still stored. */
-#include "node/control/requests/ledger.h"
+#include "node/control/requests_ledger.h"
 #include "node/engine/ledger/ledger.h"
 #include "node/engine/ledger/ledger_details.h"
 #include "node/engine/objects/recall_rows.h"

@@ -3,7 +3,7 @@
    objects may be shown, or the same objects under another name. */
 #include "node/engine/query/fetch.h"
 
-#include "gossip/schema_table.h"
+#include "gossip/codec/schema_table.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/recall/visibility.h"
 #include "node/engine/policy/groups.h"

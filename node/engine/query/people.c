@@ -1,4 +1,4 @@
-#include "node/control/requests/console.h"
+#include "node/control/requests_console.h"
 #include "node/engine/query/people.h"
 
 #include "node/engine/blocking/egress.h"
@@ -7,7 +7,7 @@
 #include "node/engine/query/query.h"
 #include "node/engine/query/selection.h"
 #include "node/engine/runtime/runtime.h"
-#include "node/formats/person.h"
+#include "node/formats/text/person.h"
 #include "node/engine/objects/versions.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/ledger/ledger.h"

@@ -3,12 +3,12 @@
    withdrawal list. */
 #include "node/base/clock.h"
 #include "node/engine/runtime/runtime.h"
-#include "node/control/requests/objects.h"
+#include "node/control/requests_objects.h"
 #include "node/control/page_record.h"
 #include "node/engine/blocking/egress.h"
 #include "node/engine/sharing/shown.h"
-#include "node/formats/document_map.h"
-#include "node/formats/json_out.h"
+#include "node/formats/json/document_map.h"
+#include "node/formats/json/json_out.h"
 #include "node/engine/objects/versions.h"
 #include "node/engine/ownlog/owed.h"
 #include "node/engine/query/turns.h"
@@ -139,7 +139,7 @@ static void tombstone_put(struct engine *engine, struct client *client, const st
     char event[UUID_CHARS + 1];
     json_out_object(&json);
     json_out_keys(&json, KEY("type", row->type), KEY("id", row->id));
-    if (row->of_event) { /* in the same form as in the object itself: node/formats/said.h */
+    if (row->of_event) { /* in the same form as in the object itself: node/formats/stix/said.h */
         uuid_text(event, row->event);
         json_out_key(&json, "event");
         json_out_map(&json, KEY("uuid", event));

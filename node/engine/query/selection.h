@@ -3,7 +3,7 @@
 #ifndef NODE_SELECTION_H
 #define NODE_SELECTION_H
 
-#include "node/formats/filter.h"
+#include "node/formats/filter/filter.h"
 #include "node/engine/recall/tombstones.h"
 #include "node/engine/policy/group_names.h"
 #include "node/engine/objects/object.h"

@@ -1,11 +1,11 @@
 /* Clients' requests about subscriptions: add, list, show, test, rewind, remove. */
 #include "node/engine/query/fetch.h"
 
-#include "node/control/requests/objects.h"
+#include "node/control/requests_objects.h"
 #include "node/engine/policy/principals.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/sharing/shown.h"
-#include "node/formats/moment.h"
+#include "node/base/moment.h"
 #include "node/engine/sharing/reply.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/recall/recalls.h"

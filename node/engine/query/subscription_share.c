@@ -1,7 +1,7 @@
 /* Subscriptions exist at all nodes of the agency, so a consumer can switch nodes. Each node keeps its own position, and the nodes
    tell each other which node's position is valid. */
 #include "node/access/access_files.h"
-#include "node/config/hook_file.h"
+#include "node/hook/settings/hook_file.h"
 #include "node/engine/query/subscriptions.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/sharing/shared_access.h"

@@ -1,6 +1,6 @@
 #include "node/engine/query/subscriptions.h"
 
-#include "gossip/schema_table.h"
+#include "gossip/codec/schema_table.h"
 #include "node/engine/runtime/records.h"
 #include "node/engine/runtime/runtime.h"
 

@@ -4,19 +4,18 @@
 #ifndef NODE_SUBSCRIPTIONS_H
 #define NODE_SUBSCRIPTIONS_H
 
-#include "gossip/policy_facts.h"
-#include "gossip/schema.h"
-#include "node/formats/filter.h"
+#include "gossip/policy/policy_facts.h"
+#include "gossip/codec/schema.h"
+#include "node/formats/filter/filter.h"
 #include "node/base/fields.h"
 #include "node/store/store.h"
 #include "node/control/fetch_wire.h"
 #include "node/engine/runtime/answer.h"
 #include "node/engine/runtime/state.h"
 
-#define SUBSCRIPTIONS_MAX           50000
-#define SUBSCRIPTION_NAME_BYTES_MAX FIELDS_NAME_BYTES_MAX
-#define SUBSCRIPTION_PREFIX         "secret/subscription/"
-#define SUBSCRIPTION_PLACE_PREFIX   "subscription/"
+#define SUBSCRIPTIONS_MAX         50000
+#define SUBSCRIPTION_PREFIX       "secret/subscription/"
+#define SUBSCRIPTION_PLACE_PREFIX "subscription/"
 
 struct engine;
 struct client;

@@ -3,7 +3,7 @@
 #ifndef NODE_VALUE_SCORE_H
 #define NODE_VALUE_SCORE_H
 
-#include "gossip/item.h"
+#include "gossip/records/item.h"
 
 struct engine;
 struct policy_facts;

@@ -1,4 +1,4 @@
-#include "node/control/requests/objects.h"
+#include "node/control/requests_objects.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/ledger/ledger.h"

@@ -1,6 +1,6 @@
 /* Watchers: the web process and the live feed's process are notified at once of new objects, and of changes to their permitted
    clients. */
-#include "node/control/requests/processes.h"
+#include "node/control/requests_processes.h"
 #include "node/engine/policy/principals.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/sharing/shared_access.h"

@@ -3,7 +3,7 @@
 #ifndef NODE_ASSERTED_H
 #define NODE_ASSERTED_H
 
-#include "gossip/item.h"
+#include "gossip/records/item.h"
 
 struct engine;
 

@@ -1,4 +1,4 @@
-#include "gossip/marks.h"
+#include "gossip/records/marks.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/objects/prove.h"
 #include "node/engine/recall/recalls.h"

@@ -1,7 +1,7 @@
 #include "node/engine/recall/holds.h"
 
-#include "gossip/schema_table.h"
-#include "gossip/share.h"
+#include "gossip/codec/schema_table.h"
+#include "gossip/statements/share.h"
 #include "node/engine/objects/prove.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/recall/recalls.h"

@@ -12,7 +12,7 @@
 #define NODE_HOLDS_H
 
 #include "crypto/agency.h"
-#include "gossip/schema.h"
+#include "gossip/codec/schema.h"
 #include "node/engine/recall/tombstones.h"
 
 #define HOLD_ORDER_BYTES_MAX 512
@@ -32,7 +32,7 @@ struct evidence_copy {
     uint8_t agency_id[AGENCY_ID_BYTES]; /* of its author */
     uint8_t via[AGENCY_ID_BYTES];       /* the agency that passed it on; zeros: none */
     uint64_t received_ms;
-    struct bytes proof;      /* gossip/proof.h; empty: no proof is available */
+    struct bytes proof;      /* gossip/records/proof.h; empty: no proof is available */
     struct bytes problem;    /* without a proof: the reason */
     struct bytes item;       /* without a proof: the encoded item */
     struct bytes permission; /* the proof of the author's permission to pass it on; may be empty */

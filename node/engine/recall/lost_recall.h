@@ -11,8 +11,8 @@
 #ifndef NODE_LOST_RECALL_H
 #define NODE_LOST_RECALL_H
 
-#include "gossip/recall.h"
-#include "gossip/schema.h"
+#include "gossip/records/recall.h"
+#include "gossip/codec/schema.h"
 #include "node/engine/objects/recall_text.h"
 #include "node/engine/ownlog/statement.h"
 

@@ -1,7 +1,7 @@
 #include "node/engine/recall/narrow.h"
 
 #include "node/engine/runtime/runtime.h"
-#include "node/formats/restated.h"
+#include "node/formats/stix/restated.h"
 #include "node/engine/ownlog/owed.h"
 
 #include <stdio.h>

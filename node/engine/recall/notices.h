@@ -4,7 +4,7 @@
 #define NODE_NOTICES_H
 
 #include "crypto/agency.h"
-#include "gossip/schema.h"
+#include "gossip/codec/schema.h"
 #include "node/engine/objects/recall_text.h"
 
 struct engine;

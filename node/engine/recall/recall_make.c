@@ -1,6 +1,6 @@
 #include "node/engine/runtime/runtime.h"
-#include "gossip/schema_table.h"
-#include "gossip/share.h"
+#include "gossip/codec/schema_table.h"
+#include "gossip/statements/share.h"
 #include "node/engine/policy/facts.h"
 #include "node/engine/ownlog/exclusion.h"
 #include "node/engine/recall/orders.h"

@@ -1,6 +1,6 @@
 #include "node/engine/runtime/runtime.h"
 
-#include "gossip/schema_table.h"
+#include "gossip/codec/schema_table.h"
 #include "node/engine/recall/lost_recall.h"
 #include "node/engine/recall/recalls.h"
 

@@ -22,7 +22,7 @@
 #ifndef NODE_RECALLS_H
 #define NODE_RECALLS_H
 
-#include "gossip/recall.h"
+#include "gossip/records/recall.h"
 #include "node/engine/ownlog/epochs.h"
 #include "node/engine/runtime/clock_check.h"
 #include "node/engine/recall/tombstones.h"

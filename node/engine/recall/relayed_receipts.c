@@ -1,4 +1,4 @@
-#include "gossip/share.h"
+#include "gossip/statements/share.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/ownlog/publisher.h"
 #include "node/engine/recall/recalls.h"

@@ -2,7 +2,7 @@
 
 #include "crypto/hash.h"
 #include "node/engine/runtime/runtime.h"
-#include "node/formats/restated.h"
+#include "node/formats/stix/restated.h"
 #include "node/engine/recall/recalls.h"
 
 #include <stdio.h>

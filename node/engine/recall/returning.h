@@ -13,7 +13,7 @@
 #ifndef NODE_RETURNING_H
 #define NODE_RETURNING_H
 
-#include "gossip/item.h"
+#include "gossip/records/item.h"
 #include "node/store/store.h"
 
 struct engine;

@@ -19,9 +19,9 @@
 #ifndef NODE_TOMBSTONES_H
 #define NODE_TOMBSTONES_H
 
-#include "gossip/item.h"
-#include "gossip/policy_facts.h"
-#include "node/formats/uuid.h"
+#include "gossip/records/item.h"
+#include "gossip/policy/policy_facts.h"
+#include "node/formats/text/uuid.h"
 #include "node/store/store.h"
 #include "node/engine/runtime/state.h"
 

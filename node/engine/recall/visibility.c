@@ -1,6 +1,6 @@
 #include "node/engine/recall/visibility.h"
 
-#include "gossip/schema_table.h"
+#include "gossip/codec/schema_table.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/policy/groups.h"
 #include "node/engine/recall/recalls.h"

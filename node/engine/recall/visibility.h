@@ -20,8 +20,8 @@
 #define NODE_VISIBILITY_H
 
 #include "crypto/hash.h"
-#include "gossip/policy_facts.h"
-#include "gossip/schema.h"
+#include "gossip/policy/policy_facts.h"
+#include "gossip/codec/schema.h"
 #include "node/store/store.h"
 
 struct engine;

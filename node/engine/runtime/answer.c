@@ -1,6 +1,6 @@
 #include "node/engine/runtime/answer.h"
 
-#include "gossip/pack.h"
+#include "gossip/codec/pack.h"
 #include "node/control/bodies.h"
 #include "node/engine/runtime/connection.h"
 

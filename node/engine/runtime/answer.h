@@ -2,8 +2,8 @@
 #ifndef NODE_ENGINE_ANSWER_H
 #define NODE_ENGINE_ANSWER_H
 
-#include "gossip/schema.h"
-#include "node/base/frame.h"
+#include "gossip/codec/schema.h"
+#include "node/control/frame.h"
 
 struct client;
 struct engine;

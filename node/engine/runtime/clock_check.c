@@ -1,5 +1,5 @@
 #include "node/engine/runtime/runtime.h"
-#include "node/formats/document_put.h"
+#include "node/formats/json/document_put.h"
 
 #include <stdio.h>
 #include <stdlib.h>

@@ -1,9 +1,9 @@
-/* clock_check: whether this node's clock is confirmed. The core decides (gossip/clocks.h). This module queries the core, reports
+/* clock_check: whether this node's clock is confirmed. The core decides (gossip/core/clocks.h). This module queries the core, reports
    the result to the operator, and keeps it across restarts. */
 #ifndef NODE_CLOCK_CHECK_H
 #define NODE_CLOCK_CHECK_H
 
-#include "gossip/clocks.h"
+#include "gossip/core/clocks.h"
 
 #define CLOCK_REASON_BYTES 256
 

@@ -3,7 +3,7 @@
 #define NODE_CONNECTION_H
 
 #include "node/engine/runtime/answer.h"
-#include "node/base/frame.h"
+#include "node/control/frame.h"
 #include "node/base/role.h"
 #include "node/engine/runtime/principal.h"
 #include "node/engine/runtime/state.h"

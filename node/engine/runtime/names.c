@@ -1,5 +1,5 @@
 #include "node/engine/runtime/runtime.h"
-#include "node/formats/document_map.h"
+#include "node/formats/json/document_map.h"
 
 #include <string.h>
 

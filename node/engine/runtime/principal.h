@@ -4,7 +4,7 @@
 #ifndef NODE_PRINCIPAL_H
 #define NODE_PRINCIPAL_H
 
-#include "gossip/policy_facts.h"
+#include "gossip/policy/policy_facts.h"
 #include "node/base/fields.h"
 #include "node/control/scope.h"
 

@@ -5,7 +5,7 @@
 #define NODE_RECORDS_H
 
 #include "crypto/agency.h"
-#include "gossip/schema.h"
+#include "gossip/codec/schema.h"
 #include "node/store/store.h"
 
 #define RECORDS_MAX      16384

@@ -1,6 +1,6 @@
 #include "node/engine/runtime/request.h"
 
-#include "gossip/pack.h"
+#include "gossip/codec/pack.h"
 
 #include <assert.h>
 #include <stdio.h>

@@ -3,7 +3,7 @@
 #ifndef NODE_ENGINE_REQUEST_H
 #define NODE_ENGINE_REQUEST_H
 
-#include "gossip/schema.h"
+#include "gossip/codec/schema.h"
 #include "node/control/protocol.h"
 #include "node/engine/runtime/answer.h"
 #include "node/engine/runtime/principal.h"

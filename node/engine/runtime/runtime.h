@@ -3,13 +3,13 @@
 #ifndef NODE_RUNTIME_H
 #define NODE_RUNTIME_H
 
-#include "gossip/gossip.h"
-#include "gossip/policy.h"
+#include "gossip/core/gossip.h"
+#include "gossip/policy/policy.h"
 #include "node/engine/runtime/attempts.h"
 #include "node/engine/runtime/clock_check.h"
 #include "node/engine/runtime/connection.h"
 #include "node/control/protocol.h"
-#include "node/engine/runtime/matter.h"
+#include "node/control/matter.h"
 #include "node/engine/runtime/module.h"
 #include "node/engine/runtime/room.h"
 #include "node/engine/runtime/settings.h"
@@ -154,7 +154,7 @@ void engine_event(struct engine *engine, enum log_event event, const struct log_
 void engine_tell(struct engine *engine, enum log_event event, const struct log_field *fields, const char *format, ...)
     __attribute__((format(printf, 4, 5)));
 
-/* The agency's local name, or its id in hexadecimal if it is not pinned, as a key of a map (node/formats/document_map.h). */
+/* The agency's local name, or its id in hexadecimal if it is not pinned, as a key of a map (node/formats/json/document_map.h). */
 struct document_key agency_key(const struct engine *engine, const char *key, const uint8_t agency_id[static AGENCY_ID_BYTES]);
 /* step.c */
 /* Sends an event through the core and carries out the resulting actions. Not reentrant: follow-ups are queued. */

@@ -1,5 +1,5 @@
 
-#include "gossip/schema_table.h"
+#include "gossip/codec/schema_table.h"
 #include "node/engine/runtime/settings.h"
 
 #include <stdio.h>

@@ -2,7 +2,7 @@
 #ifndef NODE_ENGINE_SETTINGS_H
 #define NODE_ENGINE_SETTINGS_H
 
-#include "gossip/schema.h"
+#include "gossip/codec/schema.h"
 #include "node/base/log.h"
 #include "node/config/config.h"
 

@@ -1,4 +1,4 @@
-#include "node/control/requests/sharing.h"
+#include "node/control/requests_sharing.h"
 
 #include "node/engine/ownlog/recipients.h"
 #include "node/engine/policy/agreements.h"

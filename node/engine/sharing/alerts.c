@@ -1,8 +1,8 @@
 #define _GNU_SOURCE /* memmem */
-#include "gossip/alert.h"
+#include "gossip/statements/alert.h"
 
-#include "gossip/schema_table.h"
-#include "node/control/requests/sharing.h"
+#include "gossip/codec/schema_table.h"
+#include "node/control/requests_sharing.h"
 #include "node/engine/objects/object.h"
 #include "node/engine/policy/groups.h"
 #include "node/engine/runtime/request_answers.h"

@@ -1,6 +1,6 @@
 #include "node/engine/sharing/common_records.h"
 
-#include "gossip/schema_table.h"
+#include "gossip/codec/schema_table.h"
 #include "node/base/dir.h"
 #include "node/engine/recall/orders.h"
 #include "node/engine/runtime/runtime.h"

@@ -6,7 +6,7 @@
 #include "node/engine/sharing/sharing_matters.h"
 #include "node/engine/sharing/topic.h"
 #include "node/engine/ownlog/recipients.h"
-#include "node/formats/stixid.h"
+#include "node/formats/values/stixid.h"
 #include "node/engine/objects/sighting_row.h"
 #include "node/engine/policy/permission_row.h"
 

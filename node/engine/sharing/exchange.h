@@ -3,11 +3,11 @@
 #ifndef NODE_EXCHANGE_H
 #define NODE_EXCHANGE_H
 
-#include "gossip/inquiry.h"
-#include "gossip/pack.h"
-#include "gossip/policy.h"
-#include "gossip/share.h"
-#include "gossip/sighting.h"
+#include "gossip/statements/inquiry.h"
+#include "gossip/codec/pack.h"
+#include "gossip/policy/policy.h"
+#include "gossip/statements/share.h"
+#include "gossip/statements/sighting.h"
 #include "node/engine/recall/recalls.h"
 #include "node/engine/runtime/records.h"
 #include "node/engine/runtime/answer.h"

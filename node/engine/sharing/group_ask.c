@@ -1,4 +1,4 @@
-#include "node/control/requests/sharing.h"
+#include "node/control/requests_sharing.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/sharing/group_change.h"
 #include "node/engine/sharing/reply.h"

@@ -3,9 +3,9 @@
 #ifndef NODE_GROUP_CHANGE_H
 #define NODE_GROUP_CHANGE_H
 
-#include "gossip/group.h"
-#include "node/engine/runtime/matter.h"
-#include "node/formats/document_map.h"
+#include "gossip/statements/group.h"
+#include "node/control/matter.h"
+#include "node/formats/json/document_map.h"
 
 struct buf;
 struct client;

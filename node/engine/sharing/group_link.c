@@ -1,6 +1,6 @@
-#include "gossip/group_reply.h"
+#include "gossip/statements/group_reply.h"
 
-#include "node/control/requests/sharing.h"
+#include "node/control/requests_sharing.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/sharing/group_change.h"
 #include "node/engine/ownlog/recipients.h"

@@ -5,7 +5,7 @@
 #include "node/engine/sharing/reshare.h"
 #include "node/engine/runtime/records.h"
 #include "node/engine/policy/lifetime.h"
-#include "gossip/recall.h"
+#include "gossip/records/recall.h"
 
 #include <stdlib.h>
 #include <string.h>

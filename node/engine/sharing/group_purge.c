@@ -2,7 +2,7 @@
 #include "node/engine/recall/visibility.h"
 #include "node/engine/objects/prove.h"
 #include "node/engine/policy/groups.h"
-#include "gossip/share.h"
+#include "gossip/statements/share.h"
 #include "node/engine/sharing/group_errands.h"
 
 #include <string.h>

@@ -1,4 +1,4 @@
-#include "gossip/group_reply.h"
+#include "gossip/statements/group_reply.h"
 
 #include "node/control/bodies.h"
 #include "node/engine/runtime/runtime.h"

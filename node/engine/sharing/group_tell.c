@@ -1,4 +1,4 @@
-#include "gossip/schema_table.h"
+#include "gossip/codec/schema_table.h"
 #include "node/base/clock.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/sharing/exchange.h"

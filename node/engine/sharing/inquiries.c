@@ -1,10 +1,10 @@
 #include "node/engine/sharing/inquiry_row.h"
 
-#include "gossip/schema_table.h"
-#include "node/control/requests/sharing.h"
+#include "gossip/codec/schema_table.h"
+#include "node/control/requests_sharing.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/sharing/reply.h"
-#include "node/formats/conditions.h"
+#include "node/formats/markings/conditions.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/sharing/exchange.h"
 

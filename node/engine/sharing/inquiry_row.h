@@ -2,9 +2,9 @@
 #ifndef NODE_INQUIRY_ROW_H
 #define NODE_INQUIRY_ROW_H
 
-#include "gossip/inquiry.h"
-#include "gossip/marks.h"
-#include "gossip/policy.h"
+#include "gossip/statements/inquiry.h"
+#include "gossip/records/marks.h"
+#include "gossip/policy/policy.h"
 #include "node/engine/sharing/topic.h"
 
 /* Views are borrowed from the row's bytes. */

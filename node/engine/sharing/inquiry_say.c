@@ -1,13 +1,13 @@
-#include "gossip/features.h"
+#include "gossip/records/features.h"
 
-#include "node/control/requests/sharing.h"
+#include "node/control/requests_sharing.h"
 #include "node/engine/ownlog/announced.h"
 #include "node/engine/ownlog/publisher.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/sharing/exchange.h"
 #include "node/engine/sharing/inquiry_row.h"
-#include "node/formats/uuid.h"
+#include "node/formats/text/uuid.h"
 
 #include <stdio.h>
 #include <stdlib.h>

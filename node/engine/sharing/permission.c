@@ -1,4 +1,4 @@
-#include "node/control/requests/sharing.h"
+#include "node/control/requests_sharing.h"
 #include "node/engine/objects/prove.h"
 #include "node/engine/policy/permission_row.h"
 #include "node/engine/runtime/runtime.h"

@@ -1,4 +1,4 @@
-#include "node/control/requests/sharing.h"
+#include "node/control/requests_sharing.h"
 #include "node/engine/objects/object.h"
 #include "node/engine/objects/prove.h"
 #include "node/engine/policy/permission_row.h"

@@ -3,7 +3,7 @@
 #define NODE_REPLY_H
 
 #include "crypto/agency.h"
-#include "node/formats/document_map.h"
+#include "node/formats/json/document_map.h"
 
 struct client;
 struct engine;

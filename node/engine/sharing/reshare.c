@@ -1,5 +1,5 @@
-#include "gossip/schema_table.h"
-#include "node/control/requests/sharing.h"
+#include "gossip/codec/schema_table.h"
+#include "node/control/requests_sharing.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/policy/facts.h"
 #include "node/engine/recall/visibility.h"

@@ -3,8 +3,8 @@
 #ifndef NODE_RESHARE_H
 #define NODE_RESHARE_H
 
-#include "gossip/policy.h"
-#include "gossip/proof.h"
+#include "gossip/policy/policy.h"
+#include "gossip/records/proof.h"
 #include "node/engine/ledger/ledger.h"
 #include "node/engine/objects/object.h"
 

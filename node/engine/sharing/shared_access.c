@@ -1,6 +1,6 @@
 #include "node/engine/sharing/shared_access.h"
 
-#include "gossip/schema_table.h"
+#include "gossip/codec/schema_table.h"
 #include "node/access/access_files.h"
 #include "node/base/dir.h"
 #include "node/engine/policy/agreements.h"

@@ -5,7 +5,7 @@
 #ifndef NODE_SHARED_ACCESS_H
 #define NODE_SHARED_ACCESS_H
 
-#include "gossip/schema.h"
+#include "gossip/codec/schema.h"
 #include "node/engine/sharing/common_records.h"
 
 /* Views point into the record. */

@@ -1,6 +1,6 @@
 #include "node/engine/sharing/shared_pins.h"
 
-#include "gossip/schema_table.h"
+#include "gossip/codec/schema_table.h"
 #include "node/engine/policy/agreements.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/sharing/exchange.h"

@@ -20,7 +20,7 @@ struct pin {
 };
 SCHEMA_FOR(pin);
 
-/* --- node/engine/ingest/trust_pins.c --- */
+/* --- node/engine/trust/trust_pins.c --- */
 /* Records operators' changes to DIR/trust, and applies other nodes' changes to it. */
 void pins_look(struct engine *engine);
 /* DIR/trust was read again, for this name or (null) completely: resolves again everything that depends on it. */

@@ -1,8 +1,8 @@
-/* sharing_matters: open matters for the actions that partners wait for (node/engine/runtime/matter.h). */
+/* sharing_matters: open matters for the actions that partners wait for (node/control/matter.h). */
 #ifndef NODE_SHARING_MATTERS_H
 #define NODE_SHARING_MATTERS_H
 
-#include "node/engine/runtime/matter.h"
+#include "node/control/matter.h"
 
 #define AGREEMENT_ENDS_MS (30ull * 24 * 3600 * 1000) /* an agreement becomes a matter this long before it ends */
 

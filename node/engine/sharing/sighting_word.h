@@ -3,7 +3,7 @@
 #define NODE_SIGHTING_WORD_H
 
 #include "node/engine/objects/object.h"
-#include "gossip/sighting.h"
+#include "gossip/statements/sighting.h"
 
 /* Adds `count` sightings, or sets an opinion, and sends the result (*total) to the author. Afterwards the view may refer to another
    page. ERR_DENIED: the policy does not allow sending it to the author. */

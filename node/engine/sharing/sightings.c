@@ -1,7 +1,7 @@
 #include "node/engine/runtime/runtime.h"
 
 #include "node/control/answer.h"
-#include "node/control/requests/sharing.h"
+#include "node/control/requests_sharing.h"
 #include "node/engine/objects/object.h"
 #include "node/engine/objects/sighting_row.h"
 #include "node/engine/ownlog/recipients.h"
@@ -10,7 +10,7 @@
 #include "node/engine/sharing/reply.h"
 #include "node/engine/sharing/sighting_word.h"
 #include "node/engine/sharing/topic.h"
-#include "node/formats/uuid.h"
+#include "node/formats/text/uuid.h"
 
 #include <string.h>
 

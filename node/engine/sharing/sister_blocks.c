@@ -1,7 +1,7 @@
 /* `direct` blocks of this agency's nodes that wait for readers. Each node knows the other nodes' blocks, and serves them. Meta
    "secret/sister/NODE/SEQ". */
-#include "gossip/schema_table.h"
-#include "gossip/sister.h"
+#include "gossip/codec/schema_table.h"
+#include "gossip/core/sister.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/sharing/common_records.h"
 #include "node/engine/policy/groups.h"

@@ -5,7 +5,7 @@
 #ifndef NODE_TOPIC_H
 #define NODE_TOPIC_H
 
-#include "gossip/schema.h"
+#include "gossip/codec/schema.h"
 #include "node/engine/ownlog/statement.h"
 #include "node/engine/runtime/topic_head.h"
 

@@ -3,7 +3,7 @@
 #include "node/engine/policy/policy_file.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/sharing/sighting_word.h"
-#include "node/formats/conduct.h"
+#include "node/assess/conduct.h"
 #include "node/engine/blocking/quarantine.h"
 #include "node/engine/blocking/neverblock.h"
 

@@ -1,5 +1,5 @@
 /* misreports: reports that others know to be false, counted by source and day. A report is false if all its values are popular
-   names or internet infrastructure, or if enough independent agencies say so (node/formats/conduct.h). A source with many false
+   names or internet infrastructure, or if enough independent agencies say so (node/assess/conduct.h). A source with many false
    reports on one day is quarantined, with everything that it publishes from then on; the policy file sets the limits
    (source_errors).
 
@@ -10,7 +10,7 @@
 
 #include "node/engine/objects/object.h"
 #include "node/engine/sources/sources.h"
-#include "node/formats/reliability.h"
+#include "node/assess/reliability.h"
 
 #define MISREPORTS_DISPUTES_MAX 4096 /* reports that readers call false; only this many are judged, the first ones */
 

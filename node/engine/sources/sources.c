@@ -1,15 +1,15 @@
 #define _GNU_SOURCE /* memmem */
 #include "node/engine/sources/sources.h"
 
-#include "gossip/pack.h"
+#include "gossip/codec/pack.h"
 #include "node/engine/objects/object.h"
 #include "node/engine/recall/tombstones.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/sources/misreports.h"
 #include "node/engine/sharing/sighting_word.h"
 #include "node/engine/sharing/topic.h"
-#include "node/formats/document_map.h"
-#include "node/formats/reliability.h"
+#include "node/formats/json/document_map.h"
+#include "node/assess/reliability.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/sharing/exchange.h"
 #include "node/engine/objects/sighting_row.h"

@@ -1,5 +1,5 @@
 /* sources: estimates how reliable the reporting agencies are: did independent agencies confirm or contradict their reports, and how
-   many did they withdraw themselves? The estimator is in node/formats/reliability.h.
+   many did they withdraw themselves? The estimator is in node/assess/reliability.h.
 
    Whenever objects or sightings have arrived, the values that several agencies report are collected in the background, a few
    milliseconds at a time; for a large store, a sample of the values is enough. A thread computes the estimate. Nothing is stored on
@@ -8,7 +8,7 @@
 #define NODE_SOURCES_H
 
 #include "crypto/agency.h"
-#include "gossip/item.h"
+#include "gossip/records/item.h"
 #include "node/engine/runtime/module.h"
 #include "node/engine/runtime/state.h"
 

@@ -1,8 +1,8 @@
 #include "node/web/console/console.h"
 
 #include "node/access/users.h"
-#include "node/formats/document_map.h"
-#include "node/formats/json_out.h"
+#include "node/formats/json/document_map.h"
+#include "node/formats/json/json_out.h"
 
 #include <stdlib.h>
 

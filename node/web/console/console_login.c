@@ -2,9 +2,9 @@
 #include "node/web/console/console.h"
 
 #include "node/access/users.h"
-#include "node/control/requests/console.h"
-#include "node/formats/document_map.h"
-#include "node/formats/json_out.h"
+#include "node/control/requests_console.h"
+#include "node/formats/json/document_map.h"
+#include "node/formats/json/json_out.h"
 
 #include <pthread.h>
 #include <sodium.h>

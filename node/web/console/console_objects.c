@@ -3,10 +3,10 @@
 
 #include "node/base/clock.h"
 #include "node/control/answer_score.h"
-#include "node/control/requests/console.h"
-#include "node/formats/document_map.h"
-#include "node/formats/json_out.h"
-#include "node/formats/observable.h"
+#include "node/control/requests_console.h"
+#include "node/formats/json/document_map.h"
+#include "node/formats/json/json_out.h"
+#include "node/formats/values/observable.h"
 
 #include <stdlib.h>
 

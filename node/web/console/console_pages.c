@@ -1,10 +1,10 @@
 /* console_pages: the data of the console's pages, as the engine returns it to this user. */
-#include "node/control/requests/console.h"
-#include "node/control/requests/node.h"
-#include "node/control/requests/objects.h"
+#include "node/control/requests_console.h"
+#include "node/control/requests_node.h"
+#include "node/control/requests_objects.h"
 #include "node/web/console/console.h"
 
-#include "node/formats/document.h"
+#include "node/formats/json/document.h"
 
 #define NOT_UNDERSTOOD "the node told what this page does not understand"
 

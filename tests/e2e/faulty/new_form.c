@@ -1,7 +1,7 @@
 /* new_form: linked into a node of its own, to which values that begin with "later-form" are of a kind that released versions cannot open: what a
    later version does with its first new kind of observables. */
-#include "gossip/features.h"
-#include "gossip/forms.h"
+#include "gossip/records/features.h"
+#include "gossip/records/forms.h"
 
 /* What the linker makes of calls of forms_needed (ld, --wrap). */
 uint32_t __wrap_forms_needed(const struct item *item, const char **what);

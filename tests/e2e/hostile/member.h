@@ -5,9 +5,9 @@
 
 #include "crypto/block.h"
 #include "crypto/keyfile.h"
-#include "gossip/card.h"
-#include "gossip/wire.h"
-#include "tests/unit/curve_client.h"
+#include "gossip/records/card.h"
+#include "gossip/records/wire.h"
+#include "tests/unit/support/curve_client.h"
 
 #define MEMBER_CARDS_MAX   4
 #define MEMBER_ENTRIES_MAX (64 * 1024)

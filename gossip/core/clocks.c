@@ -1,0 +1,124 @@
+#include "gossip/core/clocks.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+void clocks_hear(struct clocks *clocks, const uint8_t agency_id[static AGENCY_ID_BYTES], uint64_t clock_ms, uint64_t monotonic_ms) {
+    struct clocks_word *word = NULL, *oldest = NULL;
+    for (size_t i = 0; i < clocks->word_count && !word; i++) {
+        struct clocks_word *each = &clocks->words[i];
+        if (memcmp(each->agency_id, agency_id, AGENCY_ID_BYTES) == 0) word = each;
+        if (!oldest || each->heard_ms < oldest->heard_ms) oldest = each;
+    }
+    if (!word) word = clocks->word_count < CLOCKS_WORDS_MAX ? &clocks->words[clocks->word_count++] : oldest;
+    memcpy(word->agency_id, agency_id, AGENCY_ID_BYTES);
+    word->heard_ms = monotonic_ms;
+    word->apart_ms = (int64_t)clock_ms - (int64_t)monotonic_ms;
+}
+
+void clocks_resume(struct clocks *clocks, uint64_t clock_ms, uint64_t monotonic_ms, bool by_person) {
+    if (clocks_jumped(clocks, clock_ms, monotonic_ms)) return;
+    clocks->settled = true;
+    clocks->by_person = clocks->by_person || by_person;
+}
+
+void clocks_vouch(struct clocks *clocks) { clocks->by_person = true; }
+
+bool clocks_jumped(const struct clocks *clocks, uint64_t clock_ms, uint64_t monotonic_ms) {
+    return !clocks_alike((int64_t)clock_ms - (int64_t)monotonic_ms - clocks->anchor_ms);
+}
+
+/* The clock and the monotonic one go on alike, or somebody has set it: then what was believed of it is over. */
+static void steady_look(struct clocks *clocks, uint64_t clock_ms, uint64_t monotonic_ms) {
+    clocks->apart_ms = (int64_t)clock_ms - (int64_t)monotonic_ms;
+    if (clocks->steady_ms == 0) clocks->steady_ms = monotonic_ms;
+    if (clocks->begun && !clocks_jumped(clocks, clock_ms, monotonic_ms)) return;
+    clocks->settled = clocks->by_person = false;
+    clocks->begun = true;
+    clocks->anchor_ms = clocks->apart_ms;
+    clocks->steady_ms = monotonic_ms;
+}
+
+bool clocks_word_ahead(const struct clocks *clocks, const struct clocks_word *word, int64_t *ahead_ms) {
+    *ahead_ms = word->apart_ms - clocks->apart_ms;
+    return clocks->looked_ms - word->heard_ms <= CLOCKS_WORD_MS;
+}
+
+static int compare(const void *a, const void *b) {
+    int64_t left = *(const int64_t *)a, right = *(const int64_t *)b;
+    return (left > right) - (left < right);
+}
+
+/* The median; of an even number the middle one that is nearer to this clock, which so has a voice of its own. */
+static void words_look(struct clocks *clocks) {
+    int64_t ahead_ms[CLOCKS_WORDS_MAX];
+    clocks->told = clocks->differ = 0;
+    clocks->partners_ms = 0;
+    for (size_t i = 0; i < clocks->word_count; i++) {
+        if (!clocks_word_ahead(clocks, &clocks->words[i], &ahead_ms[clocks->told])) continue;
+        clocks->differ += !clocks_alike(ahead_ms[clocks->told]);
+        clocks->told++;
+    }
+    if (clocks->told == 0) return;
+    qsort(ahead_ms, clocks->told, sizeof *ahead_ms, compare);
+    int64_t low = ahead_ms[(clocks->told - 1) / 2], high = ahead_ms[clocks->told / 2];
+    clocks->partners_ms = llabs(low) <= llabs(high) ? low : high;
+}
+
+bool clocks_look(struct clocks *clocks, uint64_t clock_ms, uint64_t monotonic_ms, size_t partners) {
+    uint64_t since_ms = clocks->looked_ms ? monotonic_ms - clocks->looked_ms : 0;
+    clocks->looked_ms = monotonic_ms;
+    steady_look(clocks, clock_ms, monotonic_ms);
+    words_look(clocks);
+    clocks->known = clocks->told > 0 && clocks->told >= (partners < CLOCKS_QUORUM ? partners : CLOCKS_QUORUM);
+    bool agreed = clocks->known && clocks_alike(clocks->partners_ms);
+    /* One partner alone stops no clock for ever, and none that was confirmed. */
+    bool outvoted = clocks->differ > 1 && !clocks_alike(clocks->partners_ms);
+    clocks->why = clocks->known || outvoted ? CLOCKS_APART : CLOCKS_SILENT;
+    if (!outvoted && clocks->settled) clocks->why = CLOCKS_SETTLED;
+    if (!outvoted && monotonic_ms - clocks->steady_ms >= CLOCKS_ALONE_MS) clocks->why = CLOCKS_STEADY;
+    if (agreed) clocks->why = CLOCKS_AGREED;
+    if (clocks->by_person) clocks->why = CLOCKS_BY_PERSON;
+    clocks->confirmed = clocks->why >= CLOCKS_AGREED;
+    clocks->settled = clocks->settled || clocks->confirmed;
+    clocks->waited_ms = clocks->confirmed ? 0 : clocks->waited_ms + since_ms;
+    return clocks->confirmed;
+}
+
+uint64_t clocks_erase_ms(const struct clocks *clocks, uint64_t clock_ms, uint64_t monotonic_ms) {
+    if (clocks_jumped(clocks, clock_ms, monotonic_ms)) return 0;
+    if (clocks->confirmed) return clock_ms;
+    if (clocks->waited_ms < CLOCKS_LAW_MS) return 0;
+    /* By then at least two partners say otherwise. Three are right; of two, what is over by their time and ours. */
+    bool theirs = clocks->told >= CLOCKS_QUORUM || clocks->partners_ms < 0;
+    return theirs ? clock_ms + (uint64_t)clocks->partners_ms : clock_ms;
+}
+
+uint64_t clocks_earliest_ms(const struct clocks *clocks, uint64_t clock_ms, uint64_t monotonic_ms) {
+    uint64_t erase_ms = clocks_erase_ms(clocks, clock_ms, monotonic_ms);
+    int64_t least_ms = 0, ahead_ms;
+    if (erase_ms != 0) return erase_ms;
+    if (monotonic_ms - clocks->steady_ms < CLOCKS_TELL_MS) return 0;
+    for (size_t i = 0; i < clocks->word_count; i++)
+        if (clocks_word_ahead(clocks, &clocks->words[i], &ahead_ms) && ahead_ms < least_ms) least_ms = ahead_ms;
+    return clock_ms + (uint64_t)least_ms;
+}
+
+uint64_t clocks_best_ms(const struct clocks *clocks, uint64_t clock_ms) {
+    return clocks->confirmed || clocks->told == 0 ? clock_ms : clock_ms + (uint64_t)clocks->partners_ms;
+}
+
+uint64_t clocks_date_ms(const struct clocks *clocks, uint64_t clock_ms) {
+    if (clocks->confirmed || (clocks->told > 0 && clocks_alike(clocks->partners_ms))) return clock_ms;
+    return clocks->known ? clock_ms + (uint64_t)clocks->partners_ms : 0;
+}
+
+uint64_t clocks_renew_ms(const struct clocks *clocks, const struct agency_node *node, uint64_t clock_ms) {
+    /* Whatever date it gets, it shuts nobody out: it stands beside the earlier ones. So one word will do. */
+    uint64_t now_ms = clocks_best_ms(clocks, clock_ms);
+    const struct agency_term term = agency_node_term(node, now_ms);
+    /* The released version goes by the newest alone: one that was misdated is followed by another. */
+    if (agency_node_valid(node, now_ms) && term.not_before_ms != node->not_before_ms) return now_ms;
+    uint64_t left_ms = clocks->confirmed ? CLOCKS_RENEW_MS : clocks->told > 0 ? CLOCKS_LATE_MS : 0;
+    return term.not_after_ms <= now_ms + left_ms ? now_ms : 0;
+}

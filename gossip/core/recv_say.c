@@ -1,0 +1,46 @@
+#include "gossip/core/core.h"
+
+/* PROTOCOL.md 6.9: statements for one node alone. They stand in no log, so that nobody else sees who said something. What is not confirmed by SAID is
+   said again by the caller, which keeps it. */
+
+void say_send(struct gossip *gossip, const struct event *event) {
+    struct peer *peer = peers_find(&gossip->peers, event->say.node_id);
+    struct link *link = peer && peer->slot >= 0 ? &gossip->links.list[peer->slot] : NULL;
+    bool asked = event->kind == EVENT_SAY;
+    if (!peer || peer == gossip->self) return;
+    if (!link) {
+        if (!asked) return; /* the node says it again on its next link */
+        peer->wanted = gossip->wanted = true;
+        if (gossip->overlay_due_ms > gossip->monotonic_ms) gossip->overlay_due_ms = gossip->monotonic_ms;
+        gossip_due(gossip, gossip->overlay_due_ms);
+        return;
+    }
+    if ((features_read(link->instance_peer) & FEATURE_SAY) == 0 || (asked && event->say.item.size == 0)) return;
+    struct buf *message = emit_buf(gossip);
+    if (!message) return;
+    if (asked)
+        wire_say(message, event->say.number, event->say.item);
+    else
+        wire_said(message, event->say.number);
+    emit_send(gossip, link, message);
+}
+
+static enum err heard(struct gossip *gossip, const struct link *link, const struct message *message, enum action_kind kind) {
+    const struct peer *peer = overlay_peer(gossip, link);
+    if (!peer) return OK;
+    struct action *action = emit(gossip, kind);
+    action->said.node_id = peer->node->id;
+    action->said.number = message->say.number;
+    action->said.item = message->say.item;
+    return OK;
+}
+
+enum err recv_say(struct gossip *gossip, struct link *link, struct message *message) {
+    if (!bucket_take(&link->bytes, gossip->monotonic_ms, message->say.item.size, LIMIT_RATE_BYTES_PER_S, LIMIT_RATE_BYTES_BURST))
+        return ERR_LIMIT;
+    return heard(gossip, link, message, ACTION_HEARD);
+}
+
+enum err recv_said(struct gossip *gossip, struct link *link, struct message *message) {
+    return heard(gossip, link, message, ACTION_SAID);
+}

@@ -1,0 +1,6 @@
+#include "gossip/statements/alert.h"
+
+#include "gossip/records/item.h"
+#include "gossip/codec/schema_table.h"
+
+SCHEMA(alert_receipt, IS(1), STR(id, 1, ITEM_ID_BYTES_MAX), FIXED(author), UINT(received_ms, 1), UINT(seen_ms));

@@ -1,0 +1,22 @@
+/* heir: a lost node's key signs which node follows it, when that one is made of its backup. PROTOCOL.md 5.16 */
+#ifndef GOSSIP_HEIR_H
+#define GOSSIP_HEIR_H
+
+#include "crypto/agency.h"
+#include "crypto/sign.h"
+#include "gossip/codec/schema.h"
+
+#define HEIR_TYPE "comity-epochs-heir"
+
+struct heir {
+    uint64_t since_ms; /* epochs from then on are wanted */
+    uint8_t lost[NODE_ID_BYTES];
+    uint8_t signature[SIGN_BYTES];
+};
+SCHEMA_FOR(heir);
+
+/* What the lost node's key signs. `node_id`: the node that follows it. */
+void heir_subject(struct sign_subject *out, const struct heir *heir, const uint8_t agency_id[static AGENCY_ID_BYTES],
+                  const uint8_t node_id[static NODE_ID_BYTES]);
+
+#endif

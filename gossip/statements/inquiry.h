@@ -1,0 +1,78 @@
+/* inquiry: a request for information between agencies, and what became of it. PROTOCOL.md 5.11 */
+#ifndef GOSSIP_INQUIRY_H
+#define GOSSIP_INQUIRY_H
+
+#include "gossip/records/entry.h"
+#include "gossip/records/item.h"
+#include "gossip/codec/schema_struct.h"
+
+#define INQUIRY_TYPE           "comity-request"
+#define INQUIRY_STATE_TYPE     "comity-request-state"
+#define INQUIRY_CANCEL_TYPE    "comity-request-cancel"
+#define INQUIRY_TERM_TYPE      "comity-request-term"
+#define INQUIRY_ID_BYTES       16
+#define INQUIRY_TEXT_BYTES_MAX 8192
+#define INQUIRY_WORD_BYTES_MAX 512 /* legal basis, purpose, reason */
+#define INQUIRY_OBJECTS_MAX    256 /* that an answer names */
+
+/* What is asked for, as a number that is part of the protocol: inquiry_kind_name. */
+#define INQUIRY_KIND_LAST 16
+#define INQUIRY_KIND_PERSON                                                                                                        \
+    10 /* from here on about persons: such a request holds personal and police data. Only nodes that announced it know them */
+
+enum inquiry_urgency { INQUIRY_NORMAL = 1, INQUIRY_URGENT = 2, INQUIRY_IMMEDIATE = 3 };
+
+/* In the order in which an inquiry goes through them. */
+enum inquiry_state {
+    INQUIRY_DRAFT = 0, /* written here, not in the log yet */
+    INQUIRY_SENT = 1,
+    INQUIRY_ACKNOWLEDGED = 2, /* a node of who was asked has it */
+    INQUIRY_IN_WORK = 3,
+    INQUIRY_PARTLY_ANSWERED = 4,
+    INQUIRY_ANSWERED = 5,
+    INQUIRY_REFUSED = 6,
+    INQUIRY_EXPIRED = 7,     /* never said: its deadline is long past */
+    INQUIRY_CANCEL_SENT = 8, /* the asker wants no answer any more */
+    INQUIRY_CANCELLED = 9,   /* and a node of who was asked has heard so */
+    INQUIRY_STATES = 10
+};
+
+enum inquiry_about { INQUIRY_ABOUT_NOTHING = 0, INQUIRY_ABOUT_OBJECT = 1, INQUIRY_ABOUT_VALUE = 2 };
+
+/* Random id; the deadline is later than the moment; the text of what it is about is empty exactly when it is about nothing; legal basis and purpose may be empty. */
+SCHEMA_STRUCT_SOUND(inquiry, (IS, 1), (FIXED, id, INQUIRY_ID_BYTES), (NUMBER, uint8_t, kind, 1, INQUIRY_KIND_LAST),
+                    (NUMBER, enum inquiry_urgency, urgency, INQUIRY_NORMAL, INQUIRY_IMMEDIATE), (UINT, asked_ms, 1),
+                    (UINT, deadline_ms), (NUMBER, enum inquiry_about, about, 0, INQUIRY_ABOUT_VALUE),
+                    (STR, about_text, 0, ITEM_VALUE_BYTES_MAX), (STR, legal_basis, 0, INQUIRY_WORD_BYTES_MAX),
+                    (STR, purpose, 0, INQUIRY_WORD_BYTES_MAX), (STR, text, 0, INQUIRY_TEXT_BYTES_MAX),
+                    (FIXED, asked, AGENCY_ID_BYTES));
+
+/* What is said about one later. Each of three messages has some of these fields (inquiry.c). */
+struct inquiry_news {
+    uint8_t id[INQUIRY_ID_BYTES];
+    enum inquiry_state state;
+    uint64_t at_ms;
+    struct bytes reason;        /* not empty when refused, and where until_ms is set */
+    struct schema_list objects; /* that an answer names: their ids */
+    uint64_t seen_ms, until_ms; /* a person has seen the request; its answer takes until then; 0: that is not said */
+};
+
+/* Null for a number without a name. */
+const char *inquiry_kind_name(uint64_t kind);
+const char *inquiry_urgency_name(uint64_t urgency);
+static inline bool inquiry_kind_personal(uint8_t kind) { return kind >= INQUIRY_KIND_PERSON; }
+
+SCHEMA_FOR(inquiry_news);                /* a new state: ACKNOWLEDGED to REFUSED */
+SCHEMA_AS(inquiry_cancel, inquiry_news); /* from the asker that it wants no answer any more, and back that this was heard */
+SCHEMA_AS(inquiry_term, inquiry_news);   /* from the agency that is asked, which leaves the state as it is */
+
+/* EU Directive 2023/977, article 5(1): 8 hours, 3 and 7 days, each from the receipt of the request. */
+#define INQUIRY_HOUR_MS 3600000ull
+#define INQUIRY_SPAN_MS(urgency)                                                                                                   \
+    ((urgency) == INQUIRY_IMMEDIATE ? 8 * INQUIRY_HOUR_MS                                                                          \
+     : (urgency) == INQUIRY_URGENT  ? 72 * INQUIRY_HOUR_MS                                                                         \
+                                    : 168 * INQUIRY_HOUR_MS)
+/* Until when the request is to be answered. A deadline that is just what its urgency means runs from the receipt (0: not known yet), another one is a date. */
+uint64_t inquiry_due_ms(const struct inquiry *inquiry, uint64_t received_ms);
+
+#endif

@@ -1,0 +1,18 @@
+/* introduction: an agency vouches for another one: it hands that one's card on to partners, as a statement in its own log. What they make of it is up to
+   them. PROTOCOL.md 5.14 */
+#ifndef GOSSIP_INTRODUCTION_H
+#define GOSSIP_INTRODUCTION_H
+
+#include "gossip/codec/schema.h"
+
+#define INTRODUCTION_TYPE       "comity-introduction"
+#define INTRODUCTION_CARD_MAX   (60 * 1024) /* so that the statement fits into a block with others */
+#define INTRODUCTION_NOTE_BYTES 512
+
+struct introduction {
+    struct bytes card;
+    struct bytes note; /* who that is, for people */
+};
+SCHEMA_FOR(introduction);
+
+#endif

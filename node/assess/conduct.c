@@ -1,0 +1,86 @@
+#include "node/assess/conduct.h"
+
+#include <math.h>
+#include <stdlib.h>
+
+#define ROUNDING 0.01
+#define SAME     0.5f
+
+static float same(const struct reliability *estimate, uint32_t one, uint32_t other) {
+    return estimate->same[(size_t)one * estimate->source_count + other];
+}
+
+/* --- how far each word goes against this source --- */
+
+/* Does somebody independent of the source of this vote say the same? */
+static bool seconded(const struct reliability *estimate, size_t vote, size_t from, size_t to) {
+    const struct reliability_vote *votes = estimate->votes;
+    for (size_t i = from; i < to; i++)
+        if (votes[i].source != votes[vote].source && votes[i].yes == votes[vote].yes &&
+            same(estimate, votes[i].source, votes[vote].source) < SAME)
+            return true;
+    return false;
+}
+
+/* How often each source was confirmed where the accused says nothing. */
+static void confirmed_count(const struct conduct *conduct, double *confirmed) {
+    const struct reliability *estimate = conduct->estimate;
+    for (uint32_t claim = 0; claim < estimate->claim_count; claim++) {
+        size_t from = estimate->firsts[claim], to = estimate->firsts[claim + 1];
+        bool silent = true;
+        for (size_t i = from; i < to; i++) silent = silent && estimate->votes[i].source != conduct->accused;
+        for (size_t i = from; silent && i < to; i++)
+            if (estimate->votes[i].yes == (estimate->truth[claim] > 0.5) && seconded(estimate, i, from, to))
+                confirmed[estimate->votes[i].source] += conduct->sampled;
+    }
+}
+
+/* *parts, for each source: 1 as often as it was confirmed elsewhere, less where it speaks against the accused more often than that. */
+static bool parts_make(const struct conduct *conduct, double **parts) {
+    size_t sources = conduct->estimate->source_count;
+    double *confirmed = *parts = calloc(2 * sources + 1, sizeof **parts), *against = confirmed + sources;
+    if (!confirmed) return false;
+    confirmed_count(conduct, confirmed);
+    for (size_t i = 0; i < conduct->vote_count; i++) against[conduct->votes[i].source] += !conduct->votes[i].yes;
+    for (size_t i = 0; i < sources; i++) confirmed[i] = against[i] > 0 ? fmin(1, confirmed[i] / against[i]) : 1;
+    return true;
+}
+
+/* --- single claims --- */
+
+/* Among others that say the same of a claim, as which part of a voice does this one count? */
+static double voice_of(const struct conduct *conduct, size_t from, size_t to, size_t vote) {
+    const struct reliability_vote *votes = conduct->votes;
+    double voices = 1;
+    for (size_t i = from; i < to; i++)
+        if (i != vote && votes[i].yes == votes[vote].yes)
+            voices += (double)same(conduct->estimate, votes[vote].source, votes[i].source);
+    return (1 - (double)same(conduct->estimate, conduct->accused, votes[vote].source)) / voices;
+}
+
+static bool claim_false(const struct conduct *conduct, const double *parts, size_t from, size_t to) {
+    double against = 0, odds = 0;
+    for (size_t i = from; i < to; i++) {
+        const struct reliability_vote *vote = &conduct->votes[i];
+        const struct reliability_source *record = &conduct->estimate->sources[vote->source];
+        double weight = vote->yes ? record->yes : record->no;
+        if (vote->source == conduct->own && !vote->yes) return true;
+        if (vote->source == conduct->accused || weight <= 0) continue;
+        double voice = voice_of(conduct, from, to, i) * (vote->yes ? 1 : parts[vote->source]);
+        odds += vote->yes ? voice * weight : -voice * weight;
+        against += vote->yes ? 0 : voice;
+    }
+    return odds < 0 && against + ROUNDING >= conduct->voices;
+}
+
+bool conduct_judge(const struct conduct *conduct, void (*found)(void *context, uint32_t claim), void *context) {
+    const struct reliability_vote *votes = conduct->votes;
+    double *parts;
+    if (!parts_make(conduct, &parts)) return false;
+    for (size_t from = 0, to; from < conduct->vote_count; from = to) {
+        for (to = from; to < conduct->vote_count && votes[to].claim == votes[from].claim;) to++;
+        if (claim_false(conduct, parts, from, to)) found(context, votes[from].claim);
+    }
+    free(parts);
+    return true;
+}

@@ -1,0 +1,45 @@
+/* link_pool: the connections of an outer process (web, live, hook) to the engine, made by the parent (node/process/proc.h). The
+   engine reports news over one connection, and threads share the others for requests. An outer process that loses a connection, or
+   receives a frame that it does not understand, exits and is restarted. */
+#ifndef NODE_LINK_POOL_H
+#define NODE_LINK_POOL_H
+
+#include "node/base/log_event.h"
+#include "node/client/link.h"
+#include "node/process/proc.h"
+
+#include <pthread.h>
+#include <stdatomic.h>
+
+#define LINK_POOL_MAX 4
+struct link_pool {
+    struct link watch; /* the main thread's */
+    struct link links[LINK_POOL_MAX];
+    size_t count;
+    int timeout_ms;      /* of a request */
+    enum log_event lost; /* the event logged when the pool breaks */
+    _Atomic bool broken; /* the engine is no longer reachable */
+    pthread_mutex_t lock;
+    pthread_cond_t given;
+};
+
+void link_pool_init(struct link_pool *pool, int timeout_ms, enum log_event lost);
+enum err link_pool_open(struct link_pool *pool, struct proc_child *child) MUST_USE;
+void link_pool_close(struct link_pool *pool);
+
+/* Waits for a free connection, for one request or a series. The connection acts for `as` until it is returned. */
+struct link *link_pool_take(struct link_pool *pool, struct bytes as);
+void link_pool_give(struct link *link);
+/* Makes one complete request. Returns the error of the engine or of `part`; ERR_CLOSED: the pool is broken. `done`, if not null,
+   gets a copy of the body of DONE; `end` may be null. */
+enum err link_pool_ask(struct link_pool *pool, struct bytes as, const struct link_question *question, struct link_end *end,
+                       struct buf *done) MUST_USE;
+/* Handles the frames that the engine has sent over `watch` so far. */
+void link_pool_hear(struct link_pool *pool, link_part *part, void *context);
+
+/* Marks the pool as broken, logs that once, and wakes the main thread from its wait for the engine. Callable from any thread. */
+void link_pool_break(struct link_pool *pool, const char *why);
+/* Call when the process exits: ends every wait for a connection or a reply. */
+void link_pool_end(struct link_pool *pool);
+
+#endif

@@ -1,0 +1,169 @@
+/* comity user: the people who use the console. */
+#include "gossip/codec/pack.h"
+#include "node/base/dir.h"
+#include "node/base/fields.h"
+#include "node/cmd/cli/client.h"
+#include "node/cmd/cli/cmd.h"
+#include "node/cmd/cli/setup.h"
+#include "node/control/requests_console.h"
+#include "node/formats/json/document_map.h"
+#include "node/formats/json/json_out.h"
+
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#define CONSOLE_PATH "/console/"
+
+/* --- the link --- */
+
+/* By which a browser reaches the web process. */
+static void address_put(struct buf *out, const struct config *config) {
+    static const char *const any[] = {"0.0.0.0:", "[::]:"};
+    char name[256] = "localhost";
+    const char *listen = config->web_listen;
+    if (config->web_url[0]) {
+        buf_put_text(out, config->web_url);
+        return;
+    }
+    buf_put_text(out, "https://");
+    for (size_t i = 0; i < sizeof any / sizeof *any; i++) {
+        size_t size = strlen(any[i]);
+        if (strncmp(listen, any[i], size) != 0) continue;
+        if (gethostname(name, sizeof name - 1) != 0) memcpy(name, "localhost", sizeof "localhost");
+        buf_put_format(out, "%s:", name);
+        listen += size;
+    }
+    buf_put_text(out, *listen ? listen : "HOST:PORT"); /* web_listen is empty: a note says so */
+}
+
+static enum outcome link_say(const struct invocation *invocation, struct bytes done) {
+    struct pack_reader reader = pack_reader_of(done);
+    struct config config;
+    struct buf out = {0}, link = {0};
+    struct json_out json = json_out_of(&out);
+    enum outcome outcome = setup_config(invocation, &config);
+    if (outcome != OUTCOME_SUCCESS) return outcome;
+    pack_read_array(&reader);
+    struct bytes secret = pack_read_str(&reader);
+    address_put(&link, &config);
+    buf_put_text(&link, CONSOLE_PATH "#welcome/");
+    buf_put(&link, secret);
+    if (invocation->json) {
+        json_out_map(&json, KEY("name", invocation->arguments[1]), KEY("link", bytes_of_buf(&link)));
+        json_out_line(&json);
+    } else {
+        buf_put(&out, bytes_of_buf(&link));
+        buf_put_text(&out, "\n");
+    }
+    command_print_buf(&out);
+    command_flush();
+    buf_free(&out), buf_free(&link);
+    if (!config.web_listen[0])
+        command_fail(invocation, OUTCOME_SUCCESS,
+                     "note: this node serves no console yet: set web.listen in %s/" DIR_CONFIG " and start it again",
+                     invocation->dir);
+    return OUTCOME_SUCCESS;
+}
+
+/* --- questions --- */
+
+/* "*": all; "-": none; else names. Null without memory. */
+static char *collections_of(const char *groups) {
+    struct buf out = {0};
+    if (strcmp(groups, "*") == 0) return strdup("*");
+    buf_put_text(&out, "all");
+    for (struct bytes rest = bytes_of_text(strcmp(groups, "-") == 0 ? "" : groups); rest.size > 0;) {
+        buf_put_text(&out, ",group:");
+        buf_put(&out, fields_split(&rest, ','));
+    }
+    buf_put_u8(&out, 0);
+    if (!out.failed) return (char *)out.data;
+    buf_free(&out);
+    return NULL;
+}
+
+/* `said` null: what is printed is the link that the answer has. */
+static enum outcome change(const struct invocation *invocation, const struct link_question *question, const char *said) {
+    struct client client = {.link.channel.fd = -1};
+    struct bytes done = {0};
+    struct buf out = {0};
+    if (!fields_name_valid(bytes_of_text(invocation->arguments[1])))
+        return command_usage(invocation, "%s: a name is 1 to 64 of letters, digits, dot, dash and underscore",
+                             invocation->arguments[1]);
+    enum outcome outcome = client_open(&client, invocation);
+    if (outcome == OUTCOME_SUCCESS) outcome = client_exchange(&client, question, NULL, NULL, &done);
+    if (outcome == OUTCOME_SUCCESS && !said) outcome = link_say(invocation, done);
+    if (outcome == OUTCOME_SUCCESS && said && !invocation->json) {
+        buf_put_format(&out, "%s %s\n", invocation->arguments[1], said);
+        command_print_buf(&out);
+    }
+    buf_free(&out);
+    client_close(&client);
+    return outcome;
+}
+
+static enum outcome facts_change(const struct invocation *invocation) {
+    const bool fresh = strcmp(invocation->arguments[0], "add") == 0;
+    const char *role = command_value(invocation, "role"), *label = command_value(invocation, "max-label"),
+               *groups = command_value(invocation, "groups");
+    if (fresh && !role)
+        return command_usage(invocation, "give %s a role: --role reader, analyst, officer or operator", invocation->arguments[1]);
+    if (!fresh && !role && !label && !groups) return command_usage(invocation, "say what changes: --role, --max-label or --groups");
+    char *collections = collections_of(groups ? groups : "*");
+    if (!collections) return command_fail(invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
+    const struct ask_user ask = {.verb = asked_text(invocation->arguments[0]),
+                                 .name = asked_text(invocation->arguments[1]),
+                                 .role = asked_text(role),
+                                 .label = asked_text(!label && fresh ? "TLP:AMBER" : label),
+                                 .collections = asked_text(groups || fresh ? collections : NULL)};
+    enum outcome outcome =
+        change(invocation, QUESTION_OF(USER, ask_user, &ask), fresh ? NULL : "is changed, with immediate effect.");
+    free(collections);
+    return outcome;
+}
+
+static enum outcome end(const struct invocation *invocation) {
+    uint64_t number = 0;
+    if (invocation->argument_count == 3 && !fields_number(&number, bytes_of_text(invocation->arguments[2]), UINT64_MAX))
+        return command_usage(invocation, "%s: give a session's number, as `comity user sessions` shows it",
+                             invocation->arguments[2]);
+    return change(invocation, QUESTION(USER, ask_user_end, asked_text(invocation->arguments[1]), number), "is logged out.");
+}
+
+/* A new link, or the end of the account. */
+static enum outcome named(const struct invocation *invocation) {
+    const struct ask_named ask = {asked_text(invocation->arguments[0]), asked_text(invocation->arguments[1])};
+    return change(invocation, QUESTION_OF(USER, ask_named, &ask),
+                  bytes_equal_text(ask.verb, "link") ? NULL : "is removed and logged out.");
+}
+
+static enum outcome list(const struct invocation *invocation) {
+    return client_print(invocation, QUESTION(USER, ask_verb, asked_text(invocation->arguments[0])), NULL);
+}
+
+static const struct command_verb verbs[] = {
+    {"add", "NAME", facts_change}, {"list", "", list},     {"link", "NAME", named},       {"change", "NAME", facts_change},
+    {"remove", "NAME", named},     {"sessions", "", list}, {"end", "NAME [NUMBER]", end}, {0}};
+
+static const struct command_option options[] = {
+    {"role", "ROLE", "add, change: reader, analyst, officer or operator; each role includes the ones before it"},
+    {"max-label", "LABEL", "add, change: the most restrictive label that the user sees (default: TLP:AMBER); never TLP:RED"},
+    {"groups", "NAME[,NAME...]", "add, change: the groups whose objects the user sees; * for all (the default), - for none"},
+    {0},
+};
+
+const struct command cmd_user = {
+    .name = "user",
+    .synopsis = "add NAME --role ROLE [--max-label LABEL] [--groups NAME,...] | list | link NAME | change NAME [--role ROLE] "
+                "[--max-label LABEL] [--groups NAME,...] | remove NAME | sessions | end NAME [NUMBER]",
+    .summary = "create, list and remove the accounts of people who use the console in a browser",
+    .details =
+        "A reader sees objects. An analyst also sees open matters, the mesh, and why an agency may read an object. An officer\n"
+        "also sees the ledger, and an operator also this node's own state. The console is read-only.\n"
+        "`add` and `link` print a link that works once within three days; there the user chooses a passphrase. A session lasts\n"
+        "twelve hours, or two hours without use. It survives a restart of the node, and ends when the user's passphrase changes.",
+    .prints_json = true,
+    .options = options,
+    .verbs = verbs,
+};

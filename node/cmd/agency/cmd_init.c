@@ -1,0 +1,230 @@
+/* comity init: a new agency with its first node, in an empty directory. */
+#include "crypto/secret.h"
+#include "node/identity/card_text.h"
+#include "node/formats/json/document_map.h"
+#include "node/base/clock.h"
+#include "node/cmd/cli/cmd.h"
+#include "node/config/config.h"
+#include "node/base/dir.h"
+#include "node/identity/genesis.h"
+#include "node/identity/passphrase.h"
+#include "node/cmd/agency/place.h"
+#include "node/cmd/agency/token_key.h"
+
+#include <string.h>
+
+/* The passphrases that seal the key files; without text the files stay unsealed. */
+struct seals {
+    struct passphrase keys; /* the node's, the ops and the root key */
+    struct passphrase next; /* the next root key */
+};
+
+/* The keys that live in PKCS#11 tokens: the options that name them, and what they take the place of. */
+enum { TOKEN_ROOT, TOKEN_NEXT, TOKEN_OPS, TOKEN_NODE, TOKEN_COUNT };
+static const struct {
+    const char *option, *file;
+    enum keyfile_kind kind;
+} in_tokens[TOKEN_COUNT] = {{"root-key", DIR_ROOT_KEY, KEYFILE_ROOT},
+                            {"next-root-key", DIR_ROOT_NEXT, KEYFILE_ROOT},
+                            {"ops-key", DIR_OPS_KEY, KEYFILE_OPS},
+                            {"node-key", DIR_NODE_SIGNING, KEYFILE_NODE}};
+
+struct tokens {
+    struct token_key keys[TOKEN_COUNT]; /* kind 0: it lives in a file */
+    struct sign_key signing[TOKEN_COUNT];
+};
+
+static void tokens_close(struct tokens *tokens) {
+    for (size_t i = 0; i < TOKEN_COUNT; i++) token_key_close(&tokens->keys[i]);
+}
+
+static enum outcome tokens_open(const struct invocation *invocation, struct tokens *out) {
+    enum outcome outcome = OUTCOME_SUCCESS;
+    for (size_t i = 0; outcome == OUTCOME_SUCCESS && i < TOKEN_COUNT; i++) {
+        const char *url = command_value(invocation, in_tokens[i].option);
+        if (!url) continue;
+        outcome = token_key_make(&out->keys[i], invocation, url, in_tokens[i].kind);
+        out->signing[i] = token_key_signing(&out->keys[i]);
+        for (size_t j = 0; outcome == OUTCOME_SUCCESS && j < i; j++)
+            if (memcmp(out->signing[i].public_key, out->signing[j].public_key, SIGN_PUBLIC_BYTES) == 0)
+                outcome = command_usage(invocation, "--%s and --%s name one key: each takes its own, as in object=%s",
+                                        in_tokens[j].option, in_tokens[i].option, in_tokens[i].option);
+    }
+    return outcome;
+}
+
+static const struct sign_key *token_signing(const struct tokens *tokens, int which) {
+    return tokens->keys[which].ref.kind != 0 ? &tokens->signing[which] : NULL;
+}
+
+static enum err refs_write(const char *dir, struct tokens *tokens, const uint8_t agency_id[static AGENCY_ID_BYTES]) {
+    enum err err = OK;
+    for (size_t i = 0; err == OK && i < TOKEN_COUNT; i++)
+        if (tokens->keys[i].ref.kind != 0) err = token_key_write(&tokens->keys[i], dir, in_tokens[i].file, agency_id);
+    return err;
+}
+
+/* The configuration comes last: a directory without one holds no node. After an error all new files are removed. */
+static enum err files_write(const char *dir, const struct genesis *genesis, const struct config *config, const struct seals *seals,
+                            struct tokens *tokens, struct random *random) {
+    static const char *const made[] = {DIR_CARD, DIR_NODE_SIGNING, DIR_NODE_KEY, DIR_OPS_KEY, DIR_ROOT_KEY, DIR_ROOT_NEXT};
+    const struct bytes passphrase = passphrase_bytes(&seals->keys);
+    struct buf card = {0}, yaml = {0};
+    char folder[DIR_PATH_MAX];
+    enum err err = dir_path(folder, dir, DIR_TRUST);
+    if (err == OK) err = card_armour(&card, bytes_of_buf(&genesis->card));
+    if (err == OK) err = config_write(&yaml, config);
+    if (err == OK) err = refs_write(dir, tokens, genesis->agency.id);
+    if (err == OK && !token_signing(tokens, TOKEN_NEXT))
+        err = place_key_write(dir, DIR_ROOT_NEXT, genesis->next, passphrase_bytes(&seals->next), random);
+    if (err == OK && !token_signing(tokens, TOKEN_ROOT))
+        err = place_key_write(dir, DIR_ROOT_KEY, genesis->root, passphrase, random);
+    if (err == OK && !token_signing(tokens, TOKEN_OPS)) err = place_key_write(dir, DIR_OPS_KEY, genesis->ops, passphrase, random);
+    if (err == OK) err = place_key_write(dir, DIR_NODE_KEY, genesis->node, passphrase, random);
+    if (err == OK) err = dir_make(folder);
+    if (err == OK) err = dir_create(dir, DIR_CARD, bytes_of_buf(&card), 0644);
+    if (err == OK) err = dir_create(dir, DIR_CONFIG, bytes_of_buf(&yaml), 0600);
+    for (size_t i = 0; err != OK && err != ERR_EXISTS && i < sizeof made / sizeof *made; i++)
+        if (dir_remove(dir, made[i]) != OK) continue;
+    buf_free(&card);
+    buf_free(&yaml);
+    return err;
+}
+
+static void told_json(struct buf *out, const struct invocation *invocation, const struct card *card, const struct config *config,
+                      bool sealed) {
+    static const char *const files[] = {DIR_CONFIG, DIR_NODE_KEY, DIR_OPS_KEY, DIR_ROOT_KEY, DIR_ROOT_NEXT, DIR_CARD, DIR_TRUST};
+    struct json_out json = json_out_of(out);
+    json_out_object(&json);
+    json_out_keys(&json, KEY("dir", invocation->dir));
+    card_json(&json, card, clock_wall_ms());
+    json_out_keys(&json, KEY("listen", config->listen), KEY("advertise", config->advertise), KEY("passphrase", sealed));
+    json_out_key(&json, "files");
+    json_out_array(&json);
+    for (size_t i = 0; i < sizeof files / sizeof *files; i++) json_out_text(&json, files[i]);
+    json_out_array_end(&json);
+    json_out_object_end(&json);
+    buf_put_text(out, "\n");
+}
+
+static void told_text(struct buf *out, const struct invocation *invocation, const struct card *card, const struct config *config,
+                      bool sealed) {
+    const char *dir = invocation->dir;
+    card_text(out, card, clock_wall_ms());
+    buf_put_format(out, "\n%s now holds:\n", dir);
+    buf_put_format(out, "  " DIR_CONFIG "  the configuration%s\n",
+                   config->listen[0] ? "" : "; without --listen this node only dials out, so partners must listen");
+    buf_put_format(out, "  " DIR_NODE_KEY "     the node's keys, %s\n",
+                   sealed ? "sealed under your passphrase" : "NOT sealed: no passphrase was wanted");
+    buf_put_text(out, "  " DIR_OPS_KEY "      the running node renews its own certificate with it\n"
+                      "  " DIR_ROOT_KEY "     adds and revokes this agency's nodes; take it off line\n"
+                      "  " DIR_ROOT_NEXT "  replaces that one when it was stolen: take it to another place, it is the agency\n"
+                      "  " DIR_CARD "         the card that partners pin\n"
+                      "\n"
+                      "Next:\n");
+    if (strcmp(dir, DIR_SYSTEM) == 0)
+        buf_put_text(out, "  1. systemctl enable --now comity; where the service finds the passphrase: man 8 comity\n");
+    else
+        buf_put_format(out, "  1. comity run --dir %s\n", dir);
+    buf_put_format(out, "  2. comity invite --dir %s, and read the code to a partner, who types: comity join CODE\n", dir);
+    buf_put_format(out, "     Or exchange cards and read each other the fingerprints: comity card --dir %s, comity trust add\n",
+                   dir);
+}
+
+static enum outcome agency_make(const struct invocation *invocation, const struct config *config, const struct seals *seals,
+                                struct tokens *tokens) {
+    struct genesis_options options = {.agency_name = config->agency_name,
+                                      .endpoint = config->advertise,
+                                      .now_ms = clock_wall_ms(),
+                                      .root = token_signing(tokens, TOKEN_ROOT),
+                                      .next = token_signing(tokens, TOKEN_NEXT),
+                                      .ops = token_signing(tokens, TOKEN_OPS),
+                                      .node = token_signing(tokens, TOKEN_NODE)};
+    struct genesis genesis;
+    struct random *random = secret_new(sizeof *random);
+    struct card card;
+    struct buf out = {0};
+    if (!random) return command_fail(invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
+    random_init_kernel(random);
+    enum err err = genesis_make(&genesis, &options, random);
+    if (err == OK) err = card_read(&card, bytes_of_buf(&genesis.card));
+    if (err == OK) err = files_write(invocation->dir, &genesis, config, seals, tokens, random);
+    if (err == OK) {
+        (invocation->json ? told_json : told_text)(&out, invocation, &card, config, seals->keys.size > 0);
+        command_print_buf(&out);
+    }
+    buf_free(&out);
+    genesis_free(&genesis);
+    secret_free(random);
+    if (err == ERR_EXISTS)
+        return command_fail(invocation, OUTCOME_REFUSED, "another init works in %s at this moment", invocation->dir);
+    return err == OK ? OUTCOME_SUCCESS
+                     : command_fail(invocation, OUTCOME_INTERNAL, "making the agency in %s: %s", invocation->dir, err_text(err));
+}
+
+/* The next root key has a passphrase of its own; whoever gives one file, or nothing on the terminal, has the same for both. */
+static enum outcome seals_get(const struct invocation *invocation, struct seals *seals) {
+    const char *file = command_value(invocation, "passphrase-file"), *next = command_value(invocation, "next-passphrase-file");
+    char problem[PASSPHRASE_PROBLEM_MAX] = "";
+    enum err err = passphrase_get(&seals->keys, file, "New passphrase for the keys: ", true, problem);
+    if (err == OK && (next || !file))
+        err = passphrase_get_other(&seals->next, next, "Another one for the next root key (Enter: the same): ", problem);
+    if (err == OK && !seals->next.text) err = passphrase_copy(&seals->next, &seals->keys);
+    if (err == OK) return OUTCOME_SUCCESS;
+    return command_fail(invocation, OUTCOME_REFUSED, "%s%s", problem[0] ? problem : err_text(err),
+                        file ? ""
+                             : "\n"
+                               "(tests and appliances may say --no-passphrase: anyone who can read the files then has the keys)");
+}
+
+static enum outcome run(const struct invocation *invocation) {
+    struct config config;
+    struct seals seals = {0};
+    struct tokens tokens = {0};
+    const char *file = command_value(invocation, "passphrase-file"), *next = command_value(invocation, "next-passphrase-file");
+    if ((file || next) && command_has(invocation, "no-passphrase"))
+        return command_usage(invocation, "%s and --no-passphrase contradict each other",
+                             file ? "--passphrase-file" : "--next-passphrase-file");
+    enum outcome outcome = place_config(invocation, command_value(invocation, "agency"), &config);
+    if (outcome == OUTCOME_SUCCESS) outcome = place_empty(invocation);
+    if (outcome == OUTCOME_SUCCESS && !command_has(invocation, "no-passphrase")) outcome = seals_get(invocation, &seals);
+    if (outcome == OUTCOME_SUCCESS) outcome = tokens_open(invocation, &tokens);
+    if (outcome == OUTCOME_SUCCESS) outcome = agency_make(invocation, &config, &seals, &tokens);
+    tokens_close(&tokens);
+    passphrase_free(&seals.keys);
+    passphrase_free(&seals.next);
+    return outcome;
+}
+
+static const struct command_option options[] = {
+    {"agency", "NAME", "the agency's name, at most 64 bytes"},
+    {"listen", "tcp://HOST:PORT", "the address that partners' nodes connect to; without it the node only dials out"},
+    {"advertise", "tcp://HOST:PORT", "the address that partners dial, if it differs from --listen"},
+    {"web", "HOST:PORT", "the address for response teams' tools (TAXII 2.1 over HTTPS); without it there is no web process"},
+    {"live", "HOST:PORT", "the address for clients of the live feed (ZeroMQ with CURVE); without it there is no live feed"},
+    {"passphrase-file", "FILE", "take the passphrase from FILE instead of the terminal"},
+    {"next-passphrase-file", "FILE", "take the next root key's passphrase from FILE; without it --passphrase-file applies to both"},
+    {"root-key", "URL", "keep the root key in a PKCS#11 token, and create it there if needed: pkcs11:token=NAME;object=NAME"},
+    {"next-root-key", "URL", "the same for the next root key; use another token, so that one theft does not yield both keys"},
+    {"ops-key", "URL", "the same for the ops key"},
+    {"node-key", "URL", "the same for the key that signs the node's publications; the node needs the token all the time"},
+    TOKEN_PIN_OPTION,
+    {"no-passphrase", NULL, "leave the keys unsealed: for tests and appliances"},
+    {0},
+};
+
+const struct command cmd_init = {
+    .name = "init",
+    .synopsis = "--agency NAME [--listen tcp://HOST:PORT] [--advertise tcp://HOST:PORT] [--web HOST:PORT] [--live HOST:PORT] "
+                "[--passphrase-file FILE "
+                "| --no-passphrase]",
+    .summary = "create a new agency and its first node in an empty directory",
+    .details = "The passphrase is typed twice on the terminal, or taken from --passphrase-file or from the systemd credential\n"
+               "\"passphrase\". It seals the node key, the ops key and the root key; the next root key has its own passphrase.\n"
+               "To create the root keys on another machine, run init there and copy the directory here\n"
+               "without " DIR_ROOT_KEY " and " DIR_ROOT_NEXT ".\n"
+               "The root keys can also be kept in hardware tokens: see `man comity-pkcs11`.",
+    .prints_json = true,
+    .options = options,
+    .run = run,
+};

@@ -1,0 +1,316 @@
+/* comity node: the nodes of the own agency: list, renew, revoke; node/cmd/agency/cmd_node_add.c adds. */
+#include "node/cmd/agency/cmd_node.h"
+
+#include "node/base/clock.h"
+#include "node/cmd/cli/cmd.h"
+#include "node/formats/json/document_map.h"
+#include "node/formats/json/json_out.h"
+#include "node/cmd/agency/lastentry.h"
+#include "node/base/log.h"
+#include "node/base/moment.h"
+#include "node/identity/newnode.h"
+#include "node/cmd/agency/ownchain.h"
+#include "node/cmd/cli/setup.h"
+#include "node/cmd/agency/token_key.h"
+#include "node/control/requests_node.h"
+
+#include <errno.h>
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define PREFIX_CHARS_MIN 4
+
+/* --- shared helpers --- */
+
+void node_told(const struct invocation *invocation, const char *change, const uint8_t node_id[static NODE_ID_BYTES],
+               const struct agency *agency, const char *where) {
+    struct buf out = {0};
+    char hex[2 * NODE_ID_BYTES + 1];
+    hex_encode(hex, bytes_of(node_id, NODE_ID_BYTES));
+    bool request = strcmp(where, "request") == 0, running = strcmp(where, "running") == 0;
+    const struct agency_node *node = agency_node_find(agency, node_id);
+    if (invocation->json) {
+        struct json_out json = json_out_of(&out);
+        json_out_map(&json, KEY("change", change), KEY("node", hex), KEY("records", agency->record_count),
+                     request ? KEY("request", command_value(invocation, "request")) : KEY_NIL("request"), KEY("running", running),
+                     node && !request ? KEY_MOMENT("valid_until", node->not_after_ms) : KEY_NIL("valid_until"));
+        json_out_line(&json);
+    } else if (request) {
+        buf_put_format(&out,
+                       "The request is in %s; nothing is changed yet. Run `comity root sign` on it where a key is kept,\n"
+                       "then `comity root apply` here.\n",
+                       command_value(invocation, "request"));
+    } else {
+        buf_put_format(&out, "Node %s is %s%s.\n", hex, change,
+                       running ? "; the running node knows, and tells its peers" : "; the node will know when it starts");
+    }
+    command_print_buf(&out);
+    buf_free(&out);
+}
+
+enum outcome node_record_finish(const struct invocation *invocation, struct request *request, const char *change,
+                                const uint8_t node_id[static NODE_ID_BYTES]) {
+    bool sealed = false, running = false;
+    enum outcome outcome = ownchain_sign(invocation, request, &sealed);
+    if (outcome == OUTCOME_SUCCESS && sealed)
+        outcome = ownchain_give(invocation, bytes_of_buf(&request->chain), bytes_of_buf(&request->prekeys), &running);
+    if (outcome == OUTCOME_SUCCESS)
+        node_told(invocation, change, node_id, &request->agency, !sealed ? "request" : running ? "running" : "stopped");
+    return outcome;
+}
+
+/* "self", or an id, or the beginning of one that fits a single node. */
+static enum outcome node_named(const struct invocation *invocation, const struct agency *agency, const char *text,
+                               const struct agency_node **out) {
+    uint8_t self[NODE_ID_BYTES];
+    char hex[2 * NODE_ID_BYTES + 1];
+    size_t found = 0, size = strlen(text);
+    *out = NULL;
+    if (strcmp(text, "self") == 0) {
+        struct told_entry own;
+        if (!lastentry_self(invocation, self)) {
+            enum outcome outcome = lastentry_find(invocation, NULL, false, 0, &own);
+            if (outcome != OUTCOME_SUCCESS) return outcome;
+            memcpy(self, own.node_id, sizeof self);
+        }
+        *out = agency_node_find(agency, self);
+        if (*out) return OUTCOME_SUCCESS;
+        return command_fail(invocation, OUTCOME_NOT_FOUND, "the agency's chain names no node with the key of this directory");
+    }
+    for (size_t i = 0; size >= PREFIX_CHARS_MIN && i < agency->node_count; i++) {
+        hex_encode(hex, bytes_of(agency->nodes[i].id, NODE_ID_BYTES));
+        if (strncmp(hex, text, size) != 0) continue;
+        *out = &agency->nodes[i];
+        found++;
+    }
+    if (found == 1) return OUTCOME_SUCCESS;
+    return command_fail(invocation, OUTCOME_NOT_FOUND,
+                        found == 0 ? "this agency has no node %s; `comity node list` shows its nodes (at least %d characters)"
+                                   : "more than one node's id begins with %s: write more of it",
+                        text, PREFIX_CHARS_MIN);
+}
+
+static enum outcome own_request(const struct invocation *invocation, struct card_file *own, struct request *request) {
+    *request = (struct request){0};
+    enum outcome outcome = setup_own_card(invocation, own);
+    if (outcome != OUTCOME_SUCCESS) return outcome;
+    enum err err = request_open(request, own->card.chain);
+    return err == OK ? OUTCOME_SUCCESS : command_fail(invocation, OUTCOME_INTERNAL, "the own chain: %s", err_text(err));
+}
+
+/* --- list --- */
+
+static const char *node_state(const struct agency_node *node, uint64_t now_ms) {
+    if (node->revoked) return "revoked";
+    const struct agency_term term = agency_node_term(node, now_ms);
+    if (now_ms >= term.not_after_ms) return "ended";
+    if (now_ms < term.not_before_ms) return "not yet valid";
+    return term.not_after_ms - now_ms < NEWNODE_RENEW_MS ? "to be renewed" : "valid";
+}
+
+static void node_json(struct json_out *json, const struct agency_node *node, bool self, uint64_t now_ms) {
+    const struct agency_term term = agency_node_term(node, now_ms);
+    json_out_object(json);
+    json_out_keys(json, KEY_HEX("node", node->id, NODE_ID_BYTES), KEY("self", self), KEY("state", node_state(node, now_ms)),
+                  KEY_MOMENT("valid_from", term.not_before_ms), KEY_MOMENT("valid_until", term.not_after_ms),
+                  node->revoked ? KEY("revoked_after", node->suspended ? node->suspended_seq : node->revoked_seq)
+                                : KEY_NIL("revoked_after"));
+    json_out_key(json, "endpoints");
+    json_out_array(json);
+    for (size_t i = 0; i < node->endpoint_count; i++) json_out_text(json, node->endpoints[i].text);
+    json_out_array_end(json);
+    json_out_object_end(json);
+}
+
+static void node_text(struct buf *out, const struct agency_node *node, bool self, uint64_t now_ms) {
+    char hex[2 * NODE_ID_BYTES + 1], until[MOMENT_TEXT_BYTES], safe[AGENCY_ENDPOINT_BYTES_MAX * 4 + 1];
+    hex_encode(hex, bytes_of(node->id, NODE_ID_BYTES));
+    moment_text(until, agency_node_term(node, now_ms).not_after_ms);
+    buf_put_format(out, "%s  %-13s until %.10s%s", hex, node_state(node, now_ms), until, self ? "  this node" : "");
+    if (node->suspended)
+        buf_put_format(out, "  by an ops key: confirm it with the root key, `comity node revoke %.8s --after %" PRIu64 "`", hex,
+                       node->suspended_seq);
+    else if (node->revoked)
+        buf_put_format(out, "  entries up to %" PRIu64 " stay", node->revoked_seq);
+    for (size_t i = 0; i < node->endpoint_count; i++) {
+        log_escape(safe, sizeof safe, bytes_of_text(node->endpoints[i].text));
+        buf_put_format(out, "  %s", safe);
+    }
+    buf_put_text(out, "\n");
+}
+
+static enum outcome list(const struct invocation *invocation) {
+    struct card_file own;
+    struct buf out = {0};
+    uint8_t self[NODE_ID_BYTES];
+    uint64_t now_ms = clock_wall_ms();
+    enum outcome outcome = setup_own_card(invocation, &own);
+    if (outcome == OUTCOME_SUCCESS) {
+        const struct agency *agency = &own.card.agency;
+        struct json_out json = json_out_of(&out);
+        bool known = lastentry_self(invocation, self);
+        if (invocation->json) json_out_array(&json);
+        for (size_t i = 0; i < agency->node_count; i++) {
+            const struct agency_node *node = &agency->nodes[i];
+            bool is_self = known && memcmp(self, node->id, NODE_ID_BYTES) == 0;
+            invocation->json ? node_json(&json, node, is_self, now_ms) : node_text(&out, node, is_self, now_ms);
+        }
+        if (invocation->json) {
+            json_out_array_end(&json);
+            json_out_line(&json);
+        }
+        command_print_buf(&out);
+    }
+    card_file_free(&own);
+    buf_free(&out);
+    return outcome;
+}
+
+/* --- renew --- */
+
+/* The node of this directory is reached where its configuration says now. */
+static enum outcome endpoint_now(const struct invocation *invocation, struct agency_node *node) {
+    struct config config;
+    enum outcome outcome = setup_config(invocation, &config);
+    if (outcome != OUTCOME_SUCCESS) return outcome;
+    const char *text = config.advertise[0] ? config.advertise : config.listen;
+    node->endpoint_count = text[0] ? 1 : 0;
+    if (strlen(text) > AGENCY_ENDPOINT_BYTES_MAX)
+        return command_fail(invocation, OUTCOME_REFUSED, "advertise in comity.yaml is longer than a certificate may hold");
+    snprintf(node->endpoints[0].text, sizeof node->endpoints[0].text, "%s", text);
+    return OUTCOME_SUCCESS;
+}
+
+static enum outcome renew(const struct invocation *invocation) {
+    const char *name = invocation->argument_count > 1 ? invocation->arguments[1] : "self";
+    struct card_file own;
+    struct request request;
+    const struct agency_node *found;
+    uint8_t self[NODE_ID_BYTES];
+    uint64_t now_ms = clock_wall_ms();
+    enum outcome outcome = own_request(invocation, &own, &request);
+    if (outcome == OUTCOME_SUCCESS) outcome = node_named(invocation, &request.agency, name, &found);
+    if (outcome == OUTCOME_SUCCESS) {
+        struct agency_node node = *found;
+        bool is_self = strcmp(name, "self") == 0 || (lastentry_self(invocation, self) && memcmp(self, node.id, NODE_ID_BYTES) == 0);
+        if (is_self) outcome = endpoint_now(invocation, &node);
+        newnode_dates(&node, now_ms);
+        enum err err = outcome == OUTCOME_SUCCESS ? agency_draft_node(&request.body, &request.agency, &node, now_ms) : OK;
+        if (err == ERR_REVOKED)
+            outcome = command_fail(invocation, OUTCOME_REFUSED,
+                                   "this node was revoked, and a revoked node never comes back: `comity node add` makes a new key");
+        else if (err != OK)
+            outcome = command_fail(invocation, OUTCOME_REFUSED, "no certificate can be drafted: %s", err_text(err));
+        if (outcome == OUTCOME_SUCCESS) outcome = node_record_finish(invocation, &request, "renewed", node.id);
+    }
+    request_free(&request);
+    card_file_free(&own);
+    return outcome;
+}
+
+/* --- revoke --- */
+
+/* --after SEQ; without it the last entry that is held here. */
+static enum outcome cut_find(const struct invocation *invocation, const struct agency_node *node, struct told_entry *out) {
+    const char *after = command_value(invocation, "after");
+    char *end = NULL;
+    errno = 0;
+    unsigned long long seq = after ? strtoull(after, &end, 10) : 0;
+    if (after && (after[0] < '0' || after[0] > '9' || *end || errno != 0 || seq > INT64_MAX))
+        return command_usage(invocation, "--after %s: it is the number of the node's last good entry", after);
+    *out = (struct told_entry){0};
+    if (after && seq == 0) return OUTCOME_SUCCESS; /* nothing it ever wrote is good */
+    enum outcome outcome = lastentry_find(invocation, node->id, !after, seq, out);
+    if (outcome != OUTCOME_SUCCESS || out->seq > 0) return outcome;
+    /* A new node that has not heard of that log yet would end all of it, everywhere and for ever. */
+    return command_fail(
+        invocation, OUTCOME_REFUSED,
+        "no entry of that node is held here. Do it where its log is held, or say --after SEQ, the last good one; with "
+        "--after 0 partners drop all that it published");
+}
+
+static void way_back_tell(const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq) {
+    struct buf out = {0};
+    char hex[2 * NODE_ID_BYTES + 1];
+    hex_encode(hex, bytes_of(node_id, NODE_ID_BYTES));
+    buf_put_format(&out,
+                   "Partners hide what it published after its entry %" PRIu64
+                   ". If that was a mistake, the root key takes the node back:\n"
+                   "`comity root charter --restore %.8s --key ROOT.KEY`\n",
+                   seq, hex);
+    command_print_buf(&out);
+    buf_free(&out);
+}
+
+static enum outcome revoke(const struct invocation *invocation) {
+    struct card_file own;
+    struct request request;
+    struct told_entry cut;
+    const struct agency_node *node;
+    enum outcome outcome = own_request(invocation, &own, &request);
+    if (outcome == OUTCOME_SUCCESS) outcome = node_named(invocation, &request.agency, invocation->arguments[1], &node);
+    if (outcome == OUTCOME_SUCCESS) outcome = cut_find(invocation, node, &cut);
+    if (outcome == OUTCOME_SUCCESS && node->revoked && node->revoked_seq <= cut.seq)
+        outcome = command_fail(invocation, OUTCOME_REFUSED,
+                               "it was revoked before, after entry %" PRIu64 "; only a lower cut counts", node->revoked_seq);
+    if (outcome == OUTCOME_SUCCESS) {
+        enum err err = agency_draft_revoke(&request.body, &request.agency, node->id, cut.seq, cut.id, clock_wall_ms());
+        uint8_t id[NODE_ID_BYTES];
+        memcpy(id, node->id, sizeof id);
+        outcome = err == OK ? node_record_finish(invocation, &request, "revoked", id)
+                            : command_fail(invocation, OUTCOME_REFUSED, "no revocation can be drafted: %s", err_text(err));
+        if (outcome == OUTCOME_SUCCESS && !invocation->json && command_has(invocation, "after") &&
+            !command_value(invocation, "request"))
+            way_back_tell(id, cut.seq);
+    }
+    request_free(&request);
+    card_file_free(&own);
+    return outcome;
+}
+
+static const struct command_verb verbs[] = {{"list", "[...]", list}, /* the released version passed over what follows */
+                                            {"renew", "[NODE]", renew}, {"revoke", "NODE|self", revoke},     {"add", "", node_add},
+                                            {"clock", "", node_clock},  {"passphrase", "", node_passphrase}, {0}};
+
+static const struct command_option options[] = {
+    {"after", "SEQ", "revoke: the node's last valid entry (default: the last one stored here); 0: no entry is valid"},
+    {"from", "DIR", "add: use the chain, keys and pins of another node of this agency on this machine"},
+    {"card", "FILE", "add: this agency's card, if no other node is available"},
+    {"listen", "tcp://HOST:PORT", "add: the address that partners' nodes connect to"},
+    {"advertise", "tcp://HOST:PORT", "add: the address that partners dial, if it differs from --listen"},
+    {"key", "FILE", "the ops or root key file to sign with (default: ops.key or root.key in the directory)"},
+    {"request", "FILE", "do not sign; write a signing request to FILE: see `comity root sign`"},
+    {"passphrase-file", "FILE", "take the passphrase from FILE instead of the terminal"},
+    {"new-passphrase-file", "FILE", "passphrase: take the new passphrase from FILE instead of the terminal"},
+    {"node-key", "URL", "add: the new node signs with a key in a PKCS#11 token: pkcs11:token=NAME;object=NAME"},
+    TOKEN_PIN_OPTION,
+    {"no-passphrase", NULL, "add: leave the new keys unsealed"},
+    {"confirm", NULL, "clock: declare this node's clock correct, even if partners disagree; valid until the clock is set"},
+    {0},
+};
+
+const struct command cmd_node = {
+    .name = "node",
+    .synopsis = "list | renew [NODE] | revoke NODE|self [--after SEQ] | add [--from DIR | --card FILE] | clock [--confirm] |\n"
+                "       passphrase [--new-passphrase-file FILE]",
+    .summary = "list, renew, revoke and add this agency's nodes; check this node's clock, change its passphrase",
+    .details =
+        "renew   issues a new certificate for 90 days, with the endpoint from comity.yaml. A running node with ops.key does this\n"
+        "        automatically, 30 days before expiry.\n"
+        "revoke  revokes a node permanently: its entries up to SEQ stay valid, later entries are invalid everywhere, and its\n"
+        "        links are closed. With only an ops key, the links are closed and partners hide the later entries that they\n"
+        "        received in the last 7 days; revoke the node again when the root key is available.\n"
+        "add     in an empty directory, creates another node of this agency. In a node's own directory, creates a new key and\n"
+        "        log, which the node uses from its next start; then revoke the old key.\n"
+        "clock   shows whether this node's clock is confirmed, and which clocks are wrong by how much. Until the clock is\n"
+        "        confirmed, nothing is erased by date.\n"
+        "passphrase  seals this directory's key files with a new passphrase, also files that had none. Stop the node first.\n"
+        "A change reaches a running node at once, and its partners through the mesh. Make changes on one node of the agency at a\n"
+        "time: if the chain gets two different continuations, other nodes keep the one that they saw first. NODE is a node id or\n"
+        "its first characters.",
+    .prints_json = true,
+    .options = options,
+    .verbs = verbs,
+};

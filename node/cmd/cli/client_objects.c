@@ -1,0 +1,27 @@
+#include "node/cmd/cli/client_objects.h"
+
+struct printing {
+    struct client client;
+    client_objects_words *words;
+    struct buf out;
+};
+
+static enum err object_print(void *context, const struct answer *answer) {
+    struct printing *printing = context;
+    const struct channel *channel = &printing->client.link.channel;
+    printing->words(&printing->out, answer);
+    command_print_buf(&printing->out);
+    if (channel->in_used == channel->in.size) command_flush(); /* the next one may take long */
+    return OK;
+}
+
+enum outcome client_objects(const struct invocation *invocation, const struct link_question *question, client_objects_words *words,
+                            uint64_t *counts, size_t count) {
+    struct printing printing = {.words = invocation->json ? answer_json : words};
+    struct client_answers answers = {&printing.client, object_print, &printing};
+    enum outcome outcome = client_open(&printing.client, invocation);
+    if (outcome == OUTCOME_SUCCESS) outcome = client_counts(&printing.client, question, client_answer, &answers, counts, count);
+    client_close(&printing.client);
+    buf_free(&printing.out);
+    return outcome;
+}

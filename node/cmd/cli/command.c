@@ -1,0 +1,324 @@
+#include "node/cmd/cli/command.h"
+
+#include "node/cmd/cli/complete.h"
+#include "node/cmd/cli/guide.h"
+#include "node/cmd/cli/manual.h"
+#include "node/cmd/cli/synopsis.h"
+#include "node/base/dir.h"
+#include "node/base/log.h"
+
+#include <assert.h>
+#include <errno.h>
+#include <getopt.h>
+#include <stdarg.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define MESSAGE_BYTES_MAX 4096
+
+/* --- help, printed from the table --- */
+
+static void usage_all(FILE *out, const struct command *const *table) {
+    fprintf(out, "Usage: comity COMMAND [--dir DIR] [OPTIONS] [ARGUMENTS]\n\nCommands:\n");
+    for (; *table; table++) fprintf(out, "  %-14s%s\n", (*table)->name, (*table)->summary);
+    fprintf(out, "  %-14s%s\n", "help",
+            "explain a command, or find the command for a task: comity help wanted person; all tasks: comity help steps");
+    fprintf(out, "\n"
+                 "The node's directory DIR is --dir, else $COMITY_DIR, else /var/lib/comity (for root and for users who\n"
+                 "may write there) or ~/.local/share/comity. Exit codes: 0 success, 1 not found, 2 usage,\n"
+                 "3 refused (some or all), 4 not running, 5 internal.\n");
+}
+
+#define OPTION_COLUMNS 24 /* an option that is longer has a line of its own */
+
+static void usage_option(FILE *out, const char *name, const char *argument, const char *help) {
+    char left[64];
+    int width = snprintf(left, sizeof left, "--%s%s%s", name, argument ? " " : "", argument ? argument : "");
+    if (width < OPTION_COLUMNS)
+        fprintf(out, "  %-*s%s\n", OPTION_COLUMNS, left, help);
+    else
+        fprintf(out, "  %s\n  %*s%s\n", left, OPTION_COLUMNS, "", help);
+}
+
+static void usage_command(FILE *out, const struct command *command) {
+    fprintf(out, "Usage: comity %s%s%s\n\n%s\n", command->name, *command->synopsis ? " " : "", command->synopsis, command->summary);
+    if (command->details) fprintf(out, "\n%s\n", command->details);
+    fprintf(out, "\nOptions:\n");
+    for (const struct command_option *option = command->options; option && option->name; option++)
+        usage_option(out, option->name, option->argument, option->help);
+    usage_option(out, "dir", "DIR", "the node's directory");
+    if (command->prints_json) usage_option(out, "json", NULL, "print JSON with stable keys");
+    usage_option(out, "help", NULL, "print this help");
+}
+
+static const struct command *command_find(const struct command *const *table, const char *name) {
+    for (; *table; table++)
+        if (strcmp((*table)->name, name) == 0) return *table;
+    return NULL;
+}
+
+static enum outcome command_unknown(const char *name) {
+    char safe[128];
+    log_escape(safe, sizeof safe, bytes_of_text(name));
+    fprintf(stderr, "comity: there is no command '%s'; `comity help` lists them\n", safe);
+    return OUTCOME_USAGE;
+}
+
+/* The name of a command, or what somebody wants to do in that person's words. */
+static enum outcome command_help(const struct command *const *table, int count, char **words) {
+    const char *name = count > 0 ? words[0] : NULL;
+    if (!name || strcmp(name, "help") == 0 || strcmp(name, "--help") == 0) {
+        usage_all(stdout, table);
+        return OUTCOME_SUCCESS;
+    }
+    const struct command *command = count == 1 ? command_find(table, name) : NULL;
+    if (command) {
+        usage_command(stdout, command);
+        return OUTCOME_SUCCESS;
+    }
+    bool all = count == 1 && strcmp(name, "steps") == 0;
+    if (guide_print(stdout, all ? 0 : count, words)) return OUTCOME_SUCCESS;
+    (void)command_unknown(name);
+    fprintf(stderr, "No step has these words either; `comity help steps` lists all steps\n");
+    return OUTCOME_USAGE;
+}
+
+/* For building the package's manual pages: not a command. */
+static enum outcome command_manual(const struct command *const *table, int count, char **words) {
+    struct buf out = {0};
+    const struct command *command = count > 0 ? command_find(table, words[0]) : NULL;
+    if (count > 0 && !command) return command_unknown(words[0]);
+    if (command)
+        manual_page(&out, command, count > 1 ? words[1] : "");
+    else
+        manual_list(&out, table);
+    command_print_buf(&out);
+    buf_free(&out);
+    command_flush();
+    return OUTCOME_SUCCESS;
+}
+
+/* --- reading the line --- */
+
+enum { OPTION_DIR = 1000, OPTION_JSON, OPTION_HELP };
+
+static size_t options_fill(struct option *out, const struct command *command) {
+    size_t count = 0;
+    for (const struct command_option *option = command->options; option && option->name; option++, count++) {
+        assert(count < COMMAND_OPTIONS_MAX);
+        out[count] = (struct option){option->name, option->argument ? required_argument : no_argument, NULL, (int)count};
+    }
+    out[count++] = (struct option){"dir", required_argument, NULL, OPTION_DIR};
+    if (command->prints_json) out[count++] = (struct option){"json", no_argument, NULL, OPTION_JSON};
+    out[count++] = (struct option){"help", no_argument, NULL, OPTION_HELP};
+    out[count] = (struct option){NULL, 0, NULL, 0};
+    return count;
+}
+
+/* `*done` is set when nothing is left to run. */
+static enum outcome options_read(struct invocation *invocation, int argc, char **argv, bool *done) {
+    struct option options[COMMAND_OPTIONS_MAX + 4];
+    const char *dir = NULL;
+    int found;
+    *done = true;
+    options_fill(options, invocation->command);
+    opterr = 0;
+    while ((found = getopt_long(argc, argv, ":", options, NULL)) != -1) {
+        const char *given = optind > 0 ? argv[optind - 1] : "";
+        if (found == '?') return command_usage(invocation, "unknown or ambiguous option '%s', or a value it does not take", given);
+        if (found == ':') return command_usage(invocation, "option '%s' needs a value", given);
+        if (found == OPTION_HELP) {
+            usage_command(stdout, invocation->command);
+            return OUTCOME_SUCCESS;
+        }
+        if (found == OPTION_DIR)
+            dir = optarg;
+        else if (found == OPTION_JSON)
+            invocation->json = true;
+        else
+            invocation->values[found] = optarg ? optarg : "";
+        if (found >= OPTION_DIR) continue;
+        if (invocation->given_count == COMMAND_GIVEN_MAX)
+            return command_usage(invocation, "more than %d options", COMMAND_GIVEN_MAX);
+        invocation->given[invocation->given_count++] = (struct command_given){found, invocation->values[found]};
+    }
+    invocation->arguments = argv + optind;
+    invocation->argument_count = (size_t)(argc - optind);
+    if (dir && !*dir) return command_usage(invocation, "--dir is empty: name the node's directory");
+    if (dir ? strlen(dir) >= sizeof invocation->dir : !dir_default(invocation->dir, sizeof invocation->dir))
+        return command_usage(invocation, "no usable directory: give --dir DIR of at most %d bytes", COMMAND_DIR_MAX - 1);
+    if (dir) snprintf(invocation->dir, sizeof invocation->dir, "%s", dir);
+    *done = false;
+    return OUTCOME_SUCCESS;
+}
+
+static bool arguments_fit(const char *wanted, size_t given) {
+    size_t least = 0, most = 0;
+    for (const char *at = wanted; *at; at += strspn(at, " "), most++) least += *at != '[', at += strcspn(at, " ");
+    return given >= least && (given <= most || strstr(wanted, "..."));
+}
+
+/* Says which option does not belong to the verb. */
+static enum outcome options_fit(const struct invocation *invocation, const char *verb) {
+    const struct command *command = invocation->command;
+    for (size_t i = 0; command->options_of_verbs && i < invocation->given_count; i++) {
+        const struct command_option *option = &command->options[invocation->given[i].option];
+        if (!synopsis_option_of(command, option, bytes_of_text(verb)))
+            return command_usage(invocation, "--%s does not belong to %s", option->name, verb);
+    }
+    return OUTCOME_SUCCESS;
+}
+
+enum outcome command_each(const struct invocation *invocation, command_one *one) {
+    enum outcome worst = OUTCOME_SUCCESS;
+    for (size_t i = 1; i < invocation->argument_count; i++) {
+        const enum outcome outcome = one(invocation, invocation->arguments[i]);
+        if (outcome > worst) worst = outcome;
+    }
+    return worst;
+}
+
+static enum outcome verb_run(const struct invocation *invocation) {
+    const size_t count = invocation->argument_count;
+    const char *name = count > 0 ? invocation->arguments[0] : invocation->command->verbs->name;
+    char known[256] = "";
+    for (const struct command_verb *verb = invocation->command->verbs; verb->name; verb++) {
+        if (strcmp(name, verb->name) == 0) {
+            if (!arguments_fit(verb->arguments, count > 0 ? count - 1 : 0))
+                return command_usage(invocation, "it is `comity %s %s%s%s`", invocation->command->name, name,
+                                     *verb->arguments ? " " : "", verb->arguments);
+            const enum outcome fit = options_fit(invocation, name);
+            return fit == OUTCOME_SUCCESS ? verb->run(invocation) : fit;
+        }
+        size_t used = strlen(known);
+        snprintf(known + used, sizeof known - used, "%s%s", used == 0 ? "" : verb[1].name ? ", " : " and ", verb->name);
+    }
+    return command_usage(invocation, "'%s' is unknown; valid are %s", name, known);
+}
+
+enum outcome command_main(const struct command *const *table, int argc, char **argv) {
+    struct invocation invocation = {0};
+    const char *name = argc > 1 ? argv[1] : NULL;
+    bool done;
+    if (!name) {
+        usage_all(stderr, table);
+        return OUTCOME_USAGE;
+    }
+    if (strcmp(name, "help") == 0 || strcmp(name, "--help") == 0 || strcmp(name, "-h") == 0)
+        return command_help(table, argc - 2, argv + 2);
+    if (strcmp(name, "--manual") == 0) return command_manual(table, argc - 2, argv + 2);
+    if (strcmp(name, "--complete") == 0) return complete_main(table, (size_t)argc - 2, argv + 2);
+    if (strcmp(name, "--version") == 0) name = "version";
+    invocation.command = command_find(table, name);
+    if (!invocation.command) return command_unknown(name);
+    /* Options may follow arguments, whatever the environment says. */
+    unsetenv("POSIXLY_CORRECT");
+    enum outcome outcome = options_read(&invocation, argc - 1, argv + 1, &done);
+    if (done) return outcome;
+    const struct command *command = invocation.command;
+    if (invocation.argument_count < (command->verbs ? !command->verb_optional : command->arguments_min))
+        return command_usage(&invocation, "something is missing: comity %s %s", command->name, command->synopsis);
+    if (!command->verbs && invocation.argument_count > command->arguments_max)
+        return command_usage(&invocation, "unexpected '%s'", invocation.arguments[command->arguments_max]);
+    outcome = (command->verbs ? verb_run : command->run)(&invocation);
+    command_flush();
+    return outcome;
+}
+
+const char *command_value(const struct invocation *invocation, const char *name) {
+    for (size_t i = 0; invocation->command->options && invocation->command->options[i].name; i++)
+        if (strcmp(invocation->command->options[i].name, name) == 0) return invocation->values[i];
+    return NULL;
+}
+
+const char *command_value_at(const struct invocation *invocation, const char *name, size_t index) {
+    for (size_t i = 0; i < invocation->given_count; i++)
+        if (strcmp(invocation->command->options[invocation->given[i].option].name, name) == 0 && index-- == 0)
+            return invocation->given[i].value;
+    return NULL;
+}
+
+bool command_has(const struct invocation *invocation, const char *name) { return command_value(invocation, name) != NULL; }
+
+/* --- messages --- */
+
+/* A line at a time, so that a text may have several and no foreign byte in it forges one. */
+static void say(const struct invocation *invocation, char *text) {
+    char safe[MESSAGE_BYTES_MAX * 4];
+    fflush(stdout);
+    fprintf(stderr, "comity %s: ", invocation->command->name);
+    for (char *line = text, *next; line; line = next) {
+        next = strchr(line, '\n');
+        if (next) *next++ = 0;
+        log_escape(safe, sizeof safe, bytes_of_text(line));
+        fprintf(stderr, "%s\n", safe);
+    }
+}
+
+static char failure[MESSAGE_BYTES_MAX];
+
+const char *command_failure(void) { return failure; }
+
+enum outcome command_fail(const struct invocation *invocation, enum outcome outcome, const char *format, ...) {
+    char text[MESSAGE_BYTES_MAX];
+    va_list arguments;
+    va_start(arguments, format);
+    vsnprintf(text, sizeof text, format, arguments);
+    va_end(arguments);
+    memcpy(failure, text, sizeof failure);
+    say(invocation, text);
+    return outcome;
+}
+
+enum outcome command_usage(const struct invocation *invocation, const char *format, ...) {
+    char text[MESSAGE_BYTES_MAX];
+    va_list arguments;
+    va_start(arguments, format);
+    vsnprintf(text, sizeof text, format, arguments);
+    va_end(arguments);
+    say(invocation, text);
+    fprintf(stderr, "Try `comity help %s`.\n", invocation->command->name);
+    return OUTCOME_USAGE;
+}
+
+enum outcome command_outcome(enum err error) {
+    switch (error) {
+    case OK: return OUTCOME_SUCCESS;
+    case ERR_NOT_FOUND: return OUTCOME_NOT_FOUND;
+    case ERR_CLOSED: return OUTCOME_NOT_RUNNING;
+    case ERR_MEMORY:
+    case ERR_IO:
+    case ERR_CORRUPT:
+    case ERR_SELFTEST:
+    case ERR_INTERNAL: return OUTCOME_INTERNAL;
+    default: return OUTCOME_REFUSED;
+    }
+}
+
+static void output_failed(void) {
+    if (errno == EPIPE) _Exit(OUTCOME_SUCCESS);
+    fprintf(stderr, "comity: cannot write to standard output: %s\n", strerror(errno));
+    _Exit(OUTCOME_INTERNAL);
+}
+
+void command_print(struct bytes text) {
+    if (text.size > 0 && fwrite(text.data, 1, text.size, stdout) != text.size) output_failed();
+}
+
+void command_print_buf(struct buf *text) {
+    if (buf_result(text) != OK) {
+        fprintf(stderr, "comity: %s\n", err_text(buf_result(text)));
+        _Exit(OUTCOME_INTERNAL);
+    }
+    struct buf shown = {0};
+    bool revealed = log_reveal(&shown, bytes_of_buf(text));
+    if (shown.failed) output_failed();
+    command_print(bytes_of_buf(revealed ? &shown : text));
+    buf_free(&shown);
+    buf_clear(text);
+}
+
+void command_flush(void) {
+    if (fflush(stdout) != 0) output_failed();
+}

@@ -1,0 +1,169 @@
+#define _GNU_SOURCE /* strcasestr */
+#include "node/cmd/cli/guide.h"
+
+#include <ctype.h>
+#include <stdio.h>
+#include <string.h>
+#include <strings.h>
+
+/* In the order in which an operation meets them. `words`: what people call it besides. The commands are checked by tests/e2e/test_guide.py. */
+static const struct step {
+    const char *what, *words, *command;
+} STEPS[] = {
+    {"get to know a partner, with a code that you read to each other", "first contact trust pin agency meet",
+     "comity invite --as police.example"},
+    {"answer a partner who reads you a code", "first contact trust pin", "comity join CODE --as police.example"},
+    {"vouch for a partner to other partners", "first contact introduce trust",
+     "comity introduce police.example --to court.example"},
+    {"see the matters that wait for you, urgent ones first", "morning duty open todo", "comity status"},
+    {"see all matters that wait, and say that you look after one of them", "acknowledge duty", "comity matter list"},
+    {"as the second person, confirm an action that a colleague has asked for", "two persons four eyes approve act signature",
+     "comity matter confirm ID"},
+    {"conclude an agreement", "treaty contract sign terms", "comity agreement propose treaty.yaml"},
+    {"sign an agreement that a partner proposes", "treaty contract", "comity agreement sign ID"},
+    {"begin a joint operation", "group team task force", "comity group create nightfall --purpose \"arrests in two cities\""},
+    {"bring agencies into an operation", "group member invite add", "comity group add nightfall police.example"},
+    {"agree to take part in an operation", "group member join accept", "comity group join nightfall"},
+    {"leave an operation", "group member quit", "comity group leave nightfall"},
+    {"link an operation to a case or an agreement", "group file number", "comity group link nightfall --case K-12"},
+    {"give somebody a task in an operation", "group assign order plan",
+     "comity group task nightfall --text \"Watch the harbour\" --for police.example --due 2d"},
+    {"set the common time of action", "group raid strike hour plan",
+     "comity group task nightfall --text \"All teams enter\" --at 2026-12-31T04:00:00Z"},
+    {"see the tasks and times of an operation", "group plan", "comity group plan nightfall"},
+    {"see what the end of an operation deletes", "group close finish", "comity group close nightfall --dry-run"},
+    {"end an operation: its objects are deleted everywhere", "group close finish", "comity group close nightfall"},
+    {"send a file to the members of an operation", "group share publish upload",
+     "comity publish FILE --tlp amber --to group:nightfall"},
+    {"send a file to one agency", "share publish upload", "comity publish FILE --tlp amber --to police.example"},
+    {"send a table or a list of indicators", "csv excel spreadsheet misp stix ioc feed publish",
+     "comity publish findings.csv --tlp green --to-all"},
+    {"see how the columns of a table are read, before it is sent", "csv excel spreadsheet check column",
+     "comity lint findings.csv"},
+    {"see why a partner did not get an object", "missing delivered received recipient", "comity why OBJECT-ID police.example"},
+    {"see whether a partner holds the same data as this node", "missing compare", "comity verify --with police.example"},
+    {"see beforehand whether something may be sent, and why not", "policy allowed refused",
+     "comity lint FILE --tlp amber --to police.example"},
+    {"send a photograph, a warrant or another document as a file", "picture image scan attachment upload",
+     "comity publish photo.jpg --file --tlp amber --to police.example"},
+    {"say how reliable a source and its information are", "grading grade admiralty 4x4 3x5x2 assessment",
+     "comity publish FILE --tlp amber --to police.example --grading europol-4x4:B2"},
+    {"search for a wanted or missing person among partners", "alert warrant manhunt",
+     "comity alert send --kind wanted --tlp amber --to police.example --about NAME --text \"armed\""},
+    {"warn others at once", "alert urgent danger threat bomb",
+     "comity alert send --kind imminent-threat --tlp amber --to police.example --text \"He is armed\""},
+    {"read an alert", "wanted warning", "comity alert show ALERT-ID"},
+    {"see who has received and who has seen your alert", "read receipt delivered", "comity alert status"},
+    {"ask another agency about a person, a vehicle, a telephone or a document",
+     "request question subscriber record check license plate car passport phone number location",
+     "comity request send --to police.example --kind record-check --text \"Jan de Vries\" --purpose investigation --legal-basis "
+     "\"order 7\""},
+    {"ask urgently: an answer within eight hours", "request question emergency",
+     "comity request send --to police.example --kind location --urgency immediate --about NUMBER --purpose investigation "
+     "--legal-basis \"order 7\""},
+    {"send a copy of a question to your own contact point", "request spoc",
+     "comity request send --to police.example --kind context --text \"Whose is it?\" --copy ministry.example"},
+    {"see the questions that others ask, and the state of your own", "request answer late overdue", "comity request list"},
+    {"answer a question", "request reply", "comity request answer ID FILE --tlp amber"},
+    {"say that an answer takes longer", "request extend deadline delay",
+     "comity request extend ID --by 2d --reason \"a judge decides first\""},
+    {"refuse to answer", "request no", "comity request refuse ID --reason \"no legal ground\""},
+    {"look for a name, an address, a number or any other value", "search find person look up", "comity search VALUE"},
+    {"look for a person, however the name is written, and say why you look", "search find reason justification",
+     "comity search \"Jan de Vries\" --reason \"case K-12\""},
+    {"write a block list for a firewall", "blocklist export ip address nftables", "comity export nftables --out blocked.nft"},
+    {"write a block list for a resolver", "blocklist export dns domain rpz bind unbound", "comity export rpz --out zone.rpz"},
+    {"give a response team's tool read access", "taxii siem soc feed misp token access",
+     "comity token add soc --max-label TLP:AMBER"},
+    {"take back an object that was sent by mistake", "recall wrong person delete undo",
+     "comity recall OBJECT-ID --reason \"wrong person\""},
+    {"see who has deleted an object that you took back", "recall receipt", "comity recall status OBJECT-ID"},
+    {"ask an author whether its information may be passed on", "share court consent third",
+     "comity permission ask OBJECT-ID --to court.example"},
+    {"allow a partner to pass your information on", "share court consent", "comity permission grant OBJECT-ID"},
+    {"pass on an object that a partner sent, with its consent", "share court", "comity share OBJECT-ID --to court.example"},
+    {"keep an object for a court, whatever its author does", "evidence hold preserve seize",
+     "comity evidence hold OBJECT-ID --order \"court order 12\""},
+    {"write evidence that a court can check by itself", "proof signature export", "comity evidence export OBJECT-ID FILE"},
+    {"answer a citizen in writing", "person document letter data protection subject", "comity ledger subject NAME --answer FILE"},
+    {"find the data held about a citizen who asks", "person access right data protection subject", "comity ledger subject NAME"},
+    {"erase the data held about a person", "citizen delete right data protection subject",
+     "comity ledger erase VALUE --reason \"court order\""},
+    {"show an auditor which data left, to whom and why", "audit inspection disclosure log", "comity ledger show --kind out"},
+    {"list the objects that a partner got from us",
+     "audit auditor officer data protection which object agency get disclosed received sent since",
+     "comity ledger show --objects --to police.example --since 2026-12-01"},
+    {"prove that the records are intact", "audit inspection tamper ledger", "comity ledger verify"},
+    {"give a colleague a login for the console", "user account password passphrase browser", "comity user add anna --role officer"},
+    {"seal the node's keys with another passphrase", "change password", "comity node passphrase"},
+    {"go on when the passphrase of the only node is forgotten: `man comity-operations`, 11", "lost key password recover",
+     "comity root rotate --new-ops --key root-next.key --dir FOLDER"},
+    {"keep a copy of this node", "backup save restore disk", "comity backup /var/backups/comity/today"},
+    {"make a node from a backup", "restore recover lost broken disk", "comity restore /var/backups/comity/today --dir NEW"},
+    {"take a node of this agency out of service for good", "revoke remove retire decommission lost stolen",
+     "comity node revoke NODE"},
+    {"end the sharing with a partner", "trust unpin stop remove agency", "comity trust remove police.example"},
+};
+
+#define STEM_BYTES 32
+
+/* Words of a question that say nothing of what is asked for. */
+static bool is_small(const char *word) {
+    static const char *const small[] = {"a",    "an",  "the", "my",  "our", "to",  "of",   "in",   "for",
+                                        "from", "how", "do",  "i",   "we",  "can", "what", "with", "is",
+                                        "are",  "who", "did", "was", "has", "it",  "and",  "or",   NULL};
+    for (size_t i = 0; small[i]; i++)
+        if (strcasecmp(word, small[i]) == 0) return true;
+    return false;
+}
+
+/* "agencies", "agency": what they begin with. Short words stay as they are. */
+static void stem(char out[static STEM_BYTES], const char *word) {
+    static const char *const ends[] = {"ies", "ing", "es", "ed", "s", "y", "e", NULL};
+    size_t size = strlen(word);
+    for (size_t i = 0; ends[i]; i++) {
+        const size_t end = strlen(ends[i]);
+        if (size < end + 4 || strcasecmp(word + size - end, ends[i]) != 0) continue;
+        size -= end;
+        break;
+    }
+    snprintf(out, STEM_BYTES, "%.*s", (int)(size < STEM_BYTES ? size : STEM_BYTES - 1), word);
+}
+
+static bool begins_word(const char *text, const char *begin) {
+    for (const char *at = text; (at = strcasestr(at, begin)) != NULL; at++)
+        if (at == text || !isalnum((unsigned char)at[-1])) return true;
+    return false;
+}
+
+static bool has(const struct step *step, const char *word) {
+    char begin[STEM_BYTES];
+    stem(begin, word);
+    return begins_word(step->what, begin) || begins_word(step->words, begin) || begins_word(step->command, begin);
+}
+
+/* How many of the words that say something a step has; *asked: how many there are. */
+static int hits(const struct step *step, int count, char **words, int *asked) {
+    int found = 0;
+    *asked = 0;
+    for (int i = 0; i < count; i++) {
+        if (is_small(words[i])) continue;
+        found += has(step, words[i]);
+        ++*asked;
+    }
+    return found;
+}
+
+/* Steps that have all words; else those that have the most, if that is half of them. */
+bool guide_print(FILE *out, int count, char **words) {
+    int best = 0, asked = 0;
+    for (size_t i = 0; i < sizeof STEPS / sizeof *STEPS; i++) {
+        const int found = hits(&STEPS[i], count, words, &asked);
+        if (found > best) best = found;
+    }
+    if (count > 0 && (best == 0 || 2 * best < asked)) return false;
+    if (best < asked) fprintf(out, "No step has all of these words. The nearest ones:\n\n");
+    for (size_t i = 0; i < sizeof STEPS / sizeof *STEPS; i++)
+        if (hits(&STEPS[i], count, words, &asked) == best) fprintf(out, "%s\n    %s\n", STEPS[i].what, STEPS[i].command);
+    return true;
+}

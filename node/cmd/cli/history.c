@@ -1,0 +1,48 @@
+#include "node/cmd/cli/history.h"
+
+#include "gossip/codec/pack.h"
+#include "node/cmd/cli/client.h"
+#include "node/formats/json/document_map.h"
+#include "node/formats/json/json_out.h"
+
+#include <inttypes.h>
+
+enum outcome history_give(const struct invocation *invocation, const char *name, uint64_t *objects) {
+    enum outcome outcome = client_once(invocation, QUESTION(HISTORY, ask_name, asked_text(name)), objects, 1);
+    return outcome == OUTCOME_NOT_FOUND ? OUTCOME_REFUSED : outcome; /* as any unknown recipient */
+}
+
+enum outcome history_ready(const struct invocation *invocation) {
+    struct client client = {.link.channel.fd = -1};
+    enum outcome outcome = client_open(&client, invocation);
+    client_close(&client);
+    return outcome;
+}
+
+void history_text(struct buf *out, const char *name, uint64_t objects) {
+    if (objects == 0) {
+        buf_put_text(out, "Nothing has been published for everybody yet.\n");
+        return;
+    }
+    buf_put_format(out,
+                   "%s gets the objects published for everybody that it may have and lacks: %" PRIu64
+                   " objects at most. This goes on in the\nbackground; `comity status` tells how many wait.\n",
+                   name, objects);
+}
+
+enum outcome history_run(const struct invocation *invocation, const char *name) {
+    struct buf out = {0};
+    uint64_t objects = 0;
+    enum outcome outcome = history_give(invocation, name, &objects);
+    if (outcome != OUTCOME_SUCCESS) return outcome;
+    if (invocation->json) {
+        struct json_out json = json_out_of(&out);
+        json_out_map(&json, KEY("name", name), KEY("objects", objects));
+        json_out_line(&json);
+    } else {
+        history_text(&out, name, objects);
+    }
+    command_print_buf(&out);
+    buf_free(&out);
+    return outcome;
+}

@@ -1,0 +1,41 @@
+/* print: a document of the node as people read it: tables of the keys that answer a question, and lines of facts. `--json` has all keys. Pure. */
+#ifndef NODE_PRINT_H
+#define NODE_PRINT_H
+
+#include "node/formats/json/document.h"
+
+/* Writes what stands in a cell, as any text: it is made safe for a terminal afterwards. */
+typedef void print_cell(struct buf *out, struct bytes row, struct bytes document);
+/* Columns whose cells are made of the whole row; ended by one without a heading. */
+struct print_own {
+    const char *heading;
+    print_cell *cell;
+};
+
+/* Columns, and facts, stand in a text: "id 16, state, answer: reason" shows 16 characters of the key "id", then "state", and "reason" under the heading
+   "answer". */
+
+/* The rows of the document's array under this key, with a heading, or nothing when there are none. A column that is empty in every row is left out.
+   `own` may be null. Returns the number of rows. */
+size_t print_table(struct buf *out, struct bytes document, const char *array, const char *columns, const struct print_own *own);
+
+/* "heading   value", unless the value is empty. */
+void print_fact(struct buf *out, const char *heading, struct bytes document, const char *key);
+/* The same of many. */
+void print_facts(struct buf *out, struct bytes document, const char *facts);
+/* "  * TEXT": of an array of texts, each. */
+void print_items(struct buf *out, struct bytes document, const char *array);
+void print_text(struct buf *out, const char *heading, struct bytes text);
+#define print_line(out, heading, ...)                                                                                              \
+    do {                                                                                                                           \
+        struct buf print_line_text = {0};                                                                                          \
+        buf_put_format(&print_line_text, __VA_ARGS__);                                                                             \
+        print_text(out, heading, bytes_of_buf(&print_line_text));                                                                  \
+        buf_free(&print_line_text);                                                                                                \
+    } while (0)
+
+/* The table of a document that is a list, or `none` when it has no row. */
+enum err print_list(struct buf *out, struct bytes document, const char *array, const char *columns, const struct print_own *own,
+                    const char *none) MUST_USE;
+
+#endif

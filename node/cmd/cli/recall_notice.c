@@ -1,0 +1,25 @@
+#include "node/cmd/cli/recall_notice.h"
+
+#include "node/client/link.h"
+#include "node/formats/json/document.h"
+#include "node/formats/values/stixid.h"
+
+void recall_notice_put(struct buf *out, const struct invocation *invocation, const char *id) {
+    struct buf document = {0};
+    struct link_end end;
+    if (stixid_type(bytes_of_text(id)).size == 0) {
+        buf_put_text(out, "; it is no object's id: `comity search VALUE` shows the ids of objects that mention a value");
+        return;
+    }
+    const struct link_question question = {ASK(EVIDENCE, ask_named, asked_text("notice"), asked_text(id)), .part = link_document,
+                                           .context = &document};
+    if (link_once(invocation->dir, &question, &end) == OK && end.err == OK) {
+        const struct bytes told = bytes_of_buf(&document), reason = document_string(told, "reason");
+        buf_put_text(out, "; ");
+        buf_put(out, document_string(told, "by"));
+        buf_put_text(out, bytes_equal_text(document_string(told, "cause"), "erasure") ? " had it erased on " : " took it back on ");
+        document_cell(out, told, "withdrawn_ms");
+        if (reason.size > 0) buf_put_text(out, ": "), buf_put(out, reason);
+    }
+    buf_free(&document);
+}

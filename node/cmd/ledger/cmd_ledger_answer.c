@@ -1,0 +1,219 @@
+/* comity ledger subject --answer: the answer to a person who asked what is held about them (Directive (EU) 2016/680, article 14), as a page that an officer finishes:
+   what may have to be withheld (article 15) is marked, with the reason. */
+#include "node/cmd/ledger/cmd_ledger.h"
+
+#include "gossip/records/marks.h"
+#include "node/base/clock.h"
+#include "node/cmd/cli/private_file.h"
+#include "node/cmd/ledger/subject.h"
+#include "node/engine/ledger/ledger_scan.h"
+#include "node/engine/runtime/records.h"
+#include "node/formats/json/jsonwalk.h"
+#include "node/base/moment.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+
+struct letter {
+    const struct subject *subject;
+    struct jsonwalk *walk;
+    struct buf out;
+    char key[64];       /* of the JSON value that comes next */
+    bool passed_over;   /* that key is for programs */
+    const char *reason; /* why the object's own words may have to be withheld; null: they need not */
+};
+
+/* --- words --- */
+
+static void text_put(struct buf *out, struct bytes text) {
+    for (size_t i = 0; i < text.size; i++) {
+        const uint8_t byte = text.data[i];
+        const char *safe = byte == '<' ? "&lt;" : byte == '>' ? "&gt;" : byte == '&' ? "&amp;" : byte == '"' ? "&quot;" : NULL;
+        safe ? buf_put_text(out, safe) : buf_put_u8(out, byte < ' ' ? ' ' : byte);
+    }
+}
+
+/* With a reason the officer decides whether the person gets to read it. */
+static void line_put(struct buf *out, const char *name, struct bytes text, const char *reason) {
+    if (text.size == 0) return;
+    buf_put_format(out, "<tr><th>%s<td>%s", name, reason ? "<mark>" : "");
+    text_put(out, text);
+    if (reason) buf_put_format(out, "</mark> <small>withhold? %s</small>", reason);
+    buf_put_text(out, "\n");
+}
+
+static void moment_put(struct buf *out, const char *name, uint64_t ms) {
+    char moment[MOMENT_TEXT_BYTES];
+    if (ms == 0) return;
+    moment_text(moment, ms);
+    line_put(out, name, bytes_of(moment, sizeof "2026-01-31" - 1), NULL);
+}
+
+/* --- the object's own words: the values in it that say something to people --- */
+
+static void on_key(void *context, struct bytes key) {
+    static const char *const technical[] = {"id",
+                                            "type",
+                                            "spec_version",
+                                            "created_by_ref",
+                                            "object_marking_refs",
+                                            "pattern_type",
+                                            "pattern_version",
+                                            "lang",
+                                            "revoked",
+                                            "extension_type",
+                                            NULL};
+    struct letter *letter = context;
+    letter->passed_over = false;
+    for (size_t i = 0; technical[i]; i++) letter->passed_over |= bytes_equal_text(key, technical[i]);
+    snprintf(letter->key, sizeof letter->key, "%.*s", (int)(key.size < sizeof letter->key ? key.size : sizeof letter->key - 1),
+             (const char *)key.data);
+}
+
+static void on_string(void *context, struct bytes value) {
+    struct letter *letter = context;
+    struct buf name = {0};
+    if (letter->passed_over) return;
+    text_put(&name, bytes_of_text(letter->key)), buf_put_u8(&name, 0);
+    if (!name.failed) line_put(&letter->out, (const char *)name.data, value, letter->reason);
+    buf_free(&name);
+}
+
+static void on_scalar(void *context, enum jsonwalk_scalar scalar, struct bytes number) {
+    if (scalar == JSONWALK_NUMBER) on_string(context, number);
+}
+
+static void on_bracket(void *context, bool object) { (void)context, (void)object; }
+
+static void words_put(struct letter *letter, const struct item *item) {
+    struct jsonwalk_fault fault;
+    struct buf scratch = {0};
+    const size_t before = letter->out.size;
+    const struct bytes words = ledger_words(item, &scratch);
+    letter->passed_over = false, letter->key[0] = 0;
+    if (statement_is(item->type) || jsonwalk_run(letter->walk, words, letter, &fault) != OK) {
+        letter->out.size = before;
+        line_put(&letter->out, "text", words, letter->reason);
+    }
+    buf_free(&scratch);
+}
+
+/* --- one object --- */
+
+static const char *reason_of(const struct letter *letter, const struct held *held, const struct item *item,
+                             const struct marks *marks) {
+    if (strcmp(held->author, letter->subject->source.own.card.agency.name) != 0) return "another agency's: ask it first";
+    if (marks->level_count > 0) return "classified";
+    if (marks->police) return "police data: may it harm an investigation, a prosecution or somebody's safety?";
+    return item->tlp >= TLP_AMBER_STRICT ? "its label allows few to read it" : NULL;
+}
+
+static void readers_put(struct letter *letter, const struct held *held, const char *reason) {
+    struct ledger_names names = letter->subject->names;
+    struct buf readers = {0};
+    for (size_t at = 0; at < held->readers.size; at += AGENCY_ID_BYTES) {
+        const char *name = ledger_names_find(&names, held->readers.data + at);
+        if (at > 0) buf_put_text(&readers, ", ");
+        buf_put_text(&readers, name ? name : "an agency that is no partner any more");
+    }
+    line_put(&letter->out, "given to", readers.size > 0 ? bytes_of_buf(&readers) : bytes_of_text("nobody"), reason);
+    letter->out.failed |= readers.failed;
+    buf_free(&readers);
+}
+
+static void object_put(struct letter *letter, const struct held *held, unsigned number) {
+    static struct item item;
+    static struct marks marks;
+    struct buf purposes = {0};
+    if (item_decode(&item, bytes_of_buf(&held->encoded)) != OK || marks_decode(&marks, item.marks) != OK) return;
+    letter->reason = reason_of(letter, held, &item, &marks);
+    buf_put_format(&letter->out, "<h2>%u. ", number);
+    text_put(&letter->out, statement_is(item.type) ? bytes_of_text("request for information") : item.type);
+    buf_put_text(&letter->out, "</h2>\n<table>\n");
+    words_put(letter, &item);
+    line_put(&letter->out, "from", bytes_of_text(held->author), letter->reason);
+    moment_put(&letter->out, "held since", held->arrived_ms);
+    for (size_t i = 0; i < marks.purposes.count; i++) {
+        if (i > 0) buf_put_text(&purposes, ", ");
+        buf_put(&purposes, marks.purposes.names[i]);
+    }
+    line_put(&letter->out, "held for", purposes.size > 0 ? bytes_of_buf(&purposes) : bytes_of_text("(say why)"),
+             purposes.size > 0 ? NULL : "no purpose is noted");
+    line_put(&letter->out, "legal basis", marks.legal_basis.size > 0 ? marks.legal_basis : bytes_of_text("(name it)"),
+             marks.legal_basis.size > 0 ? NULL : "no legal basis is noted");
+    line_put(&letter->out, "case", marks.case_ref, "it concerns an investigation");
+    const uint64_t end_ms = marks.retain_until_ms ? marks.retain_until_ms : item.valid_until_ms;
+    if (held->on_hold)
+        line_put(&letter->out, "held until", bytes_of_text("a court lifts its order to keep it as evidence"), NULL);
+    else if (end_ms)
+        moment_put(&letter->out, "held until", end_ms);
+    else
+        line_put(&letter->out, "held until", bytes_of_text("(say when, or by which rule)"), "no end is noted");
+    readers_put(letter, held, letter->reason);
+    buf_put_text(&letter->out, "</table>\n");
+    buf_free(&purposes);
+}
+
+/* --- the page --- */
+
+static const char HEAD[] =
+    "<!doctype html>\n<html lang=\"en\"><meta charset=\"utf-8\"><title>Answer to a request for access</title>\n"
+    "<style>body{font:11pt/1.5 serif;max-width:45em;margin:2em auto;padding:0 1em}table{border-collapse:collapse;width:100%}"
+    "th{text-align:left;vertical-align:top;font-weight:normal;width:9em;color:#555}td{overflow-wrap:anywhere}mark{background:#fe6}"
+    "small,.officer{color:#a00}.officer{border:1px solid #a00;padding:0 1em}@media print{.officer,small{display:none}}</style>\n"
+    "<h1>Answer to a request for access to personal data</h1>\n";
+
+static const char BEFORE[] = "<div class=\"officer\"><p><b>For the responsible officer; this frame is not printed.</b> Marked "
+                             "passages may have to be withheld (Directive (EU) 2016/680, article "
+                             "15): decide about each, delete it or its mark, and record why. Other persons' data in the texts are "
+                             "not marked: look for them.</p></div>\n";
+
+static const char BEHIND[] =
+    "<p>You may ask for your data to be corrected, erased or restricted. You may complain to the supervisory authority: "
+    "<mark>(its name and address)</mark>.</p>\n";
+
+static size_t objects_put(struct letter *letter, bool named) {
+    const struct subject *subject = letter->subject;
+    unsigned number = 0;
+    for (size_t i = 0; i < subject->held_count; i++)
+        if (subject->held[i].named == named) object_put(letter, &subject->held[i], ++number);
+    return number;
+}
+
+static void letter_put(struct letter *letter) {
+    const struct subject *subject = letter->subject;
+    struct buf *out = &letter->out;
+    char place[SUBJECT_PLACE_BYTES];
+    buf_put_text(out, HEAD), buf_put_text(out, BEFORE);
+    buf_put_text(out, "<table>\n");
+    line_put(out, "from", bytes_of_text(subject->source.own.card.agency.name), NULL);
+    line_put(out, "asked about", bytes_of_text(subject->value), NULL);
+    moment_put(out, "date", clock_wall_ms());
+    buf_put_text(out, "</table>\n");
+    if (objects_put(letter, true) == 0) buf_put_text(out, "<p>No data about you were found.</p>\n");
+    buf_put_text(out, BEHIND);
+    buf_put_text(out, "<div class=\"officer\"><h1>Not part of the answer</h1>\n<p>These have a name like the one asked about. "
+                      "Where it is the same person, they belong above.</p>\n");
+    if (objects_put(letter, false) == 0) buf_put_text(out, "<p>None.</p>\n");
+    buf_put_format(out,
+                   "<p>Searched: the index of values, and %" PRIu64
+                   " texts of objects, alerts, requests and their answers.%s</p>\n<p>Not searched: ",
+                   subject->read, subject->more ? " <b>More was found than is listed here.</b>" : "");
+    for (size_t i = 0; subject_not_searched(place, subject, i); i++) buf_put_format(out, "%s%s", i ? "; " : "", place);
+    buf_put_text(out, ".</p></div>\n");
+}
+
+enum outcome ledger_answer(const struct subject *subject, const char *path) {
+    static const struct jsonwalk_events events = {
+        .open = on_bracket, .close = on_bracket, .key = on_key, .string = on_string, .scalar = on_scalar};
+    struct letter letter = {.subject = subject, .walk = jsonwalk_new(&events)};
+    struct private_file file = {0};
+    if (!letter.walk) return command_fail(subject->invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
+    enum outcome outcome = private_file_open(&file, subject->invocation, path);
+    if (outcome == OUTCOME_SUCCESS) letter_put(&letter), private_file_write(&file, &letter.out);
+    outcome = private_file_finish(&file, outcome);
+    jsonwalk_free(letter.walk);
+    buf_free(&letter.out);
+    return outcome;
+}

@@ -1,0 +1,223 @@
+/* comity ledger show: rows, and with --objects what own blocks carried, as far as it is still held. */
+#include "node/cmd/ledger/cmd_ledger.h"
+#include "node/formats/json/document_map.h"
+
+#include "gossip/statements/share.h"
+#include "node/base/log.h"
+#include "node/cmd/cli/object_texts.h"
+#include "node/engine/ledger/ledger_details.h"
+#include "node/engine/runtime/records.h"
+#include "node/base/moment.h"
+#include "node/formats/values/observable.h"
+#include "node/control/requests_ledger.h"
+
+#include <inttypes.h>
+#include <string.h>
+
+#define LINE_VALUES_MAX 3 /* of an object; --json has all */
+#define LINE_TEXT_BYTES 1000
+
+struct showing {
+    const struct invocation *invocation;
+    struct ledger_filter filter;
+    struct ledger_source source;
+    struct ledger_names names;
+    uint8_t agency_id[AGENCY_ID_BYTES];
+    struct bytes to; /* it, or empty: any */
+    struct buf out;
+    uint64_t shown;
+    bool with_objects;
+    struct buf objects; /* of the next row */
+    uint64_t held, gone;
+    struct disclosure_record record;
+};
+
+/* --- rows --- */
+
+static void row_json(struct showing *showing, const struct disclosure_row *row, const struct disclosure_record *record) {
+    struct json_out json = json_out_of(&showing->out);
+    ledger_put_row(&json, row);
+    json_out_keys(&json, KEY_HEX("commitment", row->commitment, HASH_BYTES));
+    json_out_key(&json, "details");
+    ledger_put_details(&json, record);
+    if (showing->with_objects) {
+        json_out_key(&json, "objects");
+        json_out_array(&json);
+        if (showing->held > 0) json_out_raw(&json, bytes_of_buf(&showing->objects));
+        json_out_array_end(&json);
+        json_out_keys(&json, KEY("gone", showing->gone));
+    }
+    json_out_object_end(&json);
+    json_out_line(&json);
+}
+
+static void row_text(struct showing *showing, const struct disclosure_row *row, const struct disclosure_record *record) {
+    ledger_row_line(&showing->out, row, record, &showing->names);
+    buf_put_text(&showing->out, "\n");
+    buf_put(&showing->out, bytes_of_buf(&showing->objects));
+    if (showing->gone > 0)
+        buf_put_format(&showing->out, "  %" PRIu64 " not held any more (recalled, expired or erased): only their number is left\n",
+                       showing->gone);
+}
+
+static bool is_wanted(const struct showing *showing, const struct disclosure_row *row, const struct disclosure_record *record) {
+    if (!ledger_filter_takes(&showing->filter, row)) return false;
+    if (showing->to.size == 0) return true;
+    if (row->kind != DISCLOSURE_OUT) return false;
+    return record->details_state != DISCLOSURE_GOOD || ledger_details_to(bytes_of_buf(&record->details), showing->to);
+}
+
+static bool row_show(void *context, uint64_t number, const struct disclosure_record *record) {
+    struct showing *showing = context;
+    struct disclosure_row row;
+    if (record->row_state != DISCLOSURE_GOOD || disclosure_row_read(&row, bytes_of(record->row, sizeof record->row)) != OK) {
+        command_fail(showing->invocation, OUTCOME_REFUSED, "row %" PRIu64 " cannot be read: `comity ledger verify`", number);
+        return true;
+    }
+    if (!is_wanted(showing, &row, record)) return true;
+    showing->shown++;
+    (showing->invocation->json ? row_json : row_text)(showing, &row, record);
+    command_print_buf(&showing->out);
+    return true;
+}
+
+/* --- objects --- */
+
+/* An object as it left. One of another agency that was passed on stands inside a statement. */
+struct left_object {
+    const struct item *item;
+    struct bytes name;
+    uint64_t published_ms;
+    bool passed_on;
+};
+
+static void object_json(struct showing *showing, const struct left_object *object) {
+    const struct item *item = object->item;
+    struct json_out json = {&showing->objects, showing->held > 0};
+    struct buf value = {0};
+    json_out_object(&json);
+    json_out_keys(&json, KEY("type", item->type), KEY("id", item->id), KEY("tlp", tlp_name(item->tlp)),
+                  KEY_MOMENT("published", object->published_ms), KEY("passed_on", object->passed_on), KEY("name", object->name));
+    json_out_key(&json, "values");
+    json_out_array(&json);
+    for (size_t i = 0; i < item->observable_count; i++) {
+        if (observable_doubles(item, i)) continue;
+        buf_clear(&value);
+        observable_text(&value, item->observables[i]);
+        json_out_string(&json, bytes_of_buf(&value));
+    }
+    json_out_array_end(&json);
+    json_out_object_end(&json);
+    buf_free(&value);
+}
+
+static void object_text(struct showing *showing, const struct left_object *object) {
+    const struct item *item = object->item;
+    struct buf *out = &showing->objects, value = {0};
+    char moment[MOMENT_TEXT_BYTES], safe[4 * LINE_TEXT_BYTES];
+    size_t values = 0;
+    moment_text(moment, object->published_ms);
+    log_escape(safe, sizeof safe, item->type);
+    buf_put_format(out, "  %s\t", safe);
+    log_escape(safe, sizeof safe, item->id);
+    buf_put_format(out, "%s\t%s\t%s\t%s", safe, tlp_name(item->tlp), moment, object->passed_on ? "passed on: " : "");
+    for (size_t i = 0; i < item->observable_count; i++) {
+        if (observable_doubles(item, i) || values++ >= LINE_VALUES_MAX) continue;
+        buf_clear(&value);
+        observable_text(&value, item->observables[i]);
+        log_escape(safe, sizeof safe, bytes_of_buf(&value));
+        buf_put_format(out, "%s%s", values > 1 ? ", " : "", safe);
+    }
+    if (values > LINE_VALUES_MAX) buf_put_format(out, " and %zu more", values - LINE_VALUES_MAX);
+    log_escape(safe, sizeof safe, object->name);
+    buf_put_format(out, "%s\n", values == 0 ? safe : "");
+    buf_free(&value);
+}
+
+static enum err object_take(struct showing *showing, struct bytes body) {
+    static struct item item, original;
+    static struct share_facts facts; /* large; one thread */
+    static const char *const names[] = {"name"};
+    struct object_texts texts = {.names = names, .count = 1};
+    struct told_held told;
+    if (schema_read(&told, told_held_schema(), body) != OK || item_decode(&item, told.encoded) != OK) return ERR_FORMAT;
+    struct left_object object = {.item = &item, .published_ms = told.arrived_ms};
+    object.passed_on = bytes_equal_text(item.type, SHARE_TYPE) && share_read(&facts, &original, item.text) == OK;
+    if (object.passed_on) object.item = &original;
+    if (!statement_is(object.item->type) && object_texts_read(&texts, object.item->text))
+        object.name = bytes_of_buf(&texts.texts[0]);
+    (showing->invocation->json ? object_json : object_text)(showing, &object);
+    showing->held++;
+    object_texts_free(&texts);
+    return buf_result(&showing->objects);
+}
+
+/* The objects of a row come in front of it. */
+static enum err answer_take(void *context, const struct frame *frame) {
+    struct showing *showing = context;
+    struct told_ledger_row told;
+    if (frame->type == FRAME_ANSWER_HELD) return object_take(showing, frame->body);
+    if (frame->type != FRAME_ANSWER_LEDGER || schema_read(&told, told_disclosed_schema(), frame->body) != OK) return ERR_FORMAT;
+    ledger_record_read(&showing->record, &told);
+    showing->gone = told.gone;
+    row_show(showing, told.number, &showing->record);
+    buf_clear(&showing->objects);
+    showing->held = 0;
+    return OK;
+}
+
+/* A part of the rows at a time: the node does other things in between. */
+static enum outcome objects_show(struct showing *showing) {
+    struct ask_disclosed ask = {.since_ms = showing->filter.since_ms, .until_ms = showing->filter.until_ms, .to = showing->to};
+    enum outcome outcome;
+    do {
+        uint64_t counts[2] = {0};
+        outcome =
+            client_counts(&showing->source.client, QUESTION_OF(DISCLOSED, ask_disclosed, &ask), answer_take, showing, counts, 2);
+        ask.from = counts[0], ask.until = counts[1];
+    } while (outcome == OUTCOME_SUCCESS && ask.from > 0);
+    return outcome;
+}
+
+/* --- the command --- */
+
+/* From --to: a name, or an agency's id. */
+static enum outcome to_read(struct showing *showing) {
+    const char *to = command_value(showing->invocation, "to");
+    if (!to) return OUTCOME_SUCCESS;
+    showing->to = bytes_of(showing->agency_id, sizeof showing->agency_id);
+    for (size_t i = 0; i < showing->names.count; i++) {
+        if (strcmp(showing->names.list[i].name, to) != 0) continue;
+        memcpy(showing->agency_id, showing->names.list[i].agency_id, sizeof showing->agency_id);
+        return OUTCOME_SUCCESS;
+    }
+    if (hex_decode(showing->agency_id, sizeof showing->agency_id, bytes_of_text(to))) return OUTCOME_SUCCESS;
+    struct buf known = {0};
+    trust_names(showing->invocation->dir, &known);
+    enum outcome outcome =
+        command_fail(showing->invocation, OUTCOME_REFUSED,
+                     "--to: no agency is pinned as '%s'; pinned are: %.*s\nOf one that is not pinned any more, give the "
+                     "id, as `comity ledger show --json` has it",
+                     to, (int)known.size, (const char *)known.data);
+    buf_free(&known);
+    return outcome;
+}
+
+enum outcome ledger_show(const struct invocation *invocation) {
+    struct showing showing = {.invocation = invocation, .with_objects = command_has(invocation, "objects")};
+    enum outcome outcome = ledger_filter_read(&showing.filter, invocation);
+    if (outcome != OUTCOME_SUCCESS) return outcome;
+    if (showing.with_objects && showing.filter.kind_set && showing.filter.kind != DISCLOSURE_OUT)
+        return command_usage(invocation, "--objects lists disclosed objects: it needs rows of kind out");
+    outcome = ledger_source_open(&showing.source, invocation, showing.with_objects);
+    if (outcome == OUTCOME_SUCCESS) {
+        ledger_names_read(&showing.names, &showing.source);
+        outcome = to_read(&showing);
+    }
+    if (outcome == OUTCOME_SUCCESS)
+        outcome = showing.with_objects ? objects_show(&showing) : ledger_source_rows(&showing.source, 1, 0, row_show, &showing);
+    ledger_source_close(&showing.source);
+    ledger_names_free(&showing.names);
+    buf_free(&showing.out), buf_free(&showing.objects), buf_free(&showing.record.details);
+    return outcome == OUTCOME_SUCCESS && showing.shown == 0 ? OUTCOME_NOT_FOUND : outcome;
+}

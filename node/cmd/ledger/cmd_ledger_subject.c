@@ -1,0 +1,242 @@
+/* comity ledger subject, erase: what is held and was disclosed about a value, and its removal. */
+#include "node/cmd/ledger/cmd_ledger.h"
+#include "node/formats/json/document_map.h"
+#include "node/cmd/ledger/subject.h"
+
+#include "gossip/records/marks.h"
+#include "node/control/requests_ledger.h"
+#include "node/control/answer.h"
+#include "node/engine/ledger/ledger_details.h"
+#include "node/engine/ledger/ledger_scan.h"
+#include "node/engine/runtime/records.h"
+#include "node/base/moment.h"
+
+#include <inttypes.h>
+#include <string.h>
+
+#define REASON_MAX 1000
+
+/* --- the answer --- */
+
+static void rows_json(struct json_out *json, const struct subject *subject, const char *key, unsigned kinds) {
+    json_out_key(json, key);
+    json_out_array(json);
+    for (size_t i = 0; i < subject->found_count; i++)
+        if (kinds >> subject->found[i].kind & 1) json_out_raw(json, bytes_of_buf(&subject->found[i].line));
+    json_out_array_end(json);
+}
+
+/* Why personal data is held, and for how long. */
+static void marks_json(struct json_out *json, struct bytes encoded) {
+    static struct marks marks;
+    if (marks_decode(&marks, encoded) != OK) return;
+    json_out_key(json, "purposes");
+    json_out_array(json);
+    for (size_t i = 0; i < marks.purposes.count; i++) json_out_string(json, marks.purposes.names[i]);
+    json_out_array_end(json);
+    json_out_keys(json, KEY("legal_basis", marks.legal_basis), KEY_TIME("retain_until", marks.retain_until_ms));
+}
+
+static void held_json(struct json_out *json, const struct held *held) {
+    static struct item item;
+    if (item_decode(&item, bytes_of_buf(&held->encoded)) != OK) return;
+    json_out_object(json);
+    json_out_keys(json, KEY("cursor", held->cursor), KEY("author", held->author), KEY_HEX("node", held->node_id, NODE_ID_BYTES),
+                  KEY("seq", held->seq), KEY_MOMENT("arrived", held->arrived_ms), KEY("tlp", tlp_name(item.tlp)),
+                  KEY("personal", held->personal));
+    if (held->personal) marks_json(json, item.marks);
+    json_out_keys(json, KEY("id", item.id));
+    json_out_key(json, "kept"); /* only as evidence, by a court's order */
+    json_out_bool(json, held->kept);
+    json_out_key(json, "similar"); /* a name like the value stands in it, not the value itself */
+    json_out_bool(json, !held->named);
+    if (held->at[0]) json_out_key(json, "at"), json_out_text(json, held->at);
+    struct buf scratch = {0};
+    json_out_key(json, "text"); /* as its author wrote it, whatever that is */
+    json_out_string(json, statement_is(item.type) ? ledger_words(&item, &scratch) : item.text);
+    buf_free(&scratch);
+    json_out_object_end(json);
+}
+
+#define KINDS_BLOCK (1u << DISCLOSURE_OUT | 1u << DISCLOSURE_IN)
+#define KINDS_LOOK  (1u << DISCLOSURE_LOOK)
+#define KINDS_ERASE (1u << DISCLOSURE_ERASE)
+
+static void answer_put_json(struct buf *out, const struct subject *subject) {
+    char place[SUBJECT_PLACE_BYTES];
+    struct json_out json = json_out_of(out);
+    json_out_object(&json);
+    json_out_keys(&json, KEY("value", subject->value));
+    json_out_key(&json, "held");
+    json_out_array(&json);
+    for (size_t i = 0; i < subject->held_count; i++) held_json(&json, &subject->held[i]);
+    json_out_array_end(&json);
+    json_out_keys(&json, KEY("more", subject->more), KEY("texts_read", subject->read));
+    json_out_key(&json, "not_searched");
+    json_out_array(&json);
+    for (size_t i = 0; subject_not_searched(place, subject, i); i++) json_out_text(&json, place);
+    json_out_array_end(&json);
+    rows_json(&json, subject, "blocks", KINDS_BLOCK);
+    rows_json(&json, subject, "looked", KINDS_LOOK);
+    rows_json(&json, subject, "erased", KINDS_ERASE);
+    agency_nodes_json(&json, &subject->nodes);
+    json_out_object_end(&json);
+    json_out_line(&json);
+}
+
+static void rows_text(struct buf *out, const struct subject *subject, const char *head, unsigned kinds) {
+    buf_put_format(out, "%s\n", head);
+    for (size_t i = 0; i < subject->found_count; i++) {
+        if (!(kinds >> subject->found[i].kind & 1)) continue;
+        buf_put_text(out, "  ");
+        buf_put(out, bytes_of_buf(&subject->found[i].line));
+        buf_put_text(out, "\n");
+    }
+}
+
+static void nodes_text(struct buf *out, const struct agency_nodes *nodes) {
+    char name[AGENCY_NODE_TEXT_BYTES];
+    const char *between = "answered by: ";
+    for (size_t i = 0; i < nodes->count; i++) {
+        if (agency_node_silent(&nodes->list[i]).size > 0) continue;
+        agency_node_name(name, &nodes->list[i]);
+        buf_put_format(out, "%s%s%s", between, name, i == 0 ? " (this one)" : "");
+        between = ", ";
+    }
+    buf_put_text(out, "\n");
+}
+
+static void answer_put_text(struct buf *out, const struct subject *subject) {
+    static struct item item;
+    char moment[MOMENT_TEXT_BYTES], place[SUBJECT_PLACE_BYTES];
+    if (subject->held_count > 0)
+        buf_put_format(out, "held: %zu\n", subject->held_count);
+    else
+        buf_put_text(out, "held: none was found in what was searched\n");
+    for (size_t i = 0; i < subject->held_count; i++) {
+        const struct held *held = &subject->held[i];
+        if (item_decode(&item, bytes_of_buf(&held->encoded)) != OK) continue;
+        moment_text(moment, held->arrived_ms);
+        buf_put_format(out, "  %s%s%s%.*s\t%s\t%s\t%s, entry %" PRIu64 "%s%.8s\n", held->personal ? "PERSONAL " : "",
+                       held->kept ? "KEPT BY A COURT'S ORDER " : "", held->named ? "" : "SIMILAR NAME ", (int)item.id.size,
+                       (const char *)item.id.data, tlp_name(item.tlp), moment, held->author, held->seq,
+                       held->at[0] ? ", at node " : "", held->at);
+    }
+    if (subject->more) buf_put_text(out, "  and more, which are not listed: ask for more of the name, or erase and ask again\n");
+    buf_put_format(out, "searched: the index of values, and %" PRIu64 " texts of objects, alerts, requests and their answers\n",
+                   subject->read);
+    buf_put_text(out, "not searched: ");
+    for (size_t i = 0; subject_not_searched(place, subject, i); i++) buf_put_format(out, "%s%s", i ? "; " : "", place);
+    buf_put_text(out, "\n");
+    rows_text(out, subject, "blocks that carried it:", KINDS_BLOCK);
+    rows_text(out, subject, "who looked for it:", KINDS_LOOK);
+    rows_text(out, subject, "erased before:", KINDS_ERASE);
+    nodes_text(out, &subject->nodes);
+}
+
+/* --- both commands --- */
+
+enum outcome ledger_subject(const struct invocation *invocation, const char *value) {
+    struct subject subject;
+    struct buf out = {0};
+    const char *path = command_value(invocation, "answer");
+    enum outcome outcome = subject_open(&subject, invocation, value, path != NULL);
+    if (outcome == OUTCOME_SUCCESS) outcome = subject_nodes(&subject);
+    if (outcome == OUTCOME_SUCCESS && path) outcome = ledger_answer(&subject, path);
+    if (outcome == OUTCOME_SUCCESS) {
+        (invocation->json ? answer_put_json : answer_put_text)(&out, &subject);
+        command_print_buf(&out);
+        if (subject.held_count == 0) outcome = OUTCOME_NOT_FOUND;
+    }
+    subject_close(&subject);
+    buf_free(&out);
+    return outcome;
+}
+
+/* How much went. */
+struct erased {
+    uint64_t own;
+    struct told_erased told;
+};
+
+static enum err erased_take(void *context, const struct frame *frame) {
+    struct erased *erased = context;
+    if (frame->type == FRAME_ANSWER_LEDGER && !told_erased_read(&erased->told, frame->body)) return ERR_FORMAT;
+    if (frame->type == FRAME_ANSWER_DOCUMENT) erased->own = ledger_details_uint(frame->body, "objects");
+    return OK;
+}
+
+/* Of the rows that have to do with the value only questions hold anything of it. */
+static enum outcome erase_ask(struct subject *subject, const char *reason, bool similar, struct erased *erased) {
+    struct buf values = {0}, rows = {0}, cursors = {0};
+    uint32_t count = 0, held = 0;
+    for (size_t i = 0; i < subject->held_count; i++)
+        if (subject->held[i].by_text && (similar || subject->held[i].named))
+            pack_write_uint(&cursors, subject->held[i].cursor), held++;
+    for (size_t i = 0; i < subject->found_count; i++)
+        if (subject->found[i].kind == DISCLOSURE_LOOK) pack_write_uint(&rows, subject->found[i].number), count++;
+    const struct ask_erase ask = {.values = observables_list(&values, subject->candidates, subject->candidate_count),
+                                  .rows = {count, bytes_of_buf(&rows)},
+                                  .reason = bytes_of_text(reason),
+                                  .cursors = {held, bytes_of_buf(&cursors)}};
+    enum outcome outcome =
+        values.failed || rows.failed || cursors.failed
+            ? client_lost(&subject->source.client, ERR_MEMORY)
+            : client_exchange(&subject->source.client, QUESTION_OF(ERASE, ask_erase, &ask), erased_take, erased, NULL);
+    buf_free(&values), buf_free(&rows), buf_free(&cursors);
+    return outcome;
+}
+
+/* The other nodes hold objects that this one never had, and rows of their own. */
+static enum outcome erase_elsewhere(struct subject *subject, const char *reason, struct agency_nodes *nodes) {
+    return agency_nodes_ask(nodes, &subject->source.client,
+                            QUESTION(NODES, ask_noted, asked_text("erase"), asked_text(subject->value), asked_text(reason)));
+}
+
+static void erased_nodes_json(struct buf *out, const struct agency_nodes *nodes) {
+    struct json_out json = json_out_of(out);
+    agency_nodes_json(&json, nodes);
+    buf_put_text(out, "}\n");
+}
+
+enum outcome ledger_erase(const struct invocation *invocation, const char *value) {
+    struct subject subject;
+    struct buf out = {0};
+    const char *reason = command_value(invocation, "reason");
+    struct erased erased = {0};
+    struct agency_nodes nodes = {0};
+    const bool all = command_has(invocation, "similar");
+    uint64_t rows = 0, kept = 0, similar = 0;
+    if (!reason || !*reason || strlen(reason) > REASON_MAX || !pack_utf8_valid(bytes_of_text(reason)))
+        return command_usage(invocation, "give --reason TEXT, of at most %d bytes: it stays in the ledger", REASON_MAX);
+    enum outcome outcome = subject_open(&subject, invocation, value, false);
+    for (size_t i = 0; i < subject.found_count; i++) rows += subject.found[i].kind == DISCLOSURE_LOOK;
+    for (size_t i = 0; i < subject.held_count; i++) kept += subject.held[i].on_hold && subject.held[i].named;
+    for (size_t i = 0; i < subject.held_count; i++) similar += !subject.held[i].named && !subject.held[i].kept;
+    if (outcome == OUTCOME_SUCCESS) outcome = erase_ask(&subject, reason, all, &erased);
+    if (outcome == OUTCOME_SUCCESS) outcome = erase_elsewhere(&subject, reason, &nodes);
+    if (outcome == OUTCOME_SUCCESS && invocation->json)
+        buf_put_format(&out,
+                       "{\"own\":%" PRIu64 ",\"others\":%" PRIu64 ",\"rows\":%" PRIu64 ",\"statuses\":%" PRIu64
+                       ",\"waited\":%" PRIu64 ",\"kept\":%" PRIu64 ",",
+                       erased.own, erased.told.others, rows, erased.told.statuses, erased.told.waited, kept);
+    else if (outcome == OUTCOME_SUCCESS)
+        buf_put_format(&out,
+                       "%" PRIu64 " own objects recalled, %" PRIu64 " taken out of the outbox, %" PRIu64
+                       " of others erased here, details of %" PRIu64 " rows erased, %" PRIu64
+                       " rows removed from the status reports of clients' posts\n",
+                       erased.own, erased.told.waited, erased.told.others, rows, erased.told.statuses);
+    if (outcome == OUTCOME_SUCCESS && !invocation->json && kept > 0)
+        buf_put_format(&out, "%" PRIu64 " stay as evidence, by a court's order: `comity evidence list`\n", kept);
+    if (outcome == OUTCOME_SUCCESS && !invocation->json && similar > 0 && !all)
+        buf_put_format(&out,
+                       "%" PRIu64 " with a similar name stay: read them (`comity ledger subject`); if all are about this person, "
+                       "--similar erases them, too\n",
+                       similar);
+    if (outcome == OUTCOME_SUCCESS) (invocation->json ? erased_nodes_json : agency_nodes_erased)(&out, &nodes);
+    agency_nodes_free(&nodes);
+    command_print_buf(&out);
+    subject_close(&subject);
+    buf_free(&out);
+    return outcome;
+}

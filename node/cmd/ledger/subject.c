@@ -1,0 +1,375 @@
+#include "node/cmd/ledger/subject.h"
+
+#include "gossip/records/marks.h"
+#include "gossip/records/proof.h"
+#include "node/control/requests_ledger.h"
+#include "node/control/answer.h"
+#include "node/engine/ledger/ledger.h"
+#include "node/engine/ledger/ledger_details.h"
+#include "node/engine/ledger/ledger_scan.h"
+#include "node/engine/nodes/questions.h"
+#include "node/engine/runtime/records.h"
+#include "node/base/moment.h"
+#include "node/formats/json/document.h"
+#include "node/formats/text/person.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+/* --- the question --- */
+
+/* The meanings that the value may have: an observable of some kind, plain text, or an object's id (kind 0). */
+static bool candidates_guess(struct subject *subject) {
+    struct bytes text = bytes_of_text(subject->value);
+    subject->candidate_count = observable_guess(subject->candidates, text, &subject->arena);
+    if (subject->candidate_count == 0) return false;
+    if (text.size <= ITEM_ID_BYTES_MAX)
+        subject->candidates[subject->candidate_count++] = (struct observable){.kind = (enum observable_kind)0, .value = text};
+    return true;
+}
+
+static bool personal_is(struct bytes encoded) {
+    static struct item item;
+    static struct marks marks;
+    return item_decode(&item, encoded) == OK && marks_decode(&marks, item.marks) == OK && (marks.personal || marks.police);
+}
+
+static bool named_is(struct bytes encoded, struct bytes value) {
+    static struct item item;
+    struct buf scratch = {0};
+    bool named = item_decode(&item, encoded) == OK && person_said(ledger_words(&item, &scratch), value);
+    buf_free(&scratch);
+    return named;
+}
+
+/* Personal data first, then by age. */
+static int held_compare(const void *a, const void *b) {
+    const struct held *x = a, *y = b;
+    if (x->personal != y->personal) return x->personal ? -1 : 1;
+    return x->cursor < y->cursor ? -1 : x->cursor > y->cursor;
+}
+
+/* Room for one more; null without memory. */
+static struct held *held_new(struct subject *subject) {
+    if (subject->held_count == subject->held_capacity) {
+        size_t capacity = subject->held_capacity ? 2 * subject->held_capacity : 16;
+        struct held *grown = realloc(subject->held, capacity * sizeof *grown);
+        subject->memory_failed |= !grown;
+        if (!grown) return NULL;
+        subject->held = grown, subject->held_capacity = capacity;
+    }
+    return &subject->held[subject->held_count];
+}
+
+/* Reading texts finds each object once, but also what the index has told of. */
+static bool held_already(const struct subject *subject, uint64_t cursor) {
+    const size_t count = subject->scanning ? subject->indexed_count : subject->held_count;
+    for (size_t i = 0; i < count; i++)
+        if (subject->held[i].cursor == cursor) return true; /* or under another meaning of the value */
+    return false;
+}
+
+static void held_take(struct subject *subject, struct bytes body) {
+    struct told_held told;
+    subject->more |= subject->held_count >= SUBJECT_HELD_MAX;
+    if (subject->held_count >= SUBJECT_HELD_MAX) return;
+    struct held *held = held_new(subject);
+    if (!held || !told_held_read(&told, body) || held_already(subject, told.cursor)) return;
+    *held = (struct held){.cursor = told.cursor, .seq = told.seq, .arrived_ms = told.arrived_ms};
+    memcpy(held->node_id, told.node_id, NODE_ID_BYTES);
+    snprintf(held->author, sizeof held->author, "%.*s", (int)told.author.size, (const char *)told.author.data);
+    buf_put(&held->encoded, told.encoded);
+    held->personal = personal_is(told.encoded);
+    held->by_text = subject->scanning;
+    held->named = !subject->scanning || named_is(told.encoded, bytes_of_text(subject->value));
+    subject->memory_failed |= held->encoded.failed;
+    subject->held_count++;
+}
+
+static enum err held_answer(void *context, const struct frame *frame) {
+    if (frame->type != FRAME_ANSWER_HELD) return ERR_FORMAT;
+    held_take(context, frame->body);
+    return OK;
+}
+
+/* Reads the texts of all that is held, turn by turn: names in other spellings, free text, requests and their answers. */
+static enum outcome texts_ask(struct subject *subject) {
+    uint64_t counts[4] = {0};
+    subject->scanning = true;
+    subject->indexed_count = subject->held_count;
+    do {
+        struct buf list = {0};
+        const struct ask_values ask = {ledger_scan_question(&list, counts[2], bytes_of_text(subject->value))};
+        enum outcome outcome =
+            client_counts(&subject->source.client, QUESTION_OF(SUBJECT, ask_values, &ask), held_answer, subject, counts, 4);
+        buf_free(&list);
+        if (outcome != OUTCOME_SUCCESS) return outcome;
+        subject->read += counts[3];
+    } while (counts[2] != 0 && subject->held_count < SUBJECT_HELD_MAX);
+    return OUTCOME_SUCCESS;
+}
+
+/* --- objects kept by court order: no search finds them, but they are still stored --- */
+
+struct keeping {
+    struct subject *subject;
+    struct person person;
+    bool named;            /* the value may be a name */
+    struct buf words, ids; /* ids: packed texts */
+    uint32_t count;
+};
+
+static enum err kept_take(void *context, const struct frame *frame) {
+    static struct item item;
+    struct keeping *keeping = context;
+    struct subject *subject = keeping->subject;
+    struct proof proof;
+    struct held held = {.kept = true, .on_hold = true};
+    struct bytes encoded = document_bin(frame->body, "item"), author = document_string(frame->body, "author");
+    if (frame->type != FRAME_ANSWER_DOCUMENT) return ERR_FORMAT;
+    if (document_number(frame->body, "withdrawn_ms") == 0) return OK; /* a chain, or what was found already */
+    if (encoded.size == 0 && proof_decode(&proof, document_bin(frame->body, "proof")) == OK) encoded = proof.item;
+    if (item_decode(&item, encoded) != OK) return ERR_FORMAT;
+    const struct bytes words = ledger_words(&item, &keeping->words);
+    held.named = person_said(words, bytes_of_text(subject->value)) || bytes_equal_text(item.id, subject->value);
+    if (!held.named && !(keeping->named && person_in(&keeping->person, words))) return OK;
+    held.arrived_ms = document_number(frame->body, "received_ms"), held.personal = personal_is(encoded);
+    snprintf(held.author, sizeof held.author, "%.*s", (int)author.size, (const char *)author.data);
+    struct held *place = held_new(subject);
+    if (!place) return ERR_MEMORY;
+    *place = held;
+    buf_put(&place->encoded, encoded);
+    subject->memory_failed |= place->encoded.failed;
+    subject->held_count++;
+    return OK;
+}
+
+static void hold_note(void *context, struct bytes row) {
+    static struct item item;
+    struct keeping *keeping = context;
+    for (size_t i = 0; i < keeping->subject->held_count; i++) {
+        struct held *held = &keeping->subject->held[i];
+        held->on_hold |=
+            item_decode(&item, bytes_of_buf(&held->encoded)) == OK && bytes_equal(item.id, document_string(row, "object"));
+    }
+    if (document_number(row, "withdrawn") == 0) return;
+    pack_write_str(&keeping->ids, document_string(row, "object"));
+    keeping->count++;
+}
+
+static enum outcome kept_ask(struct subject *subject) {
+    struct keeping keeping = {.subject = subject};
+    struct client *client = &subject->source.client;
+    struct buf document = {0};
+    keeping.named = person_parse(&keeping.person, bytes_of_text(subject->value));
+    enum outcome outcome = client_document(client, QUESTION(EVIDENCE, ask_verb, asked_text("list")), &document);
+    if (outcome == OUTCOME_SUCCESS) (void)document_each(bytes_of_buf(&document), "holds", hold_note, &keeping);
+    struct pack_reader ids = pack_reader_of(bytes_of_buf(&keeping.ids));
+    for (uint32_t i = 0; i < keeping.count && outcome == OUTCOME_SUCCESS; i++)
+        outcome = client_exchange(client, QUESTION(EVIDENCE, ask_named, asked_text("export"), pack_read_str(&ids)), kept_take,
+                                  &keeping, NULL);
+    buf_free(&document), buf_free(&keeping.words), buf_free(&keeping.ids);
+    return outcome;
+}
+
+static enum outcome held_ask(struct subject *subject) {
+    struct buf list = {0};
+    uint64_t counts[2];
+    const struct ask_values ask = {observables_list(&list, subject->candidates, subject->candidate_count)};
+    enum outcome outcome =
+        client_counts(&subject->source.client, QUESTION_OF(SUBJECT, ask_values, &ask), held_answer, subject, counts, 2);
+    buf_free(&list);
+    if (outcome != OUTCOME_SUCCESS) return outcome;
+    subject->more = counts[1] != 0;
+    outcome = texts_ask(subject);
+    if (outcome == OUTCOME_SUCCESS) outcome = kept_ask(subject);
+    if (outcome != OUTCOME_SUCCESS) return outcome;
+    if (subject->held_count > 1) qsort(subject->held, subject->held_count, sizeof *subject->held, held_compare);
+    return OUTCOME_SUCCESS;
+}
+
+/* --- its rows --- */
+
+static bool row_concerns(const struct subject *subject, const struct disclosure_row *row, const struct disclosure_record *record) {
+    struct bytes details = bytes_of_buf(&record->details);
+    /* A disclosure of personal data has such marks, too: it is found when the data are gone. */
+    for (size_t i = 0; i < subject->candidate_count; i++)
+        if (ledger_details_asked(details, record->salt, (uint8_t)subject->candidates[i].kind, subject->candidates[i].value))
+            return true;
+    if (row->kind != DISCLOSURE_OUT && row->kind != DISCLOSURE_IN) return false;
+    uint64_t seq = ledger_details_uint(details, "seq");
+    struct bytes node = ledger_details_bin(details, "node");
+    for (size_t i = 0; i < subject->held_count; i++)
+        if (subject->held[i].seq == seq && bytes_equal(node, bytes_of(subject->held[i].node_id, NODE_ID_BYTES))) return true;
+    return false;
+}
+
+static void found_line(struct subject *subject, struct buf *out, const struct disclosure_row *row,
+                       const struct disclosure_record *record) {
+    if (!subject->invocation->json) {
+        ledger_row_line(out, row, record, &subject->names);
+        if (subject->at[0]) buf_put_format(out, "\tat node %.8s", subject->at);
+        return;
+    }
+    struct json_out json = json_out_of(out);
+    ledger_put_row(&json, row);
+    json_out_key(&json, "details");
+    ledger_put_details(&json, record);
+    if (subject->at[0]) json_out_key(&json, "at"), json_out_text(&json, subject->at);
+    json_out_object_end(&json);
+}
+
+/* Notes the readers of a disclosure with each object that it carried: it names the block, or has the object's id as a mark. */
+static void readers_note(struct subject *subject, const struct disclosure_record *record) {
+    static struct item item;
+    struct bytes details = bytes_of_buf(&record->details), node = ledger_details_bin(details, "node");
+    struct pack_reader to;
+    const uint64_t seq = ledger_details_uint(details, "seq");
+    for (size_t i = 0; i < subject->held_count; i++) {
+        struct held *held = &subject->held[i];
+        bool here = held->seq == seq && bytes_equal(node, bytes_of(held->node_id, NODE_ID_BYTES));
+        if (!here && item_decode(&item, bytes_of_buf(&held->encoded)) == OK)
+            here = ledger_details_asked(details, record->salt, 0, item.id);
+        if (!here || !ledger_details_find(details, "to", &to)) continue;
+        for (uint32_t count = pack_read_array(&to); count > 0 && !pack_failed(&to); count--) {
+            struct bytes reader = pack_read_bin(&to);
+            size_t at = 0;
+            while (at < held->readers.size && memcmp(held->readers.data + at, reader.data, AGENCY_ID_BYTES) != 0)
+                at += AGENCY_ID_BYTES;
+            if (reader.size == AGENCY_ID_BYTES && at >= held->readers.size) buf_put(&held->readers, reader);
+        }
+        subject->memory_failed |= held->readers.failed;
+    }
+}
+
+static bool row_visit(void *context, uint64_t number, const struct disclosure_record *record) {
+    struct subject *subject = context;
+    struct disclosure_row row;
+    (void)number;
+    if (record->row_state != DISCLOSURE_GOOD || record->details_state != DISCLOSURE_GOOD) return true;
+    if (disclosure_row_read(&row, bytes_of(record->row, sizeof record->row)) != OK) return true;
+    if (subject->readers_wanted && row.kind == DISCLOSURE_OUT) readers_note(subject, record);
+    if (!subject->at[0] && !row_concerns(subject, &row, record)) return true; /* another node has judged that of its own rows */
+    if (subject->found_count == subject->found_capacity) {
+        size_t capacity = subject->found_capacity ? 2 * subject->found_capacity : 16;
+        struct found *grown = realloc(subject->found, capacity * sizeof *grown);
+        subject->memory_failed |= !grown;
+        if (!grown) return false;
+        subject->found = grown, subject->found_capacity = capacity;
+    }
+    struct found *found = &subject->found[subject->found_count++];
+    *found = (struct found){.number = row.number, .kind = row.kind};
+    found_line(subject, &found->line, &row, record);
+    subject->memory_failed |= found->line.failed;
+    return true;
+}
+
+/* --- the other nodes --- */
+
+/* The same version of the same object may stand in other blocks there. */
+static bool version_known(const struct subject *subject, uint64_t mark) {
+    static struct item item;
+    for (size_t i = 0; i < subject->held_count; i++)
+        if (item_decode(&item, bytes_of_buf(&subject->held[i].encoded)) == OK && question_version_mark(&item) == mark) return true;
+    return false;
+}
+
+static bool indexed(const struct subject *subject, const struct item *item) {
+    for (size_t i = 0; i < subject->candidate_count; i++)
+        if (ledger_asked_tells(item, subject->candidates[i])) return true;
+    return false;
+}
+
+static enum err elsewhere_held(struct subject *subject, const struct frame *frame) {
+    static struct item item;
+    struct told_held told;
+    if (!told_held_read(&told, frame->body) || item_decode(&item, told.encoded) != OK) return ERR_FORMAT;
+    if (version_known(subject, question_version_mark(&item))) return OK;
+    const size_t before = subject->held_count;
+    subject->scanning = true, subject->indexed_count = 0; /* numbers of objects are each node's own */
+    held_take(subject, frame->body);
+    if (subject->held_count == before) return OK;
+    struct held *held = &subject->held[before];
+    held->kept = held->on_hold = frame->type == FRAME_ANSWER_KEPT;
+    held->named = held->named || indexed(subject, &item);
+    memcpy(held->at, subject->at, sizeof held->at);
+    return OK;
+}
+
+static enum err elsewhere_take(void *context, const struct frame *frame) {
+    struct subject *subject = context;
+    struct told_ledger_row told;
+    struct disclosure_record record = {0};
+    if (subject->nodes.count == 0) return ERR_FORMAT;
+    const struct bytes node = document_string(bytes_of_buf(&subject->nodes.list[subject->nodes.count - 1]), "node");
+    (void)snprintf(subject->at, sizeof subject->at, "%.*s", (int)node.size, (const char *)node.data);
+    if (frame->type == FRAME_ANSWER_HELD || frame->type == FRAME_ANSWER_KEPT) return elsewhere_held(subject, frame);
+    if (frame->type != FRAME_ANSWER_LEDGER || !told_ledger_row_read(&told, frame->body)) return ERR_FORMAT;
+    ledger_record_read(&record, &told);
+    (void)row_visit(subject, told.number, &record);
+    buf_free(&record.details);
+    return OK;
+}
+
+enum outcome subject_nodes(struct subject *subject) {
+    static struct item item;
+    struct buf known = {0};
+    for (size_t i = 0; i < subject->held_count && i < QUESTION_KNOWN_MAX; i++)
+        if (item_decode(&item, bytes_of_buf(&subject->held[i].encoded)) == OK) buf_put_u64(&known, question_version_mark(&item));
+    const struct ask_nodes_subject ask = {bytes_of_text(subject->value), bytes_of_buf(&known)};
+    subject->nodes.part = elsewhere_take, subject->nodes.context = subject;
+    enum outcome outcome = agency_nodes_ask(&subject->nodes, &subject->source.client, QUESTION_OF(NODES, ask_nodes_subject, &ask));
+    buf_free(&known);
+    subject->at[0] = 0;
+    for (size_t i = 0; i < subject->nodes.count; i++) {
+        const struct bytes node = bytes_of_buf(&subject->nodes.list[i]);
+        subject->more |= document_flag(node, "more"), subject->read += document_number(node, "texts_read");
+    }
+    if (subject->held_count > 1) qsort(subject->held, subject->held_count, sizeof *subject->held, held_compare);
+    if (outcome == OUTCOME_SUCCESS && subject->memory_failed)
+        outcome = command_fail(subject->invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
+    return outcome;
+}
+
+bool subject_not_searched(char out[static SUBJECT_PLACE_BYTES], const struct subject *subject, size_t index) {
+    static const char *const places[] = {"what waits to be sent", "titles of groups and agreements",
+                                         "reasons of permissions and recalls", "files that were exported, and backups",
+                                         "what partners hold"};
+    const size_t count = sizeof places / sizeof *places;
+    (void)snprintf(out, SUBJECT_PLACE_BYTES, "%s", index < count ? places[index] : "");
+    for (size_t i = 0, at = count; i < subject->nodes.count && index >= count; i++) {
+        char name[AGENCY_NODE_TEXT_BYTES];
+        const struct bytes why = agency_node_silent(&subject->nodes.list[i]);
+        if (why.size == 0 || at++ != index) continue;
+        agency_node_name(name, &subject->nodes.list[i]);
+        (void)snprintf(out, SUBJECT_PLACE_BYTES, "%s of this agency: %.*s", name, (int)why.size, (const char *)why.data);
+        return true;
+    }
+    return index < count;
+}
+
+enum outcome subject_open(struct subject *subject, const struct invocation *invocation, const char *value, bool readers) {
+    *subject = (struct subject){.invocation = invocation, .value = value, .readers_wanted = readers};
+    subject->source.lock = subject->source.client.link.channel.fd = -1;
+    if (!candidates_guess(subject))
+        return command_usage(invocation, "this is no value: it is empty, or longer than %d bytes", ITEM_VALUE_BYTES_MAX);
+    enum outcome outcome = ledger_source_open(&subject->source, invocation, true);
+    if (outcome != OUTCOME_SUCCESS) return outcome;
+    ledger_names_read(&subject->names, &subject->source);
+    outcome = held_ask(subject);
+    if (outcome == OUTCOME_SUCCESS) outcome = ledger_source_rows(&subject->source, 1, 0, row_visit, subject);
+    if (outcome == OUTCOME_SUCCESS && subject->memory_failed)
+        outcome = command_fail(invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
+    return outcome;
+}
+
+void subject_close(struct subject *subject) {
+    ledger_source_close(&subject->source);
+    ledger_names_free(&subject->names);
+    agency_nodes_free(&subject->nodes);
+    for (size_t i = 0; i < subject->held_count; i++) buf_free(&subject->held[i].encoded), buf_free(&subject->held[i].readers);
+    for (size_t i = 0; i < subject->found_count; i++) buf_free(&subject->found[i].line);
+    free(subject->held), free(subject->found);
+    arena_free(&subject->arena);
+}

@@ -1,0 +1,270 @@
+/* comity match: which lines of these logs tell of something that is held? */
+#include "node/base/clock.h"
+#include "node/cmd/cli/cmd.h"
+#include "node/cmd/cli/day_option.h"
+#include "node/cmd/match/match_held.h"
+#include "node/cmd/match/match_input.h"
+#include "node/cmd/match/match_observed.h"
+#include "node/cmd/match/match_place.h"
+#include "node/cmd/match/match_remember.h"
+#include "node/cmd/match/match_scan.h"
+#include "node/cmd/match/match_tell.h"
+#include "node/cmd/cli/setup.h"
+#include "node/control/bodies.h"
+#include "node/formats/json/document_map.h"
+#include "node/formats/json/json_out.h"
+#include "node/formats/values/observable.h"
+
+#include <errno.h>
+#include <inttypes.h>
+#include <poll.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define FILES_MAX  64
+#define PAUSE_MS   250  /* between two looks at files that are followed */
+#define REFRESH_MS 2000 /* indicators come and go meanwhile */
+
+struct matching {
+    const struct invocation *invocation;
+    struct match_held held;
+    struct match_scan *scan;
+    struct match_input inputs[FILES_MAX];
+    struct match_place places[FILES_MAX]; /* with `remembers` */
+    size_t input_count;
+    struct buf out, value;
+    struct buf last; /* kind and value of the hit before, and its line: one line tells of each value once */
+    uint64_t last_line, found;
+    bool remembers, tells, again; /* again: these lines were remembered before */
+    struct match_remember remember;
+    struct match_tell tell;
+};
+
+static void hit_json(struct matching *matching, const struct match_input *input, const struct match_hit *hit,
+                     struct bytes objects) {
+    struct json_out json = json_out_of(&matching->out);
+    json_out_object(&json);
+    json_out_keys(&json, KEY("file", input->path), KEY("line", input->lines + hit->line),
+                  KEY("value", bytes_of_buf(&matching->value)), KEY("kind", observable_kind_name(hit->value.kind)));
+    json_out_key(&json, "objects");
+    json_out_raw(&json, objects);
+    json_out_keys(&json, KEY("text", hit->text));
+    json_out_object_end(&json);
+    json_out_line(&json);
+}
+
+/* Control characters that would move the cursor or change colours are shown escaped, such as \x1b. */
+static void log_line_put(struct buf *out, struct bytes line) {
+    for (size_t i = 0; i < line.size; i++) {
+        uint8_t byte = line.data[i];
+        if ((byte < ' ' && byte != '\t') || byte == 0x7f)
+            buf_put_format(out, "\\x%02x", byte);
+        else
+            buf_put_u8(out, byte);
+    }
+}
+
+static void hit_text(struct matching *matching, const struct match_input *input, const struct match_hit *hit,
+                     struct bytes objects) {
+    buf_put(&matching->out, bytes_of_buf(&matching->value));
+    buf_put_u8(&matching->out, '\t');
+    buf_put(&matching->out, objects);
+    buf_put_format(&matching->out, "\t%s:%" PRIu64 "\t", input->path, input->lines + hit->line);
+    log_line_put(&matching->out, hit->text);
+    buf_put_u8(&matching->out, '\n');
+}
+
+static bool told_already(struct matching *matching, const struct match_hit *hit) {
+    struct buf *last = &matching->last;
+    if (matching->last_line != hit->line) buf_clear(last);
+    matching->last_line = hit->line;
+    struct pack_reader before = pack_reader_of(bytes_of_buf(last));
+    struct observable told;
+    while (schema_next(&told, observable_schema(), &before))
+        if (told.kind == hit->value.kind && bytes_equal(told.value, hit->value.value)) return true;
+    observable_write(last, &hit->value);
+    return false;
+}
+
+static enum outcome hits_print(struct matching *matching, const struct match_input *input) {
+    struct match_hit hit;
+    struct bytes objects;
+    enum outcome asked = OUTCOME_SUCCESS;
+    while (asked == OUTCOME_SUCCESS && match_scan_next(matching->scan, &hit)) asked = match_held_ask(&matching->held, hit.value);
+    if (asked == OUTCOME_SUCCESS) asked = match_held_settle(&matching->held);
+    if (asked != OUTCOME_SUCCESS) return asked;
+    match_scan_again(matching->scan);
+    matching->last_line = 0;
+    while (match_scan_next(matching->scan, &hit)) {
+        if (told_already(matching, &hit)) continue;
+        enum outcome outcome = match_held_text(&matching->held, hit.value, &objects);
+        if (outcome != OUTCOME_SUCCESS) return outcome;
+        if (objects.size == 0) continue; /* it was recalled, or may not be shown */
+        buf_clear(&matching->value);
+        observable_text(&matching->value, hit.value);
+        (matching->invocation->json ? hit_json : hit_text)(matching, input, &hit, objects);
+        command_print_buf(&matching->out);
+        matching->found++;
+        if (matching->tells && !matching->again && !match_tell_add(&matching->tell, hit.value))
+            return command_fail(matching->invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
+    }
+    command_flush();
+    return OUTCOME_SUCCESS;
+}
+
+static enum outcome input_fail(const struct matching *matching, const struct match_input *input, enum err err) {
+    if (err == ERR_DENIED) return setup_unreadable(matching->invocation, input->path, err);
+    /* 1 would say that nothing was found in it. */
+    enum outcome outcome = err == ERR_NOT_FOUND ? OUTCOME_USAGE : command_outcome(err);
+    return command_fail(matching->invocation, outcome, "%s: %s", input->path,
+                        err == ERR_CORRUPT  ? "the gzip data is damaged, or ends early: the lines before that were checked"
+                        : err == ERR_MEMORY ? err_text(err)
+                                            : strerror(errno));
+}
+
+/* From time to time, sends the node the values seen in the lines and the sightings for authors. */
+static enum outcome hand_in(struct matching *matching, bool now) {
+    enum outcome outcome = OUTCOME_SUCCESS;
+    bool fresh = false;
+    if (matching->remembers) outcome = match_remember_hand(&matching->remember, now, &fresh);
+    for (size_t i = 0; i < matching->input_count && matching->remembers && matching->remember.count == 0; i++)
+        if (outcome == OUTCOME_SUCCESS) outcome = match_place_keep(&matching->places[i], &matching->remember, &matching->inputs[i]);
+    if (outcome == OUTCOME_SUCCESS && matching->tells) outcome = match_tell_hand(&matching->tell, &matching->held.client, now);
+    return outcome;
+}
+
+/* Whole lines of a log, which may all have been remembered before. */
+static enum outcome lines_look(struct matching *matching, struct match_input *input, struct bytes lines, bool again) {
+    uint64_t count;
+    if (lines.size == 0) return OUTCOME_SUCCESS;
+    matching->again = again;
+    match_scan_remember(matching->scan, matching->remembers && !again ? matching->remember.key : NULL);
+    if (!match_scan_run(matching->scan, lines, &count)) return input_fail(matching, input, ERR_MEMORY);
+    enum outcome outcome = hits_print(matching, input);
+    for (size_t i = 0; i < MATCH_WORKERS_MAX && matching->remembers && !again && outcome == OUTCOME_SUCCESS; i++)
+        outcome = match_remember_add(&matching->remember, match_scan_met(matching->scan, i));
+    input->lines += count;
+    return outcome;
+}
+
+/* All that is there now. */
+static enum outcome input_look(struct matching *matching, struct match_input *input, bool *any) {
+    struct bytes lines;
+    enum err err;
+    while ((err = match_input_next(input, &lines)) == OK && lines.size > 0) {
+        size_t known = 0;
+        enum outcome outcome = OUTCOME_SUCCESS;
+        *any = true;
+        if (matching->remembers)
+            outcome = match_place_next(&matching->places[input - matching->inputs], &matching->remember, input, lines, &known);
+        if (outcome == OUTCOME_SUCCESS) outcome = lines_look(matching, input, bytes_of(lines.data, known), true);
+        if (outcome == OUTCOME_SUCCESS)
+            outcome = lines_look(matching, input, bytes_of(lines.data + known, lines.size - known), false);
+        if (outcome == OUTCOME_SUCCESS) outcome = hand_in(matching, false);
+        if (outcome != OUTCOME_SUCCESS) return outcome;
+    }
+    return err == OK ? OUTCOME_SUCCESS : input_fail(matching, input, err);
+}
+
+static enum outcome follow(struct matching *matching) {
+    uint64_t refreshed_ms = clock_monotonic_ms();
+    for (;;) {
+        bool any = false;
+        for (size_t i = 0; i < matching->input_count; i++) {
+            struct match_input *input = &matching->inputs[i];
+            enum err err = match_input_again(input);
+            enum outcome outcome = err == OK ? input_look(matching, input, &any) : input_fail(matching, input, err);
+            if (outcome != OUTCOME_SUCCESS) return outcome;
+        }
+        enum outcome handed = hand_in(matching, false);
+        if (handed != OUTCOME_SUCCESS) return handed;
+        if (!any) poll(NULL, 0, PAUSE_MS);
+        if (clock_monotonic_ms() - refreshed_ms < REFRESH_MS) continue;
+        enum outcome outcome = match_held_again(&matching->held);
+        if (outcome != OUTCOME_SUCCESS) return outcome;
+        refreshed_ms = clock_monotonic_ms();
+    }
+}
+
+static enum outcome match(struct matching *matching) {
+    bool any = false, follows = command_has(matching->invocation, "follow");
+    for (size_t i = 0; i < matching->input_count; i++) {
+        matching->inputs[i].follow = follows;
+        enum outcome outcome = input_look(matching, &matching->inputs[i], &any);
+        if (outcome != OUTCOME_SUCCESS) return outcome;
+    }
+    if (follows) return follow(matching);
+    enum outcome outcome = hand_in(matching, true);
+    if (outcome != OUTCOME_SUCCESS) return outcome;
+    return matching->found > 0 ? OUTCOME_SUCCESS : OUTCOME_NOT_FOUND;
+}
+
+static enum outcome run(const struct invocation *invocation) {
+    char standard_path[] = "-", *const standard[] = {standard_path};
+    char *const *paths = invocation->argument_count > 0 ? invocation->arguments : standard;
+    size_t count = invocation->argument_count > 0 ? invocation->argument_count : 1;
+    uint32_t day;
+    enum outcome outcome = day_option(invocation, command_value(invocation, "day"), &day);
+    if (outcome != OUTCOME_SUCCESS) return outcome;
+    if (day != 0 && !command_has(invocation, "remember")) return command_usage(invocation, "--day belongs to --remember");
+    if (match_observed_likely(paths[0]) && !command_has(invocation, "follow")) return match_observed(invocation, paths, count);
+    struct matching *matching = calloc(1, sizeof *matching);
+    if (!matching) return command_fail(invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
+    matching->invocation = invocation;
+    matching->remembers = command_has(invocation, "remember"), matching->tells = command_has(invocation, "tell");
+    for (size_t i = 0; i < count && outcome == OUTCOME_SUCCESS; i++) {
+        enum err err = match_input_open(&matching->inputs[i], paths[i]);
+        matching->inputs[i].path = paths[i];
+        outcome = err == OK ? OUTCOME_SUCCESS : input_fail(matching, &matching->inputs[i], err);
+        matching->input_count += err == OK;
+    }
+    if (outcome == OUTCOME_SUCCESS) {
+        outcome = match_held_open(&matching->held, invocation);
+        if (outcome == OUTCOME_SUCCESS && matching->remembers) outcome = match_remember_open(&matching->remember, invocation, day);
+        if (outcome == OUTCOME_SUCCESS) matching->scan = match_scan_new(&matching->held.set);
+        if (outcome == OUTCOME_SUCCESS && !matching->scan)
+            outcome = command_fail(invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
+        if (outcome == OUTCOME_SUCCESS) {
+            outcome = match(matching);
+        }
+        match_scan_free(matching->scan);
+        match_held_free(&matching->held);
+        match_tell_free(&matching->tell);
+        if (matching->remembers) match_remember_close(&matching->remember);
+    }
+    for (size_t i = 0; i < matching->input_count; i++) match_input_close(&matching->inputs[i]);
+    buf_free(&matching->out), buf_free(&matching->value), buf_free(&matching->last);
+    free(matching);
+    return outcome;
+}
+
+static const struct command_option options[] = {
+    REASON_OPTION,
+    {"follow", NULL, "keep reading the files as they grow or are replaced, and also match indicators that arrive meanwhile"},
+    {"all", NULL, "also match values of objects that are not indicators"},
+    {"remember", NULL,
+     "let the node remember all values in the lines, for indicators that arrive later (`comity observed --help`)"},
+    {"day", "DAY", "remember: the date of the lines, such as 2031-01-31; today by default"},
+    {"tell", NULL,
+     "send authors an approximate count of matches, for indicators confirmed here (`comity sighting ID --opinion agree`) or whose "
+     "author the policy file lists under tell_sightings; never for popular names"},
+    {0},
+};
+
+const struct command cmd_match = {
+    .name = "match",
+    .synopsis = "[FILE...] [--follow] [--all] [--remember [--day DAY]] [--tell]",
+    .summary =
+        "print the log lines that match a stored indicator: value, authors, label, age, place, line; exit 1 when there are none",
+    .details =
+        "FILE is any line-based log (Zeek, Suricata EVE, squid, BIND, unbound, syslog, JSON), also compressed with gzip. Without\n"
+        "FILE, or with -, standard input is read. The command finds listed names and their subdomains, listed addresses and\n"
+        "addresses in a listed network, URLs, e-mail addresses and hashes.\n"
+        "STIX observed data is matched against the whole patterns of indicators.\n"
+        "The age is that of the newest version. The ledger records the search and each value that was found.",
+    .arguments_max = FILES_MAX,
+    .prints_json = true,
+    .looks = "*",
+    .options = options,
+    .run = run,
+};

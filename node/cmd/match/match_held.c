@@ -1,0 +1,226 @@
+#define _GNU_SOURCE /* memmem */
+#include "node/cmd/match/match_held.h"
+
+#include "gossip/codec/pack.h"
+#include "node/base/clock.h"
+#include "node/cmd/cli/human.h"
+#include "node/control/requests_objects.h"
+#include "node/formats/json/document_map.h"
+#include "node/formats/json/json_out.h"
+
+#include <assert.h>
+#include <sodium.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define AUTHORS_SHOWN 3
+#define PLACES        (2 * MATCH_ANSWERS_MAX)
+
+/* --- all values --- */
+
+static bool values_add(struct valueset *set, struct bytes body) {
+    struct cursor in = cursor_of(body);
+    while (in.left > 0 && !in.failed) {
+        enum observable_kind kind = (enum observable_kind)cursor_u8(&in);
+        struct bytes value = cursor_take(&in, cursor_u16(&in));
+        if (!in.failed && kind < OBSERVABLE_KIND_COUNT && !valueset_add_sought(set, (struct observable){kind, value})) return false;
+    }
+    return !in.failed;
+}
+
+static enum err values_ask(struct match_held *held, uint64_t after) {
+    return link_send(&held->client.link, QUESTION(VALUES, ask_held, after, held->all));
+}
+
+static enum err values_take(void *context, const struct frame *frame) {
+    buf_put(context, frame->body);
+    return frame->type == FRAME_ANSWER_VALUES ? buf_result(context) : ERR_FORMAT;
+}
+
+/* The node reads the next pages while the values of the last ones are added. */
+static enum outcome values_read(struct match_held *held) {
+    uint64_t told[2] = {held->after, 1};
+    struct buf values = {0};
+    struct link_end end = {0};
+    const struct link_question heard = {.part = values_take, .context = &values};
+    enum err err = values_ask(held, held->after);
+    while (err == OK && told[1]) {
+        err = link_answer(&held->client.link, &heard, &end, -1);
+        if (err != OK || end.err != OK) break;
+        if (!told_counts_read(told, 2, end.done)) err = ERR_FORMAT;
+        if (err == OK && told[1]) err = values_ask(held, told[0]);
+        if (err == OK && !values_add(&held->set, bytes_of_buf(&values))) err = ERR_MEMORY;
+        buf_clear(&values);
+    }
+    buf_free(&values);
+    held->after = told[0];
+    return client_ended(&held->client, err, &end);
+}
+
+enum outcome match_held_open(struct match_held *held, const struct invocation *invocation) {
+    uint64_t seed;
+    randombytes_buf(&seed, sizeof seed);
+    *held = (struct match_held){.all = command_has(invocation, "all")};
+    enum outcome outcome = client_open(&held->client, invocation);
+    held->answers = calloc(PLACES, sizeof *held->answers);
+    if (outcome != OUTCOME_SUCCESS) return outcome;
+    if (!held->answers || !valueset_init(&held->set, seed))
+        return command_fail(invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
+    return values_read(held);
+}
+
+static void answers_forget(struct match_held *held) {
+    for (size_t i = 0; i < PLACES && held->answer_count > 0; i++) {
+        free(held->answers[i].value);
+        buf_free(&held->answers[i].text);
+        held->answers[i] = (struct match_answer){0};
+    }
+    held->answer_count = 0;
+}
+
+void match_held_free(struct match_held *held) {
+    if (held->answers) answers_forget(held);
+    free(held->answers);
+    valueset_free(&held->set);
+    client_close(&held->client);
+}
+
+enum outcome match_held_again(struct match_held *held) {
+    answers_forget(held);
+    return values_read(held);
+}
+
+/* --- the objects of one value --- */
+
+struct summary {
+    struct match_held *held;
+    struct buf json, authors;
+    struct json_out out;
+    uint64_t count, author_count, newest_ms, now_ms;
+    enum tlp tlp;
+    bool expired;
+};
+
+/* Names with ", " behind each. */
+static bool author_listed(struct bytes authors, struct bytes author) {
+    while (authors.size > 0) {
+        const uint8_t *end = memmem(authors.data, authors.size, ", ", 2);
+        size_t size = end ? (size_t)(end - authors.data) : authors.size;
+        if (bytes_equal(bytes_of(authors.data, size), author)) return true;
+        size += end ? 2 : 0;
+        authors = bytes_of(authors.data + size, authors.size - size);
+    }
+    return false;
+}
+
+static void author_put(struct summary *summary, struct bytes author) {
+    if (summary->author_count > AUTHORS_SHOWN || author_listed(bytes_of_buf(&summary->authors), author)) return;
+    if (summary->author_count++ == AUTHORS_SHOWN) author = bytes_of_text("...");
+    buf_put(&summary->authors, author);
+    buf_put_text(&summary->authors, ", ");
+}
+
+static enum err object_put(void *context, const struct answer *answer) {
+    struct summary *summary = context;
+    struct json_out *json = &summary->out;
+    const struct item *item = &answer->item;
+    if (!summary->held->all && !bytes_equal_text(item->type, "indicator")) return OK;
+    uint64_t said_ms = item->modified_ms ? item->modified_ms : answer->arrived_ms;
+    bool expired = item->valid_until_ms > 0 && item->valid_until_ms <= summary->now_ms;
+    author_put(summary, answer->author);
+    summary->expired = (summary->count == 0 || summary->expired) && expired;
+    if (said_ms > summary->newest_ms) summary->newest_ms = said_ms;
+    if (answer->tlp > summary->tlp) summary->tlp = answer->tlp;
+    summary->count++;
+    json_out_map(json, KEY("id", item->id), KEY("author", answer->author), KEY("tlp", tlp_name(answer->tlp)),
+                 KEY_MOMENT("modified", said_ms), KEY("expired", expired));
+    return OK;
+}
+
+static void summary_put(const struct summary *summary, bool json, struct buf *out) {
+    char age[HUMAN_BYTES];
+    if (summary->count == 0) return;
+    if (json) {
+        buf_put(out, bytes_of_buf(&summary->json));
+        return;
+    }
+    uint64_t age_ms = summary->now_ms > summary->newest_ms ? summary->now_ms - summary->newest_ms : 0;
+    human_span(age, age_ms < 1000 ? 1000 : age_ms);
+    buf_put(out, bytes_of(summary->authors.data, summary->authors.size - 2));
+    buf_put_format(out, "\t%s\t%s old%s", tlp_name(summary->tlp), age, summary->expired ? ", expired" : "");
+}
+
+/* --- answers that are remembered --- */
+
+static size_t key_of(uint8_t key[static 1 + ITEM_VALUE_BYTES_MAX], struct observable value) {
+    key[0] = (uint8_t)value.kind;
+    memcpy(key + 1, value.value.data, value.value.size);
+    return 1 + value.value.size;
+}
+
+/* Where it stands, or will. */
+static struct match_answer *answer_at(struct match_held *held, const uint8_t *key, size_t size) {
+    uint64_t hash = valueset_begin(&held->set);
+    for (size_t i = 0; i < size; i++) hash = valueset_byte(hash, key[i]);
+    for (size_t at = valueset_end(hash, 0) % PLACES;; at = (at + 1) % PLACES) {
+        struct match_answer *answer = &held->answers[at];
+        if (!answer->value || (answer->size == size && memcmp(answer->value, key, size) == 0)) return answer;
+    }
+}
+
+static enum outcome answer_read_next(struct match_held *held, struct buf *out) {
+    struct summary summary = {.held = held, .now_ms = clock_wall_ms()};
+    struct link_end end = {0};
+    struct client_answers answers = {&held->client, object_put, &summary};
+    const struct link_question heard = {.part = client_answer, .context = &answers};
+    summary.out = json_out_of(&summary.json);
+    json_out_array(&summary.out);
+    enum outcome outcome = client_ended(&held->client, link_answer(&held->client.link, &heard, &end, -1), &end);
+    json_out_array_end(&summary.out);
+    if (outcome == OUTCOME_SUCCESS) summary_put(&summary, held->client.invocation->json, out);
+    bool whole = !summary.json.failed && !summary.authors.failed && !out->failed;
+    buf_free(&summary.json), buf_free(&summary.authors);
+    if (outcome != OUTCOME_SUCCESS || whole) return outcome;
+    return command_fail(held->client.invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
+}
+
+enum outcome match_held_settle(struct match_held *held) {
+    enum outcome outcome = OUTCOME_SUCCESS;
+    for (size_t i = 0; i < held->asked_count && outcome == OUTCOME_SUCCESS; i++)
+        outcome = answer_read_next(held, &held->asked[i]->text);
+    held->asked_count = 0;
+    return outcome;
+}
+
+enum outcome match_held_ask(struct match_held *held, struct observable value) {
+    uint8_t key[1 + ITEM_VALUE_BYTES_MAX];
+    size_t size = key_of(key, value);
+    struct match_answer *answer = answer_at(held, key, size);
+    if (answer->value) return OUTCOME_SUCCESS;
+    if (held->answer_count == MATCH_ANSWERS_MAX) {
+        enum outcome outcome = match_held_settle(held);
+        if (outcome != OUTCOME_SUCCESS) return outcome;
+        answers_forget(held);
+        answer = answer_at(held, key, size);
+    }
+    assert(size > 0); /* the kind, at least */
+    answer->value = malloc(size);
+    if (!answer->value) return command_fail(held->client.invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
+    memcpy(answer->value, key, size);
+    answer->size = size;
+    held->answer_count++;
+    struct buf list = {0};
+    enum err err = link_send(&held->client.link, QUESTION(SEARCH, ask_values, observables_list(&list, &value, 1)));
+    buf_free(&list);
+    if (err != OK) return client_lost(&held->client, err);
+    held->asked[held->asked_count++] = answer;
+    return held->asked_count == MATCH_ASKED_MAX ? match_held_settle(held) : OUTCOME_SUCCESS;
+}
+
+enum outcome match_held_text(struct match_held *held, struct observable value, struct bytes *text) {
+    uint8_t key[1 + ITEM_VALUE_BYTES_MAX];
+    enum outcome outcome = match_held_ask(held, value);
+    if (outcome == OUTCOME_SUCCESS) outcome = match_held_settle(held);
+    *text = bytes_of_buf(&answer_at(held, key, key_of(key, value))->text);
+    return outcome;
+}

@@ -1,0 +1,237 @@
+#define _GNU_SOURCE /* memmem */
+#include "node/cmd/match/match_observed.h"
+
+#include "node/base/clock.h"
+#include "node/base/log.h"
+#include "node/cmd/cli/client.h"
+#include "node/cmd/cli/human.h"
+#include "node/control/answer.h"
+#include "node/control/requests_objects.h"
+#include "node/formats/json/json_out.h"
+#include "node/formats/pattern/pattern_match.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <inttypes.h>
+#include <sodium.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#define HEAD_BYTES     4096
+#define OBJECT_BYTES   (64 * 1024 * 1024) /* of one observed-data, with all that is in it */
+#define PATTERN_SHARE  200000             /* steps that each pattern may take; what is dearer takes from the pool */
+#define POOL_STEPS     1000000000ull
+#define TEXT_SHOWN     120
+#define OBSERVED_SHOWN 3
+
+struct matching {
+    const struct invocation *invocation;
+    struct client client;
+    struct observed observed;
+    struct pattern_plan plan;
+    struct pattern_match match;
+    struct jsontree object; /* the indicator */
+    struct buf out;
+    const char *path;
+    uint64_t pool, found, costly, now_ms;
+    bool refused;
+};
+
+bool match_observed_likely(const char *path) {
+    char head[HEAD_BYTES];
+    struct stat status;
+    int fd = open(path, O_RDONLY | O_CLOEXEC | O_NONBLOCK);
+    if (fd < 0) return false;
+    ssize_t size = fstat(fd, &status) == 0 && S_ISREG(status.st_mode) ? read(fd, head, sizeof head) : 0;
+    close(fd);
+    size_t at = 0, rest;
+    while (size > 0 && at < (size_t)size && strchr(" \t\r\n", head[at]) != NULL && head[at] != 0) at++;
+    if (size <= 0 || at == (size_t)size || (head[at] != '{' && head[at] != '[')) return false;
+    for (const char *type = head; (type = memmem(type, (size_t)(head + size - type), "\"type\"", 6)) != NULL;) {
+        type += 6;
+        while (type < head + size && (*type == ' ' || *type == ':')) type++;
+        rest = (size_t)(head + size - type);
+        if ((rest >= 8 && memcmp(type, "\"bundle\"", 8) == 0) || (rest >= 15 && memcmp(type, "\"observed-data\"", 15) == 0))
+            return true;
+    }
+    return false;
+}
+
+/* --- the observations --- */
+
+static void on_refuse(void *context, const struct intake_place *place, const char *reason) {
+    struct matching *matching = context;
+    matching->refused = true;
+    (void)command_fail(matching->invocation, OUTCOME_SUCCESS, "%s, line %" PRIu64 ": %s: left out", matching->path, place->line,
+                       reason);
+}
+
+static enum err on_value(void *context, struct bytes text, const struct intake_place *place) {
+    struct matching *matching = context;
+    struct jsonwalk_fault fault;
+    enum err err = observed_add(&matching->observed, text, &fault);
+    if (err == ERR_MEMORY || err == OK) return err;
+    on_refuse(matching, place, fault.reason);
+    return OK;
+}
+
+static enum err on_shell(void *context, struct bytes text, const struct intake_place *place, bool complete, bool *enter) {
+    (void)context, (void)text, (void)place, (void)complete;
+    *enter = true; /* a list of "objects": only bundles have one */
+    return OK;
+}
+
+static enum outcome file_read(struct matching *matching, const char *path) {
+    const struct json_handlers handlers = {.context = matching, .value = on_value, .shell = on_shell, .refuse = on_refuse};
+    static uint8_t piece[256 * 1024];
+    struct json *json = json_new(&handlers, OBJECT_BYTES, 0);
+    int fd = open(path, O_RDONLY | O_CLOEXEC);
+    enum err err = json != NULL ? OK : ERR_MEMORY;
+    ssize_t size = fd < 0 ? -1 : 1;
+    matching->path = path;
+    while (err == OK && size > 0) {
+        size = read(fd, piece, sizeof piece);
+        if (size > 0) err = json_feed(json, bytes_of(piece, (size_t)size));
+    }
+    int error = errno;
+    if (fd >= 0) close(fd);
+    if (err == OK && size == 0) err = json_finish(json);
+    json_free(json);
+    if (size < 0) return command_fail(matching->invocation, OUTCOME_USAGE, "%s: %s", path, strerror(error));
+    if (err == ERR_MEMORY) return command_fail(matching->invocation, OUTCOME_INTERNAL, "%s", err_text(err));
+    return OUTCOME_SUCCESS; /* the read error was reported, and the data before it counts */
+}
+
+/* --- the patterns --- */
+
+static void observed_json(struct matching *matching, struct json_out *json) {
+    json_out_key(json, "observed");
+    json_out_array(json);
+    for (size_t i = 0; i < matching->match.found_count; i++)
+        json_out_string(json, matching->observed.list[matching->match.found[i]].id);
+    json_out_array_end(json);
+}
+
+static void hit_json(struct matching *matching, const struct answer *answer, struct bytes pattern, uint64_t said_ms, bool expired) {
+    struct json_out json = json_out_of(&matching->out);
+    json_out_object(&json);
+    json_out_key(&json, "id"), json_out_string(&json, answer->item.id);
+    json_out_key(&json, "author"), json_out_string(&json, answer->author);
+    json_out_key(&json, "tlp"), json_out_text(&json, tlp_name(answer->tlp));
+    json_out_key(&json, "modified"), json_out_time(&json, said_ms);
+    json_out_key(&json, "expired"), json_out_bool(&json, expired);
+    json_out_key(&json, "pattern"), json_out_string(&json, pattern);
+    observed_json(matching, &json);
+    json_out_object_end(&json);
+    json_out_line(&json);
+}
+
+/* Safe for a terminal; a long text is cut. */
+static void text_put(struct buf *out, struct bytes text) {
+    char safe[TEXT_SHOWN];
+    log_escape(safe, sizeof safe, text);
+    buf_put_text(out, safe);
+}
+
+static void hit_text(struct matching *matching, const struct answer *answer, struct bytes pattern, uint64_t said_ms, bool expired) {
+    char age[HUMAN_BYTES];
+    human_span(age, matching->now_ms > said_ms + 1000 ? matching->now_ms - said_ms : 1000);
+    text_put(&matching->out, pattern);
+    buf_put_u8(&matching->out, '\t');
+    text_put(&matching->out, answer->author);
+    buf_put_format(&matching->out, "\t%s\t%s old%s\t", tlp_name(answer->tlp), age, expired ? ", expired" : "");
+    text_put(&matching->out, answer->item.id);
+    buf_put_u8(&matching->out, '\t');
+    for (size_t i = 0; i < matching->match.found_count && i <= OBSERVED_SHOWN; i++) {
+        if (i > 0) buf_put_text(&matching->out, ", ");
+        text_put(&matching->out, i < OBSERVED_SHOWN ? matching->observed.list[matching->match.found[i]].id : bytes_of_text("..."));
+    }
+    buf_put_u8(&matching->out, '\n');
+}
+
+/* The pool is for all indicators: a partner's thousand costly patterns end what they may take, and not the command. */
+static enum err pattern_run(struct matching *matching, bool *fits) {
+    uint64_t share = PATTERN_SHARE + 20 * (uint64_t)matching->observed.object_count;
+    uint64_t more = matching->pool < PATTERN_STEPS ? matching->pool : PATTERN_STEPS;
+    matching->match.budget = share + more;
+    enum err err = pattern_match_run(&matching->match, &matching->plan, &matching->observed, fits);
+    if (matching->match.budget < more) matching->pool -= more - matching->match.budget;
+    return err;
+}
+
+static enum err indicator_look(void *context, const struct answer *answer) {
+    struct matching *matching = context;
+    const struct item *item = &answer->item;
+    struct jsonwalk_fault json_fault;
+    struct pattern_fault fault;
+    uint32_t root;
+    bool fits = false;
+    jsontree_clear(&matching->object);
+    if (item->revoked || jsontree_add(&matching->object, item->text, &root, &json_fault) != OK) return OK;
+    struct bytes pattern = jsontree_string(&matching->object, root, "pattern"),
+                 type = jsontree_string(&matching->object, root, "pattern_type");
+    /* STIX 2.0 has no pattern_type, and no version. */
+    bool old = jsontree_string(&matching->object, root, "spec_version").size == 0 && type.size == 0;
+    if (pattern.size == 0 || (type.size > 0 && !bytes_equal_text(type, "stix"))) return OK;
+    enum err err = pattern_plan_make(&matching->plan, pattern, old ? PATTERN_20 : PATTERN_21, &fault);
+    if (err == OK) err = pattern_run(matching, &fits);
+    matching->costly += err == ERR_LIMIT;
+    if (err == ERR_MEMORY) return err;
+    if (err != OK || !fits) return OK;
+    uint64_t said_ms = item->modified_ms ? item->modified_ms : answer->arrived_ms;
+    bool expired = item->valid_until_ms > 0 && item->valid_until_ms <= matching->now_ms;
+    (matching->invocation->json ? hit_json : hit_text)(matching, answer, pattern, said_ms, expired);
+    matching->found++;
+    err = buf_result(&matching->out);
+    command_print_buf(&matching->out);
+    return err;
+}
+
+static enum outcome indicators_look(struct matching *matching) {
+    struct client_answers answers = {&matching->client, indicator_look, matching};
+    enum outcome outcome = client_exchange(&matching->client, QUESTION(FEED, ask_feed, .type = bytes_of_text("indicator")),
+                                           client_answer, &answers, NULL);
+    if (outcome != OUTCOME_SUCCESS) return outcome;
+    if (matching->costly > 0)
+        (void)command_fail(matching->invocation, OUTCOME_SUCCESS,
+                           "%" PRIu64 " pattern%s would take too long on these observations, and %s left out", matching->costly,
+                           matching->costly == 1 ? "" : "s", matching->costly == 1 ? "was" : "were");
+    return matching->found > 0 ? OUTCOME_SUCCESS : OUTCOME_NOT_FOUND;
+}
+
+static enum outcome look(struct matching *matching, char *const *paths, size_t count) {
+    uint64_t seed;
+    enum outcome outcome = OUTCOME_SUCCESS;
+    randombytes_buf(&seed, sizeof seed);
+    if (observed_init(&matching->observed, seed) != OK || jsontree_init(&matching->object) != OK)
+        return command_fail(matching->invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
+    for (size_t i = 0; i < count && outcome == OUTCOME_SUCCESS; i++) outcome = file_read(matching, paths[i]);
+    if (outcome != OUTCOME_SUCCESS) return outcome;
+    if (observed_end(&matching->observed) != OK)
+        return command_fail(matching->invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
+    if (matching->observed.unusable > 0)
+        (void)command_fail(matching->invocation, OUTCOME_SUCCESS,
+                           "%zu observations say no time, or were observed 0 times: left out", matching->observed.unusable);
+    if (matching->observed.count == 0)
+        return command_fail(matching->invocation, OUTCOME_USAGE, "no observed-data that can be used is in %s%s", paths[0],
+                            count > 1 ? " and the other files" : "");
+    outcome = client_open(&matching->client, matching->invocation);
+    return outcome == OUTCOME_SUCCESS ? indicators_look(matching) : outcome;
+}
+
+enum outcome match_observed(const struct invocation *invocation, char *const *paths, size_t count) {
+    struct matching *matching = calloc(1, sizeof *matching);
+    if (matching == NULL) return command_fail(invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
+    matching->invocation = invocation, matching->pool = POOL_STEPS, matching->now_ms = clock_wall_ms();
+    matching->client.link.channel.fd = -1;
+    enum outcome outcome = look(matching, paths, count);
+    command_flush();
+    client_close(&matching->client);
+    jsontree_free(&matching->object);
+    pattern_match_free(&matching->match), pattern_plan_free(&matching->plan), observed_free(&matching->observed);
+    buf_free(&matching->out);
+    free(matching);
+    return outcome;
+}

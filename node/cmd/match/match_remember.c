@@ -1,0 +1,117 @@
+#include "node/cmd/match/match_remember.h"
+
+#include "gossip/codec/pack.h"
+#include "node/base/clock.h"
+#include "node/control/requests_observed.h"
+#include "node/store/observed_file.h"
+
+#include <poll.h>
+#include <stdlib.h>
+
+#define PLACES     (1u << 21) /* 25 MB; half of them may be taken */
+#define PART_COUNT (128u * 1024)
+#define DAY_MS     (24ull * 3600 * 1000)
+#define BUSY_MS    200
+#define BUSY_MAX   150 /* tries */
+
+static uint32_t today(void) { return (uint32_t)(clock_wall_ms() / DAY_MS); }
+
+static enum outcome key_ask(struct match_remember *remember) {
+    const struct ask_verb_number ask = {asked_text("begin"), remember->wanted_day};
+    struct told_observed_day told = {0};
+    enum outcome outcome = client_exchange(
+        &remember->client, QUESTION_OF(OBSERVED, ask_verb_number, &ask, TOLD(told_observed_day, &told)), NULL, NULL, NULL);
+    remember->day = (uint32_t)told.day;
+    memcpy(remember->key, told.key, sizeof remember->key);
+    return outcome;
+}
+
+enum outcome match_remember_open(struct match_remember *remember, const struct invocation *invocation, uint32_t day) {
+    *remember = (struct match_remember){.wanted_day = day, .due_ms = clock_monotonic_ms() + MATCH_REMEMBER_MS};
+    enum outcome outcome = client_open(&remember->client, invocation);
+    if (outcome != OUTCOME_SUCCESS) return outcome;
+    remember->places = calloc(PLACES, sizeof *remember->places);
+    remember->counts = calloc(PLACES, sizeof *remember->counts);
+    if (!remember->places || !remember->counts) return command_fail(invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
+    return key_ask(remember);
+}
+
+void match_remember_close(struct match_remember *remember) {
+    client_close(&remember->client);
+    free(remember->places), free(remember->counts);
+    memset(remember->key, 0, sizeof remember->key);
+}
+
+/* --- to the node --- */
+
+static int compare(const void *a, const void *b) {
+    uint64_t x = *(const uint64_t *)a, y = *(const uint64_t *)b;
+    return x < y ? -1 : x > y;
+}
+
+/* Sorted, with how often in the last byte; they stand at the beginning of `places` then. */
+static void sort(struct match_remember *remember) {
+    size_t count = 0;
+    for (size_t i = 0; i < PLACES; i++)
+        if (remember->places[i]) remember->places[count++] = remember->places[i] | observed_often(remember->counts[i]);
+    qsort(remember->places, count, sizeof *remember->places, compare);
+}
+
+static enum outcome part_hand(struct match_remember *remember, const uint64_t *entries, size_t count) {
+    struct link_end end = {.err = ERR_BUSY};
+    struct buf part = {0};
+    for (size_t i = 0; i < count; i++) buf_put_u64(&part, entries[i]);
+    for (unsigned tries = 0; end.err == ERR_BUSY && tries < BUSY_MAX; tries++) {
+        if (tries > 0) poll(NULL, 0, BUSY_MS);
+        const struct ask_observed_put put = {remember->day, bytes_of_buf(&part)};
+        enum err err =
+            part.failed ? ERR_MEMORY : link_ask(&remember->client.link, QUESTION_OF(OBSERVED, ask_observed_put, &put), &end);
+        if (err != OK) {
+            buf_free(&part);
+            return client_lost(&remember->client, err);
+        }
+    }
+    buf_free(&part);
+    return client_ended(&remember->client, OK, &end);
+}
+
+enum outcome match_remember_hand(struct match_remember *remember, bool now, bool *fresh) {
+    enum outcome outcome = OUTCOME_SUCCESS;
+    bool over = remember->wanted_day == 0 && today() != remember->day;
+    *fresh = false;
+    if (!now && !over && clock_monotonic_ms() < remember->due_ms) return OUTCOME_SUCCESS;
+    if (remember->count > 0) {
+        sort(remember);
+        for (size_t at = 0; at < remember->count && outcome == OUTCOME_SUCCESS; at += PART_COUNT)
+            outcome =
+                part_hand(remember, remember->places + at, remember->count - at < PART_COUNT ? remember->count - at : PART_COUNT);
+        memset(remember->places, 0, PLACES * sizeof *remember->places);
+        memset(remember->counts, 0, PLACES * sizeof *remember->counts);
+        remember->count = 0;
+    }
+    remember->due_ms = clock_monotonic_ms() + MATCH_REMEMBER_MS;
+    if (outcome != OUTCOME_SUCCESS || !over) return outcome;
+    *fresh = true;
+    return key_ask(remember);
+}
+
+enum outcome match_remember_add(struct match_remember *remember, struct bytes fingerprints) {
+    for (size_t i = 0; i + 8 <= fingerprints.size; i += 8) {
+        uint64_t fingerprint;
+        memcpy(&fingerprint, fingerprints.data + i, sizeof fingerprint);
+        if (fingerprint == 0) continue;                          /* 0.0.0.0 */
+        size_t at = (fingerprint * 0x9e3779b97f4a7c15ull) >> 43; /* PLACES is 2^21 */
+        while (remember->places[at] && remember->places[at] != fingerprint) at = (at + 1) % PLACES;
+        remember->count += !remember->places[at];
+        remember->places[at] = fingerprint;
+        if (remember->counts[at] < UINT32_MAX) remember->counts[at]++;
+        if (remember->count < PLACES / 2) continue;
+        bool fresh; /* the day's end is noticed between two pieces of a log */
+        uint32_t wanted = remember->wanted_day;
+        remember->wanted_day = remember->day;
+        enum outcome outcome = match_remember_hand(remember, true, &fresh);
+        remember->wanted_day = wanted;
+        if (outcome != OUTCOME_SUCCESS) return outcome;
+    }
+    return OUTCOME_SUCCESS;
+}

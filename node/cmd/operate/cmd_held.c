@@ -1,0 +1,171 @@
+/* comity held: what waits for a decision before it may block, and the decisions. */
+#include "gossip/codec/pack.h"
+#include "node/cmd/cli/client.h"
+#include "node/control/requests_node.h"
+#include "node/cmd/cli/cmd.h"
+#include "node/cmd/cli/human.h"
+#include "node/formats/json/document.h"
+#include "node/base/moment.h"
+#include "node/base/log.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#define EXAMPLE_COLUMNS 60
+#define WHY_COLUMNS     100
+
+/* --- the list --- */
+
+struct listing {
+    struct client client;
+    struct document_rows rows;
+    struct told_quarantine end; /* of the last part */
+};
+
+static enum err entry_take(void *context, const struct frame *frame) {
+    struct listing *listing = context;
+    listing->rows.count++;
+    return link_document(&listing->rows.values, frame);
+}
+
+/* One part of it. */
+static enum outcome part_take(struct listing *listing) {
+    const struct ask_verb_number ask = {asked_text("list"), listing->end.number};
+    const struct link_question *question = QUESTION_OF(QUARANTINE, ask_verb_number, &ask, TOLD(told_quarantine, &listing->end));
+    return client_exchange(&listing->client, question, entry_take, listing, NULL);
+}
+
+/* --- for people --- */
+
+struct words {
+    struct buf *out;
+    size_t examples;
+    size_t columns;
+};
+
+static void moment_put(struct buf *out, uint64_t ms) {
+    char text[MOMENT_TEXT_BYTES];
+    moment_text(text, ms);
+    buf_put_format(out, "%.10s %.5s", text, text + 11); /* to the minute */
+}
+
+/* Foreign text as far as it fits, safe for a terminal. */
+static void foreign_put(struct buf *out, struct bytes text, size_t most) {
+    char safe[1024], copy[1024];
+    size_t size = text.size < sizeof copy - 1 ? text.size : sizeof copy - 1;
+    if (size > 0) memcpy(copy, text.data, size);
+    copy[size] = 0;
+    log_escape(safe, sizeof safe, bytes_of(copy, size));
+    size_t length = strlen(safe);
+    while (length > most && most > 3 && (safe[most - 3] & 0xc0) == 0x80) most--;
+    if (length > most)
+        buf_put_format(out, "%.*s...", (int)(most - 3), safe);
+    else
+        buf_put_text(out, safe);
+}
+
+static void example_put(void *context, struct bytes example) {
+    struct words *words = context;
+    struct bytes value = document_string(example, "value");
+    if (value.size == 0) value = document_string(example, "id");
+    buf_put_text(words->out, words->examples++ > 0 ? ", " : "      such as ");
+    foreign_put(words->out, value, EXAMPLE_COLUMNS);
+}
+
+static const char *decision_text(struct bytes state, struct bytes reason) {
+    if (bytes_equal_text(state, "refused")) return "refused: it never blocks";
+    if (bytes_equal_text(state, "released")) return "released";
+    if (bytes_equal_text(state, "always")) return "always released from this source";
+    return bytes_equal_text(reason, "sources") ? "waits for another agency, or a decision" : "waits for a decision";
+}
+
+static void entry_words(void *context, struct bytes entry) {
+    struct words *words = context;
+    struct buf *out = words->out;
+    char objects[HUMAN_BYTES];
+    uint64_t count = document_number(entry, "objects");
+    struct bytes state = document_string(entry, "state");
+    human_count(objects, count);
+    words->examples = 0;
+    buf_put_format(out, "%5llu  ", (unsigned long long)document_number(entry, "entry"));
+    moment_put(out, document_number(entry, "since_ms"));
+    buf_put_format(out, "  %10s  ", bytes_equal_text(state, "always") ? "-" : objects);
+    foreign_put(out, document_string(entry, "from"), 64);
+    buf_put_format(out, "\n      %s; why: ", decision_text(state, document_string(entry, "reason")));
+    foreign_put(out, document_string(entry, "why"), 4 * WHY_COLUMNS);
+    buf_put_u8(out, '\n');
+    document_each(entry, "examples", example_put, words);
+    if (words->examples > 0) buf_put_text(out, count > words->examples ? ", ...\n" : "\n");
+}
+
+static enum err list_words(struct buf *out, struct bytes document) {
+    struct words words = {.out = out};
+    size_t before = out->size;
+    buf_put_text(out, "ENTRY  SINCE (UTC)          OBJECTS  FROM\n");
+    if (document_each(document, "entries", entry_words, &words) > 0) {
+        buf_put_text(out, "\n"
+                          "`comity held release ENTRY` lets it block, with --always also this source's future objects with this "
+                          "reason; `comity held refuse ENTRY`\n"
+                          "keeps it out for good; `comity held undo ENTRY` takes a decision back.\n");
+        return OK;
+    }
+    out->size = before;
+    buf_put_text(out, "Nothing is held back.\n");
+    return OK;
+}
+
+static enum outcome list(const struct invocation *invocation) {
+    struct listing listing = {.client.link.channel.fd = -1};
+    enum outcome outcome = client_open(&listing.client, invocation);
+    do {
+        if (outcome == OUTCOME_SUCCESS) outcome = part_take(&listing);
+    } while (outcome == OUTCOME_SUCCESS && listing.end.more);
+    client_close(&listing.client);
+    return client_rows_print(invocation, outcome, "entries", &listing.rows, list_words);
+}
+
+/* --- decisions --- */
+
+static enum err decided_words(struct buf *out, struct bytes document) {
+    struct words words = {.out = out};
+    entry_words(&words, document);
+    return OK;
+}
+
+static enum outcome decide(const struct invocation *invocation, const char *entry) {
+    const char *verb = command_has(invocation, "always") ? "always" : invocation->arguments[0];
+    char *end;
+    unsigned long long number = strtoull(entry, &end, 10);
+    if (entry[0] < '0' || entry[0] > '9' || *end)
+        return command_usage(invocation, "'%s' is no entry: give a number of the list that `comity held` prints", entry);
+    return client_print(invocation, QUESTION(QUARANTINE, ask_verb_number, asked_text(verb), number), decided_words);
+}
+
+static enum outcome decide_all(const struct invocation *invocation) { return command_each(invocation, decide); }
+
+static const struct command_verb verbs[] = {{"list", "", list},
+                                            {"release", "ENTRY...", decide_all},
+                                            {"refuse", "ENTRY...", decide_all},
+                                            {"undo", "ENTRY...", decide_all},
+                                            {0}};
+
+static const struct command_option options_known[] = {
+    {"always", NULL, "release: also this source's future objects that are held back for the same reason"},
+    {0},
+};
+
+const struct command cmd_held = {
+    .name = "held",
+    .synopsis = "[list] | release ENTRY... [--always] | refuse ENTRY... | undo ENTRY...",
+    .summary = "list the objects held back from blocking exports, and release or refuse them",
+    .details =
+        "Some data stays out of firewalls, resolvers and alarms until a person has reviewed it: objects of a partner that\n"
+        "publishes far more than ever before, or many values that others know to be false; values that a list flags; and values\n"
+        "that too few agencies report. Search, feeds, TAXII and csv still show this data. Objects with the same cause form one\n"
+        "entry. comity-policy(5), section 6.2, lists the causes.",
+    .prints_json = true,
+    .options = options_known,
+    .verbs = verbs,
+    .verb_optional = true,
+    .options_of_verbs = true,
+};

@@ -1,0 +1,113 @@
+/* comity never-block: which names and addresses no file that blocks will hold, and by which list. */
+#include "node/cmd/cli/cmd.h"
+#include "node/cmd/cli/human.h"
+#include "node/cmd/operate/neverblock_make.h"
+#include "node/formats/json/document_map.h"
+#include "node/formats/json/json_out.h"
+#include "node/neverblock/textlist.h"
+
+#include <string.h>
+
+/* --- list, reload --- */
+
+static void rows_json(struct buf *out, const struct lists *lists) {
+    struct json_out json = json_out_of(out);
+    json_out_object(&json);
+    json_out_key(&json, "lists");
+    json_out_array(&json);
+    for (size_t i = 0; i < lists_count(lists); i++) {
+        const struct lists_about *about = lists_about(lists, i);
+        json_out_object(&json);
+        json_out_keys(&json, KEY("name", about->name), KEY("action", about->refuses ? "refuse" : "flag"),
+                      KEY("entries", about->entries));
+        json_out_key(&json, "date");
+        uint64_t date_ms = lists_date_ms(about);
+        date_ms > 0 ? json_out_time(&json, date_ms) : json_out_null(&json);
+        json_out_object_end(&json);
+    }
+    json_out_array_end(&json);
+    json_out_object_end(&json);
+    json_out_line(&json);
+}
+
+static void rows_text(struct buf *out, const struct lists *lists) {
+    buf_put_format(out, "%-32s %-7s %9s  %s\n", "LIST", "ACTION", "ENTRIES", "DATE");
+    for (size_t i = 0; i < lists_count(lists); i++) {
+        const struct lists_about *about = lists_about(lists, i);
+        char entries[HUMAN_BYTES];
+        human_count(entries, about->entries);
+        buf_put_format(out, "%-32s %-7s %9s  %s\n", about->name, about->refuses ? "refuse" : "flag", entries,
+                       about->date[0] ? about->date : "-");
+    }
+}
+
+/* `reload` reads the lists anew, keeps them, and shows them too. */
+static enum outcome list(const struct invocation *invocation) {
+    const bool keep = strcmp(invocation->arguments[0], "reload") == 0;
+    struct lists *lists = NULL;
+    struct buf out = {0};
+    enum outcome outcome = neverblock_make(invocation, keep, &lists);
+    if (outcome == OUTCOME_SUCCESS) (invocation->json ? rows_json : rows_text)(&out, lists);
+    if (outcome == OUTCOME_SUCCESS && keep && !invocation->json)
+        buf_put_text(&out, "A running node uses these lists from now on.\n");
+    command_print_buf(&out);
+    buf_free(&out);
+    lists_free(lists);
+    return outcome;
+}
+
+/* --- check --- */
+
+static void verdict_put(struct buf *out, bool json, const char *text, struct lists_verdict verdict) {
+    static const char *const words[] = {"free", "flagged", "stopped"};
+    if (json) {
+        struct json_out row = json_out_of(out);
+        json_out_map(&row, KEY("value", text), KEY("verdict", words[verdict.word]),
+                     verdict.list[0] ? KEY("list", verdict.list) : KEY_NIL("list"));
+        json_out_line(&row);
+    } else if (verdict.word == LISTS_FREE) {
+        buf_put_format(out, "%s: free%s%s\n", text, verdict.list[0] ? ", \"block anyway\" in " : "", verdict.list);
+    } else {
+        buf_put_format(out, "%s: %s by %s\n", text, words[verdict.word], verdict.list);
+    }
+}
+
+static enum outcome check(const struct invocation *invocation) {
+    struct lists *lists = NULL;
+    struct arena arena = {0};
+    struct buf out = {0};
+    bool stopped = false;
+    enum outcome outcome = neverblock_make(invocation, false, &lists);
+    for (size_t i = 1; outcome == OUTCOME_SUCCESS && i < invocation->argument_count; i++) {
+        struct observable value;
+        const char *reason = "", *text = invocation->arguments[i];
+        if (textlist_value(&value, bytes_of_text(text), &arena, &reason) != OK) {
+            outcome = command_usage(invocation, "%s: %s", text, reason);
+            break;
+        }
+        struct lists_verdict verdict = lists_explain(lists, value);
+        stopped = stopped || verdict.word == LISTS_STOPPED;
+        verdict_put(&out, invocation->json, text, verdict);
+    }
+    command_print_buf(&out);
+    buf_free(&out);
+    arena_free(&arena);
+    lists_free(lists);
+    return outcome == OUTCOME_SUCCESS && stopped ? OUTCOME_REFUSED : outcome;
+}
+
+static const struct command_verb verbs[] = {{"list", "", list}, {"check", "VALUE...", check}, {"reload", "", list}, {0}};
+
+const struct command cmd_neverblock = {
+    .name = "never-block",
+    .synopsis = "list | check VALUE... | reload",
+    .summary = "manage the names and addresses that never appear in files for firewalls, resolvers and sensors",
+    .details = "These lists stop a partner from making this agency block its own mail, a public resolver or an update server.\n"
+               "DIR/never-block.txt adds entries or exempts values. `never_block` in DIR/policy.yaml enables MISP warninglists.\n"
+               "DIR/popular-names.txt replaces the built-in popular names. See comity-policy(5), section 6.1.\n"
+               "`reload` reads all lists again, also for a running node; it reports and skips invalid entries. `check` exits 3 if\n"
+               "one of the values is on a list. Only the running node knows the addresses of linked partners: use\n"
+               "`comity why ID export-blocking` or `comity status` for those.",
+    .prints_json = true,
+    .verbs = verbs,
+};

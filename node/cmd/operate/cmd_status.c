@@ -1,0 +1,110 @@
+/* comity status, comity peers: the engine's own words about itself. */
+#include "node/cmd/operate/status_page.h"
+#include "node/formats/json/document_map.h"
+#include "node/cmd/cli/client.h"
+#include "node/cmd/cli/cmd.h"
+#include "node/cmd/cli/links_known.h"
+#include "node/cmd/operate/matter_list.h"
+#include "node/cmd/operate/peers_page.h"
+#include "node/cmd/operate/status_links.h"
+#include "node/formats/json/document.h"
+#include "node/base/moment.h"
+#include "node/process/laststop.h"
+#include "node/base/log.h"
+
+static enum outcome document_add(const struct invocation *invocation, struct buf *document, struct bytes more) {
+    enum err err = more.size > 0 ? document_merge(document, more) : OK;
+    return err == OK ? OUTCOME_SUCCESS : command_fail(invocation, OUTCOME_INTERNAL, "%s", err_text(err));
+}
+
+/* With the causes of missing links, which are a document of their own. */
+static enum outcome ask(const struct invocation *invocation, enum frame_type type, struct buf *document) {
+    struct links_known links = {0};
+    enum outcome outcome = client_fetch(invocation, &(struct link_question){.type = type}, document);
+    if (outcome == OUTCOME_SUCCESS) links_ask(&links, invocation, type == FRAME_ASK_PEERS);
+    if (outcome == OUTCOME_SUCCESS) outcome = document_add(invocation, document, bytes_of_buf(&links.document));
+    links_free(&links);
+    return outcome;
+}
+
+/* And with what waits for a person. A node that runs an earlier version does not know the question, which is said. */
+static enum outcome matters_add(const struct invocation *invocation, struct buf *document) {
+    struct buf matters = {0};
+    struct client client;
+    enum outcome outcome = client_open(&client, invocation);
+    if (outcome == OUTCOME_SUCCESS && matter_list(&client, "", MATTER_STATUS_ROWS, &matters) != OUTCOME_SUCCESS)
+        buf_clear(&matters);
+    client_close(&client);
+    if (outcome == OUTCOME_SUCCESS) outcome = document_add(invocation, document, bytes_of_buf(&matters));
+    buf_free(&matters);
+    return outcome;
+}
+
+static enum outcome page_print(struct bytes document) {
+    struct buf page = {0};
+    status_links_page(&page, document);
+    command_print_buf(&page);
+    buf_free(&page);
+    return OUTCOME_SUCCESS;
+}
+
+/* A node that ended in a failure left its reason behind. */
+static void stopped_print(const struct invocation *invocation) {
+    struct laststop last;
+    struct buf out = {0};
+    bool known = laststop_read(invocation->dir, &last);
+    if (invocation->json) {
+        struct json_out json = json_out_of(&out);
+        json_out_map(&json, KEY("running", (bool)false), KEY("publishing", (bool)false),
+                     KEY_TIME("stopped_at", known ? last.at_ms : 0),
+                     known ? KEY("stopped_reason", last.why) : KEY_NIL("stopped_reason"));
+        json_out_line(&json);
+    } else if (known) {
+        char when[MOMENT_TEXT_BYTES], safe[4 * LASTSTOP_WHY_MAX];
+        moment_text(when, last.at_ms);
+        log_escape(safe, sizeof safe, bytes_of_text(last.why));
+        buf_put_format(&out, "NOT RUNNING\n  * it stopped at %s: %s\n", when, safe);
+    }
+    command_print_buf(&out);
+    buf_free(&out);
+}
+
+static enum outcome status_run(const struct invocation *invocation) {
+    struct buf document = {0};
+    enum outcome outcome = ask(invocation, FRAME_ASK_STATUS, &document);
+    if (outcome == OUTCOME_SUCCESS) outcome = matters_add(invocation, &document);
+    if (outcome == OUTCOME_NOT_RUNNING) stopped_print(invocation);
+    if (outcome == OUTCOME_SUCCESS)
+        outcome = invocation->json ? client_document_print(invocation, bytes_of_buf(&document), NULL)
+                                   : page_print(bytes_of_buf(&document));
+    if (outcome == OUTCOME_SUCCESS && !document_flag(bytes_of_buf(&document), "publishing"))
+        outcome = command_fail(invocation, OUTCOME_REFUSED, "the node runs but does not accept publications at this moment");
+    buf_free(&document);
+    return outcome;
+}
+
+static enum outcome peers_run(const struct invocation *invocation) {
+    struct buf document = {0};
+    enum outcome outcome = ask(invocation, FRAME_ASK_PEERS, &document);
+    if (outcome == OUTCOME_SUCCESS) outcome = client_document_print(invocation, bytes_of_buf(&document), peers_page);
+    buf_free(&document);
+    return outcome;
+}
+
+const struct command cmd_status = {
+    .name = "status",
+    .synopsis = "",
+    .summary = "show open matters, problems and the node's state; exit 0 only when it accepts publications",
+    .prints_json = true,
+    .run = status_run,
+};
+
+const struct command cmd_peers = {
+    .name = "peers",
+    .synopsis = "",
+    .summary = "list the pinned agencies' nodes and the links to them",
+    .details = "For a node without a link, the last column gives the reason. `--json` prints all\n"
+               "counters of each link.",
+    .prints_json = true,
+    .run = peers_run,
+};

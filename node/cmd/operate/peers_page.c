@@ -1,0 +1,79 @@
+#include "node/cmd/operate/peers_page.h"
+
+#include "node/cmd/cli/human.h"
+#include "node/cmd/cli/print.h"
+
+/* The row of another array that is about the same node. */
+struct wanted {
+    struct bytes node, row;
+};
+
+static void row_compare(void *context, struct bytes row) {
+    struct wanted *wanted = context;
+    struct bytes node = document_string(row, "node");
+    if (wanted->row.size == 0 && node.size > 0 && bytes_equal(node, wanted->node)) wanted->row = row;
+}
+
+static struct bytes row_of(struct bytes document, const char *array, struct bytes node) {
+    struct wanted wanted = {.node = document_string(node, "node")};
+    document_each(document, array, row_compare, &wanted);
+    return wanted.row;
+}
+
+static void span_put(struct buf *out, uint64_t seconds) {
+    char span[HUMAN_BYTES];
+    human_span(span, seconds * 1000);
+    buf_put_text(out, seconds == 0 ? "0 s" : span);
+}
+
+static void since_cell(struct buf *out, struct bytes node, struct bytes document) {
+    struct bytes link = row_of(document, "links", node);
+    if (link.size > 0) span_put(out, document_number(link, "since_s"));
+}
+
+static void bytes_cell(struct buf *out, struct bytes document, struct bytes node, const char *key) {
+    struct bytes link = row_of(document, "links", node);
+    char size[HUMAN_BYTES];
+    human_size(size, document_number(link, key));
+    if (link.size > 0) buf_put_text(out, size);
+}
+
+static void in_cell(struct buf *out, struct bytes node, struct bytes document) { bytes_cell(out, document, node, "bytes_in"); }
+static void out_cell(struct buf *out, struct bytes node, struct bytes document) { bytes_cell(out, document, node, "bytes_out"); }
+
+/* Misdeeds that no network fault explains, and why there is no link. */
+static void why_cell(struct buf *out, struct bytes node, struct bytes document) {
+    uint64_t refused_s = document_number(node, "refused_for_s");
+    struct bytes misdeed = document_string(node, "misdeed"), why = document_string(row_of(document, "unlinked", node), "why");
+    if (misdeed.size > 0) {
+        buf_put(out, misdeed);
+        buf_put_text(out, ", ");
+        span_put(out, document_number(node, "misdeed_ago_s"));
+        buf_put_text(out, " ago");
+    }
+    if (refused_s > 0) {
+        buf_put_text(out, "; refused for ");
+        span_put(out, refused_s);
+    }
+    if (misdeed.size > 0 && why.size > 0) buf_put_text(out, "; ");
+    buf_put(out, why);
+}
+
+static const struct print_own cells[] = {{"for", since_cell}, {"received", in_cell}, {"sent", out_cell}, {"why", why_cell}, {0}};
+
+enum err peers_page(struct buf *out, struct bytes document) {
+    uint64_t refused = document_number(document, "strangers_refused"), more = document_number(document, "unlinked_more");
+    buf_put_text(out, "nodes:\n");
+    size_t nodes = print_table(out, document, "nodes", "agency, node 8, state, for, received, sent, why", cells);
+    if (more > 0) buf_put_format(out, "and %llu more without a link: `comity peers --json`\n", (unsigned long long)more);
+    if (nodes < 2) buf_put_text(out, "\nNo partner is pinned here: `comity trust add CARD --as NAME`.\n");
+    if (refused > 0)
+        buf_put_format(
+            out,
+            "\nSince its start this node refused %llu connection%s of nodes that are not pinned here. If a partner has pinned\n"
+            "this node, pin its card, too: `comity trust add CARD --as NAME`.\n",
+            (unsigned long long)refused, refused == 1 ? "" : "s");
+    if (document_count(document, "notices") > 0) buf_put_text(out, "\nlast notices\n");
+    print_items(out, document, "notices");
+    return buf_result(out);
+}

@@ -1,0 +1,113 @@
+#include "node/cmd/operate/status_links.h"
+
+#include "node/cmd/operate/matter_list.h"
+#include "node/cmd/operate/status_page.h"
+#include "node/formats/json/document.h"
+#include "node/base/log.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+
+#define ROWS_SHOWN_MAX 12
+#define MOVED_S        60 /* a node with its ops key has told them by then */
+
+struct saying {
+    status_say *wrong;
+    void *context;
+    struct bytes own; /* this agency's name */
+    size_t links, waits;
+};
+
+static void link_say(void *context, struct bytes row) {
+    struct saying *saying = context;
+    char name[128], why[512], node[40] = "", text[740];
+    const struct bytes agency = document_string(row, "agency"), id = document_string(row, "node");
+    if (saying->links++ >= ROWS_SHOWN_MAX) return;
+    log_escape(name, sizeof name, agency);
+    log_escape(why, sizeof why, document_string(row, "why"));
+    /* One of several nodes of that agency: which? */
+    if (id.size >= 8 && (document_flag(row, "agency_linked") || bytes_equal(agency, saying->own)))
+        snprintf(node, sizeof node, "'s node %.8s", (const char *)id.data);
+    snprintf(text, sizeof text, "no link with %s%s: %s", name, node, why);
+    saying->wrong(saying->context, text);
+}
+
+static void wait_say(void *context, struct bytes row) {
+    struct saying *saying = context;
+    char name[128], why[256], text[600];
+    uint64_t objects = document_number(row, "objects");
+    log_escape(why, sizeof why, document_string(row, "away"));
+    if (why[0] && objects > 0) return; /* an open matter tells of it */
+    if (saying->waits++ >= ROWS_SHOWN_MAX) return;
+    log_escape(name, sizeof name, document_string(row, "agency"));
+    if (why[0])
+        snprintf(text, sizeof text, "nothing can be sealed to %s now: %s", name, why);
+    else
+        snprintf(text, sizeof text, "%" PRIu64 " objects are on their way to %s", objects, name);
+    saying->wrong(saying->context, text);
+}
+
+static void more_say(const struct saying *saying, size_t count, const char *what) {
+    char text[96];
+    if (count <= ROWS_SHOWN_MAX) return;
+    snprintf(text, sizeof text, "and %zu more %s: `comity peers`", count - ROWS_SHOWN_MAX, what);
+    saying->wrong(saying->context, text);
+}
+
+void status_links(struct bytes document, status_say *wrong, void *context) {
+    struct saying saying = {.wrong = wrong, .context = context, .own = document_string(document, "agency")};
+    char text[256];
+    uint64_t pinned, outbox = document_number(document, "outbox"), dropped = document_number(document, "publications_dropped");
+    if (document_flag(document, "moved") && document_number(document, "uptime_s") > MOVED_S)
+        wrong(context,
+              "partners are told another address of this node than comity.yaml says, and no ops key is here to change that: "
+              "`comity node renew`");
+    if (document_uint(&pinned, document, "agencies_pinned") && pinned == 0)
+        wrong(
+            context,
+            document_number(document, "strangers_refused") > 0
+                ? "no partner is pinned here, and connections were refused for that: `comity trust add CARD --as NAME` pins one"
+                : "no partner is pinned here: `comity invite` makes a code for one, or `comity trust add CARD --as NAME` pins one");
+    document_each(document, "unlinked", link_say, &saying);
+    more_say(&saying, saying.links, "nodes without a link");
+    document_each(document, "waiting_for", wait_say, &saying);
+    more_say(&saying, saying.waits, "agencies that objects wait for");
+    /* With a reason the page has said it. */
+    if (outbox > 0 && document_string(document, "publishing_reason").size == 0) {
+        snprintf(text, sizeof text, "%" PRIu64 " objects wait in the outbox to be published", outbox);
+        wrong(context, text);
+    }
+    if (dropped > 0) {
+        snprintf(text, sizeof text,
+                 "since its start this node dropped recipients or objects from the outbox %" PRIu64
+                 " times: the log says why (outbox.dropped)",
+                 dropped);
+        wrong(context, text);
+    }
+}
+
+static void line_add(void *context, const char *text) { buf_put_format(context, "  * %s\n", text); }
+
+void status_links_page(struct buf *out, struct bytes document) {
+    static const char well[] = "All is well.\n\n", wrong[] = "WRONG\n";
+    struct buf page = {0}, lines = {0};
+    size_t head = 0;
+    bool known = status_page(&page, document) > 0;
+    status_links(document, line_add, &lines);
+    /* The verdict stands behind the first empty line; what waits for a person stands before it. */
+    while (head + 2 < page.size && memcmp(page.data + head, "\n\n", 2) != 0) head++;
+    head += 2;
+    buf_put_raw(out, page.data, head);
+    bool waits = matter_status(out, document) > 0;
+    if (waits) buf_put_text(out, "\n");
+    if (known || lines.size > 0) buf_put_text(out, wrong);
+    buf_put(out, bytes_of_buf(&lines));
+    if (known)
+        head += strlen(wrong);
+    else if (waits || lines.size > 0)
+        head += strlen(well) - (lines.size > 0); /* the empty line stays */
+    buf_put_raw(out, page.data + head, page.size - head);
+    buf_free(&page);
+    buf_free(&lines);
+}

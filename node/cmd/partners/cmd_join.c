@@ -1,0 +1,273 @@
+/* comity join: a partner's code instead of its card: both sides exchange their cards, see them, and pin each other. */
+#include "node/base/clock.h"
+#include "node/base/log.h"
+#include "node/cmd/cli/client.h"
+#include "node/cmd/cli/cmd.h"
+#include "node/cmd/partners/guest_line.h"
+#include "node/cmd/partners/newcomer.h"
+#include "node/cmd/cli/setup.h"
+#include "node/identity/card_text.h"
+#include "node/identity/passphrase.h"
+#include "node/identity/trust_origin.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#define ANSWER_MS    20000
+#define LAST_WORD_MS 2000
+#define WAIT_SAID_MS 2000 /* before it is said that the other side has to agree */
+#define LINES_MAX    4    /* into which a mail program has broken the code */
+
+/* A partner of the agency that invites, whom it introduces. */
+struct other {
+    struct card_file file;
+    char name[TRUST_NAME_BYTES_MAX + 1];
+};
+
+struct join {
+    struct other *others;
+    uint32_t other_count, more; /* `more` are offered */
+    const struct invocation *invocation;
+    struct guest_line line;
+    struct card_file own, host;
+    char name[TRUST_NAME_BYTES_MAX + 1];
+    bool running;
+    bool confirmed; /* the other side heard that it is pinned here */
+    enum trust_change change;
+};
+
+/* --- the code --- */
+
+static enum outcome code_get(const struct invocation *invocation, struct invitation_code *code) {
+    char problem[INVITATION_PROBLEM_BYTES] = "", line[INVITATION_CODE_BYTES];
+    struct buf text = {0};
+    enum err err = ERR_SYNTAX;
+    for (size_t i = 0; i < invocation->argument_count; i++) buf_put_text(&text, invocation->arguments[i]);
+    if (text.size > 0) err = invitation_code_read(code, bytes_of_buf(&text), problem);
+    for (int i = 0; invocation->argument_count == 0 && err != OK && i < LINES_MAX; i++) {
+        if (isatty(STDIN_FILENO) ? terminal_ask(i == 0 ? "The code: " : "its next line: ", line, sizeof line) != OK
+                                 : fgets(line, sizeof line, stdin) == NULL)
+            break;
+        if (line[strspn(line, " \t\r\n")] == 0 && i > 0) break;
+        buf_put_text(&text, line);
+        err = invitation_code_read(code, bytes_of_buf(&text), problem);
+    }
+    buf_free(&text);
+    if (err == OK) return OUTCOME_SUCCESS;
+    if (!problem[0]) return command_usage(invocation, "CODE is missing: your partner gets it from `comity invite`");
+    return command_fail(invocation, OUTCOME_REFUSED,
+                        "this is no code of an invitation: %s.\nIt looks like node.cert.example/XXXX-...-XX", problem);
+}
+
+/* --- the exchange --- */
+
+static enum outcome answer_bad(struct join *join, const struct invitation_message *message, enum err err) {
+    if (err == OK && message->kind == INVITATION_REFUSED)
+        return command_fail(join->invocation, OUTCOME_REFUSED, "%s refused: %.*s.\nNothing was pinned here", join->line.code->host,
+                            (int)message->text.size, (const char *)message->text.data);
+    return command_fail(join->invocation, OUTCOME_REFUSED,
+                        "%s did not answer as it must: %s.\nNothing was pinned here; try the same code again",
+                        join->line.code->host, err_text(err == OK ? ERR_FORMAT : err));
+}
+
+/* Connects, and lays the cards on the table. */
+static enum outcome cards_swap(struct join *join) {
+    struct invitation_message message = {.kind = INVITATION_CARD, .card = bytes_of_buf(&join->own.binary)};
+    enum err err = guest_line_open(&join->line);
+    if (err != OK) return command_fail(join->invocation, OUTCOME_REFUSED, "%s", join->line.problem);
+    err = guest_line_say(&join->line, &message);
+    if (err == OK) err = guest_line_hear(&join->line, &message, ANSWER_MS);
+    if (err != OK || message.kind != INVITATION_CARD) return answer_bad(join, &message, err);
+    join->more = message.more;
+    card_file_free(&join->host);
+    buf_put(&join->host.binary, message.card);
+    err = buf_result(&join->host.binary);
+    if (err == OK) err = card_read(&join->host.card, bytes_of_buf(&join->host.binary));
+    return err == OK ? OUTCOME_SUCCESS : answer_bad(join, &message, err);
+}
+
+/* Takes the cards of those whom the other side introduces, but for agencies that are known here. */
+static enum outcome others_take(struct join *join) {
+    struct invitation_message message;
+    join->others = command_has(join->invocation, "alone") ? NULL : calloc(join->more + 1, sizeof *join->others);
+    for (uint32_t i = 0; join->others && i < join->more; i++) {
+        struct other *other = &join->others[join->other_count];
+        enum err err = guest_line_say(&join->line, &(struct invitation_message){.kind = INVITATION_INTRODUCED, .more = i});
+        if (err == OK) err = guest_line_hear(&join->line, &message, ANSWER_MS);
+        if (err != OK || message.kind != INVITATION_INTRODUCED || message.more != i) return answer_bad(join, &message, err);
+        buf_put(&other->file.binary, message.card);
+        err = buf_result(&other->file.binary);
+        if (err == OK) err = card_read(&other->file.card, bytes_of_buf(&other->file.binary));
+        bool known = err == OK && (memcmp(other->file.card.agency.id, join->own.card.agency.id, AGENCY_ID_BYTES) == 0 ||
+                                   trust_name_of(join->invocation->dir, other->file.card.agency.id, other->name) != ERR_NOT_FOUND);
+        if (err == OK && !known)
+            join->other_count++;
+        else
+            card_file_free(&other->file);
+    }
+    return OUTCOME_SUCCESS;
+}
+
+static void others_show(const struct join *join) {
+    char fingerprint[AGENCY_FINGERPRINT_CHARS + 1], safe[AGENCY_NAME_BYTES_MAX * 4 + 1];
+    if (join->other_count == 0) return;
+    fprintf(stderr, "\n%s introduces %u of its partners; they will be pinned as well, but not with --alone:\n", join->name,
+            (unsigned)join->other_count);
+    for (uint32_t i = 0; i < join->other_count; i++) {
+        agency_fingerprint(fingerprint, join->others[i].file.card.agency.id);
+        log_escape(safe, sizeof safe, bytes_of_text(join->others[i].file.card.agency.name));
+        fprintf(stderr, "  %s  %s\n", fingerprint, safe);
+    }
+}
+
+/* Each under a name of its own: two may call themselves the same. */
+static enum outcome others_pin(struct join *join) {
+    const char *dir = join->invocation->dir;
+    struct trust_origin origin = {0};
+    snprintf(origin.introducers, sizeof origin.introducers, "%s", join->name);
+    for (uint32_t i = 0; i < join->other_count; i++) {
+        struct other *other = &join->others[i];
+        enum err err = trust_name_for(dir, &other->file.card.agency, "", other->name);
+        if (err == OK) err = trust_origin_write(dir, other->name, &other->file, &origin);
+        if (err != OK)
+            return command_fail(join->invocation, OUTCOME_INTERNAL, "writing %s/trust: %s.\nTry the same code again", dir,
+                                err_text(err));
+        enum outcome outcome = client_trust_reload(join->invocation, other->name, &join->running);
+        if (outcome != OUTCOME_SUCCESS) return outcome;
+    }
+    return OUTCOME_SUCCESS;
+}
+
+static enum outcome judge(struct join *join) {
+    const struct invocation *invocation = join->invocation;
+    const char *wanted = command_value(invocation, "as");
+    char problem[TRUST_PROBLEM_MAX] = "";
+    enum err err = trust_name_for(invocation->dir, &join->host.card.agency, wanted ? wanted : "", join->name);
+    if (err == ERR_EXISTS) return command_usage(invocation, "--as %s: another agency is pinned under this name", wanted);
+    if (err == OK)
+        err = trust_judge(&join->change, invocation->dir, join->name, &join->host.card, join->own.card.agency.id, problem);
+    if (err == ERR_RANGE) return command_usage(invocation, "--as %s: %s", join->name, problem);
+    if (err == OK) return OUTCOME_SUCCESS;
+    return command_fail(invocation, OUTCOME_REFUSED, "%s", problem[0] ? problem : err_text(err));
+}
+
+/* Says yes, and waits until the other side's operator has, too; a line that breaks meanwhile is made anew. */
+static enum outcome agree(struct join *join) {
+    uint64_t deadline_ms = clock_monotonic_ms() + INVITATION_MS;
+    struct invitation_message message;
+    bool said = false;
+    enum err err;
+    for (;;) {
+        err = guest_line_say(&join->line, &(struct invitation_message){.kind = INVITATION_AGREED});
+        while (err == OK) {
+            err = guest_line_hear(&join->line, &message, said ? ANSWER_MS : WAIT_SAID_MS);
+            if (err == OK && message.kind == INVITATION_AGREED) return OUTCOME_SUCCESS;
+            if (err != ERR_TIMEOUT) break;
+            if (clock_monotonic_ms() >= deadline_ms)
+                return command_fail(join->invocation, OUTCOME_REFUSED,
+                                    "nobody there agreed within an hour; nothing was pinned here");
+            if (!said)
+                fprintf(
+                    stderr,
+                    "Waiting until your partner agrees, too: at the question of `comity invite`, or by `comity invite accept`.\n"
+                    "Interrupted, this command goes on with the same code, for an hour.\n");
+            said = true;
+            err = OK;
+        }
+        if (err != ERR_CLOSED) return answer_bad(join, &message, err);
+        enum outcome outcome = cards_swap(join);
+        if (outcome != OUTCOME_SUCCESS) return outcome;
+    }
+}
+
+static enum outcome pin(struct join *join) {
+    const struct invocation *invocation = join->invocation;
+    struct invitation_message message;
+    enum err err = join->change == TRUST_SAME ? OK : trust_file_write(invocation->dir, join->name, &join->host);
+    if (err != OK)
+        return command_fail(invocation, OUTCOME_INTERNAL, "writing %s/trust/%s.card: %s.\nTry the same code again", invocation->dir,
+                            join->name, err_text(err));
+    enum outcome outcome = client_trust_reload(invocation, join->name, &join->running);
+    if (outcome != OUTCOME_SUCCESS) return outcome;
+    outcome = others_pin(join);
+    if (outcome != OUTCOME_SUCCESS) return outcome;
+    /* Without an answer both are pinned all the same; only the code stays open there until its hour is over. */
+    join->confirmed = guest_line_say(&join->line, &(struct invitation_message){.kind = INVITATION_PINNED}) == OK &&
+                      guest_line_hear(&join->line, &message, LAST_WORD_MS) == OK;
+    return OUTCOME_SUCCESS;
+}
+
+static void done_print(struct join *join) {
+    struct buf out = {0};
+    if (join->invocation->json) {
+        struct json_out json = json_out_of(&out);
+        json_out_object(&json);
+        json_out_key(&json, "name"), json_out_text(&json, join->name);
+        json_out_key(&json, "introduced"), json_out_uint(&json, join->other_count);
+        json_out_key(&json, "running"), json_out_bool(&json, join->running);
+        card_json(&json, &join->host.card, clock_wall_ms());
+        json_out_object_end(&json);
+        buf_put_text(&out, "\n");
+    } else {
+        buf_put_format(&out, "%s and this agency have pinned each other%s.\n", join->name,
+                       join->running ? "" : "; the node will know when it starts");
+        if (!join->confirmed)
+            buf_put_text(&out, "Its node has not confirmed that: `comity peers` shows whether the two are linked.\n");
+        if (join->other_count > 0)
+            buf_put_format(
+                &out,
+                "%u partner%s that it introduces %s pinned as well; whether they pin you is up to them: `comity peers` shows it.\n",
+                (unsigned)join->other_count, join->other_count == 1 ? "" : "s", join->other_count == 1 ? "is" : "are");
+    }
+    command_print_buf(&out);
+    buf_free(&out);
+}
+
+static enum outcome run(const struct invocation *invocation) {
+    struct join join = {.invocation = invocation};
+    struct invitation_code code;
+    struct invitation_keys keys;
+    enum outcome outcome = code_get(invocation, &code);
+    if (outcome == OUTCOME_SUCCESS) outcome = setup_own_card(invocation, &join.own);
+    if (outcome == OUTCOME_SUCCESS && !command_has(invocation, "yes") && !isatty(STDIN_FILENO))
+        outcome = command_usage(invocation, "there is no terminal to ask on: --yes pins without a question");
+    if (outcome == OUTCOME_SUCCESS) {
+        invitation_keys_make(&keys, code.secret);
+        guest_line_start(&join.line, &code, &keys);
+        outcome = cards_swap(&join);
+        if (outcome == OUTCOME_SUCCESS) outcome = judge(&join);
+        if (outcome == OUTCOME_SUCCESS) outcome = others_take(&join);
+        if (outcome == OUTCOME_SUCCESS) others_show(&join);
+        if (outcome == OUTCOME_SUCCESS) outcome = newcomer_confirm(invocation, &join.host.card, join.name);
+        if (outcome == OUTCOME_SUCCESS) outcome = agree(&join);
+        if (outcome == OUTCOME_SUCCESS) outcome = pin(&join);
+        if (outcome == OUTCOME_SUCCESS) done_print(&join);
+        guest_line_end(&join.line);
+    }
+    for (uint32_t i = 0; i < join.other_count; i++) card_file_free(&join.others[i].file);
+    free(join.others);
+    card_file_free(&join.own), card_file_free(&join.host);
+    return outcome;
+}
+
+static const struct command_option options[] = {
+    {"as", "NAME", "your name for the inviting agency (default: the name that it gives itself)"},
+    {"alone", NULL, "pin only the inviting agency, not the partners that it introduces"},
+    {"yes", NULL, "pin without asking"},
+    {0},
+};
+
+const struct command cmd_join = {
+    .name = "join",
+    .synopsis = "[CODE] [--as NAME] [--alone] [--yes]",
+    .summary = "exchange cards with a partner who read you a code, and pin each other",
+    .details = "Your partner gets the code from `comity invite`. The code is valid for one hour and one agency. Without CODE, the\n"
+               "command asks for it or reads it from standard input. Case, spaces and line breaks are ignored.\n"
+               "If the command is interrupted, run it again with the same code to resume.",
+    .arguments_max = 16,
+    .prints_json = true,
+    .options = options,
+    .run = run,
+};

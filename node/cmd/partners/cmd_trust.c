@@ -1,0 +1,398 @@
+/* comity trust: which agencies this node believes, and under which names. */
+#include "node/identity/card_text.h"
+#include "node/formats/json/document_map.h"
+#include "node/cmd/cli/client.h"
+#include "node/cmd/cli/links_known.h"
+#include "node/cmd/cli/history.h"
+#include "node/base/clock.h"
+#include "node/cmd/cli/cmd.h"
+#include "node/base/log.h"
+#include "gossip/codec/pack.h"
+#include "node/cmd/agency/ownchain.h"
+#include "node/identity/passphrase.h"
+#include "node/cmd/cli/setup.h"
+#include "node/cmd/partners/trust_accept.h"
+#include "node/cmd/partners/trust_psk.h"
+#include "node/identity/trust_origin.h"
+
+#include <stdio.h>
+#include <string.h>
+#include <unistd.h>
+
+#define CARD_MS 10000 /* a question of the running node's memory */
+
+/* --- add --- */
+
+/* Did the operator compare the fingerprint? On a terminal by typing what the partner said, never what the card says. */
+static enum outcome fingerprint_confirm(const struct invocation *invocation, const struct card *card) {
+    char typed[256], prompt[512], name[AGENCY_NAME_BYTES_MAX * 4 + 1];
+    const char *given = command_value(invocation, "fingerprint");
+    if (given && !agency_fingerprint_matches(given, card->agency.id))
+        return command_fail(invocation, OUTCOME_REFUSED,
+                            "the fingerprint differs from the card's: somebody may have changed the card on its way.\n"
+                            "Nothing was pinned");
+    if (given || command_has(invocation, "yes")) return OUTCOME_SUCCESS;
+    if (!isatty(STDIN_FILENO))
+        return command_usage(
+            invocation,
+            "nobody compared the fingerprint: give --fingerprint with the one that your partner read to you (or --yes,\n"
+            "which trusts everyone who handled the card)");
+    log_escape(name, sizeof name, bytes_of_text(card->agency.name));
+    snprintf(prompt, sizeof prompt, "This card says that it is %s's.\nType the fingerprint that your partner read to you: ", name);
+    if (terminal_ask(prompt, typed, sizeof typed) != OK)
+        return command_usage(invocation, "there is no terminal to ask on: give --fingerprint");
+    if (agency_fingerprint_matches(typed, card->agency.id)) return OUTCOME_SUCCESS;
+    return command_fail(invocation, OUTCOME_REFUSED, "this is not the card's fingerprint; nothing was pinned");
+}
+
+/* `history`: how many objects it is given that were published before; null: none were asked for. */
+static enum outcome added_print(const struct invocation *invocation, const char *name, const struct card *card,
+                                enum trust_change change, bool running, const uint64_t *history) {
+    static const char *const words[] = {"pinned", "updated", "unchanged"};
+    struct buf out = {0};
+    if (invocation->json) {
+        struct json_out json = json_out_of(&out);
+        json_out_object(&json);
+        json_out_keys(&json, KEY("name", name), KEY("change", words[change]), KEY("running", running));
+        if (history) json_out_key(&json, "history"), json_out_uint(&json, *history);
+        card_json(&json, card, clock_wall_ms());
+        json_out_object_end(&json);
+        buf_put_text(&out, "\n");
+    } else {
+        buf_put_format(&out, "%s is %s%s.\n", name, words[change],
+                       change == TRUST_SAME ? ""
+                       : running            ? "; the running node knows"
+                                            : "; the node will know when it starts");
+        if (!card_usable(card, clock_wall_ms()))
+            buf_put_text(&out, "Beware: nothing can be sealed to it today, see `comity card show`.\n");
+        if (history) history_text(&out, name, *history);
+    }
+    command_print_buf(&out);
+    buf_free(&out);
+    return OUTCOME_SUCCESS;
+}
+
+static enum outcome pin(const struct invocation *invocation, const char *name, const struct card_file *file,
+                        const struct card *own) {
+    char problem[TRUST_PROBLEM_MAX];
+    enum trust_change change = TRUST_NEW;
+    bool running = false, with_history = command_has(invocation, "with-history");
+    uint64_t objects = 0;
+    enum err err = trust_judge(&change, invocation->dir, name, &file->card, own->agency.id, problem);
+    if (err == ERR_RANGE) return command_usage(invocation, "--as %s: %s", name, problem);
+    if (err != OK)
+        return command_fail(invocation, command_outcome(err) == OUTCOME_INTERNAL ? OUTCOME_INTERNAL : OUTCOME_REFUSED, "%s",
+                            problem[0] ? problem : err_text(err));
+    /* New records of a pinned chain are signed by keys whose fingerprint was compared once. A fingerprint that is given must fit all the same. */
+    enum outcome outcome = change == TRUST_NEW || command_value(invocation, "fingerprint")
+                               ? fingerprint_confirm(invocation, &file->card)
+                               : OUTCOME_SUCCESS;
+    if (outcome == OUTCOME_SUCCESS && with_history) outcome = history_ready(invocation);
+    if (outcome != OUTCOME_SUCCESS) return outcome;
+    if (change != TRUST_SAME) {
+        err = trust_file_write(invocation->dir, name, file);
+        if (err != OK)
+            return command_fail(invocation, OUTCOME_INTERNAL, "writing %s/trust/%s.card: %s", invocation->dir, name, err_text(err));
+        outcome = client_trust_reload(invocation, name, &running);
+        if (outcome != OUTCOME_SUCCESS) return outcome;
+    }
+    if (with_history) outcome = history_give(invocation, name, &objects);
+    if (outcome != OUTCOME_SUCCESS) return outcome;
+    return added_print(invocation, name, &file->card, change, running, with_history ? &objects : NULL);
+}
+
+/* Reads the card that the command line names. */
+static enum outcome card_given(const struct invocation *invocation, struct card_file *file) {
+    const char *path = invocation->arguments[1];
+    enum err err = card_file_read(file, path);
+    if (err == OK) return OUTCOME_SUCCESS;
+    if (err == ERR_NOT_FOUND || err == ERR_DENIED || err == ERR_IO) return setup_unreadable(invocation, path, err);
+    return command_fail(invocation, OUTCOME_REFUSED, "%s: this is no good card: %s. Ask your partner to send it again", path,
+                        err_text(err));
+}
+
+static enum outcome add(const struct invocation *invocation) {
+    const char *name = command_value(invocation, "as");
+    struct card_file own, file = {0};
+    if (!name) return command_usage(invocation, "--as NAME is missing: the name under which you will know this agency");
+    enum outcome outcome = setup_own_card(invocation, &own);
+    if (outcome == OUTCOME_SUCCESS) outcome = card_given(invocation, &file);
+    if (outcome == OUTCOME_SUCCESS) outcome = pin(invocation, name, &file, &own.card);
+    card_file_free(&file);
+    card_file_free(&own);
+    return outcome;
+}
+
+/* --- update --- */
+
+/* The own agency's chain needs no pin: a sister's card tells the node of this directory. */
+static enum outcome update_own(const struct invocation *invocation, const struct card_file *file, const struct card *own) {
+    bool running = false;
+    enum trust_change change = file->card.chain.size > own->chain.size ? TRUST_UPDATE : TRUST_SAME;
+    enum outcome outcome = ownchain_give(invocation, file->card.chain, file->card.prekeys, &running);
+    if (outcome != OUTCOME_SUCCESS) return outcome;
+    return added_print(invocation, own->agency.name, &file->card, change, running, NULL);
+}
+
+/* A card of an agency that is pinned already: what extends its chain is signed by keys whose fingerprint was compared once. */
+static enum outcome update(const struct invocation *invocation) {
+    struct card_file own, file = {0};
+    char name[TRUST_NAME_BYTES_MAX + 1];
+    enum outcome outcome = setup_own_card(invocation, &own);
+    if (outcome == OUTCOME_SUCCESS) outcome = card_given(invocation, &file);
+    if (outcome == OUTCOME_SUCCESS) {
+        enum err err = trust_name_of(invocation->dir, file.card.agency.id, name);
+        if (memcmp(file.card.agency.id, own.card.agency.id, AGENCY_ID_BYTES) == 0)
+            outcome = update_own(invocation, &file, &own.card);
+        else if (err == ERR_NOT_FOUND)
+            outcome = command_fail(invocation, OUTCOME_NOT_FOUND,
+                                   "this agency is not pinned: compare its fingerprint, then `comity trust add %s --as NAME`",
+                                   invocation->arguments[1]);
+        else if (err != OK)
+            outcome = command_fail(invocation, OUTCOME_INTERNAL, "%s/trust: %s", invocation->dir, err_text(err));
+        else
+            outcome = pin(invocation, name, &file, &own.card);
+    }
+    card_file_free(&file);
+    card_file_free(&own);
+    return outcome;
+}
+
+/* --- card --- */
+
+/* The running node's chain of a pinned agency. Owned by the caller, also after a failure. */
+static enum outcome chain_heard(const struct invocation *invocation, const char *name, struct buf *chain) {
+    const struct link_question question = {ASK(CARD, ask_name, asked_text(name)), .part = link_bytes, .context = chain};
+    return client_once(invocation, &question, NULL, 0);
+}
+
+/* Records that the mesh brought since the agency was pinned are in the running node, not in DIR/trust. `before`: the pinned card, `out` the same with
+   those records. Both are the caller's, also after a failure. */
+static enum outcome card_heard(const struct invocation *invocation, const char *name, struct card_file *before,
+                               struct card_file *out) {
+    struct buf chain = {0};
+    enum err err = trust_file_read(before, invocation->dir, name);
+    if (err == ERR_NOT_FOUND) return command_fail(invocation, OUTCOME_NOT_FOUND, "%s is not pinned in %s", name, invocation->dir);
+    enum outcome outcome = err == OK ? chain_heard(invocation, name, &chain) : OUTCOME_SUCCESS;
+    if (err == OK && outcome == OUTCOME_SUCCESS)
+        err = card_of_chain(&out->binary, bytes_of_buf(&chain), before->card.prekeys, bytes_of(NULL, 0));
+    if (err == OK && outcome == OUTCOME_SUCCESS) err = card_read(&out->card, bytes_of_buf(&out->binary));
+    buf_free(&chain);
+    if (err == OK || outcome != OUTCOME_SUCCESS) return outcome;
+    return command_fail(invocation, OUTCOME_INTERNAL, "%s/trust/%s.card: %s", invocation->dir, name, err_text(err));
+}
+
+/* For a partner that lost all its nodes. */
+static enum outcome card_newest(const struct invocation *invocation) {
+    struct card_file before = {0}, newest = {0};
+    struct buf out = {0};
+    enum outcome outcome = card_heard(invocation, invocation->arguments[1], &before, &newest);
+    if (outcome == OUTCOME_SUCCESS && invocation->json) {
+        struct json_out json = json_out_of(&out);
+        json_out_object(&json);
+        card_json(&json, &newest.card, clock_wall_ms());
+        json_out_object_end(&json);
+        buf_put_text(&out, "\n");
+    } else if (outcome == OUTCOME_SUCCESS && card_armour(&out, bytes_of_buf(&newest.binary)) != OK) {
+        outcome = command_fail(invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
+    }
+    if (outcome == OUTCOME_SUCCESS) command_print_buf(&out);
+    card_file_free(&before), card_file_free(&newest);
+    buf_free(&out);
+    return outcome;
+}
+
+/* --- confirm --- */
+
+static void confirmed_text(struct buf *out, const struct agency *before, const struct agency *agency) {
+    char safe[AGENCY_ENDPOINT_BYTES_MAX * 4 + 1];
+    for (size_t i = 0; i < agency->node_count; i++) {
+        const struct agency_node *node = &agency->nodes[i];
+        if (node->revoked || agency_node_find(before, node->id)) continue;
+        log_escape(safe, sizeof safe, bytes_of_text(node->endpoint_count > 0 ? node->endpoints[0].text : "dials out only"));
+        buf_put_format(out, "Confirmed: node %02x%02x%02x%02x, %s\n", node->id[0], node->id[1], node->id[2], node->id[3], safe);
+    }
+}
+
+/* The card with all that the mesh brought takes the place of the pinned one. */
+static enum outcome confirm(const struct invocation *invocation) {
+    struct card_file own = {0}, before = {0}, newest = {0};
+    struct buf out = {0};
+    const char *name = invocation->arguments[1];
+    enum outcome outcome = setup_own_card(invocation, &own);
+    if (outcome == OUTCOME_SUCCESS) outcome = card_heard(invocation, name, &before, &newest);
+    if (outcome == OUTCOME_SUCCESS && !invocation->json) confirmed_text(&out, &before.card.agency, &newest.card.agency);
+    if (outcome == OUTCOME_SUCCESS) outcome = pin(invocation, name, &newest, &own.card);
+    if (outcome == OUTCOME_SUCCESS) command_print_buf(&out);
+    card_file_free(&own), card_file_free(&before), card_file_free(&newest);
+    buf_free(&out);
+    return outcome;
+}
+
+/* --- list --- */
+
+struct listing {
+    const char *dir;
+    struct buf out;
+    struct json_out json;
+    struct links_known links;
+    bool as_json;
+    uint64_t now_ms;
+    size_t count;
+};
+
+static void list_json(struct listing *listing, const char *name, enum err error, const struct card_file *file) {
+    struct json_out *json = &listing->json;
+    json_out_object(json);
+    json_out_keys(json, KEY("name", name), error == OK ? KEY_NIL("error") : KEY("error", err_text(error)));
+    if (error == OK) card_json(json, &file->card, listing->now_ms);
+    char why[LINKS_WHY_BYTES];
+    enum links_state state = links_of(&listing->links, bytes_of_text(name), why);
+    json_out_keys(json, state == LINKS_UNKNOWN ? KEY_NIL("linked") : KEY("linked", (bool)(state == LINKS_OPEN)),
+                  state == LINKS_MISSING ? KEY("unlinked_reason", why) : KEY_NIL("unlinked_reason"));
+    struct trust_origin origin;
+    trust_origin_read(&origin, listing->dir, name);
+    json_out_keys(json, origin.introducers[0] ? KEY("introduced_by", origin.introducers) : KEY_NIL("introduced_by"),
+                  KEY("accepted_by_policy", origin.by_policy));
+    json_out_object_end(json);
+}
+
+static void list_text(struct listing *listing, const char *name, enum err error, const struct card_file *file) {
+    char fingerprint[AGENCY_FINGERPRINT_CHARS + 1], safe[AGENCY_ENDPOINT_BYTES_MAX * 4 + 1];
+    struct buf *out = &listing->out;
+    if (error != OK) {
+        buf_put_format(out, "%-20s the pinned card cannot be used: %s\n", name, err_text(error));
+        return;
+    }
+    const struct agency *agency = &file->card.agency;
+    agency_fingerprint(fingerprint, agency->id);
+    log_escape(safe, sizeof safe, bytes_of_text(agency->name));
+    buf_put_format(out, "%-20s %s  %s\n", name, fingerprint, safe);
+    for (size_t i = 0; i < agency->node_count; i++) {
+        const struct agency_node *node = &agency->nodes[i];
+        const char *problem = card_node_problem(&file->card, node, listing->now_ms);
+        buf_put_format(out, "%-20s node %02x%02x%02x%02x", "", node->id[0], node->id[1], node->id[2], node->id[3]);
+        for (size_t j = 0; j < node->endpoint_count; j++) {
+            log_escape(safe, sizeof safe, bytes_of_text(node->endpoints[j].text));
+            buf_put_format(out, " %s", safe);
+        }
+        buf_put_format(out, "%s%s%s\n", node->endpoint_count ? "" : " (dials out only)", problem ? ", not usable: " : "",
+                       problem ? problem : "");
+    }
+    struct trust_origin origin;
+    trust_origin_read(&origin, listing->dir, name);
+    if (origin.introducers[0])
+        buf_put_format(out, "%-20s introduced by %s%s\n", "", origin.introducers,
+                       origin.by_policy ? ", accepted by the policy file" : "");
+    char why[LINKS_WHY_BYTES];
+    if (links_of(&listing->links, bytes_of_text(name), why) == LINKS_MISSING)
+        buf_put_format(out, "%-20s no link%s%s\n", "", why[0] ? ": " : "", why);
+}
+
+static bool list_visit(void *context, const char *name, enum err error, const struct card_file *file) {
+    struct listing *listing = context;
+    listing->count++;
+    (listing->as_json ? list_json : list_text)(listing, name, error, file);
+    return true;
+}
+
+static enum outcome list(const struct invocation *invocation) {
+    struct card_file own;
+    struct listing listing = {.dir = invocation->dir, .as_json = invocation->json, .now_ms = clock_wall_ms()};
+    enum outcome outcome = setup_own_card(invocation, &own);
+    card_file_free(&own);
+    if (outcome != OUTCOME_SUCCESS) return outcome;
+    links_ask(&listing.links, invocation, true);
+    listing.json = json_out_of(&listing.out);
+    if (listing.as_json) json_out_array(&listing.json);
+    enum err err = trust_files_each(invocation->dir, list_visit, &listing);
+    if (listing.as_json) {
+        json_out_array_end(&listing.json);
+        json_out_line(&listing.json);
+    } else if (err == OK && listing.count == 0) {
+        buf_put_text(&listing.out, "No agency is pinned: comity trust add FILE --as NAME\n");
+    }
+    if (err == OK)
+        command_print_buf(&listing.out);
+    else
+        outcome = command_fail(invocation, OUTCOME_INTERNAL, "%s/trust: %s", invocation->dir, err_text(err));
+    links_free(&listing.links);
+    buf_free(&listing.out);
+    return outcome;
+}
+
+/* --- remove --- */
+
+static enum outcome unpin(const struct invocation *invocation) {
+    bool running = false;
+    struct buf out = {0};
+    const char *name = invocation->arguments[1];
+    enum err err = trust_file_remove(invocation->dir, name);
+    if (err == ERR_NOT_FOUND) {
+        trust_names(invocation->dir, &out);
+        enum outcome missing = command_fail(invocation, OUTCOME_NOT_FOUND, "no agency is pinned as %s; pinned are: %.*s", name,
+                                            (int)out.size, out.data ? (const char *)out.data : "");
+        buf_free(&out);
+        return missing;
+    }
+    if (err != OK)
+        return command_fail(invocation, OUTCOME_INTERNAL, "removing %s/trust/%s.card: %s", invocation->dir, name, err_text(err));
+    enum outcome outcome = client_trust_reload(invocation, name, &running);
+    if (outcome != OUTCOME_SUCCESS) return outcome;
+    if (invocation->json) {
+        struct json_out json = json_out_of(&out);
+        json_out_map(&json, KEY("name", name), KEY("change", "removed"), KEY("running", running));
+        buf_put_text(&out, "\n");
+    } else {
+        buf_put_format(&out, "%s is no longer pinned%s. It keeps all that it could read before.\n", name,
+                       running ? "; the running node closed its links" : "");
+    }
+    command_print_buf(&out);
+    buf_free(&out);
+    return OUTCOME_SUCCESS;
+}
+
+static const struct command_verb verbs[] = {{"add", "FILE", add},
+                                            {"accept", "[NAME]", trust_accept},
+                                            {"update", "FILE", update},
+                                            {"confirm", "NAME", confirm},
+                                            {"list", "", list},
+                                            {"card", "NAME", card_newest},
+                                            {"remove", "NAME", unpin},
+                                            {"psk", "[NAME]", trust_psk},
+                                            {0}};
+
+static const struct command_option options[] = {
+    {"as", "NAME", "add, accept: your name for the agency: letters, digits, '.', '_', '-'"},
+    {"fingerprint", "FP", "add: the fingerprint that your partner read to you; it must match the card"},
+    {"yes", NULL, "add: pin without comparing fingerprints; accept: pin without asking"},
+    {"create", "FILE", "psk: create a pre-shared key for this partner, and write it to FILE"},
+    {"file", "FILE", "psk: the key that the partner created"},
+    {"remove", NULL, "psk: stop sealing with the key"},
+    {"with-history", NULL, "add: also send the objects published for everybody earlier, as far as the agency may have them"},
+    {0},
+};
+
+const struct command cmd_trust = {
+    .name = "trust",
+    .synopsis = "add FILE --as NAME [--fingerprint FP | --yes] [--with-history] | accept [NAME | FINGERPRINT] [--as NAME] | update "
+                "FILE | confirm NAME | list | card NAME | "
+                "remove NAME | psk [NAME --create FILE | --file FILE | --remove]",
+    .summary = "pin an agency's card, update it, list the pinned agencies, or remove one",
+    .details =
+        "Pinning is the only way into the trust list: a node connects only to pinned agencies, and accepts, stores and relays\n"
+        "only their data. FILE may be - for standard input. A change takes effect in the running node at once; `remove` closes\n"
+        "the links to the agency.\n"
+        "`update` loads a newer card of a pinned agency or of this agency, for a revocation or a new node that the mesh cannot\n"
+        "deliver.\n"
+        "`accept` pins an agency that partners have introduced (`comity introduce`); without a name it lists the candidates.\n"
+        "`confirm` approves the nodes that a pinned agency has since added. Ask the agency first; `comity matter` names the\n"
+        "nodes.\n"
+        "`card` prints a pinned agency's newest card known to the running node, for a partner that has lost all its nodes.\n"
+        "`psk` manages a pre-shared key that two agencies exchange on paper or a USB stick. Data sealed between their nodes then\n"
+        "stays secret even from an attacker who breaks the mesh's own key exchange. Without arguments, `psk` lists the partners\n"
+        "with such a key.",
+    .prints_json = true,
+    .options = options,
+    .verbs = verbs,
+};

@@ -1,0 +1,15 @@
+/* newcomer: an agency that is about to be pinned without a card file: shown to the user, and pinned if the user agrees. For `invite`, `join` and
+   `trust accept`. */
+#ifndef NODE_NEWCOMER_H
+#define NODE_NEWCOMER_H
+
+#include "gossip/records/card.h"
+#include "node/cmd/cli/command.h"
+
+/* Shows what the card says and asks, unless --yes was given. REFUSED: the user said no; USAGE: there is nobody to ask. */
+enum outcome newcomer_confirm(const struct invocation *invocation, const struct card *card, const char *name) MUST_USE;
+
+/* Prints a text as a QR code if a person looks at the standard output. */
+void newcomer_qr(const char *text);
+
+#endif

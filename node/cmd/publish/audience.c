@@ -1,0 +1,127 @@
+#include "node/cmd/publish/audience.h"
+#include "node/formats/json/document_map.h"
+
+#include "node/control/audience_rows.h"
+#include "node/control/requests_publish.h"
+#include "gossip/policy/setexpr.h"
+#include "node/base/log.h"
+#include "node/cmd/cli/dealing.h"
+#include "node/identity/trust_files.h"
+
+#include <inttypes.h>
+#include <string.h>
+
+/* Only some commands have this option. */
+static enum outcome source_option(const struct invocation *invocation, const char **out) {
+    *out = command_value(invocation, "own-source");
+    if (!*out || (pack_utf8_valid(bytes_of_text(*out)) && **out && strlen(*out) <= AUDIENCE_SOURCE_BYTES)) return OUTCOME_SUCCESS;
+    return command_usage(invocation, "--own-source: say in 1 to %d bytes of text where you have the values from",
+                         AUDIENCE_SOURCE_BYTES);
+}
+
+enum outcome audience_options(const struct invocation *invocation, struct audience_request *request) {
+    *request = (struct audience_request){.to = command_value(invocation, "to"), .to_all = command_has(invocation, "to-all")};
+    enum outcome outcome = source_option(invocation, &request->own_source);
+    if (outcome == OUTCOME_SUCCESS) outcome = dealing_label(invocation, "tlp", &request->tlp);
+    if (outcome != OUTCOME_SUCCESS) return outcome;
+    const char *first = command_value_at(invocation, "to", 0);
+    if (first && strcmp(first, request->to) != 0) /* scripts may overrule a name that they begin with */
+        (void)command_fail(invocation, OUTCOME_SUCCESS,
+                           "only the last --to counts: to name several, give them as one, such as --to %s,%s", first, request->to);
+    if (request->to && request->to_all) return command_usage(invocation, "--to and --to-all contradict each other");
+    if (!request->to && !request->to_all)
+        return command_usage(
+            invocation,
+            "nobody is named: give --to NAME[,NAME...] or --to group:NAME, or --to-all for all agencies that are pinned now");
+    return OUTCOME_SUCCESS;
+}
+
+static enum outcome unknown_name(const struct invocation *invocation, struct bytes name) {
+    struct buf known = {0};
+    trust_names(invocation->dir, &known);
+    enum outcome outcome =
+        command_fail(invocation, OUTCOME_REFUSED, "--to: no agency is pinned as '%.*s'; pinned are: %.*s\nNothing was published",
+                     (int)name.size, (const char *)name.data, (int)known.size, known.data ? (const char *)known.data : "");
+    buf_free(&known);
+    return outcome;
+}
+
+/* --to as the engine takes it: one expression. Unknown and malformed names are refused before anything is sent. */
+static enum outcome names_pack(const struct invocation *invocation, const char *text, struct buf *out) {
+    static struct setexpr expression; /* large; one thread */
+    const char *what;
+    size_t at;
+    if (setexpr_parse(&expression, bytes_of_text(text), &at, &what) != OK)
+        return command_fail(invocation, OUTCOME_REFUSED, "--to: character %zu of '%s': %s; nothing was published", at + 1, text,
+                            what);
+    for (size_t i = 0; i < expression.step_count; i++) {
+        char name[TRUST_NAME_BYTES_MAX + 1];
+        const struct setexpr_step *step = &expression.steps[i];
+        if (step->kind != SETEXPR_NAME) continue;
+        memcpy(name, step->name.data, step->name.size);
+        name[step->name.size] = 0;
+        if (!trust_name_known(invocation->dir, name)) return unknown_name(invocation, step->name);
+    }
+    pack_write_str(out, bytes_of_text(text));
+    return OUTCOME_SUCCESS;
+}
+
+static enum err audience_take(void *context, const struct frame *frame) {
+    buf_clear(context);
+    buf_put(context, frame->body);
+    return frame->type == FRAME_ANSWER_AUDIENCE ? buf_result(context) : ERR_FORMAT;
+}
+
+enum outcome audience_open(struct client *client, const struct audience_request *request, struct buf *audience) {
+    struct buf names = {0};
+    enum outcome outcome = request->to ? names_pack(client->invocation, request->to, &names) : OUTCOME_SUCCESS;
+    const struct ask_publish ask = {.tlp = request->tlp,
+                                    .to_all = request->to_all,
+                                    .recipients = {request->to != NULL, bytes_of_buf(&names)},
+                                    .own_source = asked_text(request->own_source)};
+    const struct link_question question = {
+        .type = request->lint ? FRAME_ASK_LINT : FRAME_ASK_PUBLISH, .schema = ask_publish_schema(), .record = &ask};
+    if (outcome == OUTCOME_SUCCESS) outcome = client_exchange(client, &question, audience_take, audience, NULL);
+    buf_free(&names);
+    /* An unknown recipient is a refusal, not a search that found nothing. */
+    return outcome == OUTCOME_NOT_FOUND ? OUTCOME_REFUSED : outcome;
+}
+
+void audience_json(struct json_out *json, struct bytes audience) {
+    struct audience_rows rows = audience_rows_of(audience);
+    struct audience_row row;
+    json_out_array(json);
+    while (audience_rows_next(&rows, &row)) {
+        json_out_object(json);
+        json_out_keys(json, KEY("name", row.name), KEY("nodes", row.nodes));
+        if (row.away.size > 0) json_out_key(json, "away"), json_out_string(json, row.away);
+        json_out_object_end(json);
+    }
+    json_out_array_end(json);
+}
+
+/* Each recipient that is away gets a line of its own. */
+static void away_text(struct buf *out, struct bytes audience) {
+    struct audience_rows rows = audience_rows_of(audience);
+    struct audience_row row;
+    char safe[256];
+    while (audience_rows_next(&rows, &row)) {
+        if (row.away.size == 0) continue;
+        log_escape(safe, sizeof safe, row.name);
+        buf_put_format(out, "%s is away (%.*s): it gets this when it is back.\n", safe, (int)row.away.size,
+                       (const char *)row.away.data);
+    }
+}
+
+void audience_text(struct buf *out, struct bytes audience, const struct audience_request *request) {
+    struct audience_rows rows = audience_rows_of(audience);
+    struct audience_row row;
+    char safe[256];
+    buf_put_text(out, request->to_all ? "To all agencies that are pinned now:" : "To:");
+    while (audience_rows_next(&rows, &row)) {
+        log_escape(safe, sizeof safe, row.name);
+        buf_put_format(out, " %s (%" PRIu64 " node%s)%s", safe, row.nodes, row.nodes == 1 ? "" : "s", rows.left > 0 ? "," : "");
+    }
+    buf_put_text(out, "\n");
+    if (!request->lint) away_text(out, audience);
+}

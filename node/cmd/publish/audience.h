@@ -1,0 +1,29 @@
+/* audience: the recipients of a publication, as the command line names them and as the engine resolved them. */
+#ifndef NODE_AUDIENCE_H
+#define NODE_AUDIENCE_H
+
+#include "gossip/records/label.h"
+#include "node/cmd/cli/client.h"
+#include "node/formats/json/json_out.h"
+
+#define AUDIENCE_SOURCE_BYTES 400
+
+/* From --tlp, --to, --to-all and --own-source. */
+struct audience_request {
+    enum tlp tlp; /* TLP_NONE: objects' own labels only */
+    bool to_all;
+    bool lint;              /* nothing is to be published */
+    const char *to;         /* an expression (gossip/policy/setexpr.h), or null */
+    const char *own_source; /* whence values come that the node holds under a stricter label; null: not said */
+};
+
+/* Reads the three options; says what is wrong with them and returns the exit code. */
+enum outcome audience_options(const struct invocation *invocation, struct audience_request *request) MUST_USE;
+
+/* Asks the engine to open the publication. `audience` (owned) receives what it answers: ANSWER_AUDIENCE. */
+enum outcome audience_open(struct client *client, const struct audience_request *request, struct buf *audience) MUST_USE;
+
+void audience_json(struct json_out *json, struct bytes audience);
+void audience_text(struct buf *out, struct bytes audience, const struct audience_request *request);
+
+#endif

@@ -1,0 +1,268 @@
+/* comity extract: the indicators of a report, as a table to look through and publish. Needs no node. */
+#define _GNU_SOURCE /* memfd_create, memmem */
+#include "node/base/dir.h"
+#include "node/cmd/cli/cmd.h"
+#include "node/cmd/cli/setup.h"
+#include "node/formats/text/blanks.h"
+#include "node/formats/text/csvcell.h"
+#include "node/formats/text/encoding.h"
+#include "node/formats/values/extract.h"
+#include "node/formats/json/document_map.h"
+#include "node/formats/json/json_out.h"
+#include "node/formats/values/observable.h"
+#include "node/formats/markings/scheme.h"
+#include "node/neverblock/collect.h"
+#include "node/net/address_kind.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <inttypes.h>
+#include <signal.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/mman.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#define TEXT_BYTES_MAX (256u * 1024 * 1024)
+#define HEAD_BYTES     4096 /* where reports say how they are classified */
+#define LABEL_BYTES    100  /* longer lines are texts */
+
+struct row {
+    enum observable_kind kind;
+    bool defanged;
+    size_t value, value_size, sentence, sentence_size; /* in `texts` */
+};
+
+struct extraction {
+    const struct invocation *invocation;
+    struct lists *lists;
+    struct buf texts, rows, out;
+    uint64_t harmless, defanged, plain, written;
+};
+
+/* --- reading --- */
+
+static enum err read_all(struct buf *out, int fd) {
+    for (;;) {
+        if (!buf_reserve(out, 65536)) return ERR_MEMORY;
+        ssize_t got = read(fd, out->data + out->size, out->capacity - out->size);
+        if (got < 0 && errno == EINTR) continue;
+        if (got <= 0) return got < 0 ? ERR_IO : OK;
+        out->size += (size_t)got;
+        if (out->size > TEXT_BYTES_MAX) return ERR_TOO_BIG;
+    }
+}
+
+/* The report is a stranger's: the program gets it as standard input, and no name of it. */
+static enum outcome pdf_text(const struct invocation *invocation, struct buf *text) {
+    int pipe_fds[2], file = memfd_create("report", MFD_CLOEXEC), status = 0;
+    if (file < 0 || write(file, text->data, text->size) != (ssize_t)text->size || lseek(file, 0, SEEK_SET) < 0 ||
+        pipe2(pipe_fds, O_CLOEXEC) != 0) {
+        if (file >= 0) close(file);
+        return command_fail(invocation, OUTCOME_INTERNAL, "%s", strerror(errno));
+    }
+    pid_t pid = fork();
+    if (pid == 0) {
+        if (dup2(file, 0) == 0 && dup2(pipe_fds[1], 1) == 1)
+            execlp("pdftotext", "pdftotext", "-q", "-enc", "UTF-8", "-", "-", (char *)NULL);
+        _exit(127);
+    }
+    close(file), close(pipe_fds[1]);
+    buf_clear(text);
+    enum err err = pid > 0 ? read_all(text, pipe_fds[0]) : ERR_IO;
+    close(pipe_fds[0]);
+    if (pid > 0) waitpid(pid, &status, 0);
+    if (err != OK) return command_fail(invocation, command_outcome(err), "pdftotext: %s", err_text(err));
+    if (WIFEXITED(status) && WEXITSTATUS(status) == 127)
+        return command_fail(invocation, OUTCOME_REFUSED, "this is a PDF, which pdftotext reads: install the package poppler-utils");
+    if (status != 0)
+        return command_fail(invocation, OUTCOME_REFUSED,
+                            "this is a PDF that pdftotext cannot read: it is damaged, or locked by a password");
+    return OUTCOME_SUCCESS;
+}
+
+static bool is_html(struct bytes text) {
+    char head[1025];
+    size_t size = text.size < sizeof head - 1 ? text.size : sizeof head - 1;
+    if (size > 0) memcpy(head, text.data, size);
+    head[size] = 0;
+    return strcasestr(head, "<html") || strcasestr(head, "<!doctype html") || strcasestr(head, "<body");
+}
+
+static enum outcome text_read(const struct invocation *invocation, const char *path, struct buf *text) {
+    int fd;
+    enum outcome outcome = setup_input(invocation, path, &fd);
+    if (outcome != OUTCOME_SUCCESS) return outcome == OUTCOME_NOT_FOUND ? OUTCOME_USAGE : outcome;
+    enum err err = read_all(text, fd);
+    int error = errno;
+    if (fd != STDIN_FILENO) close(fd);
+    if (err == ERR_TOO_BIG)
+        return command_fail(invocation, OUTCOME_REFUSED, "%s has more than %u MB: no report is that long", path,
+                            TEXT_BYTES_MAX >> 20);
+    if (err != OK) return command_fail(invocation, command_outcome(err), "%s: %s", path, strerror(error));
+    if (text->size >= 5 && memcmp(text->data, "%PDF-", 5) == 0) return pdf_text(invocation, text);
+    struct encoding encoding = {0};
+    struct bytes all = bytes_of_buf(text);
+    if (!encoding_find(&encoding, all)) encoding.form = ENCODING_PLAIN; /* a few bytes */
+    encoding_find_lines(&encoding, all, true);
+    struct buf plain = {0}, windows = {0};
+    struct bytes utf8 = encoding_utf8(&windows, encoding_read(&encoding, all));
+    if (is_html(utf8))
+        err = extract_html(&plain, utf8);
+    else
+        buf_put(&plain, utf8);
+    encoding_free(&encoding);
+    buf_free(&windows);
+    buf_free(text);
+    *text = plain;
+    return err == OK && !text->failed ? OUTCOME_SUCCESS : command_fail(invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
+}
+
+/* The table has no label: whoever publishes it has to give the one that stands above the report. */
+static void labels_tell(const struct invocation *invocation, struct bytes text) {
+    struct bytes told = bytes_of(NULL, 0);
+    if (text.size > HEAD_BYTES) text.size = HEAD_BYTES;
+    for (size_t at = 0, size; at < text.size; at += size + 1) {
+        const uint8_t *newline = memchr(text.data + at, '\n', text.size - at);
+        size = newline ? (size_t)(newline - text.data) - at : text.size - at;
+        struct bytes line = blanks_off(bytes_of(text.data + at, size));
+        struct marks marks = {0};
+        enum tlp tlp = TLP_NONE;
+        if (line.size == 0 || line.size > LABEL_BYTES || bytes_equal(line, told)) continue;
+        if (scheme_statement(line, &marks, &tlp) != SCHEME_GOOD) continue;
+        told = line;
+        command_fail(invocation, OUTCOME_SUCCESS,
+                     "note: the report says \"%.*s\", and the table does not: publish it under that label", (int)line.size,
+                     (const char *)line.data);
+    }
+}
+
+/* --- values to leave out --- */
+
+static bool is_network(enum observable_kind kind) { return kind == OBSERVABLE_IPV4 || kind == OBSERVABLE_IPV6; }
+
+/* On the never-block list, or an address that means another machine for everybody. */
+static bool is_harmless(const struct extraction *extraction, struct observable value, struct bytes text) {
+    char endpoint[96];
+    if (lists_explain(extraction->lists, value).word == LISTS_STOPPED) return true;
+    if (!is_network(value.kind) || text.size > 64) return false;
+    size_t size =
+        (size_t)((const uint8_t *)memchr(text.data, '/', text.size) ? (const uint8_t *)memchr(text.data, '/', text.size) - text.data
+                                                                    : (ptrdiff_t)text.size);
+    snprintf(endpoint, sizeof endpoint, value.kind == OBSERVABLE_IPV4 ? "tcp://%.*s:1" : "tcp://[%.*s]:1", (int)size,
+             (const char *)text.data);
+    return address_kind(bytes_of_text(endpoint)) != ADDRESS_PUBLIC;
+}
+
+static void on_found(void *context, struct observable value, bool defanged, struct bytes sentence) {
+    struct extraction *extraction = context;
+    struct buf *texts = &extraction->texts;
+    struct row row = {.kind = value.kind, .defanged = defanged, .value = texts->size};
+    observable_text(texts, value);
+    row.value_size = texts->size - row.value;
+    if (texts->failed) return;
+    if (is_harmless(extraction, value, bytes_of(texts->data + row.value, row.value_size))) {
+        extraction->harmless++;
+        texts->size = row.value;
+        return;
+    }
+    row.sentence = texts->size, row.sentence_size = sentence.size;
+    buf_put(texts, sentence);
+    buf_put_raw(&extraction->rows, &row, sizeof row);
+    extraction->defanged += defanged;
+}
+
+/* --- writing --- */
+
+static void row_json(struct json_out *json, const struct row *row, struct bytes value, struct bytes sentence) {
+    json_out_map(json, KEY("value", value), KEY("kind", observable_kind_name(row->kind)), KEY("defanged", row->defanged),
+                 KEY("sentence", sentence));
+    json_out_line(json);
+}
+
+static void rows_write(struct extraction *extraction) {
+    const struct invocation *invocation = extraction->invocation;
+    struct json_out json = json_out_of(&extraction->out);
+    bool all = command_has(invocation, "all");
+    if (!invocation->json) buf_put_text(&extraction->out, "value,description\n");
+    for (size_t at = 0; at < extraction->rows.size; at += sizeof(struct row)) {
+        struct row row;
+        memcpy(&row, extraction->rows.data + at, sizeof row);
+        /* Where a report defangs what is dangerous, its other names are sources, victims and vendors. */
+        bool hash = row.kind >= OBSERVABLE_MD5 && row.kind <= OBSERVABLE_SHA512;
+        if (!all && !hash && !row.defanged && extraction->defanged > 0) {
+            extraction->plain++;
+            continue;
+        }
+        struct bytes value = bytes_of(extraction->texts.data + row.value, row.value_size),
+                     sentence = bytes_of(extraction->texts.data + row.sentence, row.sentence_size);
+        extraction->written++;
+        if (invocation->json) {
+            row_json(&json, &row, value, sentence);
+        } else {
+            csvcell_put(&extraction->out, value);
+            buf_put_u8(&extraction->out, ',');
+            csvcell_put(&extraction->out, sentence);
+            buf_put_u8(&extraction->out, '\n');
+        }
+    }
+    command_print_buf(&extraction->out);
+    command_flush();
+    command_fail(invocation, OUTCOME_SUCCESS,
+                 "%" PRIu64 " value%s; left out: %" PRIu64 " harmless, %" PRIu64 " not defanged although others are%s",
+                 extraction->written, extraction->written == 1 ? "" : "s", extraction->harmless, extraction->plain,
+                 extraction->plain > 0 ? " (--all takes them too)" : "");
+}
+
+static void lists_load(struct extraction *extraction) {
+    struct buf compact = {0};
+    if (dir_read(&compact, extraction->invocation->dir, COLLECT_MADE, LISTS_BYTES_MAX) != OK ||
+        lists_read(&extraction->lists, bytes_of_buf(&compact)) != OK)
+        extraction->lists = NULL;
+    buf_free(&compact);
+}
+
+static enum outcome run(const struct invocation *invocation) {
+    struct extraction extraction = {.invocation = invocation};
+    struct buf text = {0};
+    enum outcome outcome = text_read(invocation, invocation->arguments[0], &text);
+    if (outcome == OUTCOME_SUCCESS) {
+        lists_load(&extraction);
+        if (!extraction.lists)
+            command_fail(invocation, OUTCOME_SUCCESS,
+                         "note: without a node's never-block list (--dir) popular names are not left out");
+        labels_tell(invocation, bytes_of_buf(&text));
+        enum err err = extract_text(bytes_of_buf(&text), on_found, &extraction);
+        if (err != OK || extraction.texts.failed || extraction.rows.failed)
+            outcome = command_fail(invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
+        else
+            rows_write(&extraction);
+        if (outcome == OUTCOME_SUCCESS && extraction.written == 0) outcome = OUTCOME_NOT_FOUND;
+    }
+    lists_free(extraction.lists);
+    buf_free(&text), buf_free(&extraction.texts), buf_free(&extraction.rows), buf_free(&extraction.out);
+    return outcome;
+}
+
+static const struct command_option options[] = {
+    {"all", NULL, "also list names, addresses and URLs that are not defanged, in a report that defangs others"},
+    {0},
+};
+
+const struct command cmd_extract = {
+    .name = "extract",
+    .synopsis = "FILE|- [--all]",
+    .summary = "list a report's indicators with their sentences, as a table to review and publish; exit 1 when there are none",
+    .details =
+        "FILE is text, HTML or PDF (read with pdftotext from the package poppler-utils). The table omits values on the\n"
+        "never-block list and addresses of private networks. If the report defangs some values (evil[.]example), the table also\n"
+        "omits the values that are not defanged. Review the table, then publish it:\n"
+        "comity extract report.pdf >findings.csv; comity publish findings.csv --tlp amber --to NAME",
+    .arguments_min = 1,
+    .arguments_max = 1,
+    .prints_json = true,
+    .options = options,
+    .run = run,
+};

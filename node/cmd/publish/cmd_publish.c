@@ -1,0 +1,575 @@
+/* comity publish: a file of indicators, through intake, to the engine. Foreign JSON is parsed here and nowhere near keys or store.
+   comity lint: the same, but the engine only says what it would decide. */
+#include "node/cmd/publish/cmd_publish.h"
+#include "node/formats/json/document_map.h"
+
+#include "gossip/codec/pack.h"
+#include "node/base/clock.h"
+#include "node/cmd/cli/cmd.h"
+#include "node/cmd/publish/forewarn.h"
+#include "node/cmd/publish/forked_again.h"
+#include "node/cmd/cli/history.h"
+#include "node/base/dir.h"
+#include "node/base/log.h"
+#include "node/cmd/cli/file_parts.h"
+#include "node/cmd/publish/input_format.h"
+#include "node/cmd/publish/lint_alone.h"
+#include "node/cmd/publish/lint_policy.h"
+#include "node/cmd/publish/marking_options.h"
+#include "node/cmd/publish/misp_folder.h"
+#include "node/cmd/publish/misp_side.h"
+#include "node/cmd/publish/preview.h"
+#include "node/base/progress.h"
+#include "node/cmd/publish/publish_questions.h"
+#include "node/cmd/publish/publish_report.h"
+#include "node/cmd/publish/publish_sound.h"
+#include "node/cmd/cli/setup.h"
+#include "node/cmd/publish/still_recalled.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#define CHUNK_BYTES        (256 * 1024)
+#define LISTED_MAX         20                 /* refusals on text output without --verbose */
+#define REFUSALS_BYTES_MAX (64 * 1024 * 1024) /* of JSON that waits for the end; further ones are counted only */
+
+/* --- the ids of what goes out --- */
+
+static void id_add(struct publish_ids *ids, struct bytes id) {
+    if (ids->count == PUBLISH_IDS_MAX) {
+        ids->left_out++;
+        return;
+    }
+    pack_write_str(&ids->packed, id);
+    ids->count++;
+}
+
+/* It was refused after all. */
+static void id_remove(struct publish_ids *ids, struct bytes id) {
+    struct pack_reader reader = pack_reader_of(bytes_of_buf(&ids->packed));
+    for (uint32_t i = 0; i < ids->count; i++) {
+        size_t start = ids->packed.size - reader.cursor.left;
+        if (!bytes_equal(pack_read_str(&reader), id)) continue;
+        size_t end = ids->packed.size - reader.cursor.left;
+        memmove(ids->packed.data + start, ids->packed.data + end, reader.cursor.left);
+        ids->packed.size -= end - start;
+        ids->count--;
+        return;
+    }
+}
+
+/* --- refusals --- */
+
+/* The file in which a place is: answers come later than their objects were read. */
+static const char *path_of(const struct work *work, const struct intake_place *place) {
+    return work->folder ? misp_folder_path(work->folder, place->source) : work->path;
+}
+
+static struct intake_place place_here(const struct work *work, const struct intake_place *place) {
+    struct intake_place here = *place;
+    if (work->folder) here.source = misp_folder_index(work->folder);
+    return here;
+}
+
+static void refusal_json(struct work *work, const struct intake_place *place, struct bytes id, struct bytes rule,
+                         struct bytes reason, bool allow) {
+    struct json_out json = json_out_of(&work->refusals);
+    if (work->refusals.size > REFUSALS_BYTES_MAX) {
+        work->left_out++;
+        return;
+    }
+    json.comma = work->refusals.size > 0;
+    json_out_object(&json);
+    if (work->lint) {
+        json_out_keys(&json, KEY("allow", allow));
+    }
+    json_out_keys(&json, KEY("file", path_of(work, place)), KEY("line", place->line));
+    if (place->column > 0) {
+        json_out_keys(&json, KEY("column", place->column));
+    }
+    json_out_keys(&json, KEY("byte", place->byte_offset), KEY("index", place->index), id.size > 0 ? KEY("id", id) : KEY_NIL("id"),
+                  rule.size > 0 ? KEY("rule", rule) : KEY_NIL("rule"), KEY("reason", reason));
+    json_out_object_end(&json);
+}
+
+static void refusal_text(struct work *work, const struct intake_place *place, struct bytes id, struct bytes rule,
+                         struct bytes reason, bool allow) {
+    char safe[2048];
+    struct buf *out = &work->refusals;
+    if (work->listed == LISTED_MAX && !work->lint && !command_has(work->invocation, "verbose")) {
+        work->left_out++;
+        return;
+    }
+    progress_end(&work->progress);
+    work->listed++;
+    log_escape(safe, sizeof safe, bytes_of_text(path_of(work, place)));
+    buf_put_format(out, "%s: line %" PRIu64, allow ? "may go" : "refused", place->line);
+    if (place->column > 0) buf_put_format(out, ", column %" PRIu64, place->column);
+    buf_put_format(out, " (byte %" PRIu64 ") of %s", place->byte_offset, safe);
+    if (id.size > 0) {
+        log_escape(safe, sizeof safe, id);
+        buf_put_format(out, ", %s", safe);
+    }
+    log_escape(safe, sizeof safe, reason);
+    buf_put_format(out, ": %s", safe);
+    if (rule.size > 0) {
+        log_escape(safe, sizeof safe, rule);
+        buf_put_format(out, " [%s]", safe);
+    }
+    buf_put_text(out, "\n");
+    command_print_buf(out);
+}
+
+static void on_engine_refused(void *context, const struct intake_place *place, struct bytes id, struct bytes rule,
+                              struct bytes reason) {
+    struct work *work = context;
+    work->sourceless += bytes_equal_text(rule, DERIVED_HELD);
+    if (work->ids) id_remove(work->ids, id);
+    (work->invocation->json ? refusal_json : refusal_text)(work, place, id, rule, reason, false);
+}
+
+static void on_engine_recalled(void *context, const struct intake_place *place, struct bytes id, struct bytes rule,
+                               struct bytes reason) {
+    struct work *work = context;
+    (void)place, (void)rule, (void)reason;
+    if (work->ids) id_remove(work->ids, id);
+    still_recalled_add(&work->recalled, id);
+}
+
+static bool on_again(void *context, struct bytes id) {
+    const struct work *work = context;
+    return still_recalled_again(&work->recalled, id);
+}
+
+static void on_engine_allowed(void *context, const struct intake_place *place, struct bytes id, struct bytes rule,
+                              struct bytes reason) {
+    struct work *work = context;
+    (work->invocation->json ? refusal_json : refusal_text)(work, place, id, rule, reason, true);
+}
+
+/* The first reading told of all but the objects that are taken now. */
+static bool told_before(const struct work *work) { return work->task->talk && work->task->talk->again; }
+
+static void on_refuse(void *context, const struct intake_place *place, const char *id, const char *reason) {
+    struct work *work = context;
+    struct intake_place here = place_here(work, place);
+    if (told_before(work)) return;
+    work->refused_here++;
+    on_engine_refused(context, &here, id ? bytes_of_text(id) : bytes_of(NULL, 0), bytes_of(NULL, 0), bytes_of_text(reason));
+}
+
+static void on_unsure(void *context, const struct intake_place *place, struct bytes id, const struct intake_unsure *unsure,
+                      size_t count) {
+    struct work *work = context;
+    struct marking_talk *talk = work->task->talk;
+    struct intake_place here = place_here(work, place);
+    char reason[INTAKE_REASON_BYTES];
+    marking_talk_next(talk);
+    work->refused_here++, talk->objects++;
+    if (told_before(work)) return;
+    for (size_t i = 0; i < count; i++) marking_questions_add(&talk->questions, &unsure[i], path_of(work, &here), here.line);
+    snprintf(reason, sizeof reason, "the marking \"%.*s\" is not understood",
+             (int)(unsure->name.size < 200 ? unsure->name.size : 200), (const char *)unsure->name.data);
+    if (work->invocation->json || command_has(work->invocation, "verbose"))
+        on_engine_refused(context, &here, id, bytes_of_text("marking.unknown"), bytes_of_text(reason));
+}
+
+static void on_answered(void *context, const struct answer *answer, struct bytes source) {
+    struct work *work = context;
+    marking_talk_answered(work->task->talk, answer, source);
+}
+
+static void on_note(void *context, const struct intake_place *place, const char *text) {
+    struct work *work = context;
+    if (command_has(work->invocation, "quiet") || told_before(work)) return;
+    progress_end(&work->progress);
+    command_fail(work->invocation, OUTCOME_SUCCESS, "note: line %" PRIu64 ": %s", place->line, text);
+}
+
+static void on_leave_out(void *context, const struct intake_place *place, const char *reason, uint64_t count) {
+    struct work *work = context;
+    (void)place;
+    if (!told_before(work)) misp_side_leave_out(&work->misp, reason, count);
+}
+
+static void on_withdraw(void *context, const struct intake_place *place, const char *id) {
+    struct work *work = context;
+    (void)place;
+    if (!work->lint && !told_before(work)) misp_side_withdraw(&work->misp, id);
+}
+
+static bool on_containers(void *context) { return derived_containers(&((const struct work *)context)->derived); }
+
+static bool on_misp_judge(void *context, const struct misp_event *event, char reason[static INTAKE_REASON_BYTES]) {
+    struct work *work = context;
+    if (work->folder && !misp_folder_judge(work->folder, event, reason)) return false;
+    if (!work->losses.memory || told_before(work)) return true;
+    enum err err = misp_losses_event(&work->losses, event);
+    if (err != OK) snprintf(reason, INTAKE_REASON_BYTES, "%s", err_text(err));
+    return err == OK;
+}
+
+static bool on_misp_repeated(void *context) { return ((const struct work *)context)->losses.repeated; }
+
+static void on_misp_gone(void *context, const char *id) { misp_side_withdraw(&((struct work *)context)->misp, id); }
+
+static enum err on_accept(void *context, const struct item *item, const struct intake_place *place) {
+    struct work *work = context;
+    struct intake_place here = place_here(work, place);
+    struct marking_talk *talk = work->task->talk;
+    char why[STIXCHECK_REASON_BYTES];
+    if (talk && !marking_talk_takes(talk)) return OK;
+    if (!publish_sound(work, item, place, why)) {
+        work->refused_here++;
+        on_engine_refused(context, &here, item->id, bytes_of_text("stix.invalid"), bytes_of_text(why));
+        return OK;
+    }
+    if (work->ids) id_add(work->ids, item->id);
+    forewarn_item(work->forewarn, item);
+    if (talk) publication_answers(work->publication, bytes_of_buf(&talk->used));
+    enum err err = publication_add(work->publication, item, &here);
+    if (talk) marking_talk_next(talk);
+    if (err == OK || err == ERR_CLOSED || err == ERR_MEMORY) return err;
+    work->refused_here++;
+    on_engine_refused(context, &here, item->id, bytes_of(NULL, 0), bytes_of_text(err_text(err)));
+    return OK;
+}
+
+/* --- reading the file --- */
+
+/* From the source, which was looked at before. */
+static enum outcome source_publish(struct work *work, struct source *source) {
+    uint8_t *chunk = malloc(CHUNK_BYTES);
+    struct intake *intake = intake_new(&work->options);
+    enum outcome outcome = OUTCOME_SUCCESS;
+    enum err err = chunk && intake ? OK : ERR_MEMORY;
+    while (err == OK) {
+        ssize_t got = source_read(source, chunk, CHUNK_BYTES);
+        if (got < 0) outcome = command_fail(work->invocation, OUTCOME_INTERNAL, "reading %s: %s", work->path, strerror(errno));
+        if (got <= 0) break;
+        work->bytes_read += (uint64_t)got;
+        err = intake_feed(intake, bytes_of(chunk, (size_t)got));
+        if (work->misp.id_count >= MISP_SIDE_IDS_MAX) outcome = misp_side_settle(&work->misp, work->invocation);
+        if (outcome != OUTCOME_SUCCESS) break;
+        publish_report_progress(work);
+    }
+    free(chunk);
+    if (err == OK && outcome == OUTCOME_SUCCESS) err = intake_finish(intake);
+    if (intake) work->format = intake_format(intake);
+    intake_free(intake);
+    if (err == ERR_MEMORY) return command_fail(work->invocation, OUTCOME_INTERNAL, "%s", err_text(err));
+    work->complete = err == OK && outcome == OUTCOME_SUCCESS;
+    return outcome;
+}
+
+static enum outcome input_read(struct work *work, int fd) {
+    struct source source;
+    const char *path = work->folder ? "an event of the feed" : work->path;
+    enum err err = source_open(&source, fd, work->task->data, work->invocation->dir);
+    if (err != OK)
+        return command_fail(work->invocation, OUTCOME_INTERNAL, "keeping %s until it is read: %s", path, strerror(errno));
+    enum outcome outcome = preview(&work->derived, work->invocation, &work->options, &source, path);
+    publication_derived(work->publication, &work->derived);
+    if (outcome == OUTCOME_SUCCESS) outcome = source_publish(work, &source);
+    source_close(&source);
+    return outcome;
+}
+
+/* The events of a feed that changed, each a file of its own; a bad one costs itself only. */
+static enum outcome folder_read(struct work *work) {
+    enum outcome outcome = OUTCOME_SUCCESS;
+    bool complete = true;
+    const char *path;
+    while (outcome == OUTCOME_SUCCESS && (path = misp_folder_next(work->folder))) {
+        struct intake_place start = {.line = 1, .column = 1};
+        int fd = open(path, O_RDONLY | O_CLOEXEC | O_NOFOLLOW);
+        uint64_t before = work->refused_here;
+        if (fd < 0) {
+            on_refuse(work, &start, NULL, errno == ENOENT ? "manifest.json lists it, and it is not there" : strerror(errno));
+        } else {
+            outcome = input_read(work, fd);
+            complete = complete && work->complete;
+            close(fd);
+        }
+        misp_folder_done(work->folder, work->refused_here == before);
+    }
+    work->complete = complete && outcome == OUTCOME_SUCCESS;
+    return outcome;
+}
+
+/* --- all of it --- */
+
+/* The steps after the sync: withdraws objects that the events no longer contain, and records the finished work. */
+static enum outcome settle(struct work *work) {
+    struct misp_losses *losses = &work->losses;
+    enum err err = OK;
+    if (losses->memory && work->folder && work->complete) err = misp_losses_feed(losses, misp_folder_manifest(work->folder));
+    enum outcome outcome = err != OK    ? command_fail(work->invocation, OUTCOME_INTERNAL, "%s", err_text(err))
+                           : work->lint ? OUTCOME_SUCCESS
+                                        : misp_side_settle(&work->misp, work->invocation);
+    if (outcome == OUTCOME_SUCCESS && losses->memory && (err = misp_memory_save(losses->memory)) != OK)
+        command_fail(work->invocation, OUTCOME_SUCCESS,
+                     "note: %s/misp-events cannot be written (%s): attributes deleted from these events before they are published "
+                     "again will not be recalled",
+                     work->invocation->dir, err_text(err));
+    if (outcome == OUTCOME_SUCCESS && work->folder && !work->lint && work->counts.refused == 0) misp_folder_remember(work->folder);
+    return outcome;
+}
+
+static enum outcome publish(struct work *work, struct client *client, const struct audience_request *request, int fd) {
+    struct buf audience = {0};
+    enum outcome outcome = audience_open(client, request, &audience), commit;
+    if (work->lint) client_policy_note(work->invocation);
+    if (outcome == OUTCOME_SUCCESS && work->folder &&
+        misp_folder_begin(work->folder, work->options.agency_id, bytes_of_buf(&audience), request->tlp, work->options.marks) != OK)
+        outcome = command_fail(work->invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
+    if (outcome == OUTCOME_SUCCESS) {
+        progress_start(&work->progress, command_has(work->invocation, "quiet"));
+        if (!command_has(work->invocation, "quiet")) work->forewarn = forewarn_new(work->invocation->dir);
+        outcome = work->folder ? folder_read(work) : input_read(work, fd);
+        commit = publication_commit(work->publication, &work->counts);
+        progress_end(&work->progress);
+        if (outcome == OUTCOME_SUCCESS) outcome = commit;
+        if (outcome == OUTCOME_SUCCESS) outcome = settle(work);
+        if (work->invocation->json)
+            publish_report_json(work, bytes_of_buf(&audience), commit == OUTCOME_SUCCESS);
+        else
+            publish_report_text(work, bytes_of_buf(&audience), request, commit == OUTCOME_SUCCESS);
+        forewarn_end(work->forewarn, work->invocation);
+        work->forewarn = NULL;
+        if (work->task->talk && !told_before(work))
+            work->task->talk->others = work->counts.refused + work->refused_here - work->task->talk->objects;
+        if (work->task->missing) *work->task->missing = work->losses.kept;
+        if (outcome == OUTCOME_SUCCESS &&
+            (!work->complete || work->counts.refused + work->refused_here + work->losses.kept_events > 0))
+            outcome = OUTCOME_REFUSED;
+    }
+    buf_free(&audience);
+    return outcome;
+}
+
+/* --- the command --- */
+
+static enum outcome input_open(struct work *work, const char *path, int *fd) {
+    bool standard = strcmp(path, "-") == 0;
+    work->path = standard ? "standard input" : path;
+    enum outcome outcome = setup_input(work->invocation, path, fd);
+    if (outcome != OUTCOME_SUCCESS) return outcome;
+    off_t end = standard ? -1 : lseek(*fd, 0, SEEK_END);
+    if (end > 0 && lseek(*fd, 0, SEEK_SET) == 0) work->bytes_all = (uint64_t)end;
+    return OUTCOME_SUCCESS;
+}
+
+/* The feed at the task's path, which says itself what it is. */
+static enum outcome folder_open(struct work *work) {
+    const struct invocation *invocation = work->invocation;
+    work->path = work->task->path;
+    if (command_has(invocation, "format") && strcmp(command_value(invocation, "format"), "misp") != 0)
+        return command_usage(invocation, "--misp-feed is a folder of MISP events: omit --format");
+    work->options.format = work->format = INTAKE_MISP;
+    return misp_folder_open(&work->folder, invocation, work->task->path);
+}
+
+static enum outcome work_open(struct work *work, int *fd) {
+    if (command_has(work->invocation, "misp-feed")) return folder_open(work);
+    if (work->task->data.size > 0) {
+        work->options.format = INTAKE_STIX, work->path = work->task->path;
+        return OUTCOME_SUCCESS;
+    }
+    enum outcome outcome = input_format(work->invocation, &work->options.format);
+    return outcome == OUTCOME_SUCCESS ? input_open(work, work->task->path, fd) : outcome;
+}
+
+enum outcome publish_run(const struct invocation *invocation, const struct publish_task *task) {
+    struct work *work = calloc(1, sizeof *work);
+    struct client client = {.link.channel.fd = -1};
+    struct card_file own = {0};
+    int fd = -1;
+    if (!work) return command_fail(invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
+    work->invocation = invocation, work->task = task, work->ids = task->ids, work->lint = invocation->command == &cmd_lint;
+    work->options = (struct intake_options){.now_ms = clock_wall_ms(),
+                                            .context = work,
+                                            .accept = on_accept,
+                                            .refuse = on_refuse,
+                                            .containers = on_containers,
+                                            .columns = &work->columns,
+                                            .note = on_note,
+                                            .layout = publish_report_layout,
+                                            .leave_out = on_leave_out,
+                                            .withdraw = on_withdraw,
+                                            .misp_judge = on_misp_judge,
+                                            .misp_repeated = on_misp_repeated};
+    enum outcome outcome =
+        invocation->command == &cmd_publish ? still_recalled_options(&work->recalled, invocation) : OUTCOME_SUCCESS;
+    if (outcome == OUTCOME_SUCCESS) outcome = table_options(invocation, &work->columns);
+    if (outcome == OUTCOME_SUCCESS) outcome = work_open(work, &fd);
+    if (outcome == OUTCOME_SUCCESS) outcome = client_open(&client, invocation);
+    if (outcome == OUTCOME_SUCCESS) outcome = setup_own_card(invocation, &own);
+    if (outcome == OUTCOME_SUCCESS) {
+        work->options.tlp = task->request->tlp;
+        if (task->talk) {
+            work->options.answers = &task->talk->answers, work->options.source = marking_talk_source(invocation, task->path);
+            work->options.unsure = on_unsure, work->options.answered = on_answered;
+        }
+        work->options.marks = task->marks && !marks_empty(task->marks) ? task->marks : NULL;
+        memcpy(work->options.agency_id, own.card.agency.id, sizeof work->options.agency_id);
+        work->losses = (struct misp_losses){.source = work->folder ? misp_losses_source(task->path) : 0,
+                                            .certain = task->recall_missing,
+                                            .gone = on_misp_gone,
+                                            .context = work,
+                                            .memory = work->lint ? NULL : misp_memory_new(invocation->dir)};
+        work->publication = publication_new(&client, on_engine_refused, work);
+        if (work->publication && work->lint) publication_tell_allowed(work->publication, on_engine_allowed);
+        if (work->publication) publication_tell_recalled(work->publication, on_engine_recalled);
+        if (work->publication && work->recalled.again.size > 0) publication_ask_again(work->publication, on_again);
+        outcome = work->publication ? publish(work, &client, task->request, fd)
+                                    : command_fail(invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
+    }
+    if (task->sourceless) *task->sourceless = work->sourceless;
+    publication_free(work->publication);
+    derived_free(&work->derived);
+    buf_free(&work->refusals);
+    buf_free(&work->layout);
+    still_recalled_free(&work->recalled);
+    misp_side_free(&work->misp);
+    misp_memory_free(work->losses.memory);
+    stixcheck_free(work->sound.check);
+    misp_folder_close(work->folder);
+    free(work);
+    card_file_free(&own);
+    client_close(&client);
+    if (fd > STDIN_FILENO) close(fd);
+    return outcome;
+}
+
+/* --again-to takes no file and no recipients: both are those of what was published for everybody. */
+static enum outcome run_again(const struct invocation *invocation) {
+    bool others = invocation->argument_count > 0 || command_has(invocation, "to") || command_has(invocation, "to-all");
+    if (others || invocation->command != &cmd_publish)
+        return command_usage(invocation, "--again-to NAME stands alone: it sends NAME the objects published for everybody before");
+    return history_run(invocation, command_value(invocation, "again-to"));
+}
+
+/* Neither does --again-forked: they are named by the log that was forked. */
+static enum outcome run_forked(const struct invocation *invocation) {
+    if (invocation->argument_count > 0 || command_has(invocation, "to") || command_has(invocation, "to-all"))
+        return command_usage(invocation, "--again-forked stands alone: the objects go to the readers that they had");
+    return forked_again(invocation, invocation->command == &cmd_publish);
+}
+
+static enum outcome run(const struct invocation *invocation) {
+    struct audience_request request;
+    struct marking_talk talk;
+    struct marks marks;
+    if (command_has(invocation, "again-to")) return run_again(invocation);
+    if (command_has(invocation, "again-forked")) return run_forked(invocation);
+    if (invocation->argument_count == 0)
+        return command_usage(invocation, "something is missing: comity %s %s", invocation->command->name,
+                             invocation->command->synopsis);
+    bool policy = command_has(invocation, "policy");
+    if (invocation->command == &cmd_lint && !policy && lint_alone_asked(invocation)) return lint_alone(invocation);
+    enum outcome outcome = audience_options(invocation, &request);
+    if (outcome == OUTCOME_SUCCESS) outcome = marking_options(invocation, &marks);
+    if (outcome == OUTCOME_SUCCESS && policy) return lint_policy(invocation, &request, &marks);
+    request.lint = invocation->command == &cmd_lint;
+    uint64_t sourceless = 0, missing = 0;
+    char source[AUDIENCE_SOURCE_BYTES + 1];
+    struct publish_task task = {.request = &request,
+                                .marks = &marks,
+                                .path = invocation->arguments[0],
+                                .sourceless = &sourceless,
+                                .talk = &talk,
+                                .strict = command_has(invocation, "strict"),
+                                .recall_missing = command_has(invocation, "recall-missing"),
+                                .missing = &missing};
+    struct buf file = {0};
+    if (outcome == OUTCOME_SUCCESS) outcome = file_parts_option(invocation, task.path, &file);
+    if (outcome != OUTCOME_SUCCESS) return outcome;
+    task.data = bytes_of_buf(&file);
+    outcome = marking_talk_open(&talk, invocation);
+    if (outcome == OUTCOME_SUCCESS) {
+        outcome = publish_run(invocation, &task);
+        if (outcome == OUTCOME_REFUSED && publish_source_asked(invocation, &task, source)) {
+            request.own_source = source;
+            marking_questions_free(&talk.questions);
+            talk.objects = 0;
+            outcome = publish_run(invocation, &task);
+        }
+        if (outcome == OUTCOME_REFUSED && publish_missing_asked(invocation, &task)) {
+            task.recall_missing = true;
+            marking_questions_free(&talk.questions);
+            talk.objects = 0;
+            outcome = publish_run(invocation, &task);
+        }
+        outcome = publish_markings_settle(invocation, &task, outcome);
+    }
+    marking_talk_close(&talk);
+    buf_free(&file);
+    return outcome;
+}
+
+static const struct command_option options_known[] = {
+    {"tlp", "LABEL", "TLP:CLEAR, GREEN, AMBER, AMBER+STRICT or RED; an object's own label applies if it is stricter"},
+    {"to", "EXPRESSION", "the recipients: NAME,NAME of pinned agencies, group:NAME, all, + - & and ( )"},
+    {"to-all", NULL, "all agencies that are pinned now"},
+    {"again-to", "NAME", "no file: send the objects published for everybody earlier to this agency, and to no other"},
+    {"again-forked", NULL, "no file: publish the objects after the fork in this node's earlier log again, under its new key"},
+    {"format", "FORMAT", "stix, misp, list (one value per line), csv (a table) or auto"},
+    {"file", NULL, "FILE is a photograph, a warrant or similar, up to 32 MiB; `comity get ID --save FILE` retrieves it"},
+    TABLE_OPTIONS,
+    {"policy", "FILE", "lint: check against this policy file, without a node; --to takes names of agencies"},
+    {"misp-feed", NULL, "FILE is a MISP feed's folder: manifest.json, hashes.csv, events; changed events are published"},
+    {"recall-missing", NULL, "recall everything that is now missing from MISP events or a feed, even if little or nothing is left"},
+    {"own-source", "TEXT", "your own source for values that this node stores under a stricter label; applies to the whole file"},
+    MARKING_OPTIONS,
+    ANSWER_OPTIONS,
+    STILL_RECALLED_OPTION,
+    {"strict", NULL,
+     "refuse STIX objects that violate the standard for their type; by default they pass unchanged and are counted"},
+    {"verbose", NULL, "list all refusals, not just 20"},
+    {"quiet", NULL, "print no progress and no notes"},
+    {0},
+};
+
+const struct command cmd_publish = {
+    .name = "publish",
+    .synopsis = "FILE|- [--tlp LABEL] --to NAME[,NAME...]|EXPRESSION|--to-all [--format stix|misp|list|csv|auto] | --again-to NAME "
+                "| --again-forked",
+    .summary = "publish the objects of a file; returns when they are on disk",
+    .details =
+        "FILE is STIX 2.0 or 2.1, a MISP event, a list of values or CSV; - is standard input. Objects without their own label\n"
+        "need --tlp. If a file is broken, the objects before the error are published. It is safe to repeat the command: known\n"
+        "objects are not duplicated.\n"
+        "Attributes that a MISP event marks as deleted, or no longer contains, are recalled. A recalled object stays recalled\n"
+        "when its file is published again, unless --again names it or its author has changed it since. The command lists and\n"
+        "counts the objects that stay recalled. Exit 3 when anything was refused.\n"
+        "If an agency was offline for so long that nothing can be sealed to it, the command names it. That agency receives the\n"
+        "objects when it is back.",
+    .arguments_min = 0,
+    .arguments_max = 1,
+    .prints_json = true,
+    .options = options_known,
+    .run = run,
+};
+
+const struct command cmd_lint = {
+    .name = "lint",
+    .synopsis = "FILE|- [--tlp LABEL] [--to NAME[,NAME...]|--to-all] [--format stix|misp|list|csv|auto] [--policy FILE]",
+    .summary = "check whether each object of a file could be published, and by which rule; publishes nothing",
+    .details =
+        "The command takes the options of `comity publish` and runs the same checks in the running node, which uses the policy\n"
+        "that it read at its start. With --policy FILE, that file decides instead, before any node uses it; a node's groups,\n"
+        "agreements and objects are then ignored. Without --to and --to-all no node is asked either: the command shows how each\n"
+        "column of a table is read, and the errors in each line. Exit 3 when anything would be refused.",
+    .arguments_min = 0,
+    .arguments_max = 1,
+    .prints_json = true,
+    .options = options_known,
+    .run = run,
+};

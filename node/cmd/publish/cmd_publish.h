@@ -1,0 +1,35 @@
+/* cmd_publish: publishing a file, for the commands whose answer is one. */
+#ifndef NODE_CMD_PUBLISH_H
+#define NODE_CMD_PUBLISH_H
+
+#include "gossip/records/marks.h"
+#include "node/cmd/publish/audience.h"
+#include "node/cmd/publish/marking_questions.h"
+
+#define PUBLISH_IDS_MAX 256
+
+/* The ids of the objects that went out or were out already, in the order of the file: canonical str, one after the other. */
+struct publish_ids {
+    struct buf packed;
+    uint32_t count;
+    uint64_t left_out; /* beyond PUBLISH_IDS_MAX */
+};
+
+struct publish_task {
+    const struct audience_request *request;
+    const struct marks *marks; /* null: none */
+    const char *path;          /* of the file; "-": standard input; what `data` is called, when that is given */
+    struct bytes data;         /* STIX in place of a file; empty: none */
+    struct publish_ids *ids;   /* null: nobody asks for them */
+    struct marking_talk *talk; /* null: markings that are not understood are refused object by object */
+    uint64_t *sourceless;      /* how many were refused for want of a word on their source; null: likewise */
+    bool strict;               /* objects that are no valid STIX are refused */
+    bool recall_missing;       /* of MISP events and feeds: however much is gone from them */
+    uint64_t *missing;         /* how many attributes were kept, because too much was gone; null: likewise */
+};
+
+/* Publishes as `comity publish` does, and reports it. The options format (for a file), verbose and quiet must stand in the invocation's
+   table. */
+enum outcome publish_run(const struct invocation *invocation, const struct publish_task *task) MUST_USE;
+
+#endif

@@ -1,0 +1,224 @@
+/* comity recall: take back what this node published, and see who complied. */
+#include "gossip/statements/inquiry.h"
+#include "gossip/policy/policy_facts.h"
+#include "node/control/answer.h"
+#include "node/control/requests_objects.h"
+#include "node/control/requests_publish.h"
+#include "node/cmd/cli/client.h"
+#include "node/cmd/cli/cmd.h"
+#include "node/cmd/cli/file_parts.h"
+#include "node/formats/json/document.h"
+#include "node/formats/json/document_map.h"
+#include "node/formats/filter/filter.h"
+#include "node/base/clock.h"
+#include "node/engine/recall/recalls.h"
+#include "node/cmd/cli/setup.h"
+#include "node/formats/text/uuid.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+struct recalling {
+    struct client client;
+    struct filter *filter;
+    bool asked; /* the node has asked it of what it answers */
+    uint8_t agency_id[AGENCY_ID_BYTES];
+    struct buf ids; /* packed, each once as far as they come one after the other */
+    uint32_t id_count;
+    struct buf last;
+};
+
+/* --- which objects --- */
+
+static void id_add(struct recalling *recalling, struct bytes id) {
+    if (bytes_equal(id, bytes_of_buf(&recalling->last))) return;
+    buf_clear(&recalling->last);
+    buf_put(&recalling->last, id);
+    pack_write_str(&recalling->ids, id);
+    recalling->id_count++;
+}
+
+static bool takes(struct recalling *recalling, const struct answer *answer) {
+    struct filter_subject subject = {.item = &answer->item,
+                                     .author = answer->author,
+                                     .author_id = answer->agency_id.data,
+                                     .arrived_ms = answer->arrived_ms,
+                                     .now_ms = clock_wall_ms()};
+    return recalling->asked || filter_takes(recalling->filter, &subject);
+}
+
+/* Own objects among the answers that the filter takes. */
+static enum err answer_take(void *context, const struct answer *answer) {
+    struct recalling *recalling = context;
+    bool own = memcmp(answer->agency_id.data, recalling->agency_id, AGENCY_ID_BYTES) == 0;
+    if (own && takes(recalling, answer)) id_add(recalling, answer->item.id);
+    return OK;
+}
+
+static enum outcome answers_take(struct recalling *recalling, const struct link_question *question) {
+    struct client_answers answers = {&recalling->client, answer_take, recalling};
+    return client_exchange(&recalling->client, question, client_answer, &answers, NULL);
+}
+
+/* The values stand in the index: what it finds is asked of here, but for group names and scores, which the node alone knows. */
+static enum outcome values_take(struct recalling *recalling, const struct observable *values, size_t count) {
+    struct buf list = {0};
+    enum outcome outcome = answers_take(recalling, QUESTION(SEARCH, ask_values, observables_list(&list, values, count)));
+    buf_free(&list);
+    return outcome;
+}
+
+static enum outcome id_take(struct recalling *recalling, struct bytes id) {
+    return answers_take(recalling, QUESTION(GET, ask_get, .id = id));
+}
+
+/* All objects here, as the node's own filter takes them. */
+static enum outcome feed_take_all(struct recalling *recalling, const char *text) {
+    recalling->asked = true;
+    return answers_take(recalling, QUESTION(FEED, ask_feed, .exit = POLICY_LOCAL, .filter = bytes_of_text(text),
+                                            .subscription = bytes_of_text("")));
+}
+
+static enum outcome query(struct recalling *recalling, const char *text) {
+    const struct invocation *invocation = recalling->client.invocation;
+    struct observable values[FILTER_REQUIRED_MAX];
+    struct filter_problem problem;
+    struct card_file own = {0};
+    struct bytes id;
+    if (filter_parse(&recalling->filter, bytes_of_text(text), &problem) != OK)
+        return command_usage(invocation, "--query, line %u, column %u: %s", problem.line, problem.column, problem.text);
+    if (filter_empty(recalling->filter)) return command_usage(invocation, "--query: an empty filter would mean everything");
+    enum outcome outcome = setup_own_card(invocation, &own);
+    if (outcome == OUTCOME_SUCCESS) memcpy(recalling->agency_id, own.card.agency.id, AGENCY_ID_BYTES);
+    card_file_free(&own);
+    if (outcome != OUTCOME_SUCCESS) return outcome;
+    bool local = !filter_asks_group(recalling->filter) && !filter_asks_score(recalling->filter);
+    size_t count = local ? filter_requires_value(recalling->filter, values) : 0;
+    if (local && filter_requires_id(recalling->filter, &id))
+        outcome = id_take(recalling, id);
+    else if (count > 0)
+        outcome = values_take(recalling, values, count);
+    else
+        outcome = feed_take_all(recalling, text);
+    if (outcome == OUTCOME_SUCCESS && recalling->id_count == 0)
+        outcome = command_fail(invocation, OUTCOME_NOT_FOUND, "no object of this agency fits; nothing was recalled");
+    return outcome;
+}
+
+/* --- the recall --- */
+
+static void sums_tell(const uint64_t *sums, bool dry) {
+    struct buf out = {0};
+    buf_put_format(&out, "%" PRIu64 " object%s of %" PRIu64 " block%s %s.\n", sums[1], sums[1] == 1 ? "" : "s", sums[0],
+                   sums[0] == 1 ? "" : "s",
+                   dry ? "would be recalled, in every version; nothing was done"
+                       : "withdrawn, in every version: `comity recall status OBJECT-ID` shows which readers erased");
+    command_print_buf(&out);
+    buf_free(&out);
+}
+
+/* In requests of RECALL_IDS_MAX ids. */
+static enum outcome recall(struct recalling *recalling, const char *reason) {
+    const struct invocation *invocation = recalling->client.invocation;
+    struct pack_reader ids = pack_reader_of(bytes_of_buf(&recalling->ids));
+    bool dry = command_has(invocation, "dry-run");
+    uint64_t sums[3] = {0};
+    struct buf document = {0};
+    enum outcome outcome = OUTCOME_SUCCESS;
+    for (uint32_t left = recalling->id_count; left > 0 && outcome == OUTCOME_SUCCESS;) {
+        uint32_t count = left < RECALL_IDS_MAX ? left : RECALL_IDS_MAX;
+        left -= count;
+        const uint8_t *first = ids.cursor.at;
+        for (uint32_t i = 0; i < count; i++) pack_read_str(&ids);
+        const struct ask_recall ask = {.cause = command_has(invocation, "erasure") ? RECALL_BY_ERASURE : RECALL_BY_AUTHOR,
+                                       .reason = bytes_of_text(reason),
+                                       .dry_run = dry,
+                                       .ids = {count, bytes_of(first, (size_t)(ids.cursor.at - first))}};
+        buf_clear(&document);
+        outcome = client_document(&recalling->client, QUESTION_OF(RECALL, ask_recall, &ask), &document);
+        if (outcome != OUTCOME_SUCCESS) break;
+        sums[0] += document_number(bytes_of_buf(&document), "blocks");
+        sums[1] += document_number(bytes_of_buf(&document), "objects");
+        sums[2] += document_number(bytes_of_buf(&document), "versions");
+    }
+    buf_clear(&document);
+    document_map(&document, KEY("blocks", sums[0]), KEY("dry_run", dry), KEY("objects", sums[1]), KEY("versions", sums[2]));
+    if (outcome == OUTCOME_SUCCESS && !invocation->json)
+        sums_tell(sums, dry);
+    else if (outcome == OUTCOME_SUCCESS)
+        outcome = client_document_print(invocation, bytes_of_buf(&document), NULL);
+    buf_free(&document);
+    return outcome;
+}
+
+static enum outcome status(const struct invocation *invocation) {
+    if (invocation->argument_count != 2) return command_usage(invocation, "name the object: comity recall status OBJECT-ID");
+    return client_print(invocation, QUESTION(RECALL_STATUS, ask_name, asked_text(invocation->arguments[1])), NULL);
+}
+
+/* A request for information is named by 32 digits, and travels as an object with them as its UUID. A file goes with its parts. */
+static enum outcome one_add(struct recalling *recalling, const char *name) {
+    uint8_t uuid[UUID_BYTES];
+    char id[sizeof INQUIRY_TYPE + 2 + UUID_CHARS], text[UUID_CHARS + 1];
+    if (!hex_decode(uuid, sizeof uuid, bytes_of_text(name))) {
+        id_add(recalling, bytes_of_text(name));
+        return file_parts_ids(&recalling->client, name, &recalling->ids, &recalling->id_count);
+    }
+    uuid_text(text, uuid);
+    snprintf(id, sizeof id, INQUIRY_TYPE "--%s", text);
+    id_add(recalling, bytes_of_text(id));
+    return OUTCOME_SUCCESS;
+}
+
+static enum outcome run(const struct invocation *invocation) {
+    const char *filter = command_value(invocation, "query"), *reason = command_value(invocation, "reason");
+    if (invocation->argument_count > 0 && strcmp(invocation->arguments[0], "status") == 0) return status(invocation);
+    if ((filter != NULL) == (invocation->argument_count == 1) || invocation->argument_count > 1)
+        return command_usage(invocation, "give one OBJECT-ID or REQUEST-ID, or --query FILTER");
+    if (!reason || !*reason) return command_usage(invocation, "say why: --reason TEXT; it goes to the readers");
+    if (!pack_utf8_valid(bytes_of_text(reason)) || strlen(reason) > RECALL_REASON_BYTES_MAX)
+        return command_usage(invocation, "--reason: at most %d bytes of UTF-8", RECALL_REASON_BYTES_MAX);
+    if (!filter && !pack_utf8_valid(bytes_of_text(invocation->arguments[0])))
+        return command_usage(invocation, "this is no object id");
+    struct recalling *recalling = calloc(1, sizeof *recalling);
+    if (!recalling) return command_fail(invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
+    enum outcome outcome = client_open(&recalling->client, invocation);
+    if (outcome == OUTCOME_SUCCESS && filter) outcome = query(recalling, filter);
+    if (outcome == OUTCOME_SUCCESS && !filter) outcome = one_add(recalling, invocation->arguments[0]);
+    if (outcome == OUTCOME_SUCCESS) outcome = recall(recalling, reason);
+    client_close(&recalling->client);
+    filter_free(recalling->filter);
+    buf_free(&recalling->ids);
+    buf_free(&recalling->last);
+    free(recalling);
+    return outcome;
+}
+
+static const struct command_option options[] = {
+    {"query", "FILTER", "all own objects that match, such as 'type = indicator and label = test'; see comity-filter(7)"},
+    {"reason", "TEXT", "the reason; sealed to the readers, like the objects"},
+    {"erasure", NULL, "state that the law requires the recall: a duty to erase, not a mistake"},
+    {"dry-run", NULL, "list the objects that would be recalled, and change nothing"},
+    {0},
+};
+
+const struct command cmd_recall = {
+    .name = "recall",
+    .synopsis = "OBJECT-ID|REQUEST-ID --reason TEXT | --query FILTER --reason TEXT | status OBJECT-ID",
+    .summary = "recall objects that this node published, and see which readers complied",
+    .details =
+        "Every version of the object is recalled. A request for information that this node sent is recalled in the same way. A\n"
+        "node that receives the recall stops showing the object (withdrawn), and soon afterwards removes it from all its files\n"
+        "(erased). Each reader's node replies with a signed receipt. Only the node that published an object can recall it.\n"
+        "`status` lists the readers: which withdrew the object, which erased it, when they did, and which were not reached.\n"
+        "\n"
+        "Exit 0 when the recall is on this node's disk, 1 when there is no such object, 3 when the object is another agency's.\n"
+        "The node completes a recall even if the command is interrupted. If the node itself stopped meanwhile, repeat the\n"
+        "command: each block was recalled completely or not at all. A recall cannot remove copies that a reader has made.",
+    .arguments_max = 2,
+    .prints_json = true,
+    .options = options,
+    .run = run,
+};

@@ -1,0 +1,19 @@
+#include "node/cmd/publish/input_format.h"
+
+#include <string.h>
+
+enum outcome input_format(const struct invocation *invocation, enum intake_format *out) {
+    const char *name = command_value(invocation, "format");
+    *out = INTAKE_AUTO;
+    if (!name || strcmp(name, "auto") == 0) return OUTCOME_SUCCESS;
+    for (int format = INTAKE_STIX; format <= INTAKE_FORMAT_LAST; format++) {
+        *out = (enum intake_format)format;
+        if (strcmp(name, intake_format_name(*out)) == 0) return OUTCOME_SUCCESS;
+    }
+    return command_usage(invocation, "--format %s: unknown; valid are stix, misp, list, csv and auto", name);
+}
+
+void input_format_prose(struct buf *out, enum intake_format format) {
+    if (format == INTAKE_LIST || format == INTAKE_CSV)
+        buf_put_text(out, "If it is a report and no list: `comity extract` takes the indicators out of it.\n");
+}

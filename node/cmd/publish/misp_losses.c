@@ -1,0 +1,151 @@
+#include "node/cmd/publish/misp_losses.h"
+
+#include "crypto/hash.h"
+#include "node/formats/misp/misp_put.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+uint64_t misp_losses_source(const char *folder) {
+    char *whole = realpath(folder, NULL);
+    uint8_t hash[HASH_BYTES];
+    hash_of(hash, "comity misp feed", bytes_of_text(whole ? whole : folder), bytes_of(NULL, 0));
+    free(whole);
+    return get_be64(hash) | 1; /* 0 is no feed */
+}
+
+/* Had so many, has so many: is that for the operator to confirm? */
+static bool doubtful(const struct misp_losses *losses, size_t had, size_t has) {
+    if (losses->certain || had <= has) return false;
+    return has == 0 || (had - has > MISP_LOSSES_FEW && has < had / 2);
+}
+
+static void attribute_gone(struct misp_losses *losses, const uint8_t uuid[static UUID_BYTES]) {
+    char text[UUID_CHARS + 1], id[MISP_ID_BYTES];
+    uuid_text(text, uuid);
+    for (int form = 0; form < MISP_FORM_COUNT; form++) {
+        misp_id(id, (enum misp_form)form, bytes_of_text(text));
+        losses->gone(losses->context, id);
+    }
+}
+
+static void keep(struct misp_losses *losses, const uint8_t event[static UUID_BYTES], size_t attributes) {
+    if (losses->kept_events++ == 0) uuid_text(losses->example, event);
+    losses->kept += attributes;
+}
+
+/* --- one event --- */
+
+static uint64_t seconds_of(struct bytes text) {
+    uint64_t value = 0;
+    for (size_t i = 0; i < text.size && i < 11 && text.data[i] >= '0' && text.data[i] <= '9'; i++)
+        value = value * 10 + (text.data[i] - '0');
+    return value;
+}
+
+static int uuid_compare(const void *a, const void *b) { return memcmp(a, b, UUID_BYTES); }
+
+/* All attributes of the event, those that it calls deleted among them: they are no loss, but said. */
+static bool now_read(struct misp_remembered *now, const struct misp_event *event) {
+    now->timestamp = seconds_of(event->timestamp);
+    now->attributes = calloc(event->attribute_count + 1, UUID_BYTES);
+    if (!now->attributes) return false;
+    for (size_t i = 0; i < event->attribute_count; i++)
+        now->count += uuid_parse(now->attributes[now->count], event->attributes[i].uuid);
+    if (now->count > 1) qsort(now->attributes, now->count, UUID_BYTES, uuid_compare);
+    return true;
+}
+
+static size_t missing_count(const struct misp_remembered *before, const struct misp_remembered *now) {
+    size_t count = 0;
+    for (size_t i = 0; i < before->count; i++)
+        count += !bsearch(before->attributes[i], now->attributes, now->count, UUID_BYTES, uuid_compare);
+    return count;
+}
+
+/* Attributes that are missing now stay remembered. */
+static bool merge(struct misp_remembered *now, const struct misp_remembered *before) {
+    uint8_t(*all)[UUID_BYTES] = realloc(now->attributes, (now->count + before->count + 1) * UUID_BYTES);
+    size_t count = now->count;
+    if (!all) return false;
+    now->attributes = all;
+    for (size_t i = 0; i < before->count; i++)
+        if (!bsearch(before->attributes[i], all, now->count, UUID_BYTES, uuid_compare))
+            memcpy(all[count++], before->attributes[i], UUID_BYTES);
+    now->count = count;
+    return true;
+}
+
+enum err misp_losses_event(struct misp_losses *losses, const struct misp_event *event) {
+    struct misp_remembered now = {.source = losses->source};
+    if (!uuid_parse(now.uuid, event->uuid)) return OK;
+    const struct misp_remembered *before = misp_memory_find(losses->memory, now.uuid);
+    if (!now_read(&now, event)) return ERR_MEMORY;
+    size_t missing = before ? missing_count(before, &now) : 0;
+    bool changed = !before || losses->certain || now.timestamp > before->timestamp || now.timestamp == 0;
+    enum err err = OK;
+    losses->repeated = before && !changed;
+    if (before && now.source == 0) now.source = before->source;
+    if (missing > 0 && !changed) {
+        losses->parts += now.timestamp == before->timestamp ? missing : 0;
+        now.timestamp = before->timestamp, missing = 0;
+        err = merge(&now, before) ? OK : ERR_MEMORY;
+    } else if (missing > 0 && doubtful(losses, before->count, now.count)) {
+        keep(losses, now.uuid, missing);
+        now.timestamp = before->timestamp, missing = 0; /* the operator's word, or the next state, still finds it */
+        err = merge(&now, before) ? OK : ERR_MEMORY;
+    }
+    for (size_t i = 0; err == OK && missing > 0 && i < before->count; i++)
+        if (!bsearch(before->attributes[i], now.attributes, now.count, UUID_BYTES, uuid_compare))
+            attribute_gone(losses, before->attributes[i]);
+    if (err == OK) err = misp_memory_put(losses->memory, &now);
+    free(now.attributes);
+    return err;
+}
+
+/* --- a feed --- */
+
+struct sweep {
+    struct misp_losses *losses;
+    const struct misp_manifest *manifest;
+    uint8_t (*gone)[UUID_BYTES];
+    size_t had, gone_count, gone_room;
+    bool failed;
+};
+
+static int listed_compare(const void *uuid, const void *listed) { return strcmp(uuid, ((const struct misp_listed *)listed)->uuid); }
+
+static void on_event(void *context, const struct misp_remembered *event) {
+    struct sweep *sweep = context;
+    const struct misp_manifest *manifest = sweep->manifest;
+    char uuid[UUID_CHARS + 1];
+    uuid_text(uuid, event->uuid);
+    sweep->had++;
+    if (manifest->event_count > 0 &&
+        bsearch(uuid, manifest->events, manifest->event_count, sizeof *manifest->events, listed_compare))
+        return;
+    uint8_t(*grown)[UUID_BYTES] = array_room(sweep->gone, sweep->gone_count, &sweep->gone_room, sizeof *grown);
+    sweep->failed |= !grown;
+    if (!grown) return;
+    sweep->gone = grown;
+    memcpy(sweep->gone[sweep->gone_count++], event->uuid, UUID_BYTES);
+}
+
+enum err misp_losses_feed(struct misp_losses *losses, const struct misp_manifest *manifest) {
+    struct sweep sweep = {.losses = losses, .manifest = manifest};
+    misp_memory_each(losses->memory, losses->source, on_event, &sweep);
+    bool doubt = doubtful(losses, sweep.had, sweep.had - sweep.gone_count);
+    for (size_t i = 0; i < sweep.gone_count; i++) {
+        const struct misp_remembered *event = misp_memory_find(losses->memory, sweep.gone[i]);
+        if (!event) continue;
+        if (doubt) {
+            keep(losses, event->uuid, event->count);
+            continue;
+        }
+        for (size_t k = 0; k < event->count; k++) attribute_gone(losses, event->attributes[k]);
+        misp_memory_forget(losses->memory, sweep.gone[i]);
+        losses->events++;
+    }
+    free(sweep.gone);
+    return sweep.failed ? ERR_MEMORY : OK;
+}

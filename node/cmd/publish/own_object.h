@@ -1,0 +1,21 @@
+/* own_object: an object of one of Comity's own STIX types, as a command makes it: an alert, a task, the copy of a request. */
+#ifndef NODE_OWN_OBJECT_H
+#define NODE_OWN_OBJECT_H
+
+#include "node/cmd/publish/cmd_publish.h"
+#include "node/cmd/cli/command.h"
+#include "node/formats/json/json_out.h"
+#include "node/formats/text/uuid.h"
+
+/* An id that no other object of this agency has: of its words and its moment. */
+enum outcome own_object_id(const struct invocation *invocation, struct bytes words, uint64_t now_ms,
+                           char out[static UUID_CHARS + 1]) MUST_USE;
+/* Begins the object with its type, its id and the moment. Further properties and json_out_object_end follow. */
+void own_object_begin(struct json_out *json, const char *type, const char *uuid, uint64_t now_ms);
+/* A property; nothing for an empty text, and for 0. */
+void own_object_text(struct json_out *json, const char *key, const char *value);
+void own_object_time(struct json_out *json, const char *key, uint64_t ms);
+/* Publishes the object, which is freed, and prints its id behind these words; null: it does not. */
+enum outcome own_object_publish(const struct invocation *invocation, struct publish_task task, struct buf *object, const char *said,
+                                const char *uuid) MUST_USE;
+#endif

@@ -1,0 +1,39 @@
+#include "node/cmd/publish/preview.h"
+
+#include "node/cmd/publish/glance_source.h"
+
+#include <errno.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define WINDOW_BYTES (512 * 1024)
+
+static enum err read_whole(struct derived *derived, struct source *source, uint8_t *window) {
+    enum err err = source_again(source);
+    ssize_t got = 0;
+    while (err == OK && (got = source_read(source, window, WINDOW_BYTES)) > 0)
+        err = derived_feed(derived, bytes_of(window, (size_t)got));
+    enum err end = derived_finish(derived);
+    return got < 0 ? ERR_IO : err == OK ? end : err;
+}
+
+enum outcome preview(struct derived *derived, const struct invocation *invocation, const struct intake_options *options,
+                     struct source *source, const char *path) {
+    uint8_t *window = malloc(WINDOW_BYTES);
+    ssize_t got = window ? source_read(source, window, WINDOW_BYTES) : 0;
+    enum err err = !window ? ERR_MEMORY : got < 0 ? ERR_IO : derived_begin(derived, options, bytes_of(window, (size_t)got));
+    if (err == OK && derived_glances(derived)) err = glance_source(&derived->glance, source, GLANCE_HALVED_MIN);
+    if (err == OK && derived_reads(derived)) err = read_whole(derived, source, window);
+    int error = errno;
+    free(window);
+    if (derived->full)
+        return command_fail(
+            invocation, OUTCOME_REFUSED,
+            "%s has objects of several labels, and more than %u values and ids: no node can remember which is the strictest "
+            "of each. Publish the objects of each label in a file of their own. Nothing was published",
+            path, STRICTEST_MAX);
+    if (err == ERR_IO) return command_fail(invocation, OUTCOME_INTERNAL, "reading %s: %s", path, strerror(error));
+    if (err == ERR_MEMORY) return command_fail(invocation, OUTCOME_INTERNAL, "%s", err_text(err));
+    err = source_again(source); /* of bad input the publication tells */
+    return err == OK ? OUTCOME_SUCCESS : command_fail(invocation, OUTCOME_INTERNAL, "reading %s again: %s", path, err_text(err));
+}

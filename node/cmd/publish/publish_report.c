@@ -1,0 +1,132 @@
+#include "node/cmd/publish/publish_report.h"
+#include "node/formats/json/document_map.h"
+
+#include "node/cmd/publish/input_format.h"
+#include "node/cmd/cli/links_known.h"
+
+#include <inttypes.h>
+
+void publish_report_json(const struct work *work, struct bytes audience, bool committed) {
+    struct buf out = {0};
+    struct json_out json = json_out_of(&out);
+    json_out_object(&json);
+    json_out_keys(&json, KEY(work->lint ? "allowed" : "accepted", work->counts.accepted));
+    if (!work->lint) {
+        json_out_keys(&json, KEY("known", work->counts.known - work->recalled.count));
+        still_recalled_json(&work->recalled, &json);
+    }
+    json_out_keys(&json, KEY("refused", work->counts.refused + work->refused_here));
+    if (!work->lint) {
+        json_out_keys(&json, KEY("cursor", work->counts.cursor), KEY("committed", committed));
+        json_out_key(&json, "waiting_for_link");
+        links_awaited_json(&json, work->invocation, audience);
+    }
+    json_out_keys(&json, KEY("complete", work->complete), KEY("format", intake_format_name(work->format)));
+    if (work->format == INTAKE_MISP) {
+        misp_side_json(&work->misp, &json);
+        json_out_keys(&json, KEY("events_gone", work->losses.events), KEY("missing_kept", work->losses.kept + work->losses.parts));
+    }
+    if (work->folder) {
+        json_out_keys(&json, KEY("unchanged_events", misp_folder_unchanged(work->folder)));
+    }
+    json_out_keys(&json, KEY("invalid", work->sound.invalid));
+    json_out_key(&json, "audience");
+    audience_json(&json, audience);
+    if (work->task->talk) {
+        json_out_key(&json, "markings");
+        marking_questions_json(&work->task->talk->questions, &json);
+    }
+    if (work->layout.size > 0) {
+        buf_put_u8(&out, ',');
+        buf_put(&out, bytes_of_buf(&work->layout));
+    }
+    json_out_key(&json, work->lint ? "objects" : "refusals");
+    json_out_array(&json);
+    if (work->refusals.size > 0) json_out_raw(&json, bytes_of_buf(&work->refusals));
+    json_out_array_end(&json);
+    json_out_keys(&json, KEY(work->lint ? "objects_left_out" : "refusals_left_out", work->left_out));
+    json_out_object_end(&json);
+    json_out_line(&json);
+    command_print_buf(&out);
+    buf_free(&out);
+}
+
+void publish_report_progress(struct work *work) {
+    uint64_t answered = publication_answered(work->publication);
+    if (!progress_due(&work->progress)) return;
+    if (work->bytes_all > 0)
+        progress_say(&work->progress, "%s: %" PRIu64 " MB of %" PRIu64 " MB read, %" PRIu64 " objects at the node", work->path,
+                     work->bytes_read / 1000000, work->bytes_all / 1000000, answered);
+    else
+        progress_say(&work->progress, "%s: %" PRIu64 " MB read, %" PRIu64 " objects at the node", work->path,
+                     work->bytes_read / 1000000, answered);
+}
+
+static void losses_text(const struct misp_losses *losses, struct buf *out) {
+    if (losses->events > 0) buf_put_format(out, "%" PRIu64 " events are not in the feed any more: recalled.\n", losses->events);
+    if (losses->parts > 0)
+        buf_put_format(out,
+                       "note: %" PRIu64
+                       " attributes that were published of these events are not in this file, and stay: the events' times did not "
+                       "change, so it may be a part of them. --recall-missing recalls them.\n",
+                       losses->parts);
+    if (losses->kept_events == 0) return;
+    buf_put_format(out,
+                   "NOT recalled: %" PRIu64 " attributes that are gone from %" PRIu64
+                   " events, such as %s. So little is left that the file may be "
+                   "broken.\nIf it is right, publish it again with --recall-missing.\n",
+                   losses->kept, losses->kept_events, losses->example);
+}
+
+void publish_report_text(const struct work *work, struct bytes audience, const struct audience_request *request, bool committed) {
+    struct buf out = {0};
+    if (work->left_out > 0) buf_put_format(&out, "... and %" PRIu64 " more refusals; --verbose lists all\n", work->left_out);
+    if (work->task->talk && !marking_talk_asks(work->invocation, work->task->path))
+        marking_questions_text(&work->task->talk->questions, &out);
+    misp_side_text(&work->misp, &out);
+    losses_text(&work->losses, &out);
+    if (work->sound.invalid > 0)
+        buf_put_format(&out, "note: %" PRIu64 " objects are no valid STIX and go as they are, such as %s. --strict refuses them.\n",
+                       work->sound.invalid, work->sound.example);
+    if (work->folder && misp_folder_unchanged(work->folder) > 0)
+        buf_put_format(&out, "%" PRIu64 " events of the feed did not change since they were published last.\n",
+                       misp_folder_unchanged(work->folder));
+    audience_text(&out, audience, request);
+    if (work->counts.accepted + work->counts.known + work->counts.refused == 0 && work->refused_here > 0)
+        input_format_prose(&out, work->format);
+    if (work->lint) {
+        buf_put_format(&out, "%" PRIu64 " may go, %" PRIu64 " refused (%s). Nothing was published.\n", work->counts.accepted,
+                       work->counts.refused + work->refused_here, intake_format_name(work->format));
+        command_print_buf(&out);
+        buf_free(&out);
+        return;
+    }
+    still_recalled_text(&work->recalled, &out);
+    if (work->complete && !work->folder &&
+        work->counts.accepted + work->counts.known + work->counts.refused + work->refused_here == 0)
+        buf_put_format(&out, "%s holds nothing to publish: is it the right file, and whole?\n", work->path);
+    buf_put_format(&out, "%" PRIu64 " accepted, %" PRIu64 " known already, %" PRIu64 " refused (%s).", work->counts.accepted,
+                   work->counts.known - work->recalled.count, work->counts.refused + work->refused_here,
+                   intake_format_name(work->format));
+    if (committed) buf_put_format(&out, " On disk; cursor %" PRIu64 ".\n", work->counts.cursor);
+    if (committed && work->counts.accepted > 0) links_awaited_text(&out, work->invocation, audience);
+    if (!committed) buf_put_text(&out, " NOT confirmed to be on disk: publish again, which doubles nothing.\n");
+    if (!work->complete)
+        buf_put_format(&out, "%s was not read to its end: correct it and publish again, which doubles nothing.\n", work->path);
+    command_print_buf(&out);
+    buf_free(&out);
+}
+
+void publish_report_layout(void *context, const struct table *table) {
+    struct work *work = context;
+    struct json_out json = json_out_of(&work->layout);
+    if (!work->lint) return;
+    buf_clear(&work->layout);
+    if (work->invocation->json) {
+        table_options_json(&json, table);
+        return;
+    }
+    progress_end(&work->progress);
+    table_options_text(&work->layout, table);
+    command_print_buf(&work->layout);
+}

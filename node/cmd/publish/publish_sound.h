@@ -1,0 +1,12 @@
+/* publish_sound: looks at the STIX objects of others before they are published: what is not valid goes as it is, and is counted, unless the operator
+   wants it refused. */
+#ifndef NODE_PUBLISH_SOUND_H
+#define NODE_PUBLISH_SOUND_H
+
+#include "node/cmd/publish/publish_report.h"
+
+/* Returns false, with a reason, if the object is refused. Objects built here from lists, tables and MISP events are not checked. */
+bool publish_sound(struct work *work, const struct item *item, const struct intake_place *place,
+                   char reason[static STIXCHECK_REASON_BYTES]);
+
+#endif

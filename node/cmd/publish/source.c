@@ -1,0 +1,165 @@
+#define _GNU_SOURCE /* O_TMPFILE */
+#include "node/cmd/publish/source.h"
+
+#include "node/base/dir.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <sodium.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+#include <zlib.h>
+
+#define PIECE_BYTES  (256 * 1024)
+#define CIPHER_BLOCK 64
+
+static ssize_t read_all(int fd, uint8_t *out, size_t size) {
+    size_t have = 0;
+    while (have < size) {
+        ssize_t got = read(fd, out + have, size - have);
+        if (got < 0 && errno == EINTR) continue;
+        if (got < 0) return -1;
+        if (got == 0) break;
+        have += (size_t)got;
+    }
+    return (ssize_t)have;
+}
+
+static bool write_all(int fd, const uint8_t *data, size_t size) {
+    while (size > 0) {
+        ssize_t put = write(fd, data, size);
+        if (put < 0 && errno == EINTR) continue;
+        if (put <= 0) return false;
+        data += put, size -= (size_t)put;
+    }
+    return true;
+}
+
+static int temporary(const char *dir) {
+    char name[] = "/tmp/comity-XXXXXX";
+    int fd = open(dir, O_TMPFILE | O_RDWR | O_CLOEXEC, 0600);
+    if (fd >= 0) return fd;
+    fd = mkostemp(name, O_CLOEXEC); /* the file system there has no files without a name, or the directory is not ours */
+    if (fd >= 0) unlink(name);
+    return fd;
+}
+
+static void seal(const struct source *source, uint64_t at, uint8_t *data, size_t size) {
+    uint8_t block[CIPHER_BLOCK] = {0};
+    size_t skip = at % CIPHER_BLOCK, part = CIPHER_BLOCK - skip < size ? CIPHER_BLOCK - skip : size;
+    if (skip > 0 && size > 0) { /* the rest of a block that was begun */
+        memcpy(block + skip, data, part);
+        crypto_stream_xchacha20_xor_ic(block, block, sizeof block, source->nonce, at / CIPHER_BLOCK, source->key);
+        memcpy(data, block + skip, part);
+        at += part, data += part, size -= part;
+    }
+    crypto_stream_xchacha20_xor_ic(data, data, size, source->nonce, at / CIPHER_BLOCK, source->key);
+}
+
+/* Does the file begin as gzip's do? */
+static bool packed(int fd, off_t first) {
+    uint8_t magic[2];
+    return pread(fd, magic, sizeof magic, first) == sizeof magic && magic[0] == 0x1f && magic[1] == 0x8b;
+}
+
+/* The next piece; zlib hands on as it is what gzip did not pack. -1: errno says why. */
+static ssize_t unpack(gzFile input, uint8_t *piece, uint64_t at) {
+    int got = gzread(input, piece, PIECE_BYTES), fault = Z_OK;
+    if (got == 0) (void)gzerror(input, &fault);
+    if ((got < 0 && errno == 0) || fault == Z_BUF_ERROR) errno = EBADMSG, got = -1;
+    if (got > 0 && !gzdirect(input) && at + (uint64_t)got > SOURCE_UNPACKED_MAX) errno = EFBIG, got = -1;
+    return got;
+}
+
+/* The input to its end, into the temporary file. */
+static bool keep(struct source *source, int from) {
+    uint8_t *piece = malloc(PIECE_BYTES);
+    int copy = fcntl(from, F_DUPFD_CLOEXEC, 0);
+    gzFile input = copy < 0 ? NULL : gzdopen(copy, "rb");
+    uint64_t at = 0;
+    ssize_t got = piece && input ? 0 : -1;
+    if (copy >= 0 && !input) close(copy);
+    if (input) gzbuffer(input, PIECE_BYTES);
+    errno = 0;
+    while (got == 0 && (got = unpack(input, piece, at)) > 0) {
+        seal(source, at, piece, (size_t)got);
+        if (!write_all(source->fd, piece, (size_t)got)) {
+            got = -1;
+            break;
+        }
+        at += (uint64_t)got;
+        got = 0;
+    }
+    int error = errno;
+    if (input) gzclose_r(input);
+    free(piece);
+    errno = error;
+    return got == 0;
+}
+
+enum err source_open(struct source *source, int fd, struct bytes data, const char *dir) {
+    *source = (struct source){.fd = fd, .data = data};
+    if (fd < 0 || ((source->first = lseek(fd, 0, SEEK_CUR)) >= 0 && !packed(fd, source->first))) return OK;
+    source->first = 0;
+    source->fd = temporary(dir);
+    if (source->fd < 0) return dir_err_of(errno);
+    source->sealed = true;
+    randombytes_buf(source->key, sizeof source->key);
+    randombytes_buf(source->nonce, sizeof source->nonce);
+    if (keep(source, fd)) return source_again(source);
+    int error = errno;
+    source_close(source);
+    errno = error;
+    return dir_err_of(error);
+}
+
+void source_close(struct source *source) {
+    if (source->sealed) close(source->fd);
+    sodium_memzero(source, sizeof *source);
+    source->fd = -1;
+}
+
+ssize_t source_read(struct source *source, uint8_t *out, size_t size) {
+    ssize_t got;
+    if (source->fd < 0) {
+        size_t left = source->data.size - (size_t)source->at;
+        got = (ssize_t)(left < size ? left : size);
+        if (got > 0) memcpy(out, source->data.data + source->at, (size_t)got);
+    } else {
+        got = read_all(source->fd, out, size);
+        if (got > 0 && source->sealed) seal(source, source->at, out, (size_t)got);
+    }
+    if (got > 0) source->at += (uint64_t)got;
+    return got;
+}
+
+ssize_t source_read_at(const struct source *source, uint64_t at, uint8_t *out, size_t size) {
+    if (source->fd < 0) {
+        size_t left = at < source->data.size ? source->data.size - (size_t)at : 0, got = left < size ? left : size;
+        if (got > 0) memcpy(out, source->data.data + at, got);
+        return (ssize_t)got;
+    }
+    size_t have = 0;
+    while (have < size) {
+        ssize_t got = pread(source->fd, out + have, size - have, source->first + (off_t)(at + have));
+        if (got < 0 && errno == EINTR) continue;
+        if (got < 0) return -1;
+        if (got == 0) break;
+        have += (size_t)got;
+    }
+    if (source->sealed) seal(source, at, out, have);
+    return (ssize_t)have;
+}
+
+uint64_t source_size(const struct source *source) {
+    struct stat about;
+    if (source->fd < 0) return source->data.size;
+    return fstat(source->fd, &about) == 0 && about.st_size > source->first ? (uint64_t)(about.st_size - source->first) : 0;
+}
+
+enum err source_again(struct source *source) {
+    source->at = 0;
+    return source->fd < 0 || lseek(source->fd, source->first, SEEK_SET) == source->first ? OK : dir_err_of(errno);
+}

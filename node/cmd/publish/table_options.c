@@ -1,0 +1,71 @@
+#include "node/cmd/publish/table_options.h"
+#include "node/formats/json/document_map.h"
+
+#include "node/base/log.h"
+
+#include <inttypes.h>
+#include <string.h>
+
+enum outcome table_options(const struct invocation *invocation, struct column_choices *out) {
+    const char *order = command_value(invocation, "dates"), *text;
+    *out = (struct column_choices){0};
+    for (size_t i = 0; (text = command_value_at(invocation, "column", i)) != NULL; i++) {
+        const char *equals = strrchr(text, '=');
+        struct column_choice *choice = &out->list[out->count];
+        if (out->count == COLUMN_CHOICES_MAX)
+            return command_usage(invocation, "--column: given more than %d times", COLUMN_CHOICES_MAX);
+        if (!equals || equals == text) return command_usage(invocation, "--column %s: write NAME=KIND, such as dst_ip=ip", text);
+        choice->name = bytes_of(text, (size_t)(equals - text));
+        if (!column_of_word(bytes_of_text(equals + 1), &choice->column))
+            return command_usage(invocation, "--column %s: %s is no kind; valid are %s", text, equals + 1, column_words);
+        out->count++;
+    }
+    if (!order) return OUTCOME_SUCCESS;
+    out->dates = strcmp(order, "day-first") == 0 ? DATE_DAY_FIRST : strcmp(order, "month-first") == 0 ? DATE_MONTH_FIRST : 0;
+    return out->dates ? OUTCOME_SUCCESS
+                      : command_usage(invocation, "--dates %s: unknown; valid are day-first and month-first", order);
+}
+
+static const char *delimiter_text(char delimiter, char out[static 4]) {
+    if (delimiter == '\t') return "tab";
+    out[0] = '"', out[1] = delimiter, out[2] = '"', out[3] = 0;
+    return out;
+}
+
+static const char *by_text(const struct table *table, const struct table_column *column) {
+    static const char *const texts[] = {[TABLE_BY_NAME] = "name", [TABLE_BY_CELLS] = "cells", [TABLE_BY_OPERATOR] = "--column"};
+    if (column->by == TABLE_BY_NAME && table->names_line == 0) return texts[TABLE_BY_CELLS];
+    return texts[column->by];
+}
+
+void table_options_text(struct buf *out, const struct table *table) {
+    char delimiter[4], name[512];
+    buf_put_format(out, "Table with %zu columns, separated by %s; ", table->count, delimiter_text(table->delimiter, delimiter));
+    if (table->names_line > 0)
+        buf_put_format(out, "line %" PRIu64 " names them.\n", table->names_line);
+    else
+        buf_put_text(out, "no line names them.\n");
+    for (size_t i = 0; i < table->count; i++) {
+        const struct table_column *column = &table->columns[i];
+        log_escape(name, sizeof name, column->name);
+        buf_put_format(out, "  %zu %s%s%s: %s", i + 1, name[0] ? "\"" : "", name, name[0] ? "\"" : "", column_text(column->column));
+        if (column->column.use != COLUMN_LEFT_OUT) buf_put_format(out, ", by its %s", by_text(table, column));
+        if (column->column.use == COLUMN_VALUE)
+            buf_put_format(out, "; %u of the first %u cells fit", column->fitting, column->filled);
+        if (column->filled == 0) buf_put_text(out, "; empty in the first rows");
+        if (column->doubt) buf_put_format(out, ": %s", column->doubt);
+        buf_put_text(out, "\n");
+    }
+}
+
+void table_options_json(struct json_out *json, const struct table *table) {
+    json_out_key(json, "columns");
+    json_out_array(json);
+    for (size_t i = 0; i < table->count; i++) {
+        const struct table_column *column = &table->columns[i];
+        json_out_map(json, KEY("column", i + 1), column->name.size > 0 ? KEY("name", column->name) : KEY_NIL("name"),
+                     KEY("read_as", column_text(column->column)), KEY("by", by_text(table, column)), KEY("cells", column->filled),
+                     KEY("fitting", column->fitting), column->doubt ? KEY("doubt", column->doubt) : KEY_NIL("doubt"));
+    }
+    json_out_array_end(json);
+}

@@ -1,0 +1,24 @@
+/* table_options: the command line options that describe a table's columns, and the report on how the columns are read. */
+#ifndef NODE_CMD_TABLE_OPTIONS_H
+#define NODE_CMD_TABLE_OPTIONS_H
+
+#include "node/cmd/cli/command.h"
+#include "node/formats/json/json_out.h"
+#include "node/formats/table/table.h"
+
+/* Rows of a command's table of options. */
+#define TABLE_OPTIONS                                                                                                              \
+    {"column", "NAME=KIND",                                                                                                        \
+     "how to read a column of a table, by its name or number: as url, sha256, type, description, none ..."},                       \
+    {                                                                                                                              \
+        "dates", "ORDER", "day-first or month-first: what 01/02/2031 means in a table"                                             \
+    }
+
+/* The views in `out` live as long as the invocation. */
+enum outcome table_options(const struct invocation *invocation, struct column_choices *out) MUST_USE;
+
+/* How each column is read, and why: lines for people; "columns": [{"column", "name", "read_as", "by", "cells", "fitting"}...]. */
+void table_options_text(struct buf *out, const struct table *table);
+void table_options_json(struct json_out *json, const struct table *table);
+
+#endif

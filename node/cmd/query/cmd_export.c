@@ -1,0 +1,364 @@
+/* comity export: what this node holds, as a file that another tool loads. The file is whole at any time. */
+#include "node/control/requests_objects.h"
+#include "node/control/fetch_wire.h"
+#include "gossip/policy/policy_facts.h"
+#include "node/cmd/query/answer_pipe.h"
+#include "node/cmd/cli/client.h"
+#include "node/cmd/cli/dealing.h"
+#include "node/base/clock.h"
+#include "node/cmd/cli/cmd.h"
+#include "node/formats/json/document.h"
+#include "node/cmd/query/cmd_feed.h"
+#include "node/base/dir.h"
+#include "node/cmd/query/export_withdrawn.h"
+#include "node/cmd/query/misp_sweep.h"
+#include "node/cmd/query/write_behind.h"
+#include "node/export/export.h"
+#include "node/formats/json/document_map.h"
+#include "node/formats/json/json_out.h"
+#include "node/neverblock/stops.h"
+#include "node/neverblock/suffixes.h"
+#include "node/base/log.h"
+#include "node/base/outfile.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#define DEFINITIONS_MAX 1024
+
+struct work {
+    const struct invocation *invocation;
+    const char *path; /* of the file or folder; null: standard output */
+    const struct export_format *format;
+    struct outfile file;
+    struct write_behind *behind; /* of the file */
+    struct export *export;
+    uint64_t withheld;                         /* by the policy */
+    uint64_t held;                             /* objects that need a decision before they may block */
+    struct bytes definitions[DEFINITIONS_MAX]; /* of what is asked for, only these; none: all */
+    size_t definition_count;
+    struct stops stopped;        /* values, by the never-block list */
+    struct misp_manifest before; /* of misp-feed: what the folder listed */
+};
+
+static bool carries_values(const struct export_format *format) { return format->row || format->values; }
+
+/* --- where the text goes --- */
+
+static enum err file_place(struct work *work) {
+    enum err err = write_behind_drain(work->behind);
+    return err == OK ? outfile_place(&work->file) : err;
+}
+
+static enum err sink_open(void *context, const char *name) {
+    struct work *work = context;
+    if (!work->path) return OK;
+    enum err err = file_place(work);
+    if (err != OK) return err;
+    return name ? outfile_open(&work->file, work->path, name) : outfile_open_path(&work->file, work->path);
+}
+
+static enum err sink_write(void *context, struct bytes text) {
+    struct work *work = context;
+    if (work->path) return write_behind_put(work->behind, &work->file, text);
+    command_print(text);
+    return OK;
+}
+
+/* The number of objects that need a decision before they may block. */
+static uint64_t held_count(struct client *client) {
+    struct buf status = {0};
+    uint64_t count = 0;
+    if (client_document(client, QUESTION(STATUS, ask_nothing), &status) == OUTCOME_SUCCESS)
+        count = document_number(bytes_of_buf(&status), "held_objects");
+    buf_free(&status);
+    return count;
+}
+
+/* --- the command line --- */
+
+static enum outcome kinds_read(const struct invocation *invocation, unsigned *out) {
+    const char *names = command_value(invocation, "kind");
+    while (names && *names) {
+        size_t size = strcspn(names, ",");
+        int kind = 1;
+        while (kind < OBSERVABLE_KIND_COUNT) {
+            const char *name = observable_kind_name((enum observable_kind)kind);
+            if (strlen(name) == size && memcmp(names, name, size) == 0) break;
+            kind++;
+        }
+        if (kind == OBSERVABLE_KIND_COUNT)
+            return command_usage(
+                invocation, "--kind %.*s: unknown; valid are ipv4, ipv6, domain, url, email, md5, sha1, sha256, sha512 and text",
+                (int)size, names);
+        *out |= EXPORT_KIND(kind);
+        names += size + (names[size] == ',');
+    }
+    return OUTCOME_SUCCESS;
+}
+
+static enum outcome zone_read(const struct work *work, const char **out) {
+    *out = command_value(work->invocation, "zone");
+    if (!*out) return OUTCOME_SUCCESS;
+    if (strcmp(work->format->name, "rpz") != 0)
+        return command_usage(work->invocation, "--zone: only rpz has a zone, %s has none", work->format->name);
+    if (export_zone_valid(*out)) return OUTCOME_SUCCESS;
+    return command_usage(
+        work->invocation,
+        "--zone %s: no name of a zone: write labels of letters, digits, '-' and '_' with a dot between them and none at "
+        "the end, such as rpz.example, at most %d bytes",
+        *out, EXPORT_ZONE_BYTES_MAX);
+}
+
+static enum outcome distribution_read(const struct work *work, unsigned *out) {
+    const char *text = command_value(work->invocation, "distribution");
+    if (!text) return OUTCOME_SUCCESS;
+    if (strncmp(work->format->name, "misp", 4) != 0)
+        return command_usage(work->invocation, "--distribution: only MISP events have one, %s has none", work->format->name);
+    if (text[0] < '0' || text[0] > '3' || text[1])
+        return command_usage(
+            work->invocation,
+            "--distribution %s: valid are 0 (your organisation), 1 (this community), 2 (connected communities) and 3 "
+            "(all); an event never gets a wider one than its label allows",
+            text);
+    *out = (unsigned)(text[0] - '0');
+    return OUTCOME_SUCCESS;
+}
+
+static enum outcome format_read(struct work *work) {
+    const char *name = work->invocation->arguments[0];
+    struct buf known = {0};
+    work->format = export_format_find(name);
+    if (work->format) return OUTCOME_SUCCESS;
+    for (size_t i = 0; export_formats[i]; i++) buf_put_format(&known, "%s%s", i ? ", " : "", export_formats[i]->name);
+    buf_put_u8(&known, 0);
+    enum outcome outcome = command_usage(work->invocation, "%s: unknown format; valid are %s", name,
+                                         known.failed ? "those of the manual" : (char *)known.data);
+    buf_free(&known);
+    return outcome;
+}
+
+static enum outcome options_read(struct work *work, struct export_options *options, struct ask_feed *ask) {
+    const struct invocation *invocation = work->invocation;
+    const char *type = command_value(invocation, "type");
+    const char *from = command_value(invocation, "from"), *filter = command_value(invocation, "filter");
+    const char *subscription = command_value(invocation, "subscription");
+    enum tlp tlp = TLP_NONE;
+    enum outcome outcome = format_read(work);
+    if (outcome == OUTCOME_SUCCESS) outcome = kinds_read(invocation, &options->kinds_wanted);
+    if (outcome == OUTCOME_SUCCESS) outcome = zone_read(work, &options->zone);
+    if (outcome == OUTCOME_SUCCESS) outcome = distribution_read(work, &options->distribution);
+    if (outcome == OUTCOME_SUCCESS) outcome = feed_filter(invocation, filter);
+    if (outcome == OUTCOME_SUCCESS && subscription && !pack_utf8_valid(bytes_of_text(subscription)))
+        outcome = command_usage(invocation, "--subscription: this is no name");
+    if (outcome == OUTCOME_SUCCESS) outcome = dealing_label(invocation, "tlp-max", &tlp);
+    if (outcome != OUTCOME_SUCCESS) return outcome;
+    work->path = command_value(invocation, "out");
+    if (work->format->folder && !work->path)
+        return command_usage(invocation, "%s makes several files: give --out FOLDER", work->format->name);
+    if (options->kinds_wanted && !carries_values(work->format))
+        return command_usage(invocation, "--kind: %s carries objects, not values", work->format->name);
+    options->format = work->format;
+    options->now_ms = clock_wall_ms();
+    options->sink = (struct export_sink){.context = work, .open = sink_open, .write = sink_write};
+    *ask = (struct ask_feed){.type = asked_text(type),
+                             .tlp_max = tlp,
+                             .author = asked_text(from),
+                             .exit = export_exit(work->format),
+                             .filter = bytes_of_text(filter ? filter : ""),
+                             .subscription = bytes_of_text(subscription ? subscription : "")};
+    return OUTCOME_SUCCESS;
+}
+
+/* --- the report: on standard error, because standard output may be the file --- */
+
+/* Values that the never-block list stopped have a line of their own: the export itself only sees that they did not come. */
+static uint64_t left_out(const struct work *work, int reason) {
+    uint64_t count = export_counted(work->export)->left_out[reason], stopped = 0;
+    for (size_t i = 0; reason == EXPORT_MISSING && i < work->stopped.count; i++) stopped += work->stopped.rows[i].count;
+    return count > stopped ? count - stopped : 0;
+}
+
+static void report_text(const struct work *work) {
+    const struct export_counts *counts = export_counted(work->export);
+    const struct invocation *invocation = work->invocation;
+    char safe[512];
+    command_fail(invocation, OUTCOME_SUCCESS, "%" PRIu64 " objects read, %" PRIu64 " %s written, %" PRIu64 " doubles dropped",
+                 counts->objects, counts->values, carries_values(work->format) ? "values" : "objects", counts->doubles);
+    if (work->withheld > 0)
+        command_fail(invocation, OUTCOME_SUCCESS, "kept back by the policy: %" PRIu64 " objects; `comity why ID %s` tells why",
+                     work->withheld, policy_exit_name(export_exit(work->format)));
+    if (work->held > 0)
+        command_fail(invocation, OUTCOME_SUCCESS, "%" PRIu64 " objects wait for a decision before they may block: `comity held`",
+                     work->held);
+    for (size_t i = 0; i < work->stopped.count; i++) {
+        log_escape(safe, sizeof safe, bytes_of_text(work->stopped.rows[i].list));
+        command_fail(invocation, OUTCOME_SUCCESS, "stopped %" PRIu64 ": on the never-block list %s [never-block]",
+                     work->stopped.rows[i].count, safe);
+    }
+    for (int reason = EXPORT_FITS + 1; reason < EXPORT_REASON_COUNT; reason++) {
+        if (left_out(work, reason) == 0) continue;
+        log_escape(safe, sizeof safe, counts->example[reason]);
+        command_fail(invocation, OUTCOME_SUCCESS, "left out %" PRIu64 ": %s [%s], such as of %s", left_out(work, reason),
+                     export_reason_text((enum export_reason)reason), export_reason_name((enum export_reason)reason), safe);
+    }
+}
+
+static void report_json(const struct work *work) {
+    const struct export_counts *counts = export_counted(work->export);
+    struct buf out = {0};
+    struct json_out json = json_out_of(&out);
+    json_out_object(&json);
+    json_out_keys(&json, KEY("format", work->format->name), KEY("objects", counts->objects), KEY("written", counts->values),
+                  KEY("doubles", counts->doubles), KEY("kept_back", work->withheld), KEY("held", work->held));
+    json_out_key(&json, "never_block");
+    json_out_object(&json);
+    for (size_t i = 0; i < work->stopped.count; i++) {
+        json_out_keys(&json, KEY(work->stopped.rows[i].list, work->stopped.rows[i].count));
+    }
+    json_out_object_end(&json);
+    json_out_key(&json, "left_out");
+    json_out_object(&json);
+    for (int reason = EXPORT_FITS + 1; reason < EXPORT_REASON_COUNT; reason++) {
+        if (left_out(work, reason) == 0) continue;
+        json_out_keys(&json, KEY(export_reason_name((enum export_reason)reason), left_out(work, reason)));
+    }
+    json_out_object_end(&json);
+    json_out_object_end(&json);
+    json_out_line(&json);
+    command_print_buf(&out);
+    buf_free(&out);
+}
+
+/* --- the work --- */
+
+static enum outcome end_take(struct work *work, const struct client *client, struct bytes done) {
+    struct feed_end end;
+    if (!feed_end_read(&end, done)) return client_lost(client, ERR_FORMAT);
+    work->withheld = end.withheld, work->stopped = end.stops;
+    return OUTCOME_SUCCESS;
+}
+
+static bool wanted(const struct work *work, const struct answer *answer) {
+    for (size_t i = 0; i < work->definition_count; i++)
+        if (bytes_equal(work->definitions[i], answer->item.id)) return true;
+    return work->definition_count == 0;
+}
+
+static enum outcome objects_write(struct work *work, const struct client *client, struct answer_pipe *pipe) {
+    const struct answer *answer;
+    struct link_end end;
+    enum err err;
+    while ((answer = answer_pipe_next(pipe, &err, &end)) != NULL) {
+        err = wanted(work, answer) ? export_add(work->export, answer) : OK;
+        if (err != OK)
+            return command_fail(work->invocation, command_outcome(err), "%s: %s; the old file is unchanged",
+                                work->path ? work->path : "standard output", err_text(err));
+    }
+    enum outcome outcome = client_ended(client, err, &end);
+    return outcome == OUTCOME_SUCCESS ? end_take(work, client, end.done) : outcome;
+}
+
+static enum outcome objects_take(struct work *work, struct client *client, const struct ask_feed *ask) {
+    enum err err = link_send(&client->link, QUESTION_OF(FEED, ask_feed, ask));
+    struct answer_pipe *pipe = err == OK ? answer_pipe_new(client) : NULL;
+    if (!pipe) return client_lost(client, err == OK ? ERR_MEMORY : err);
+    enum outcome outcome = objects_write(work, client, pipe);
+    answer_pipe_free(pipe);
+    return outcome;
+}
+
+/* Options may have left out marking-definitions to which the objects refer: they are asked for by themselves, of the same exit. */
+static enum outcome definitions_take(struct work *work, struct client *client) {
+    static const char *const narrowing[] = {"type", "tlp-max", "from", "filter", "subscription"};
+    uint64_t withheld = work->withheld;
+    const char *label = command_value(work->invocation, "tlp-max");
+    enum tlp tlp = TLP_NONE;
+    bool narrowed = false;
+    for (size_t i = 0; i < sizeof narrowing / sizeof *narrowing; i++) narrowed |= command_has(work->invocation, narrowing[i]);
+    if (narrowed) work->definition_count = export_definitions_missing(work->export, work->definitions, DEFINITIONS_MAX);
+    if (work->definition_count == 0) return OUTCOME_SUCCESS;
+    if (label && !tlp_parse(&tlp, bytes_of_text(label))) tlp = TLP_NONE; /* it was checked before */
+    const struct ask_feed ask = {.type = bytes_of_text("marking-definition"), .tlp_max = tlp, .exit = export_exit(work->format)};
+    enum outcome outcome = objects_take(work, client, &ask);
+    work->withheld = withheld;
+    return outcome;
+}
+
+static enum outcome finish(struct work *work) {
+    enum err err = export_finish(work->export);
+    if (err == OK && work->path) err = file_place(work);
+    if (err != OK)
+        return command_fail(work->invocation, command_outcome(err), "%s: %s", work->path ? work->path : "standard output",
+                            err_text(err));
+    enum outcome swept = misp_sweep_end(&work->before, work->invocation, work->path);
+    if (swept != OUTCOME_SUCCESS) return swept;
+    command_flush();
+    if (!command_has(work->invocation, "quiet")) (work->invocation->json ? report_json : report_text)(work);
+    return OUTCOME_SUCCESS;
+}
+
+static enum outcome run(const struct invocation *invocation) {
+    struct work work = {.invocation = invocation, .file.fd = -1};
+    struct export_options options = {0};
+    struct client client = {.link.channel.fd = -1};
+    struct ask_feed ask;
+    enum outcome outcome = options_read(&work, &options, &ask);
+    if (outcome == OUTCOME_SUCCESS && invocation->json && !work.path)
+        outcome = command_usage(invocation, "--json prints the report: give --out PATH for the export itself");
+    if (outcome == OUTCOME_SUCCESS) {
+        suffixes_open();
+        work.export = export_new(&options);
+        work.behind = work.path ? write_behind_new() : NULL;
+        bool short_of_memory = work.format->folder && misp_sweep_begin(&work.before, work.path) != OK;
+        if (short_of_memory || !work.export || (work.path && !work.behind))
+            outcome = command_fail(invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
+    }
+    if (outcome == OUTCOME_SUCCESS) outcome = client_open(&client, invocation);
+    if (outcome == OUTCOME_SUCCESS) outcome = objects_take(&work, &client, &ask);
+    if (outcome == OUTCOME_SUCCESS) outcome = definitions_take(&work, &client);
+    if (outcome == OUTCOME_SUCCESS && (work.format == &export_misp || work.format == &export_misp_feed))
+        outcome = export_withdrawn(work.export, &client, export_exit(work.format));
+    if (outcome == OUTCOME_SUCCESS && work.format->blocking) work.held = held_count(&client);
+    if (outcome == OUTCOME_SUCCESS) outcome = finish(&work);
+    misp_manifest_free(&work.before);
+    write_behind_free(work.behind);
+    outfile_drop(&work.file);
+    client_close(&client);
+    export_free(work.export);
+    return outcome;
+}
+
+static const struct command_option options_known[] = {
+    {"out", "PATH",
+     "the output file, or folder for multi-file formats; replaced atomically when complete (default: standard output)"},
+    {"type", "TYPE", "only objects of this STIX type"},
+    {"kind", "KIND[,KIND...]", "only values of these kinds: ipv4, ipv6, domain, url, email, md5, sha1, sha256, sha512, text"},
+    {"tlp-max", "LABEL", "only objects with this label or a less restrictive one"},
+    {"from", "NAME", "only objects of the agency pinned under this name"},
+    {"filter", "TEXT", "only objects that match, such as 'kind = domain and confidence >= 70'; see comity-filter(7)"},
+    {"subscription", "NAME", "only objects that this subscription would receive; its position does not move"},
+    {"zone", "NAME", "for rpz: the zone's name (default rpz.comity)"},
+    {"distribution", "N", "for misp: the widest distribution that an event may get in the MISP that loads it (default 0)"},
+    REASON_OPTION,
+    {"quiet", NULL, "print no report"},
+    {0},
+};
+
+const struct command cmd_export = {
+    .name = "export",
+    .synopsis = "FORMAT [--out PATH] [--type T] [--kind K] [--tlp-max LABEL] [--from NAME] [--filter TEXT] [--subscription NAME]",
+    .summary = "write this node's objects to a file that another tool can load",
+    .details =
+        "Formats: list, csv, hosts, rpz (DNS response policy zone), nftables, zeek, suricata, suricata-datasets, stix, jsonl,\n"
+        "misp, misp-feed. A value that does not fit the format is left out and counted by reason; it never makes the file\n"
+        "invalid.",
+    .arguments_min = 1,
+    .arguments_max = 1,
+    .prints_json = true,
+    .looks = "*",
+    .options = options_known,
+    .run = run,
+};

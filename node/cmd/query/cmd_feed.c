@@ -1,0 +1,150 @@
+/* comity feed, comity get: objects in the order of their arrival, or by their id. */
+#include "gossip/records/label.h"
+#include "gossip/policy/policy_facts.h"
+#include "node/control/requests_objects.h"
+#include "node/cmd/cli/client_objects.h"
+#include "node/cmd/cli/cmd.h"
+#include "node/cmd/query/cmd_feed.h"
+#include "node/cmd/cli/dealing.h"
+#include "node/cmd/cli/file_parts.h"
+#include "node/cmd/cli/recall_notice.h"
+#include "node/formats/filter/filter.h"
+
+#include <stdio.h>
+#include <errno.h>
+#include <stdlib.h>
+#include <string.h>
+
+bool feed_number(const char *text, uint64_t *out) {
+    char *end;
+    errno = 0;
+    if (*text < '0' || *text > '9') return false;
+    *out = strtoull(text, &end, 10);
+    return errno == 0 && *end == 0;
+}
+
+enum outcome feed_filter(const struct invocation *invocation, const char *text) {
+    struct filter *filter = NULL;
+    struct filter_problem problem;
+    if (!text) return OUTCOME_SUCCESS;
+    enum err err = filter_parse(&filter, bytes_of_text(text), &problem);
+    filter_free(filter);
+    if (err == OK) return OUTCOME_SUCCESS;
+    if (err == ERR_MEMORY) return command_fail(invocation, OUTCOME_INTERNAL, "%s", err_text(err));
+    return command_usage(invocation, "--filter, line %u, column %u: %s", problem.line, problem.column, problem.text);
+}
+
+static enum outcome feed_read(const struct invocation *invocation, struct ask_feed *out) {
+    const char *after_text = command_value(invocation, "after"), *limit_text = command_value(invocation, "limit");
+    uint64_t after = 0, limit = 0;
+    const char *filter = command_value(invocation, "filter");
+    enum tlp tlp = TLP_NONE;
+    enum outcome outcome = feed_filter(invocation, filter);
+    if (outcome == OUTCOME_SUCCESS) outcome = dealing_label(invocation, "tlp-max", &tlp);
+    if (outcome != OUTCOME_SUCCESS) return outcome;
+    if (after_text && !feed_number(after_text, &after))
+        return command_usage(invocation, "--after %s: this is no cursor; give a number", after_text);
+    if (limit_text && (!feed_number(limit_text, &limit) || limit == 0))
+        return command_usage(invocation, "--limit %s: give a number from 1", limit_text);
+    *out = (struct ask_feed){.after = after,
+                             .follow = command_has(invocation, "follow"),
+                             .type = asked_text(command_value(invocation, "type")),
+                             .tlp_max = tlp,
+                             .author = asked_text(command_value(invocation, "from")),
+                             .limit = limit,
+                             .exit = POLICY_LOCAL,
+                             .filter = bytes_of_text(filter ? filter : ""),
+                             .subscription = bytes_of_text("")};
+    return OUTCOME_SUCCESS;
+}
+
+static enum outcome feed_run(const struct invocation *invocation) {
+    if (command_has(invocation, "subscription") || command_has(invocation, "withdrawn")) return feed_take(invocation);
+    struct ask_feed ask;
+    uint64_t count = 0;
+    enum outcome outcome = feed_read(invocation, &ask);
+    return outcome == OUTCOME_SUCCESS ? client_objects(invocation, QUESTION_OF(FEED, ask_feed, &ask), answer_line_marked, &count, 1)
+                                      : outcome;
+}
+
+/* Readers see the conditions first, and scripts the line that they know. */
+static void get_words(struct buf *out, const struct answer *answer) {
+    struct buf conditions = {0};
+    answer_conditions(&conditions, answer);
+    if (conditions.size > 0 && !conditions.failed)
+        fprintf(stderr, "conditions: %.*s\n", (int)conditions.size, (const char *)conditions.data);
+    buf_free(&conditions);
+    answer_line_sighted(out, answer);
+}
+
+static enum outcome get_run(const struct invocation *invocation) {
+    const char *path = command_value(invocation, "save");
+    if (path) return file_parts_save(invocation, invocation->arguments[0], command_value(invocation, "from"), path);
+    uint64_t count = 0;
+    const struct ask_get ask = {asked_text(invocation->arguments[0]), asked_text(command_value(invocation, "from"))};
+    enum outcome outcome = client_objects(invocation, QUESTION_OF(GET, ask_get, &ask), get_words, &count, 1);
+    if (outcome != OUTCOME_SUCCESS || count > 0) return outcome;
+    struct buf notice = {0};
+    recall_notice_put(&notice, invocation, invocation->arguments[0]);
+    outcome = command_fail(invocation, OUTCOME_NOT_FOUND, "no object with the id %s is readable here%.*s", invocation->arguments[0],
+                           (int)notice.size, (const char *)notice.data);
+    buf_free(&notice);
+    return outcome;
+}
+
+static const struct command_option feed_options[] = {
+    {"after", "CURSOR", "start after this cursor instead of at the oldest object; with --withdrawn also CURSOR.GONE"},
+    {"follow", NULL, "keep running, and print new objects as they arrive"},
+    REASON_OPTION,
+    {"type", "TYPE", "only objects of this STIX type"},
+    {"tlp-max", "LABEL", "only objects with this label or a less restrictive one"},
+    {"from", "NAME", "only objects of the agency pinned under this name"},
+    {"filter", "TEXT", "only objects that match, such as 'kind = domain and confidence >= 70'; see comity-filter(7)"},
+    {"subscription", "NAME", "objects and withdrawals that this subscription has not received yet; printing moves its position"},
+    {"withdrawn", NULL, "also report earlier objects that have since been recalled, expired or erased"},
+    {"limit", "N", "print at most N objects"},
+    {0},
+};
+
+const struct command cmd_feed = {
+    .name = "feed",
+    .synopsis =
+        "[--after CURSOR] [--follow] [--type T] [--tlp-max LABEL] [--from NAME] [--filter TEXT] [--withdrawn] [--limit N] |\n"
+        "       --subscription NAME [--follow] [--limit N]",
+    .summary = "print objects in the order of their arrival, one per line",
+    .details = "Each line has these tab-separated fields: cursor, author, label, object. The command ends at the newest object\n"
+               "unless --follow is given.\n"
+               "\n"
+               "With --subscription or --withdrawn a line may also report a withdrawal: cursor, author, label, \"withdrawn ID\n"
+               "(cause)\". In JSON this is {\"withdrawn\": ID, \"cause\": ..., \"cursor\": ..., \"gone\": ...}. To resume, use "
+               "CURSOR.GONE\n"
+               "from the last lines. A subscription stores its own position: no line is printed twice and none is skipped. Only\n"
+               "if the command is killed in the middle of a page may lines of that page be printed again.",
+    .prints_json = true,
+    .looks = "*",
+    .options = feed_options,
+    .run = feed_run,
+};
+
+static const struct command_option get_options[] = {
+    REASON_OPTION,
+    {"from", "NAME", "only the object of the agency pinned under this name"},
+    {"save", "FILE", "for a file that was published with --file: write its content to FILE"},
+    {0},
+};
+
+const struct command cmd_get = {
+    .name = "get",
+    .synopsis = "OBJECT-ID [--from NAME] [--save FILE]",
+    .summary = "print the objects with this id, from all authors, one per line",
+    .details =
+        "An object is identified by author and id: another agency's object with the same id is stored separately and never\n"
+        "replaces it. Each line has these tab-separated fields: cursor, author, label, object, and sightings if any are known.\n"
+        "`comity search` shows the sightings by agency.",
+    .arguments_min = 1,
+    .arguments_max = 1,
+    .prints_json = true,
+    .looks = "*",
+    .options = get_options,
+    .run = get_run,
+};

@@ -1,0 +1,135 @@
+/* comity related: what hangs together with a value, and through what. */
+#include "node/base/clock.h"
+#include "node/base/log.h"
+#include "node/cmd/cli/cmd.h"
+#include "node/cmd/query/related_look.h"
+#include "node/cmd/query/related_svg.h"
+#include "node/formats/json/json_out.h"
+#include "node/formats/values/observable.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+
+#define STEPS_MAX 300  /* values and objects that are looked up */
+#define TIME_MS   2000 /* and no longer than that */
+
+static void text_put(struct buf *out, struct bytes text) {
+    char safe[256];
+    log_escape(safe, sizeof safe, text);
+    buf_put_text(out, safe);
+}
+
+/* From the start to the node. */
+static size_t way_of(const struct related *related, uint32_t node, uint32_t way[static STEPS_MAX]) {
+    size_t count = 0;
+    for (uint32_t at = node; at != 0 && count < STEPS_MAX; at = related->nodes[at].from) way[count++] = at;
+    for (size_t i = 0; i < count / 2; i++) {
+        uint32_t other = way[i];
+        way[i] = way[count - 1 - i], way[count - 1 - i] = other;
+    }
+    return count;
+}
+
+static void line_put(struct buf *out, const struct related *related, uint32_t node) {
+    uint32_t way[STEPS_MAX];
+    size_t count = way_of(related, node, way);
+    buf_put_format(out, "%3.0f %%\t", 100 * related->nodes[node].strength);
+    text_put(out, related->nodes[node].label);
+    buf_put_text(out, "\t");
+    for (size_t i = 1; i + 1 < count; i++) {
+        if (i > 1) buf_put_text(out, " > ");
+        text_put(out, related->nodes[way[i]].label);
+    }
+    buf_put_u8(out, '\n');
+}
+
+static void line_json(struct buf *out, const struct related *related, uint32_t node) {
+    struct json_out json = json_out_of(out);
+    uint32_t way[STEPS_MAX];
+    char strength[16];
+    size_t count = way_of(related, node, way);
+    snprintf(strength, sizeof strength, "%.3f", related->nodes[node].strength);
+    json_out_object(&json);
+    json_out_key(&json, "value"), json_out_string(&json, related->nodes[node].label);
+    json_out_key(&json, "kind"), json_out_text(&json, observable_kind_name((enum observable_kind)related->nodes[node].key.data[0]));
+    json_out_key(&json, "strength"), json_out_raw(&json, bytes_of_text(strength));
+    json_out_key(&json, "path");
+    json_out_array(&json);
+    for (size_t i = 0; i < count; i++) {
+        const struct related_node *step = &related->nodes[way[i]];
+        json_out_object(&json);
+        json_out_key(&json, step->object ? "object" : "value"), json_out_string(&json, step->object ? step->key : step->label);
+        if (step->degree > 0) json_out_key(&json, "links"), json_out_uint(&json, step->degree);
+        json_out_object_end(&json);
+    }
+    json_out_array_end(&json);
+    json_out_object_end(&json);
+    json_out_line(&json);
+}
+
+static enum outcome follow(struct related_look *look, uint32_t start) {
+    uint64_t until_ms = clock_monotonic_ms() + TIME_MS;
+    enum outcome outcome = OUTCOME_SUCCESS;
+    uint32_t node;
+    related_start(&look->related, start);
+    for (unsigned steps = 0; outcome == OUTCOME_SUCCESS && steps < STEPS_MAX && clock_monotonic_ms() < until_ms; steps++) {
+        if ((node = related_next(&look->related)) == 0) break;
+        outcome = related_look_at(look, node);
+    }
+    return outcome;
+}
+
+static enum outcome show(const struct invocation *invocation, struct related_look *look, uint32_t start) {
+    struct buf out = {0};
+    size_t count;
+    uint32_t *list = related_list(&look->related, false, command_has(invocation, "all") ? RELATED_FOLLOWED : RELATED_SHOWN, &count);
+    if (command_has(invocation, "svg"))
+        related_svg(&out, &look->related, start, list, count);
+    else
+        for (size_t i = 0; i < count; i++) (invocation->json ? line_json : line_put)(&out, &look->related, list[i]);
+    enum err err = list ? buf_result(&out) : ERR_MEMORY;
+    command_print_buf(&out);
+    buf_free(&out);
+    free(list);
+    if (err != OK) return command_fail(invocation, OUTCOME_INTERNAL, "%s", err_text(err));
+    if (look->objects == 0) return command_fail(invocation, OUTCOME_NOT_FOUND, "no object here mentions it");
+    if (count == 0)
+        return command_fail(invocation, OUTCOME_NOT_FOUND, "nothing is related to it%s",
+                            command_has(invocation, "all") ? "" : " (--all shows weak links)");
+    return OUTCOME_SUCCESS;
+}
+
+static enum outcome run(const struct invocation *invocation) {
+    struct related_look look;
+    enum outcome outcome = related_look_open(&look, invocation);
+    uint32_t start = outcome == OUTCOME_SUCCESS ? related_look_node(&look, bytes_of_text(invocation->arguments[0])) : 0;
+    if (outcome == OUTCOME_SUCCESS && start == 0)
+        outcome = command_usage(invocation, "this is nothing to look for: the value is empty or too long");
+    if (outcome == OUTCOME_SUCCESS) outcome = follow(&look, start);
+    if (outcome == OUTCOME_SUCCESS) outcome = show(invocation, &look, start);
+    related_look_close(&look);
+    return outcome;
+}
+
+static const struct command_option options[] = {
+    REASON_OPTION,
+    {"all", NULL, "also show weak links"},
+    {"svg", NULL, "draw the links as an SVG image on standard output"},
+    {0},
+};
+
+const struct command cmd_related = {
+    .name = "related",
+    .synopsis = "VALUE|OBJECT-ID [--all] [--svg]",
+    .summary = "print the values related to a value: strength, value, and the objects and values that link them",
+    .details =
+        "The command follows the addresses, names, certificates, hashes, malware and reports that stored objects have in common,\n"
+        "strongest link first. A value that few objects share is a strong link; a dynamic DNS name is a weak link. The ledger\n"
+        "records each look-up.",
+    .arguments_min = 1,
+    .arguments_max = 1,
+    .prints_json = true,
+    .looks = "*",
+    .options = options,
+    .run = run,
+};

@@ -1,0 +1,242 @@
+/* comity search: where does a value stand? */
+#include "node/control/answer.h"
+#include "node/control/bodies.h"
+#include "node/cmd/cli/client.h"
+#include "node/cmd/cli/cmd.h"
+#include "node/cmd/query/search_sum.h"
+#include "node/cmd/query/search_texts.h"
+#include "node/engine/policy/policy_file.h"
+#include "node/formats/json/document_map.h"
+#include "node/formats/json/json_out.h"
+#include "node/formats/values/observable.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define PIPELINE_MAX   512         /* questions on the way at once with --stdin */
+#define LINE_BYTES_MAX (16 * 1024) /* a value of ITEM_VALUE_BYTES_MAX, however defanged */
+
+struct search {
+    struct client client;
+    struct arena arena;
+    struct buf body, values, out;
+    struct buf objects;          /* of one value: they stand below what they say together */
+    struct search_sum *sum;      /* of it */
+    char *waiting[PIPELINE_MAX]; /* the values that were asked for, a ring: with --stdin their answers come in this order */
+    size_t first, count;
+    uint64_t found;
+    struct search_texts texts;
+    struct policy_settings policy; /* the defaults, where the file cannot be read: the node says what is wrong with it */
+};
+
+static void values_pack(struct search *search, const struct observable *values, size_t count) {
+    buf_clear(&search->body);
+    ask_values_write(&search->body, &(struct ask_values){observables_list(&search->values, values, count)});
+    buf_clear(&search->values);
+}
+
+/* The observables that the text may stand for, as the body of ASK_SEARCH. False: there is nothing to search for. */
+static bool search_pack(struct search *search, struct bytes text) {
+    struct observable candidates[OBSERVABLE_CANDIDATES_MAX];
+    arena_reset(&search->arena);
+    size_t count = observable_guess(candidates, text, &search->arena);
+    values_pack(search, candidates, count);
+    return count > 0;
+}
+
+/* An object that has the value. */
+static enum err object_show(void *context, const struct answer *answer) {
+    struct search *search = context;
+    const bool json = search->client.invocation->json;
+    buf_put_u64(&search->texts.shown, answer->cursor);
+    if (search->sum) search_sum_add(search->sum, answer);
+    if (json && search->sum) return OK;
+    (json ? answer_json : answer_block)(json ? &search->out : &search->objects, answer);
+    command_print_buf(&search->out);
+    return OK;
+}
+
+/* Only their number is wanted. */
+static enum err object_pass(void *context, const struct frame *frame) {
+    (void)context;
+    return frame->type == FRAME_ANSWER_OBJECT ? OK : ERR_FORMAT;
+}
+
+/* Objects that the index does not know by this value, and requests. */
+static enum outcome texts_one(struct search *search, const char *value, uint64_t count) {
+    const struct invocation *invocation = search->client.invocation;
+    struct search_texts *texts = &search->texts;
+    texts->client = &search->client, texts->value = value;
+    texts->read_objects = command_has(invocation, "texts") || search_texts_wanted(value);
+    enum outcome outcome = search_texts_run(texts);
+    if (outcome != OUTCOME_SUCCESS) return outcome;
+    count += texts->found;
+    if (!invocation->json) {
+        buf_put(&search->out, bytes_of_buf(&texts->words));
+        if (count > 0 || texts->requests == 0) buf_put_format(&search->out, "%" PRIu64 " object%s", count, count == 1 ? "" : "s");
+        if (texts->requests > 0)
+            buf_put_format(&search->out, "%s%" PRIu64 " request%s", count > 0 ? " and " : "", texts->requests,
+                           texts->requests == 1 ? "" : "s");
+        buf_put_text(&search->out, " found\n");
+        command_print_buf(&search->out);
+    }
+    return count + texts->requests > 0 ? OUTCOME_SUCCESS : OUTCOME_NOT_FOUND;
+}
+
+/* A listed name stands for those below it, as `comity match`, zones and rules take it: whoever asks for one of these hears of it. */
+static enum outcome above_tell(struct search *search, struct observable name) {
+    const struct link_question question = {.type = FRAME_ASK_SEARCH, .body = &search->body};
+    enum outcome outcome = OUTCOME_SUCCESS;
+    uint64_t count = 0;
+    while (outcome == OUTCOME_SUCCESS && count == 0) {
+        const uint8_t *dot = memchr(name.value.data, '.', name.value.size);
+        size_t front = dot ? (size_t)(dot - name.value.data) + 1 : 0;
+        name.value = bytes_of(name.value.data + front, name.value.size - front);
+        if (!dot || !memchr(name.value.data, '.', name.value.size)) return outcome;
+        values_pack(search, &name, 1);
+        outcome = client_counts(&search->client, &question, object_pass, NULL, &count, 1);
+    }
+    if (outcome == OUTCOME_SUCCESS)
+        buf_put_format(&search->out, "a parent domain is stored: comity search %.*s\n", (int)name.value.size,
+                       (const char *)name.value.data);
+    return outcome;
+}
+
+static enum outcome search_one(struct search *search, const char *value) {
+    const struct invocation *invocation = search->client.invocation;
+    uint64_t count = 0;
+    struct observable candidates[OBSERVABLE_CANDIDATES_MAX];
+    bool explain = command_has(invocation, "explain");
+    if (!search_pack(search, bytes_of_text(value)))
+        return command_usage(invocation, "this is nothing to search for: the value is empty, or longer than %d bytes",
+                             ITEM_VALUE_BYTES_MAX);
+    /* The first one is what the text looks like. */
+    char message[POLICY_FILE_ERROR_MAX];
+    bool given;
+    if (policy_file_read_dir(&search->policy, invocation->dir, &given, message) == OK) policy_file_free(&search->policy);
+    size_t guessed = observable_guess(candidates, bytes_of_text(value), &search->arena);
+    if (guessed > 0 && (explain || !invocation->json)) search->sum = search_sum_new(candidates[0], &search->policy.score);
+    const struct link_question question = {.type = FRAME_ASK_SEARCH, .body = &search->body};
+    struct client_answers answers = {&search->client, object_show, search};
+    enum outcome outcome = client_counts(&search->client, &question, client_answer, &answers, &count, 1);
+    if (outcome != OUTCOME_SUCCESS) return outcome;
+    if (search->sum && invocation->json)
+        search_sum_json(search->sum, &search->out);
+    else if (search->sum)
+        search_sum_put(search->sum, invocation, explain, &search->out);
+    buf_put(&search->out, bytes_of_buf(&search->objects));
+    command_print_buf(&search->out);
+    if (explain && invocation->json) return count > 0 ? OUTCOME_SUCCESS : OUTCOME_NOT_FOUND;
+    if (count == 0 && guessed > 0 && candidates[0].kind == OBSERVABLE_DOMAIN && !invocation->json) {
+        outcome = above_tell(search, candidates[0]);
+        if (outcome != OUTCOME_SUCCESS) return outcome;
+    }
+    return texts_one(search, value, count);
+}
+
+/* --- many values --- */
+
+static void count_print(struct search *search, const char *value, uint64_t count) {
+    struct json_out json = json_out_of(&search->out);
+    search->found += count > 0;
+    if (search->client.invocation->json) {
+        json_out_map(&json, KEY("value", value), KEY("count", count));
+        json_out_line(&json);
+    } else {
+        buf_put_text(&search->out, value);
+        buf_put_format(&search->out, "\t%" PRIu64 "\n", count);
+    }
+    command_print_buf(&search->out);
+}
+
+static enum outcome oldest_take(struct search *search) {
+    uint64_t count = 0;
+    struct link_end end = {0};
+    const struct link_question heard = {.part = object_pass};
+    enum err err = link_answer(&search->client.link, &heard, &end, -1);
+    if (err == OK && end.err == OK && !told_counts_read(&count, 1, end.done)) err = ERR_FORMAT;
+    enum outcome outcome = client_ended(&search->client, err, &end);
+    if (outcome == OUTCOME_SUCCESS) count_print(search, search->waiting[search->first], count);
+    free(search->waiting[search->first]);
+    search->waiting[search->first] = NULL;
+    search->first = (search->first + 1) % PIPELINE_MAX;
+    search->count--;
+    return outcome;
+}
+
+static enum outcome line_ask(struct search *search, char *line) {
+    line[strcspn(line, "\r\n")] = 0;
+    if (!*line) return OUTCOME_SUCCESS;
+    if (!search_pack(search, bytes_of_text(line)))
+        return command_usage(search->client.invocation, "'%s' is longer than %d bytes", line, ITEM_VALUE_BYTES_MAX);
+    char *kept = strdup(line);
+    if (!kept) return command_fail(search->client.invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
+    search->waiting[(search->first + search->count++) % PIPELINE_MAX] = kept;
+    /* Queued only: the questions of a whole window go out together. */
+    struct link *link = &search->client.link;
+    enum err err = channel_queue(&link->channel, FRAME_ASK_SEARCH, ++link->asked, bytes_of_buf(&search->body));
+    return err == OK ? OUTCOME_SUCCESS : client_lost(&search->client, err);
+}
+
+static enum outcome search_many(struct search *search) {
+    enum outcome outcome = OUTCOME_SUCCESS;
+    char *line = malloc(LINE_BYTES_MAX);
+    if (!line) return command_fail(search->client.invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
+    while (outcome == OUTCOME_SUCCESS && fgets(line, LINE_BYTES_MAX, stdin)) {
+        outcome = line_ask(search, line);
+        /* Half the window is taken in before more is asked, so that neither side waits for single answers. */
+        while (outcome == OUTCOME_SUCCESS && search->count == PIPELINE_MAX)
+            for (size_t i = 0; i < PIPELINE_MAX / 2 && outcome == OUTCOME_SUCCESS; i++) outcome = oldest_take(search);
+    }
+    while (outcome == OUTCOME_SUCCESS && search->count > 0) outcome = oldest_take(search);
+    free(line);
+    return outcome == OUTCOME_SUCCESS && search->found == 0 ? OUTCOME_NOT_FOUND : outcome;
+}
+
+static enum outcome run(const struct invocation *invocation) {
+    bool many = command_has(invocation, "stdin");
+    if (many == (invocation->argument_count == 1)) return command_usage(invocation, "give one VALUE, or --stdin for one a line");
+    if (many && command_has(invocation, "texts"))
+        return command_usage(invocation, "--texts reads all texts for one VALUE: give it without --stdin");
+    struct search *search = calloc(1, sizeof *search);
+    if (!search) return command_fail(invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
+    enum outcome outcome = client_open(&search->client, invocation);
+    if (outcome == OUTCOME_SUCCESS) outcome = many ? search_many(search) : search_one(search, invocation->arguments[0]);
+    for (size_t i = 0; i < PIPELINE_MAX; i++) free(search->waiting[i]);
+    client_close(&search->client);
+    arena_free(&search->arena);
+    buf_free(&search->body), buf_free(&search->values);
+    buf_free(&search->out), buf_free(&search->objects);
+    search_sum_free(search->sum);
+    search_texts_free(&search->texts);
+    free(search);
+    return outcome;
+}
+
+static const struct command_option options[] = {
+    REASON_OPTION,
+    {"explain", NULL, "show how the score is calculated, term by term; with --json, print this instead of the objects"},
+    {"texts", NULL,
+     "also search the texts of all objects for URLs at a host, an address or a number; always done for names and other words"},
+    {"stdin", NULL, "read values from standard input, one per line; print VALUE TAB COUNT for each"},
+    {0},
+};
+
+const struct command cmd_search = {
+    .name = "search",
+    .synopsis = "VALUE | --stdin",
+    .summary = "find the objects that mention a value or a person; exit 1 when there are none",
+    .details =
+        "A summary comes before the objects: which agencies report the value and since when, which saw it, whether it may be\n"
+        "blocked, and a score from 0 to 100. The score itself blocks nothing. An address is also found inside stored networks.\n"
+        "Defanged forms (hxxp, [.]) are understood. In the texts of objects, alerts and requests, a name is also found in another\n"
+        "word order, transliterated, without accents or with one typing error.\n"
+        "The last lines say which data was searched and which was not. --json prints one object per line.",
+    .arguments_max = 1,
+    .prints_json = true,
+    .looks = "*",
+    .options = options,
+    .run = run,
+};

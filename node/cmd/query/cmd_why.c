@@ -1,0 +1,101 @@
+/* comity why: may this object go there, and which rule says so. */
+#include "gossip/codec/pack.h"
+#include "node/cmd/cli/client.h"
+#include "node/cmd/cli/cmd.h"
+#include "node/formats/json/document.h"
+#include "node/base/log.h"
+#include "node/control/requests_objects.h"
+
+static void put_safe(struct buf *out, struct bytes text) {
+    char safe[2048];
+    log_escape(safe, sizeof safe, text);
+    buf_put_text(out, safe);
+}
+
+/* Whether it went there, which the policy's word does not say. */
+static void sent_put(struct buf *out, struct bytes sent, struct bytes to, bool allow) {
+    if (sent.size == 0) return;
+    buf_put_text(out, bytes_equal_text(sent, "no") ? "Not published to " : "Published to ");
+    put_safe(out, to);
+    if (bytes_equal_text(sent, "waits")) buf_put_text(out, ", which is away: it gets this when it is back");
+    if (bytes_equal_text(sent, "no") && allow) {
+        buf_put_text(out, ": publish its file again with --to ");
+        put_safe(out, to);
+    }
+    buf_put_text(out, ".\n");
+}
+
+struct telling {
+    struct buf *out;
+    struct bytes to;
+};
+
+static void input_put(void *context, struct bytes input) {
+    struct buf *out = ((const struct telling *)context)->out;
+    char name[64];
+    log_escape(name, sizeof name, document_string(input, "name"));
+    buf_put_format(out, "    %-22s ", name);
+    put_safe(out, document_string(input, "value"));
+    buf_put_text(out, "\n");
+}
+
+static void decision_put(void *context, struct bytes decision) {
+    const struct telling *telling = context;
+    struct buf *out = telling->out;
+    const bool allow = document_flag(decision, "allow");
+    put_safe(out, document_string(decision, "label"));
+    buf_put_text(out, " of ");
+    put_safe(out, document_string(decision, "author"));
+    buf_put_text(out, allow ? ": may leave by " : ": may NOT leave by ");
+    put_safe(out, document_string(decision, "exit"));
+    buf_put_text(out, "\n  rule    ");
+    put_safe(out, document_string(decision, "rule"));
+    buf_put_text(out, "\n  reason  ");
+    put_safe(out, document_string(decision, "reason"));
+    buf_put_text(out, "\n  looked at\n");
+    document_each(decision, "inputs", input_put, context);
+    sent_put(out, document_string(decision, "sent"), telling->to, allow);
+}
+
+static enum err text_put(struct buf *out, struct bytes document) {
+    struct telling telling = {out, document_string(document, "to")};
+    put_safe(out, document_string(document, "id"));
+    buf_put_text(out, " to ");
+    put_safe(out, telling.to);
+    buf_put_text(out, "\n");
+    document_each(document, "decisions", decision_put, &telling);
+    return buf_result(out);
+}
+
+static enum outcome run(const struct invocation *invocation) {
+    for (size_t i = 0; i < 2; i++)
+        if (!pack_utf8_valid(bytes_of_text(invocation->arguments[i])))
+            return command_usage(invocation, "'%s' is not UTF-8", invocation->arguments[i]);
+    enum outcome outcome = client_print(
+        invocation, QUESTION(WHY, ask_why, asked_text(invocation->arguments[0]), asked_text(invocation->arguments[1])), text_put);
+    if (outcome == OUTCOME_SUCCESS) client_policy_note(invocation);
+    return outcome;
+}
+
+static const struct command_option options[] = {
+    REASON_OPTION,
+    {0},
+};
+
+const struct command cmd_why = {
+    .name = "why",
+    .synopsis = "OBJECT-ID NAME|EXIT",
+    .summary = "show whether an object may go to an agency or leave by an exit, which rule decides, and whether it went there",
+    .details =
+        "NAME is a pinned agency: own objects would be published to it, other agencies' objects re-shared. EXIT is local, search,\n"
+        "feed, export-stix, export-list, export-blocking, taxii, live, hook, console or metrics (write exit:NAME if an agency has\n"
+        "the same name).\n"
+        "Exit 0 when there is an answer, whether yes or no; 1 when no such object is stored here, or there is no such agency or\n"
+        "exit.",
+    .arguments_min = 2,
+    .arguments_max = 2,
+    .prints_json = true,
+    .looks = "*",
+    .options = options,
+    .run = run,
+};

@@ -1,0 +1,164 @@
+#define _GNU_SOURCE /* memmem */
+#include "node/cmd/query/search_sum.h"
+
+#include "node/base/clock.h"
+#include "node/base/dir.h"
+#include "node/cmd/cli/human.h"
+#include "node/formats/json/document_map.h"
+#include "node/formats/json/json_out.h"
+#include "node/base/moment.h"
+#include "node/formats/values/observable.h"
+#include "node/neverblock/collect.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define AUTHORS_SHOWN 5
+
+/* --- the objects --- */
+
+struct search_sum *search_sum_new(struct observable value, const struct policy_score *terms) {
+    struct search_sum *sum = calloc(1, sizeof *sum);
+    if (!sum) return NULL;
+    sum->value = value;
+    if (answer_score_init(&sum->of) != OK) {
+        free(sum);
+        return NULL;
+    }
+    answer_score_begin(&sum->of, value.kind, terms, clock_wall_ms());
+    return sum;
+}
+
+void search_sum_free(struct search_sum *sum) {
+    if (sum) answer_score_free(&sum->of), buf_free(&sum->doubts);
+    free(sum);
+}
+
+/* Others contradicted it, or it took much back: the confidence in the score's terms is its own times this. */
+static void doubt_add(struct search_sum *sum, const struct answer *answer) {
+    struct buf line = {0};
+    buf_put_text(&line, "  the confidence of ");
+    buf_put(&line, answer->author);
+    buf_put_format(&line, " counts by %u %%: `comity source` tells why\n", answer->trust);
+    if (!line.failed && (sum->doubts.size == 0 || !memmem(sum->doubts.data, sum->doubts.size, line.data, line.size)))
+        buf_put(&sum->doubts, bytes_of_buf(&line));
+    buf_free(&line);
+}
+
+void search_sum_add(struct search_sum *sum, const struct answer *answer) {
+    uint64_t said_ms = answer->item.modified_ms ? answer->item.modified_ms : answer->arrived_ms;
+    enum blockable_answer blocks = answer->blockable.answer;
+    bool over;
+    if (!answer_score_add(&sum->of, answer, &over)) return; /* answer_block says what is wrong with it */
+    if (answer->trust < 100) doubt_add(sum, answer);
+    if (answer->sightings.counts[SIGHTING_SEEN] > sum->seen_times) sum->seen_times = answer->sightings.counts[SIGHTING_SEEN];
+    sum->asked = sum->asked || (blocks == BLOCKABLE_VALUES && !over);
+    sum->not_blocked = over ? BLOCKABLE_REVOKED : blocks;
+    if (answer->tlp > sum->tlp) sum->tlp = answer->tlp;
+    if (sum->first_ms == 0 || said_ms < sum->first_ms) sum->first_ms = said_ms;
+    if (said_ms > sum->last_ms) sum->last_ms = said_ms;
+}
+
+/* --- the lines --- */
+
+static void authors_put(const struct search_sum *sum, struct buf *out) {
+    const struct score *score = &sum->of.score;
+    size_t shown = 0, sources = 0;
+    buf_put_format(out, "%-13s", "reported by");
+    for (size_t i = 0; i < score->count; i++) {
+        bool before = false;
+        for (size_t k = 0; k < i && !before; k++) before = strcmp(score->reports[k].author, score->reports[i].author) == 0;
+        sources += score->reports[i].counts != SCORE_COPY;
+        if (before) continue;
+        if (shown < AUTHORS_SHOWN) buf_put_format(out, "%s%s", shown > 0 ? ", " : "", score->reports[i].author);
+        shown++;
+    }
+    if (shown > AUTHORS_SHOWN) buf_put_format(out, " and %zu more", shown - AUTHORS_SHOWN);
+    if (sources < shown) buf_put_format(out, " (%zu source%s: the others passed it on)", sources, sources == 1 ? "" : "s");
+    buf_put_text(out, "\n");
+}
+
+static const char *unblocked_text(enum blockable_answer answer) {
+    switch (answer) {
+    case BLOCKABLE_REVOKED: return "nobody asks for it any more: the reports have expired or were revoked";
+    case BLOCKABLE_BENIGN: return "its author says that it is harmless";
+    case BLOCKABLE_TOLD: return "its author reports it, but not for alerting (to_ids)";
+    case BLOCKABLE_JOINED: return "it means something together with other values only";
+    default: return "no indicator asks for it";
+    }
+}
+
+static void blocking_put(const struct search_sum *sum, const struct invocation *invocation, struct buf *out) {
+    struct buf compact = {0};
+    struct lists *lists = NULL;
+    buf_put_format(out, "%-13s", "may block");
+    if (dir_read(&compact, invocation->dir, COLLECT_MADE, LISTS_BYTES_MAX) != OK ||
+        lists_read(&lists, bytes_of_buf(&compact)) != OK)
+        lists = NULL;
+    struct lists_verdict verdict = lists_explain(lists, sum->value);
+    if (!sum->asked)
+        buf_put_format(out, "no: %s", unblocked_text(sum->not_blocked));
+    else if (verdict.word == LISTS_STOPPED)
+        buf_put_format(out, "no: it is on the never-block list %s", verdict.list);
+    else
+        buf_put_text(out, "yes, as far as policy and quarantine let it: comity why ID export-blocking");
+    buf_put_text(out, "\n");
+    lists_free(lists);
+    buf_free(&compact);
+}
+
+void search_sum_put(struct search_sum *sum, const struct invocation *invocation, bool explain, struct buf *out) {
+    char first[MOMENT_TEXT_BYTES], last[MOMENT_TEXT_BYTES], count[HUMAN_BYTES];
+    score_end(&sum->of.score);
+    if (sum->of.score.count == 0) return;
+    authors_put(sum, out);
+    moment_text(first, sum->first_ms), moment_text(last, sum->last_ms);
+    buf_put_format(out, "%-13s%s", "said", first);
+    if (sum->last_ms != sum->first_ms) buf_put_format(out, " to %s", last);
+    buf_put_format(out, "\n%-13s%s\n", "label", tlp_name(sum->tlp));
+    human_count(count, sum->seen_times);
+    if (sum->seen_times > 0)
+        buf_put_format(out, "%-13s%s times, by %" PRIu64 " agenc%s\n", "seen", count, sum->of.score.seen,
+                       sum->of.score.seen == 1 ? "y" : "ies");
+    if (sum->of.score.harmless > 0)
+        buf_put_format(out, "%-13sfor %" PRIu64 " agenc%s\n", "false alarm", sum->of.score.harmless,
+                       sum->of.score.harmless == 1 ? "y" : "ies");
+    blocking_put(sum, invocation, out);
+    if (explain)
+        score_explain(out, &sum->of.score), buf_put(out, bytes_of_buf(&sum->doubts));
+    else
+        buf_put_format(out, "%-13s%u of 100 (--explain shows its terms)\n", "score", sum->of.score.points);
+    buf_put_text(out, "\n");
+}
+
+void search_sum_json(struct search_sum *sum, struct buf *out) {
+    static const char *const words[] = {"counts", "copy", "expired", "harmless"};
+    struct json_out json = json_out_of(out);
+    struct buf value = {0};
+    score_end(&sum->of.score);
+    observable_text(&value, sum->value);
+    json_out_object(&json);
+    json_out_keys(&json, KEY("value", bytes_of_buf(&value)), KEY("score", sum->of.score.points),
+                  KEY("half_life_days", score_half_life_days(&sum->of.score)), KEY("seen_by", sum->of.score.seen),
+                  KEY("false_positive_for", sum->of.score.harmless));
+    json_out_key(&json, "reports");
+    json_out_array(&json);
+    for (size_t i = 0; i < sum->of.score.count; i++) {
+        const struct score_report *report = &sum->of.score.reports[i];
+        char worth[16];
+        snprintf(worth, sizeof worth, "%.4f", report->worth);
+        json_out_object(&json);
+        json_out_keys(&json, KEY("author", report->author),
+                      report->said ? KEY("confidence", report->confidence) : KEY_NIL("confidence"), KEY("age_ms", report->age_ms),
+                      KEY("counts", words[report->counts]));
+        json_out_key(&json, "worth");
+        json_out_raw(&json, bytes_of_text(worth));
+        json_out_object_end(&json);
+    }
+    json_out_array_end(&json);
+    json_out_object_end(&json);
+    json_out_line(&json);
+    buf_free(&value);
+}

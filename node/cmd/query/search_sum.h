@@ -1,0 +1,28 @@
+/* search_sum: summarises all objects about one value: the agencies that report it, since when, their confidence, and whether the
+   value may be blocked. */
+#ifndef NODE_SEARCH_SUM_H
+#define NODE_SEARCH_SUM_H
+
+#include "node/cmd/cli/command.h"
+#include "node/control/answer_score.h"
+
+struct search_sum {
+    struct answer_score of;
+    struct observable value; /* of the question */
+    uint64_t first_ms, last_ms, seen_times;
+    enum tlp tlp;
+    bool asked;                        /* some object asks to block it, now; */
+    enum blockable_answer not_blocked; /* or the last one does not, since */
+    struct buf doubts;                 /* a line for each author whose confidence counts less */
+};
+
+/* Null without memory. `value` and `terms` (null: the defaults) are borrowed. */
+struct search_sum *search_sum_new(struct observable value, const struct policy_score *terms);
+void search_sum_free(struct search_sum *sum);
+void search_sum_add(struct search_sum *sum, const struct answer *answer);
+/* Some lines above the objects; with `explain` the score's terms. */
+void search_sum_put(struct search_sum *sum, const struct invocation *invocation, bool explain, struct buf *out);
+/* The score and its terms as one JSON object on a line. */
+void search_sum_json(struct search_sum *sum, struct buf *out);
+
+#endif

@@ -1,0 +1,131 @@
+#include "node/cmd/query/search_texts.h"
+
+#include "node/cmd/cli/human.h"
+#include "node/cmd/cli/print.h"
+#include "node/control/requests_sharing.h"
+#include "node/engine/ledger/ledger_scan.h"
+#include "node/formats/values/observable.h"
+#include "node/formats/text/person.h"
+#include "node/formats/stix/refers.h"
+#include "node/formats/json/document_put.h"
+
+#define SHOWN_MAX 1000 /* of more the words are too common */
+
+/* The kind that the value looks like. */
+static enum observable_kind kind_of(const char *value) {
+    struct observable candidates[OBSERVABLE_CANDIDATES_MAX];
+    struct arena arena = {0};
+    const size_t count = observable_guess(candidates, bytes_of_text(value), &arena);
+    const enum observable_kind kind = count > 0 ? candidates[0].kind : OBSERVABLE_KIND_COUNT;
+    arena_free(&arena);
+    return kind;
+}
+
+bool search_texts_wanted(const char *value) { return kind_of(value) == OBSERVABLE_TEXT && !refers_id(bytes_of_text(value)); }
+
+/* --- objects --- */
+
+static bool shown_before(const struct search_texts *search, uint64_t cursor) {
+    for (size_t at = 0; at < search->shown.size; at += 8)
+        if (get_be64(search->shown.data + at) == cursor) return true;
+    return false;
+}
+
+static enum err object_take(void *context, const struct answer *answer) {
+    struct search_texts *search = context;
+    if (shown_before(search, answer->cursor)) return OK;
+    search->more |= search->found >= SHOWN_MAX;
+    if (search->found >= SHOWN_MAX) return OK;
+    search->found++;
+    buf_put_u64(&search->shown, answer->cursor);
+    if (search->client->invocation->json) {
+        answer_json(&search->out, answer);
+    } else {
+        struct person_wanted wanted;
+        person_wanted_of(&wanted, bytes_of_text(search->value));
+        print_text(&search->out, "it says", person_excerpt(&wanted, answer->item.text));
+        answer_block(&search->out, answer);
+    }
+    command_print_buf(&search->out);
+    return buf_result(&search->shown);
+}
+
+static enum outcome objects_ask(struct search_texts *search) {
+    uint64_t counts[4] = {0};
+    struct client_answers answers = {search->client, object_take, search};
+    do {
+        struct buf list = {0};
+        const struct ask_values ask = {ledger_scan_question(&list, counts[2], bytes_of_text(search->value))};
+        enum outcome outcome =
+            client_counts(search->client, QUESTION_OF(SEARCH, ask_values, &ask), client_answer, &answers, counts, 4);
+        buf_free(&list);
+        if (outcome != OUTCOME_SUCCESS) return outcome;
+        search->read += counts[3];
+    } while (counts[2] != 0 && !search->more);
+    return OUTCOME_SUCCESS;
+}
+
+/* --- requests --- */
+
+struct asking {
+    struct person_wanted wanted;
+    struct buf rows;
+    uint32_t count;
+};
+
+static void request_take(void *context, struct bytes row) {
+    static const char *const keys[] = {"about", "text", "reason", "delay", "case"};
+    struct asking *asking = context;
+    bool told = false;
+    for (size_t i = 0; i < sizeof keys / sizeof *keys; i++) told |= person_told(&asking->wanted, document_string(row, keys[i]));
+    if (!told) return;
+    buf_put(&asking->rows, row);
+    asking->count++;
+}
+
+static enum outcome requests_ask(struct search_texts *search) {
+    struct asking asking = {0};
+    struct buf document = {0}, found = {0};
+    person_wanted_of(&asking.wanted, bytes_of_text(search->value));
+    enum outcome outcome = client_document(search->client, QUESTION(REQUEST, ask_number, VERB_REQUEST_LIST), &document);
+    if (outcome == OUTCOME_SUCCESS) (void)document_each(bytes_of_buf(&document), "requests", request_take, &asking);
+    search->requests = asking.count;
+    if (asking.count > 0 && !search->client->invocation->json) {
+        pack_write_map(&found, 1);
+        document_put_list(&found, "requests", asking.count, bytes_of_buf(&asking.rows));
+        print_table(&search->out, bytes_of_buf(&found), "requests",
+                    "request: id 16, agency, asked: direction, kind, conditions, state, about, question: text", NULL);
+        buf_put_text(&search->out, "one in full: comity request show ID\n");
+        command_print_buf(&search->out);
+    }
+    buf_free(&asking.rows), buf_free(&document), buf_free(&found);
+    return outcome;
+}
+
+/* --- both --- */
+
+static void words_put(struct search_texts *search) {
+    char count[HUMAN_BYTES];
+    const enum observable_kind kind = kind_of(search->value);
+    /* The index has whole URLs. */
+    const bool host = kind == OBSERVABLE_DOMAIN || kind == OBSERVABLE_IPV4 || kind == OBSERVABLE_IPV6;
+    human_count(count, search->read);
+    buf_put_text(&search->words, "searched: the index of values, requests for information");
+    if (search->read_objects) buf_put_format(&search->words, ", %s texts of objects and alerts", count);
+    buf_put_format(&search->words, "\nnot searched: %s%s%s", search->read_objects || !host ? "" : "URLs at this host, and other ",
+                   search->read_objects ? "" : "texts of objects and alerts (--texts reads them); ",
+                   "objects waiting to be sent; titles of groups and agreements; other nodes of this agency\n");
+}
+
+enum outcome search_texts_run(struct search_texts *search) {
+    enum outcome outcome = search->read_objects ? objects_ask(search) : OUTCOME_SUCCESS;
+    if (outcome == OUTCOME_SUCCESS) outcome = requests_ask(search);
+    if (outcome == OUTCOME_SUCCESS && search->more)
+        command_fail(search->client->invocation, outcome, "note: more than %d objects have these words; add others", SHOWN_MAX);
+    if (outcome == OUTCOME_SUCCESS && search->requests > 0 && search->client->invocation->json)
+        command_fail(search->client->invocation, outcome, "note: requests mention it, too: `comity request list --json`");
+    words_put(search);
+    return outcome;
+}
+
+void search_texts_free(struct search_texts *search) { buf_free(&search->shown), buf_free(&search->out), buf_free(&search->words); }

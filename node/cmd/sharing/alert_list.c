@@ -1,0 +1,68 @@
+#include "node/cmd/sharing/alert_list.h"
+
+#include "gossip/statements/alert.h"
+#include "node/control/requests_objects.h"
+#include "node/control/requests_sharing.h"
+#include "node/base/log.h"
+#include "node/cmd/cli/client_objects.h"
+#include "node/cmd/cli/object_texts.h"
+#include "node/cmd/cli/print.h"
+
+#define ALERT_TEXT_BYTES 65536 /* all of its words */
+
+static void alert_words(struct buf *out, const struct answer *answer) {
+    static const char *const shown[][2] = {
+        {"alert_kind", "  "}, {"about", " about "}, {"valid_until", " until "}, {"description", ": "}, {0}};
+    object_texts_line(out, answer, true, shown);
+}
+
+/* All of one alert, the conditions first. */
+static void alert_whole(struct buf *out, const struct answer *answer) {
+    static const char *const names[] = {"alert_kind", "about", "valid_until", "description"}, *const headings[] = {"kind", "about",
+                                                                                                                   "until", "text"};
+    static char safe[4 * ALERT_TEXT_BYTES + 1]; /* large */
+    struct buf conditions = {0};
+    struct object_texts alert = {.names = names, .count = 4};
+    answer_conditions(&conditions, answer);
+    if (conditions.size > 0) print_text(out, "conditions", bytes_of_buf(&conditions));
+    answer_block(out, answer);
+    for (int i = 0, read = object_texts_read(&alert, answer->item.text); read && i < alert.count; i++) {
+        log_escape(safe, sizeof safe, bytes_of_buf(&alert.texts[i]));
+        if (alert.texts[i].size > 0) buf_put_format(out, "%-9s %s\n", headings[i], safe);
+    }
+    object_texts_free(&alert), buf_free(&conditions);
+}
+
+enum outcome alert_list(const struct invocation *invocation) {
+    uint64_t count;
+    enum outcome outcome =
+        client_objects(invocation, QUESTION(FEED, ask_feed, .type = bytes_of_text(ALERT_TYPE)), alert_words, &count, 1);
+    if (outcome == OUTCOME_SUCCESS && count == 0 && !invocation->json)
+        command_fail(invocation, OUTCOME_SUCCESS, "no alert is held here");
+    return outcome;
+}
+
+/* --- received, and seen by a person --- */
+
+/* The alert in full; its author hears that somebody has seen it. */
+enum outcome alert_show(const struct invocation *invocation) {
+    const char *id = invocation->arguments[1];
+    struct buf document = {0};
+    uint64_t count = 0;
+    enum outcome outcome = client_objects(invocation, QUESTION(GET, ask_get, .id = asked_text(id)), alert_whole, &count, 1);
+    if (outcome == OUTCOME_SUCCESS && count == 0)
+        outcome = command_fail(invocation, OUTCOME_NOT_FOUND, "no alert with the id %s is readable here", id);
+    if (outcome == OUTCOME_SUCCESS)
+        outcome = client_fetch(invocation, QUESTION(REQUEST, ask_numbered, VERB_ALERT_SEEN, bytes_of_text(id)), &document);
+    buf_free(&document);
+    return outcome;
+}
+
+static enum err receipts_words(struct buf *out, struct bytes document) {
+    return print_list(out, document, "receipts", "alert, agency, received (UTC): received_ms 16, seen by a person: seen_ms 16",
+                      NULL, "No agency has said that it received an alert.\n");
+}
+
+enum outcome alert_status(const struct invocation *invocation) {
+    return client_print(invocation, QUESTION(REQUEST, ask_number, VERB_ALERT_RECEIPTS), receipts_words);
+}

@@ -1,0 +1,114 @@
+/* comity agreement: what agencies signed about sharing: proposed from a file, signed, shown, ended. PROTOCOL.md 5.8 */
+#include "crypto/random.h"
+#include "node/engine/policy/agreement_file.h"
+#include "node/base/clock.h"
+#include "node/cmd/cli/cmd.h"
+#include "node/base/dir.h"
+#include "node/cmd/cli/dealing.h"
+#include "node/cmd/cli/print.h"
+#include "node/cmd/cli/setup.h"
+#include "node/control/requests_sharing.h"
+
+#include <string.h>
+
+/* --- for people --- */
+
+static void signatures_cell(struct buf *out, struct bytes row, struct bytes document) {
+    (void)document;
+    buf_put_format(out, "%llu of %llu", (unsigned long long)document_number(row, "signed"),
+                   (unsigned long long)document_number(row, "parties"));
+}
+
+static const struct print_own cells[] = {{"signed", signatures_cell}, {0}};
+
+static enum err list_words(struct buf *out, struct bytes document) {
+    return print_list(out, document, "agreements", "id 16, state, signed, title", cells,
+                      "There is no agreement. `comity agreement propose FILE` makes one.\n");
+}
+
+static enum err agreement_words(struct buf *out, struct bytes document) {
+    print_facts(out, document, "agreement: title, id, state, from, until, ended, ended by: ended_by");
+    buf_put_u8(out, '\n');
+    print_table(out, document, "parties", "party: agency, signed (UTC): signed 16, cannot be reached: unreachable", NULL);
+    buf_put_u8(out, '\n');
+    print_table(out, document, "clauses",
+                "clause, from, to, labels up to: label_max, kinds, purposes, passed on: reshare, kept for: retention", NULL);
+    if (document_count(document, "equivalences") > 0) buf_put_u8(out, '\n');
+    print_table(out, document, "equivalences", "authority, level, counts at: counts_as_authority, as: counts_as_level", NULL);
+    return buf_result(out);
+}
+
+/* --- asking --- */
+
+struct names {
+    const struct invocation *invocation;
+    uint8_t own[AGENCY_ID_BYTES];
+};
+
+/* Petnames, ids, and "self". */
+static bool name_resolve(void *context, const char *name, uint8_t agency_id[static AGENCY_ID_BYTES]) {
+    const struct names *names = context;
+    struct card_file file = {0};
+    if (strcmp(name, "self") == 0) {
+        memcpy(agency_id, names->own, AGENCY_ID_BYTES);
+        return true;
+    }
+    if (hex_decode(agency_id, AGENCY_ID_BYTES, bytes_of_text(name))) return true;
+    bool found = trust_name_valid(name) && trust_file_read(&file, names->invocation->dir, name) == OK;
+    if (found) memcpy(agency_id, file.card.agency.id, AGENCY_ID_BYTES);
+    card_file_free(&file);
+    return found;
+}
+
+static enum outcome propose_run(const struct invocation *invocation) {
+    const char *path = invocation->arguments[1];
+    char message[AGREEMENT_FILE_TEXT_MAX] = "";
+    uint8_t salt[AGREEMENT_SALT_BYTES];
+    struct names names = {.invocation = invocation};
+    struct random random;
+    struct card_file own;
+    struct buf yaml = {0}, text = {0};
+    enum outcome outcome = setup_own_card(invocation, &own);
+    if (outcome == OUTCOME_SUCCESS) {
+        memcpy(names.own, own.card.agency.id, AGENCY_ID_BYTES);
+        enum err err = dir_read_given(&yaml, path, LIMIT_AGREEMENT_BYTES * 4);
+        random_init_kernel(&random);
+        random_bytes(&random, salt, sizeof salt);
+        random_wipe(&random);
+        if (err != OK)
+            outcome = setup_unreadable(invocation, path, err);
+        else
+            err = agreement_file_read(&text, bytes_of_buf(&yaml), path, salt, clock_wall_ms(), name_resolve, &names, message);
+        if (outcome == OUTCOME_SUCCESS && err != OK)
+            outcome = command_fail(invocation, err == ERR_MEMORY ? OUTCOME_INTERNAL : OUTCOME_REFUSED, "%s",
+                                   message[0] ? message : err_text(err));
+    }
+    if (outcome == OUTCOME_SUCCESS)
+        outcome = client_print(invocation, QUESTION(AGREEMENT, ask_agreement_propose, bytes_of_buf(&text)), agreement_words);
+    card_file_free(&own);
+    buf_free(&yaml), buf_free(&text);
+    return outcome;
+}
+
+static enum outcome one_run(const struct invocation *invocation) {
+    return dealing_print(invocation, FRAME_ASK_AGREEMENT, agreement_words);
+}
+
+static enum outcome list_run(const struct invocation *invocation) {
+    return dealing_print(invocation, FRAME_ASK_AGREEMENT, list_words);
+}
+
+static const struct command_verb verbs[] = {{"propose", "FILE", propose_run}, {"sign", "ID", one_run},      {"show", "ID", one_run},
+                                            {"list", "", list_run},           {"terminate", "ID", one_run}, {0}};
+
+const struct command cmd_agreement = {
+    .name = "agreement",
+    .synopsis = "propose FILE | sign ID | show ID | list | terminate ID",
+    .summary = "manage agreements between agencies: which data may be shared, in which direction, for how long",
+    .details =
+        "FILE is YAML, as described in comity-agreement(5); - is standard input. Proposing an agreement also signs it. An\n"
+        "agreement is in force once all parties have signed it, until one of them ends it. A publication that exceeds it is\n"
+        "refused, and the error names the clause. The first digits of an ID are enough.",
+    .prints_json = true,
+    .verbs = verbs,
+};

@@ -1,0 +1,109 @@
+/* comity alert: a warning or a search for somebody, as one agency sends it to chosen others. It travels as a STIX object of a type of its
+   own, so that labels, marks, recall and expiry hold for it as for any other. */
+#include "gossip/statements/alert.h"
+#include "node/base/clock.h"
+#include "node/formats/json/document_map.h"
+#include "node/cmd/sharing/alert_list.h"
+#include "node/cmd/cli/cmd.h"
+#include "node/cmd/publish/cmd_publish.h"
+#include "node/cmd/cli/dealing.h"
+#include "node/cmd/publish/marking_options.h"
+#include "node/cmd/publish/own_object.h"
+#include "node/cmd/cli/setup.h"
+#include "node/base/dir.h"
+
+#define ALERT_TEXT_BYTES_MAX 65536
+
+/* The purposes of INTERPOL's notices, under names of their own: these are none of INTERPOL's. */
+static const char *kind_name(uint64_t number) {
+    static const char *const names[] = {NULL,      "wanted",          "missing",        "identify", "unidentified-remains",
+                                        "warning", "imminent-threat", "modus-operandi", "assets"};
+    return number < sizeof names / sizeof *names ? names[number] : NULL;
+}
+
+/* From --text, or the file that is named. */
+static enum outcome text_take(const struct invocation *invocation, struct buf *out) {
+    const char *text = command_value(invocation, "text");
+    bool named = invocation->argument_count == 2;
+    if ((text != NULL) == named)
+        return command_usage(invocation, "give the alert's words with --text TEXT, or a FILE that holds them");
+    if (text) {
+        buf_put_text(out, text);
+    } else {
+        enum err err = dir_read_given(out, invocation->arguments[1], ALERT_TEXT_BYTES_MAX);
+        if (err != OK && err != ERR_TOO_BIG) return setup_unreadable(invocation, invocation->arguments[1], err);
+        if (err == ERR_TOO_BIG) buf_clear(out); /* said below */
+    }
+    if (out->size == 0 || out->size > ALERT_TEXT_BYTES_MAX || !pack_utf8_valid(bytes_of_buf(out)))
+        return command_usage(invocation, "the alert's words are 1 to %d bytes of UTF-8", ALERT_TEXT_BYTES_MAX);
+    return OUTCOME_SUCCESS;
+}
+
+static void object_write(const struct invocation *invocation, struct buf *out, const char *kind, const char *id, struct bytes text,
+                         uint64_t now_ms, uint64_t until_ms) {
+    struct json_out json = json_out_of(out);
+    own_object_begin(&json, ALERT_TYPE, id, now_ms);
+    own_object_text(&json, "alert_kind", kind);
+    own_object_time(&json, "valid_until", until_ms);
+    if (command_has(invocation, "urgent")) {
+        json_out_keys(&json, KEY("urgent", (bool)true));
+    }
+    own_object_text(&json, "about", command_value(invocation, "about"));
+    json_out_keys(&json, KEY("description", text));
+    json_out_object_end(&json);
+}
+
+static enum outcome send_run(const struct invocation *invocation) {
+    struct audience_request request;
+    struct marks marks;
+    struct buf text = {0}, object = {0};
+    char id[UUID_CHARS + 1];
+    uint64_t now_ms = clock_wall_ms(), until_ms = 0, kind = 0;
+    enum outcome outcome = dealing_word(invocation, "kind", kind_name, &kind);
+    if (outcome == OUTCOME_SUCCESS) outcome = text_take(invocation, &text);
+    if (outcome == OUTCOME_SUCCESS) outcome = dealing_moment(invocation, "until", true, &until_ms);
+    if (outcome == OUTCOME_SUCCESS) outcome = audience_options(invocation, &request);
+    if (outcome == OUTCOME_SUCCESS) outcome = marking_options(invocation, &marks);
+    if (outcome == OUTCOME_SUCCESS) outcome = own_object_id(invocation, bytes_of_buf(&text), now_ms, id);
+    if (outcome == OUTCOME_SUCCESS) {
+        object_write(invocation, &object, kind_name(kind), id, bytes_of_buf(&text), now_ms, until_ms);
+        /* Its id serves `comity recall` and `comity request send --about`. */
+        outcome = own_object_publish(invocation, (struct publish_task){.request = &request, .marks = &marks, .path = "the alert"},
+                                     &object, command_has(invocation, "quiet") ? NULL : "Alert " ALERT_TYPE, id);
+    }
+    buf_free(&text);
+    return outcome;
+}
+
+static const struct command_verb verbs[] = {
+    {"send", "[FILE]", send_run}, {"list", "", alert_list}, {"show", "ALERT-ID", alert_show}, {"status", "", alert_status}, {0}};
+
+static const struct command_option options[] = {
+    {"kind", "KIND", "send: wanted, missing, identify, unidentified-remains, warning, imminent-threat, modus-operandi, assets"},
+    {"to", "NAME[,NAME...]", "send: the agencies that receive the alert"},
+    {"to-all", NULL, "send: all agencies that are pinned now"},
+    {"tlp", "LABEL", "send: the alert's label"},
+    {"text", "TEXT", "send: the alert's text; or name a FILE that contains it"},
+    {"about", "OBJECT-ID|VALUE", "send: the subject of the alert"},
+    {"urgent", NULL, "send: recipients see the alert first; always the case for the kind imminent-threat"},
+    {"until", "TIME", "send: when the alert expires (2026-12-31T12:00:00Z, or 3d from now)"},
+    MARKING_OPTIONS,
+    {"verbose", NULL, "list all refusals, not just 20"},
+    {"quiet", NULL, "print no notes"},
+    {0},
+};
+
+const struct command cmd_alert = {
+    .name = "alert",
+    .synopsis = "send [FILE] --kind KIND --tlp LABEL --to NAME[,NAME...]|--to-all [--text TEXT] [--urgent] |\n"
+                "       list | show ALERT-ID | status",
+    .summary = "warn chosen agencies, or ask them to look for somebody or something",
+    .details =
+        "An alert is an object like any other: `comity recall` recalls it, `comity search` and `comity feed` show it. The kinds\n"
+        "serve the same purposes as INTERPOL's notices, but an alert is not such a notice. FILE may be - for standard input.\n"
+        "`show` prints an alert and notifies its author that a person has seen it. `status` shows the author which agencies have\n"
+        "received an alert and which have seen it.",
+    .prints_json = true,
+    .options = options,
+    .verbs = verbs,
+};

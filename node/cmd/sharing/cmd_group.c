@@ -1,0 +1,207 @@
+/* comity group: groups of agencies and joint operations: made, changed, shown and closed. PROTOCOL.md 5.7 */
+#include "node/cmd/cli/client_objects.h"
+#include "node/cmd/cli/cmd.h"
+#include "node/cmd/cli/dealing.h"
+#include "node/cmd/sharing/group_conflict.h"
+#include "node/cmd/sharing/group_task.h"
+#include "node/cmd/cli/print.h"
+#include "node/control/requests_objects.h"
+#include "node/control/requests_sharing.h"
+#include "node/base/clock.h"
+#include "node/formats/text/when.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+/* --- for people --- */
+
+static enum err list_words(struct buf *out, struct bytes document) {
+    return print_list(out, document, "groups", "name, state, labels up to: tlp_max, this agency is: membership, id 8", NULL,
+                      "There is no group. `comity group create NAME` makes one.\n");
+}
+
+static enum err group_words(struct buf *out, struct bytes document) {
+    uint64_t threshold = document_number(document, "threshold"), contradicted = document_number(document, "contradicted");
+    print_facts(out, document, "group: name, id, state, purpose, agreement, case, labels: tlp_max, starts, ends, admins");
+    if (threshold > 1) print_line(out, "changes", "need the signatures of %llu admins", (unsigned long long)threshold);
+    if (contradicted > 0)
+        print_line(out, "BEWARE",
+                   "admins contradicted each other in version %llu: the one listed first wins, but removals of both hold",
+                   (unsigned long long)contradicted);
+    if (bytes_equal_text(document_string(document, "history"), "all"))
+        print_line(out, "newcomers", "also get the group's earlier objects");
+    if (document_flag(document, "hidden")) print_line(out, "members", "are known to the admins only");
+    print_fact(out, "this agency", document, "membership");
+    if (document_count(document, "changes_waiting") > 0) buf_put_u8(out, '\n');
+    print_table(out, document, "changes_waiting",
+                "waits for signatures: change, proposed by: by, signed, of: needed, sign it by: command", NULL);
+    if (document_count(document, "members") > 0) buf_put_u8(out, '\n');
+    print_table(out, document, "members",
+                "agency, is: state, since (UTC): since 16, agreed (UTC): agreed 16, removed (UTC): removed 16, cannot be reached: "
+                "unreachable",
+                NULL);
+    return buf_result(out);
+}
+
+/* --- asking --- */
+
+static enum outcome time_option(const struct invocation *invocation, const char *name, bool until, uint64_t *out) {
+    const char *text = command_value(invocation, name);
+    *out = 0;
+    if (!text || when_or_day_parse(out, bytes_of_text(text), clock_wall_ms(), until)) return OUTCOME_SUCCESS;
+    return command_usage(invocation, "--%s %s: this is no time: write it in UTC, such as 2026-01-31 or 2026-01-31T12:00:00Z", name,
+                         text);
+}
+
+static enum outcome create_run(const struct invocation *invocation) {
+    const char *history = command_value(invocation, "history"), *threshold = command_value(invocation, "threshold");
+    const char *name = invocation->arguments[1];
+    struct ask_group_create ask = {.name = bytes_of_text(name),
+                                   .purpose = dealing_value(invocation, "purpose"),
+                                   .ceiling = TLP_RED,
+                                   .hidden = command_has(invocation, "hidden"),
+                                   .history = history && strcmp(history, "all") == 0 ? ROSTER_HISTORY_ALL : ROSTER_HISTORY_NONE,
+                                   .threshold = 1};
+    struct buf admins = {0};
+    if (!roster_name_valid(bytes_of_text(name)))
+        return command_usage(
+            invocation, "%s: a group's name has 1 to 64 letters, digits, '.', '_' and '-', and starts with one of the first two",
+            name);
+    if (history && strcmp(history, "none") != 0 && strcmp(history, "all") != 0)
+        return command_usage(invocation, "--history %s: it is none or all", history);
+    if (ask.purpose.size > LIMIT_GROUP_TEXT_BYTES)
+        return command_usage(invocation, "--purpose: longer than %d bytes", LIMIT_GROUP_TEXT_BYTES);
+    if (threshold && (strlen(threshold) != 1 || *threshold < '1' || *threshold > '0' + LIMIT_GROUP_ADMINS))
+        return command_usage(invocation, "--threshold %s: a number from 1 to %d", threshold, LIMIT_GROUP_ADMINS);
+    if (threshold) ask.threshold = (uint8_t)(*threshold - '0');
+    enum outcome outcome = dealing_label(invocation, "tlp-max", &ask.ceiling);
+    if (outcome == OUTCOME_SUCCESS) outcome = time_option(invocation, "starts", false, &ask.starts_ms);
+    if (outcome == OUTCOME_SUCCESS) outcome = time_option(invocation, "ends", true, &ask.ends_ms);
+    if (outcome == OUTCOME_SUCCESS &&
+        dealing_names(invocation, "admins", command_value(invocation, "admins"), &admins) != OUTCOME_SUCCESS)
+        outcome = OUTCOME_USAGE;
+    ask.admins = dealing_list(&admins);
+    if (outcome == OUTCOME_SUCCESS && ask.admins.count > LIMIT_GROUP_ADMINS)
+        outcome = command_usage(invocation, "--admins: at most %d of them", LIMIT_GROUP_ADMINS);
+    if (outcome == OUTCOME_SUCCESS) outcome = client_print(invocation, QUESTION_OF(GROUP, ask_group_create, &ask), group_words);
+    buf_free(&admins);
+    return outcome;
+}
+
+/* Lists each object that closing the group would delete on this node. */
+static enum outcome close_foresee(const struct invocation *invocation) {
+    struct buf document = {0}, filter = {0};
+    const char *name = invocation->arguments[1];
+    uint64_t count = 0;
+    enum outcome outcome =
+        client_fetch(invocation, QUESTION(GROUP, ask_named, bytes_of_text("show"), bytes_of_text(name)), &document);
+    buf_put_format(&filter, "group = %s", name);
+    const struct ask_feed ask = {.exit = POLICY_LOCAL, .filter = bytes_of_buf(&filter), .subscription = bytes_of_text("")};
+    if (outcome == OUTCOME_SUCCESS && filter.failed)
+        outcome = command_fail(invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
+    if (outcome == OUTCOME_SUCCESS)
+        outcome = client_objects(invocation, QUESTION_OF(FEED, ask_feed, &ask), answer_line_marked, &count, 1);
+    if (outcome == OUTCOME_SUCCESS)
+        command_fail(invocation, outcome,
+                     "nothing was changed. `comity group close %s` deletes %llu object%s here, and the group's objects at all "
+                     "members and former members",
+                     name, (unsigned long long)count, count == 1 ? "" : "s");
+    buf_free(&document), buf_free(&filter);
+    return outcome;
+}
+
+static enum outcome link_run(const struct invocation *invocation) {
+    const struct ask_group_link ask = {bytes_of_text(invocation->arguments[1]), dealing_value(invocation, "agreement"),
+                                       dealing_value(invocation, "case")};
+    if (!ask.agreement.data && !ask.case_ref.data) return command_usage(invocation, "give --agreement ID, --case TEXT, or both");
+    return client_print(invocation, QUESTION_OF(GROUP, ask_group_link, &ask), group_words);
+}
+
+/* "create: ..." begins what is said of an option that belongs elsewhere. */
+static enum outcome options_none(const struct invocation *invocation) {
+    for (const struct command_option *option = invocation->command->options; option->name; option++)
+        if (command_has(invocation, option->name))
+            return command_usage(invocation, "--%s belongs to %.*s", option->name, (int)strcspn(option->help, ",:"), option->help);
+    return OUTCOME_SUCCESS;
+}
+
+static enum outcome plain_run(const struct invocation *invocation) {
+    enum outcome outcome = options_none(invocation);
+    if (outcome != OUTCOME_SUCCESS) return outcome;
+    return dealing_print(invocation, FRAME_ASK_GROUP, invocation->argument_count > 1 ? group_words : list_words);
+}
+
+static enum outcome change_run(const struct invocation *invocation) {
+    enum outcome outcome = options_none(invocation);
+    if (outcome == OUTCOME_SUCCESS) outcome = group_conflict(invocation);
+    return outcome == OUTCOME_SUCCESS ? plain_run(invocation) : outcome;
+}
+
+static enum outcome close_run(const struct invocation *invocation) {
+    return command_has(invocation, "dry-run") ? close_foresee(invocation) : change_run(invocation);
+}
+
+static const struct command_verb verbs[] = {{"create", "NAME", create_run},
+                                            {"add", "NAME AGENCY...", change_run},
+                                            {"remove", "NAME AGENCY...", change_run},
+                                            {"join", "NAME", plain_run},
+                                            {"leave", "NAME", plain_run},
+                                            {"link", "NAME", link_run},
+                                            {"task", "NAME", group_task},
+                                            {"done", "NAME TASK-ID", group_done},
+                                            {"plan", "NAME", group_plan},
+                                            {"show", "NAME", plain_run},
+                                            {"close", "NAME", close_run},
+                                            {"list", "", plain_run},
+                                            {0}};
+
+static const struct command_option options[] = {
+    {"tlp-max", "LABEL", "create: objects above this label do not go to the group; TLP:RED by default"},
+    {"hidden", NULL, "create: only the admins know the members; members contribute through the admins"},
+    {"starts", "TIME", "create: nothing goes to the group before this time: 2026-01-31T12:00:00Z; now by default"},
+    {"ends", "TIME", "create: the group ends at this time, and its objects are recalled"},
+    {"purpose", "TEXT", "create: the group's purpose"},
+    {"history", "none|all", "create: whether new members receive the group's earlier objects; none by default"},
+    {"admins", "NAME[,NAME...]", "create: admins besides this agency; their order resolves conflicts between them"},
+    {"threshold", "M", "create: the number of admins that must sign a change; 1 by default"},
+    {"agreement", "ID", "link: the agreement that the group belongs to"},
+    {"case", "TEXT", "link: the group's case; objects sent to the group get it unless they name another"},
+    {"text", "TEXT", "task: the work to do; done: the result"},
+    {"for", "AGENCY", "task: the agency that does the task; all members by default"},
+    {"due", "TIME", "task: the deadline: 2026-12-31, 2026-12-31T12:00:00Z, or 3d from now"},
+    {"at", "TIME", "task: the common time of action, for all members"},
+    {"tlp", "LABEL", "task, done: the label; by default TLP:AMBER, or the highest that the group allows"},
+    {"verbose", NULL, "task, done: list all refusals"},
+    {"quiet", NULL, "task, done: print no notes"},
+    {"dry-run", NULL, "close: list the objects that would be deleted, and change nothing"},
+    {0},
+};
+
+const struct command cmd_group = {
+    .name = "group",
+    .synopsis = "create NAME [--tlp-max LABEL] [--hidden] [--starts T] [--ends T] [--purpose P] [--history none|all] |\n"
+                "       add|remove NAME AGENCY... | join|leave NAME | link NAME [--agreement ID] [--case TEXT] |\n"
+                "       task NAME --text TEXT [--for AGENCY] [--due TIME] [--at TIME] | done NAME TASK-ID | plan NAME |\n"
+                "       show NAME | close NAME [--dry-run] | list",
+    .summary = "manage groups of agencies and joint operations: publish --to group:NAME",
+    .details =
+        "Only its admins can change a group. Once a member learns of a removal, it sends nothing more to the removed agency,\n"
+        "whether or not it agrees. The removed agency keeps the objects that it has until they are recalled or the group ends.\n"
+        "Closing is permanent: the group's objects are deleted everywhere, also at former members. `close NAME --dry-run` lists\n"
+        "them first.\n"
+        "An added agency can read objects sent to the group at once. `join` tells the others that it agrees to be a member.\n"
+        "`leave` ends its membership, and needs no consent from the admins.\n"
+        "Tasks and a common time of action are objects of the group: the members receive them, `plan` lists them, and they are\n"
+        "deleted when the group ends.\n"
+        "Members of a hidden group get no member list. An object can still reveal them to each other: its readers see its\n"
+        "author, and its author sees who reported a sighting and who confirms its recall. The admins see all members.\n"
+        "After a conflict between admins, the next change names the agencies whose removal is contested, and asks for\n"
+        "confirmation on a terminal.\n"
+        "A conflict between two admins is resolved by their order in --admins, with the group's creator first. So with a\n"
+        "threshold of 1, the admin listed first can undo its own removal by another admin. To prevent that, set --threshold to 2\n"
+        "or more, but below the number of admins. Otherwise removing admins lowers the threshold, and new members of a hidden\n"
+        "group then trust too few admins.",
+    .prints_json = true,
+    .options = options,
+    .verbs = verbs,
+};

@@ -1,0 +1,137 @@
+/* comity permission, comity share: asking an author whether its object may be passed on, answering such questions, and passing it on. */
+#include "node/cmd/cli/cmd.h"
+#include "node/cmd/cli/dealing.h"
+#include "node/cmd/cli/print.h"
+#include "node/control/requests_sharing.h"
+
+#include <string.h>
+
+/* "H2" or "H1,H2", as bits. */
+static bool codes_parse(uint8_t *out, const char *list) {
+    *out = 0;
+    for (const char *at = list; at; at = strchr(at, ',') ? strchr(at, ',') + 1 : NULL) {
+        if ((at[0] != 'H' && at[0] != 'h') || at[1] < '0' || at[1] > '3' || (at[2] && at[2] != ',')) return false;
+        *out |= (uint8_t)(1u << (at[1] - '0'));
+    }
+    return true;
+}
+
+static void codes_cell(struct buf *out, struct bytes row, struct bytes document) {
+    uint64_t codes = document_number(row, "codes");
+    (void)document;
+    for (unsigned code = 0; code < 4; code++)
+        if (codes >> code & 1) buf_put_format(out, "%sH%u", codes & ((1u << code) - 1) ? "," : "", code);
+}
+
+static const struct print_own cells[] = {{"consents to", codes_cell}, {0}};
+
+static void open_count(void *context, struct bytes row) {
+    size_t *open = context;
+    *open += bytes_equal_text(document_string(row, "direction"), "asked of us") &&
+             bytes_equal_text(document_string(row, "state"), "asked");
+}
+
+static enum err list_words(struct buf *out, struct bytes document) {
+    size_t open = 0;
+    if (print_table(out, document, "permissions",
+                    "agency, asked: direction, state, object, for: reader, until (UTC): until_ms 16, consents to, why: reason",
+                    cells) == 0)
+        buf_put_text(out, "No permission was asked for or given.\n");
+    document_each(document, "permissions", open_count, &open);
+    if (open > 0)
+        buf_put_format(out, "\n%zu wait%s for an answer of this agency: `comity permission grant OBJECT-ID`, or deny.\n", open,
+                       open == 1 ? "s" : "");
+    return buf_result(out);
+}
+
+static enum outcome say(const struct invocation *invocation, uint64_t verb) {
+    const char *to = command_value(invocation, "to"), *codes = command_value(invocation, "codes");
+    const bool asks = verb == VERB_PERMISSION_ASK, grants = verb == VERB_PERMISSION_GRANT;
+    struct ask_permission ask = {.verb = verb,
+                                 .object = bytes_of_text(invocation->arguments[1]),
+                                 .other = dealing_value(invocation, asks ? "from" : "for"),
+                                 .reason = dealing_value(invocation, "reason")};
+    struct buf names = {0};
+    if (asks && !to) return command_usage(invocation, "name who is to get the object: --to NAME[,NAME...]");
+    if (!grants && ask.reason.size > PERMIT_REASON_BYTES_MAX)
+        return command_usage(invocation, "--reason is longer than %d bytes", PERMIT_REASON_BYTES_MAX);
+    if (grants && codes && !codes_parse(&ask.codes, codes))
+        return command_usage(invocation, "--codes %s: valid are H0, H1, H2 and H3", codes);
+    enum outcome outcome = grants ? dealing_moment(invocation, "until", true, &ask.until_ms) : OUTCOME_SUCCESS;
+    if (outcome == OUTCOME_SUCCESS) outcome = dealing_names(invocation, "to", to, &names);
+    ask.readers = dealing_list(&names);
+    if (outcome == OUTCOME_SUCCESS)
+        outcome = client_print(invocation,
+                               grants ? QUESTION_OF(PERMISSION, ask_permission_grant, &ask)
+                                      : QUESTION_OF(PERMISSION, ask_permission, &ask),
+                               list_words);
+    buf_free(&names);
+    return outcome;
+}
+
+static enum outcome ask_run(const struct invocation *invocation) { return say(invocation, VERB_PERMISSION_ASK); }
+static enum outcome grant_run(const struct invocation *invocation) { return say(invocation, VERB_PERMISSION_GRANT); }
+static enum outcome deny_run(const struct invocation *invocation) { return say(invocation, VERB_PERMISSION_DENY); }
+static enum outcome withdraw_run(const struct invocation *invocation) { return say(invocation, VERB_PERMISSION_WITHDRAW); }
+
+static enum outcome list_run(const struct invocation *invocation) {
+    return client_print(invocation, QUESTION(PERMISSION, ask_number, VERB_PERMISSION_LIST), list_words);
+}
+
+static const struct command_verb verbs[] = {{"ask", "OBJECT-ID", ask_run},   {"grant", "OBJECT-ID", grant_run},
+                                            {"deny", "OBJECT-ID", deny_run}, {"withdraw", "OBJECT-ID", withdraw_run},
+                                            {"list", "", list_run},          {0}};
+
+static const struct command_option permission_options[] = {
+    {"to", "NAME[,NAME...]", "the intended recipients: names, or the 64 digits of an agency's id"},
+    {"from", "NAME", "ask: the object's author, if several agencies have an object with that id"},
+    {"for", "NAME", "grant, deny, withdraw: the agency that you answer, if several asked or none did"},
+    {"reason", "TEXT", "ask, deny, withdraw: the reason, for the other agency"},
+    {"until", "TIME", "grant: when the permission expires (2026-12-31T12:00:00Z, or 3d from now)"},
+    {"codes", "H2[,H1...]", "grant: the handling codes that the permission covers"},
+    {0},
+};
+
+const struct command cmd_permission = {
+    .name = "permission",
+    .synopsis = "ask|grant|deny|withdraw OBJECT-ID [--to NAME[,NAME...]] | list",
+    .summary = "ask an author for permission to pass its object on; answer such requests",
+    .details =
+        "A permission is signed by the author. It names one version of the object, the agency that may pass it on, and the\n"
+        "recipients. Each recipient gets proof of the permission. `comity share` passes an object on. After a withdrawal the\n"
+        "other agency's node stops passing the object on; copies already passed on stay until `comity recall`.",
+    .prints_json = true,
+    .options = permission_options,
+    .verbs = verbs,
+};
+
+static enum outcome share_run(const struct invocation *invocation) {
+    struct ask_share ask = {.object = bytes_of_text(invocation->arguments[0]), .author = dealing_value(invocation, "from")};
+    const char *to = command_value(invocation, "to");
+    struct buf names = {0};
+    if (!to) return command_usage(invocation, "name who is to get the object: --to NAME[,NAME...]");
+    enum outcome outcome = dealing_names(invocation, "to", to, &names);
+    ask.readers = dealing_list(&names);
+    if (outcome == OUTCOME_SUCCESS) outcome = client_print(invocation, QUESTION_OF(SHARE, ask_share, &ask), NULL);
+    buf_free(&names);
+    return outcome;
+}
+
+static const struct command_option share_options[] = {
+    {"to", "NAME[,NAME...]", "the pinned agencies that receive the object"},
+    {"from", "NAME", "the object's author, if several agencies have an object with that id"},
+    {0},
+};
+
+const struct command cmd_share = {
+    .name = "share",
+    .synopsis = "OBJECT-ID --to NAME[,NAME...] [--from NAME]",
+    .summary = "pass another agency's object on, with its author's proof and permission",
+    .details = "The author must have given permission for each recipient (`comity permission`), unless the object is TLP:CLEAR or\n"
+               "TLP:GREEN and not marked H2. Recipients see the verified author, and that this agency passed the object on.",
+    .arguments_min = 1,
+    .arguments_max = 1,
+    .prints_json = true,
+    .options = share_options,
+    .run = share_run,
+};

@@ -1,0 +1,267 @@
+/* comity request: requests for information between agencies: send, list, take, answer, refuse. */
+#include "node/base/clock.h"
+#include "node/cmd/cli/cmd.h"
+#include "node/cmd/publish/cmd_publish.h"
+#include "node/cmd/cli/dealing.h"
+#include "node/cmd/publish/marking_options.h"
+#include "node/cmd/cli/print.h"
+#include "node/cmd/sharing/request_copy.h"
+#include "node/control/requests_sharing.h"
+#include "node/formats/text/uuid.h"
+#include "node/formats/text/when.h"
+
+#include <stdio.h>
+#include <string.h>
+
+/* A text option within its limit; says what is wrong. */
+static enum outcome text_option(const struct invocation *invocation, const char *name, size_t bytes_max, struct bytes *out) {
+    *out = dealing_value(invocation, name);
+    if (out->size > bytes_max) return command_usage(invocation, "--%s is longer than %zu bytes", name, bytes_max);
+    if (!pack_utf8_valid(*out)) return command_usage(invocation, "--%s is not UTF-8", name);
+    return OUTCOME_SUCCESS;
+}
+
+/* --- send --- */
+
+/* "indicator--0e2c...": an object's id; anything else is a value. */
+static enum inquiry_about about_of(const char *text) {
+    const char *dashes = text ? strstr(text, "--") : NULL;
+    if (!text) return INQUIRY_ABOUT_NOTHING;
+    return dashes && uuid_valid(bytes_of_text(dashes + 2)) ? INQUIRY_ABOUT_OBJECT : INQUIRY_ABOUT_VALUE;
+}
+
+/* The marks that options say, encoded. */
+static enum outcome marks_pack(const struct invocation *invocation, struct buf *out) {
+    struct marks marks;
+    enum outcome outcome = marking_options_without_grounds(invocation, &marks);
+    if (outcome == OUTCOME_SUCCESS && !marks_empty(&marks) && marks_write(out, &marks) != OK)
+        outcome =
+            command_usage(invocation, "--level and --case have at most 64 bytes, --handling-text at most 512, and none has control "
+                                      "characters or bytes that are not UTF-8");
+    return outcome;
+}
+
+static enum outcome send_read(const struct invocation *invocation, struct ask_request_send *ask, struct buf *marks) {
+    uint64_t kind = 0, urgency = INQUIRY_NORMAL;
+    struct inquiry *inquiry = &ask->inquiry;
+    const struct {
+        const char *option;
+        size_t bytes_max;
+        struct bytes *out;
+    } texts[] = {{"about", ITEM_VALUE_BYTES_MAX, &inquiry->about_text},
+                 {"legal-basis", INQUIRY_WORD_BYTES_MAX, &inquiry->legal_basis},
+                 {"purpose", INQUIRY_WORD_BYTES_MAX, &inquiry->purpose},
+                 {"text", INQUIRY_TEXT_BYTES_MAX, &inquiry->text}};
+    ask->asked = dealing_value(invocation, "to");
+    if (ask->asked.size == 0 || memchr(ask->asked.data, ',', ask->asked.size))
+        return command_usage(invocation, "a request goes to one agency: --to NAME");
+    enum outcome outcome = dealing_word(invocation, "kind", inquiry_kind_name, &kind);
+    if (outcome == OUTCOME_SUCCESS) outcome = dealing_word(invocation, "urgency", inquiry_urgency_name, &urgency);
+    inquiry->kind = (uint8_t)kind, inquiry->urgency = (enum inquiry_urgency)urgency;
+    if (outcome == OUTCOME_SUCCESS) outcome = dealing_moment(invocation, "deadline", true, &inquiry->deadline_ms);
+    if (inquiry->deadline_ms == 0) inquiry->deadline_ms = clock_wall_ms() + INQUIRY_SPAN_MS(inquiry->urgency);
+    for (size_t i = 0; outcome == OUTCOME_SUCCESS && i < sizeof texts / sizeof *texts; i++)
+        outcome = text_option(invocation, texts[i].option, texts[i].bytes_max, texts[i].out);
+    inquiry->about = about_of(command_value(invocation, "about"));
+    if (outcome == OUTCOME_SUCCESS) outcome = dealing_label(invocation, "tlp", &ask->tlp);
+    if (outcome == OUTCOME_SUCCESS) outcome = marks_pack(invocation, marks);
+    ask->marks = bytes_of_buf(marks);
+    return outcome;
+}
+
+static enum err sent_words(struct buf *out, struct bytes document) {
+    const bool waits = bytes_equal_text(document_string(document, "state"), "draft");
+    print_facts(out, document, waits ? "asked, id" : "asked, id, state");
+    if (waits) buf_put_text(out, "It is on its way; `comity request list` tells when it was received.\n");
+    return buf_result(out);
+}
+
+static enum outcome send_run(const struct invocation *invocation) {
+    struct ask_request_send ask = {0};
+    struct buf marks = {0}, document = {0};
+    enum outcome outcome = send_read(invocation, &ask, &marks);
+    if (outcome == OUTCOME_SUCCESS) outcome = client_fetch(invocation, QUESTION_OF(REQUEST, ask_request_send, &ask), &document);
+    if (outcome == OUTCOME_SUCCESS) outcome = client_document_print(invocation, bytes_of_buf(&document), sent_words);
+    if (outcome == OUTCOME_SUCCESS && command_has(invocation, "copy"))
+        outcome = request_copy(invocation, document_string(bytes_of_buf(&document), "id"), inquiry_kind_personal(ask.inquiry.kind));
+    buf_free(&marks), buf_free(&document);
+    return outcome;
+}
+
+/* --- list --- */
+
+/* Sent, received by a node there, and seen by a person are three things. */
+static void state_cell(struct buf *out, struct bytes row, struct bytes document) {
+    struct bytes state = document_string(row, "state");
+    (void)document;
+    if (bytes_equal_text(state, "acknowledged"))
+        buf_put_text(out, document_number(row, "seen_ms") ? "seen by a person" : "received");
+    else
+        buf_put(out, state);
+    if (document_flag(row, "overdue")) buf_put_text(out, ", OVERDUE");
+    if (document_flag(row, "late")) buf_put_text(out, ", late");
+}
+
+static const struct print_own cells[] = {{"state", state_cell}, {0}};
+
+static enum err list_words(struct buf *out, struct bytes document) {
+    return print_list(out, document, "requests",
+                      "id 16, agency, asked: direction, kind, conditions, state, deadline (UTC): deadline_ms 16, about, question: "
+                      "text, answer: reason, objects",
+                      cells, "Nothing was asked, by this agency or of it.\n");
+}
+
+static enum err one_words(struct buf *out, struct bytes document) {
+    print_facts(out, document,
+                "conditions, id, agency, asked: direction, kind, urgency, asked (UTC): asked_ms, received (UTC): received_ms, seen "
+                "(UTC): seen_ms, deadline (UTC): deadline_ms, takes longer: delay, about, question: text, purpose, legal basis: "
+                "legal_basis, state, answer: reason, objects");
+    return buf_result(out);
+}
+
+static enum outcome show_run(const struct invocation *invocation) {
+    return client_print(invocation, QUESTION(REQUEST, ask_numbered, VERB_REQUEST_SHOW, bytes_of_text(invocation->arguments[1])),
+                        one_words);
+}
+
+static enum outcome list_run(const struct invocation *invocation) {
+    return client_print(invocation, QUESTION(REQUEST, ask_number, VERB_REQUEST_LIST), list_words);
+}
+
+/* --- replies to the other side --- */
+
+static enum outcome tell(const struct invocation *invocation, enum inquiry_state state, const struct publish_ids *ids) {
+    struct ask_request_tell ask = {.id = bytes_of_text(invocation->arguments[1]), .state = state};
+    enum outcome outcome = text_option(invocation, "reason", INQUIRY_WORD_BYTES_MAX, &ask.reason);
+    if (ids) ask.objects = (struct schema_list){ids->count, bytes_of_buf(&ids->packed)};
+    if (outcome != OUTCOME_SUCCESS) return outcome;
+    return client_print(invocation, QUESTION_OF(REQUEST, ask_request_tell, &ask), NULL);
+}
+
+static enum outcome refuse_run(const struct invocation *invocation) {
+    if (dealing_value(invocation, "reason").size == 0) return command_usage(invocation, "a refusal says why: --reason TEXT");
+    return tell(invocation, INQUIRY_REFUSED, NULL);
+}
+
+#define EXTENSION_MS_MAX (366ull * 24 * INQUIRY_HOUR_MS)
+
+static enum outcome extend_run(const struct invocation *invocation) {
+    const char *by = command_value(invocation, "by");
+    struct ask_request_extend ask = {.id = bytes_of_text(invocation->arguments[1])};
+    enum outcome outcome = text_option(invocation, "reason", INQUIRY_WORD_BYTES_MAX, &ask.reason);
+    if (!by || !when_parse(&ask.by_ms, bytes_of_text(by), 0) || ask.by_ms == 0 || ask.by_ms > EXTENSION_MS_MAX)
+        return command_usage(invocation, "say how much longer it takes: --by 12h, or 3d; a year at most");
+    if (outcome == OUTCOME_SUCCESS && ask.reason.size == 0)
+        return command_usage(invocation, "a longer time needs a reason: --reason TEXT");
+    if (outcome != OUTCOME_SUCCESS) return outcome;
+    return client_print(invocation, QUESTION_OF(REQUEST, ask_request_extend, &ask), NULL);
+}
+
+/* The request that is answered: who asked (it must be pinned here still, or nothing can be sealed to it), and under which marks. */
+struct answered {
+    char asker[256];
+    struct marks marks;
+    uint8_t encoded[MARKS_BYTES_MAX]; /* holds the texts of `marks` */
+};
+
+static enum outcome answered_find(const struct invocation *invocation, struct answered *out) {
+    struct buf document = {0};
+    enum outcome outcome = client_fetch(
+        invocation, QUESTION(REQUEST, ask_numbered, VERB_REQUEST_ASKER, bytes_of_text(invocation->arguments[1])), &document);
+    if (outcome == OUTCOME_SUCCESS) {
+        struct bytes name = document_string(bytes_of_buf(&document), "asker");
+        struct bytes digits = document_string(bytes_of_buf(&document), "marks");
+        size_t size = digits.size / 2;
+        bool good = name.size > 0 && name.size < sizeof out->asker && size <= sizeof out->encoded;
+        if (good) snprintf(out->asker, sizeof out->asker, "%.*s", (int)name.size, (const char *)name.data);
+        if (!good || !hex_decode(out->encoded, size, digits) || marks_decode(&out->marks, bytes_of(out->encoded, size)) != OK)
+            outcome = command_fail(invocation, OUTCOME_INTERNAL, "the node's answer cannot be read");
+    }
+    buf_free(&document);
+    return outcome;
+}
+
+/* An answer is for the purpose of its request, under the same legal basis, and as protected; options say otherwise. */
+static void marks_inherit(struct marks *marks, const struct marks *request) {
+    if (marks->purposes.count == 0) marks->purposes = request->purposes;
+    if (marks->legal_basis.size == 0) marks->legal_basis = request->legal_basis;
+    if (marks->case_ref.size == 0) marks->case_ref = request->case_ref;
+    if (marks->retain_until_ms == 0) marks->retain_until_ms = request->retain_until_ms;
+    marks->personal = marks->personal || request->personal;
+    marks->police = marks->police || request->police;
+}
+
+static enum outcome answer_run(const struct invocation *invocation) {
+    struct answered answered = {0};
+    struct marks marks;
+    struct publish_ids ids = {0};
+    struct audience_request request = {.to = answered.asker};
+    struct publish_task task = {.request = &request, .marks = &marks, .path = invocation->arguments[2], .ids = &ids};
+    enum outcome outcome = dealing_label(invocation, "tlp", &request.tlp);
+    if (outcome == OUTCOME_SUCCESS) outcome = marking_options(invocation, &marks);
+    if (outcome == OUTCOME_SUCCESS) outcome = answered_find(invocation, &answered);
+    if (outcome == OUTCOME_SUCCESS) {
+        marks_inherit(&marks, &answered.marks);
+        outcome = publish_run(invocation, &task);
+        if (outcome == OUTCOME_REFUSED)
+            command_fail(invocation, outcome, "the request stays open: its answer was not let through as a whole");
+    }
+    if (outcome == OUTCOME_SUCCESS && ids.count == 0)
+        outcome =
+            command_fail(invocation, OUTCOME_REFUSED, "%s holds no object: the request is not answered", invocation->arguments[2]);
+    if (outcome == OUTCOME_SUCCESS && ids.left_out > 0)
+        command_fail(invocation, OUTCOME_SUCCESS, "note: the answer names the first %d objects only; all were published",
+                     PUBLISH_IDS_MAX);
+    if (outcome == OUTCOME_SUCCESS)
+        outcome = tell(invocation, command_has(invocation, "partly") ? INQUIRY_PARTLY_ANSWERED : INQUIRY_ANSWERED, &ids);
+    buf_free(&ids.packed);
+    return outcome;
+}
+
+static enum outcome take_run(const struct invocation *invocation) { return tell(invocation, INQUIRY_IN_WORK, NULL); }
+static enum outcome cancel_run(const struct invocation *invocation) { return tell(invocation, INQUIRY_CANCEL_SENT, NULL); }
+
+/* --- the command --- */
+
+static const struct command_verb verbs[] = {
+    {"send", "", send_run},       {"list", "", list_run},       {"show", "ID", show_run},
+    {"take", "ID", take_run},     {"extend", "ID", extend_run}, {"answer", "ID FILE", answer_run},
+    {"refuse", "ID", refuse_run}, {"cancel", "ID", cancel_run}, {0}};
+
+static const struct command_option options[] = {
+    {"to", "NAME", "send: the agency to ask"},
+    {"kind", "KIND", "send: the kind of request: sample, context, subscriber, record-check, wanted, ..."},
+    {"deadline", "TIME", "send: 2026-12-31, 2026-12-31T12:00:00Z, or 3d from now; by default the urgency sets it"},
+    {"urgency", "URGENCY", "send: normal (7 days), urgent (3 days) or immediate (8 hours)"},
+    {"about", "OBJECT-ID|VALUE", "send: the subject of the request"},
+    {"text", "TEXT", "send: the text of the question"},
+    {"copy", "NAME[,NAME...]", "send: agencies that receive a copy to read, such as this agency's own contact point"},
+    {"reason", "TEXT",
+     "take, extend, answer, refuse, cancel: the reason, for the other side; list, show: the reason, for the ledger"},
+    {"by", "SPAN", "extend: the additional time needed: 12h, 3d"},
+    {"partly", NULL, "answer: this is a partial answer, and more will follow"},
+    {"tlp", "LABEL", "send: the request's label, TLP:AMBER by default; answer: the label for objects without their own"},
+    MARKING_OPTIONS,
+    {"format", "FORMAT", "answer: the file's format, as for publish"},
+    {"verbose", NULL, "answer: list all refusals, not just 20"},
+    {"quiet", NULL, "answer: print no progress and no notes"},
+    {0},
+};
+
+const struct command cmd_request = {
+    .name = "request",
+    .synopsis = "send --to NAME --kind KIND [--deadline TIME] [--copy NAME] | list | show ID | take ID |\n"
+                "       extend ID --by SPAN --reason TEXT | answer ID FILE | refuse ID --reason TEXT | cancel ID",
+    .summary = "ask another agency for information, and answer other agencies' requests",
+    .details =
+        "The time limit of an urgency (8 hours, 3 days, 7 days) starts when the request is received; a deadline given as a date\n"
+        "is fixed. `show` prints a request in full and notifies the requester that a person has seen it.\n"
+        "The objects of an answer are published to the requester, who sees them with the request. Requests past their deadline\n"
+        "are shown as overdue, and answers after the deadline as late.\n"
+        "States: draft (stored, not sent yet), sent, acknowledged, in-work, partly-answered, answered, refused, expired. A\n"
+        "request that the requester cancels is cancel-sent, then cancelled once the other side has received the cancellation.",
+    .prints_json = true,
+    .looks = "list show",
+    .options = options,
+    .verbs = verbs,
+};

@@ -1,0 +1,44 @@
+#include "node/cmd/sharing/group_conflict.h"
+
+#include "node/cmd/cli/cmd.h"
+#include "node/cmd/cli/dealing.h"
+#include "node/control/bodies.h"
+#include "node/formats/json/document.h"
+#include "node/identity/passphrase.h"
+
+#include <unistd.h>
+
+#define ANSWER_BYTES 16
+
+static void member_look(void *context, struct bytes member) {
+    struct buf *names = context;
+    if (!bytes_equal_text(document_string(member, "state"), "contested")) return;
+    if (names->size > 0) buf_put_text(names, ", ");
+    document_cell(names, member, "agency");
+}
+
+static enum outcome person_asks(const struct invocation *invocation) {
+    char answer[ANSWER_BYTES] = "";
+    if (invocation->json || !isatty(STDIN_FILENO) || !isatty(STDERR_FILENO)) return OUTCOME_SUCCESS;
+    if (terminal_ask("Make this change to the group? (yes/no) ", answer, sizeof answer) == OK &&
+        (answer[0] == 'y' || answer[0] == 'Y'))
+        return OUTCOME_SUCCESS;
+    return command_fail(invocation, OUTCOME_REFUSED, "nothing was changed");
+}
+
+enum outcome group_conflict(const struct invocation *invocation) {
+    struct buf document = {0}, names = {0};
+    const char *name = invocation->arguments[1];
+    enum outcome outcome =
+        client_fetch(invocation, QUESTION(GROUP, ask_named, bytes_of_text("show"), bytes_of_text(name)), &document);
+    if (outcome == OUTCOME_SUCCESS) document_each(bytes_of_buf(&document), "members", member_look, &names);
+    if (outcome == OUTCOME_SUCCESS && names.size > 0) {
+        command_fail(invocation, OUTCOME_SUCCESS,
+                     "the admins of %s contradicted each other: one of them removed %.*s, and a concurrent change by another admin "
+                     "did not include that. The removal holds. Your change makes it permanent, unless it adds them again",
+                     name, (int)names.size, (const char *)names.data);
+        outcome = person_asks(invocation);
+    }
+    buf_free(&document), buf_free(&names);
+    return outcome;
+}

@@ -1,0 +1,100 @@
+#include "node/cmd/sharing/group_task.h"
+
+#include "gossip/statements/alert.h"
+#include "node/base/clock.h"
+#include "node/cmd/publish/cmd_publish.h"
+#include "node/cmd/cli/dealing.h"
+#include "node/cmd/publish/own_object.h"
+#include "node/control/bodies.h"
+#include "node/identity/trust_files.h"
+#include "node/formats/json/document.h"
+
+#include <string.h>
+
+#define TASK_TEXT_BYTES_MAX 8192
+
+struct task {
+    const char *text, *agency, *of; /* of: the task that was done */
+    uint64_t due_ms, at_ms;         /* 0: none */
+    char agency_id[2 * AGENCY_ID_BYTES + 1];
+    char uuid[UUID_CHARS + 1];
+};
+
+/* The agency that the task is for: the name is this node's own, its id is everybody's. */
+static enum outcome agency_read(const struct invocation *invocation, struct task *task) {
+    struct card_file card = {0};
+    if (!task->agency) return OUTCOME_SUCCESS;
+    enum err err = trust_file_read(&card, invocation->dir, task->agency);
+    if (err == OK) hex_encode(task->agency_id, bytes_of(card.card.agency.id, AGENCY_ID_BYTES));
+    card_file_free(&card);
+    return err == OK ? OUTCOME_SUCCESS
+                     : command_usage(invocation, "--for %s: no agency is pinned under that name; `comity trust list` shows them",
+                                     task->agency);
+}
+
+static void object_write(struct buf *out, const struct task *task, uint64_t now_ms) {
+    struct json_out json = json_out_of(out);
+    own_object_begin(&json, TASK_TYPE, task->uuid, now_ms);
+    own_object_text(&json, "state", task->of ? "done" : "open");
+    own_object_text(&json, "task", task->of);
+    own_object_text(&json, "for", task->agency);
+    own_object_text(&json, "for_id", task->agency_id);
+    own_object_time(&json, "due", task->due_ms);
+    own_object_time(&json, "action_at", task->at_ms);
+    own_object_text(&json, "description", task->text);
+    json_out_object_end(&json);
+}
+
+/* TLP:AMBER, or what the group may have at most; --tlp says otherwise. */
+static enum outcome label_find(const struct invocation *invocation, enum tlp *out) {
+    struct buf document = {0};
+    enum tlp most;
+    *out = TLP_AMBER;
+    if (command_value(invocation, "tlp")) return dealing_label(invocation, "tlp", out);
+    enum outcome outcome = client_fetch(
+        invocation, QUESTION(GROUP, ask_named, bytes_of_text("show"), bytes_of_text(invocation->arguments[1])), &document);
+    if (outcome == OUTCOME_SUCCESS && tlp_parse(&most, document_string(bytes_of_buf(&document), "tlp_max")) && most < *out)
+        *out = most;
+    buf_free(&document);
+    return outcome;
+}
+
+static enum outcome publish(const struct invocation *invocation, struct task *task) {
+    struct buf object = {0}, to = {0};
+    struct audience_request request = {0};
+    uint64_t now_ms = clock_wall_ms();
+    enum outcome outcome = label_find(invocation, &request.tlp);
+    if (outcome == OUTCOME_SUCCESS)
+        outcome = own_object_id(invocation, bytes_of_text(task->of ? task->of : task->text), now_ms, task->uuid);
+    if (outcome != OUTCOME_SUCCESS) return outcome;
+    object_write(&object, task, now_ms);
+    buf_put_format(&to, "group:%s", invocation->arguments[1]);
+    buf_put_u8(&to, 0);
+    request.to = (const char *)to.data;
+    outcome = to.failed ? command_fail(invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY))
+                        : own_object_publish(invocation, (struct publish_task){.request = &request, .path = "the task"}, &object,
+                                             "Task " TASK_TYPE, task->uuid);
+    buf_free(&object), buf_free(&to);
+    return outcome;
+}
+
+enum outcome group_task(const struct invocation *invocation) {
+    struct task task = {.text = command_value(invocation, "text"), .agency = command_value(invocation, "for")};
+    if (!task.text || !*task.text || strlen(task.text) > TASK_TEXT_BYTES_MAX || !pack_utf8_valid(bytes_of_text(task.text)))
+        return command_usage(invocation, "say what is to be done: --text TEXT, at most %d bytes", TASK_TEXT_BYTES_MAX);
+    enum outcome outcome = dealing_moment(invocation, "due", true, &task.due_ms);
+    if (outcome == OUTCOME_SUCCESS) outcome = dealing_moment(invocation, "at", false, &task.at_ms);
+    if (outcome == OUTCOME_SUCCESS && task.at_ms && (task.due_ms || task.agency))
+        outcome =
+            command_usage(invocation, "--at is the common time of action, for all members: neither --due nor --for belongs to it");
+    if (outcome == OUTCOME_SUCCESS) outcome = agency_read(invocation, &task);
+    return outcome == OUTCOME_SUCCESS ? publish(invocation, &task) : outcome;
+}
+
+enum outcome group_done(const struct invocation *invocation) {
+    struct task task = {.text = command_value(invocation, "text"), .of = invocation->arguments[2]};
+    if (strncmp(task.of, TASK_TYPE "--", strlen(TASK_TYPE "--")) != 0 ||
+        !uuid_valid(bytes_of_text(task.of + strlen(TASK_TYPE "--"))))
+        return command_usage(invocation, "%s is no task: `comity group plan %s` shows them", task.of, invocation->arguments[1]);
+    return publish(invocation, &task);
+}

@@ -1,0 +1,13 @@
+/* group_task: the plan of a joint operation: tasks, a common time of action, and what was done. They are objects of the group (type x-comity-task), so that
+   its members get them and its end deletes them. */
+#ifndef NODE_GROUP_TASK_H
+#define NODE_GROUP_TASK_H
+
+#include "node/cmd/cli/command.h"
+
+enum outcome
+group_task(const struct invocation *invocation) MUST_USE; /* task NAME --text TEXT [--for AGENCY] [--due TIME] | --at TIME */
+enum outcome group_done(const struct invocation *invocation) MUST_USE; /* done NAME TASK-ID */
+enum outcome group_plan(const struct invocation *invocation) MUST_USE; /* plan NAME */
+
+#endif

@@ -1,0 +1,46 @@
+#include "node/cmd/sharing/request_copy.h"
+
+#include "gossip/statements/inquiry.h"
+#include "node/base/clock.h"
+#include "node/cmd/publish/cmd_publish.h"
+#include "node/cmd/cli/dealing.h"
+#include "node/cmd/publish/marking_options.h"
+#include "node/cmd/publish/own_object.h"
+
+#define COPY_TYPE    "x-comity-request"
+#define KEPT_MORE_MS (30ull * 24 * INQUIRY_HOUR_MS) /* as the request itself, when its deadline is past */
+
+static void object_write(const struct invocation *invocation, struct buf *out, const char *uuid, uint64_t now_ms) {
+    static const char *const options[][2] = {
+        {"kind", "request_kind"}, {"to", "asked"},        {"urgency", "urgency"},         {"about", "about"},
+        {"text", "description"},  {"purpose", "purpose"}, {"legal-basis", "legal_basis"}, {"case", "case"}};
+    struct json_out json = json_out_of(out);
+    own_object_begin(&json, COPY_TYPE, uuid, now_ms);
+    for (size_t i = 0; i < sizeof options / sizeof *options; i++)
+        own_object_text(&json, options[i][1], command_value(invocation, options[i][0]));
+    json_out_object_end(&json);
+}
+
+enum outcome request_copy(const struct invocation *invocation, struct bytes id, bool personal) {
+    struct audience_request request = {.tlp = TLP_AMBER, .to = command_value(invocation, "copy")};
+    struct marks marks;
+    struct buf object = {0};
+    uint8_t raw[UUID_BYTES];
+    char uuid[UUID_CHARS + 1];
+    uint64_t now_ms = clock_wall_ms();
+    enum outcome outcome = marking_options(invocation, &marks);
+    if (outcome == OUTCOME_SUCCESS) outcome = dealing_label(invocation, "tlp", &request.tlp);
+    if (outcome == OUTCOME_SUCCESS && !hex_decode(raw, sizeof raw, id))
+        outcome = command_fail(invocation, OUTCOME_INTERNAL, "the node's answer cannot be read");
+    if (outcome != OUTCOME_SUCCESS) return outcome;
+    if (personal) marks.personal = marks.police = true;
+    if (marks.retain_until_ms == 0 && (marks.personal || marks.police))
+        marks.retain_until_ms = now_ms + INQUIRY_SPAN_MS(INQUIRY_NORMAL) + KEPT_MORE_MS;
+    raw[6] = (uint8_t)(0x40 | (raw[6] & 0x0f)), raw[8] = (uint8_t)(0x80 | (raw[8] & 0x3f)); /* RFC 4122 4.4: a random one */
+    uuid_text(uuid, raw);
+    object_write(invocation, &object, uuid, now_ms);
+    outcome = own_object_publish(invocation, (struct publish_task){.request = &request, .marks = &marks, .path = "the copy"},
+                                 &object, NULL, NULL);
+    if (outcome != OUTCOME_SUCCESS) command_fail(invocation, outcome, "the request is on its way, its copy is not");
+    return outcome;
+}

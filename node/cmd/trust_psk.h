@@ -1,9 +1,0 @@
-/* trust_psk: `comity trust psk`: the pre-shared key with a partner, as a file that goes to it by other means. */
-#ifndef NODE_TRUST_PSK_H
-#define NODE_TRUST_PSK_H
-
-#include "node/cmd/command.h"
-
-enum outcome trust_psk(const struct invocation *invocation) MUST_USE;
-
-#endif

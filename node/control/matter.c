@@ -1,0 +1,61 @@
+#include "node/control/matter.h"
+
+#include <stdarg.h>
+#include <stdio.h>
+#include <string.h>
+
+static const char *const kinds[MATTER_KIND_END] = {
+#define MATTER_KIND_ROW(name, word) [MATTER_##name] = (word),
+    MATTER_KINDS(MATTER_KIND_ROW)
+#undef MATTER_KIND_ROW
+};
+
+const char *matter_kind_name(enum matter_kind kind) { return kinds[kind]; }
+
+enum matter_kind matter_kind_of(struct bytes word) {
+    for (int kind = MATTER_NONE + 1; kind < MATTER_KIND_END; kind++)
+        if (bytes_equal_text(word, kinds[kind])) return (enum matter_kind)kind;
+    return MATTER_NONE;
+}
+
+/* --- texts --- */
+
+static void text_put(char *out, size_t size, const char *format, va_list arguments) __attribute__((format(printf, 3, 0)));
+static void text_put(char *out, size_t size, const char *format, va_list arguments) {
+    int length = vsnprintf(out, size, format, arguments);
+    if (length < 0 || (size_t)length < size) return;
+    size_t end = size - 1;
+    while (end > 0 && ((uint8_t)out[end - 1] & 0xc0) == 0x80) end--; /* the last character may have lost bytes */
+    if (end > 0 && (uint8_t)out[end - 1] >= 0xc0) end--;
+    out[end] = 0;
+}
+
+void matter_id(struct matter *matter, enum matter_kind kind, const char *format, ...) {
+    va_list arguments;
+    matter->kind = kind;
+    size_t used = (size_t)snprintf(matter->id, sizeof matter->id, "%s-", kinds[kind]);
+    va_start(arguments, format);
+    text_put(matter->id + used, sizeof matter->id - used, format, arguments);
+    va_end(arguments);
+}
+
+void matter_cause(struct matter *matter, const char *format, ...) {
+    va_list arguments;
+    va_start(arguments, format);
+    text_put(matter->cause, sizeof matter->cause, format, arguments);
+    va_end(arguments);
+}
+
+void matter_command(struct matter *matter, const char *format, ...) {
+    va_list arguments;
+    va_start(arguments, format);
+    text_put(matter->command, sizeof matter->command, format, arguments);
+    va_end(arguments);
+}
+
+bool matter_word_good(struct bytes text) {
+    static const char good[] = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789._:-";
+    for (size_t i = 0; i < text.size; i++)
+        if (text.data[i] == 0 || !strchr(good, text.data[i])) return false;
+    return text.size > 0 && text.data[0] != '-';
+}

@@ -1,0 +1,66 @@
+/* matter: something that needs a person at this agency: a request to answer, a decision, an alarm. Each module lists its matters
+   from the state that it keeps anyway (`matters` of struct module), so there is no second copy that could disagree.
+   node/engine/matters/ collects the matters. */
+#ifndef NODE_MATTER_H
+#define NODE_MATTER_H
+
+#include "crypto/agency.h"
+#include "gossip/records/label.h"
+
+#define MATTER_ID_BYTES      48
+#define MATTER_CAUSE_BYTES   360
+#define MATTER_COMMAND_BYTES 200
+
+/* X(NAME, word): the word appears in ids, JSON and metrics, and never changes. */
+#define MATTER_KINDS(X)                                                                                                            \
+    X(TRUST, "trust")             /* trust in keys and nodes */                                                                    \
+    X(CERTIFICATE, "certificate") /* an expiring certificate */                                                                    \
+    X(CLOCK, "clock")             /* a wrong clock, here or at a partner */                                                        \
+    X(ALERT, "alert")             /* a partner's alert */                                                                          \
+    X(REQUEST, "request")         /* a request for information */                                                                  \
+    X(PERMISSION, "permission")   /* a request to re-share an object of this agency */                                             \
+    X(SIGNATURE, "signature")     /* an agreement or group change for this agency to sign */                                       \
+    X(AGREEMENT, "agreement")     /* an expiring agreement */                                                                      \
+    X(HELD, "held")               /* objects that may block only after a decision */                                               \
+    X(SEEN, "seen")               /* a value seen in own logs before its indicator came */                                         \
+    X(DELIVERY, "delivery")       /* objects that do not reach a partner or this node */                                           \
+    X(PROBLEM, "problem")         /* a problem of this node */
+
+enum matter_kind {
+    MATTER_NONE,
+#define MATTER_KIND_ENUM(name, word) MATTER_##name,
+    MATTER_KINDS(MATTER_KIND_ENUM)
+#undef MATTER_KIND_ENUM
+        MATTER_KIND_END
+};
+const char *matter_kind_name(enum matter_kind kind);
+enum matter_kind matter_kind_of(struct bytes word); /* MATTER_NONE: unknown word */
+
+struct matter {
+    enum matter_kind kind;
+    char id[MATTER_ID_BYTES];           /* "request-17": stable while the matter is open, also across restarts */
+    uint8_t agency_id[AGENCY_ID_BYTES]; /* the partner concerned; zeros: none */
+    uint8_t group_id[HASH_BYTES];       /* shown only to users who may see this group's objects; zeros: no group */
+    enum tlp tlp;                       /* shown only to users who may see this label */
+    bool urgent;                        /* comes before other matters, whatever its deadline */
+    bool once;                          /* a past event that does not end by itself: acknowledging settles it */
+    uint64_t since_ms, deadline_ms;     /* wall clock; 0: start unknown, or no deadline */
+    char cause[MATTER_CAUSE_BYTES];     /* one human-readable sentence, without a final full stop */
+    char command[MATTER_COMMAND_BYTES]; /* the command that settles the matter, ready to type */
+};
+
+/* The callback that receives matters, and the current time. */
+struct matter_visitor {
+    void (*visit)(void *context, const struct matter *matter);
+    void *context;
+    uint64_t now_ms;
+};
+
+/* These functions fill in the texts. A text that does not fit is truncated at a character boundary. */
+void matter_id(struct matter *matter, enum matter_kind kind, const char *format, ...) __attribute__((format(printf, 3, 4)));
+void matter_cause(struct matter *matter, const char *format, ...) __attribute__((format(printf, 2, 3)));
+void matter_command(struct matter *matter, const char *format, ...) __attribute__((format(printf, 2, 3)));
+/* Is this partner's text safe in a command that is copied into a shell? It may have letters, digits, . _ : and a non-leading -. */
+bool matter_word_good(struct bytes text);
+
+#endif

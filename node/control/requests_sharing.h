@@ -1,0 +1,112 @@
+/* requests/sharing: groups, agreements, permissions, sightings and requests for information. Each is answered with a document.
+   node/control/requests.h explains the notation. */
+#ifdef REQUEST
+
+VERBS(110, ASK_GROUP)
+VERB(ASK_GROUP, "list", "group list", TABLE(ask_verb), BY_LOGIN, 0, group_ask_list)
+VERB(ASK_GROUP, "show", "group show", TABLE(ask_named), BY_LOGIN, 0, group_ask_show)
+VERB(ASK_GROUP, "create", "group create", TABLE(ask_group_create), BY_LOGIN, CHANGES | NAME, group_ask_create)
+VERB(ASK_GROUP, "add", "group add", TABLE(ask_group_members), BY_LOGIN, CHANGES | NAMES, group_ask_members)
+VERB(ASK_GROUP, "remove", "group remove", TABLE(ask_group_members), BY_LOGIN, CHANGES | NAMES, group_ask_members)
+VERB(ASK_GROUP, "link", "group link", TABLE(ask_group_link), BY_LOGIN, CHANGES | NAMES, group_ask_link)
+VERB(ASK_GROUP, "join", "group join", TABLE(ask_named), BY_LOGIN, CHANGES | NAMES, group_ask_reply)
+VERB(ASK_GROUP, "leave", "group leave", TABLE(ask_named), BY_LOGIN, CHANGES | NAMES, group_ask_reply)
+VERB(ASK_GROUP, "close", "group close", TABLE(ask_named), BY_LOGIN, CHANGES | NAMES, group_ask_close)
+
+VERBS(111, ASK_AGREEMENT)
+VERB(ASK_AGREEMENT, "list", "agreement list", TABLE(ask_verb), BY_LOGIN, 0, agreement_ask_list)
+/* ANSWER_DOCUMENT..., in their stored form */
+VERB(ASK_AGREEMENT, "copy", "agreement copy", TABLE(ask_verb), BY_LOGIN, CHANGES, agreement_ask_copy)
+VERB(ASK_AGREEMENT, "show", "agreement show", TABLE(ask_named), BY_LOGIN, 0, agreement_ask_show)
+VERB(ASK_AGREEMENT, "propose", "agreement propose", TABLE(ask_agreement_propose), BY_LOGIN, CHANGES, agreement_ask_propose)
+VERB(ASK_AGREEMENT, "sign", "agreement sign", TABLE(ask_named), BY_LOGIN, CHANGES | NAMES, agreement_ask_say)
+VERB(ASK_AGREEMENT, "terminate", "agreement terminate", TABLE(ask_named), BY_LOGIN, CHANGES | NAMES, agreement_ask_say)
+
+VERBS(120, ASK_PERMISSION)
+VERB(ASK_PERMISSION, "1", "permission ask", TABLE(ask_permission), BY_LOGIN, CHANGES | NAME, permission_ask)
+VERB(ASK_PERMISSION, "2", "permission grant", TABLE(ask_permission_grant), BY_LOGIN, CHANGES | NAME, permission_grant)
+VERB(ASK_PERMISSION, "3", "permission deny", TABLE(ask_permission), BY_LOGIN, CHANGES | NAME, permission_refuse)
+VERB(ASK_PERMISSION, "4", "permission list", TABLE(ask_number), BY_LOGIN, 0, topic_list)
+VERB(ASK_PERMISSION, "5", "permission withdraw", TABLE(ask_permission), BY_LOGIN, CHANGES | NAME, permission_refuse)
+REQUEST(121, ASK_SHARE, "share", TABLE(ask_share), BY_LOGIN, SHOWS | CHANGES | NAME, reshare_ask)
+REQUEST(122, ASK_SIGHTING, "sighting", TABLE(ask_sighting), BY_LOGIN, 0, sighting_ask)
+
+VERBS(123, ASK_REQUEST)
+VERB(ASK_REQUEST, "1", "request send", TABLE(ask_request_send), BY_LOGIN, CHANGES, inquiry_send)
+VERB(ASK_REQUEST, "2", "request list", TABLE(ask_number), BY_LOGIN, 0, topic_list)
+VERB(ASK_REQUEST, "3", "request asker", TABLE(ask_numbered), BY_LOGIN, 0, inquiry_asker)
+VERB(ASK_REQUEST, "4", "request tell", TABLE(ask_request_tell), BY_LOGIN, CHANGES, inquiry_tell)
+/* One request in full. The requesting agency learns that a person has seen it. */
+VERB(ASK_REQUEST, "5", "request show", TABLE(ask_numbered), BY_LOGIN, 0, inquiry_show)
+VERB(ASK_REQUEST, "6", "request extend", TABLE(ask_request_extend), BY_LOGIN, CHANGES, inquiry_extend)
+VERB(ASK_REQUEST, "7", "alert seen", TABLE(ask_numbered), BY_LOGIN, SHOWS, alert_seen)
+VERB(ASK_REQUEST, "8", "alert receipts", TABLE(ask_number), BY_LOGIN, 0, topic_list)
+
+#elif !defined NODE_REQUESTS_SHARING_H
+#define NODE_REQUESTS_SHARING_H
+
+#include "gossip/statements/inquiry.h"
+#include "gossip/statements/permit.h"
+#include "gossip/statements/roster.h"
+#include "gossip/statements/sighting.h"
+#include "node/control/bodies.h"
+
+/* admins: in addition to this agency. */
+SCHEMA_STRUCT(ask_group_create, (WORD, "create"), (STR, name, 0, LIMIT_GROUP_NAME_BYTES), (NUMBER, enum tlp, ceiling, 0, TLP_RED),
+              (BOOL, hidden), (UINT, starts_ms), (UINT, ends_ms), (STR, purpose, 0, LIMIT_GROUP_TEXT_BYTES),
+              (NUMBER, enum roster_history, history, 0, ROSTER_HISTORY_ALL), (STRS, admins),
+              (NUMBER, uint8_t, threshold, 0, LIMIT_GROUP_ADMINS));
+/* verb: "add" or "remove". */
+SCHEMA_STRUCT(ask_group_members, (STR, verb), (STR, name), (STRS_BEHIND, agencies));
+/* agreement, case_ref empty: none. */
+SCHEMA_STRUCT(ask_group_link, (WORD, "link"), (STR, name), (STR, agreement), (STR, case_ref));
+SCHEMA_STRUCT(ask_agreement_propose, (WORD, "propose"), (BIN, text));
+
+enum { VERB_PERMISSION_ASK = 1, VERB_PERMISSION_GRANT, VERB_PERMISSION_DENY, VERB_PERMISSION_LIST, VERB_PERMISSION_WITHDRAW };
+struct ask_permission {
+    uint64_t verb;
+    struct bytes object,
+        other; /* other: the object's author (null: any), or the agency that is answered (null: the one that asked) */
+    struct schema_list readers; /* the agencies that are to get the object; none in an answer: those in the request */
+    struct bytes reason;
+    uint64_t until_ms; /* of a grant, as in struct permit */
+    uint8_t codes;
+};
+SCHEMA_FIELDS(ask_permission, ask_permission, (UINT, verb), (STR, object), (STR_OR_NIL, other), (STRS, readers), (STR, reason));
+SCHEMA_FIELDS(ask_permission_grant, ask_permission, (UINT, verb), (STR, object), (STR_OR_NIL, other), (STRS, readers),
+              (UINT, until_ms), (UINT, codes, 0, PERMIT_CODES_MAX));
+
+/* author null: any. */
+SCHEMA_STRUCT_WHERE(ask_share, 0, it->readers.count > 0, (STR, object), (STR_OR_NIL, author), (STRS, readers));
+/* count: a number of sightings, or an opinion; 0 takes back all earlier reports of that kind. */
+SCHEMA_STRUCT_WHERE(ask_sighting, 0, it->kind != SIGHTING_OPINION || it->count <= OPINION_STRONGLY_AGREE, (STR, object),
+                    (STR_OR_NIL, author), (NUMBER, enum sighting_kind, kind, 0, SIGHTING_OPINION),
+                    (UINT, count, 0, SIGHTING_COUNT_MAX / 2));
+
+enum {
+    VERB_REQUEST_SEND = 1,
+    VERB_REQUEST_LIST,
+    VERB_REQUEST_ASKER,
+    VERB_REQUEST_TELL,
+    VERB_REQUEST_SHOW,
+    VERB_REQUEST_EXTEND,
+    VERB_ALERT_SEEN,
+    VERB_ALERT_RECEIPTS
+};
+/* A numeric verb, and the id of a request for information or an alert. */
+SCHEMA_STRUCT(ask_numbered, (UINT, verb), (STR, id));
+struct ask_request_send {
+    struct bytes asked;
+    struct inquiry inquiry; /* without its id, the agency's id and the time; its own table limits the texts */
+    struct bytes marks;     /* encoded; empty: none */
+    enum tlp tlp;           /* TLP_NONE: TLP:AMBER */
+};
+SCHEMA_FIELDS_SHORT(ask_request_send, ask_request_send, 10, (IS, VERB_REQUEST_SEND), (STR, asked), (UINT, inquiry.kind),
+                    (UINT, inquiry.urgency), (UINT, inquiry.deadline_ms), (UINT, inquiry.about), (STR, inquiry.about_text),
+                    (STR, inquiry.legal_basis), (STR, inquiry.purpose), (STR, inquiry.text), (BIN, marks), (UINT, tlp, 0, TLP_RED));
+/* state: the next state. objects: ids. */
+SCHEMA_STRUCT(ask_request_tell, (IS, VERB_REQUEST_TELL), (STR, id),
+              (NUMBER, enum inquiry_state, state, INQUIRY_IN_WORK, INQUIRY_CANCEL_SENT), (STR, reason), (STRS, objects));
+SCHEMA_STRUCT(ask_request_extend, (IS, VERB_REQUEST_EXTEND), (STR, id), (UINT, by_ms), (STR, reason));
+
+#endif

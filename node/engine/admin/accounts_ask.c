@@ -1,0 +1,233 @@
+/* Operators' requests about accounts, and users' requests about their own accounts. */
+#include "node/base/dir.h"
+#include "node/control/requests_console.h"
+#include "node/engine/admin/accounts_ask.h"
+#include "node/engine/runtime/runtime.h"
+#include "node/engine/sharing/shared_access.h"
+#include "node/engine/sharing/reply.h"
+#include "node/engine/runtime/request_answers.h"
+
+#include <sodium.h>
+#include <stdio.h>
+
+enum err accounts_keep(struct engine *engine) {
+    enum err err = accounts_save(engine);
+    if (err == OK) access_changed(engine);
+    return err;
+}
+
+static enum err users_of(struct engine *engine, struct client *client, struct users **out) {
+    *out = accounts_users(engine);
+    return *out ? OK : server_refuse(client, ERR_CORRUPT, DIR_USERS " cannot be read: correct it, and start the node again");
+}
+
+static enum err user_named(struct engine *engine, struct client *client, struct bytes name, struct user **out) {
+    struct users *users;
+    enum err err = users_of(engine, client, &users);
+    if (err != OK) return err;
+    *out = users_of_name(users, name);
+    if (*out) return OK;
+    return server_refuse(client, ERR_NOT_FOUND, "there is no user '%.*s': `comity user list` shows all users",
+                         (int)(name.size < 64 ? name.size : 64), name.size > 0 ? (const char *)name.data : "");
+}
+
+static enum err save(struct engine *engine, struct client *client) {
+    enum err err = accounts_keep(engine);
+    return err == OK ? OK : server_refuse(client, err, DIR_USERS " cannot be written: %s; nothing was changed", err_text(err));
+}
+
+/* --- users --- */
+
+/* An empty text leaves its field unchanged. */
+static enum err facts_read(struct client *client, const struct ask_user *ask, struct user *out) {
+    const struct bytes role = ask->role, label = ask->label, scope = ask->collections;
+    struct token token;
+    const char *wrong = NULL;
+    if (role.size > 0 && !user_role_parse(&out->role, role)) wrong = "the role is reader, analyst, officer or operator";
+    if (label.size > 0 && !tlp_parse(&out->label_max, label)) out->label_max = TLP_NONE;
+    if (out->label_max < TLP_CLEAR || out->label_max > TLP_AMBER_STRICT)
+        wrong = "the label is TLP:CLEAR, TLP:GREEN, TLP:AMBER or TLP:AMBER+STRICT; TLP:RED is shown by no web process";
+    if (scope.size > 0 ? collections_parse(&token, scope) != OK : !out->scope[0])
+        wrong = "the groups are names with commas between, or * for all";
+    if (wrong) return server_refuse(client, ERR_FORMAT, "%s", wrong);
+    if (scope.size > 0) snprintf(out->scope, sizeof out->scope, "%.*s", (int)scope.size, (const char *)scope.data);
+    return OK;
+}
+
+/* DONE [link str]: a new link, sent once it is on disk. */
+static enum err link_make(struct engine *engine, struct client *client, const struct frame *frame, struct user *user,
+                          const struct user *before) {
+    uint8_t secret[USERS_SECRET_BYTES];
+    char text[64];
+    struct buf body = {0};
+    random_bytes(&engine->random, secret, sizeof secret);
+    user_link_hash(user->link, secret);
+    user->linked = true;
+    user->link_ends_ms = engine_wall_ms(engine) + USERS_LINK_MS;
+    enum err err = save(engine, client);
+    if (err == OK) {
+        sodium_bin2base64(text, sizeof text, secret, sizeof secret, sodium_base64_VARIANT_URLSAFE_NO_PADDING);
+        pack_write_array(&body, 1);
+        pack_write_str(&body, bytes_of_text(text));
+        server_answer(client, FRAME_ANSWER_DONE, frame->tag, bytes_of_buf(&body));
+        buf_free(&body);
+    } else if (before) {
+        *user = *before;
+    } else {
+        users_remove(accounts_users(engine), bytes_of_text(user->name));
+    }
+    sodium_memzero(secret, sizeof secret);
+    sodium_memzero(text, sizeof text);
+    return err;
+}
+
+enum err accounts_ask_add(struct engine *engine, struct client *client, const struct frame *frame) {
+    const struct ask_user *ask = frame->record;
+    const struct bytes name = ask->name;
+    struct users *users;
+    struct user user = {.made_ms = engine_wall_ms(engine)};
+    enum err err = users_of(engine, client, &users);
+    if (err == OK && !fields_name_valid(name))
+        err = server_refuse(client, ERR_FORMAT, "a name is 1 to 64 of letters, digits, dot, dash and underscore");
+    if (err == OK) err = facts_read(client, ask, &user);
+    if (err != OK) return err;
+    memcpy(user.name, name.data, name.size);
+    random_bytes(&engine->random, user.salt, sizeof user.salt);
+    err = users_add(users, &user);
+    if (err == OK) return link_make(engine, client, frame, users_of_name(users, name), NULL);
+    if (err == ERR_EXISTS)
+        return server_refuse(client, err, "there is a user %s already: `comity user link %s` makes a new link", user.name,
+                             user.name);
+    return server_refuse(client, err, "cannot add another user (%s): at most %d", err_text(err), USERS_MAX);
+}
+
+/* The link replaces a forgotten passphrase. The old passphrase stays valid until the new one is set. */
+enum err accounts_ask_link(struct engine *engine, struct client *client, const struct frame *frame) {
+    const struct ask_named *ask = frame->record;
+    struct user *user;
+    enum err err = user_named(engine, client, ask->name, &user);
+    if (err != OK) return err;
+    const struct user before = *user;
+    return link_make(engine, client, frame, user, &before);
+}
+
+enum err accounts_ask_change(struct engine *engine, struct client *client, const struct frame *frame) {
+    const struct ask_user *ask = frame->record;
+    struct user *user;
+    enum err err = user_named(engine, client, ask->name, &user);
+    if (err != OK) return err;
+    const struct user before = *user;
+    err = facts_read(client, ask, user);
+    if (err == OK) err = save(engine, client);
+    if (err == OK) return server_counts(client, frame->tag, NULL, 0);
+    *user = before;
+    return err;
+}
+
+enum err accounts_ask_remove(struct engine *engine, struct client *client, const struct frame *frame) {
+    const struct ask_named *ask = frame->record;
+    struct user *user;
+    enum err err = user_named(engine, client, ask->name, &user);
+    if (err != OK) return err;
+    const struct user before = *user;
+    users_remove(accounts_users(engine), bytes_of_text(before.name));
+    err = save(engine, client);
+    if (err != OK) {
+        if (users_add(accounts_users(engine), &before) != OK) engine_fail(engine, 5, "out of memory for users");
+        return err;
+    }
+    uint64_t ended = accounts_sessions_end(engine, before.name, 0);
+    return server_counts(client, frame->tag, &ended, 1);
+}
+
+/* --- sessions --- */
+
+static uint32_t sessions_open(struct engine *engine, const char *user) {
+    uint64_t now_ms = engine_wall_ms(engine);
+    uint32_t count = 0;
+    for (size_t i = 0; i < ACCOUNTS_SESSIONS_MAX; i++) {
+        const struct session *session = &accounts_sessions(engine)[i];
+        count += !accounts_session_over(session, now_ms) && (!user || strcmp(session->user, user) == 0);
+    }
+    return count;
+}
+
+/* The sessions of one user, or (null) of all users. */
+static struct document_rows sessions_of(struct engine *engine, const char *user) {
+    struct document_rows rows = {0};
+    uint64_t now_ms = engine_wall_ms(engine);
+    for (size_t i = 0; i < ACCOUNTS_SESSIONS_MAX; i++) {
+        const struct session *session = &accounts_sessions(engine)[i];
+        if (accounts_session_over(session, now_ms) || (user && strcmp(session->user, user) != 0)) continue;
+        document_row(&rows, KEY("address", session->address), KEY("asked_ms", session->asked_ms),
+                     KEY("began_ms", session->began_ms), KEY("ends_ms", session->began_ms + ACCOUNTS_SESSION_MS),
+                     KEY("number", session->number), KEY("user", session->user));
+    }
+    return rows;
+}
+
+enum err accounts_ask_sessions(struct engine *engine, struct client *client, const struct frame *frame) {
+    struct users *users;
+    enum err err = users_of(engine, client, &users);
+    if (err != OK) return err;
+    struct document_rows sessions = sessions_of(engine, NULL);
+    reply(client, frame, KEY("sessions", &sessions));
+    buf_free(&sessions.values);
+    return OK;
+}
+
+/* DONE [ended uint]: ends the user's session with this number, or (0) all of the user's sessions. */
+static enum err end(struct engine *engine, struct client *client, const struct frame *frame, const char *user, uint64_t number) {
+    uint64_t ended = accounts_sessions_end(engine, user, number);
+    if (ended > 0 || number == 0) return server_counts(client, frame->tag, &ended, 1);
+    return server_refuse(client, ERR_NOT_FOUND, "%s has no session %llu: `comity user sessions` lists them", user,
+                         (unsigned long long)number);
+}
+
+enum err accounts_ask_end(struct engine *engine, struct client *client, const struct frame *frame) {
+    const struct ask_user_end *ask = frame->record;
+    struct user *user;
+    enum err err = user_named(engine, client, ask->name, &user);
+    return err == OK ? end(engine, client, frame, user->name, ask->number) : err;
+}
+
+enum err accounts_ask_logout(struct engine *engine, struct client *client, const struct frame *frame) {
+    const struct ask_verb_number *ask = frame->record;
+    struct users *users;
+    enum err err = users_of(engine, client, &users);
+    return err == OK ? end(engine, client, frame, client->principal.name, ask->number) : err;
+}
+
+/* --- lists --- */
+
+enum err accounts_ask_list(struct engine *engine, struct client *client, const struct frame *frame) {
+    uint64_t now_ms = engine_wall_ms(engine);
+    struct document_rows rows = {0};
+    struct users *users;
+    enum err err = users_of(engine, client, &users);
+    if (err != OK) return err;
+    for (size_t i = 0; i < users->count; i++) {
+        const struct user *user = &users->items[i];
+        bool open = user->linked && user->link_ends_ms > now_ms;
+        document_row(&rows, KEY("collections", user->scope), KEY("label", tlp_name(user->label_max)),
+                     KEY("link_ends_ms", open ? user->link_ends_ms : 0), KEY("made_ms", user->made_ms), KEY("name", user->name),
+                     KEY("passphrase", user->keyed), KEY("role", user_role_name(user->role)),
+                     KEY("sessions", sessions_open(engine, user->name)));
+    }
+    reply(client, frame, KEY("users", &rows));
+    buf_free(&rows.values);
+    return OK;
+}
+
+/* Describes the requesting user, with the sessions that this user can end. */
+enum err accounts_ask_self(struct engine *engine, struct client *client, const struct frame *frame) {
+    struct user *user;
+    enum err err = user_named(engine, client, bytes_of_text(client->principal.name), &user);
+    if (err != OK) return err;
+    struct document_rows sessions = sessions_of(engine, user->name);
+    reply(client, frame, KEY("agency", engine->own_name), KEY("collections", user->scope), KEY("label", tlp_name(user->label_max)),
+          KEY("name", user->name), KEY("now_ms", engine_wall_ms(engine)), KEY("role", user_role_name(user->role)),
+          KEY("session", client->principal.session), KEY("sessions", &sessions));
+    buf_free(&sessions.values);
+    return OK;
+}

@@ -1,0 +1,160 @@
+/* Login from a browser. The web process requests the salt, derives a key from the passphrase with Argon2id, and presents the key.
+   (Argon2id needs more memory than the engine can spare.) For an unknown name the web process gets a salt too, and the same reply
+   as for a wrong passphrase. */
+#include "node/access/login_limits.h"
+#include "node/base/dir.h"
+#include "node/control/requests_console.h"
+#include "node/engine/admin/accounts_ask.h"
+#include "node/engine/runtime/runtime.h"
+#include "node/engine/runtime/request_answers.h"
+#include "node/engine/ledger/ledger.h"
+
+#include <arpa/inet.h>
+#include <inttypes.h>
+#include <sodium.h>
+#include <stdio.h>
+
+static enum err users_of(struct engine *engine, struct client *client, struct users **out) {
+    *out = accounts_users(engine);
+    return *out ? OK : server_refuse(client, ERR_DENIED, "nobody can log in: " DIR_USERS " cannot be read");
+}
+
+static uint64_t key_of(const char *purpose, struct bytes text) {
+    uint8_t hash[HASH_BYTES];
+    hash_of(hash, purpose, text, bytes_of(NULL, 0));
+    return get_be64(hash) | 1; /* never 0 */
+}
+
+/* For IPv6 the key is the network: anyone with one address in a network has all its addresses. */
+static uint64_t address_key(struct bytes address) {
+    char text[ACCOUNTS_ADDRESS_BYTES];
+    uint8_t six[16];
+    snprintf(text, sizeof text, "%.*s", (int)address.size, address.size > 0 ? (const char *)address.data : "");
+    return key_of("comity-login-address", inet_pton(AF_INET6, text, six) == 1 ? bytes_of(six, 8) : address);
+}
+
+static struct login_try try_of(const struct user *user, const struct ask_login *ask) {
+    struct login_try by = {.address = address_key(ask->address)};
+    if (user) by.account = key_of("comity-login-account", bytes_of_text(user->name));
+    if (user && user_device_good(user, ask->device)) by.device = key_of("comity-login-device", ask->device);
+    return by;
+}
+
+static enum err refuse_wait(struct client *client, uint64_t wait_ms) {
+    uint64_t seconds = wait_ms / 1000 + 1;
+    return server_refuse(client, ERR_LIMIT, "too many attempts: try again in %" PRIu64 " seconds", seconds);
+}
+
+static enum err answer(struct client *client, const struct frame *frame, struct buf *body) {
+    server_answer(client, FRAME_ANSWER_DONE, frame->tag, bytes_of_buf(body));
+    if (body->data) sodium_memzero(body->data, body->size);
+    buf_free(body);
+    return OK;
+}
+
+/* A salt for an unknown name. It is the same at each request, and belongs to no user. */
+static void salt_of_nobody(const struct engine *engine, uint8_t out[static USERS_SALT_BYTES], struct bytes name) {
+    uint8_t hash[HASH_BYTES], mark[8];
+    put_be64(mark, store_id_mark(engine->store, name));
+    hash_of(hash, "comity-user-none", bytes_of(mark, sizeof mark), name);
+    memcpy(out, hash, USERS_SALT_BYTES);
+}
+
+enum err accounts_ask_salt(struct engine *engine, struct client *client, const struct frame *frame) {
+    const struct ask_login *told = frame->record;
+    struct users *users;
+    enum err err = users_of(engine, client, &users);
+    if (err != OK) return err;
+    const struct user *user = users_of_name(users, told->name);
+    struct login_try by = try_of(user, told);
+    uint64_t wait_ms = login_limits_wait(accounts_limits(engine), &by, engine_monotonic_ms(engine));
+    uint8_t bytes[USERS_SALT_BYTES];
+    struct buf body = {0};
+    if (wait_ms > 0) return refuse_wait(client, wait_ms);
+    salt_of_nobody(engine, bytes, told->name);
+    if (user) memcpy(bytes, user->salt, sizeof bytes);
+    pack_write_array(&body, 1);
+    pack_write_bin(&body, bytes_of(bytes, sizeof bytes));
+    return answer(client, frame, &body);
+}
+
+/* DONE [session bin, device bin, ends_ms uint]: a session begins. */
+static enum err let_in(struct engine *engine, struct client *client, const struct frame *frame, const struct user *user,
+                       struct bytes address, const char *how) {
+    uint8_t session[USERS_SECRET_BYTES], device[USERS_DEVICE_BYTES], random[USERS_SALT_BYTES];
+    struct buf body = {0};
+    accounts_session_begin(engine, user, address, session);
+    random_bytes(&engine->random, random, sizeof random);
+    user_device_make(device, user, random);
+    ledger_act(engine, NULL, client, how, user->name);
+    pack_write_array(&body, 3);
+    pack_write_bin(&body, bytes_of(session, sizeof session));
+    pack_write_bin(&body, bytes_of(device, sizeof device));
+    pack_write_uint(&body, engine_wall_ms(engine) + ACCOUNTS_SESSION_MS);
+    sodium_memzero(session, sizeof session);
+    return answer(client, frame, &body);
+}
+
+enum err accounts_ask_login(struct engine *engine, struct client *client, const struct frame *frame) {
+    const struct ask_login *told = frame->record;
+    struct users *users;
+    enum err err = users_of(engine, client, &users);
+    if (err != OK) return err;
+    const struct user *user = users_of_name(users, told->name);
+    struct login_limits *limits = accounts_limits(engine);
+    struct login_try by = try_of(user, told);
+    uint64_t now_ms = engine_monotonic_ms(engine);
+    uint8_t hash[HASH_BYTES], nobody[HASH_BYTES] = {0};
+    if (!login_limits_take(limits, &by, now_ms)) return refuse_wait(client, login_limits_wait(limits, &by, now_ms));
+    user_key_hash(hash, told->key.data);
+    bool good = sodium_memcmp(hash, user && user->keyed ? user->key : nobody, HASH_BYTES) == 0 && user && user->keyed;
+    if (good) {
+        login_limits_good(limits, &by);
+        return let_in(engine, client, frame, user, told->address, "login");
+    }
+    engine_tell(engine, LOG_LOGIN_REFUSED, LOG_FIELDS(LOG_TEXT("user", user ? user->name : "")),
+                "a login to the console was refused: the name or the passphrase is wrong");
+    return server_refuse(client, ERR_PASSPHRASE, "the name or the passphrase is wrong");
+}
+
+/* --- a link that works once --- */
+
+static enum err linked(struct engine *engine, struct client *client, const struct ask_welcome *ask, struct user **out) {
+    struct users *users;
+    uint8_t hash[HASH_BYTES];
+    enum err err = users_of(engine, client, &users);
+    if (err != OK) return err;
+    user_link_hash(hash, ask->link.data);
+    *out = users_of_link(users, hash, engine_wall_ms(engine));
+    if (*out) return OK;
+    return server_refuse(client, ERR_EXPIRED, "this link was used already, or has expired: `comity user link NAME` makes another");
+}
+
+/* DONE [name str, salt bin] */
+enum err accounts_ask_welcome(struct engine *engine, struct client *client, const struct frame *frame) {
+    struct buf body = {0};
+    struct user *user;
+    enum err err = linked(engine, client, frame->record, &user);
+    if (err != OK) return err;
+    pack_write_array(&body, 2);
+    pack_write_str(&body, bytes_of_text(user->name));
+    pack_write_bin(&body, bytes_of(user->salt, sizeof user->salt));
+    return answer(client, frame, &body);
+}
+
+enum err accounts_ask_passphrase(struct engine *engine, struct client *client, const struct frame *frame) {
+    const struct ask_welcome *told = frame->record;
+    struct user *user;
+    enum err err = linked(engine, client, told, &user);
+    if (err != OK) return err;
+    const struct user before = *user;
+    user_key_hash(user->key, told->key.data);
+    user->keyed = true, user->linked = false, user->link_ends_ms = 0;
+    err = accounts_keep(engine);
+    if (err != OK) {
+        *user = before;
+        return server_refuse(client, err, "the passphrase cannot be kept: %s", err_text(err));
+    }
+    accounts_sessions_end(engine, user->name, 0); /* the sessions opened with the old passphrase */
+    return let_in(engine, client, frame, user, told->address, "passphrase");
+}

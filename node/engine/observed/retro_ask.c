@@ -1,0 +1,212 @@
+/* The requests of `comity observed` and `comity match`: FRAME_ASK_OBSERVED. */
+#include "node/control/requests_observed.h"
+#include "node/engine/observed/retro.h"
+
+#include "gossip/codec/pack.h"
+#include "node/engine/objects/object.h"
+#include "node/engine/runtime/runtime.h"
+#include "node/engine/sharing/sighting_word.h"
+#include "node/engine/sharing/reply.h"
+#include "node/formats/json/document_put.h"
+#include "gossip/statements/sighting.h"
+#include "node/engine/runtime/request_answers.h"
+#include "node/engine/blocking/neverblock.h"
+#include "node/engine/ledger/ledger.h"
+
+#include <errno.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <sys/stat.h>
+
+#define SETTINGS_KEY "secret/observed/settings"
+#define OFF          "this node remembers nothing of logs; turn it on with `comity observed start --purpose TEXT`"
+#define TELL_MAX     64 /* objects about one value */
+
+static void settings_set(struct engine *engine, const struct client *client, const char *act, struct bytes purpose, uint64_t days) {
+    struct retro *retro = retro_of(engine);
+    const struct retro_settings settings = {purpose, days, days > 0 ? engine_wall_ms(engine) : 0};
+    struct store_batch *batch = store_batch_new(engine->store);
+    struct buf row = {0};
+    char about[OBSERVED_PURPOSE_BYTES + 32];
+    if (!batch || retro_settings_write(&row, &settings) != OK) {
+        engine_fail(engine, 5, "out of memory for the settings of `comity observed`");
+        store_batch_free(batch);
+    } else {
+        snprintf(about, sizeof about, "%.*s%s%llu days", (int)purpose.size, (const char *)purpose.data, purpose.size ? "; " : "",
+                 (unsigned long long)days);
+        store_batch_meta(batch, SETTINGS_KEY, bytes_of_buf(&row));
+        ledger_act(engine, batch, client, act, about);
+        store_commit(engine->store, batch, 0);
+        if (retro->window == 0) retro->at = retro->late[0] = retro->late[1] = last_cursor(engine);
+        snprintf(retro->purpose, sizeof retro->purpose, "%.*s", (int)purpose.size, (const char *)purpose.data);
+        retro->window = settings.days, retro->since_ms = settings.since_ms;
+        retro->swept_day = 0; /* data outside the window is deleted now */
+    }
+    buf_free(&row);
+}
+
+enum err retro_ask_start(struct engine *engine, struct client *client, const struct frame *frame) {
+    const struct ask_observed_start *ask = frame->record;
+    const struct bytes purpose = ask->purpose;
+    const uint64_t days = ask->days;
+    char path[1100];
+    if (purpose.size == 0 || purpose.size > OBSERVED_PURPOSE_BYTES || days == 0 || days > OBSERVED_DAYS_MAX)
+        return server_refuse(client, ERR_RANGE, "give a purpose of at most %d bytes, and 1 to %d days", OBSERVED_PURPOSE_BYTES,
+                             OBSERVED_DAYS_MAX);
+    snprintf(path, sizeof path, "%s/" OBSERVED_DIR, engine->settings.dir);
+    if (mkdir(path, 0700) != 0 && errno != EEXIST)
+        return server_refuse(client, ERR_IO, "%s cannot be made: %s", path, strerror(errno));
+    settings_set(engine, client, "observed start", purpose, days);
+    return server_counts(client, frame->tag, NULL, 0);
+}
+
+enum err retro_ask_stop(struct engine *engine, struct client *client, const struct frame *frame) {
+    settings_set(engine, client, "observed stop", bytes_of_text(""), 0);
+    retro_sweep(engine);
+    return server_counts(client, frame->tag, NULL, 0);
+}
+
+enum err retro_ask_erase(struct engine *engine, struct client *client, const struct frame *frame) {
+    const struct ask_verb_number *ask = frame->record;
+    struct retro *retro = retro_of(engine);
+    uint32_t day = (uint32_t)ask->number;
+    const struct retro_day *found = retro_day_find(retro, day);
+    struct store_batch *batch = found ? store_batch_new(engine->store) : NULL;
+    char about[32];
+    if (!batch) return server_refuse(client, ERR_NOT_FOUND, "nothing is remembered of that day");
+    retro_write_settle(engine);
+    retro_day_end(engine, batch, (size_t)(found - retro->days));
+    snprintf(about, sizeof about, "day %u", (unsigned)day);
+    ledger_act(engine, batch, client, "observed erase", about);
+    store_commit(engine->store, batch, 0);
+    return server_counts(client, frame->tag, NULL, 0);
+}
+
+enum err retro_ask_show(struct engine *engine, struct client *client, const struct frame *frame) {
+    const struct retro *retro = retro_of(engine);
+    struct buf document = {0};
+    pack_write_map(&document, 5);
+    document_keys(&document, KEY("days", retro->window), KEY("purpose", bytes_of_text(retro->purpose)));
+    document_put_array(&document, "remembered", retro->day_count);
+    for (size_t d = 0; d < retro->day_count; d++) {
+        const struct retro_day *day = &retro->days[d];
+        uint64_t values = 0, bytes = 0;
+        for (size_t i = 0; i < day->count; i++)
+            values += observed_file_count(day->parts[i].file), bytes += observed_file_bytes(day->parts[i].file);
+        document_map(&document, KEY("bytes", bytes), KEY_TIME("day", day->day * OBSERVED_DAY_MS), KEY("values", values));
+    }
+    document_keys(&document, KEY("seen", retro->seen.count), KEY_TIME("since", retro->since_ms));
+    return server_document(client, frame->tag, &document);
+}
+
+/* A person looks up a value. The ledger records the look-up and the value asked for. */
+enum err retro_ask_look(struct engine *engine, struct client *client, const struct frame *frame) {
+    const struct ask_look *ask = frame->record;
+    struct retro_sum best = {0}, sum;
+    struct observable values[LEDGER_MEANINGS_MAX];
+    char text[120] = "";
+    size_t count;
+    enum err err = ledger_asked_take(values, &count, client, &ask->values);
+    if (err != OK) return err;
+    ledger_access(engine, client, "observed");
+    for (size_t i = 0; i < count; i++) {
+        ledger_access_asked(engine, client, (uint8_t)values[i].kind, values[i].value);
+        err = retro_look(engine, values[i], &sum);
+        if (err != OK && err != ERR_RANGE)
+            return server_refuse(client, err, "the observed values cannot be read: %s", err_text(err));
+        if (err == OK && sum.times > best.times) best = sum;
+    }
+    if (best.days > 0) retro_sum_text(text, sizeof text, &best);
+    return reply(client, frame, KEY("days", best.days), KEY_TIME("first", best.first_day * OBSERVED_DAY_MS),
+                 KEY_TIME("last", best.last_day * OBSERVED_DAY_MS), KEY("seen", text), KEY("times", best.times));
+}
+
+/* --- `comity match` --- */
+
+/* The day, and the key for its fingerprints: [day uint, key bin]. Day 0: today. */
+enum err retro_ask_begin(struct engine *engine, struct client *client, const struct frame *frame) {
+    const struct ask_verb_number *ask = frame->record;
+    uint32_t day = (uint32_t)ask->number;
+    if (retro_of(engine)->window == 0) return server_refuse(client, ERR_DENIED, "%s", OFF);
+    const struct retro_day *found = retro_day_open(engine, day ? day : retro_today(engine));
+    if (!found)
+        return server_refuse(client, ERR_RANGE, "this node remembers the last %llu days only",
+                             (unsigned long long)retro_of(engine)->window);
+    struct told_observed_day told = {.day = found->day};
+    memcpy(told.key, found->hash_key, sizeof told.key);
+    server_record(client, FRAME_ANSWER_DONE, frame->tag, told_observed_day_schema(), &told);
+    return OK;
+}
+
+/* Adds the part to the thread's queue. The reply is sent once the part is on disk. */
+enum err retro_ask_put(struct engine *engine, struct client *client, const struct frame *frame) {
+    const struct ask_observed_put *ask = frame->record;
+    struct retro *retro = retro_of(engine);
+    uint32_t day = (uint32_t)ask->day;
+    const struct bytes given = ask->fingerprints;
+    struct retro_given part = {.day = day, .client = client->number, .tag = frame->tag, .count = given.size / 8};
+    const char *barred = room_barred(engine);
+    bool good = given.size > 0 && given.size % 8 == 0;
+    if (barred || !retro_day_find(retro, day) || retro->waiting_count == OBSERVED_WAITING_MAX) {
+        enum err err = barred ? ERR_FULL : retro->waiting_count == OBSERVED_WAITING_MAX ? ERR_BUSY : ERR_NOT_FOUND;
+        return server_refuse(client, err, "%s",
+                             barred              ? barred
+                             : err == ERR_BUSY   ? "too many clients are scanning logs at once; try again"
+                             : retro->window > 0 ? "that day was erased meanwhile"
+                                                 : OFF);
+    }
+    part.entries = malloc(given.size + 1);
+    for (size_t i = 0; i < part.count && part.entries && good; i++) {
+        part.entries[i] = get_be64(given.data + 8 * i);
+        good = (part.entries[i] & 0xff) < OBSERVED_OFTEN_END && (i == 0 || part.entries[i] >> 8 > part.entries[i - 1] >> 8);
+    }
+    if (!part.entries) return ERR_MEMORY;
+    if (!good) {
+        free(part.entries);
+        return server_refuse(client, ERR_FORMAT, "the values are not in order");
+    }
+    retro->waiting[retro->waiting_count++] = part;
+    return OK;
+}
+
+/* --- reporting sightings to authors --- */
+
+/* A sighting may be reported only if a person here confirmed the object, or the policy file names its author. */
+static bool may_tell(struct engine *engine, const struct object_view *view) {
+    const char *author = engine_agency_name(engine, view->author);
+    if (memcmp(view->author, engine->agency_id, AGENCY_ID_BYTES) == 0 || !bytes_equal_text(view->item.type, "indicator"))
+        return false;
+    return policy_names_has(&engine->policy.tell_sightings, bytes_of_text(author)) || sighting_confirmed(engine, view);
+}
+
+/* `count` log lines contained this value. The authors of its indicators receive the approximate count: DONE [objects uint]. */
+enum err retro_ask_tell(struct engine *engine, struct client *client, const struct frame *frame) {
+    const struct ask_observed_tell *ask = frame->record;
+    static struct object_view view;
+    uint64_t cursors[TELL_MAX], told = 0;
+    const struct observable value = ask->value;
+    const uint64_t count = ask->count;
+    size_t found = 0;
+    if (value.kind == 0 || value.kind >= OBSERVABLE_KIND_COUNT || value.value.size == 0 || count == 0)
+        return server_refuse(client, ERR_FORMAT, "the value is not valid, or it was never seen");
+    /* Everybody sees popular names, so reporting them would only reveal whose names they are. */
+    if (neverblock_judge(engine, value).word == LISTS_FREE) found = store_find_value(engine->store, value, cursors, TELL_MAX);
+    for (size_t i = 0; i < found; i++) {
+        if (object_view_at(engine, &view, cursors[i]) != OK || !may_tell(engine, &view)) continue;
+        struct buf id = {0};
+        uint8_t author[AGENCY_ID_BYTES];
+        memcpy(author, view.author, AGENCY_ID_BYTES);
+        buf_put(&id, view.item.id);
+        /* Only the newest version of an object counts. */
+        bool newest = !id.failed && object_view_newest(engine, &view, bytes_of_buf(&id), author) == OK && view.cursor == cursors[i];
+        uint64_t total, times = observed_times(observed_often(count));
+        if (newest && sighting_count(engine, &view, SIGHTING_SEEN, times, &total) == OK) told++;
+        buf_free(&id);
+    }
+    if (told > 0) {
+        char about[40];
+        snprintf(about, sizeof about, "%llu objects", (unsigned long long)told);
+        ledger_act(engine, NULL, client, "observed tell", about);
+    }
+    return server_counts(client, frame->tag, &told, 1);
+}

@@ -1,0 +1,234 @@
+/* Checks whether the value of an indicator was seen here. New indicators are looked up in order of arrival, a few milliseconds at a
+   time. Each match is stored as a row, and is an open matter until somebody acknowledges it. */
+#include "node/engine/observed/retro.h"
+
+#include "gossip/codec/schema_table.h"
+#include "gossip/statements/share.h"
+#include "node/engine/objects/object.h"
+#include "node/engine/runtime/runtime.h"
+#include "node/formats/values/observable.h"
+#include "node/engine/blocking/neverblock.h"
+#include "node/engine/ledger/ledger.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <time.h>
+
+#define AT_KEY   "observed-at"
+#define TURN_MS  3    /* duration of one turn */
+#define PAUSE_MS 5    /* pause between two turns */
+#define NOTE_MS  5000 /* interval at which the progress is stored */
+
+SCHEMA(retro_seen, IS(1), STR(object_id), STR(value), FIXED(author), FIXED(group_id), UINT(tlp), UINT(cursor), UINT(at_ms),
+       UINT(first_day), UINT(last_day), UINT(days), UINT(times));
+
+/* --- one value --- */
+
+enum err retro_look(const struct engine *engine, struct observable value, struct retro_sum *out) {
+    const struct retro *retro = retro_of(engine);
+    *out = (struct retro_sum){0};
+    for (size_t d = 0; d < retro->day_count; d++) {
+        const struct retro_day *day = &retro->days[d];
+        struct fingerprint_range range;
+        uint64_t times = 0;
+        if (!fingerprint_range(&range, day->hash_key, value)) return ERR_RANGE;
+        for (size_t i = 0; i < day->count; i++) {
+            uint64_t more;
+            enum err err = observed_file_find(day->parts[i].file, range.first, range.last, &more);
+            if (err != OK) return err;
+            times += more;
+        }
+        if (times == 0) continue;
+        if (out->days++ == 0) out->first_day = day->day;
+        out->last_day = day->day, out->times += times;
+    }
+    return OK;
+}
+
+static void day_text(char out[static 32], uint64_t day) {
+    time_t then = (time_t)(day * 24 * 3600);
+    struct tm parts;
+    char month[16];
+    if (!gmtime_r(&then, &parts) || strftime(month, sizeof month, "%B", &parts) == 0) month[0] = 0, parts.tm_mday = 0;
+    snprintf(out, 32, "%d %s", parts.tm_mday, month);
+}
+
+void retro_sum_text(char *out, size_t size, const struct retro_sum *sum) {
+    static const char *const often[OBSERVED_OFTEN_END] = {"once",
+                                                          "a few times",
+                                                          "several times",
+                                                          "more than ten times",
+                                                          "a few dozen times",
+                                                          "some hundred times",
+                                                          "some thousand times",
+                                                          "tens of thousands of times",
+                                                          "hundreds of thousands of times"};
+    char first[32], last[32];
+    day_text(first, sum->first_day), day_text(last, sum->last_day);
+    const char *times = often[observed_often(sum->times)];
+    if (sum->days == 1)
+        snprintf(out, size, "on %s, %s", first, times);
+    else
+        snprintf(out, size, "on %llu days from %s to %s, %s", (unsigned long long)sum->days, first, last, times);
+}
+
+/* --- indicators that arrive --- */
+
+struct looking {
+    struct engine *engine;
+    struct store_batch *batch; /* null: nothing was seen yet */
+};
+
+static bool known(struct retro *retro, uint64_t mark, struct bytes id) {
+    for (size_t i = 0; i < retro->seen.count; i++) {
+        struct retro_seen seen;
+        if (retro->seen.rows[i].mark == mark && schema_read(&seen, retro_seen_schema(), records_at(&retro->seen, i)) == OK &&
+            bytes_equal(seen.object_id, id))
+            return true;
+    }
+    return false;
+}
+
+static void seen_add(struct looking *looking, const struct object_view *view, struct observable value,
+                     const struct retro_sum *sum) {
+    struct engine *engine = looking->engine;
+    struct records *rows = &retro_of(engine)->seen;
+    static struct marks marks;
+    struct buf text = {0}, row = {0};
+    char about[ITEM_ID_BYTES_MAX + 1];
+    if (!looking->batch && !(looking->batch = store_batch_new(engine->store))) return;
+    observable_text(&text, value);
+    struct retro_seen seen = {.object_id = view->item.id,
+                              .value = bytes_of_buf(&text),
+                              .tlp = view->item.tlp,
+                              .cursor = view->cursor,
+                              .at_ms = engine_wall_ms(engine),
+                              .first_day = sum->first_day,
+                              .last_day = sum->last_day,
+                              .days = sum->days,
+                              .times = sum->times};
+    memcpy(seen.author, view->author, AGENCY_ID_BYTES);
+    if (view->item.marks.size > 0 && marks_decode(&marks, view->item.marks) == OK && marks.group.size == HASH_BYTES)
+        memcpy(seen.group_id, marks.group.data, HASH_BYTES);
+    enum err err = retro_seen_write(&row, &seen);
+    if (err == OK) err = records_add(rows, looking->batch, view->author, bytes_of_buf(&row));
+    if (err == ERR_FULL) {
+        size_t oldest = 0;
+        while (rows->count < rows->max && memcmp(rows->rows[oldest].agency_id, view->author, AGENCY_ID_BYTES) != 0) oldest++;
+        records_drop(rows, looking->batch, oldest);
+        err = records_add(rows, looking->batch, view->author, bytes_of_buf(&row));
+    }
+    if (err == OK) {
+        rows->rows[rows->count - 1].mark = store_id_mark(engine->store, view->item.id);
+        snprintf(about, sizeof about, "%.*s", (int)view->item.id.size, (const char *)view->item.id.data);
+        ledger_act(engine, looking->batch, NULL, "observed seen", about);
+        retro_of(engine)->seen_total++;
+    }
+    buf_free(&text), buf_free(&row);
+}
+
+/* Finds the indicator's most frequently seen value. Popular names, which no export blocks, are ignored. */
+static void indicator_look(struct looking *looking, const struct object_view *view) {
+    struct engine *engine = looking->engine;
+    struct retro_sum best = {0}, sum;
+    size_t which = 0;
+    if (!bytes_equal_text(view->item.type, "indicator")) return;
+    if (view->item.valid_until_ms > 0 && view->item.valid_until_ms <= engine_wall_ms(engine)) return;
+    for (size_t i = 0; i < view->item.observable_count; i++) {
+        struct observable value = view->item.observables[i];
+        if (neverblock_judge(engine, value).word == LISTS_STOPPED || retro_look(engine, value, &sum) != OK) continue;
+        if (sum.times > best.times) best = sum, which = i;
+    }
+    if (best.days == 0 || known(retro_of(engine), store_id_mark(engine->store, view->item.id), view->item.id)) return;
+    seen_add(looking, view, view->item.observables[which], &best);
+}
+
+/* False: the time of this turn is over. */
+static bool page_look(struct looking *looking, const struct page_head *head, uint64_t end_ms) {
+    static struct object_view view;
+    struct engine *engine = looking->engine;
+    struct retro *retro = retro_of(engine);
+    struct cursor walk = cursor_of(bytes_of_buf(&retro->page));
+    struct bytes encoded;
+    for (uint64_t cursor = head->cursor; block_frame_next(&walk, &encoded); cursor++) {
+        const char *why;
+        if (cursor <= retro->at || encoded.size == 0) continue;
+        if (object_view_of(engine, &view, head, cursor, encoded, &why) == OK) indicator_look(looking, &view);
+        retro->at = cursor;
+        if (engine_monotonic_ms(engine) >= end_ms) return false;
+    }
+    retro->at = head->cursor + head->item_count - 1;
+    return true;
+}
+
+static void note(struct looking *looking, uint64_t now_ms) {
+    struct engine *engine = looking->engine;
+    struct retro *retro = retro_of(engine);
+    bool due = retro->at != retro->noted_at && now_ms >= retro->note_due_ms;
+    if (due && !looking->batch) looking->batch = store_batch_new(engine->store);
+    if (!looking->batch) return;
+    meta_numbers_put(looking->batch, AT_KEY, &retro->at, 1);
+    store_commit(engine->store, looking->batch, 0);
+    retro->noted_at = retro->at, retro->note_due_ms = now_ms + NOTE_MS;
+}
+
+void retro_look_work(struct engine *engine) {
+    struct retro *retro = retro_of(engine);
+    struct looking looking = {.engine = engine};
+    uint64_t now_ms = engine_monotonic_ms(engine);
+    bool more = true;
+    if (retro->window == 0 || engine->replaying) return;
+    if (now_ms >= retro->late_ms + OBSERVED_LATE_MS)
+        retro->late[1] = retro->late[0], retro->late[0] = retro->at, retro->late_ms = now_ms;
+    if (now_ms < retro->look_due_ms) {
+        retro_again(engine, retro->look_due_ms);
+        return;
+    }
+    while (more) {
+        struct page page;
+        enum err err = store_page_from(engine->store, retro->at + 1, &page);
+        if (err == ERR_CORRUPT && page.head.item_count > 0) {
+            retro->at = page.head.cursor + page.head.item_count - 1; /* damaged: the walk continues after this page */
+            continue;
+        }
+        if (err != OK) break;
+        buf_clear(&retro->page);
+        buf_put(&retro->page, page.plain);
+        if (retro->page.failed) break;
+        more = page_look(&looking, &page.head, now_ms + TURN_MS);
+    }
+    note(&looking, now_ms);
+    if (!more) retro->look_due_ms = now_ms + TURN_MS + PAUSE_MS, retro_again(engine, retro->look_due_ms);
+}
+
+/* --- withdrawals and matters --- */
+
+void retro_withdrawn(struct engine *engine, struct store_batch *batch, const struct withdrawn *withdrawn) {
+    struct retro *retro = retro_of(engine);
+    if (!retro || retro->seen.count == 0) return;
+    uint64_t mark = store_id_mark(engine->store, withdrawn->item->id);
+    for (size_t i = retro->seen.count; i > 0; i--)
+        if (retro->seen.rows[i - 1].mark == mark) records_drop(&retro->seen, batch, i - 1);
+}
+
+void retro_matters(struct engine *engine, const struct matter_visitor *visitor) {
+    const struct retro *retro = retro_of(engine);
+    const struct records *rows = retro ? &retro->seen : NULL;
+    for (size_t i = 0; rows && i < rows->count; i++) {
+        struct retro_seen seen;
+        if (schema_read(&seen, retro_seen_schema(), records_at(rows, i)) != OK) continue;
+        struct matter matter = {.tlp = seen.tlp, .once = true, .since_ms = seen.at_ms};
+        const struct retro_sum sum = {seen.first_day, seen.last_day, seen.days, seen.times};
+        char when[120];
+        memcpy(matter.agency_id, seen.author, AGENCY_ID_BYTES), memcpy(matter.group_id, seen.group_id, HASH_BYTES);
+        matter_id(&matter, MATTER_SEEN, "%llu", (unsigned long long)rows->rows[i].number);
+        retro_sum_text(when, sizeof when, &sum);
+        matter_cause(&matter, "%.*s, which %s reports, was seen here %s", (int)seen.value.size, (const char *)seen.value.data,
+                     engine_agency_name(engine, seen.author), when);
+        if (matter_word_good(seen.value))
+            matter_command(&matter, "comity search %.*s", (int)seen.value.size, (const char *)seen.value.data);
+        else
+            matter_command(&matter, "comity get %.*s", (int)seen.object_id.size, (const char *)seen.object_id.data);
+        visitor->visit(visitor->context, &matter);
+    }
+}

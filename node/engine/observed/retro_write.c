@@ -1,0 +1,171 @@
+/* A thread writes the files of observed values: writing a part and waiting for the disk, or merging ten million values, takes
+   longer than the loop may block. The thread runs one job at a time. Only the loop changes the list of files. */
+#include "node/engine/observed/retro.h"
+#include "node/engine/runtime/runtime.h"
+
+#include <signal.h>
+#include <stdlib.h>
+#include <unistd.h>
+
+#define LOOK_MS  4      /* polling interval while the thread works */
+#define IDLE_MS  600000 /* a past day is merged into one file after this long without new parts */
+#define AGAIN_MS 60000  /* retry delay after a failure */
+
+bool retro_busy(const struct engine *engine) {
+    return retro_of(engine) && retro_of(engine)->job.started && !atomic_load(&retro_of(engine)->job.done);
+}
+
+static void *job_run(void *context) {
+    struct retro_job *job = context;
+    job->err = observed_file_write(job->path, job->key, &job->sources);
+    atomic_store(&job->done, true);
+    return NULL;
+}
+
+static void job_start(struct engine *engine, const struct retro_day *day) {
+    struct retro_job *job = &retro_of(engine)->job;
+    sigset_t all, before;
+    retro_path(engine, job->path, job->day, job->from, job->to);
+    memcpy(job->key, day->key, sizeof job->key);
+    atomic_store(&job->done, false), atomic_store(&job->stop, false);
+    job->sources.stop = &job->stop;
+    sigfillset(&all);
+    pthread_sigmask(SIG_SETMASK, &all, &before);
+    job->started = pthread_create(&job->thread, NULL, job_run, job) == 0;
+    pthread_sigmask(SIG_SETMASK, &before, NULL);
+    if (!job->started) job->err = ERR_MEMORY;
+}
+
+/* --- installing a written file --- */
+
+static struct client *waits(struct engine *engine, const struct retro_given *given) {
+    for (size_t i = 0; i < CONTROL_CLIENTS_MAX; i++)
+        if (engine->clients[i].used && engine->clients[i].number == given->client) return &engine->clients[i];
+    return NULL;
+}
+
+static void given_end(struct engine *engine, struct retro_given *given, enum err err) {
+    struct client *client = waits(engine, given);
+    if (client && err == OK)
+        server_counts(client, given->tag, NULL, 0);
+    else if (client)
+        server_error(client, given->tag, err, "the observed values cannot be stored: %s", err_text(err));
+    free(given->entries);
+    *given = (struct retro_given){0};
+}
+
+/* The new file replaces all parts from its first to its last. */
+static void parts_replace(struct engine *engine, struct retro_day *day, const struct retro_part *made) {
+    char path[1100];
+    size_t kept = 0;
+    for (size_t i = 0; i < day->count; i++) {
+        struct retro_part part = day->parts[i];
+        if (part.from < made->from || part.to > made->to) {
+            day->parts[kept++] = part;
+            continue;
+        }
+        observed_file_close(part.file);
+        retro_path(engine, path, day->day, part.from, part.to);
+        unlink(path);
+    }
+    day->parts[kept] = *made; /* parts are added and merged at the end */
+    day->count = kept + 1;
+    day->changed_ms = engine_monotonic_ms(engine);
+}
+
+static void job_end(struct engine *engine) {
+    struct retro *retro = retro_of(engine);
+    struct retro_job *job = &retro->job;
+    struct retro_day *day = retro_day_find(retro, job->day);
+    struct retro_part made = {job->from, job->to, NULL};
+    if (job->started) pthread_join(job->thread, NULL);
+    job->started = false;
+    if (job->err == OK) job->err = observed_file_open(&made.file, job->path, job->key);
+    if (job->err == OK && day)
+        parts_replace(engine, day, &made);
+    else
+        observed_file_close(made.file), unlink(job->path);
+    memset(job->key, 0, sizeof job->key);
+    if (job->given.entries) {
+        /* Indicators that arrived while these values were being collected have not been looked up among them. */
+        if (job->err == OK && retro->late[1] < retro->at) retro->at = retro->late[1];
+        given_end(engine, &job->given, job->err);
+    } else if (job->err != OK) {
+        retro->join_due_ms = engine_monotonic_ms(engine) + AGAIN_MS;
+        if (job->err != ERR_CLOSED)
+            engine_notice(engine, "files of observed values cannot be joined: %s; they are kept as they are", err_text(job->err));
+    }
+}
+
+void retro_write_settle(struct engine *engine) {
+    struct retro_job *job = &retro_of(engine)->job;
+    if (!job->started) return;
+    if (!job->given.entries) atomic_store(&job->stop, true); /* a part takes some milliseconds, and its client waits */
+    job_end(engine);
+}
+
+/* --- choosing the next job --- */
+
+static void given_start(struct engine *engine) {
+    struct retro *retro = retro_of(engine);
+    struct retro_job *job = &retro->job;
+    struct retro_given given = retro->waiting[0];
+    memmove(retro->waiting, retro->waiting + 1, --retro->waiting_count * sizeof given);
+    const struct retro_day *day = retro_day_find(retro, given.day);
+    if (!day || day->count == OBSERVED_FILES_MAX) {
+        given_end(engine, &given, day ? ERR_BUSY : ERR_NOT_FOUND);
+        return;
+    }
+    job->given = given, job->err = OK;
+    job->sources = (struct observed_sources){.entries = given.entries, .entry_count = given.count, .grows = true};
+    job->day = given.day;
+    job->from = job->to = day->count > 0 ? day->parts[day->count - 1].to + 1 : 1;
+    job_start(engine, day);
+    if (!job->started) job_end(engine);
+}
+
+/* Returns the number of files at the end to merge. Each is not much larger than all later files together, so that a value is
+   written only a few times. */
+static size_t joined(const struct retro_day *day, bool over) {
+    uint64_t behind = 0;
+    size_t count = 0;
+    if (over) return day->count > 1 ? day->count : 0;
+    while (count < day->count) {
+        uint64_t values = observed_file_count(day->parts[day->count - 1 - count].file);
+        if (count > 0 && values > 2 * behind) break;
+        behind += values, count++;
+    }
+    return count >= OBSERVED_JOINED ? count : 0;
+}
+
+static void join_start(struct engine *engine, const struct retro_day *day, size_t count, bool over) {
+    struct retro_job *job = &retro_of(engine)->job;
+    const struct retro_part *first = &day->parts[day->count - count];
+    for (size_t i = 0; i < count; i++) job->files[i] = first[i].file;
+    job->err = OK;
+    job->sources = (struct observed_sources){.files = job->files, .file_count = count, .grows = !over};
+    job->day = day->day, job->from = first->from, job->to = first[count - 1].to;
+    job_start(engine, day);
+    if (!job->started) job_end(engine);
+}
+
+void retro_write_work(struct engine *engine) {
+    struct retro *retro = retro_of(engine);
+    uint64_t now_ms = engine_monotonic_ms(engine);
+    if (retro->job.started && atomic_load(&retro->job.done)) job_end(engine);
+    if (!retro->job.started && retro->waiting_count > 0) given_start(engine);
+    bool joins = now_ms >= retro->join_due_ms && !room_barred(engine);
+    for (size_t i = retro->day_count; i > 0 && joins && !retro->job.started; i--) {
+        const struct retro_day *day = &retro->days[i - 1];
+        bool over = day->day < retro_today(engine) && now_ms - day->changed_ms >= IDLE_MS;
+        size_t count = joined(day, over);
+        if (count > 0) join_start(engine, day, count, over);
+    }
+    if (retro->job.started || retro->waiting_count > 0) retro_again(engine, now_ms + LOOK_MS);
+}
+
+void retro_write_end(struct engine *engine) {
+    struct retro *retro = retro_of(engine);
+    retro_write_settle(engine);
+    for (size_t i = 0; i < retro->waiting_count; i++) free(retro->waiting[i].entries);
+}

@@ -1,0 +1,328 @@
+#include "node/control/requests_node.h"
+#include "node/engine/trust/introductions.h"
+
+#include "gossip/records/features.h"
+#include "gossip/codec/schema_table.h"
+#include "node/engine/trust/pins.h"
+#include "node/engine/runtime/runtime.h"
+#include "node/engine/sharing/reply.h"
+#include "node/identity/trust_origin.h"
+#include "node/engine/ingest/reader.h"
+#include "node/engine/ownlog/announced.h"
+#include "node/engine/runtime/request_answers.h"
+#include "node/engine/sharing/exchange.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+SCHEMA(introduction_row, IS(1), FIXED(agency_id), UINT(at_ms), BIN(said.card, 0, INTRODUCTION_CARD_MAX),
+       STR(said.note, 0, INTRODUCTION_NOTE_BYTES));
+
+void introductions_free(struct engine *engine) {
+    if (introductions_of(engine)) records_free(&introductions_of(engine)->rows);
+    free(introductions_of(engine));
+    introductions_set(engine, NULL);
+}
+
+static bool row_at(const struct engine *engine, size_t index, struct introduction_row *out) {
+    return schema_read(out, introduction_row_schema(), records_at(&introductions_of(engine)->rows, index)) == OK;
+}
+
+static const uint8_t *introducer_at(const struct engine *engine, size_t index) {
+    return introductions_of(engine)->rows.rows[index].agency_id;
+}
+
+/* A row of this agency is not an introduction: it records that the agency in it is or was pinned here. */
+static bool own_at(const struct engine *engine, size_t index) {
+    return memcmp(introducer_at(engine, index), engine->agency_id, AGENCY_ID_BYTES) == 0;
+}
+
+/* --- introductions from partners --- */
+
+static bool may_go(const void *context, struct bytes value) {
+    struct introduction_row row;
+    return schema_read(&row, introduction_row_schema(), value) != OK || engine_agency(context, row.agency_id) != NULL;
+}
+
+void introduction_take(struct engine *engine, struct store_batch *batch, const struct statement_seen *seen) {
+    struct records *rows = &introductions_of(engine)->rows;
+    struct introduction_row row = {.at_ms = seen->arrived_ms}, held;
+    struct card card;
+    if (memcmp(seen->agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0) return;
+    if (!introduction_read(&row.said, seen->item->text) || card_read(&card, row.said.card) != OK) {
+        engine->counters.blocks_bad++;
+        return;
+    }
+    memcpy(row.agency_id, card.agency.id, AGENCY_ID_BYTES);
+    /* An agency cannot vouch for itself, and a pinned agency needs no introduction. */
+    if (memcmp(card.agency.id, seen->agency_id, AGENCY_ID_BYTES) == 0 || engine_agency(engine, card.agency.id)) return;
+    size_t at = 0;
+    while (at < rows->count && (memcmp(introducer_at(engine, at), seen->agency_id, AGENCY_ID_BYTES) != 0 ||
+                                !row_at(engine, at, &held) || memcmp(held.agency_id, row.agency_id, AGENCY_ID_BYTES) != 0))
+        at++;
+    const struct records_cause cause = {seen->agency_id, may_go, engine};
+    if (at == rows->count) at = SIZE_MAX;
+    exchange_kept(engine, seen->agency_id, records_keep(rows, batch, at, introduction_row_schema(), &row, &cause));
+    introductions_of(engine)->due = true;
+}
+
+/* Rows about the same agency have the same mark. */
+static uint64_t mark_of(const uint8_t agency_id[static AGENCY_ID_BYTES]) { return get_be64(agency_id); }
+
+void introductions_pinned(struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]) {
+    struct records *rows = introductions_of(engine) ? &introductions_of(engine)->rows : NULL;
+    struct introduction_row row = {.at_ms = engine_wall_ms(engine)};
+    const struct records_cause cause = {engine->agency_id, NULL, NULL};
+    for (size_t i = 0; rows && i < rows->count; i++)
+        if (rows->rows[i].mark == mark_of(agency_id) && own_at(engine, i)) return;
+    struct store_batch *batch = rows ? store_batch_new(engine->store) : NULL;
+    if (!batch) return;
+    memcpy(row.agency_id, agency_id, AGENCY_ID_BYTES);
+    if (records_keep(rows, batch, SIZE_MAX, introduction_row_schema(), &row, &cause) == OK) {
+        rows->rows[rows->count - 1].mark = mark_of(agency_id);
+        store_commit(engine->store, batch, 0);
+    } else {
+        store_batch_free(batch);
+    }
+}
+
+enum err introductions_load(struct engine *engine) {
+    struct introductions *introductions = introductions_set(engine, calloc(1, sizeof *introductions));
+    if (!introductions) return ERR_MEMORY;
+    introductions->rows.each_max = INTRODUCTIONS_EACH_MAX, introductions->rows.max = INTRODUCTIONS_MAX;
+    introductions->due = true;
+    enum err err = records_load(&introductions->rows, engine->store, "secret/introduction/", engine->agency_id);
+    struct introduction_row row;
+    for (size_t i = 0; i < introductions->rows.count; i++)
+        if (row_at(engine, i, &row)) introductions->rows.rows[i].mark = mark_of(row.agency_id);
+    for (size_t i = 0; i < engine->name_count; i++) introductions_pinned(engine, engine->names[i].agency_id);
+    return err;
+}
+
+/* --- agencies that wait to be accepted --- */
+
+/* An agency that is introduced but not pinned, with all its introductions merged. */
+struct newcomer {
+    uint8_t agency_id[AGENCY_ID_BYTES];
+    struct card_file file; /* the longest chain received; released by newcomer_free */
+    char names[TRUST_ORIGIN_BYTES];
+    unsigned listed; /* number of introducers that the policy file lists */
+    bool removed;    /* the agency was pinned once: only a person can pin it again */
+    uint64_t since_ms;
+    char note[INTRODUCTION_NOTE_BYTES + 1]; /* the first note */
+};
+
+static void newcomer_free(struct newcomer *newcomer) { card_file_free(&newcomer->file); }
+
+static void word_add(const struct engine *engine, struct newcomer *out, size_t index, const struct introduction_row *row) {
+    const char *name = engine_agency_name(engine, introducer_at(engine, index));
+    size_t size = strlen(out->names);
+    snprintf(out->names + size, sizeof out->names - size, "%s%s", size ? ", " : "", name);
+    out->listed += policy_names_has(&engine->policy.introductions.by, bytes_of_text(name));
+    if (out->since_ms == 0 || row->at_ms < out->since_ms) out->since_ms = row->at_ms;
+    if (!out->note[0]) snprintf(out->note, sizeof out->note, "%.*s", (int)row->said.note.size, (const char *)row->said.note.data);
+    /* Cards differ by age: a partner that sent an old card vouches for the same agency. */
+    if (row->said.card.size <= out->file.binary.size) return;
+    buf_clear(&out->file.binary);
+    buf_put(&out->file.binary, row->said.card);
+}
+
+/* Collects the introductions of the agency in the row at `index`, if that row is its first valid introduction. Introductions by
+   partners that were unpinned since are ignored. Does not parse the card. */
+static bool newcomer_words(const struct engine *engine, size_t index, struct newcomer *out) {
+    const struct records *rows = &introductions_of(engine)->rows;
+    struct introduction_row row;
+    *out = (struct newcomer){0};
+    if (own_at(engine, index) || !row_at(engine, index, &row) || engine_agency(engine, row.agency_id)) return false;
+    memcpy(out->agency_id, row.agency_id, AGENCY_ID_BYTES);
+    for (size_t i = 0; i < rows->count; i++) {
+        if (!row_at(engine, i, &row) || memcmp(row.agency_id, out->agency_id, AGENCY_ID_BYTES) != 0) continue;
+        out->removed = out->removed || own_at(engine, i);
+        if (own_at(engine, i) || !engine_agency(engine, introducer_at(engine, i))) continue;
+        if (i < index) {
+            newcomer_free(out);
+            return false;
+        }
+        word_add(engine, out, i, &row);
+    }
+    return true;
+}
+
+static bool newcomer_read(struct newcomer *newcomer) {
+    const struct buf *binary = &newcomer->file.binary;
+    return binary->size > 0 && !binary->failed && card_read(&newcomer->file.card, bytes_of_buf(binary)) == OK;
+}
+
+static bool newcomer_at(const struct engine *engine, size_t index, struct newcomer *out) {
+    if (!newcomer_words(engine, index, out)) return false;
+    bool read = newcomer_read(out);
+    if (!read) newcomer_free(out);
+    return read;
+}
+
+void introductions_matters(struct engine *engine, const struct matter_visitor *visitor) {
+    char fingerprint[AGENCY_FINGERPRINT_CHARS + 1];
+    struct newcomer newcomer;
+    for (size_t i = 0; i < introductions_of(engine)->rows.count; i++) {
+        if (!newcomer_at(engine, i, &newcomer)) continue;
+        struct matter matter = {.tlp = TLP_AMBER_STRICT, .once = true, .since_ms = newcomer.since_ms};
+        agency_fingerprint(fingerprint, newcomer.agency_id);
+        memcpy(matter.agency_id, newcomer.agency_id, AGENCY_ID_BYTES);
+        matter_id(&matter, MATTER_TRUST, "introduced-%.9s", fingerprint);
+        matter_cause(&matter, "%s %s %s%s%s", newcomer.names, strchr(newcomer.names, ',') ? "introduce" : "introduces",
+                     newcomer.file.card.agency.name, newcomer.note[0] ? ": " : "", newcomer.note);
+        matter_command(&matter, "comity trust accept %s", fingerprint);
+        visitor->visit(visitor->context, &matter);
+        newcomer_free(&newcomer);
+    }
+}
+
+/* --- accepting --- */
+
+static enum err accept(struct engine *engine, const struct client *client, struct newcomer *newcomer, const char *wanted,
+                       char name[static TRUST_NAME_BYTES_MAX + 1], char problem[static TRUST_PROBLEM_MAX]) {
+    struct trust_origin origin = {.by_policy = client == NULL};
+    snprintf(origin.introducers, sizeof origin.introducers, "%s", newcomer->names);
+    enum err err = trust_name_for(engine->settings.dir, &newcomer->file.card.agency, wanted, name);
+    if (err == ERR_EXISTS) snprintf(problem, TRUST_PROBLEM_MAX, "another agency is pinned as %s", wanted);
+    return err == OK ? pin_card(engine, client, name, &newcomer->file, &origin, problem) : err;
+}
+
+void introductions_work(struct engine *engine) {
+    const struct policy_introductions *rule = &engine->policy.introductions;
+    struct newcomer newcomer;
+    char name[TRUST_NAME_BYTES_MAX + 1], problem[TRUST_PROBLEM_MAX] = "";
+    if (!introductions_of(engine) || !introductions_of(engine)->due) return;
+    introductions_of(engine)->due = false;
+    for (size_t i = 0; rule->accept > 0 && i < introductions_of(engine)->rows.count; i++) {
+        if (!newcomer_words(engine, i, &newcomer)) continue;
+        if (newcomer.listed >= rule->accept && !newcomer.removed && newcomer_read(&newcomer)) {
+            enum err err = accept(engine, NULL, &newcomer, "", name, problem);
+            if (err == OK)
+                engine_notice(engine, "%s was introduced by %s, and pinned by the policy file", name, newcomer.names);
+            else
+                engine_notice(engine, "an agency that the policy file accepts cannot be pinned: %s",
+                              problem[0] ? problem : err_text(err));
+        }
+        newcomer_free(&newcomer);
+    }
+}
+
+/* --- introducing --- */
+
+static enum err say(struct engine *engine, const char *name, const uint8_t *to, size_t count, struct bytes note) {
+    struct card_file file;
+    enum err err = trust_file_read(&file, engine->settings.dir, name);
+    struct introduction introduction = {.card = bytes_of_buf(&file.binary), .note = note};
+    if (err == OK && introduction.card.size > INTRODUCTION_CARD_MAX) err = ERR_TOO_BIG;
+    struct statement statement = {.type = INTRODUCTION_TYPE,
+                                  .schema = introduction_schema(),
+                                  .record = &introduction,
+                                  .agencies = to,
+                                  .agency_count = count,
+                                  .tlp = TLP_AMBER,
+                                  .carriage = CARRIAGE_RELAY};
+    if (err == OK) err = statement_publish(engine, NULL, &statement);
+    card_file_free(&file);
+    return err;
+}
+
+/* The released version ignores introductions. */
+static void deaf_tell(struct engine *engine, const char *name, const uint8_t *to, size_t count) {
+    for (size_t i = 0; i < count; i++) {
+        const uint8_t *id = to + i * AGENCY_ID_BYTES;
+        const struct agency *agency = engine_agency(engine, id);
+        if (agency && !announced_agency(engine, agency, FEATURE_SKIPS_UNKNOWN))
+            engine_notice(engine, "%s has not said that it knows introductions: send it the card of %s (`comity trust card`)",
+                          engine_agency_name(engine, id), name);
+    }
+}
+
+enum err introduce(struct engine *engine, const char *name, const uint8_t *to, size_t count, struct bytes note) {
+    uint8_t id[AGENCY_ID_BYTES];
+    if (!engine_agency_of_name(engine, bytes_of_text(name), id)) return ERR_NOT_FOUND;
+    enum err err = say(engine, name, to, count, note);
+    for (size_t i = 0; err == OK && i < count; i++)
+        err = say(engine, engine_agency_name(engine, to + i * AGENCY_ID_BYTES), id, 1, bytes_of(NULL, 0));
+    if (err == OK) deaf_tell(engine, name, to, count);
+    return err;
+}
+
+/* --- local clients --- */
+
+static void name_copy(char out[static TRUST_NAME_BYTES_MAX + 1], struct bytes name) {
+    snprintf(out, TRUST_NAME_BYTES_MAX + 1, "%.*s", (int)(name.size <= TRUST_NAME_BYTES_MAX ? name.size : 0),
+             (const char *)name.data);
+}
+
+enum err introduction_ask_send(struct engine *engine, struct client *client, const struct frame *frame) {
+    const struct ask_introduce *ask = frame->record;
+    static uint8_t to[STATEMENT_AGENCIES_MAX][AGENCY_ID_BYTES];
+    char name[TRUST_NAME_BYTES_MAX + 1];
+    size_t count = 0;
+    uint8_t id[AGENCY_ID_BYTES];
+    name_copy(name, ask->agency);
+    if (!engine_agency_of_name(engine, bytes_of_text(name), id) || memcmp(id, engine->agency_id, AGENCY_ID_BYTES) == 0)
+        return server_refuse(client, ERR_NOT_FOUND, "%s is not pinned here: only a partner can be introduced", name);
+    enum err err = exchange_agencies(engine, client, &ask->readers, ERR_DENIED, to, STATEMENT_AGENCIES_MAX, &count);
+    if (err != OK) return err;
+    for (size_t i = 0; i < count; i++) {
+        if (memcmp(to[i], id, AGENCY_ID_BYTES) != 0 && memcmp(to[i], engine->agency_id, AGENCY_ID_BYTES) != 0 &&
+            engine_agency(engine, to[i]))
+            continue;
+        memmove(to[i], to[i + 1], (--count - i) * AGENCY_ID_BYTES);
+        i--;
+    }
+    err = count > 0 ? introduce(engine, name, to[0], count, ask->note) : ERR_DENIED;
+    const uint64_t told = count;
+    if (err == OK) return server_counts(client, frame->tag, &told, 1);
+    if (err == ERR_TOO_BIG)
+        return server_refuse(client, err,
+                             "a card of more than %d KiB is not handed on by itself: send it as a file (`comity trust card`)",
+                             INTRODUCTION_CARD_MAX / 1024);
+    if (count == 0) return server_refuse(client, err, "no recipient: name partners other than %s", name);
+    return server_refuse(client, err, "%s was not introduced: %s", name, err_text(err));
+}
+
+static void newcomer_put(struct buf *out, const struct newcomer *newcomer) {
+    char fingerprint[AGENCY_FINGERPRINT_CHARS + 1];
+    struct buf card = {0};
+    agency_fingerprint(fingerprint, newcomer->agency_id);
+    if (card_armour(&card, bytes_of_buf(&newcomer->file.binary)) != OK) buf_clear(&card);
+    document_map(out, KEY("agency", newcomer->file.card.agency.name), KEY("card", bytes_of_buf(&card)),
+                 KEY("fingerprint", fingerprint), KEY("introduced_by", newcomer->names), KEY("note", newcomer->note),
+                 KEY_TIME("since", newcomer->since_ms));
+    buf_free(&card);
+}
+
+enum err introduction_ask_list(struct engine *engine, struct client *client, const struct frame *frame) {
+    struct document_rows rows = {0};
+    struct newcomer newcomer;
+    for (size_t i = 0; i < introductions_of(engine)->rows.count && rows.values.size < FRAME_BODY_BYTES_MAX / 2; i++) {
+        if (!newcomer_at(engine, i, &newcomer)) continue;
+        newcomer_put(&rows.values, &newcomer);
+        rows.count++;
+        newcomer_free(&newcomer);
+    }
+    reply(client, frame, KEY("introductions", &rows));
+    buf_free(&rows.values);
+    return OK;
+}
+
+enum err introduction_ask_take(struct engine *engine, struct client *client, const struct frame *frame) {
+    const struct ask_noted *ask = frame->record;
+    char fingerprint[TRUST_NAME_BYTES_MAX + 1], wanted[TRUST_NAME_BYTES_MAX + 1], name[TRUST_NAME_BYTES_MAX + 1],
+        problem[TRUST_PROBLEM_MAX] = "";
+    struct newcomer newcomer;
+    name_copy(fingerprint, ask->name), name_copy(wanted, ask->note);
+    for (size_t i = 0; i < introductions_of(engine)->rows.count; i++) {
+        if (!newcomer_at(engine, i, &newcomer)) continue;
+        bool meant = agency_fingerprint_matches(fingerprint, newcomer.agency_id);
+        enum err err = meant ? accept(engine, client, &newcomer, wanted, name, problem) : OK;
+        newcomer_free(&newcomer);
+        if (!meant) continue;
+        return err == OK ? server_counts(client, frame->tag, NULL, 0) : server_refuse(client, err, "%s", problem);
+    }
+    return server_refuse(client, ERR_NOT_FOUND, "nobody introduced an agency with this fingerprint, or it is pinned already");
+}

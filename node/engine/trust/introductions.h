@@ -1,0 +1,47 @@
+/* introductions: agencies for which partners vouch (gossip/statements/introduction.h). Each introduction by a partner is a row. An introduced
+   agency is an open matter until a person accepts it (`comity trust accept`), or until as many partners have vouched for it as the
+   policy file requires. A partner's statement never pins an agency by itself, and never unpins one. */
+#ifndef NODE_INTRODUCTIONS_H
+#define NODE_INTRODUCTIONS_H
+
+#include "gossip/statements/introduction.h"
+#include "node/engine/ownlog/statement.h"
+#include "node/engine/runtime/records.h"
+#include "node/engine/runtime/answer.h"
+#include "node/engine/runtime/state.h"
+
+#define INTRODUCTIONS_MAX      4096
+#define INTRODUCTIONS_EACH_MAX 256 /* per partner */
+
+struct client;
+struct engine;
+struct frame;
+struct matter_visitor;
+
+/* One introduction. The agency_id of the enclosing record names the introducing partner. A record of this agency, without a card,
+   means that the agency is or was pinned here: once an operator has removed it, the policy file does not pin it again. */
+struct introduction_row {
+    uint8_t agency_id[AGENCY_ID_BYTES]; /* the introduced agency */
+    uint64_t at_ms;
+    struct introduction said;
+};
+SCHEMA_FOR(introduction_row);
+
+struct introductions {
+    struct records rows;
+    bool due; /* the policy may now accept an agency */
+};
+MODULE_LATE_STATE(introductions);
+
+enum err introductions_load(struct engine *engine) MUST_USE;
+void introductions_free(struct engine *engine);
+void introductions_work(struct engine *engine);
+void introductions_matters(struct engine *engine, const struct matter_visitor *visitor);
+statement_handler introduction_take;
+void introductions_pinned(struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]);
+
+/* Sends the card pinned as NAME to these agencies (concatenated ids), and their cards to NAME. ERR_NOT_FOUND: NAME is not pinned;
+   ERR_TOO_BIG: a card does not fit into a statement. */
+enum err introduce(struct engine *engine, const char *name, const uint8_t *to, size_t count, struct bytes note) MUST_USE;
+
+#endif

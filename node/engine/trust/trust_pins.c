@@ -1,0 +1,143 @@
+/* Synchronises DIR/trust, in both directions, with the pins that this agency's nodes share (node/engine/sharing/shared_pins.h). */
+#include "node/control/requests_node.h"
+#include "node/engine/runtime/request_answers.h"
+#include "node/engine/runtime/runtime.h"
+#include "node/engine/sharing/common_records.h"
+#include "node/engine/sharing/shared_pins.h"
+#include "node/engine/ingest/grants.h"
+#include "node/engine/ingest/logs.h"
+#include "node/engine/trust/trust.h"
+#include "node/engine/policy/groups.h"
+#include "node/engine/publish/outbox.h"
+
+#include <stdio.h>
+#include <string.h>
+
+static const char *name_of(const struct engine *engine, const uint8_t *agency_id) {
+    for (size_t i = 0; i < engine->name_count; i++)
+        if (memcmp(engine->names[i].agency_id, agency_id, AGENCY_ID_BYTES) == 0) return engine->names[i].name;
+    return NULL;
+}
+
+/* Chooses the name under which the agency is or can be pinned. The other node's name for it may belong to another agency here.
+   False: no name is free. */
+static bool name_choose(const struct engine *engine, const struct pin *pin, char out[static TRUST_NAME_BYTES_MAX + 1]) {
+    const char *here = name_of(engine, pin->agency_id);
+    uint8_t id[AGENCY_ID_BYTES];
+    char hex[9];
+    snprintf(out, TRUST_NAME_BYTES_MAX + 1, "%.*s", here ? (int)strlen(here) : (int)pin->name.size,
+             here ? here : (const char *)pin->name.data);
+    if (here || (trust_name_valid(out) && !engine_agency_of_name(engine, bytes_of_text(out), id))) return true;
+    hex_encode(hex, bytes_of(pin->agency_id, 4));
+    snprintf(out, TRUST_NAME_BYTES_MAX + 1, "agency-%s", hex);
+    return !engine_agency_of_name(engine, bytes_of_text(out), id);
+}
+
+/* Applies another node's change to DIR/trust. */
+static void pin_apply(struct engine *engine, const struct pin *pin) {
+    char name[TRUST_NAME_BYTES_MAX + 1];
+    const bool here = name_of(engine, pin->agency_id) != NULL;
+    struct card_file file = {0};
+    enum err err = OK;
+    if (pin->pinned ? pin->card.size == 0 || !name_choose(engine, pin, name) : !here) return;
+    if (pin->pinned) {
+        buf_put(&file.binary, pin->card);
+        err = file.binary.failed ? ERR_MEMORY : trust_file_write(engine->settings.dir, name, &file);
+        buf_free(&file.binary);
+    } else {
+        (void)name_choose(engine, pin, name);
+        err = trust_file_remove(engine->settings.dir, name);
+    }
+    if (err == OK) err = trust_load_one(engine, name);
+    if (err == OK) trust_changed(engine, name);
+    if (err != OK)
+        engine_notice(engine, "another node of this agency has %s %s, which cannot be done here: %s",
+                      pin->pinned ? "pinned" : "removed", name, err_text(err));
+    else if (!here || !pin->pinned)
+        engine_notice(engine, "%s was %s at another node of this agency, and now here too", name,
+                      pin->pinned ? "pinned" : "removed");
+}
+
+static enum err pin_keep(struct engine *engine, struct store_batch *batch, size_t at, const struct pin *pin) {
+    return topic_keep(engine, batch, &topic_pins, at, engine->agency_id, pin);
+}
+
+/* Records a local pin that is new, or whose card is newer than the recorded card. Returns whether it did. */
+static bool pinned_note(struct engine *engine, struct store_batch *batch, const struct name_of_agency *name, bool first) {
+    struct pin pin = {0}, held = {0};
+    struct card_file file = {0};
+    const struct agency *agency = engine_agency(engine, name->agency_id);
+    memcpy(pin.agency_id, name->agency_id, AGENCY_ID_BYTES);
+    size_t at = topic_find(engine, &topic_pins, &pin, &held);
+    if (at == SIZE_MAX) held = pin;
+    const bool known = held.pinned;
+    if (!agency || (known && held.records >= agency->record_count)) return false;
+    if (trust_file_read(&file, engine->settings.dir, name->name) != OK) return false;
+    const bool changes = !known || file.card.agency.record_count > held.records;
+    pin.pinned = true, pin.records = file.card.agency.record_count, pin.name = bytes_of_text(name->name);
+    pin.generation = known ? held.generation : first ? 0 : held.generation + 1;
+    if (file.binary.size <= PIN_CARD_BYTES) pin.card = bytes_of_buf(&file.binary);
+    if (changes && pin_keep(engine, batch, at, &pin) != OK) engine_notice(engine, "a pin cannot be shared: too many are kept");
+    card_file_free(&file);
+    return changes;
+}
+
+void trust_changed(struct engine *engine, const char *name) {
+    uint8_t id[AGENCY_ID_BYTES];
+    bool pinned = !name || engine_agency_of_name(engine, bytes_of_text(name), id);
+    store_wait(engine->store); /* data received before an agency was unpinned may not be on disk yet */
+    if (pinned) logs_load_known(engine, name ? id : NULL);
+    if (name && pinned) grants_pinned(engine, id);
+    grants_of(engine)->heirs = true; /* the successor of a lost node may be confirmed now */
+    outbox_again(engine);
+    statement_again(engine);
+    group_history_again(engine, NULL);
+    /* Open publications were resolved with the old pins: their clients have to start again. */
+    engine->recipients_changes++,
+        engine->recipients_changed = "the list of pinned agencies changed while publishing: publish the rest again";
+    common_records_again(engine);
+}
+
+enum err trust_reload_ask(struct engine *engine, struct client *client, const struct frame *frame) {
+    const struct ask_trust *ask = frame->record;
+    const bool all = ask->name.size == 0;
+    char name[TRUST_NAME_BYTES_MAX + 1];
+    enum err err = OK;
+    snprintf(name, sizeof name, "%.*s", (int)ask->name.size, all ? "" : (const char *)ask->name.data);
+    if (all)
+        trust_load_all(engine);
+    else
+        err = trust_load_one(engine, name);
+    trust_changed(engine, all ? NULL : name);
+    uint64_t count = gossip_agency_count(engine->gossip) - 1;
+    ledger_act(engine, NULL, client, err == OK ? "trust" : "trust refused", name);
+    if (err == OK) return server_counts(client, frame->tag, &count, 1);
+    return server_refuse(client, ERR_DENIED, "the change is saved, but the running node does not take the card of '%s': %s", name,
+                         err == ERR_CHAIN ? "it knows another continuation of that agency's chain" : err_text(err));
+}
+
+void pins_look(struct engine *engine) {
+    struct store_batch *batch = store_batch_new(engine->store);
+    struct pin own = {0}, pin;
+    if (!batch) return;
+    /* A pin of this agency itself never occurs otherwise. It marks that the folder was scanned before. */
+    memcpy(own.agency_id, engine->agency_id, AGENCY_ID_BYTES);
+    bool first = topic_find(engine, &topic_pins, &own, &pin) == SIZE_MAX, noted = first;
+    if (first) (void)!pin_keep(engine, batch, SIZE_MAX, &own);
+    for (size_t i = 0; (i = topic_next(engine, &topic_pins, i, NULL, 0, &pin)) != SIZE_MAX; i++) {
+        if (!pin.due) continue;
+        pin_apply(engine, &pin);
+        pin.due = false, noted = true;
+        (void)!pin_keep(engine, batch, i, &pin);
+    }
+    for (size_t i = 0; i < engine->name_count; i++) noted = pinned_note(engine, batch, &engine->names[i], first) || noted;
+    for (size_t i = 0; (i = topic_next(engine, &topic_pins, i, NULL, 0, &pin)) != SIZE_MAX; i++) {
+        if (!pin.pinned || name_of(engine, pin.agency_id)) continue;
+        pin.pinned = false, pin.card = bytes_of(NULL, 0), noted = true;
+        (void)!pin_keep(engine, batch, i, &pin);
+    }
+    if (noted)
+        store_commit(engine->store, batch, 0);
+    else
+        store_batch_free(batch);
+}

@@ -1,0 +1,288 @@
+#include "node/formats/markings/scheme.h"
+
+#include "node/formats/text/fold.h"
+#include "node/formats/markings/leveltag.h"
+#include "node/formats/markings/levelwords.h"
+#include "node/formats/markings/markdefs.h"
+
+#include <string.h>
+
+#define WORDS_BYTES     160  /* of a tag or value; a longer one names no level */
+#define STATEMENT_BYTES 8192 /* folded; nobody can say what a longer one names */
+#define MARKING_ID      "marking-definition--"
+#define SEPARATORS      ",;|" /* of several values in one */
+
+static bool among(const char *words, const char *const *list, size_t count) {
+    for (size_t i = 0; i < count; i++)
+        if (strcmp(words, list[i]) == 0) return true;
+    return false;
+}
+#define AMONG(words, list) among(words, list, sizeof(list) / sizeof *(list))
+
+/* --- colours --- */
+
+/* Behind these words, if the next ones begin with this one. */
+static const char *past(const char *words, const char *word) {
+    size_t size = strlen(word);
+    if (strncmp(words, word, size) != 0 || (words[size] != ' ' && words[size] != 0)) return NULL;
+    return words[size] == ' ' ? words + size + 1 : words + size;
+}
+
+/* The colour that these words begin with, after any filler words between "TLP" and its colour: "TLP 2.0: AMBER", tlp:color="red".
+   TLP_NONE: no colour. *rest: the words after the colour. */
+static enum tlp colour_first(const char *words, const char **rest) {
+    static const char *const fillers[] = {"v1", "v2", "1", "2", "0", "color", "colour", "marking", "level", "label"};
+    static const struct {
+        const char *word;
+        enum tlp tlp;
+    } colours[] = {{"amber strict", TLP_AMBER_STRICT},
+                   {"amberstrict", TLP_AMBER_STRICT},
+                   {"amber", TLP_AMBER},
+                   {"white", TLP_CLEAR},
+                   {"clear", TLP_CLEAR},
+                   {"green", TLP_GREEN},
+                   {"red", TLP_RED}};
+    for (size_t i = 0; i < sizeof fillers / sizeof *fillers; i++) {
+        const char *behind = past(words, fillers[i]);
+        if (behind && *behind) words = behind, i = (size_t)-1;
+    }
+    for (size_t i = 0; i < sizeof colours / sizeof *colours; i++)
+        if ((*rest = past(words, colours[i].word))) return colours[i].tlp;
+    return TLP_NONE;
+}
+
+/* These words are a colour and nothing else. */
+static enum tlp colour_of(const char *words) {
+    const char *rest;
+    enum tlp tlp = colour_first(words, &rest);
+    return tlp != TLP_NONE && *rest == 0 ? tlp : TLP_NONE;
+}
+
+static enum scheme_said tlp_add(enum tlp colour, enum tlp *tlp) {
+    *tlp = tlp_stricter(*tlp, colour);
+    return colour == TLP_NONE ? SCHEME_UNKNOWN : SCHEME_GOOD;
+}
+
+static enum scheme_said pap_add(enum tlp colour, struct marks *marks) {
+    static const enum pap paps[] = {[TLP_CLEAR] = PAP_CLEAR,
+                                    [TLP_GREEN] = PAP_GREEN,
+                                    [TLP_AMBER] = PAP_AMBER,
+                                    [TLP_AMBER_STRICT] = PAP_NONE,
+                                    [TLP_RED] = PAP_RED};
+    if (paps[colour] == PAP_NONE) return SCHEME_UNKNOWN;
+    if (paps[colour] > marks->pap) marks->pap = paps[colour];
+    return SCHEME_GOOD;
+}
+
+/* --- tags --- */
+
+/* Behind "tlp" in words that begin a TLP label, however its parts are joined ("tlpv2 red", "tlpred"); null: they begin another word. */
+static const char *tlp_words(const char *words) {
+    const char *named = past(words, "traffic light protocol");
+    if (named) return named;
+    if (strncmp(words, "tlp", 3) != 0) return NULL;
+    words += 3;
+    if (*words == ' ') return words + 1;
+    if (*words == 0 || (*words >= '0' && *words <= '9') || (*words == 'v' && words[1] >= '0' && words[1] <= '9')) return words;
+    return colour_of(words) != TLP_NONE ? words : NULL;
+}
+
+/* "paper" and "pap smear" are words of their own. */
+static enum scheme_said pap_tag(struct bytes tag, const char *words, struct marks *marks) {
+    const char *behind = past(words, "pap");
+    if (!behind) return SCHEME_OTHER;
+    enum scheme_said said = pap_add(colour_of(behind), marks);
+    bool parted = tag.size > 3 && strchr(":=_", tag.data[3]) != NULL;
+    return said == SCHEME_GOOD || parted ? said : SCHEME_OTHER;
+}
+
+/* classification:secret, marking="x": a machine tag whose name says that it is one. */
+static enum scheme_said named_tag(struct bytes tag, struct marks *marks, enum tlp *tlp) {
+    size_t at = 0;
+    while (at < tag.size && tag.data[at] != ':' && tag.data[at] != '=') at++;
+    if (at == 0 || at + 1 >= tag.size || scheme_name_of(bytes_of(tag.data, at)) != SCHEME_NAME_LEVEL) return SCHEME_OTHER;
+    return scheme_value(SCHEME_NAME_LEVEL, bytes_of(tag.data + at + 1, tag.size - at - 1), marks, tlp);
+}
+
+static struct bytes trimmed(struct bytes text, const char *of) {
+    while (text.size > 0 && text.data[0] && strchr(of, text.data[0])) text = bytes_of(text.data + 1, text.size - 1);
+    while (text.size > 0 && text.data[text.size - 1] && strchr(of, text.data[text.size - 1])) text.size--;
+    return text;
+}
+
+enum scheme_said scheme_tag(struct bytes tag, struct marks *marks, enum tlp *tlp) {
+    char words[WORDS_BYTES];
+    tag = trimmed(tag, " \t\r\n");
+    if (tag.size == 0) return SCHEME_OTHER;
+    switch (leveltag_read(tag, marks)) {
+    case LEVELTAG_GOOD: return SCHEME_GOOD;
+    case LEVELTAG_UNKNOWN: return SCHEME_UNKNOWN;
+    case LEVELTAG_OTHER: break;
+    }
+    bool whole = fold(words, sizeof words, tag, false);
+    const char *behind = tlp_words(words);
+    /* "TLP:AMBER+" was cut off. */
+    if (behind) return tlp_add(whole && tag.data[tag.size - 1] != '+' ? colour_of(behind) : TLP_NONE, tlp);
+    enum scheme_said said = pap_tag(tag, words, marks);
+    if (said == SCHEME_OTHER && whole) said = levelwords_read(words, marks);
+    return said == SCHEME_OTHER ? named_tag(tag, marks, tlp) : said;
+}
+
+/* --- values --- */
+
+/* Cells and properties that say that nothing is said; and verdicts of scanners, which are called classifications, too. */
+static bool says_nothing(const char *words, enum scheme_name name) {
+    static const char *const empty[] = {"", "n a", "na", "nan", "null", "undefined", "not set", "not specified"};
+    static const char *const open[] = {
+        "none",       "public",   "unclassified", "not classified", "unmarked", "not protectively marked",
+        "malicious",  "benign",   "suspicious",   "unknown",        "clean",    "harmless",
+        "undetected", "malware",  "phishing",     "spam",           "botnet",   "c2",
+        "scanner",    "trojan",   "ransomware",   "exploit",        "unrated",  "informational",
+        "legitimate", "goodware", "riskware",     "adware",         "dropper",  "command and control"};
+    return AMONG(words, empty) || (name == SCHEME_NAME_LEVEL && AMONG(words, open));
+}
+
+/* Of a marking-definition that is the same for everybody. */
+static enum scheme_said id_value(struct bytes id, struct marks *marks, enum tlp *tlp) {
+    enum pap pap = markdefs_pap_of(id);
+    if (pap > marks->pap) marks->pap = pap;
+    if (markdefs_statement(id)) return SCHEME_OTHER;
+    return pap != PAP_NONE ? SCHEME_GOOD : tlp_add(tlp_of_marking(id), tlp);
+}
+
+static enum scheme_said one_value(enum scheme_name name, struct bytes value, struct marks *marks, enum tlp *tlp) {
+    char words[WORDS_BYTES];
+    if (value.size > strlen(MARKING_ID) && memcmp(value.data, MARKING_ID, strlen(MARKING_ID)) == 0)
+        return id_value(value, marks, tlp);
+    enum scheme_said said = scheme_tag(value, marks, tlp);
+    if (said != SCHEME_OTHER || name == SCHEME_NAME_TAGS) return said;
+    bool whole = fold(words, sizeof words, value, false);
+    if (whole && says_nothing(words, name)) return SCHEME_OTHER;
+    enum tlp colour = whole ? colour_of(words) : TLP_NONE;
+    if (colour != TLP_NONE) return name == SCHEME_NAME_PAP ? pap_add(colour, marks) : tlp_add(colour, tlp);
+    return name == SCHEME_NAME_LABEL ? SCHEME_OTHER : SCHEME_UNKNOWN;
+}
+
+bool scheme_part(struct bytes *list, struct bytes *part) {
+    size_t size = 0;
+    if (list->size == 0) return false;
+    while (size < list->size && (list->data[size] == 0 || !strchr(SEPARATORS, list->data[size]))) size++;
+    *part = trimmed(bytes_of(list->data, size), " \t\r\n[]'");
+    /* "x" is x, but x="y" is itself. */
+    if (part->size > 1 && part->data[0] == '"') *part = trimmed(*part, "\"");
+    size_t taken = size < list->size ? size + 1 : size;
+    *list = bytes_of(list->data + taken, list->size - taken);
+    return true;
+}
+
+enum scheme_said scheme_value(enum scheme_name name, struct bytes value, struct marks *marks, enum tlp *tlp) {
+    enum scheme_said all = SCHEME_OTHER;
+    struct bytes part;
+    while (name != SCHEME_NAME_NONE && scheme_part(&value, &part)) {
+        enum scheme_said said = part.size > 0 ? one_value(name, part, marks, tlp) : SCHEME_OTHER;
+        if (said > all) all = said;
+    }
+    return all;
+}
+
+/* --- names --- */
+
+static const char *word_last(const char *words) {
+    const char *space = strrchr(words, ' ');
+    return space ? space + 1 : words;
+}
+
+enum scheme_name scheme_name_of(struct bytes name) {
+    static const char *const levels[] = {"classification level",
+                                         "classification marking",
+                                         "security classification",
+                                         "marking refs",
+                                         "data classification",
+                                         "national classification",
+                                         "document classification",
+                                         "information classification",
+                                         "protective marking",
+                                         "object marking refs",
+                                         "confidentiality level",
+                                         "secrecy level",
+                                         "einstufung",
+                                         "geheimhaltungsgrad",
+                                         "vs einstufung",
+                                         "vs grad",
+                                         "klassifizierung",
+                                         "niveau de classification",
+                                         "mention de protection",
+                                         "marquage",
+                                         "clasificación",
+                                         "clasificacion",
+                                         "clasificación de seguridad",
+                                         "grado de clasificación",
+                                         "nivel de clasificación",
+                                         "classificação",
+                                         "classificacao",
+                                         "classificação de segurança",
+                                         "grau de classificação",
+                                         "classifica",
+                                         "classifica di segretezza",
+                                         "classificazione",
+                                         "rubricering",
+                                         "classificatie",
+                                         "klauzula",
+                                         "klauzula tajności"};
+    static const char *const level_ends[] = {"classification", "marking", "markings", "secrecy", "caveat", "caveats"};
+    static const char *const labels[] = {"label",         "sensitivity",     "sensitivity label", "confidentiality",
+                                         "handling",      "restrictions",    "dissemination",     "releasability",
+                                         "sharing level", "handling caveats"};
+    static const char *const tag_ends[] = {"tag", "tags", "labels"};
+    char text[64];
+    if (name.size < 3 || !fold(text, sizeof text, name, true)) return SCHEME_NAME_NONE;
+    const char *words = past(text, "x"), *last = word_last(text);
+    bool own = words != NULL; /* x_acme_classification */
+    if (!own) words = text;
+    if (fold_find(text, "tlp") || fold_find(text, "traffic light protocol") || tlp_words(text)) return SCHEME_NAME_TLP;
+    if (strncmp(text, "tlpmarking", 10) == 0 || strcmp(text, "tlplevel") == 0) return SCHEME_NAME_TLP;
+    if (fold_find(text, "pap")) return SCHEME_NAME_PAP;
+    /* A name such as "malware classification" gives the category of a thing, not a classification level. */
+    bool of_something = strcmp(last, "classification") == 0 && last != words && !(own && strchr(words, ' ') == last - 1);
+    if (AMONG(words, levels) || (AMONG(last, level_ends) && !of_something)) return SCHEME_NAME_LEVEL;
+    if (AMONG(words, labels)) return SCHEME_NAME_LABEL;
+    return AMONG(last, tag_ends) ? SCHEME_NAME_TAGS : SCHEME_NAME_NONE;
+}
+
+/* --- statements --- */
+
+/* All labels that stand behind this word; *unclear when they differ. */
+static enum tlp colours_named(const char *text, const char *word, bool *mentioned, bool *unclear) {
+    enum tlp found = TLP_NONE;
+    const char *rest;
+    for (const char *at = text; (at = strstr(at, word)) != NULL; at += strlen(word)) {
+        if (at > text && at[-1] != ' ') continue;
+        const char *behind = strcmp(word, "tlp") == 0 ? tlp_words(at) : past(at, word);
+        /* "tlpred" is judged by the word alone, as it may go on: */
+        enum tlp colour = behind ? colour_first(behind, &rest) : TLP_NONE;
+        if (behind) *mentioned = true;
+        if (colour != TLP_NONE && found != TLP_NONE && colour != found) *unclear = true;
+        if (colour != TLP_NONE) found = colour;
+    }
+    return found;
+}
+
+enum scheme_said scheme_statement(struct bytes text, struct marks *marks, enum tlp *tlp) {
+    char words[STATEMENT_BYTES];
+    bool tlp_there = false, pap_there = false, unclear = false;
+    if (!fold(words, sizeof words, text, false)) return SCHEME_UNKNOWN;
+    enum scheme_said said = scheme_tag(text, marks, tlp);
+    if (said == SCHEME_GOOD) return said;
+    if (colour_of(words) != TLP_NONE) return tlp_add(colour_of(words), tlp);
+    enum tlp colour = colours_named(words, "tlp", &tlp_there, &unclear);
+    enum tlp named = colours_named(words, "traffic light protocol", &tlp_there, &unclear);
+    enum tlp actions = colours_named(words, "pap", &pap_there, &unclear);
+    if (colour != TLP_NONE && named != TLP_NONE && colour != named) unclear = true;
+    if (colour == TLP_NONE) colour = named;
+    if (unclear || (tlp_there && colour == TLP_NONE)) return SCHEME_UNKNOWN;
+    said = levelwords_within(text, words, marks);
+    if (said == SCHEME_UNKNOWN) return said;
+    if (colour != TLP_NONE) said = tlp_add(colour, tlp);
+    if (actions != TLP_NONE) said = pap_add(actions, marks);
+    return said;
+}

@@ -1,0 +1,41 @@
+/* scheme: texts that name a level of a classification scheme (TLP, PAP, national and alliance levels), as people and tools spell
+   them: tags, cells, property values and statements. A text that follows a scheme but is not understood is distinguished from a
+   text that follows no scheme. deploy/manual/POLICY.md section 4 lists the spellings. Pure. */
+#ifndef NODE_SCHEME_H
+#define NODE_SCHEME_H
+
+#include "gossip/records/marks.h"
+
+enum scheme_said {
+    SCHEME_OTHER,  /* it follows no scheme: free text */
+    SCHEME_GOOD,   /* understood: added to marks and label */
+    SCHEME_UNKNOWN /* it follows a scheme, and what it says is not known */
+};
+
+/* The kind of values that the name of a column or property indicates. */
+enum scheme_name {
+    SCHEME_NAME_NONE,  /* no classification */
+    SCHEME_NAME_TLP,   /* a TLP label, also without "TLP:" */
+    SCHEME_NAME_PAP,   /* a PAP label, also without "PAP:" */
+    SCHEME_NAME_LEVEL, /* a classification of any scheme: a value that is not understood is an unknown one */
+    SCHEME_NAME_LABEL, /* perhaps a classification: other values are free text */
+    SCHEME_NAME_TAGS   /* tags: each names its scheme itself */
+};
+
+/* "TLP Marking", "x_tlp", "pap", "classification", "attribute_tag", "label"; in any case, also as camelCase. */
+enum scheme_name scheme_name_of(struct bytes name) MUST_USE;
+
+/* A tag: "tlp:amber", "TLP: white", "tlp_red", "TLPv2:RED", "PAP:GREEN", nato:classification="NR", "NATO RESTRICTED". Texts that the marks
+   then hold are static. `tlp` becomes the stricter. */
+enum scheme_said scheme_tag(struct bytes tag, struct marks *marks, enum tlp *tlp) MUST_USE;
+
+/* The value of a column or property with such a name; lists are separated by comma, semicolon or |. Unknown when one of them is. */
+enum scheme_said scheme_value(enum scheme_name name, struct bytes value, struct marks *marks, enum tlp *tlp) MUST_USE;
+
+/* The next value of such a list, without the brackets and quotes around it; false at the end. */
+bool scheme_part(struct bytes *list, struct bytes *part);
+
+/* A text for people, such as a STIX statement: it may name a level anywhere. Two different ones are unknown. */
+enum scheme_said scheme_statement(struct bytes text, struct marks *marks, enum tlp *tlp) MUST_USE;
+
+#endif

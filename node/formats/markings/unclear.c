@@ -1,0 +1,39 @@
+#include "node/formats/markings/unclear.h"
+
+#include "gossip/codec/pack.h"
+#include "node/formats/markings/marking.h"
+
+void unclear_merge(struct marks *into, const struct marks *more) {
+    if (!marking_merge(into, more)) *into = (struct marks){.unknown = bytes_of_text(MARKING_CONTRADICTION)};
+}
+
+/* As marks can say it: short, and without control characters. */
+static struct bytes shown(struct bytes what) {
+    if (what.size > MARKS_NAME_BYTES_MAX) what.size = MARKS_NAME_BYTES_MAX;
+    while (what.size > 0 && !pack_utf8_valid(what)) what.size--;
+    for (size_t i = 0; i < what.size; i++)
+        if (what.data[i] < ' ' || what.data[i] == 0x7f) return bytes_of_text("with control characters");
+    return what.size > 0 ? what : bytes_of_text("of no name");
+}
+
+void unclear_marking(struct unclear *unclear, struct bytes name, struct bytes id, struct marks *marks, enum tlp *tlp) {
+    const struct intake_options *options = unclear->options;
+    const struct answer *answer = answers_find(options->answers, unclear->source, name, id);
+    if (answer) {
+        unclear_merge(marks, &answer->marks);
+        *tlp = tlp_stricter(*tlp, answer->tlp);
+        if (options->answered && !unclear->silent) options->answered(options->context, answer, unclear->source);
+        return;
+    }
+    struct marks unknown = {.unknown = shown(id.size > 0 ? id : name)};
+    unclear_merge(marks, &unknown);
+    if (unclear->count < INTAKE_UNSURE_MAX)
+        unclear->list[unclear->count++] = (struct intake_unsure){name.size > 0 ? name : id, id, unclear->source};
+}
+
+bool unclear_tell(const struct unclear *unclear, const struct intake_place *place, struct bytes id) {
+    const struct intake_options *options = unclear->options;
+    if (unclear->count == 0 || !options->unsure) return false;
+    options->unsure(options->context, place, id, unclear->list, unclear->count);
+    return true;
+}

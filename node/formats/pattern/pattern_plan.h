@@ -1,0 +1,59 @@
+/* pattern_plan: a STIX pattern made ready to be evaluated: its parts in postfix order, its constants in their native form, its regular
+   expressions compiled. */
+#ifndef NODE_PATTERN_PLAN_H
+#define NODE_PATTERN_PLAN_H
+
+#include "node/formats/values/address.h"
+#include "node/formats/pattern/pattern.h"
+
+#define PATTERN_REPEATS_MAX 1000000
+
+struct pattern_regex; /* pattern_regex.h */
+
+struct pattern_constant {
+    enum pattern_literal literal;
+    struct bytes text; /* of a string; of hex and binary, the bytes they stand for */
+    long double number;
+    int64_t moment_us;
+    bool truth;
+};
+
+/* Operands stand before their part: the right one, or the only one, directly; the left one before `first` of the right one. */
+struct pattern_part {
+    bool compares; /* else it joins */
+    enum pattern_joint joint;
+    enum pattern_operator relation;
+    bool negated;
+    bool plain;     /* brackets, or several that OR joins: one observation fulfils it */
+    uint32_t first; /* where what belongs to this part begins */
+    struct bytes object;
+    uint32_t step, step_count;         /* of the path */
+    uint32_t constant, constant_count; /* several for IN */
+    struct pattern_regex *regex;       /* of MATCHES */
+    uint8_t network[ADDRESS_IPV6_BYTES + 1];
+    uint8_t network_size; /* of ISSUBSET and ISSUPERSET */
+    uint32_t times;       /* of REPEATS */
+    int64_t from, to;     /* microseconds: of START and STOP; WITHIN has `to` alone */
+};
+
+/* Zero-initialise it; it is used again for the next pattern. */
+struct pattern_plan {
+    struct arena arena;
+    struct pattern_part *parts;
+    size_t part_count, part_capacity;
+    struct pattern_step *steps;
+    size_t step_count, step_capacity;
+    struct pattern_constant *constants;
+    size_t constant_count, constant_capacity;
+    struct pattern_fault *fault; /* while it is made */
+    struct bytes text;
+    enum err err;
+};
+
+/* Errors of pattern_read, and ERR_SYNTAX for what the grammar allows and the specification does not: REPEATS 0 TIMES, a set of different types, a regular
+   expression that is none. The text is borrowed as long as the plan is used. */
+enum err pattern_plan_make(struct pattern_plan *plan, struct bytes text, enum pattern_version version,
+                           struct pattern_fault *fault) MUST_USE;
+void pattern_plan_free(struct pattern_plan *plan);
+
+#endif

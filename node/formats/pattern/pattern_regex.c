@@ -1,0 +1,167 @@
+#define PCRE2_CODE_UNIT_WIDTH 8
+#include "node/formats/pattern/pattern_regex.h"
+
+#include <pcre2.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <uninorm.h>
+
+#define HEAP_KIB_MAX 16384 /* for what an expression may still try */
+
+struct pattern_regex {
+    pcre2_code *text, *binary;
+    struct buf
+        narrow; /* the expression for binary values, compiled when the first one comes; `failed`: it has characters that no byte can be */
+    pcre2_match_data *found;
+    pcre2_match_context *context;
+};
+
+/* --- characters --- */
+
+static bool ascii(struct bytes text) {
+    size_t i = 0;
+    while (i < text.size && text.data[i] < 0x80) i++;
+    return i == text.size;
+}
+
+/* In normal form C. Returns the text itself where it is ASCII; else memory that the caller frees through *made. */
+static struct bytes normal(struct bytes text, uint8_t **made) {
+    size_t size = 0;
+    *made = ascii(text) ? NULL : u8_normalize(UNINORM_NFC, text.data, text.size, NULL, &size);
+    return *made != NULL ? bytes_of(*made, size) : text;
+}
+
+/* The character at *at, which moves behind it. The text is valid UTF-8. */
+static uint32_t character(struct bytes text, size_t *at) {
+    uint8_t lead = text.data[(*at)++];
+    if (lead < 0x80) return lead;
+    uint32_t value = lead & (lead < 0xe0 ? 0x1f : lead < 0xf0 ? 0x0f : 0x07);
+    while (*at < text.size && (text.data[*at] & 0xc0) == 0x80) value = value << 6 | (text.data[(*at)++] & 0x3f);
+    return value;
+}
+
+/* Each character as one byte; false when one is beyond U+00FF. */
+static bool narrow(struct buf *out, struct bytes text) {
+    for (size_t at = 0; at < text.size;) {
+        uint32_t value = character(text, &at);
+        if (value > 0xff) return false;
+        buf_put_u8(out, (uint8_t)value);
+    }
+    return !out->failed;
+}
+
+/* --- MATCHES --- */
+
+static int on_step(pcre2_callout_block *block, void *context) {
+    uint64_t *budget = context, cost = 1 + (block->subject_length - block->current_position) / 64;
+    *budget = *budget > cost ? *budget - cost : 0;
+    return *budget > 0 ? 0 : PCRE2_ERROR_CALLOUT;
+}
+
+static pcre2_code *compiled(struct bytes expression, uint32_t options, char *reason, size_t reason_size) {
+    PCRE2_SIZE at;
+    int error;
+    pcre2_code *code = pcre2_compile(expression.data, expression.size,
+                                     options | PCRE2_DOTALL | PCRE2_NEVER_BACKSLASH_C | PCRE2_AUTO_CALLOUT, &error, &at, NULL);
+    if (code == NULL) {
+        char text[120];
+        pcre2_get_error_message(error, (PCRE2_UCHAR *)text, sizeof text);
+        snprintf(reason, reason_size, "no regular expression: %s, at its byte %zu", text, (size_t)at + 1);
+    }
+    return code;
+}
+
+enum err pattern_regex_new(struct pattern_regex **out, struct bytes expression, char *reason, size_t reason_size) {
+    struct pattern_regex *regex = calloc(1, sizeof *regex);
+    uint8_t *made;
+    if (regex == NULL) return ERR_MEMORY;
+    if (expression.size == 0) expression = bytes_of_text("");
+    struct bytes text = normal(expression, &made);
+    regex->text = compiled(text, PCRE2_UTF | PCRE2_UCP | PCRE2_NO_UTF_CHECK, reason, reason_size);
+    regex->narrow.failed = !narrow(&regex->narrow, text);
+    free(made);
+    enum err err = regex->text != NULL ? OK : ERR_SYNTAX;
+    if (err == OK) {
+        regex->found = pcre2_match_data_create(1, NULL);
+        regex->context = pcre2_match_context_create(NULL);
+        if (regex->found == NULL || regex->context == NULL) err = ERR_MEMORY;
+    }
+    if (err != OK) {
+        pattern_regex_free(regex);
+        return err;
+    }
+    pcre2_set_heap_limit(regex->context, HEAP_KIB_MAX);
+    *out = regex;
+    return OK;
+}
+
+void pattern_regex_free(struct pattern_regex *regex) {
+    if (regex == NULL) return;
+    pcre2_match_context_free(regex->context);
+    pcre2_match_data_free(regex->found);
+    pcre2_code_free(regex->text), pcre2_code_free(regex->binary);
+    buf_free(&regex->narrow);
+    free(regex);
+}
+
+bool pattern_regex_finds(struct pattern_regex *regex, struct bytes value, bool binary, uint64_t *budget) {
+    uint8_t *made = NULL;
+    if (binary && regex->binary == NULL && !regex->narrow.failed) {
+        char reason[160];
+        regex->binary =
+            compiled(regex->narrow.size > 0 ? bytes_of_buf(&regex->narrow) : bytes_of_text(""), 0, reason, sizeof reason);
+        regex->narrow.failed = regex->binary == NULL;
+    }
+    pcre2_code *code = binary ? regex->binary : regex->text;
+    if (code == NULL || *budget == 0) return false;
+    if (!binary) value = normal(value, &made);
+    if (value.size == 0) value = bytes_of_text("");
+    pcre2_set_callout(regex->context, on_step, budget);
+    int result = pcre2_match(code, value.data, value.size, 0, binary ? 0 : PCRE2_NO_UTF_CHECK, regex->found, regex->context);
+    /* The last one: too much memory, or nesting. */
+    if (result < 0 && result != PCRE2_ERROR_NOMATCH) *budget = 0;
+    free(made);
+    return result >= 0;
+}
+
+/* --- LIKE --- */
+
+/* Goes back to the last % only: an earlier one could take nothing that the last one cannot. */
+static bool like(struct bytes pattern, struct bytes value, uint64_t *budget) {
+    size_t p = 0, v = 0, back_p = SIZE_MAX, back_v = 0;
+    while (v < value.size) {
+        if (*budget == 0) return false;
+        --*budget;
+        if (p < pattern.size && pattern.data[p] == '%') {
+            back_p = ++p, back_v = v;
+            continue;
+        }
+        size_t next_p = p, next_v = v;
+        uint32_t seen = character(value, &next_v), wanted = p < pattern.size ? character(pattern, &next_p) : 0;
+        if (p < pattern.size && (wanted == '_' || wanted == seen)) {
+            p = next_p, v = next_v;
+        } else if (back_p != SIZE_MAX) {
+            (void)character(value, &back_v);
+            p = back_p, v = back_v;
+        } else {
+            return false;
+        }
+    }
+    while (p < pattern.size && pattern.data[p] == '%') p++;
+    return p == pattern.size;
+}
+
+bool pattern_like(struct bytes pattern, struct bytes value, bool binary, uint64_t *budget) {
+    uint8_t *made_pattern, *made_value = NULL;
+    struct buf wide = {0};
+    pattern = normal(pattern, &made_pattern);
+    for (size_t i = 0; binary && i < value.size; i++) { /* a byte is the character of its number */
+        if (value.data[i] >= 0x80) buf_put_u8(&wide, (uint8_t)(0xc0 | value.data[i] >> 6));
+        buf_put_u8(&wide, value.data[i] < 0x80 ? value.data[i] : (uint8_t)(0x80 | (value.data[i] & 0x3f)));
+    }
+    if (binary) value = bytes_of_buf(&wide);
+    value = normal(value, &made_value);
+    bool fits = !wide.failed && like(pattern, value, budget);
+    buf_free(&wide), free(made_pattern), free(made_value);
+    return fits;
+}

@@ -1,0 +1,29 @@
+/* pattern_value: a JSON value in its native form, and its comparisons with the constants of STIX patterns (STIX 2.1, 9.2 and 9.6). */
+#ifndef NODE_PATTERN_VALUE_H
+#define NODE_PATTERN_VALUE_H
+
+#include "node/formats/json/jsontree.h"
+#include "node/formats/pattern/pattern_plan.h"
+
+enum pattern_coding { PATTERN_PLAIN, PATTERN_CODED_HEX, PATTERN_CODED_BASE64 }; /* properties named ..._hex and ..._bin */
+
+struct pattern_value {
+    enum { PATTERN_IS_OTHER, PATTERN_IS_NUMBER, PATTERN_IS_BOOL, PATTERN_IS_STRING, PATTERN_IS_BINARY } kind;
+    struct bytes text; /* of strings and binary data */
+    long double number;
+    bool truth;
+};
+
+/* Decoded data lives in `scratch` until it is cleared. */
+struct pattern_value pattern_value_of(const struct jsontree_node *node, enum pattern_coding coding, struct buf *scratch);
+
+/* Does the value fit this comparison (no EXISTS)? Takes what LIKE and MATCHES cost from *budget. */
+bool pattern_value_fits(const struct pattern_value *value, const struct pattern_plan *plan, const struct pattern_part *part,
+                        uint64_t *budget);
+
+/* A number as JSON and patterns write it. */
+long double pattern_number(struct bytes text);
+/* Appends the bytes that the text stands for; false: it is not in this coding. */
+bool pattern_decode(struct buf *out, struct bytes text, enum pattern_coding coding) MUST_USE;
+
+#endif

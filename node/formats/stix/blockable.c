@@ -1,0 +1,305 @@
+#include "node/formats/stix/blockable.h"
+
+#include "node/formats/values/address.h"
+#include "node/formats/text/input.h"
+#include "node/base/moment.h"
+#include "node/formats/values/observable.h"
+#include "node/formats/pattern/pattern.h"
+#include "node/formats/pattern/patternlex.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+/* An author whose clock is ahead publishes what is in force "from now on": up to a day ahead, that counts at once. */
+#define CLOCK_AHEAD_MS 86400000u
+#define FORMS_MAX      65536 /* of one object: indexed values that are compared in our normal form */
+
+/* Containers, and properties that matter. */
+enum what {
+    NOTHING,
+    ROOT,
+    PATTERN,
+    PATTERN_TYPE,
+    VALID_FROM,
+    VALID_UNTIL,
+    REVOKED,
+    INDICATOR_TYPES,
+    LABELS,
+    EXTENSIONS,
+    EXTENSION_OF_MISP,
+    ATTRIBUTE,
+    TO_IDS
+};
+
+struct blockable_reader {
+    struct arena arena;
+    const struct item *item;
+    struct blockable *out;
+    unsigned depth;
+    uint8_t inside[5]; /* by depth: which container this is */
+    uint8_t expected;  /* the value expected after the last key */
+    unsigned forms;    /* indexed values that were compared in another way than byte for byte */
+    bool revoked, benign, told, other_language, valued, broken;
+    uint64_t valid_from_ms, valid_until_ms, start_ms, stop_ms;
+};
+
+struct blockable_reader *blockable_reader_new(void) {
+    return calloc(1, sizeof(struct blockable_reader));
+}
+
+void blockable_reader_free(struct blockable_reader *reader) {
+    if (reader) arena_free(&reader->arena);
+    free(reader);
+}
+
+void blockable_begin(struct blockable_reader *reader, const struct item *item, struct blockable *out) {
+    struct arena arena = reader->arena;
+    *reader = (struct blockable_reader){.arena = arena, .item = item, .out = out};
+    out->answer = BLOCKABLE_NOTHING;
+    out->joined = false;
+    out->from_ms = out->until_ms = out->missing = 0;
+    memset(out->named, 0, (item->observable_count + 63) / 64 * sizeof *out->named);
+}
+
+/* --- the values of a pattern --- */
+
+static void name(struct blockable_reader *reader, size_t index) {
+    reader->valued = true;
+    reader->out->named[index / 64] |= (uint64_t)1 << index % 64;
+}
+
+/* Almost every pattern is [PATH = 'VALUE'] with the usual path of its kind: the text between the quotes. */
+static bool plain_value(struct bytes pattern, enum observable_kind kind, struct bytes *value) {
+    static const char *const heads[OBSERVABLE_KIND_COUNT] = {
+        [OBSERVABLE_IPV4] = "[ipv4-addr:value",         [OBSERVABLE_IPV6] = "[ipv6-addr:value",
+        [OBSERVABLE_DOMAIN] = "[domain-name:value",     [OBSERVABLE_URL] = "[url:value",
+        [OBSERVABLE_EMAIL] = "[email-addr:value",       [OBSERVABLE_MD5] = "[file:hashes.MD5",
+        [OBSERVABLE_SHA1] = "[file:hashes.'SHA-1'",     [OBSERVABLE_SHA256] = "[file:hashes.'SHA-256'",
+        [OBSERVABLE_SHA512] = "[file:hashes.'SHA-512'",
+    };
+    size_t at = heads[kind] ? strlen(heads[kind]) : 0;
+    if (at == 0 || pattern.size < at + sizeof " = ''" + 1 || memcmp(pattern.data, heads[kind], at) != 0) return false;
+    if (pattern.data[at] == ' ') at++;
+    if (pattern.data[at++] != '=') return false;
+    if (pattern.data[at] == ' ') at++;
+    if (pattern.data[at++] != '\'' || at + 2 > pattern.size || memcmp(pattern.data + pattern.size - 2, "']", 2) != 0) return false;
+    *value = bytes_of(pattern.data + at, pattern.size - 2 - at);
+    return !memchr(value->data, '\'', value->size) && !memchr(value->data, '\\', value->size);
+}
+
+/* Is it the text of this observable, which is in its normal form? */
+static bool text_is(struct bytes text, struct observable observable) {
+    uint8_t value[64];
+    struct bytes wanted = observable.value;
+    switch (observable.kind) {
+    case OBSERVABLE_IPV4: return address_ipv4(value, text) && memcmp(value, wanted.data, wanted.size) == 0;
+    case OBSERVABLE_IPV6: return address_ipv6(value, text) && memcmp(value, wanted.data, wanted.size) == 0;
+    case OBSERVABLE_MD5:
+    case OBSERVABLE_SHA1:
+    case OBSERVABLE_SHA256:
+    case OBSERVABLE_SHA512:
+        return text.size == 2 * wanted.size && hex_decode(value, wanted.size, text) && memcmp(value, wanted.data, wanted.size) == 0;
+    default: return bytes_equal(text, wanted);
+    }
+}
+
+static int compare(struct observable a, struct observable b) {
+    if (a.kind != b.kind) return a.kind < b.kind ? -1 : 1;
+    return bytes_compare(a.value, b.value);
+}
+
+/* The author's program may be another version, with another normal form: then what it indexed is brought into ours. */
+static bool same_in_our_form(struct blockable_reader *reader, struct observable indexed, struct observable wanted) {
+    struct observable ours;
+    struct buf text = {0};
+    const char *reason;
+    bool same = false;
+    if (indexed.kind != wanted.kind || indexed.kind < OBSERVABLE_DOMAIN || indexed.kind > OBSERVABLE_EMAIL) return false;
+    if (reader->forms++ >= FORMS_MAX) return false;
+    observable_text(&text, indexed);
+    if (!text.failed && observable_normalise(&ours, wanted.kind, bytes_of_buf(&text), &reader->arena, &reason) == OK)
+        same = compare(ours, wanted) == 0;
+    buf_free(&text);
+    return same;
+}
+
+static void observable_find(struct blockable_reader *reader, struct observable wanted) {
+    const struct item *item = reader->item;
+    size_t from = 0, to = item->observable_count;
+    reader->valued = true;
+    while (from < to) {
+        size_t middle = from + (to - from) / 2;
+        int order = compare(item->observables[middle], wanted);
+        if (order == 0) {
+            name(reader, middle);
+            return;
+        }
+        if (order < 0)
+            from = middle + 1;
+        else
+            to = middle;
+    }
+    for (size_t i = 0; i < item->observable_count; i++)
+        if (same_in_our_form(reader, item->observables[i], wanted)) {
+            name(reader, i);
+            return;
+        }
+    reader->out->missing++;
+}
+
+static void on_comparison(void *context, const struct pattern_comparison *comparison) {
+    struct blockable_reader *reader = context;
+    struct observable observable;
+    if (pattern_observable(&observable, comparison, &reader->arena)) observable_find(reader, observable);
+}
+
+/* Behind START: when all of it has to be seen. Of several such windows the time that they share. */
+static bool window_read(struct blockable_reader *reader, struct patternlex *lex) {
+    uint64_t start_ms, stop_ms;
+    patternlex_next(lex);
+    if (!moment_parse(&start_ms, lex->content)) return false;
+    patternlex_next(lex);
+    patternlex_next(lex); /* STOP */
+    if (!moment_parse(&stop_ms, lex->content)) return false;
+    if (start_ms > reader->start_ms) reader->start_ms = start_ms;
+    if (reader->stop_ms == 0 || stop_ms < reader->stop_ms) reader->stop_ms = stop_ms;
+    return true;
+}
+
+/* Tokens are enough to see what joins values, negates, or bounds them in time. */
+static void joints_read(struct blockable_reader *reader, struct bytes pattern) {
+    struct patternlex lex;
+    for (patternlex_init(&lex, pattern); lex.token != TOKEN_END; patternlex_next(&lex)) {
+        enum patternlex_token token = lex.token;
+        if (token == TOKEN_AND || token == TOKEN_FOLLOWEDBY || token == TOKEN_NOT || token == TOKEN_NEQ) reader->out->joined = true;
+        if (token == TOKEN_BAD || (token == TOKEN_START && !window_read(reader, &lex))) reader->broken = true;
+        if (token == TOKEN_REPEATS) {
+            patternlex_next(&lex);
+            if (!bytes_equal_text(lex.content, "1")) reader->out->joined = true;
+        }
+        if (reader->broken) break;
+    }
+    if (reader->broken) reader->out->joined = true;
+}
+
+static void pattern_read_values(struct blockable_reader *reader, struct bytes pattern) {
+    const struct item *item = reader->item;
+    struct bytes value;
+    struct pattern_fault fault;
+    if (item->observable_count == 1 && plain_value(pattern, item->observables[0].kind, &value) &&
+        text_is(value, item->observables[0])) {
+        name(reader, 0);
+        return;
+    }
+    joints_read(reader, pattern);
+    if (reader->out->joined) return;
+    arena_reset(&reader->arena);
+    /* 2.0 takes what 2.1 does, and more. */
+    if (pattern_read(pattern, PATTERN_20, &reader->arena, on_comparison, reader, &fault) != OK) reader->broken = true;
+}
+
+/* --- the text --- */
+
+#define IS(text) (memcmp(key.data, text, sizeof(text) - 1) == 0)
+
+/* By length first: this runs for every key of every object. */
+static enum what property_of(struct bytes key) {
+    switch (key.size) {
+    case 6: return IS("labels") ? LABELS : NOTHING;
+    case 7: return IS("pattern") ? PATTERN : IS("revoked") ? REVOKED : NOTHING;
+    case 10: return IS("valid_from") ? VALID_FROM : IS("extensions") ? EXTENSIONS : NOTHING;
+    case 11: return IS("valid_until") ? VALID_UNTIL : NOTHING;
+    case 12: return IS("pattern_type") ? PATTERN_TYPE : NOTHING;
+    case 13: return IS("x_misp_to_ids") ? TO_IDS : NOTHING;
+    case 15: return IS("indicator_types") ? INDICATOR_TYPES : NOTHING;
+    default: return NOTHING;
+    }
+}
+
+void blockable_key(struct blockable_reader *reader, struct bytes key) {
+    reader->expected = NOTHING;
+    if (reader->depth >= sizeof reader->inside) return;
+    switch (reader->inside[reader->depth]) {
+    case ROOT: reader->expected = (uint8_t)property_of(key); break;
+    case EXTENSIONS:
+        if (bytes_equal_text(key, MISP_EXTENSION)) reader->expected = EXTENSION_OF_MISP;
+        break;
+    case EXTENSION_OF_MISP:
+        if (bytes_equal_text(key, "attribute")) reader->expected = ATTRIBUTE;
+        break;
+    case ATTRIBUTE:
+        if (bytes_equal_text(key, "to_ids")) reader->expected = TO_IDS;
+        break;
+    default: break;
+    }
+}
+
+void blockable_open(struct blockable_reader *reader, bool object) {
+    enum what what = reader->depth == 0 ? ROOT : (enum what)reader->expected;
+    bool list = what == INDICATOR_TYPES || what == LABELS;
+    reader->expected = NOTHING;
+    if (++reader->depth < sizeof reader->inside) reader->inside[reader->depth] = (uint8_t)(list == object ? NOTHING : what);
+}
+
+void blockable_close(struct blockable_reader *reader) {
+    reader->depth--;
+    reader->expected = NOTHING;
+}
+
+static bool equal_any_case(struct bytes text, const char *lower) {
+    if (text.size != strlen(lower)) return false;
+    for (size_t i = 0; i < text.size; i++)
+        if ((text.data[i] >= 'A' && text.data[i] <= 'Z' ? text.data[i] | 0x20 : text.data[i]) != (uint8_t)lower[i]) return false;
+    return true;
+}
+
+/* STIX 2.0 has the types of an indicator among its labels; tools that convert MISP's events put to_ids there. */
+static void label_read(struct blockable_reader *reader, struct bytes label) {
+    if (equal_any_case(label, "benign")) reader->benign = true;
+    if (equal_any_case(label, "misp:to_ids=\"false\"") || equal_any_case(label, "misp:to_ids=\"0\"")) reader->told = true;
+}
+
+void blockable_string(struct blockable_reader *reader, struct bytes value) {
+    unsigned inside = reader->depth < sizeof reader->inside ? reader->inside[reader->depth] : NOTHING;
+    if (reader->expected == NOTHING && inside <= ROOT) return;
+    if (inside == INDICATOR_TYPES || inside == LABELS) label_read(reader, value);
+    switch (reader->expected) {
+    case PATTERN:
+        if (bytes_equal_text(reader->item->type, "indicator")) pattern_read_values(reader, value);
+        break;
+    case PATTERN_TYPE: reader->other_language = !bytes_equal_text(value, "stix"); break;
+    case VALID_FROM: reader->broken |= !moment_parse(&reader->valid_from_ms, value); break;
+    case VALID_UNTIL: reader->broken |= !moment_parse(&reader->valid_until_ms, value); break;
+    case TO_IDS: reader->told |= equal_any_case(value, "false") || bytes_equal_text(value, "0"); break;
+    default: break;
+    }
+    reader->expected = NOTHING;
+}
+
+void blockable_scalar(struct blockable_reader *reader, enum jsonwalk_scalar scalar, struct bytes number) {
+    if (reader->expected == REVOKED) reader->revoked = scalar == JSONWALK_TRUE;
+    if (reader->expected == TO_IDS)
+        reader->told |= scalar == JSONWALK_FALSE || (scalar == JSONWALK_NUMBER && bytes_equal_text(number, "0"));
+    reader->expected = NOTHING;
+}
+
+static enum blockable_answer answer_of(const struct blockable_reader *reader) {
+    if (!bytes_equal_text(reader->item->type, "indicator")) return BLOCKABLE_NOTHING;
+    if (reader->revoked || reader->item->revoked) return BLOCKABLE_REVOKED;
+    if (reader->benign) return BLOCKABLE_BENIGN;
+    if (reader->told) return BLOCKABLE_TOLD;
+    if (reader->other_language) return BLOCKABLE_FORM;
+    if (reader->broken) return BLOCKABLE_BROKEN;
+    if (reader->out->joined) return BLOCKABLE_JOINED;
+    return reader->valued ? BLOCKABLE_VALUES : BLOCKABLE_FORM;
+}
+
+void blockable_end(struct blockable_reader *reader) {
+    struct blockable *out = reader->out;
+    uint64_t from_ms = reader->valid_from_ms;
+    if (from_ms <= reader->item->modified_ms) from_ms = from_ms > CLOCK_AHEAD_MS ? from_ms - CLOCK_AHEAD_MS : 0;
+    out->answer = answer_of(reader);
+    out->from_ms = from_ms > reader->start_ms ? from_ms : reader->start_ms;
+    out->until_ms = reader->valid_until_ms;
+    if (reader->stop_ms != 0 && (out->until_ms == 0 || reader->stop_ms < out->until_ms)) out->until_ms = reader->stop_ms;
+}

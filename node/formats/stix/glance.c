@@ -1,0 +1,143 @@
+#include "node/formats/stix/glance.h"
+
+#include <string.h>
+
+#define BLOCK 1024
+
+static uint8_t lower(uint8_t c) { return c >= 'A' && c <= 'Z' ? (uint8_t)(c + ('a' - 'A')) : c; }
+
+/* --- labels that stand as words: "tlp:amber" among tags and in texts, {"x_tlp": "amber"}, "tlp_2_0", a colour alone, or hidden behind escapes --- */
+
+/* The same function for processors with wider registers is chosen at the start. */
+#if defined(__x86_64__) && defined(__gnu_linux__) && !defined(__SANITIZE_ADDRESS__)
+#define WIDE __attribute__((target_clones("avx2", "default")))
+#else
+#define WIDE
+#endif
+
+/* Does "tlp" in any case, a string that begins with a colour, or "\u0" begin in these BLOCK bytes? Without branches, so that the compiler looks at many
+   bytes at once; it may say yes too often. Three more bytes can be read. */
+WIDE static bool words_begin(const uint8_t *at) {
+    uint8_t found = 0;
+    for (size_t i = 0; i < BLOCK; i++) {
+        uint8_t a = at[i] | 0x20, b = at[i + 1] | 0x20, c = at[i + 2] | 0x20, d = at[i + 3] | 0x20;
+        uint8_t word = (uint8_t)((a == 't') & (b == 'l') & (c == 'p'));
+        uint8_t colour =
+            (uint8_t)((a == '"') & (((b == 'a') & (c == 'm')) | ((b == 'r') & (c == 'e') & (d == 'd')) | ((b == 'g') & (c == 'r')) |
+                                    ((b == 'w') & (c == 'h')) | ((b == 'c') & (c == 'l'))));
+        uint8_t escape = (uint8_t)((a == ('\\' | 0x20)) & (b == 'u') & (c == '0'));
+        found |= (uint8_t)(word | colour | escape);
+    }
+    return found != 0;
+}
+
+static bool letter(uint8_t c) { return (lower(c) >= 'a' && lower(c) <= 'z') || (c >= '0' && c <= '9'); }
+
+/* "tlp" stands here. As a part of a longer word, such as a domain or a path, it says nothing. */
+static void word_read(struct glance *glance, const uint8_t *first, const uint8_t *at, const uint8_t *end) {
+    const uint8_t *stop = at + 3;
+    enum tlp tlp;
+    if (at > first && (letter(at[-1]) || strchr("/.-", at[-1]))) return;
+    if (stop < end && (strchr("/.", *stop) || (letter(*stop) && lower(*stop) != 'v'))) return;
+    if (stop < end && *stop == ':') stop++;
+    while (stop < end && (letter(*stop) || *stop == '+')) stop++;
+    if (stop - at > 4 && tlp_parse(&tlp, bytes_of(at, (size_t)(stop - at))))
+        glance->labels |= 1u << tlp;
+    else
+        glance->unsure = true;
+}
+
+/* A string that is a colour and no more: whether it is a label its key says. */
+static void colour_read(struct glance *glance, const uint8_t *at, const uint8_t *end) {
+    const uint8_t *stop = at + 1;
+    enum tlp tlp;
+    while (stop < end && (letter(*stop) || *stop == '+')) stop++;
+    if (stop < end && *stop != '.' && *stop != '-' && tlp_parse(&tlp, bytes_of(at + 1, (size_t)(stop - at - 1))))
+        glance->unsure = true;
+}
+
+/* An escaped letter may be part of anything; other escapes ("\u003c", "\u00e9") are part of no word that counts. */
+static void escape_read(struct glance *glance, const uint8_t *at, const uint8_t *end) {
+    if (end - at > 5 && at[3] == '0' && at[4] >= '4' && at[4] <= '7') glance->unsure = true;
+}
+
+static void words_look(struct glance *glance, struct bytes window, size_t done) {
+    const uint8_t *end = window.data + window.size;
+    for (size_t from = glance->seen; from < done && !glance->unsure; from += BLOCK) {
+        bool whole = from + BLOCK + 3 <= window.size;
+        if (whole && !words_begin(window.data + from)) continue;
+        for (const uint8_t *at = window.data + from; at < window.data + from + BLOCK && end - at > 3; at++) {
+            if (lower(at[0]) == 't' && lower(at[1]) == 'l' && lower(at[2]) == 'p') word_read(glance, window.data, at, end);
+            if (at[0] == '"') colour_read(glance, at, end);
+            if (at[0] == '\\' && at[1] == 'u' && at[2] == '0') escape_read(glance, at, end);
+        }
+    }
+}
+
+/* --- markings and references --- */
+
+static void marking_read(struct glance *glance, struct bytes id) {
+    if (id.size == glance->last_size && memcmp(id.data, glance->last, id.size) == 0) return;
+    enum tlp tlp = tlp_of_marking(id);
+    if (tlp == TLP_NONE)
+        glance->unsure = true; /* the marking is defined elsewhere */
+    else
+        glance->labels |= 1u << tlp;
+    glance->last_size = id.size <= sizeof glance->last ? id.size : 0;
+    memcpy(glance->last, id.data, glance->last_size);
+}
+
+/* The ids behind the key of a marking: one, or a list. */
+static void markings_read(struct glance *glance, const uint8_t *at, const uint8_t *end) {
+    bool list = false;
+    for (; at < end; at++) {
+        if (*at == '[') list = true;
+        if (*at == ']' || *at == '}') return;
+        if (*at != '"') continue;
+        const uint8_t *close = memchr(at + 1, '"', (size_t)(end - at - 1));
+        if (!close) break;
+        marking_read(glance, bytes_of(at + 1, (size_t)(close - at - 1)));
+        if (!list) return;
+        at = close;
+    }
+    glance->unsure = true; /* a list that has no end in sight */
+}
+
+static bool behind(const uint8_t *first, const uint8_t *at, const char *text) {
+    size_t size = strlen(text);
+    return (size_t)(at - first) >= size && memcmp(at - size, text, size) == 0;
+}
+
+/* An underscore stands here: is it that of a key which ends in _ref or _refs? */
+static void key_read(struct glance *glance, const uint8_t *first, const uint8_t *at, const uint8_t *end) {
+    if (end - at < 6 || memcmp(at, "_ref", 4) != 0) return;
+    const uint8_t *quote = at + 4 + (at[4] == 's');
+    if (*quote != '"') return;
+    if (behind(first, at, "marking"))
+        markings_read(glance, quote + 1, end);
+    else if (!behind(first, at, "_by"))
+        glance->refers = true;
+}
+
+size_t glance_look(struct glance *glance, struct bytes window, bool last) {
+    if (!last && window.size <= GLANCE_AHEAD + 2 * GLANCE_BACK) return 0;
+    size_t done = last ? window.size : window.size - GLANCE_AHEAD;
+    const uint8_t *end = window.data + window.size, *stop = window.data + done;
+    words_look(glance, window, done);
+    for (const uint8_t *at = window.data + glance->seen; at < stop && (at = memchr(at, '_', (size_t)(stop - at))); at++)
+        key_read(glance, window.data, at, end);
+    glance->seen = last ? 0 : GLANCE_BACK;
+    return done - glance->seen;
+}
+
+void glance_join(struct glance *glance, const struct glance *other) {
+    glance->labels |= other->labels;
+    glance->refers = glance->refers || other->refers, glance->unsure = glance->unsure || other->unsure;
+}
+
+bool glance_mixed(const struct glance *glance, enum tlp least) {
+    unsigned labels = glance->labels;
+    if (glance->unsure) return true;
+    if (least == TLP_NONE) return (labels & (labels - 1)) != 0;
+    return labels >> (least + 1) != 0;
+}

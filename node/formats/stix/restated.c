@@ -1,0 +1,185 @@
+#define _GNU_SOURCE /* memmem */
+#include "node/formats/stix/restated.h"
+
+#include "node/formats/markings/markrefs.h"
+#include "node/formats/json/meaning.h"
+
+#include <string.h>
+#include <strings.h>
+
+/* Times that are those of the conversion where nothing else was known: then they are the same as `created`. */
+static const char *const moments[] = {"\"valid_from\"", "\"first_observed\"", "\"last_observed\""};
+#define MOMENTS (sizeof moments / sizeof *moments)
+
+/* Members that the export of MISP events writes for each event, and those that change with any part of one. Texts that were made of an
+   event (misp_put.c) have such keys nowhere else. */
+static const struct {
+    const char *key, *value; /* the value as JSON; null: any */
+} passing[] = {
+    {"\"modified\"", NULL}, {"\"timestamp\"", NULL},          {"\"orgc\"", NULL},        {"\"orgc_uuid\"", NULL},
+    {"\"tags\"", NULL},     {"\"threat_level_id\"", "\"4\""}, {"\"analysis\"", "\"2\""},
+};
+
+/* Behind the string that begins at `at`. */
+static size_t string_end(struct bytes text, size_t at) {
+    for (at++; at < text.size && text.data[at] != '"'; at++)
+        if (text.data[at] == '\\') at++;
+    return at < text.size ? at + 1 : text.size;
+}
+
+/* Behind a string or a number; elsewhere nothing ends. */
+static size_t scalar_end(struct bytes text, size_t at) {
+    if (at < text.size && text.data[at] == '"') return string_end(text, at);
+    while (at < text.size && text.data[at] >= '0' && text.data[at] <= '9') at++;
+    return at;
+}
+
+static bool is(struct bytes text, size_t from, size_t to, const char *what) {
+    return strlen(what) == to - from && memcmp(text.data + from, what, to - from) == 0;
+}
+
+/* The value of `created`, with its quotes; empty: there is none. */
+static struct bytes created_of(struct bytes text) {
+    static const char key[] = "\"created\":";
+    const uint8_t *at = text.size > 0 ? memmem(text.data, text.size, key, sizeof key - 1) : NULL;
+    if (!at) return bytes_of(text.data, 0);
+    size_t from = (size_t)(at - text.data) + sizeof key - 1;
+    return bytes_of(text.data + from, scalar_end(text, from) - from);
+}
+
+static bool passes(struct bytes text, struct bytes created, size_t key, size_t colon, size_t end) {
+    if (is(text, key, colon, "\"created\"")) return true;
+    for (size_t i = 0; i < MOMENTS; i++)
+        if (is(text, key, colon, moments[i])) return bytes_equal(bytes_of(text.data + colon + 1, end - colon - 1), created);
+    for (size_t i = 0; i < sizeof passing / sizeof *passing; i++)
+        if (is(text, key, colon, passing[i].key)) return !passing[i].value || is(text, colon + 1, end, passing[i].value);
+    return false;
+}
+
+/* A label that is a marking: "tlp:green", with its quotes. */
+static bool is_marking(struct bytes text, size_t at, size_t end) {
+    for (at++; at < end && text.data[at] == ' ';) at++;
+    const char *label = (const char *)text.data + at;
+    return end - at > 5 && (strncasecmp(label, "tlp:", 4) == 0 || strncasecmp(label, "pap:", 4) == 0);
+}
+
+/* The list of labels that begins at `at`, but for markings. Behind its bracket. */
+static size_t labels_put(struct buf *out, struct bytes text, size_t at, bool *any) {
+    while (at < text.size && text.data[at] == '"') {
+        size_t end = string_end(text, at);
+        if (!is_marking(text, at, end)) {
+            if (*any) buf_put_u8(out, ',');
+            buf_put(out, bytes_of(text.data + at, end - at));
+            *any = true;
+        }
+        at = end < text.size && text.data[end] == ',' ? end + 1 : end;
+    }
+    return at < text.size ? at + 1 : at;
+}
+
+/* A member was left out: so is the comma before it, or behind the first one. */
+static size_t comma_drop(struct buf *out, struct bytes text, size_t at) {
+    if (out->size > 0 && out->data[out->size - 1] == ',')
+        out->size--;
+    else if (at < text.size && text.data[at] == ',')
+        at++;
+    return at;
+}
+
+/* Appends a text that was made from a MISP event, without its volatile members (see `passing`). */
+static void lasting_put(struct buf *out, struct bytes text) {
+    static const char labels[] = "\"labels\":[";
+    struct bytes created = created_of(text);
+    size_t from = 0, at = 0;
+    while (at < text.size && !out->failed) {
+        if (text.data[at] != '"') {
+            at++;
+            continue;
+        }
+        size_t colon = string_end(text, at), end = colon < text.size && text.data[colon] == ':' ? scalar_end(text, colon + 1) : 0;
+        bool list = text.size - at > sizeof labels && memcmp(text.data + at, labels, sizeof labels - 1) == 0, any = false;
+        if (!list && !(end > 0 && passes(text, created, at, colon, end))) {
+            at = colon;
+            continue;
+        }
+        buf_put(out, bytes_of(text.data + from, at - from));
+        size_t before = out->size;
+        if (list) {
+            buf_put_text(out, labels);
+            end = labels_put(out, text, at + sizeof labels - 1, &any);
+            buf_put_u8(out, ']');
+        }
+        if (!any && !out->failed) out->size = before;
+        from = at = any ? end : comma_drop(out, text, end);
+    }
+    buf_put(out, bytes_of(text.data + from, text.size - from));
+}
+
+static void plain_put(struct buf *out, struct bytes text, bool converted) {
+    struct buf unlabelled = {0};
+    if (!converted) {
+        markrefs_strip(out, text);
+        return;
+    }
+    markrefs_strip(&unlabelled, text);
+    lasting_put(out, bytes_of_buf(&unlabelled));
+    out->failed |= unlabelled.failed;
+    buf_free(&unlabelled);
+}
+
+void restated_plain(struct buf *out, struct bytes text) { plain_put(out, text, true); }
+
+/* The key of the string whose inside `at` is, when it is the value of a member; at most a timestamp further on. */
+static struct bytes key_before(struct bytes text, size_t at) {
+    size_t quote = at, end;
+    while (quote > 0 && at - quote < 32 && text.data[quote - 1] != '"') quote--;
+    if (quote < 3 || text.data[quote - 1] != '"' || text.data[quote - 2] != ':') return bytes_of(text.data, 0);
+    end = quote - 2;
+    for (quote = end - 1; quote > 0 && text.data[quote - 1] != '"';) quote--;
+    return quote > 0 ? bytes_of(text.data + quote - 1, end - quote + 1) : bytes_of(text.data, 0);
+}
+
+/* Almost all texts that say the same differ in nothing but the moment of their making: `created`, `modified`, and the moments beside. */
+static bool same_but_moments(struct bytes a, struct bytes b) {
+    struct bytes created_a = bytes_of(NULL, 0), created_b = created_a;
+    if (a.size != b.size) return false;
+    for (size_t i = 0; i < a.size; i++) {
+        if (a.data[i] == b.data[i]) continue;
+        struct bytes key = key_before(a, i), key_b = key_before(b, i);
+        if (key.size == 0 || !bytes_equal(key, key_b)) return false;
+        size_t from = (size_t)(key.data - a.data) + key.size + 1, end = string_end(a, from);
+        if (end != string_end(b, from)) return false;
+        if (created_a.size == 0) created_a = created_of(a), created_b = created_of(b);
+        if (!bytes_equal_text(key, "\"modified\"") &&
+            !(passes(a, created_a, from - 1 - key.size, from - 1, end) && passes(b, created_b, from - 1 - key.size, from - 1, end)))
+            return false;
+        i = end - 1;
+    }
+    return true;
+}
+
+bool restated_same(struct bytes a, struct bytes b, bool converted) {
+    struct buf plain_a = {0}, plain_b = {0};
+    if (bytes_equal(a, b) || (converted && same_but_moments(a, b))) return true;
+    plain_put(&plain_a, a, converted);
+    plain_put(&plain_b, b, converted);
+    bool same = !plain_a.failed && !plain_b.failed && bytes_equal(bytes_of_buf(&plain_a), bytes_of_buf(&plain_b));
+    if (!same && !plain_a.failed && !plain_b.failed && !converted)
+        same = meaning_same(bytes_of_buf(&plain_a), bytes_of_buf(&plain_b));
+    buf_free(&plain_a);
+    buf_free(&plain_b);
+    return same;
+}
+
+void restated_begin(uint8_t *text, size_t size, struct bytes before) {
+    struct bytes now = created_of(bytes_of(text, size)), first = created_of(before);
+    if (now.size != first.size || now.size < 3) return;
+    uint8_t made[40];
+    size_t length = now.size;
+    if (length > sizeof made) return;
+    memcpy(made, now.data, length);
+    for (uint8_t *at = text; (at = memmem(at, (size_t)(text + size - at), made, length)); at += length) {
+        struct bytes key = key_before(bytes_of(text, size), (size_t)(at - text) + 1);
+        if (bytes_equal_text(key, "\"created\"") || bytes_equal_text(key, "\"valid_from\"")) memcpy(at, first.data, length);
+    }
+}

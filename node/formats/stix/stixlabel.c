@@ -1,0 +1,152 @@
+#include "node/formats/markings/markdefs.h"
+#include "node/formats/stix/stix_core.h"
+
+enum err stixlabel_learn(struct stix *stix) {
+    const struct stixobject *object = &stix->object;
+    struct stixmarks_definition definition;
+    struct bytes type = object->values[STIX_DEFINITION_TYPE].text;
+    enum stixmarks_result result = stixmarks_define(stix->reader, object->text, type, &stix->arena, &definition);
+    if (result == STIXMARKS_NO_MEMORY) return ERR_MEMORY;
+    const struct marking_said said = {&definition.marks, definition.tlp, definition.title, result == STIXMARKS_GOOD};
+    enum err err = markings_add(&stix->markings, object->values[STIX_ID].text, &said);
+    return err == ERR_LIMIT ? OK : err; /* one too many is not known, like one that never came */
+}
+
+static void marks_add(struct stix *stix, const struct marks *more) { unclear_merge(&stix->marks, more); }
+
+static void unknown_add(struct stix *stix, struct bytes name, struct bytes id) {
+    unclear_marking(&stix->unclear, name, id, &stix->marks, &stix->item.tlp);
+}
+
+/* The selector is told where the part's marking is what makes the whole so restrictive. */
+static void selector_set(struct stix *stix, struct bytes selector) {
+    struct marks part = {.selector = selector};
+    if (selector.size == 0 || selector.size > MARKS_TEXT_BYTES_MAX) part.selector = bytes_of_text("of a granular marking");
+    marks_add(stix, &part);
+}
+
+/* False: a marking-definition has not come yet. */
+static bool referred_add(struct stix *stix, const struct stix_marking *marking) {
+    const struct marking_entry *entry = markings_find(&stix->markings, marking->id);
+    struct marks marks = {.pap = markdefs_pap_of(marking->id)};
+    if (marks.pap != PAP_NONE) {
+        marks_add(stix, &marks);
+        return true;
+    }
+    if (!entry && !stix->last) return false;
+    if (!entry && markdefs_statement(marking->id)) return true;
+    if (!entry || !entry->understood || marks_decode(&marks, entry->encoded) != OK) {
+        unknown_add(stix, entry ? entry->title : bytes_of(NULL, 0), marking->id);
+    } else {
+        marks_add(stix, &marks);
+        stix->item.tlp = tlp_stricter(stix->item.tlp, entry->tlp);
+    }
+    bool says = !entry || entry->encoded.size > 0 || entry->tlp != TLP_NONE || !entry->understood;
+    if (marking->selector.size > 0 && says) selector_set(stix, marking->selector);
+    return true;
+}
+
+static enum err extension_add(struct stix *stix) {
+    struct marks marks;
+    struct bytes what;
+    enum stixmarks_result result = stixmarks_read(stix->reader, stix->object.text, &stix->arena, &marks, &what);
+    if (result == STIXMARKS_NO_MEMORY) return ERR_MEMORY;
+    result == STIXMARKS_GOOD ? marks_add(stix, &marks) : unknown_add(stix, what, bytes_of(NULL, 0));
+    return OK;
+}
+
+/* Adds the labels that the object inherits from its holders. */
+static void holders_add_label(struct stix *stix) {
+    struct holders_label label;
+    struct marks marks;
+    if (stix->holders.full)
+        marks_add(stix, &(struct marks){.unknown = bytes_of_text("of too many reports and the like: split the input")});
+    if (stix->holders.full || !holders_find(&stix->holders, stix->item.id, &label)) return;
+    stix->item.tlp = tlp_stricter(stix->item.tlp, label.tlp);
+    if (label.unsure.size > 0) {
+        unknown_add(stix, label.unsure, label.unsure_id);
+    } else if (marks_decode(&marks, label.marks) == OK) {
+        marks_add(stix, &marks);
+    }
+}
+
+static enum err marks_put(struct stix *stix) {
+    if (marks_empty(&stix->marks)) return OK;
+    buf_clear(&stix->encoded);
+    enum err err = marks_write(&stix->encoded, &stix->marks);
+    if (err == ERR_RANGE || err == ERR_TOO_BIG) {
+        buf_clear(&stix->encoded);
+        err = marks_write(&stix->encoded, &(struct marks){.unknown = bytes_of_text("with a value out of range")});
+    }
+    stix->item.marks = bytes_of_buf(&stix->encoded);
+    return err;
+}
+
+bool stixlabel_missing(const struct stix *stix) {
+    return stix->item.tlp == TLP_NONE && !bytes_equal_text(stix->item.type, "marking-definition");
+}
+
+enum err stixlabel_collect(struct stix *stix, bool *complete) {
+    struct stixobject *object = &stix->object;
+    bool held = stix->last && stixlabel_missing(stix) && (stix->holders.held || stix->holders.full);
+    *complete = true;
+    stix->item.marks = bytes_of(NULL, 0);
+    stix->unclear.count = 0;
+    if (!stix->options->marks && !object->labelled && !object->extended && object->marking_count == 0 && !held &&
+        object->tlp_granular <= object->tlp_object)
+        return OK;
+    stix->unclear.source =
+        object->values[STIX_CREATED_BY].form == STIX_STRING ? object->values[STIX_CREATED_BY].text : stix->options->source;
+    stix->marks = stix->options->marks ? *stix->options->marks : (struct marks){0};
+    for (size_t i = 0; i < object->marking_count; i++)
+        if (!referred_add(stix, &object->markings[i])) *complete = false;
+    if (!*complete) return OK;
+    if (object->markings_full) unknown_add(stix, bytes_of_text("beyond the 64th"), bytes_of(NULL, 0));
+    if (object->labelled) marks_add(stix, &object->label_marks);
+    if (object->label_bad.size > 0) unknown_add(stix, object->label_bad, bytes_of(NULL, 0));
+    if (object->tlp_granular > tlp_stricter(object->tlp_object, stix->options->tlp)) selector_set(stix, object->tlp_selector);
+    bool definition = bytes_equal_text(object->values[STIX_TYPE].text, "marking-definition");
+    enum err err = object->extended && !definition ? extension_add(stix) : OK;
+    /* A definition may have given it one. */
+    if (held && stixlabel_missing(stix)) holders_add_label(stix);
+    return err == OK ? marks_put(stix) : err;
+}
+
+static enum err hold(struct stix *stix, struct bytes id, const struct holders_label *label, bool own) {
+    const struct buf *refs = &stix->object.refs;
+    if (refs->failed) return ERR_MEMORY;
+    return holders_add(&stix->holders, id, (const uint64_t *)(const void *)refs->data, refs->size / sizeof(uint64_t), label, own);
+}
+
+enum err stixlabel_hold(struct stix *stix) {
+    struct holders_label label = {.tlp = stix->item.tlp};
+    struct buf encoded = {0};
+    enum err err = OK;
+    if (stix->object.refs.size == 0) return OK;
+    if (stix->item.marks.size > 0) {
+        /* Gradings, selectors and who hears of sightings are of the holder alone. */
+        struct marks marks = stix->marks;
+        marks.grade_count = 0, marks.sightings = 0, marks.selector = bytes_of(NULL, 0);
+        if (!marks_empty(&marks)) err = marks_write(&encoded, &marks);
+        label.marks = bytes_of_buf(&encoded);
+    }
+    if (stix->unclear.count > 0) label.unsure = stix->unclear.list[0].name, label.unsure_id = stix->unclear.list[0].id;
+    if (err == OK) err = hold(stix, stix->item.id, &label, stix->item.tlp != TLP_NONE);
+    buf_free(&encoded);
+    return err;
+}
+
+enum err stixlabel_hold_refused(struct stix *stix) {
+    const struct stixobject *object = &stix->object;
+    struct buf encoded = {0};
+    struct holders_label label = {.tlp = tlp_stricter(object->tlp_object, tlp_stricter(object->tlp_granular, object->label_tlp))};
+    if (object->refs.size == 0) return OK;
+    enum err err = OK;
+    if (object->marking_malformed || object->marking_bad.data) {
+        err = marks_write(&encoded, &(struct marks){.unknown = bytes_of_text("of a report or the like that was refused")});
+        label.marks = bytes_of_buf(&encoded);
+    }
+    if (err == OK) err = hold(stix, object->values[STIX_ID].text, &label, true);
+    buf_free(&encoded);
+    return err;
+}

@@ -1,0 +1,111 @@
+#include "node/formats/stix/web_facts.h"
+
+#include "node/base/moment.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+enum { EXPECT_NONE, EXPECT_ID, EXPECT_TYPE, EXPECT_MODIFIED, EXPECT_CREATED, EXPECT_SPEC };
+
+struct web_facts_reader {
+    struct jsonwalk *walk;
+    struct blockable_reader *blockable;
+    const struct item *item;
+    struct web_facts *out;
+    unsigned depth;
+    int expect;
+    bool object, id_agrees, type_agrees;
+};
+
+static void on_open(void *context, bool object) {
+    struct web_facts_reader *reader = context;
+    blockable_open(reader->blockable, object);
+    if (reader->depth++ == 0) reader->object = object;
+    reader->expect = EXPECT_NONE;
+}
+
+static void on_close(void *context, bool object) {
+    struct web_facts_reader *reader = context;
+    (void)object;
+    blockable_close(reader->blockable);
+    reader->depth--;
+    reader->expect = EXPECT_NONE;
+}
+
+static void on_key(void *context, struct bytes key) {
+    static const char *const keys[] = {NULL, "id", "type", "modified", "created", "spec_version"};
+    struct web_facts_reader *reader = context;
+    blockable_key(reader->blockable, key);
+    reader->expect = EXPECT_NONE;
+    if (reader->depth == 1) markrefs_key(&reader->out->places, reader->item->text, key);
+    for (int i = EXPECT_ID; reader->depth == 1 && i <= EXPECT_SPEC; i++)
+        if (bytes_equal_text(key, keys[i])) reader->expect = i;
+}
+
+static void keep(char *out, size_t size, struct bytes text) {
+    if (text.size >= size) return;
+    memcpy(out, text.data, text.size);
+    out[text.size] = 0;
+}
+
+static void on_string(void *context, struct bytes value) {
+    struct web_facts_reader *reader = context;
+    blockable_string(reader->blockable, value);
+    if (reader->depth == 1) markrefs_value(&reader->out->places, value);
+    switch (reader->expect) {
+    case EXPECT_ID: reader->id_agrees = bytes_equal(value, reader->item->id); break;
+    case EXPECT_TYPE: reader->type_agrees = bytes_equal(value, reader->item->type); break;
+    case EXPECT_MODIFIED: keep(reader->out->modified, sizeof reader->out->modified, value); break;
+    case EXPECT_CREATED: keep(reader->out->created, sizeof reader->out->created, value); break;
+    case EXPECT_SPEC: keep(reader->out->spec_version, sizeof reader->out->spec_version, value); break;
+    default: break;
+    }
+    reader->expect = EXPECT_NONE;
+}
+
+static void on_scalar(void *context, enum jsonwalk_scalar scalar, struct bytes number) {
+    struct web_facts_reader *reader = context;
+    blockable_scalar(reader->blockable, scalar, number);
+    reader->expect = EXPECT_NONE;
+}
+
+static const struct jsonwalk_events events = {on_open, on_close, on_key, on_string, on_scalar};
+
+struct web_facts_reader *web_facts_new(void) {
+    struct web_facts_reader *reader = calloc(1, sizeof *reader);
+    if (!reader) return NULL;
+    reader->walk = jsonwalk_new(&events);
+    reader->blockable = blockable_reader_new();
+    if (reader->walk && reader->blockable) return reader;
+    web_facts_free(reader);
+    return NULL;
+}
+
+void web_facts_free(struct web_facts_reader *reader) {
+    if (!reader) return;
+    jsonwalk_free(reader->walk);
+    blockable_reader_free(reader->blockable);
+    free(reader);
+}
+
+bool web_facts_stix_20(const struct web_facts *facts) {
+    return facts->spec_version[0] ? strcmp(facts->spec_version, "2.1") != 0 : facts->created[0] != 0;
+}
+
+uint64_t web_facts_version_us(const struct web_facts *facts) {
+    uint64_t moment_us;
+    return moment_parse_us(&moment_us, bytes_of_text(facts->modified[0] ? facts->modified : facts->created)) ? moment_us : 0;
+}
+
+enum err web_facts_read(struct web_facts_reader *reader, const struct item *item, struct web_facts *out) {
+    struct jsonwalk_fault fault;
+    *out = (struct web_facts){.places.known = true};
+    reader->item = item, reader->out = out;
+    reader->depth = 0, reader->expect = EXPECT_NONE;
+    reader->object = reader->id_agrees = reader->type_agrees = false;
+    blockable_begin(reader->blockable, item, &out->blockable);
+    enum err err = jsonwalk_run(reader->walk, item->text, reader, &fault);
+    blockable_end(reader->blockable);
+    if (err == ERR_MEMORY) return err;
+    return err == OK && reader->object && reader->id_agrees && reader->type_agrees ? OK : ERR_SYNTAX;
+}

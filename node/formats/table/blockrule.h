@@ -1,0 +1,16 @@
+/* blockrule: the value that a Suricata rule of `comity export` stands for. Pure. */
+#ifndef NODE_BLOCKRULE_H
+#define NODE_BLOCKRULE_H
+
+#include "gossip/records/item.h"
+
+struct blockrule {
+    enum observable_kind kind; /* OBSERVABLE_TEXT: an address, whose form tells which */
+    struct buf value;          /* its text */
+    struct bytes label;        /* the message's last part, such as "TLP:GREEN": a view of the line */
+};
+
+/* False: the rule was made by somebody else. A name has two rules: that of its TLS handshakes is `known` and says nothing new. */
+bool blockrule_read(struct blockrule *out, struct bytes line, bool *known) MUST_USE;
+
+#endif

@@ -1,0 +1,73 @@
+#include "node/formats/table/column.h"
+
+#include "node/formats/table/column_names.h"
+#include "node/formats/text/fold.h"
+#include "node/formats/markings/scheme.h"
+
+#include <string.h>
+
+#define NAME_BYTES 64 /* folded; a longer name is a text that words decide on */
+
+#define DOMAIN KINDS_OF(OBSERVABLE_DOMAIN)
+#define URL    KINDS_OF(OBSERVABLE_URL)
+#define EMAIL  KINDS_OF(OBSERVABLE_EMAIL)
+
+struct column column_of_name(struct bytes name) {
+    char folded[NAME_BYTES];
+    struct column column;
+    if (fold(folded, sizeof folded, name, true) && column_named(folded, &column)) return column;
+    if (scheme_name_of(name) != SCHEME_NAME_NONE) return (struct column){COLUMN_MARKING, 0, true};
+    unsigned kinds = kindwords_column(name);
+    return (struct column){kinds ? COLUMN_VALUE : COLUMN_LEFT_OUT, kinds, false};
+}
+
+/* The words that an operator may use for columns, and their internal meanings. */
+static const struct word {
+    const char *word;
+    enum column_use use;
+    unsigned kinds;
+    const char *text;
+} words[] = {
+    {"value", COLUMN_VALUE, KINDS_ANY, NULL},
+    {"ip", COLUMN_VALUE, KINDS_ADDRESS, NULL},
+    {"ipv4", COLUMN_VALUE, KINDS_OF(OBSERVABLE_IPV4), NULL},
+    {"ipv6", COLUMN_VALUE, KINDS_OF(OBSERVABLE_IPV6), NULL},
+    {"domain", COLUMN_VALUE, DOMAIN, NULL},
+    {"url", COLUMN_VALUE, URL, NULL},
+    {"email", COLUMN_VALUE, EMAIL, NULL},
+    {"hash", COLUMN_VALUE, KINDS_HASH, NULL},
+    {"md5", COLUMN_VALUE, KINDS_OF(OBSERVABLE_MD5), NULL},
+    {"sha1", COLUMN_VALUE, KINDS_OF(OBSERVABLE_SHA1), NULL},
+    {"sha256", COLUMN_VALUE, KINDS_OF(OBSERVABLE_SHA256), NULL},
+    {"sha512", COLUMN_VALUE, KINDS_OF(OBSERVABLE_SHA512), NULL},
+    {"type", COLUMN_TYPE, 0, "type of the value"},
+    {"netmask", COLUMN_PREFIX, 0, "length of the network"},
+    {"range_end", COLUMN_END, 0, "end of the range"},
+    {"marking", COLUMN_MARKING, 0, "marking"},
+    {"valid_until", COLUMN_VALID_UNTIL, 0, "valid until"},
+    {"description", COLUMN_DESCRIPTION, 0, "description"},
+    {"labels", COLUMN_LABELS, 0, "labels"},
+    {"confidence", COLUMN_CONFIDENCE, 0, "confidence"},
+    {"to_ids", COLUMN_TO_IDS, 0, "whether to raise alarms"},
+    {"action", COLUMN_ACTION, 0, "whether to block or allow"},
+    {"none", COLUMN_LEFT_OUT, 0, "left out"},
+};
+const char column_words[] =
+    "value, ip, ipv4, ipv6, domain, url, email, hash, md5, sha1, sha256, sha512, type, netmask, range_end, marking, valid_until, "
+    "description, labels, confidence, to_ids, action and none";
+
+bool column_of_word(struct bytes word, struct column *out) {
+    for (size_t i = 0; i < sizeof words / sizeof *words; i++)
+        if (bytes_equal_text(word, words[i].word)) {
+            *out = (struct column){words[i].use, words[i].kinds, true};
+            return true;
+        }
+    return false;
+}
+
+const char *column_text(struct column column) {
+    if (column.use == COLUMN_VALUE) return kindwords_text(column.kinds);
+    for (size_t i = 0; i < sizeof words / sizeof *words; i++)
+        if (words[i].use == column.use) return words[i].text;
+    return "id of the object that had the value";
+}

@@ -1,0 +1,54 @@
+/* column: the meaning of a table column, from its name or from the operator's choice. deploy/manual/CSV.md documents the names.
+   Pure. */
+#ifndef NODE_COLUMN_H
+#define NODE_COLUMN_H
+
+#include "node/formats/text/date.h"
+#include "node/formats/table/kindwords.h"
+
+enum column_use {
+    COLUMN_LEFT_OUT,
+    COLUMN_VALUE,
+    COLUMN_TYPE,   /* of which kind the row's values are */
+    COLUMN_PREFIX, /* the length or mask of the network whose address stands beside it */
+    COLUMN_END,    /* the last address of the range whose first one stands beside it */
+    COLUMN_MARKING,
+    COLUMN_VALID_UNTIL,
+    COLUMN_DESCRIPTION,
+    COLUMN_LABELS,
+    COLUMN_CONFIDENCE,
+    COLUMN_TO_IDS,
+    COLUMN_ACTION, /* "Block", "Allowed" */
+    COLUMN_ID,     /* of the object that had the value, as `comity export csv` writes it */
+    COLUMN_USE_COUNT
+};
+
+struct column {
+    enum column_use use;
+    unsigned kinds; /* of COLUMN_VALUE; of several kinds when the value's form decides */
+    bool exact;     /* the name means this and nothing else; otherwise words of it do, and the cells have to agree */
+};
+
+/* By its name, in any case and spelling. */
+struct column column_of_name(struct bytes name);
+
+/* By the word that an operator uses for it ("sha256", "valid_until", "none"). False: it is none. */
+bool column_of_word(struct bytes word, struct column *out);
+extern const char column_words[]; /* all of them, for a message */
+
+/* "SHA-256 hashes", "description". */
+const char *column_text(struct column column);
+
+/* The operator's choice for a column of a table. */
+struct column_choice {
+    struct bytes name; /* as in the table, in any case, or its number from 1 */
+    struct column column;
+};
+#define COLUMN_CHOICES_MAX 64
+struct column_choices {
+    struct column_choice list[COLUMN_CHOICES_MAX];
+    size_t count;
+    enum date_order dates;
+};
+
+#endif

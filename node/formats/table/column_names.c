@@ -1,0 +1,64 @@
+#include "node/formats/table/column_names.h"
+
+#include <string.h>
+
+/* Folded (fold.h). After the English ones those in German, French, Spanish, Portuguese, Italian, Dutch and Polish, also without their accents where people leave
+   them out. */
+static const struct {
+    enum column_use use;
+    unsigned kinds;
+    const char *names;
+    bool cells; /* have to agree: in some language the name means something else */
+} columns[] = {
+    {COLUMN_VALUE, KINDS_ANY,
+     "|value|values|indicator|indicators|indicator value|ioc|iocs|ioc value|observable|observables|observable value"
+     "|wert|werte|indikator|indikatoren|valeur|valeurs|indicateur|indicateurs|valor|valores|indicador|indicadores"
+     "|valore|valori|indicatore|indicatori|waarde|waarden|indicatoren|wartość|wartości|wskaźnik|wskaźniki|",
+     false},
+    {COLUMN_VALUE, KINDS_ANY, "|data|", true}, /* a date in Italian, Polish and Portuguese */
+    {COLUMN_VALUE, KINDS_ADDRESS, "|start|start ip|", false},
+    {COLUMN_END, 0, "|end|end ip|", false},
+    {COLUMN_TYPE, 0,
+     "|type|kind|indicator type|indicator kind|ioc type|observable type|entity type|value type|data type|attribute type|type of "
+     "indicator|type of ioc"
+     "|typ|indikatortyp|type d indicateur|tipo|tipo de indicador|tipo di indicatore|soort|rodzaj|typ wskaźnika|",
+     false},
+    {COLUMN_PREFIX, 0, "|netmask|mask|prefix length|prefixlen|netzmaske|", false},
+    {COLUMN_VALID_UNTIL, 0,
+     "|valid until|valid to|expires|expires at|expiry|expiry date|expiration|expiration date|expiration time|expiration date time"
+     "|gültig bis|gueltig bis|ablaufdatum|läuft ab am|gültigkeitsende|verfallsdatum|valable jusqu au|fin de validité|fin de "
+     "validite|valide jusqu au|date d expiration|expire le"
+     "|válido hasta|valido hasta|fecha de caducidad|fecha de expiración|fecha de expiracion|caduca el"
+     "|válido até|valido até|valido ate|data de validade|data de expiração|data de expiracao"
+     "|valido fino al|valido fino a|scadenza|data di scadenza|geldig tot|vervaldatum|verloopt op"
+     "|ważny do|wazny do|ważne do|wazne do|data ważności|data waznosci|data wygaśnięcia|",
+     false},
+    {COLUMN_DESCRIPTION, 0,
+     "|description|comment|comments|note|notes|remark|remarks|beschreibung|kommentar|kommentare|bemerkung|bemerkungen|anmerkung|"
+     "anmerkungen|hinweis|hinweise"
+     "|commentaire|commentaires|remarque|remarques|descripción|descripcion|comentario|comentarios|observaciones|nota|notas"
+     "|descrição|descricao|comentário|comentários|observações|descrizione|commento|commenti"
+     "|beschrijving|omschrijving|opmerking|opmerkingen|opis|komentarz|uwagi|",
+     false},
+    {COLUMN_LABELS, 0, "|labels|tags|schlagwörter|schlagworte|étiquettes|etiquettes|etiquetas|etichette|etykiety|", false},
+    {COLUMN_CONFIDENCE, 0,
+     "|confidence|confidence level|confidence score|konfidenz|confiance|niveau de confiance|confianza|nivel de "
+     "confianza|confiança|nível de confiança|",
+     false},
+    {COLUMN_TO_IDS, 0, "|to ids|", false},
+    {COLUMN_ACTION, 0, "|action|aktion|acción|accion|ação|azione|actie|", false},
+    {COLUMN_MARKING, 0, "|meta desc|conditions of use|",
+     false}, /* of Zeek, where `comity export` writes label and id; as `comity export csv` writes them */
+    {COLUMN_ID, 0, "|id|", false},
+};
+
+bool column_named(const char *folded, struct column *out) {
+    size_t size = strlen(folded);
+    for (size_t i = 0; i < sizeof columns / sizeof *columns && size > 0; i++)
+        for (const char *at = columns[i].names; (at = strstr(at, folded)) != NULL; at++)
+            if (at[-1] == '|' && at[size] == '|') {
+                *out = (struct column){columns[i].use, columns[i].kinds, !columns[i].cells};
+                return true;
+            }
+    return false;
+}

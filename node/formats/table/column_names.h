@@ -1,0 +1,10 @@
+/* column_names: known column names, in English and the other languages of agencies' spreadsheets. Pure. */
+#ifndef NODE_COLUMN_NAMES_H
+#define NODE_COLUMN_NAMES_H
+
+#include "node/formats/table/column.h"
+
+/* `folded`: the whole name, by fold(). False: other words have to tell. */
+bool column_named(const char *folded, struct column *out);
+
+#endif

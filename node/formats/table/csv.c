@@ -1,0 +1,288 @@
+#include "node/formats/table/csv.h"
+
+#include "gossip/codec/pack.h"
+#include "node/formats/text/blanks.h"
+#include "node/formats/table/csvsource.h"
+#include "node/formats/values/stixid.h"
+#include "node/formats/table/tablerows.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+struct csv {
+    const struct intake_options *options;
+    struct buf window; /* unread input: the start of the table until its layout is learned, then the start of a row */
+    bool learned;
+    bool skipping; /* the rest of a line that is too long */
+    struct table table;
+    struct csvrow row;
+    bool windows_told;
+    struct csvsource source;
+    struct csvsource_values values; /* of one cell */
+    struct intake_place place;      /* of the row being read */
+    struct arena names;
+    struct generate generate;
+    enum err error; /* sticky */
+};
+
+struct csv *csv_new(const struct intake_options *options, uint64_t offset_first) {
+    struct csv *csv = calloc(1, sizeof *csv);
+    if (csv == NULL) return NULL;
+    csv->options = options;
+    buf_init(&csv->window, 0);
+    csv->place = (struct intake_place){.byte_offset = offset_first, .line = 1};
+    generate_init(&csv->generate, options);
+    return csv;
+}
+
+void csv_free(struct csv *csv) {
+    if (csv == NULL) return;
+    buf_free(&csv->window);
+    csvrow_free(&csv->row);
+    csvsource_free(&csv->source);
+    arena_free(&csv->names);
+    generate_free(&csv->generate);
+    free(csv);
+}
+
+static void refuse(struct csv *csv, const char *reason) { csv->options->refuse(csv->options->context, &csv->place, NULL, reason); }
+
+/* --- a row --- */
+
+static const char *fault_text(enum csvrow_fault fault) {
+    switch (fault) {
+    case CSVROW_TOO_LONG: return "the row is longer than 65536 bytes (is a quote left open?)";
+    case CSVROW_TOO_MANY: return "the row has more than 256 fields";
+    case CSVROW_BEHIND_QUOTE: return "text stands behind a closing quote; write a quote inside a field twice";
+    case CSVROW_OPEN_QUOTE: return "a quote is opened and not closed; write a quote inside a field twice";
+    case CSVROW_GOOD: break;
+    }
+    return NULL;
+}
+
+/* Empty fields behind the last column say nothing. */
+static size_t fields_said(const struct csvrow *row, size_t columns) {
+    size_t count = row->field_count;
+    while (count > columns && csvrow_field(row, count - 1).size == 0) count--;
+    return count;
+}
+
+static bool row_sound(struct csv *csv) {
+    char reason[CSVSOURCE_REASON_BYTES];
+    const struct csvrow *row = &csv->row;
+    size_t fields = fields_said(row, csv->table.count);
+    if (row->fault != CSVROW_GOOD) {
+        refuse(csv, fault_text(row->fault));
+        return false;
+    }
+    if (fields != csv->table.count) {
+        snprintf(reason, sizeof reason, "the row has %zu fields and the header %zu; quote fields that hold the delimiter", fields,
+                 csv->table.count);
+        refuse(csv, reason);
+        return false;
+    }
+    csv->source.windows = !pack_utf8_valid(row->text);
+    if (!csvrow_decode(&csv->row)) {
+        refuse(csv, "invalid UTF-8; save the table as UTF-8");
+        return false;
+    }
+    if (csv->source.windows && !csv->windows_told && csv->options->note)
+        csv->options->note(csv->options->context, &csv->place,
+                           "this is no UTF-8 and read as Windows-1252; if letters come out wrong, save the table as UTF-8");
+    csv->windows_told = csv->windows_told || csv->source.windows;
+    return true;
+}
+
+static enum err values_take(struct csv *csv, struct generate_source *source) {
+    struct csvsource_values *values = &csv->values;
+    struct intake_place place = csv->place;
+    size_t taken = 0, refused = 0;
+    int from = csv->source.fields[COLUMN_ID];
+    struct bytes id = from < 0 ? bytes_of(NULL, 0) : csvrow_field(&csv->row, (size_t)from);
+    if (stixid_type(id).size > 0) place.from = id;
+    for (size_t i = 0; i < csv->source.value_count; i++) {
+        enum csvsource_said said = csvsource_values(&csv->source, &csv->row, i, values);
+        if (said == CSVSOURCE_REFUSED) refuse(csv, csv->source.reason), refused++;
+        for (size_t at = 0; said == CSVSOURCE_VALUES && at < values->count; at++, taken++) {
+            source->observable = values->list[at].value;
+            source->written = values->list[at].written;
+            source->port = values->list[at].port;
+            enum err err = generate_indicator(&csv->generate, source, place);
+            if (err != OK) return err;
+        }
+    }
+    if (taken + refused == 0 && csvsource_needs_value(&csv->source)) refuse(csv, "the row has no value");
+    return OK;
+}
+
+static enum err row_take(struct csv *csv) {
+    struct generate_source source = {.confidence = GENERATE_NO_CONFIDENCE};
+    if (csvrow_blank(&csv->row)) return OK;
+    csv->place.index++;
+    if (!row_sound(csv)) return OK;
+    if (csvsource_row(&csv->source, &csv->row, &source)) return values_take(csv, &source);
+    refuse(csv, csv->source.reason);
+    return OK;
+}
+
+/* --- the text --- */
+
+static size_t line_size(struct bytes text) {
+    const uint8_t *newline = text.size > 0 ? memchr(text.data, '\n', text.size) : NULL;
+    return newline ? (size_t)(newline - text.data) + 1 : text.size;
+}
+
+static void pass(struct csv *csv, size_t bytes, size_t lines) {
+    csv->place.byte_offset += bytes;
+    csv->place.line += lines;
+}
+
+/* A title or a comment may classify what follows it. */
+static void line_classify(struct csv *csv, struct bytes line) {
+    if (csv->place.line != csv->table.names_line) generate_comment(&csv->generate, blanks_off(line));
+}
+
+/* A comment, or the rest of a line that is too long. Returns what it takes; 0: its end is still to come. */
+static size_t line_pass(struct csv *csv, struct bytes text, bool last) {
+    size_t size = line_size(text);
+    bool whole = last || text.data[size - 1] == '\n';
+    if (!whole && text.size < CSV_ROW_BYTES_MAX && !csv->skipping) return 0;
+    if (!csv->skipping) line_classify(csv, bytes_of(text.data, size));
+    csv->skipping = !whole;
+    pass(csv, size, whole);
+    return size;
+}
+
+/* All whole rows; returns the bytes that they take. */
+static size_t rows_read(struct csv *csv, struct bytes text, bool last) {
+    size_t at = 0;
+    while (csv->error == OK && at < text.size) {
+        struct bytes rest = bytes_of(text.data + at, text.size - at);
+        bool comment = csv->skipping || tablerows_comment(rest, csv->table.delimiter);
+        size_t size = comment ? line_pass(csv, rest, last) : csvrow_read(&csv->row, rest, last);
+        if (size == 0 && !comment && rest.size > CSV_ROW_BYTES_MAX) {
+            csv->place.index++;
+            refuse(csv, fault_text(CSVROW_TOO_LONG));
+            csv->skipping = true;
+            continue;
+        }
+        if (size == 0) break;
+        at += size;
+        if (comment) continue;
+        /* Fewer or more fields than columns, over several lines: a quote is open that a later row seems to close. */
+        if (csv->row.lines > 1 && fields_said(&csv->row, csv->table.count) != csv->table.count)
+            at = at - size + csvrow_first_line(&csv->row), size = line_size(rest);
+        csv->error = row_take(csv);
+        pass(csv, size, csv->row.lines);
+    }
+    return at;
+}
+
+/* Processes the lines above the first row of values. */
+static size_t head_pass(struct csv *csv, struct bytes text) {
+    size_t at = 0;
+    while (at < csv->table.first_at) {
+        size_t size = line_size(bytes_of(text.data + at, text.size - at));
+        line_classify(csv, bytes_of(text.data + at, size));
+        pass(csv, size, 1);
+        at += size;
+    }
+    return at;
+}
+
+/* Dates to come in a column that nobody knows by its name may be those on which the values end: without them they stay for ever. */
+static void until_note(const struct csv *csv, const struct intake_place *place) {
+    char text[INTAKE_REASON_BYTES];
+    const struct table *table = &csv->table;
+    size_t found = SIZE_MAX;
+    for (size_t i = 0; i < table->count; i++) {
+        const struct table_column *column = &table->columns[i];
+        if (column->column.use == COLUMN_VALID_UNTIL) return;
+        if (column->column.use == COLUMN_LEFT_OUT && column->by != TABLE_BY_OPERATOR && column->until_ms > csv->options->now_ms)
+            found = i;
+    }
+    if (found == SIZE_MAX) return;
+    snprintf(text, sizeof text,
+             "column %zu has dates to come: if the values are valid until then, say so with --column %zu=valid_until", found + 1,
+             found + 1);
+    csv->options->note(csv->options->context, place, text);
+}
+
+/* One remark for all columns that are not read, and one for each that might be. */
+static void columns_note(struct csv *csv) {
+    char text[INTAKE_REASON_BYTES];
+    size_t used = 0, count = 0;
+    const struct table *table = &csv->table;
+    struct intake_place place = csv->place;
+    if (csv->options->note == NULL) return;
+    place.line = table->names_line ? table->names_line : table->first_line;
+    for (size_t i = 0; i < table->count; i++) {
+        const struct table_column *column = &table->columns[i];
+        if (column->column.use != COLUMN_LEFT_OUT || column->filled == 0 || column->by == TABLE_BY_OPERATOR) continue;
+        char name[64];
+        snprintf(name, sizeof name, "%.*s", (int)(column->name.size < 40 ? column->name.size : 40),
+                 (const char *)column->name.data);
+        if (column->name.size == 0) snprintf(name, sizeof name, "%zu", i + 1);
+        if (column->doubt) {
+            char doubt[INTAKE_REASON_BYTES];
+            snprintf(doubt, sizeof doubt, "column \"%s\" is left out: %s; --column \"%s=value\" takes it", name, column->doubt,
+                     name);
+            csv->options->note(csv->options->context, &place, doubt);
+        } else if (used + strlen(name) + 32 < sizeof text) {
+            used += (size_t)snprintf(text + used, sizeof text - used, "%s\"%s\"", count++ ? ", " : "columns left out: ", name);
+        } else if (count > 0) {
+            snprintf(text + used, sizeof text - used, " and others");
+        }
+    }
+    if (count > 0) csv->options->note(csv->options->context, &place, text);
+    until_note(csv, &place);
+}
+
+/* The begin of the table is there. */
+static void learn(struct csv *csv, bool last) {
+    struct bytes text = bytes_of_buf(&csv->window);
+    csv->learned = true;
+    if (!table_learn(&csv->table, text, last, csv->options->columns, &csv->names)) {
+        csv->place.line = csv->table.fault_line;
+        refuse(csv, csv->table.reason);
+        csv->error = ERR_SYNTAX;
+        return;
+    }
+    csvrow_init(&csv->row, csv->table.delimiter);
+    csvsource_init(&csv->source, csv->options, &csv->table, &csv->names);
+    columns_note(csv);
+    if (csv->options->layout) csv->options->layout(csv->options->context, &csv->table);
+    size_t done = head_pass(csv, text);
+    done += rows_read(csv, bytes_of(text.data + done, text.size - done), last);
+    memmove(csv->window.data, csv->window.data + done, csv->window.size - done);
+    csv->window.size -= done;
+}
+
+enum err csv_feed(struct csv *csv, struct bytes chunk) {
+    if (csv->error != OK || chunk.size == 0) return csv->error;
+    if (csv->learned && csv->window.size == 0) {
+        size_t done = rows_read(csv, chunk, false);
+        chunk = bytes_of(chunk.data + done, chunk.size - done);
+    }
+    buf_put(&csv->window, chunk);
+    if (csv->window.failed) return csv->error = ERR_MEMORY;
+    if (!csv->learned) {
+        if (csv->window.size >= TABLE_SAMPLE_BYTES) learn(csv, false);
+        return csv->error;
+    }
+    size_t done = rows_read(csv, bytes_of_buf(&csv->window), false);
+    if (done > 0) memmove(csv->window.data, csv->window.data + done, csv->window.size - done);
+    csv->window.size -= done;
+    return csv->error;
+}
+
+enum err csv_finish(struct csv *csv) {
+    if (csv->error != OK) return csv->error;
+    if (!csv->learned)
+        learn(csv, true);
+    else
+        (void)rows_read(csv, bytes_of_buf(&csv->window), true);
+    buf_clear(&csv->window);
+    return csv->error;
+}

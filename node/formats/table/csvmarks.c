@@ -1,0 +1,50 @@
+#include "node/formats/table/csvmarks.h"
+
+#include "node/formats/markings/conditions.h"
+#include "node/formats/text/fold.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#define SHOWN_BYTES_MAX 200 /* "heading: value" */
+
+void csvmarks_column(struct csvmarks *marks, size_t field, struct bytes heading, enum scheme_name otherwise,
+                     struct arena *headings) {
+    enum scheme_name name = scheme_name_of(heading);
+    if (marks->count == CSV_COLUMNS_MAX) return;
+    char folded[24];
+    bool text = bytes_equal_text(heading, "meta.desc");
+    bool conditions = fold(folded, sizeof folded, heading, true) && strcmp(folded, "conditions of use") == 0;
+    if (name == SCHEME_NAME_NONE) name = otherwise;
+    marks->columns[marks->count++] = (struct csvmarks_column){field, name, text, conditions, arena_copy(headings, heading)};
+}
+
+/* A tag is told alone, another value with its column. */
+static void unknown_add(const struct csvmarks_column *column, struct bytes value, struct arena *arena,
+                        struct generate_source *source) {
+    char text[SHOWN_BYTES_MAX];
+    if (source->unknown_count == GENERATE_UNKNOWN_MAX) return;
+    if (column->name != SCHEME_NAME_TAGS) {
+        snprintf(text, sizeof text, "%.*s: %.*s", (int)(column->heading.size < 64 ? column->heading.size : 64),
+                 (const char *)column->heading.data, (int)(value.size < 128 ? value.size : 128), (const char *)value.data);
+        value = arena_copy(arena, bytes_of_text(text));
+    }
+    source->unknown[source->unknown_count++] = value;
+}
+
+void csvmarks_read(struct csvmarks *marks, const struct csvrow *row, struct arena *arena, struct generate_source *source) {
+    if (marks->count > 0) marks->marks = (struct marks){0};
+    for (size_t i = 0; i < marks->count; i++) {
+        const struct csvmarks_column *column = &marks->columns[i];
+        struct bytes list = csvrow_field(row, column->field), part;
+        if (column->text && scheme_statement(list, &marks->marks, &source->tlp) == SCHEME_UNKNOWN)
+            unknown_add(column, list, arena, source);
+        if (column->conditions && list.size > 0 && !conditions_line_read(&marks->marks, list))
+            unknown_add(column, list, arena, source);
+        if (column->text || column->conditions) continue;
+        while (scheme_part(&list, &part))
+            if (scheme_value(column->name, part, &marks->marks, &source->tlp) == SCHEME_UNKNOWN)
+                unknown_add(column, part, arena, source);
+    }
+    if (marks->count > 0 && !marks_empty(&marks->marks)) source->marks = &marks->marks;
+}

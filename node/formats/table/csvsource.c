@@ -1,0 +1,336 @@
+#include "node/formats/table/csvsource.h"
+
+#include "node/formats/text/blanks.h"
+#include "node/formats/text/fold.h"
+#include "node/formats/text/excerpt.h"
+#include "node/formats/table/tablecells.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <strings.h>
+
+#define SHOWN_BYTES_MAX       60
+#define DESCRIPTION_BYTES_MAX 4096
+#define LABEL_BYTES_MAX       256
+
+static bool refuse(struct csvsource *reader, size_t field, struct bytes cell, const char *why) {
+    char name[EXCERPT_BYTES(SHOWN_BYTES_MAX)], text[EXCERPT_BYTES(SHOWN_BYTES_MAX)];
+    (void)excerpt(name, SHOWN_BYTES_MAX, reader->table->columns[field].name);
+    if (name[0] == 0) snprintf(name, sizeof name, "%zu", field + 1);
+    snprintf(reader->reason, sizeof reader->reason, "column %s: \"%s\": %s", name, excerpt(text, SHOWN_BYTES_MAX, cell), why);
+    return false;
+}
+
+static bool refuse_use(struct csvsource *reader, enum column_use use, struct bytes cell, const char *why) {
+    return refuse(reader, (size_t)reader->fields[use], cell, why);
+}
+
+void csvsource_init(struct csvsource *reader, const struct intake_options *options, const struct table *table,
+                    struct arena *names) {
+    *reader = (struct csvsource){.options = options, .table = table, .tlp = -1};
+    for (size_t i = 0; i < COLUMN_USE_COUNT; i++) reader->fields[i] = -1;
+    for (size_t i = 0; i < table->count; i++) {
+        const struct table_column *column = &table->columns[i];
+        char folded[8];
+        reader->fields[column->column.use] = (int)i;
+        if (column->column.use == COLUMN_MARKING) {
+            csvmarks_column(&reader->marks, i, column->name, column->by == TABLE_BY_CELLS ? SCHEME_NAME_TAGS : SCHEME_NAME_LEVEL,
+                            names);
+            if (fold(folded, sizeof folded, column->name, false) && strcmp(folded, "tlp") == 0) reader->tlp = (int)i;
+        }
+        if (column->column.use != COLUMN_VALUE) continue;
+        bool typed = column->column.kinds == KINDS_ANY || column->column.kinds == KINDS_PLACE;
+        reader->values[reader->value_count++] = (struct csvsource_column){i, column->column.kinds, typed};
+    }
+}
+
+void csvsource_free(struct csvsource *reader) { arena_free(&reader->arena); }
+
+bool csvsource_needs_value(const struct csvsource *reader) {
+    return reader->value_count == 1 && reader->values[0].kinds == KINDS_ANY;
+}
+
+static struct bytes cell_of(const struct csvsource *reader, const struct csvrow *row, enum column_use use) {
+    return reader->fields[use] < 0 ? bytes_of(NULL, 0) : csvrow_field(row, (size_t)reader->fields[use]);
+}
+
+/* --- what holds for the row --- */
+
+static bool among(struct bytes text, const char *const *words) {
+    char folded[32];
+    if (!fold(folded, sizeof folded, text, false)) return false;
+    for (; *words; words++)
+        if (strcmp(folded, *words) == 0) return true;
+    return false;
+}
+
+/* The words of STIX 2.1's scale "None / Low / Med / High", with its values, also as colleagues abroad write them. */
+static bool confidence_word(struct bytes text, int *out) {
+    static const char *const low[] = {"low",   "niedrig", "gering", "faible", "bajo", "baja",
+                                      "baixo", "baixa",   "basso",  "bassa",  "laag", NULL},
+                             *const medium[] = {"med",   "medium", "moderate", "mittel", "moyen",     "moyenne", "medio",
+                                                "media", "médio",  "média",    "middel", "gemiddeld", NULL},
+                             *const high[] = {"high", "hoch", "élevé", "élevée", "elevé", "alto", "alta", "hoog", NULL};
+    *out = among(text, low) ? 15 : among(text, medium) ? 50 : among(text, high) ? 85 : -1;
+    return *out > 0;
+}
+
+/* "80", "80.0", "80,00", "80 %", "8.0E+01": however a spreadsheet shows a whole number. */
+static bool confidence_read(struct bytes text, int *out) {
+    char number[16], *end;
+    if (text.size == 2 && text.data[0] >= '1' && text.data[0] <= '9' && text.data[1] >= '0' && text.data[1] <= '9') {
+        *out = (text.data[0] - '0') * 10 + text.data[1] - '0'; /* as nearly all are written */
+        return true;
+    }
+    if (text.size > 0 && text.data[text.size - 1] == '%') text = blanks_off(bytes_of(text.data, text.size - 1));
+    if (text.size > 0 && (text.data[0] < '0' || text.data[0] > '9')) return confidence_word(text, out);
+    if (text.size == 0 || text.size >= sizeof number) return false;
+    for (size_t i = 0; i < text.size; i++) {
+        if (text.data[i] == 0 || !strchr("0123456789.,eE+", text.data[i])) return false;
+        number[i] = text.data[i] == ',' ? '.' : (char)text.data[i];
+    }
+    number[text.size] = 0;
+    double value = strtod(number, &end);
+    if (*end != 0 || value > 100) return false;
+    *out = (int)value;
+    return *out == value;
+}
+
+/* MISP's word on whether anybody is to be alarmed by the value. An empty cell says nothing. */
+static bool to_ids_read(struct csvsource *reader, struct bytes cell, struct generate_source *source) {
+    static const char *const off[] = {"0", "0 0", "false", "no", "n", NULL}, *const on[] = {"1", "1 0", "true", "yes", "y", NULL};
+    if (cell.size == 0) return true;
+    source->told = among(cell, off);
+    source->to_ids_known = source->told || among(cell, on);
+    return source->to_ids_known || refuse_use(reader, COLUMN_TO_IDS, cell, "is neither 0 nor 1");
+}
+
+static bool action_read(struct csvsource *reader, struct bytes cell) {
+    static const char *const allowing[] = {"allow",     "allowed",    "permit",   "exclude",   "ignore",     "whitelist",
+                                           "allowlist", "no action",  "erlauben", "erlaubt",   "zulassen",   "zugelassen",
+                                           "autoriser", "autorisé",   "permitir", "permitido", "consentire", "consentito",
+                                           "toestaan",  "toegestaan", NULL};
+    return cell.size == 0 || !among(cell, allowing) ||
+           refuse_use(reader, COLUMN_ACTION, cell, "the table allows the value, so it is no indicator");
+}
+
+static bool labels_read(struct csvsource *reader, struct bytes cell, struct generate_source *source) {
+    size_t start = 0;
+    if (tablecells_empty(cell)) return true;
+    for (size_t i = 0; i <= cell.size; i++) {
+        if (i < cell.size && cell.data[i] != ',' && cell.data[i] != ';' && cell.data[i] != '|') continue;
+        struct bytes label = blanks_off(bytes_of(cell.data + start, i - start));
+        start = i + 1;
+        if (label.size == 0) continue;
+        if (source->label_count == GENERATE_LABELS_MAX || label.size > LABEL_BYTES_MAX)
+            return refuse_use(reader, COLUMN_LABELS, cell, "more than 32 labels, or one longer than 256 bytes");
+        source->labels[source->label_count++] = label;
+    }
+    return true;
+}
+
+/* 47879 is 2031-01-31 in most spreadsheets, and another day in some. */
+static bool day_number(struct bytes cell) {
+    size_t digits = 0;
+    while (digits < cell.size && cell.data[digits] >= '0' && cell.data[digits] <= '9') digits++;
+    return digits == 5 && (cell.size == digits || cell.data[digits] == '.');
+}
+
+static bool until_read(struct csvsource *reader, struct bytes cell, struct generate_source *source) {
+    if (cell.size == 0 || tablecells_empty(cell)) return true;
+    switch (date_parse_until(&source->valid_until_ms, cell, reader->table->dates)) {
+    case DATE_NONE:
+        return refuse_use(reader, COLUMN_VALID_UNTIL, cell,
+                          day_number(cell)
+                              ? "is a spreadsheet's number of a day: format the column as dates there, and save the table again"
+                              : "is no valid UTC timestamp (YYYY-MM-DDThh:mm:ssZ), nor a date that is read as one");
+    case DATE_UNCLEAR:
+        return refuse_use(reader, COLUMN_VALID_UNTIL, cell,
+                          "could be two dates; say which with --dates day-first or --dates month-first");
+    case DATE_GOOD: break;
+    }
+    return source->valid_until_ms > reader->options->now_ms || refuse_use(reader, COLUMN_VALID_UNTIL, cell, "has passed already");
+}
+
+static bool label_known(struct bytes tlp) {
+    struct marks marks = {0};
+    enum tlp label = TLP_NONE;
+    return scheme_value(SCHEME_NAME_TLP, tlp, &marks, &label) != SCHEME_UNKNOWN;
+}
+
+/* A remark that begins with a label classifies its row: "TLP:RED, for us alone". */
+static void remark_read(struct bytes text, struct generate_source *source) {
+    struct marks marks = {0};
+    size_t size = 0;
+    if (text.size < 4 || strncasecmp((const char *)text.data, "tlp:", 4) != 0) return;
+    while (size < text.size && text.data[size] != 0 && !strchr(" ,;.", text.data[size])) size++;
+    (void)!scheme_tag(bytes_of(text.data, size), &marks, &source->tlp); /* text that turns out not to be a label changes nothing */
+}
+
+bool csvsource_row(struct csvsource *reader, const struct csvrow *row, struct generate_source *source) {
+    struct bytes tlp = reader->tlp < 0 ? bytes_of(NULL, 0) : csvrow_field(row, (size_t)reader->tlp);
+    struct bytes confidence = cell_of(reader, row, COLUMN_CONFIDENCE);
+    arena_reset(&reader->arena);
+    if (!to_ids_read(reader, cell_of(reader, row, COLUMN_TO_IDS), source)) return false;
+    if (!action_read(reader, cell_of(reader, row, COLUMN_ACTION))) return false;
+    csvmarks_read(&reader->marks, row, &reader->arena, source);
+    if (tlp.size > 0 && !reader->options->unsure && !label_known(tlp))
+        return refuse(reader, (size_t)reader->tlp, tlp, "is none of clear, green, amber, amber+strict, red");
+    if (!until_read(reader, cell_of(reader, row, COLUMN_VALID_UNTIL), source)) return false;
+    if (confidence.size > 0 && !tablecells_empty(confidence) && !confidence_read(confidence, &source->confidence))
+        return refuse_use(reader, COLUMN_CONFIDENCE, confidence, "is no whole number from 0 to 100");
+    source->description = cell_of(reader, row, COLUMN_DESCRIPTION);
+    if (source->description.size > DESCRIPTION_BYTES_MAX)
+        return refuse_use(reader, COLUMN_DESCRIPTION, source->description, "is longer than 4096 bytes");
+    remark_read(source->description, source);
+    return labels_read(reader, cell_of(reader, row, COLUMN_LABELS), source);
+}
+
+/* --- its values --- */
+
+static enum observable_kind single(unsigned kinds) {
+    return (kinds & (kinds - 1)) == 0 ? (enum observable_kind)__builtin_ctz(kinds) : OBSERVABLE_TEXT;
+}
+
+/* "192.0.2.16-31" and the like: several networks. False: it is no range, or *reason says what is wrong with it. */
+static bool range_read(struct csvsource *reader, struct bytes cell, struct csvsource_values *out, const char **reason) {
+    struct observable networks[READING_NETWORKS_MAX];
+    const char *why = NULL;
+    size_t count = reading_networks(networks, cell, &reader->arena, &why);
+    for (size_t i = 0; i < count && out->count < READING_NETWORKS_MAX; i++)
+        out->list[out->count++] = (struct reading){.value = networks[i]};
+    if (why) *reason = why;
+    return count > 0;
+}
+
+/* The values of a cell that holds some of these kinds: one, unless it is a range. */
+static bool value_read(struct csvsource *reader, size_t field, struct bytes cell, unsigned kinds, struct csvsource_values *out) {
+    if (out->count == READING_NETWORKS_MAX) return refuse(reader, field, cell, "more values than one cell may have");
+    struct reading *reading = &out->list[out->count];
+    struct observable ignored;
+    const char *reason = NULL;
+    char none[96];
+    enum err err = reading_value(reading, single(kinds), READING_PUBLISH, cell, &reader->arena, &reason);
+    /* A mapped address is called one of IPv6, and is one of IPv4. */
+    if (err == OK && (kinds_accepted(kinds) & (KINDS_OF(reading->value.kind) | KINDS_OF(reading->written.kind)))) {
+        out->count++;
+        return true;
+    }
+    if ((kinds & KINDS_ADDRESS) && err != OK && range_read(reader, cell, out, &reason)) return true;
+    if (err == OK &&
+        (single(kinds) == OBSERVABLE_TEXT || observable_normalise(&ignored, single(kinds), cell, &reader->arena, &reason) == OK)) {
+        snprintf(none, sizeof none, "is none of %s", kindwords_text(kinds));
+        reason = none;
+    }
+    return refuse(reader, field, cell, reason);
+}
+
+/* As kindwords_type, whose answer is remembered: a table has few types and many rows. */
+static enum kindwords_said type_read(struct csvsource *reader, struct bytes type, unsigned *kinds) {
+    struct csvsource_type *known = &reader->types[(type.size + type.data[0] + type.data[type.size - 1]) % CSVSOURCE_TYPES];
+    if (type.size > sizeof known->text) return kindwords_type(type, kinds);
+    if (known->size != type.size || memcmp(known->text, type.data, type.size) != 0) {
+        known->said = kindwords_type(type, &known->kinds);
+        known->size = type.size;
+        memcpy(known->text, type.data, type.size);
+    }
+    *kinds = known->kinds;
+    return known->said;
+}
+
+/* The length of a network, or the end of a range, stands in a column of its own: "24", "255.255.255.0", "192.0.2.31". */
+static struct bytes network(struct csvsource *reader, const struct csvrow *row, struct bytes cell) {
+    struct bytes prefix = cell_of(reader, row, COLUMN_PREFIX), end = cell_of(reader, row, COLUMN_END);
+    bool mask = prefix.size > 0 && memchr(prefix.data, '.', prefix.size);
+    struct bytes more = prefix.size > 0 ? prefix : end;
+    if (more.size == 0 || memchr(cell.data, '/', cell.size) || bytes_equal(cell, more)) return cell;
+    uint8_t *joined = arena_take(&reader->arena, cell.size + 1 + more.size);
+    if (!joined) return cell;
+    memcpy(joined, cell.data, cell.size);
+    joined[cell.size] = mask ? ' ' : prefix.size > 0 ? '/' : '-';
+    memcpy(joined + cell.size + 1, more.data, more.size);
+    return bytes_of(joined, cell.size + 1 + more.size);
+}
+
+static int digit(uint8_t c) {
+    return c >= '0' && c <= '9' ? c - '0' : (c | 0x20) >= 'a' && (c | 0x20) <= 'f' ? (c | 0x20) - 'a' + 10 : -1;
+}
+
+/* Zeek's Intel::URL is a request with its escapes undone, and \x20 for a byte that its file can't hold. */
+static struct bytes zeek_url(struct csvsource *reader, struct bytes cell) {
+    uint8_t *out = arena_take(&reader->arena, 3 * cell.size);
+    size_t size = 0;
+    if (!out) return cell;
+    for (size_t i = 0; i < cell.size; i++) {
+        uint8_t c = cell.data[i];
+        if (c == '\\' && i + 3 < cell.size && cell.data[i + 1] == 'x' && digit(cell.data[i + 2]) >= 0 &&
+            digit(cell.data[i + 3]) >= 0) {
+            c = (uint8_t)(digit(cell.data[i + 2]) * 16 + digit(cell.data[i + 3]));
+            i += 3;
+        }
+        bool plain = c > ' ' && c < 0x7f && c != '%' && c != '"';
+        if (plain) out[size++] = c;
+        if (plain) continue;
+        out[size++] = '%', out[size++] = (uint8_t) "0123456789ABCDEF"[c >> 4], out[size++] = (uint8_t) "0123456789ABCDEF"[c & 15];
+    }
+    return bytes_of(out, size);
+}
+
+static struct bytes part_next(struct bytes *rest) {
+    const uint8_t *bar = rest->size > 0 ? memchr(rest->data, '|', rest->size) : NULL;
+    struct bytes part = bytes_of(rest->data, bar ? (size_t)(bar - rest->data) : rest->size);
+    size_t taken = part.size + (bar != NULL);
+    *rest = bytes_of(rest->data + taken, rest->size - taken);
+    return blanks_off(part);
+}
+
+/* MISP's "filename|sha256" beside "x.exe|...": each part has a type. */
+static enum csvsource_said parts_read(struct csvsource *reader, size_t field, struct bytes type, struct bytes cell,
+                                      struct csvsource_values *out) {
+    struct bytes types = type;
+    while (types.size > 0 && cell.size > 0) {
+        struct bytes word = part_next(&types), part = part_next(&cell);
+        unsigned kinds;
+        if (kindwords_type(word, &kinds) != KINDWORDS_KINDS) continue;
+        if (!value_read(reader, field, part, kinds, out)) return CSVSOURCE_REFUSED;
+    }
+    if (out->count > 0) return CSVSOURCE_VALUES;
+    refuse_use(reader, COLUMN_TYPE, type, "no part of it is ipv4, ipv6, domain, url, email, md5, sha1, sha256 or sha512");
+    return CSVSOURCE_REFUSED;
+}
+
+static bool ascii(struct bytes text) {
+    for (size_t i = 0; i < text.size; i++)
+        if (text.data[i] >= 0x80) return false;
+    return true;
+}
+
+enum csvsource_said csvsource_values(struct csvsource *reader, const struct csvrow *row, size_t index,
+                                     struct csvsource_values *out) {
+    const struct csvsource_column *column = &reader->values[index];
+    struct bytes cell = csvrow_field(row, column->field), type = cell_of(reader, row, COLUMN_TYPE);
+    unsigned kinds = column->kinds, said;
+    out->count = 0;
+    if (tablecells_empty(cell)) return CSVSOURCE_NOTHING;
+    if (reader->windows && !ascii(cell)) {
+        refuse(reader, column->field, cell, "invalid UTF-8; save the table as UTF-8");
+        return CSVSOURCE_REFUSED;
+    }
+    if (column->typed && type.size > 0) {
+        const uint8_t *bar = memchr(cell.data, '|', cell.size);
+        if (bar && memchr(type.data, '|', type.size)) return parts_read(reader, column->field, type, cell, out);
+        const enum kindwords_said kind = type_read(reader, type, &said);
+        if (kind != KINDWORDS_KINDS) {
+            refuse_use(reader, COLUMN_TYPE, type,
+                       kind == KINDWORDS_OTHER ? "is none of ipv4, ipv6, domain, url, email, md5, sha1, sha256, sha512; publish "
+                                                 "such values as STIX, or in a MISP event"
+                                               : "is none of ipv4, ipv6, domain, url, email, md5, sha1, sha256, sha512");
+            return CSVSOURCE_REFUSED;
+        }
+        if (said & kinds) kinds &= said;
+        if (bytes_equal_text(type, "Intel::URL")) cell = zeek_url(reader, cell);
+    }
+    if (kinds & KINDS_ADDRESS) cell = network(reader, row, cell);
+    return value_read(reader, column->field, cell, kinds, out) ? CSVSOURCE_VALUES : CSVSOURCE_REFUSED;
+}

@@ -1,0 +1,64 @@
+/* csvsource: reads one row of a table: its values, and the properties that apply to each of them. Pure. */
+#ifndef NODE_CSVSOURCE_H
+#define NODE_CSVSOURCE_H
+
+#include "node/formats/table/csvmarks.h"
+#include "node/formats/table/generate.h"
+#include "node/formats/values/reading.h"
+#include "node/formats/table/table.h"
+
+#define CSVSOURCE_REASON_BYTES 256
+
+/* A column of values. */
+struct csvsource_column {
+    size_t field;
+    unsigned kinds;
+    bool typed; /* the row's type says more about it */
+};
+
+/* A type that was met before, and what it means. */
+#define CSVSOURCE_TYPES 16
+struct csvsource_type {
+    char text[32];
+    size_t size;
+    unsigned kinds;
+    enum kindwords_said said;
+};
+
+struct csvsource {
+    const struct intake_options *options; /* borrowed, as is the table */
+    const struct table *table;
+    int fields[COLUMN_USE_COUNT]; /* which field holds it, or -1 */
+    int tlp;                      /* the field whose cells have to be TLP labels, or -1 */
+    struct csvsource_column values[CSV_COLUMNS_MAX];
+    size_t value_count;
+    struct csvmarks marks;
+    struct csvsource_type types[CSVSOURCE_TYPES];
+    bool windows;       /* the row was no UTF-8: letters beyond ASCII are a guess, which no value may rest on */
+    struct arena arena; /* of the row under way */
+    char reason[CSVSOURCE_REASON_BYTES];
+};
+
+void csvsource_init(struct csvsource *reader, const struct intake_options *options, const struct table *table, struct arena *names);
+void csvsource_free(struct csvsource *reader);
+
+/* Reads the properties common to all values of the row. Views point into the row and the reader and are valid until the next row.
+   False: the row is refused, and `reason` says why. */
+bool csvsource_row(struct csvsource *reader, const struct csvrow *row, struct generate_source *source) MUST_USE;
+
+enum csvsource_said { CSVSOURCE_NOTHING, CSVSOURCE_VALUES, CSVSOURCE_REFUSED };
+
+/* The values of one cell: several in a range of addresses, and of a type such as "domain|ip". */
+struct csvsource_values {
+    struct reading list[READING_NETWORKS_MAX];
+    size_t count;
+};
+
+/* Of the column `index` of those that hold values. REFUSED: `reason` says why. */
+enum csvsource_said csvsource_values(struct csvsource *reader, const struct csvrow *row, size_t index,
+                                     struct csvsource_values *out) MUST_USE;
+
+/* Has a row without any value to be refused? Not where each kind of value has a column of its own. */
+bool csvsource_needs_value(const struct csvsource *reader);
+
+#endif

@@ -1,0 +1,296 @@
+#include "node/formats/table/generate.h"
+
+#include "node/formats/markings/conditions.h"
+#include "node/formats/text/encoding.h"
+#include "node/formats/markings/marklabel.h"
+#include "node/formats/markings/markrefs.h"
+#include "node/formats/text/input.h"
+#include "node/formats/misp/misp_type.h"
+#include "node/formats/values/observable.h"
+
+#include <stdio.h>
+#include <string.h>
+
+void generate_init(struct generate *generate, const struct intake_options *options) {
+    static const uint8_t space[UUID_BYTES] = GENERATE_SPACE;
+    char agency[2 * INTAKE_AGENCY_BYTES + 1];
+    memset(generate, 0, offsetof(struct generate, item));
+    generate->options = options;
+    generate->unclear = (struct unclear){.options = options, .source = options->source};
+    buf_init(&generate->text, ITEM_TEXT_BYTES_MAX);
+    buf_init(&generate->scratch, 0);
+    buf_init(&generate->marks, 0);
+    hex_encode(agency, bytes_of(options->agency_id, INTAKE_AGENCY_BYTES));
+    uuid_v5(generate->space, space, bytes_of_text(agency));
+    moment_text(generate->now, options->now_ms);
+}
+
+void generate_free(struct generate *generate) {
+    buf_free(&generate->text);
+    buf_free(&generate->scratch);
+    buf_free(&generate->marks);
+    repeats_free(&generate->repeats);
+    arena_free(&generate->texts);
+}
+
+/* Writes the content of a JSON string, escaping only the characters that require it. */
+static void put_json(struct buf *out, struct bytes text) {
+    for (size_t i = 0; i < text.size; i++) {
+        size_t plain = i;
+        while (i < text.size && text.data[i] >= ' ' && text.data[i] != '"' && text.data[i] != '\\') i++;
+        buf_put_raw(out, text.data + plain, i - plain);
+        if (i == text.size) break;
+        uint8_t c = text.data[i];
+        if (c == '"' || c == '\\') {
+            buf_put_u8(out, '\\');
+            buf_put_u8(out, c);
+        } else {
+            buf_put_format(out, "\\u%04x", c);
+        }
+    }
+}
+
+/* A value inside a STIX pattern's quotes. */
+static void put_quoted(struct buf *out, struct bytes value) {
+    if (!memchr(value.data, '\'', value.size) && !memchr(value.data, '\\', value.size)) {
+        buf_put(out, value);
+        return;
+    }
+    for (size_t i = 0; i < value.size; i++) {
+        if (value.data[i] == '\'' || value.data[i] == '\\') buf_put_u8(out, '\\');
+        buf_put_u8(out, value.data[i]);
+    }
+}
+
+static const char *path_of(enum observable_kind kind) {
+    switch (kind) {
+    case OBSERVABLE_IPV4: return "ipv4-addr:value";
+    case OBSERVABLE_IPV6: return "ipv6-addr:value";
+    case OBSERVABLE_DOMAIN: return "domain-name:value";
+    case OBSERVABLE_URL: return "url:value";
+    case OBSERVABLE_EMAIL: return "email-addr:value";
+    case OBSERVABLE_MD5: return "file:hashes.MD5";
+    case OBSERVABLE_SHA1: return "file:hashes.'SHA-1'";
+    case OBSERVABLE_SHA256: return "file:hashes.'SHA-256'";
+    case OBSERVABLE_SHA512: return "file:hashes.'SHA-512'";
+    default: return "artifact:x_text";
+    }
+}
+
+static struct observable written_of(const struct generate_source *source) {
+    return source->written.kind != 0 ? source->written : source->observable;
+}
+
+/* Returns 8 bytes of it that are as good as random. */
+static uint64_t put_id(struct generate *generate, char id[static UUID_CHARS + 1], const struct generate_source *source) {
+    uint8_t uuid[UUID_BYTES];
+    struct observable observable = written_of(source);
+    buf_clear(&generate->scratch);
+    buf_put_text(&generate->scratch, observable_kind_name(observable.kind));
+    buf_put_u8(&generate->scratch, ':');
+    observable_text(&generate->scratch, observable);
+    if (source->port.size > 0) buf_put_u8(&generate->scratch, ':');
+    buf_put(&generate->scratch, source->port);
+    uuid_v5(uuid, generate->space, bytes_of_buf(&generate->scratch));
+    uuid_text(id, uuid);
+    return get_be64(uuid + 8);
+}
+
+static void put_pattern(struct generate *generate, struct observable observable) {
+    struct buf *scratch = &generate->scratch;
+    buf_clear(scratch);
+    observable_text(scratch, observable);
+    size_t plain = scratch->size;
+    buf_put_text(scratch, "[");
+    buf_put_text(scratch, path_of(observable.kind));
+    buf_put_text(scratch, " = '");
+    if (buf_reserve(scratch, 2 * plain + 2)) put_quoted(scratch, bytes_of(scratch->data, plain)); /* reserved: the view stays put */
+    buf_put_text(scratch, "']");
+    if (!scratch->failed) put_json(&generate->text, bytes_of(scratch->data + plain, scratch->size - plain));
+}
+
+/* A member that holds the description, and the port that stood behind the value; none of both: nothing. */
+static void put_description(struct buf *text, const char *name, const struct generate_source *source) {
+    if (source->description.size == 0 && source->port.size == 0) return;
+    buf_put_text(text, ",\"");
+    buf_put_text(text, name);
+    buf_put_text(text, "\":\"");
+    if (source->port.size > 0) buf_put_format(text, "port %.*s", (int)source->port.size, (const char *)source->port.data);
+    if (source->port.size > 0 && source->description.size > 0) buf_put_text(text, ": ");
+    put_json(text, source->description);
+    buf_put_text(text, "\"");
+}
+
+/* Writes the properties specific to an indicator: the value is to be detected from now on. */
+static void put_indicator(struct generate *generate, const struct generate_source *source) {
+    struct buf *text = &generate->text;
+    char until[MOMENT_TEXT_BYTES];
+    buf_put_text(text, ",\"pattern\":\"");
+    put_pattern(generate, written_of(source));
+    buf_put_text(text, "\",\"pattern_type\":\"stix\",\"valid_from\":\"");
+    buf_put_text(text, generate->now);
+    buf_put_text(text, "\"");
+    if (source->valid_until_ms == 0) return;
+    moment_text(until, source->valid_until_ms);
+    buf_put_format(text, ",\"valid_until\":\"%s\"", until);
+}
+
+/* Writes the properties of an observation: the value was seen. The form is that of MISP attributes without to_ids (misp_put.h),
+   which also has a place for a comment. */
+static void put_observation(struct generate *generate, const struct generate_source *source) {
+    static const char *const types[OBSERVABLE_KIND_COUNT] = {
+        [OBSERVABLE_IPV4] = "ip-dst", [OBSERVABLE_IPV6] = "ip-dst",   [OBSERVABLE_DOMAIN] = "domain",
+        [OBSERVABLE_URL] = "url",     [OBSERVABLE_EMAIL] = "email",   [OBSERVABLE_MD5] = "md5",
+        [OBSERVABLE_SHA1] = "sha1",   [OBSERVABLE_SHA256] = "sha256", [OBSERVABLE_SHA512] = "sha512",
+    };
+    struct buf *text = &generate->text, *scratch = &generate->scratch;
+    buf_clear(scratch);
+    observable_text(scratch, written_of(source));
+    struct misp_value value = {.parts = {bytes_of_buf(scratch)}, .kinds = {written_of(source).kind}, .count = 1};
+    buf_put_format(text, ",\"first_observed\":\"%s\",\"last_observed\":\"%s\",\"number_observed\":1,\"objects\":{", generate->now,
+                   generate->now);
+    (void)misp_type_observables(text, misp_type_find(bytes_of_text(types[written_of(source).kind])), &value);
+    buf_put_text(text, "},\"extensions\":{\"" MISP_EXTENSION
+                       "\":{\"extension_type\":\"property-extension\",\"attribute\":{\"to_ids\":false");
+    put_description(text, "comment", source);
+    buf_put_text(text, "}}}");
+}
+
+static void put_extras(struct buf *text, const struct generate_source *source) {
+    if (source->confidence != GENERATE_NO_CONFIDENCE) {
+        buf_put_text(text, ",\"confidence\":");
+        buf_put_decimal(text, (uint64_t)source->confidence);
+    }
+    if (!source->told) put_description(text, "description", source);
+    for (size_t i = 0; i < source->label_count; i++) {
+        buf_put_text(text, i == 0 ? ",\"labels\":[\"" : "\",\"");
+        put_json(text, source->labels[i]);
+    }
+    if (source->label_count > 0) buf_put_text(text, "\"]");
+}
+
+/* Reads the conditions comment that `comity export` writes for a whole file. */
+static bool conditions_comment(struct generate *generate, struct bytes text) {
+    static const char begin[] = CONDITIONS_REMARK;
+    struct generate_heading *heading = &generate->heading;
+    const size_t size = sizeof begin - 1;
+    if (text.size <= size || memcmp(text.data, begin, size) != 0) return false;
+    struct marks marks = {0};
+    if (conditions_line_read(&marks, arena_copy(&generate->texts, bytes_of(text.data + size, text.size - size))))
+        unclear_merge(&heading->marks, &marks), heading->said = true;
+    else
+        snprintf(heading->unknown, sizeof heading->unknown, "%.*s", (int)text.size, (const char *)text.data);
+    return true;
+}
+
+void generate_comment(struct generate *generate, struct bytes text) {
+    struct generate_heading *heading = &generate->heading;
+    text = encoding_utf8(&generate->scratch, text);
+    while (text.size > 0 && strchr("#;/*=- \t", text.data[0])) text = bytes_of(text.data + 1, text.size - 1);
+    while (text.size > 0 && strchr("#*=- \t\r", text.data[text.size - 1])) text.size--;
+    if (text.size == 0) return;
+    if (conditions_comment(generate, text)) return;
+    enum scheme_said said = scheme_tag(text, &heading->marks, &heading->tlp);
+    /* "This list is TLP:GREEN" */
+    if (said == SCHEME_OTHER && scheme_statement(text, &heading->marks, &heading->tlp) == SCHEME_GOOD) said = SCHEME_GOOD;
+    if (said == SCHEME_GOOD) heading->said = true;
+    if (said == SCHEME_UNKNOWN && !heading->unknown[0])
+        snprintf(heading->unknown, sizeof heading->unknown, "%.*s", (int)text.size, (const char *)text.data);
+}
+
+/* The options' marks, and what the row says. */
+static enum err put_marks(struct generate *generate, const struct generate_source *source) {
+    struct marks marks = {0}, label;
+    struct item *item = &generate->item;
+    struct unclear *unclear = &generate->unclear;
+    unclear->count = 0;
+    item->marks = bytes_of(NULL, 0);
+    if (!generate->options->marks && source->label_count == 0 && !source->marks && source->unknown_count == 0 &&
+        !generate->heading.said && !generate->heading.unknown[0])
+        return OK;
+    if (generate->options->marks) marks = *generate->options->marks;
+    if (source->marks) unclear_merge(&marks, source->marks);
+    if (generate->heading.said) unclear_merge(&marks, &generate->heading.marks);
+    item->tlp = tlp_stricter(item->tlp, generate->heading.tlp);
+    for (size_t i = 0; i < source->label_count; i++) {
+        label = (struct marks){0};
+        if (marklabel_read(source->labels[i], &label, &item->tlp) != SCHEME_UNKNOWN)
+            unclear_merge(&marks, &label);
+        else
+            unclear_marking(unclear, source->labels[i], bytes_of(NULL, 0), &marks, &item->tlp);
+    }
+    for (size_t i = 0; i < source->unknown_count; i++)
+        unclear_marking(unclear, source->unknown[i], bytes_of(NULL, 0), &marks, &item->tlp);
+    if (generate->heading.unknown[0])
+        unclear_marking(unclear, bytes_of_text(generate->heading.unknown), bytes_of(NULL, 0), &marks, &item->tlp);
+    if (marks_empty(&marks)) return OK;
+    buf_clear(&generate->marks);
+    enum err err = marks_write(&generate->marks, &marks);
+    item->marks = bytes_of_buf(&generate->marks);
+    return err;
+}
+
+/* A value is either an indicator or an observation: withdraw its object of the other type. */
+static void other_withdraw(const struct generate *generate, const struct generate_source *source, const char *uuid,
+                           const struct intake_place *place) {
+    char id[sizeof "observed-data--" + UUID_CHARS];
+    snprintf(id, sizeof id, "%s--%s", source->told ? "indicator" : "observed-data", uuid);
+    if (generate->options->withdraw) generate->options->withdraw(generate->options->context, place, id);
+}
+
+enum err generate_indicator(struct generate *generate, const struct generate_source *source, struct intake_place place) {
+    struct buf *text = &generate->text;
+    struct item *item = &generate->item;
+    const char *type = source->told ? "observed-data" : "indicator";
+    char id[UUID_CHARS + 1];
+    uint64_t random = put_id(generate, id, source);
+    item->tlp = tlp_stricter(source->tlp, generate->options->tlp);
+    enum err err = put_marks(generate, source);
+    if (err != OK) return err;
+    if (generate->unclear.count > 0) {
+        buf_clear(text);
+        buf_put_format(text, "%s--%s", type, id);
+        if (unclear_tell(&generate->unclear, &place, bytes_of_buf(text))) return OK;
+    }
+    if (source->to_ids_known) other_withdraw(generate, source, id, &place);
+    buf_clear(text);
+    buf_put_text(text, "{\"type\":\"");
+    buf_put_text(text, type);
+    buf_put_text(text, "\",\"spec_version\":\"2.1\",\"id\":\"");
+    size_t id_at = text->size;
+    buf_put_text(text, type);
+    buf_put_text(text, "--");
+    buf_put_text(text, id);
+    size_t id_size = text->size - id_at;
+    buf_put_text(text, "\",\"created\":\"");
+    buf_put_text(text, generate->now);
+    buf_put_text(text, "\",\"modified\":\"");
+    buf_put_text(text, generate->now);
+    buf_put_text(text, "\"");
+    source->told ? put_observation(generate, source) : put_indicator(generate, source);
+    put_extras(text, source);
+    markrefs_member(text, markrefs_label_of(item, item->tlp), false);
+    buf_put_text(text, "}");
+    if (generate->scratch.failed) return ERR_MEMORY;
+    if (buf_result(text) != OK) return buf_result(text);
+    if (generate->options->leave_out && repeats_add(&generate->repeats, random, bytes_of_buf(text)) == REPEATS_OTHER) {
+        generate->options->leave_out(generate->options->context, &place,
+                                     "the value stands further up with other details, which count", 1);
+        return OK;
+    }
+    item->type = bytes_of_text(type);
+    item->id = bytes_of(text->data + id_at, id_size);
+    item->modified_ms = generate->options->now_ms;
+    item->valid_until_ms = source->told ? 0 : source->valid_until_ms;
+    item->revoked = false;
+    item->observables[0] = source->observable;
+    item->observable_count = 1;
+    if (observable_apart(source->observable, source->written)) {
+        item->observables[1] = source->written;
+        item->observable_count = 2;
+        item_sort_observables(item);
+    }
+    item->text = bytes_of_buf(text);
+    place.generated = true;
+    return generate->options->accept(generate->options->context, item, &place);
+}

@@ -1,0 +1,66 @@
+/* generate: makes a STIX 2.1 indicator of one value, for lists and CSV. Its id is the same whenever the same agency publishes the
+   same value: indicator--UUIDv5(space, kind ":" value), where space = UUIDv5(GENERATE_SPACE, agency id in lower-case hexadecimal),
+   kind is observable_kind_name and value observable_text, both of form 1 (observable.h), with ":" port if one stood behind it. */
+#ifndef NODE_GENERATE_H
+#define NODE_GENERATE_H
+
+#include "node/formats/text/input.h"
+#include "node/base/moment.h"
+#include "node/formats/table/repeats.h"
+#include "node/formats/markings/unclear.h"
+#include "node/formats/text/uuid.h"
+
+/* 2b8ef6e5-5a0c-4f0e-9c64-0d9f1e3a7b52 */
+#define GENERATE_SPACE                                                                                                             \
+    { 0x2b, 0x8e, 0xf6, 0xe5, 0x5a, 0x0c, 0x4f, 0x0e, 0x9c, 0x64, 0x0d, 0x9f, 0x1e, 0x3a, 0x7b, 0x52 }
+
+#define GENERATE_LABELS_MAX    32
+#define GENERATE_NO_CONFIDENCE (-1)
+#define GENERATE_HEADING_BYTES 200
+#define GENERATE_UNKNOWN_MAX   INTAKE_UNSURE_MAX
+
+/* One value and what came with it. */
+struct generate_source {
+    struct observable observable; /* valid, of any kind but OBSERVABLE_TEXT */
+    struct observable written;    /* the same in form 1, which the text has; kind 0: it is `observable` */
+    struct bytes port;            /* digits that stood behind the value: told in the description */
+    bool to_ids_known, told;      /* told: to_ids is off: an observation is made of it, which nobody blocks */
+    enum tlp tlp;                 /* of the row; the options' label is added here */
+    uint64_t valid_until_ms;      /* 0: no end; later than options->now_ms otherwise */
+    int confidence;               /* 0 to 100, or GENERATE_NO_CONFIDENCE */
+    struct bytes description;     /* UTF-8; may be empty */
+    struct bytes labels[GENERATE_LABELS_MAX];
+    size_t label_count;
+    const struct marks *marks;                  /* that the row says beside its labels; null: none */
+    struct bytes unknown[GENERATE_UNKNOWN_MAX]; /* classifications of the row that are not understood */
+    size_t unknown_count;
+};
+
+struct generate {
+    const struct intake_options *options; /* borrowed */
+    uint8_t space[UUID_BYTES];
+    char now[MOMENT_TEXT_BYTES];
+    struct buf text, scratch, marks;
+    struct repeats repeats;
+    struct unclear unclear;   /* of the value under way */
+    struct arena texts;       /* of the heading's marks */
+    struct generate_heading { /* markings from the comments so far; they apply to all later values */
+        struct marks marks;
+        enum tlp tlp;
+        bool said;
+        char unknown[GENERATE_HEADING_BYTES + 1];
+    } heading;
+    struct item item;
+};
+
+void generate_init(struct generate *generate, const struct intake_options *options);
+void generate_free(struct generate *generate);
+
+/* A comment among the values: a classification that it names ("# TLP:AMBER") holds for all that follows it. */
+void generate_comment(struct generate *generate, struct bytes text);
+
+/* Creates the indicator or observation, passes it to options->accept and returns that result; ERR_MEMORY. If the input repeats a
+   value with different details, the repetition is left out and counted (options->leave_out). */
+enum err generate_indicator(struct generate *generate, const struct generate_source *source, struct intake_place place) MUST_USE;
+
+#endif

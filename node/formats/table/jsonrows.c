@@ -1,0 +1,364 @@
+#include "node/formats/table/jsonrows.h"
+
+#include "node/formats/text/arena.h"
+#include "node/formats/table/column.h"
+#include "node/formats/table/csv.h"
+#include "node/formats/text/csvrow.h"
+#include "node/formats/json/json.h"
+#include "node/formats/json/jsonwalk.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#define SAMPLE_BYTES (64 * 1024) /* of objects, whose keys become the columns */
+
+/* One object taken apart. */
+struct record {
+    struct bytes keys[CSV_COLUMNS_MAX], values[CSV_COLUMNS_MAX];
+    size_t count, depth;
+    bool nested; /* it holds an object */
+    bool full;   /* it has more members than a table has columns */
+    struct arena arena;
+};
+
+struct jsonrows {
+    const struct intake_options *options; /* of the caller */
+    struct intake_options own;            /* the same, with places of the table's rows turned back into those of the objects */
+    struct json *json;
+    struct jsonwalk *walk;
+    struct csv *csv;
+    struct record record;
+    struct buf waiting;     /* objects, one behind the other, until the columns are known */
+    struct buf sizes;       /* of each: size_t */
+    struct buf rows;        /* of the objects that went into the table and may still be told of: struct row */
+    uint64_t next_line;     /* of the table */
+    struct buf names, line; /* each key and a zero byte; a row */
+    size_t name_count;
+    bool begun; /* the columns are known */
+};
+
+/* --- one object --- */
+
+static void on_open(void *context, bool object) {
+    struct record *record = context;
+    record->nested = record->nested || (object && record->depth > 0);
+    record->depth++;
+}
+static void on_close(void *context, bool object) {
+    struct record *record = context;
+    (void)object;
+    record->depth--;
+}
+static void on_key(void *context, struct bytes key) {
+    struct record *record = context;
+    if (record->depth != 1) return;
+    if (record->count == CSV_COLUMNS_MAX) {
+        record->full = true;
+        return;
+    }
+    record->keys[record->count] = arena_copy(&record->arena, key);
+    record->values[record->count++] = bytes_of(NULL, 0);
+}
+
+/* The values of a list stand in one cell, with commas between them. */
+static void value_add(struct record *record, struct bytes value) {
+    if (record->count == 0 || record->full || value.size == 0) return;
+    struct bytes *into = &record->values[record->count - 1];
+    uint8_t *joined = arena_take(&record->arena, into->size + 1 + value.size);
+    if (!joined) return;
+    size_t size = into->size;
+    if (size > 0) memcpy(joined, into->data, size), joined[size++] = ',';
+    memcpy(joined + size, value.data, value.size);
+    *into = bytes_of(joined, size + value.size);
+}
+static void on_string(void *context, struct bytes value) { value_add(context, value); }
+static void on_scalar(void *context, enum jsonwalk_scalar scalar, struct bytes number) {
+    static const char *const words[] = {[JSONWALK_NULL] = "", [JSONWALK_FALSE] = "false", [JSONWALK_TRUE] = "true"};
+    value_add(context, scalar == JSONWALK_NUMBER ? number : bytes_of_text(words[scalar]));
+}
+static const struct jsonwalk_events events = {on_open, on_close, on_key, on_string, on_scalar};
+
+static enum err record_read(struct record *record, struct jsonwalk *walk, struct bytes text, struct jsonwalk_fault *fault) {
+    arena_reset(&record->arena);
+    record->count = record->depth = 0;
+    record->nested = record->full = false;
+    return jsonwalk_run(walk, text, record, fault);
+}
+
+/* --- places --- */
+
+#define ROWS_MAX 65536
+
+/* Where an object stands, and the line of the table that it became. */
+struct row {
+    struct intake_place place;
+    uint64_t line;
+};
+
+/* Rows are told of soon after they were read: the search begins at the last one. */
+static struct intake_place place_back(const struct jsonrows *records, const struct intake_place *here) {
+    struct intake_place place = *here;
+    struct row row = {0};
+    for (size_t end = records->rows.size; end > 0; end -= sizeof row) {
+        memcpy(&row, records->rows.data + end - sizeof row, sizeof row);
+        if (row.line <= here->line) break;
+    }
+    if (row.line == 0) return place;
+    place.byte_offset = row.place.byte_offset, place.line = row.place.line, place.index = row.place.index;
+    return place;
+}
+
+static enum err on_accept(void *context, const struct item *item, const struct intake_place *place) {
+    struct jsonrows *records = context;
+    struct intake_place back = place_back(records, place);
+    return records->options->accept(records->options->context, item, &back);
+}
+static void on_refuse(void *context, const struct intake_place *place, const char *id, const char *reason) {
+    struct jsonrows *records = context;
+    struct intake_place back = place_back(records, place);
+    records->options->refuse(records->options->context, &back, id, reason);
+}
+static void on_unsure(void *context, const struct intake_place *place, struct bytes id, const struct intake_unsure *unsure,
+                      size_t count) {
+    struct jsonrows *records = context;
+    struct intake_place back = place_back(records, place);
+    records->options->unsure(records->options->context, &back, id, unsure, count);
+}
+static void on_answered(void *context, const struct answer *answer, struct bytes source) {
+    struct jsonrows *records = context;
+    records->options->answered(records->options->context, answer, source);
+}
+static void on_note(void *context, const struct intake_place *place, const char *text) {
+    struct jsonrows *records = context;
+    struct intake_place back = place_back(records, place);
+    records->options->note(records->options->context, &back, text);
+}
+static void on_layout(void *context, const struct table *table) {
+    struct jsonrows *records = context;
+    records->options->layout(records->options->context, table);
+}
+static void on_withdraw(void *context, const struct intake_place *place, const char *id) {
+    struct jsonrows *records = context;
+    struct intake_place back = place_back(records, place);
+    records->options->withdraw(records->options->context, &back, id);
+}
+
+/* --- the table --- */
+
+static void cell_put(struct buf *out, struct bytes text) {
+    buf_put_u8(out, '"');
+    for (size_t i = 0; i < text.size; i++) {
+        if (text.data[i] == '"') buf_put_u8(out, '"');
+        buf_put_u8(out, text.data[i]);
+    }
+    buf_put_u8(out, '"');
+}
+
+static const uint8_t *name_next(const uint8_t *name) { return name + strlen((const char *)name) + 1; }
+
+static void names_add(struct jsonrows *records) {
+    for (size_t i = 0; i < records->record.count; i++) {
+        struct bytes key = records->record.keys[i];
+        const uint8_t *name = records->names.data;
+        size_t at = 0;
+        while (at < records->name_count && !bytes_equal_text(key, (const char *)name)) at++, name = name_next(name);
+        if (at < records->name_count || at == CSV_COLUMNS_MAX || key.size == 0 || memchr(key.data, 0, key.size)) continue;
+        buf_put(&records->names, key);
+        buf_put_u8(&records->names, 0);
+        records->name_count++;
+    }
+}
+
+static enum err line_feed(struct jsonrows *records) {
+    buf_put_u8(&records->line, '\n');
+    for (size_t i = 0; i < records->line.size; i++) records->next_line += records->line.data[i] == '\n';
+    return records->line.failed ? ERR_MEMORY : csv_feed(records->csv, bytes_of_buf(&records->line));
+}
+
+/* The record under way as a row. One with none of the columns (a feed's last line about itself) is a blank row. */
+static enum err row_feed(struct jsonrows *records, const struct intake_place *place) {
+    const struct record *record = &records->record;
+    const uint8_t *name = records->names.data;
+    buf_clear(&records->line);
+    for (size_t i = 0; i < records->name_count; i++, name = name_next(name)) {
+        if (i > 0) buf_put_u8(&records->line, ',');
+        for (size_t at = 0; at < record->count; at++)
+            if (bytes_equal_text(record->keys[at], (const char *)name)) cell_put(&records->line, record->values[at]);
+    }
+    struct row row = {*place, records->next_line};
+    if (records->rows.size == ROWS_MAX * sizeof row) { /* the older half was told of long ago */
+        records->rows.size /= 2;
+        memcpy(records->rows.data, records->rows.data + records->rows.size, records->rows.size);
+    }
+    buf_put_raw(&records->rows, &row, sizeof row);
+    return line_feed(records);
+}
+
+static enum err record_take(struct jsonrows *records, struct bytes text, const struct intake_place *place) {
+    struct jsonwalk_fault fault;
+    enum err err = record_read(&records->record, records->walk, text, &fault);
+    if (err == ERR_MEMORY) return err;
+    const char *reason = err != OK                ? fault.reason
+                         : records->record.nested ? "the object holds others: it is no row of a table, and neither STIX nor MISP"
+                         : records->record.full   ? "the object has more than 256 members"
+                                                  : NULL;
+    if (!reason) return row_feed(records, place);
+    records->options->refuse(records->options->context, place, NULL, reason);
+    return OK;
+}
+
+/* The first objects are there: their keys are the columns. */
+static enum err begin(struct jsonrows *records) {
+    struct jsonwalk_fault fault;
+    const uint8_t *text;
+    size_t size, count = records->sizes.size / (sizeof size + sizeof(struct intake_place));
+    enum err err = OK;
+    records->begun = true;
+    for (size_t pass = 0; pass < 2 && err == OK; pass++) {
+        const uint8_t *at = records->sizes.data;
+        text = records->waiting.data;
+        for (size_t i = 0; i < count && err == OK; i++, text += size) {
+            struct intake_place place;
+            memcpy(&size, at, sizeof size);
+            memcpy(&place, at + sizeof size, sizeof place);
+            at += sizeof size + sizeof place;
+            if (pass == 1)
+                err = record_take(records, bytes_of(text, size), &place);
+            else if (record_read(&records->record, records->walk, bytes_of(text, size), &fault) == OK)
+                names_add(records);
+        }
+        if (pass == 1) break;
+        const uint8_t *name = records->names.data;
+        buf_clear(&records->line);
+        for (size_t i = 0; i < records->name_count; i++, name = name_next(name)) {
+            if (i > 0) buf_put_u8(&records->line, ',');
+            cell_put(&records->line, bytes_of_text((const char *)name));
+        }
+        if (err == OK && records->name_count > 0) err = line_feed(records);
+    }
+    buf_free(&records->waiting);
+    buf_free(&records->sizes);
+    return err;
+}
+
+static enum err on_value(void *context, struct bytes text, const struct intake_place *place) {
+    struct jsonrows *records = context;
+    if (records->begun) return record_take(records, text, place);
+    buf_put(&records->waiting, text);
+    buf_put_raw(&records->sizes, &text.size, sizeof text.size);
+    buf_put_raw(&records->sizes, place, sizeof *place);
+    if (records->waiting.failed || records->sizes.failed) return ERR_MEMORY;
+    return records->waiting.size >= SAMPLE_BYTES ? begin(records) : OK;
+}
+
+static enum err on_shell(void *context, struct bytes text, const struct intake_place *place, bool complete, bool *enter) {
+    (void)context, (void)text, (void)place, (void)complete;
+    *enter = false;
+    return OK;
+}
+
+static void on_json_refuse(void *context, const struct intake_place *place, const char *reason) {
+    struct jsonrows *records = context;
+    records->options->refuse(records->options->context, place, NULL, reason);
+}
+
+struct jsonrows *jsonrows_new(const struct intake_options *options, uint64_t offset_first) {
+    struct jsonrows *records = calloc(1, sizeof *records);
+    if (!records) return NULL;
+    struct json_handlers handlers = {.context = records, .value = on_value, .shell = on_shell, .refuse = on_json_refuse};
+    records->options = options;
+    records->own = *options;
+    records->own.context = records;
+    records->own.accept = on_accept, records->own.refuse = on_refuse;
+    if (options->unsure) records->own.unsure = on_unsure;
+    if (options->answered) records->own.answered = on_answered;
+    if (options->note) records->own.note = on_note;
+    if (options->layout) records->own.layout = on_layout;
+    if (options->withdraw) records->own.withdraw = on_withdraw;
+    records->next_line = 1;
+    records->json = json_new(&handlers, CSV_ROW_BYTES_MAX, offset_first);
+    records->walk = jsonwalk_new(&events);
+    records->csv = csv_new(&records->own, 0);
+    if (records->json && records->walk && records->csv) return records;
+    jsonrows_free(records);
+    return NULL;
+}
+
+void jsonrows_free(struct jsonrows *records) {
+    if (!records) return;
+    json_free(records->json);
+    jsonwalk_free(records->walk);
+    csv_free(records->csv);
+    arena_free(&records->record.arena);
+    buf_free(&records->waiting);
+    buf_free(&records->sizes);
+    buf_free(&records->rows);
+    buf_free(&records->names);
+    buf_free(&records->line);
+    free(records);
+}
+
+enum err jsonrows_feed(struct jsonrows *records, struct bytes chunk) { return json_feed(records->json, chunk); }
+
+enum err jsonrows_finish(struct jsonrows *records) {
+    enum err err = json_finish(records->json), begun = records->begun ? OK : begin(records);
+    if (begun == OK) begun = csv_finish(records->csv);
+    return err != OK ? err : begun;
+}
+
+/* --- is it one? --- */
+
+/* The end of the object that begins the text; 0: it is still to come. */
+static size_t object_size(struct bytes text) {
+    size_t depth = 0;
+    bool quoted = false;
+    for (size_t i = 0; i < text.size; i++) {
+        uint8_t c = text.data[i];
+        if (quoted && c == '\\') i++;
+        if (c == '"') quoted = !quoted;
+        if (quoted) continue;
+        depth += c == '{';
+        if (c == '}' && --depth == 0) return i + 1;
+    }
+    return 0;
+}
+
+static bool key_of_others(struct bytes key) {
+    static const char *const keys[] = {"objects",  "spec_version", "pattern",    "Event",
+                                       "response", "Attribute",    "extensions", "created_by_ref"};
+    for (size_t i = 0; i < sizeof keys / sizeof *keys; i++)
+        if (bytes_equal_text(key, keys[i])) return true;
+    return false;
+}
+
+static bool begins(struct bytes text, size_t at, const char *with) { return memcmp(text.data + at, with, strlen(with)) == 0; }
+
+bool jsonrows_likely(struct bytes head, bool *more) {
+    size_t at = 0;
+    while (at < head.size && (head.data[at] <= ' ' || head.data[at] == '[')) at++;
+    *more = at == head.size;
+    if (*more || head.data[at] != '{') return false;
+    size_t key = at + 1;
+    while (key < head.size && head.data[key] <= ' ') key++;
+    *more = head.size - key < sizeof "\"objects\"";
+    if (key < head.size && head.data[key] != '"') *more = false;
+    /* As nearly all STIX begins: nobody has to wait for the end of the object. */
+    if (*more || head.data[key] != '"' || begins(head, key, "\"type\"") || begins(head, key, "\"objects\"")) return false;
+    size_t size = object_size(bytes_of(head.data + at, head.size - at));
+    *more = size == 0;
+    struct record *record = size > 0 ? calloc(1, sizeof *record) : NULL;
+    struct jsonwalk *walk = record ? jsonwalk_new(&events) : NULL;
+    struct jsonwalk_fault fault;
+    bool values = false, others = false, type = false, id = false;
+    if (walk && record_read(record, walk, bytes_of(head.data + at, size), &fault) == OK && !record->nested)
+        for (size_t i = 0; i < record->count; i++) {
+            values = values || column_of_name(record->keys[i]).use == COLUMN_VALUE;
+            others = others || key_of_others(record->keys[i]);
+            type = type || bytes_equal_text(record->keys[i], "type");
+            id = id || bytes_equal_text(record->keys[i], "id");
+        }
+    if (record) arena_free(&record->arena);
+    jsonwalk_free(walk);
+    free(record);
+    return values && !others && !(type && id);
+}

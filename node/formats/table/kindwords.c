@@ -1,0 +1,238 @@
+#include "node/formats/table/kindwords.h"
+
+#include "node/formats/text/fold.h"
+
+#include <string.h>
+
+#define WORDS_BYTES 160 /* of a name; a longer one is a text */
+
+#define DOMAIN KINDS_OF(OBSERVABLE_DOMAIN)
+#define URL    KINDS_OF(OBSERVABLE_URL)
+#define EMAIL  KINDS_OF(OBSERVABLE_EMAIL)
+
+/* Words that stand for values of some kinds. */
+static const struct noun {
+    const char *word;
+    unsigned kinds;
+} nouns[] = {
+    {"ip", KINDS_ADDRESS},
+    {"ips", KINDS_ADDRESS},
+    {"ipv4", KINDS_OF(OBSERVABLE_IPV4)},
+    {"ipv6", KINDS_OF(OBSERVABLE_IPV6)},
+    {"ipaddress", KINDS_ADDRESS},
+    {"ipaddresses", KINDS_ADDRESS},
+    {"ipaddr", KINDS_ADDRESS},
+    {"dstip", KINDS_ADDRESS},
+    {"srcip", KINDS_ADDRESS},
+    {"cidr", KINDS_ADDRESS},
+    {"subnet", KINDS_ADDRESS},
+    {"netblock", KINDS_ADDRESS},
+    {"domain", DOMAIN},
+    {"domains", DOMAIN},
+    {"domainname", DOMAIN},
+    {"hostname", DOMAIN},
+    {"hostnames", DOMAIN},
+    {"host", DOMAIN},
+    {"hosts", DOMAIN},
+    {"fqdn", DOMAIN},
+    {"fqdns", DOMAIN},
+    {"url", URL},
+    {"urls", URL},
+    {"uri", URL},
+    {"uris", URL},
+    {"email", EMAIL},
+    {"emails", EMAIL},
+    {"emailaddress", EMAIL},
+    {"emailsender", EMAIL},
+    {"mailfrom", EMAIL},
+    {"sender", EMAIL},
+    {"md5", KINDS_OF(OBSERVABLE_MD5)},
+    {"md5s", KINDS_OF(OBSERVABLE_MD5)},
+    {"md5sum", KINDS_OF(OBSERVABLE_MD5)},
+    {"sha1", KINDS_OF(OBSERVABLE_SHA1)},
+    {"sha1s", KINDS_OF(OBSERVABLE_SHA1)},
+    {"sha1sum", KINDS_OF(OBSERVABLE_SHA1)},
+    {"sha256", KINDS_OF(OBSERVABLE_SHA256)},
+    {"sha256s", KINDS_OF(OBSERVABLE_SHA256)},
+    {"sha256sum", KINDS_OF(OBSERVABLE_SHA256)},
+    {"sha512", KINDS_OF(OBSERVABLE_SHA512)},
+    {"sha512sum", KINDS_OF(OBSERVABLE_SHA512)},
+    {"hash", KINDS_HASH},
+    {"hashes", KINDS_HASH},
+    {"filehash", KINDS_HASH},
+    {"checksum", KINDS_HASH},
+    /* German, French, Spanish, Portuguese, Italian, Dutch, Polish */
+    {"domäne", DOMAIN},
+    {"domänen", DOMAIN},
+    {"domaine", DOMAIN},
+    {"domaines", DOMAIN},
+    {"dominio", DOMAIN},
+    {"dominios", DOMAIN},
+    {"domínio", DOMAIN},
+    {"domínios", DOMAIN},
+    {"domini", DOMAIN},
+    {"domein", DOMAIN},
+    {"domeinen", DOMAIN},
+    {"domeinnaam", DOMAIN},
+    {"domena", DOMAIN},
+    {"domeny", DOMAIN},
+    {"courriel", EMAIL},
+    {"courriels", EMAIL},
+    {"correo", EMAIL},
+    {"prüfsumme", KINDS_HASH},
+    {"pruefsumme", KINDS_HASH},
+    {"prüfsummen", KINDS_HASH},
+    {"empreinte", KINDS_HASH},
+    {"empreintes", KINDS_HASH},
+};
+
+static bool among(const char *word, size_t size, const char *const *list) {
+    for (; *list; list++)
+        if (strlen(*list) == size && memcmp(*list, word, size) == 0) return true;
+    return false;
+}
+
+static unsigned noun(const char *word, size_t size) {
+    for (size_t i = 0; i < sizeof nouns / sizeof *nouns; i++)
+        if (strlen(nouns[i].word) == size && memcmp(nouns[i].word, word, size) == 0) return nouns[i].kinds;
+    return 0;
+}
+
+/* "sha 256" and "e mail" are one word each. */
+static void join(char *words) {
+    static const char *const pairs[] = {"sha 1", "sha 256", "sha 512", "md 5", "e mail", "ip v4", "ip v6"};
+    for (size_t i = 0; i < sizeof pairs / sizeof *pairs; i++) {
+        char *at = strstr(words, pairs[i]);
+        size_t size = strlen(pairs[i]);
+        if (!at || (at > words && at[-1] != ' ') || (at[size] != 0 && at[size] != ' ')) continue;
+        char *space = strchr(at, ' ');
+        memmove(space, space + 1, strlen(space));
+    }
+}
+
+static bool words_of(char words[static WORDS_BYTES], struct bytes name) {
+    if (!fold(words, WORDS_BYTES, name, true)) return false;
+    join(words);
+    return words[0] != 0;
+}
+
+/* "MD5 hash" is an MD5: of a set, the single kind of hash counts. */
+static unsigned narrowed(unsigned kinds, unsigned more) {
+    if ((kinds & KINDS_HASH) == KINDS_HASH && (more & KINDS_HASH)) return (kinds & ~KINDS_HASH) | more;
+    if ((more & KINDS_HASH) == KINDS_HASH && (kinds & KINDS_HASH)) return kinds;
+    return kinds | more;
+}
+
+/* The size of the next word, at which *word then stands; 0: there is none. */
+static size_t next(const char **word) {
+    while (**word == ' ') ++*word;
+    return strcspn(*word, " ");
+}
+
+enum kindwords_said kindwords_type(struct bytes type, unsigned *kinds) {
+    /* Words that change nothing beside those above. */
+    static const char *const fillers[] = {
+        "address", "addr",    "name",      "value",       "port",        "path",       "dst",         "src",   "intel",
+        "type",    "file",    "source",    "dest",        "indicator",   "observable", "destination", "full",  "host",
+        "range",   "adresse", "dirección", "direccion",   "endereço",    "endereco",   "indirizzo",   "adres", "nom",
+        "de",      "d",       "di",        "electrónico", "electronico", NULL};
+    static const char *const others[] = {
+        "file",        "filename",      "filenames", "filepath", "path",    "mutex", "mutant",  "command", "commandline",
+        "registry",    "regkey",        "cve",       "yara",     "sigma",   "snort", "ja3",     "ja3s",    "imphash",
+        "ssdeep",      "tlsh",          "pdb",       "process",  "service", "name",  "text",    "link",    "description",
+        "certificate", "x509",          "serial",    "user",     "asn",     "phone", "bitcoin", "btc",     "wallet",
+        "package",     "vulnerability", "tool",      "comment",  "email",   "pipe",  "port",    "string",  "windows",
+        "other",       "technique",     "malware",   NULL};
+    static const char *const threats[] = {"phishing", "malware", "botnet",  "c2",         "cc",      "ransomware", "trojan",
+                                          "spam",     "scanner", "payload", "exploit",    "dropper", "loader",     "stealer",
+                                          "rat",      "scam",    "fraud",   "suspicious", NULL};
+    /* Alone they stand for values, beside other words for nothing. */
+    static const struct noun alone[] = {{"address", KINDS_ADDRESS},    {"addr", KINDS_ADDRESS}, {"network", KINDS_ADDRESS},
+                                        {"intel addr", KINDS_ADDRESS}, {"file", KINDS_HASH},    {"ioc", KINDS_ANY},
+                                        {"indicator", KINDS_ANY}};
+    char words[WORDS_BYTES];
+    *kinds = 0;
+    if (!words_of(words, type)) return KINDWORDS_UNKNOWN;
+    for (size_t i = 0; i < sizeof alone / sizeof *alone; i++)
+        if (strcmp(words, alone[i].word) == 0) {
+            *kinds = alone[i].kinds;
+            return KINDWORDS_KINDS;
+        }
+    bool foreign = false, other = false, threat = false;
+    const char *word = words;
+    for (size_t size; (size = next(&word)) > 0; word += size) {
+        unsigned more = noun(word, size);
+        if (more) *kinds = narrowed(*kinds, more);
+        foreign = foreign || (!more && !among(word, size, fillers));
+        other = other || among(word, size, others);
+        threat = threat || among(word, size, threats);
+    }
+    if (*kinds && !foreign) return KINDWORDS_KINDS;
+    if (threat && !*kinds) return KINDWORDS_THREAT;
+    return other || *kinds ? KINDWORDS_OTHER : KINDWORDS_UNKNOWN;
+}
+
+unsigned kindwords_column(struct bytes name) {
+    /* The column is about something else: a property of the value, the report that named it, or somebody who is no attacker. */
+    static const char *const others[] = {
+        "status",     "type",       "types",       "use",        "usage",        "purpose",     "count",       "counts",
+        "number",     "total",      "port",        "ports",      "asn",          "country",     "city",        "region",
+        "owner",      "org",        "isp",         "registrar",  "registrant",   "registry",    "age",         "rank",
+        "score",      "date",       "time",        "created",    "creation",     "updated",     "expiry",      "expiration",
+        "registered", "seen",       "reference",   "references", "ref",          "refs",        "report",      "reports",
+        "detail",     "details",    "link",        "links",      "permalink",    "referrer",    "referer",     "family",
+        "category",   "id",         "ids",         "version",    "title",        "subject",     "body",        "length",
+        "size",       "victim",     "victims",     "target",     "targets",      "targeted",    "affected",    "internal",
+        "client",     "legitimate", "benign",      "clean",      "whitelist",    "whitelisted", "allowlist",   "mac",
+        "bitcoin",    "btc",        "wallet",      "contact",    "abuse",        "reporter",    "submitter",   "screenshot",
+        "protocol",   "provider",   "virustotal",  "vt",         "scan",         "analysis",    "sandbox",     "urlscan",
+        "imphash",    "ssdeep",     "tlsh",        "reputation", "verdict",      "blog",        "article",     "news",
+        "serial",     "thumbprint", "certificate", "signature",  "algorithm",    "method",      "path",        "comment",
+        "note",       "notes",      "description", "opfer",      "geschädigter", "betroffen",   "betroffene",  "victime",
+        "victimes",   "víctima",    "víctimas",    "victima",    "vítima",       "vittima",     "slachtoffer", "ofiara",
+        "intern",     "interne",    "interna",     "interno",    "kontakt",      "contacto",    "contato",     "contatto",
+        "melder",     "anzahl",     NULL};
+    static const char *const any[] = {"ioc",         "iocs",     "indicator", "indicators", "observable",
+                                      "observables", "artifact", "artefact",  NULL};
+    static const char *const places[] = {"c2", "c2s", "cnc", NULL};
+    char words[WORDS_BYTES];
+    unsigned kinds = 0;
+    bool named = false, source = false;
+    if (!words_of(words, name)) return 0;
+    const char *word = words;
+    for (size_t size; (size = next(&word)) > 0; word += size) {
+        unsigned more = noun(word, size);
+        if (!more && among(word, size, others)) return 0;
+        if (among(word, size, any)) more = KINDS_ANY;
+        if (among(word, size, places)) more = KINDS_PLACE;
+        named = named || (size == 4 && memcmp(word, "name", 4) == 0);
+        source = source || (size == 6 && memcmp(word, "source", 6) == 0);
+        /* "C2 IP" holds addresses, "C2 domain" names. */
+        if (kinds == KINDS_PLACE && more && (more & ~KINDS_PLACE) == 0) kinds = 0;
+        if (more != KINDS_PLACE || kinds == 0) kinds = narrowed(kinds, more);
+    }
+    if (fold_find(words, "c c") || fold_find(words, "command and control")) kinds = kinds ? kinds : KINDS_PLACE;
+    if (named && !(kinds & DOMAIN)) return 0;  /* "File name", against "Domain name" */
+    return source && kinds == URL ? 0 : kinds; /* where the report stands */
+}
+
+const char *kindwords_text(unsigned kinds) {
+    static const struct noun texts[] = {
+        {"IPv4 addresses", KINDS_OF(OBSERVABLE_IPV4)},
+        {"IPv6 addresses", KINDS_OF(OBSERVABLE_IPV6)},
+        {"IP addresses", KINDS_ADDRESS},
+        {"domains", DOMAIN},
+        {"URLs", URL},
+        {"e-mail addresses", EMAIL},
+        {"MD5 hashes", KINDS_OF(OBSERVABLE_MD5)},
+        {"SHA-1 hashes", KINDS_OF(OBSERVABLE_SHA1)},
+        {"SHA-256 hashes", KINDS_OF(OBSERVABLE_SHA256)},
+        {"SHA-512 hashes", KINDS_OF(OBSERVABLE_SHA512)},
+        {"hashes", KINDS_HASH},
+        {"addresses, domains and URLs", KINDS_PLACE},
+        {"domains and IP addresses", DOMAIN | KINDS_ADDRESS},
+    };
+    for (size_t i = 0; i < sizeof texts / sizeof *texts; i++)
+        if (texts[i].kinds == kinds) return texts[i].word;
+    return "values of any kind";
+}

@@ -1,0 +1,37 @@
+/* kindwords: which kinds of values a name speaks of, whatever its spelling: the name of a column ("SHA256 Hash", "dst_ip", "C2 Server") or a type
+   beside a value ("IPV4:PORT", "FileHash-SHA256", "hostname"). Pure. */
+#ifndef NODE_KINDWORDS_H
+#define NODE_KINDWORDS_H
+
+#include "gossip/records/item.h"
+
+#define KINDS_OF(kind) (1u << (kind)) /* a set of kinds is a bit for each observable_kind */
+#define KINDS_ADDRESS  (KINDS_OF(OBSERVABLE_IPV4) | KINDS_OF(OBSERVABLE_IPV6))
+#define KINDS_HASH                                                                                                                 \
+    (KINDS_OF(OBSERVABLE_MD5) | KINDS_OF(OBSERVABLE_SHA1) | KINDS_OF(OBSERVABLE_SHA256) | KINDS_OF(OBSERVABLE_SHA512))
+#define KINDS_PLACE (KINDS_ADDRESS | KINDS_OF(OBSERVABLE_DOMAIN) | KINDS_OF(OBSERVABLE_URL)) /* where something answers */
+#define KINDS_ANY   (KINDS_PLACE | KINDS_OF(OBSERVABLE_EMAIL) | KINDS_HASH)
+
+/* An address among names is an address: nobody means anything else by it. */
+static inline unsigned kinds_accepted(unsigned kinds) {
+    return kinds & KINDS_OF(OBSERVABLE_DOMAIN) ? kinds | KINDS_ADDRESS : kinds;
+}
+
+enum kindwords_said {
+    KINDWORDS_UNKNOWN,
+    KINDWORDS_KINDS, /* *kinds holds them */
+    KINDWORDS_OTHER, /* something that is no such value: a file name, a mutex, a CVE */
+    KINDWORDS_THREAT /* a sort of threat ("phishing", "botnet_cc"), which says nothing of the value's form */
+};
+
+/* Derives the kind of a value from the type given next to it. Every word counts: "email subject" is not an e-mail address. */
+enum kindwords_said kindwords_type(struct bytes type, unsigned *kinds) MUST_USE;
+
+/* Derives the kinds of a column's cells from its name; 0: no values. Unknown words are ignored ("Distribution URL Observed"), and
+   words that name something else take precedence ("URL status", "Domain registrar"). */
+unsigned kindwords_column(struct bytes name) MUST_USE;
+
+/* "IPv4 and IPv6 addresses", "SHA-256 hashes", for people. */
+const char *kindwords_text(unsigned kinds);
+
+#endif

@@ -1,0 +1,329 @@
+#include "node/formats/table/column.h"
+#include "node/formats/table/list.h"
+
+#include "gossip/codec/pack.h"
+#include "node/formats/text/excerpt.h"
+#include "node/formats/text/foreign.h"
+#include "node/formats/table/generate.h"
+#include "node/formats/values/reading.h"
+#include "node/formats/markings/scheme.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define REASON_BYTES    256
+#define SHOWN_BYTES_MAX 80
+
+struct list {
+    const struct intake_options *options;
+    struct buf line; /* the incomplete line at the end of the last chunk */
+    bool skipping;   /* the line is too long: its rest is left out */
+    uint64_t line_bytes;
+    struct intake_place place; /* of the line being read */
+    struct arena arena;
+    struct generate generate;
+    struct marks marks; /* of the value under way */
+    enum err error;     /* sticky */
+    bool headed;        /* the first line was the name of the column */
+};
+
+struct list *list_new(const struct intake_options *options, uint64_t offset_first) {
+    struct list *list = calloc(1, sizeof *list);
+    if (list == NULL) return NULL;
+    list->options = options;
+    buf_init(&list->line, LIST_LINE_BYTES_MAX);
+    list->place = (struct intake_place){.byte_offset = offset_first, .line = 1};
+    generate_init(&list->generate, options);
+    return list;
+}
+
+void list_free(struct list *list) {
+    if (list == NULL) return;
+    buf_free(&list->line);
+    arena_free(&list->arena);
+    generate_free(&list->generate);
+    free(list);
+}
+
+static bool blank(uint8_t c) { return c == ' ' || c == '\t' || c == '\r' || c == '\v' || c == '\f'; }
+
+static struct bytes trimmed(struct bytes text) {
+    while (text.size > 0 && blank(text.data[0])) text = bytes_of(text.data + 1, text.size - 1);
+    while (text.size > 0 && blank(text.data[text.size - 1])) text.size--;
+    return text;
+}
+
+static bool starts(struct bytes text, const char *start) {
+    return text.size >= strlen(start) && memcmp(text.data, start, strlen(start)) == 0;
+}
+
+/* Without its comment, the blanks around, and the mark of a list's point. */
+static struct bytes bared(struct bytes line) {
+    static const char *const bullets[] = {"- ", "* ", "\u2022 ", "\u2013 "};
+    for (size_t i = 0; i < line.size; i++)
+        if ((line.data[i] == '#' || line.data[i] == ';') && (i == 0 || blank(line.data[i - 1]))) line.size = i;
+    line = trimmed(line);
+    for (size_t i = 0; i < sizeof bullets / sizeof *bullets; i++)
+        if (starts(line, bullets[i])) line = trimmed(bytes_of(line.data + strlen(bullets[i]), line.size - strlen(bullets[i])));
+    bool remark = starts(line, "!") || starts(line, "//") || (starts(line, "[Adblock") && line.data[line.size - 1] == ']');
+    return remark ? bytes_of(line.data, 0) : line;
+}
+
+static void refuse(struct list *list, struct bytes value, const char *reason) {
+    char text[REASON_BYTES];
+    char shown[EXCERPT_BYTES(SHOWN_BYTES_MAX)];
+    snprintf(text, sizeof text, "\"%s\": %s", excerpt(shown, SHOWN_BYTES_MAX, value), reason);
+    list->options->refuse(list->options->context, &list->place, NULL, text);
+}
+
+/* A score, a count, a date: no word that says anything. */
+static bool number(struct bytes word) {
+    size_t dots = 0;
+    for (size_t i = 0; i < word.size; i++) {
+        uint8_t c = word.data[i];
+        dots += c == '.';
+        if (!(c >= '0' && c <= '9') && !strchr(".-+:%", c)) return false;
+    }
+    return dots < 3;
+}
+
+/* Takes the next word off `text`; empty at its end. */
+static struct bytes word_take(struct bytes *text) {
+    *text = trimmed(*text);
+    struct bytes word = *text;
+    for (word.size = 0; word.size < text->size && !blank(text->data[word.size]);) word.size++;
+    *text = bytes_of(text->data + word.size, text->size - word.size);
+    return word;
+}
+
+/* A comment or note behind a value classifies that one. */
+static void comment_read(struct list *list, struct bytes comment, struct generate_source *source) {
+    comment = trimmed(comment);
+    while (comment.size > 0 && strchr("#;-", comment.data[0])) comment = trimmed(bytes_of(comment.data + 1, comment.size - 1));
+    if (comment.size == 0) return;
+    if (scheme_value(SCHEME_NAME_TAGS, comment, &list->marks, &source->tlp) == SCHEME_UNKNOWN)
+        source->unknown[source->unknown_count++] = comment;
+    if (!marks_empty(&list->marks)) source->marks = &list->marks;
+}
+
+/* Strips the ad blocker syntax around a name: ||name^, ||name^$third-party, *.name */
+static struct bytes name_bared(struct bytes text) {
+    if (starts(text, "||")) {
+        const uint8_t *end = memchr(text.data, '^', text.size);
+        text = bytes_of(text.data + 2, (end ? (size_t)(end - text.data) : text.size) - 2);
+    }
+    return starts(text, "*.") ? bytes_of(text.data + 2, text.size - 2) : text;
+}
+
+static enum err value_read(struct list *list, struct reading *out, struct bytes text, const char **reason) {
+    if (starts(text, "@@")) *reason = "an exception of an ad blocker's list is nothing to block";
+    if (starts(text, "@@")) return ERR_SYNTAX;
+    return reading_value(out, OBSERVABLE_TEXT, READING_PUBLISH, name_bared(text), &list->arena, reason);
+}
+
+static enum err value_put(struct list *list, struct generate_source *source, const struct reading *reading) {
+    source->observable = reading->value;
+    source->written = reading->written;
+    source->port = reading->port;
+    return generate_indicator(&list->generate, source, list->place);
+}
+
+static enum err networks_put(struct list *list, struct generate_source *source, const struct observable *networks, size_t count) {
+    enum err err = OK;
+    for (size_t i = 0; i < count && err == OK; i++) {
+        const struct reading reading = {.value = networks[i]};
+        err = value_put(list, source, &reading);
+    }
+    return err;
+}
+
+/* All words but numbers are values. */
+static enum err words_put(struct list *list, struct generate_source *source, struct bytes text) {
+    struct bytes word;
+    enum err err = OK;
+    while (err == OK && (word = word_take(&text)).size > 0) {
+        struct reading reading;
+        const char *reason;
+        if (!number(word) && value_read(list, &reading, word, &reason) == OK) err = value_put(list, source, &reading);
+    }
+    return err;
+}
+
+/* A line of a hosts file leads names to an address where nobody is. */
+static bool leads_nowhere(struct bytes word) {
+    static const char *const nowhere[] = {"0.0.0.0",     "127.0.0.1", "::",      "::1",     "255.255.255.255",
+                                          "fe80::1%lo0", "ff02::1",   "ff02::2", "ff00::0", "fe00::0"};
+    for (size_t i = 0; i < sizeof nowhere / sizeof *nowhere; i++)
+        if (bytes_equal_text(word, nowhere[i])) return true;
+    return false;
+}
+
+/* "localhost", "ip6-allnodes": every hosts file begins with them. */
+static bool own_name(struct bytes word) {
+    return !memchr(word.data, '.', word.size) || bytes_equal_text(word, "localhost.localdomain") || leads_nowhere(word);
+}
+
+static enum err hosts_read(struct list *list, struct generate_source *source, struct bytes text) {
+    struct bytes word, rest = text;
+    struct reading reading;
+    const char *reason;
+    while ((word = word_take(&rest)).size > 0)
+        if (!own_name(word) && value_read(list, &reading, word, &reason) != OK) {
+            refuse(list, word, reason);
+            return OK;
+        }
+    enum err err = OK;
+    while (err == OK && (word = word_take(&text)).size > 0)
+        if (!own_name(word) && value_read(list, &reading, word, &reason) == OK) err = value_put(list, source, &reading);
+    return err;
+}
+
+/* More than one word: several values, or one with what belongs to it. */
+static enum err words_read(struct list *list, struct generate_source *source, struct bytes text) {
+    struct bytes rest = text, first = word_take(&rest), behind = trimmed(rest), word;
+    struct reading reading, other;
+    const char *reason, *ignored;
+    size_t values = 0, notes = 0;
+    if (leads_nowhere(first)) return hosts_read(list, source, rest);
+    if (value_read(list, &reading, first, &reason) != OK) {
+        refuse(list, text, reason);
+        return OK;
+    }
+    bool note = strchr("(\"'", behind.data[0]) != NULL;
+    while ((word = word_take(&rest)).size > 0) {
+        if (!note && number(word)) continue;
+        bool value = !note && value_read(list, &other, word, &ignored) == OK;
+        values += value, notes += !value;
+    }
+    if (values > 0 && notes > 0) {
+        refuse(list, text, "more than one value in a line, with other words; put each value on a line of its own");
+        return OK;
+    }
+    if (values > 0) return words_put(list, source, text);
+    if (notes > 0) source->description = behind;
+    if (notes > 0) comment_read(list, behind, source);
+    return value_put(list, source, &reading);
+}
+
+/* "a.example,b.example" */
+static bool all_values(struct list *list, struct bytes text, struct bytes *spaced) {
+    uint8_t *copy = arena_take(&list->arena, text.size);
+    struct reading reading;
+    const char *reason;
+    struct bytes word;
+    if (!copy) return false;
+    for (size_t i = 0; i < text.size; i++) copy[i] = text.data[i] == ',' || text.data[i] == ';' ? ' ' : text.data[i];
+    struct bytes rest = *spaced = bytes_of(copy, text.size);
+    while ((word = word_take(&rest)).size > 0)
+        if (value_read(list, &reading, word, &reason) != OK) return false;
+    return true;
+}
+
+/* A table with a single column is a list whose first line names the column. */
+static bool heading(struct list *list, struct bytes text) {
+    struct column column = column_of_name(text);
+    if (list->headed || list->place.index != 1 || column.use != COLUMN_VALUE) return false;
+    list->headed = true;
+    list->place.index = 0;
+    return true;
+}
+
+static enum err text_read(struct list *list, struct generate_source *source, struct bytes text) {
+    struct observable networks[READING_NETWORKS_MAX];
+    struct reading reading;
+    const char *reason, *why;
+    struct bytes plain = reading_plain(text, &list->arena), spaced = plain;
+    bool words = memchr(plain.data, ' ', plain.size) || memchr(plain.data, '\t', plain.size);
+    if (words) plain = observable_refang(plain, &list->arena); /* a defanged name may have blanks in it */
+    struct bytes rest = plain;
+    words = words && word_take(&rest).size < plain.size;
+    if (!words && value_read(list, &reading, plain, &reason) == OK) return value_put(list, source, &reading);
+    size_t count = reading_networks(networks, plain, &list->arena, &why);
+    if (count > 0) return networks_put(list, source, networks, count);
+    if (!why && (memchr(plain.data, ',', plain.size) || memchr(plain.data, ';', plain.size)) && all_values(list, plain, &spaced))
+        return words_put(list, source, spaced);
+    if (heading(list, plain)) return OK;
+    if (words && !why) return words_read(list, source, plain);
+    refuse(list, text, why ? why : reason);
+    return OK;
+}
+
+/* "=====" below a heading */
+static bool ruler(struct bytes text) {
+    for (size_t i = 0; i < text.size; i++)
+        if (!strchr("=-*_~+", text.data[i])) return false;
+    return true;
+}
+
+static enum err line_read(struct list *list, struct bytes line) {
+    struct bytes text = bared(line);
+    if (text.size == 0 || ruler(text)) {
+        if (line.size > 0) generate_comment(&list->generate, line);
+        return OK;
+    }
+    list->place.index++;
+    if (!pack_utf8_valid(text)) {
+        refuse(list, text, "invalid UTF-8; save the list as UTF-8");
+        return OK;
+    }
+    struct generate_source source = {.confidence = GENERATE_NO_CONFIDENCE};
+    const uint8_t *end = text.data + text.size;
+    arena_reset(&list->arena);
+    list->marks = (struct marks){0};
+    if (pack_utf8_valid(line)) comment_read(list, bytes_of(end, (size_t)(line.data + line.size - end)), &source);
+    return text_read(list, &source, text);
+}
+
+/* A whole line; `rest` is its last part, and its first, too, unless something was left over from earlier chunks. */
+static void line_end(struct list *list, struct bytes rest) {
+    if (list->line.size + rest.size > LIST_LINE_BYTES_MAX) list->skipping = true;
+    if (list->skipping) {
+        list->place.index++;
+        char reason[REASON_BYTES];
+        snprintf(reason, sizeof reason, "the line has %llu bytes and at most %d are allowed",
+                 (unsigned long long)(list->line_bytes + rest.size), LIST_LINE_BYTES_MAX);
+        list->options->refuse(list->options->context, &list->place, NULL, reason);
+    } else if (list->line.size == 0) {
+        list->error = line_read(list, rest);
+    } else {
+        buf_put(&list->line, rest);
+        list->error = list->line.failed ? ERR_MEMORY : line_read(list, bytes_of_buf(&list->line));
+    }
+    list->place.byte_offset += list->line_bytes + rest.size + 1;
+    list->place.line++;
+    list->line_bytes = 0;
+    list->skipping = false;
+    buf_clear(&list->line);
+}
+
+/* The input is no list: said once, at its begin. */
+static enum err known_file(struct list *list, struct bytes head) {
+    const char *reason = list->place.line == 1 && list->line_bytes == 0 ? foreign_file(head) : NULL;
+    if (!reason) return OK;
+    list->options->refuse(list->options->context, &list->place, NULL, reason);
+    return ERR_SYNTAX;
+}
+
+enum err list_feed(struct list *list, struct bytes chunk) {
+    if (list->error == OK) list->error = known_file(list, chunk);
+    const uint8_t *at = chunk.data, *end = chunk.data + chunk.size;
+    while (list->error == OK && at < end) {
+        const uint8_t *newline = memchr(at, '\n', (size_t)(end - at));
+        if (newline == NULL) break;
+        line_end(list, bytes_of(at, (size_t)(newline - at)));
+        at = newline + 1;
+    }
+    if (list->error != OK || at == end) return list->error;
+    size_t rest = (size_t)(end - at);
+    list->line_bytes += rest;
+    if (list->line.size + rest > LIST_LINE_BYTES_MAX) list->skipping = true;
+    if (!list->skipping) buf_put_raw(&list->line, at, rest);
+    if (list->line.failed) list->error = ERR_MEMORY;
+    return list->error;
+}
+
+enum err list_finish(struct list *list) {
+    if (list->error == OK && list->line_bytes > 0) line_end(list, bytes_of(NULL, 0));
+    return list->error;
+}

@@ -1,0 +1,188 @@
+#include "node/formats/table/table.h"
+
+#include "node/formats/values/observable.h"
+#include "node/formats/table/tablecells.h"
+#include "node/formats/table/tablerows.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define SAMPLE_ROWS 400
+#define NAMES_ROWS  40 /* so many rows of titles and texts may stand above the first values */
+
+/* --- the delimiter --- */
+
+/* "sep=;" in the first line, which spreadsheets write and understand. Returns what it takes. */
+static size_t separator_line(struct bytes text, char *delimiter) {
+    const uint8_t *newline = text.size > 0 ? memchr(text.data, '\n', text.size) : NULL;
+    struct bytes line = bytes_of(text.data, newline ? (size_t)(newline - text.data) : text.size);
+    while (line.size > 5 && (line.data[line.size - 1] == '\r' || line.data[line.size - 1] == '"')) line.size--;
+    if (line.size > 0 && line.data[0] == '"') line = bytes_of(line.data + 1, line.size - 1);
+    if (line.size != 5 || memcmp(line.data, "sep=", 4) != 0) return 0;
+    *delimiter = (char)line.data[4];
+    return newline ? (size_t)(newline - text.data) + 1 : text.size;
+}
+
+/* How a table looks when this delimiter parts its fields. */
+struct split {
+    char delimiter;
+    size_t fields;  /* that most rows have */
+    unsigned share; /* of the rows that have so many, in percent */
+    bool named;     /* a row of names holds one for values */
+};
+
+/* The cells are names of columns, and at least one of them says what it holds. `known`: how many do. */
+static bool names_row(const struct csvrow *row, struct tablecells *cells, unsigned *known, bool *values) {
+    *known = 0;
+    for (size_t i = 0; i < row->field_count; i++) {
+        struct bytes cell = csvrow_field(row, i);
+        if (cell.size == 0) continue;
+        if (tablecells_kind(cells, cell) != OBSERVABLE_TEXT) return false;
+        struct column column = column_of_name(cell);
+        *known += column.use != COLUMN_LEFT_OUT;
+        *values = *values || column.use == COLUMN_VALUE;
+    }
+    return true;
+}
+
+static struct split split_by(struct bytes text, bool last, char delimiter, struct tablecells *cells) {
+    struct split split = {.delimiter = delimiter, .fields = 1};
+    unsigned counts[CSV_COLUMNS_MAX + 1] = {0}, rows = 0, known;
+    struct tablerows walk;
+    tablerows_begin(&walk, text, last, delimiter);
+    while (rows < SAMPLE_ROWS / 4 && tablerows_next(&walk)) {
+        size_t fields = walk.row.fault == CSVROW_GOOD ? walk.row.field_count : 0;
+        bool values = false;
+        counts[fields]++;
+        rows++;
+        if (fields > 1 && rows <= NAMES_ROWS && !split.named) split.named = names_row(&walk.row, cells, &known, &values) && values;
+    }
+    tablerows_end(&walk);
+    for (size_t i = 2; i <= CSV_COLUMNS_MAX; i++)
+        if (counts[i] > 0 && (split.fields == 1 || counts[i] > counts[split.fields])) split.fields = i;
+    split.share = split.fields > 1 && rows > 0 ? 100 * counts[split.fields] / rows : 0;
+    return split;
+}
+
+static bool better(const struct split *a, const struct split *b) {
+    unsigned x = a->share + (a->named ? 100 : 0), y = b->share + (b->named ? 100 : 0);
+    return x != y ? x > y : a->fields > b->fields;
+}
+
+static struct split split_find(struct bytes text, bool last, struct tablecells *cells) {
+    static const char delimiters[] = ",;\t|";
+    struct split best = {.delimiter = ',', .fields = 1};
+    for (size_t i = 0; i < sizeof delimiters - 1; i++) {
+        struct split split = split_by(text, last, delimiters[i], cells);
+        /* A list has a delimiter in a line here and there. */
+        if (split.fields > 1 && (split.named || split.share > 50) && better(&split, &best)) best = split;
+    }
+    return best;
+}
+
+/* --- the names --- */
+
+static void names_take(struct table *table, const struct csvrow *row, uint64_t line, struct arena *arena) {
+    table->names_line = line;
+    table->count = row->field_count;
+    for (size_t i = 0; i < row->field_count; i++) {
+        struct bytes name = csvrow_field(row, i);
+        table->columns[i].name = name.size > 0 ? arena_copy(arena, name) : name;
+    }
+}
+
+/* A comment may name the columns of the rows behind it. */
+static bool names_in_comment(struct table *table, const struct tablerows *walk, size_t fields, struct tablecells *cells,
+                             struct arena *arena) {
+    struct csvrow row;
+    unsigned known = 0;
+    bool values = false, taken = false;
+    if (walk->names.size == 0) return false;
+    csvrow_init(&row, table->delimiter);
+    (void)csvrow_read(&row, walk->names, true);
+    if (row.fault == CSVROW_GOOD && csvrow_decode(&row) && row.field_count == fields && names_row(&row, cells, &known, &values) &&
+        known > 0) {
+        names_take(table, &row, walk->names_line, arena);
+        taken = true;
+    }
+    csvrow_free(&row);
+    return taken;
+}
+
+/* How many columns it names, if it can be a row of names that nobody knows: short texts, and no number among them. */
+static size_t names_perhaps(const struct csvrow *row) {
+    size_t filled = 0;
+    for (size_t i = 0; i < row->field_count; i++) {
+        struct bytes cell = csvrow_field(row, i);
+        if (cell.size == 0) continue;
+        if (cell.size > 64 || cell.data[0] < 'A') return 0;
+        filled++;
+    }
+    return filled;
+}
+
+/* Finds the row of names above the first values: the one with most known names, else the one that names most columns. Titles and texts may
+   stand around it. */
+static void names_find(struct table *table, struct tablerows *walk, size_t fields, struct tablecells *cells, struct arena *arena) {
+    struct csvrow *row = &walk->row;
+    unsigned most = 0, known;
+    size_t named = 0;
+    bool values = false, data = false;
+    table->first_at = walk->next, table->first_line = walk->line;
+    for (size_t rows = 0; rows < NAMES_ROWS && !data && tablerows_next(walk); rows++) {
+        data = !names_row(row, cells, &known, &values);
+        if (data || row->fault != CSVROW_GOOD || (row->field_count < fields && fields > 1)) continue;
+        if (known <= most && (most > 0 || names_perhaps(row) <= named)) continue;
+        most = known, named = names_perhaps(row);
+        names_take(table, row, walk->line, arena);
+        table->first_at = walk->next, table->first_line = walk->line + row->lines;
+    }
+    if (most > 0) return;
+    bool commented = names_in_comment(table, walk, fields, cells, arena);
+    if (!commented && table->names_line > 0 && data) return; /* names that nobody knows */
+    table->first_at = walk->start, table->first_line = walk->start_line;
+    if (!commented) table->names_line = 0, table->count = fields;
+}
+
+/* --- all of it --- */
+
+static bool fail(struct table *table, uint64_t line, const char *reason) {
+    table->fault_line = line;
+    snprintf(table->reason, sizeof table->reason, "%s", reason);
+    return false;
+}
+
+bool table_learn(struct table *table, struct bytes text, bool last, const struct column_choices *choices, struct arena *arena) {
+    struct tablerows walk;
+    struct tablecells *cells = tablecells_new();
+    memset(table, 0, sizeof *table);
+    if (!cells) return fail(table, 1, "out of memory");
+    size_t skipped = separator_line(text, &table->delimiter);
+    struct bytes rest = bytes_of(text.data + skipped, text.size - skipped);
+    struct split split = skipped > 0 ? split_by(rest, last, table->delimiter, cells) : split_find(rest, last, cells);
+    table->delimiter = split.delimiter;
+    tablerows_begin(&walk, text, last, split.delimiter);
+    tablerows_from(&walk, skipped, skipped > 0 ? 2 : 1);
+    names_find(table, &walk, split.fields, cells, arena);
+    tablerows_from(&walk, table->first_at, table->first_line);
+    for (size_t i = 0; i < table->count; i++) table->columns[i].column = column_of_name(table->columns[i].name);
+    for (size_t i = 0; i < SAMPLE_ROWS && tablerows_next(&walk); i++) tablecells_add(cells, table, &walk.row);
+    tablerows_end(&walk);
+    bool good = tablecells_judge(cells, table, choices);
+    tablecells_free(cells);
+    return good;
+}
+
+bool table_likely(struct bytes text, bool last) {
+    struct table *table = malloc(sizeof *table);
+    struct arena arena = {0};
+    bool likely = false;
+    if (!table) return false;
+    bool learned = table_learn(table, text, last, NULL, &arena);
+    /* Unclear ones, too: the table's reader says why. */
+    if (table->count > 1) likely = learned ? tablecells_tells(table) : table->unclear;
+    arena_free(&arena);
+    free(table);
+    return likely;
+}

@@ -1,0 +1,414 @@
+#include "node/formats/table/tablecells.h"
+
+#include "node/formats/text/excerpt.h"
+#include "node/formats/text/fold.h"
+#include "node/formats/values/reading.h"
+#include "node/formats/markings/scheme.h"
+#include "node/formats/values/stixid.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define SHOWN_BYTES 40
+
+/* Statistics of one column's cells. */
+struct seen {
+    unsigned filled, kinds[OBSERVABLE_KIND_COUNT];
+    unsigned numbers, dates;
+    uint64_t latest_ms;      /* of the dates */
+    unsigned blanks;         /* cells of several words */
+    unsigned types, threats; /* words for kinds of values, those of no use here included; words for sorts of threats */
+    unsigned ids;            /* of STIX objects */
+    unsigned labels;         /* TLP and PAP, named in full */
+    unsigned alone;          /* no other column of values had something in this row */
+    unsigned orders[3];      /* dates that prove an order */
+};
+
+struct tablecells {
+    struct arena arena;
+    struct seen columns[CSV_COLUMNS_MAX];
+};
+
+struct tablecells *tablecells_new(void) {
+    return calloc(1, sizeof(struct tablecells));
+}
+
+void tablecells_free(struct tablecells *cells) {
+    if (cells) arena_free(&cells->arena);
+    free(cells);
+}
+
+enum observable_kind tablecells_kind(struct tablecells *cells, struct bytes cell) {
+    struct reading reading;
+    const char *reason;
+    arena_reset(&cells->arena);
+    enum err err = reading_value(&reading, OBSERVABLE_TEXT, READING_PUBLISH, cell, &cells->arena, &reason);
+    return err == OK ? reading.value.kind : OBSERVABLE_TEXT;
+}
+
+bool tablecells_empty(struct bytes cell) {
+    static const char *const nothing[] = {"", "n a", "na", "none", "null", "nil", "nan", "unknown", "disabled", "not available"};
+    char folded[16];
+    if (cell.size == 0) return true;
+    uint8_t first = cell.data[0] | 0x20;
+    bool word = first >= 'a' && first <= 'z';
+    if (cell.size >= sizeof folded || (word && first != 'n' && first != 'u' && first != 'd')) return false;
+    if (first >= '0' && first <= '9') return false;
+    if (!fold(folded, sizeof folded, cell, false)) return false;
+    for (size_t i = 0; i < sizeof nothing / sizeof *nothing; i++)
+        if (strcmp(folded, nothing[i]) == 0) return true;
+    return false;
+}
+
+static bool numeric(struct bytes cell) {
+    for (size_t i = 0; i < cell.size; i++)
+        if ((cell.data[i] < '0' || cell.data[i] > '9') && cell.data[i] != '.') return false;
+    return true;
+}
+
+static bool label(struct bytes cell) {
+    struct marks marks = {0};
+    enum tlp tlp = TLP_NONE;
+    return scheme_tag(cell, &marks, &tlp) == SCHEME_GOOD && (tlp != TLP_NONE || marks.pap != PAP_NONE);
+}
+
+static void cell_add(struct tablecells *cells, struct seen *seen, enum column_use use, struct bytes cell) {
+    unsigned kinds;
+    seen->filled++;
+    seen->kinds[tablecells_kind(cells, cell)]++;
+    uint64_t moment = 0;
+    seen->numbers += numeric(cell);
+    seen->dates += date_parse(&moment, cell, DATE_ORDER_UNKNOWN) != DATE_NONE;
+    if (moment > seen->latest_ms) seen->latest_ms = moment;
+    seen->blanks += memchr(cell.data, ' ', cell.size) != NULL;
+    enum kindwords_said said = kindwords_type(cell, &kinds);
+    seen->types += said == KINDWORDS_KINDS || said == KINDWORDS_OTHER;
+    seen->threats += said == KINDWORDS_THREAT;
+    seen->ids += stixid_type(cell).size > 0;
+    seen->labels += label(cell);
+    if (use == COLUMN_VALID_UNTIL) seen->orders[date_order_of(cell)]++;
+}
+
+void tablecells_add(struct tablecells *cells, const struct table *table, const struct csvrow *row) {
+    size_t values = 0, at = 0;
+    if (row->fault != CSVROW_GOOD) return;
+    for (size_t i = 0; i < row->field_count && i < table->count; i++) {
+        struct bytes cell = csvrow_field(row, i);
+        if (tablecells_empty(cell)) continue;
+        cell_add(cells, &cells->columns[i], table->columns[i].column.use, cell);
+        if (table->columns[i].column.use == COLUMN_VALUE) values++, at = i;
+    }
+    if (values == 1) cells->columns[at].alone++;
+}
+
+/* --- judging --- */
+
+struct judging {
+    struct tablecells *cells;
+    struct table *table;
+};
+
+static unsigned fitting(const struct seen *seen, unsigned kinds) {
+    unsigned count = 0;
+    for (int kind = 1; kind < OBSERVABLE_TEXT; kind++)
+        if (kinds_accepted(kinds) & KINDS_OF(kind)) count += seen->kinds[kind];
+    return count;
+}
+
+static const char *shown(struct bytes name, size_t index, char out[static SHOWN_BYTES + 16]) {
+    if (name.size > 0) return excerpt(out, SHOWN_BYTES, name);
+    snprintf(out, SHOWN_BYTES + 16, "%zu", index + 1);
+    return out;
+}
+
+static bool fail_two(struct table *table, size_t a, size_t b, const char *what) {
+    char first[SHOWN_BYTES + 16], second[SHOWN_BYTES + 16];
+    shown(table->columns[a].name, a, first), shown(table->columns[b].name, b, second);
+    table->unclear = true;
+    table->fault_line = table->names_line ? table->names_line : table->first_line;
+    snprintf(table->reason, sizeof table->reason,
+             "the columns \"%s\" and \"%s\" could both hold %s: leave one out with --column \"%s=none\"", first, second, what,
+             second);
+    return false;
+}
+
+static void leave_out(struct table_column *column, const char *doubt) {
+    column->column = (struct column){COLUMN_LEFT_OUT, 0, false};
+    column->doubt = doubt;
+}
+
+/* "2", or the name in any case. */
+static bool chosen(const struct table_column *column, size_t index, struct bytes name) {
+    char a[160], b[160], number[24];
+    snprintf(number, sizeof number, "%zu", index + 1);
+    if (bytes_equal_text(name, number)) return true;
+    return column->name.size > 0 && fold(a, sizeof a, column->name, false) && fold(b, sizeof b, name, false) && strcmp(a, b) == 0;
+}
+
+static bool choices_apply(struct judging *judging, const struct column_choices *choices) {
+    struct table *table = judging->table;
+    for (size_t i = 0; choices && i < choices->count; i++) {
+        const struct column_choice *choice = &choices->list[i];
+        size_t found = 0;
+        char text[SHOWN_BYTES + 16];
+        for (size_t at = 0; at < table->count; at++) {
+            if (!chosen(&table->columns[at], at, choice->name)) continue;
+            table->columns[at].column = choice->column;
+            table->columns[at].by = TABLE_BY_OPERATOR;
+            found++;
+        }
+        if (found > 0) continue;
+        table->fault_line = table->names_line ? table->names_line : 1;
+        snprintf(table->reason, sizeof table->reason,
+                 "--column %s: the table has no such column; name one as it does, or by its number from 1 to %zu",
+                 shown(choice->name, 0, text), table->count);
+        return false;
+    }
+    return true;
+}
+
+static bool free_to_judge(const struct table_column *column, enum column_use use) {
+    return column->by != TABLE_BY_OPERATOR && column->column.use == use;
+}
+
+/* In some tables the column "indicator" says of which kind the value beside it is. */
+static void types_settle(struct judging *judging) {
+    struct table *table = judging->table;
+    size_t best = SIZE_MAX;
+    unsigned most = 0;
+    for (size_t i = 0; i < table->count; i++) {
+        struct table_column *column = &table->columns[i];
+        const struct seen *seen = &judging->cells->columns[i];
+        if (free_to_judge(column, COLUMN_VALUE) && column->column.kinds == KINDS_ANY && seen->types * 2 > seen->filled &&
+            fitting(seen, KINDS_ANY) * 2 < seen->filled)
+            column->column = (struct column){COLUMN_TYPE, 0, true};
+        if (column->column.use != COLUMN_TYPE) continue;
+        unsigned weight = column->by == TABLE_BY_OPERATOR ? UINT32_MAX : seen->types + 1;
+        /* Many words, and none for a kind of value: it is the type of something else. */
+        if (column->by != TABLE_BY_OPERATOR && seen->types == 0 && (seen->filled > 2 || seen->threats > 0)) {
+            leave_out(column, NULL);
+        } else if (weight > most) {
+            if (best != SIZE_MAX) leave_out(&table->columns[best], NULL);
+            best = i, most = weight;
+        } else {
+            leave_out(column, NULL);
+        }
+    }
+}
+
+static bool begins(struct bytes name, const char *const *words) {
+    char folded[160];
+    if (!fold(folded, sizeof folded, name, true)) return false;
+    for (; *words; words++)
+        if (strncmp(folded, *words, strlen(*words)) == 0) return true;
+    return false;
+}
+
+/* Several columns that could each hold the values: those that do so by name and cells, or nobody knows. */
+static bool generics_settle(struct judging *judging) {
+    static const char *const sources[] = {"src", "source", NULL}, *const destinations[] = {"dst", "dest", NULL};
+    struct table *table = judging->table;
+    size_t first = SIZE_MAX, source = SIZE_MAX, destination = SIZE_MAX;
+    bool filled = false, exact = false;
+    for (size_t i = 0; i < table->count; i++) {
+        const struct table_column *column = &table->columns[i];
+        if (column->column.use != COLUMN_VALUE || column->column.kinds != KINDS_ANY) continue;
+        filled = filled || fitting(&judging->cells->columns[i], KINDS_ANY) > 0;
+        exact = exact || column->column.exact;
+    }
+    for (size_t i = 0; i < table->count; i++) {
+        struct table_column *column = &table->columns[i];
+        const struct seen *seen = &judging->cells->columns[i];
+        if (!free_to_judge(column, COLUMN_VALUE)) continue;
+        if (begins(column->name, sources)) source = i;
+        if (begins(column->name, destinations)) destination = i;
+        if (column->column.kinds != KINDS_ANY) continue;
+        if ((exact && !column->column.exact) || (filled && fitting(seen, KINDS_ANY) == 0))
+            leave_out(column, NULL);
+        else if (first == SIZE_MAX)
+            first = i;
+        else
+            return fail_two(table, first, i, "the values");
+    }
+    if (source != SIZE_MAX && destination != SIZE_MAX)
+        return fail_two(table, source, destination, "the values, and one side is no attacker's");
+    return true;
+}
+
+/* Names that say it by a word are believed when the cells agree. */
+static void named_settle(struct judging *judging) {
+    static const char *const contacts[] = {"email", "e mail", "emails", NULL};
+    struct table *table = judging->table;
+    bool network = false;
+    size_t values = 0;
+    for (size_t i = 0; i < table->count; i++) {
+        network = network || table->columns[i].column.use == COLUMN_PREFIX || table->columns[i].column.use == COLUMN_END;
+        values += table->columns[i].column.use == COLUMN_VALUE;
+    }
+    for (size_t i = 0; i < table->count; i++) {
+        struct table_column *column = &table->columns[i];
+        const struct seen *seen = &judging->cells->columns[i];
+        char folded[16];
+        if (!free_to_judge(column, COLUMN_VALUE)) continue;
+        unsigned fits = fitting(seen, column->column.kinds);
+        if (!column->column.exact && fits * 2 < seen->filled)
+            leave_out(column, fits > 0 ? "few of its cells hold such values" : NULL);
+        else if (!network && fold(folded, sizeof folded, column->name, false) && strncmp(folded, "start", 5) == 0)
+            leave_out(column, "a range of addresses needs its end, or the length of its network, beside it");
+        else if (values > 1 && column->column.kinds == KINDS_OF(OBSERVABLE_EMAIL) && seen->filled > 0 && seen->alone == 0 &&
+                 begins(column->name, contacts))
+            leave_out(column, "e-mail addresses beside each value are often contacts");
+    }
+}
+
+/* Nothing but the cells tells: the first column of hosts and URLs counts, and the first of each kind of hash. */
+static void cells_settle(struct judging *judging) {
+    struct table *table = judging->table;
+    unsigned taken = 0;
+    for (size_t i = 0; i < table->count; i++)
+        if (table->columns[i].column.use == COLUMN_VALUE) return;
+    for (size_t i = 0; i < table->count; i++) {
+        struct table_column *column = &table->columns[i];
+        const struct seen *seen = &judging->cells->columns[i];
+        unsigned kinds = 0;
+        if (column->by == TABLE_BY_OPERATOR || column->column.use != COLUMN_LEFT_OUT) continue;
+        if (table->names_line == 0 && seen->filled > 0 && seen->types == seen->filled) {
+            column->column = (struct column){COLUMN_TYPE, 0, false};
+            column->by = TABLE_BY_CELLS;
+            continue;
+        }
+        if (seen->filled == 0 || fitting(seen, KINDS_ANY) * 5 < seen->filled * 4) continue;
+        for (int kind = 1; kind < OBSERVABLE_TEXT; kind++)
+            if (seen->kinds[kind] > 0) kinds |= KINDS_OF(kind);
+        if (kinds & ~KINDS_HASH) kinds |= KINDS_ANY & ~KINDS_HASH;
+        if (kinds & taken) {
+            column->doubt = "another column holds such values, too";
+            continue;
+        }
+        taken |= kinds;
+        column->column = (struct column){COLUMN_VALUE, kinds & ~KINDS_HASH ? KINDS_ANY : kinds, false};
+        column->by = TABLE_BY_CELLS;
+    }
+}
+
+/* Cells such as "TLP:RED" classify, whatever their column is called. */
+static void labels_settle(struct judging *judging) {
+    for (size_t i = 0; i < judging->table->count; i++) {
+        struct table_column *column = &judging->table->columns[i];
+        const struct seen *seen = &judging->cells->columns[i];
+        bool remarks = free_to_judge(column, COLUMN_DESCRIPTION) && seen->labels * 2 >= seen->filled;
+        if (seen->labels == 0 || !(remarks || free_to_judge(column, COLUMN_LEFT_OUT))) continue;
+        column->column = (struct column){COLUMN_MARKING, 0, false};
+        column->by = TABLE_BY_CELLS;
+    }
+}
+
+/* A table says each of these once. */
+static bool singles_settle(struct judging *judging) {
+    struct table *table = judging->table;
+    size_t seen[COLUMN_USE_COUNT];
+    memset(seen, 0xff, sizeof seen);
+    for (size_t i = 0; i < table->count; i++) {
+        struct table_column *column = &table->columns[i];
+        enum column_use use = column->column.use;
+        if (use == COLUMN_ID && judging->cells->columns[i].ids == 0) leave_out(column, NULL), use = COLUMN_LEFT_OUT;
+        if (use == COLUMN_LEFT_OUT || use == COLUMN_VALUE || use == COLUMN_MARKING) continue;
+        if (seen[use] == SIZE_MAX) {
+            seen[use] = i;
+        } else if (use == COLUMN_DESCRIPTION || use == COLUMN_LABELS || use == COLUMN_ID) {
+            leave_out(column, NULL);
+        } else {
+            return fail_two(table, seen[use], i, column_text(column->column));
+        }
+    }
+    return true;
+}
+
+static void dates_settle(struct judging *judging, const struct column_choices *choices) {
+    struct table *table = judging->table;
+    if (choices && choices->dates != DATE_ORDER_UNKNOWN) {
+        table->dates = choices->dates;
+        return;
+    }
+    for (size_t i = 0; i < table->count; i++) {
+        const unsigned *orders = judging->cells->columns[i].orders;
+        if (table->columns[i].column.use != COLUMN_VALID_UNTIL) continue;
+        if (orders[DATE_DAY_FIRST] > 0 && orders[DATE_MONTH_FIRST] == 0) table->dates = DATE_DAY_FIRST;
+        if (orders[DATE_MONTH_FIRST] > 0 && orders[DATE_DAY_FIRST] == 0) table->dates = DATE_MONTH_FIRST;
+    }
+}
+
+/* "http://a.example/x,5": a URL may contain the delimiter. The cells after the URLs prove that the input is a table only if they
+   could not be the end of a URL. */
+static bool delimiter_unclear(const struct judging *judging, const struct column_choices *choices) {
+    struct table *table = judging->table;
+    size_t url = 0, numbers = 0;
+    if (table->names_line > 0 || table->delimiter == '\t' || (choices && choices->count > 0)) return false;
+    while (url < table->count && judging->cells->columns[url].kinds[OBSERVABLE_URL] == 0) url++;
+    if (url + 1 >= table->count) return false;
+    for (size_t i = url + 1; i < table->count; i++) {
+        const struct seen *seen = &judging->cells->columns[i];
+        if (seen->blanks + seen->dates + fitting(seen, KINDS_ANY) > 0) return false;
+        numbers += seen->numbers == seen->filled;
+    }
+    if (numbers > 1) return false;
+    table->unclear = true;
+    table->fault_line = table->first_line;
+    snprintf(
+        table->reason, sizeof table->reason,
+        "these could be URLs with \"%c\" in them, or a table with URLs in it; say which with --format list or --column %zu=url",
+        table->delimiter, url + 1);
+    return true;
+}
+
+/* No column holds values, by its name or its cells. One in which half of the cells do shows that this is a table nevertheless. */
+static bool fail_none(struct judging *judging) {
+    struct table *table = judging->table;
+    table->fault_line = table->names_line ? table->names_line : table->first_line;
+    for (size_t i = 0; i < table->count; i++) {
+        const struct seen *seen = &judging->cells->columns[i];
+        if (table->columns[i].by == TABLE_BY_OPERATOR || seen->filled == 0 || fitting(seen, KINDS_ANY) * 2 < seen->filled) continue;
+        table->unclear = true;
+        snprintf(
+            table->reason, sizeof table->reason,
+            "only %u of the first %u cells of column %zu are values that can be published; if it holds the values, say so with "
+            "--column %zu=value",
+            fitting(seen, KINDS_ANY), seen->filled, i + 1, i + 1);
+        return false;
+    }
+    snprintf(table->reason, sizeof table->reason,
+             "no column of the table holds values that can be published; say which one does, such as with --column \"%s=value\"",
+             table->names_line ? "NAME" : "1");
+    return false;
+}
+
+bool tablecells_judge(struct tablecells *cells, struct table *table, const struct column_choices *choices) {
+    struct judging judging = {cells, table};
+    if (!choices_apply(&judging, choices)) return false;
+    types_settle(&judging);
+    if (!generics_settle(&judging)) return false;
+    named_settle(&judging);
+    cells_settle(&judging);
+    labels_settle(&judging);
+    if (!singles_settle(&judging)) return false;
+    dates_settle(&judging, choices);
+    if (delimiter_unclear(&judging, choices)) return false;
+    bool values = false;
+    for (size_t i = 0; i < table->count; i++) {
+        struct table_column *column = &table->columns[i];
+        const struct seen *seen = &cells->columns[i];
+        column->filled = seen->filled;
+        column->until_ms = seen->dates == seen->filled ? seen->latest_ms : 0;
+        column->fitting = column->column.use == COLUMN_VALUE ? fitting(seen, column->column.kinds) : seen->filled;
+        values = values || column->column.use == COLUMN_VALUE;
+        table->texts = table->texts || (column->column.use != COLUMN_VALUE && seen->numbers < seen->filled);
+    }
+    return values || fail_none(&judging);
+}
+
+bool tablecells_tells(const struct table *table) {
+    for (size_t i = 0; i < table->count; i++)
+        if (table->columns[i].column.use == COLUMN_VALUE && table->columns[i].by == TABLE_BY_NAME) return true;
+    return table->texts || table->delimiter != '\t';
+}

@@ -1,0 +1,27 @@
+/* tablecells: determines each column's meaning from its first cells, its name and the operator's choice. Pure. */
+#ifndef NODE_TABLECELLS_H
+#define NODE_TABLECELLS_H
+
+#include "node/formats/table/table.h"
+
+struct tablecells;
+
+struct tablecells *tablecells_new(void); /* null without memory */
+void tablecells_free(struct tablecells *cells);
+
+/* The kind of value that a cell holds; OBSERVABLE_TEXT: none. */
+enum observable_kind tablecells_kind(struct tablecells *cells, struct bytes cell);
+
+/* Nothing is said: "n/a", "-", "none". */
+bool tablecells_empty(struct bytes cell);
+
+/* Looks at a row of values; the columns say what their names mean. */
+void tablecells_add(struct tablecells *cells, const struct table *table, const struct csvrow *row);
+
+/* Settles the columns. False: table->reason says which ones are unclear, and which option settles it. */
+bool tablecells_judge(struct tablecells *cells, struct table *table, const struct column_choices *choices) MUST_USE;
+
+/* Is it a table also for somebody who was not told so? */
+bool tablecells_tells(const struct table *table);
+
+#endif

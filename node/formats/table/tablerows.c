@@ -1,0 +1,56 @@
+#include "node/formats/table/tablerows.h"
+
+void tablerows_begin(struct tablerows *rows, struct bytes text, bool last, char delimiter) {
+    csvrow_init(&rows->row, delimiter);
+    rows->text = text;
+    rows->last = last;
+    rows->names = bytes_of(NULL, 0);
+    rows->names_line = 0;
+    tablerows_from(rows, 0, 1);
+}
+
+void tablerows_end(struct tablerows *rows) { csvrow_free(&rows->row); }
+
+void tablerows_from(struct tablerows *rows, size_t at, uint64_t line) {
+    rows->at = rows->next = rows->start = at;
+    rows->line = rows->start_line = line;
+    rows->row.lines = 0;
+}
+
+bool tablerows_comment(struct bytes text, char delimiter) {
+    if (text.size == 0) return false;
+    return text.data[0] == '#' || (delimiter == ';' && text.size > 1 && text.data[0] == ';' && text.data[1] == ' ');
+}
+
+/* "# id,url" and "#fields<TAB>indicator" name columns; in "#,url" the mark itself is a name. */
+static struct bytes uncommented(struct bytes text) {
+    static const char fields[] = "#fields\t";
+    size_t size = sizeof fields - 1;
+    if (text.size > size && memcmp(text.data, fields, size) == 0) return bytes_of(text.data + size, text.size - size);
+    while (text.size > 0 && (text.data[0] == '#' || text.data[0] == ' ')) text = bytes_of(text.data + 1, text.size - 1);
+    while (text.size > 0 && (text.data[text.size - 1] == '\r' || text.data[text.size - 1] == ' ')) text.size--;
+    return text;
+}
+
+bool tablerows_next(struct tablerows *rows) {
+    for (;;) {
+        rows->at = rows->next;
+        rows->line += rows->row.lines;
+        struct bytes rest = bytes_of(rows->text.data + rows->at, rows->text.size - rows->at);
+        if (rest.size == 0) return false;
+        if (tablerows_comment(rest, rows->row.delimiter)) {
+            const uint8_t *newline = memchr(rest.data, '\n', rest.size);
+            size_t size = newline ? (size_t)(newline - rest.data) : rest.size;
+            struct bytes names = uncommented(bytes_of(rest.data, size));
+            if (names.size > 0) rows->names = names, rows->names_line = rows->line;
+            rows->next = rows->at + size + (newline != NULL);
+            rows->row.lines = 1;
+            continue;
+        }
+        size_t size = csvrow_read(&rows->row, rest, rows->last);
+        if (size == 0) return false;
+        rows->next = rows->at + size;
+        if (rows->row.fault == CSVROW_GOOD) (void)csvrow_decode(&rows->row);
+        if (!csvrow_blank(&rows->row)) return true;
+    }
+}

@@ -1,0 +1,32 @@
+#include "node/formats/text/blanks.h"
+
+static bool plain(uint8_t c) { return c == ' ' || (c >= '\t' && c <= '\r'); }
+
+/* In UTF-8: U+00A0, U+00AD, U+200B to U+200F, U+202F, U+2060, U+3000, U+FEFF, and the other spaces from U+2000 on. */
+static bool wide(const uint8_t *at) {
+    if (at[0] == 0xe2 && at[1] == 0x80) return at[2] <= 0x8f || at[2] == 0xaf;
+    return (at[0] == 0xe2 && at[1] == 0x81 && at[2] == 0xa0) || (at[0] == 0xe3 && at[1] == 0x80 && at[2] == 0x80) ||
+           (at[0] == 0xef && at[1] == 0xbb && at[2] == 0xbf);
+}
+
+static bool narrow(const uint8_t *at) { return at[0] == 0xc2 && (at[1] == 0xa0 || at[1] == 0xad); }
+
+struct bytes blanks_off(struct bytes text) {
+    const uint8_t *at = text.data, *end = text.data + text.size;
+    while (at < end) {
+        size_t size = plain(*at) ? 1 : *at < 0x80 ? 0 : end - at >= 2 && narrow(at) ? 2 : end - at >= 3 && wide(at) ? 3 : 0;
+        if (size == 0) break;
+        at += size;
+    }
+    while (at < end) {
+        const uint8_t *last = end - 1;
+        size_t size = plain(*last)                       ? 1
+                      : *last < 0x80                     ? 0
+                      : end - at >= 2 && narrow(end - 2) ? 2
+                      : end - at >= 3 && wide(end - 3)   ? 3
+                                                         : 0;
+        if (size == 0) break;
+        end -= size;
+    }
+    return bytes_of(at, (size_t)(end - at));
+}

@@ -1,0 +1,205 @@
+#define _GNU_SOURCE /* timegm */
+#include "node/formats/text/date.h"
+
+#include "node/formats/text/blanks.h"
+#include "node/base/moment.h"
+#include "node/formats/text/month_words.h"
+
+#include <string.h>
+#include <time.h>
+
+#define DAY_MS (24ull * 3600 * 1000)
+
+/* The unread part of a text. */
+struct reader {
+    const uint8_t *at, *end;
+};
+
+struct day {
+    unsigned year, month, day;
+};
+
+static bool digit(uint8_t c) { return c >= '0' && c <= '9'; }
+static uint8_t lower(uint8_t c) { return c >= 'A' && c <= 'Z' ? c | 0x20 : c; }
+static bool letter(uint8_t c) { return (lower(c) >= 'a' && lower(c) <= 'z') || c >= 0x80; }
+static bool left(const struct reader *reader) { return reader->at < reader->end; }
+
+static bool take(struct reader *reader, char c) {
+    if (!left(reader) || *reader->at != (uint8_t)c) return false;
+    reader->at++;
+    return true;
+}
+
+/* Also "de" in "31 de diciembre de 2031". */
+static void blanks(struct reader *reader) {
+    while (take(reader, ' ') || take(reader, ',')) continue;
+    if (reader->end - reader->at > 3 && memcmp(reader->at, "de ", 3) == 0) reader->at += 3;
+}
+
+/* How many digits it had, at most `most`; 0: none stands here, or more than that. */
+static unsigned number(struct reader *reader, unsigned most, unsigned *out) {
+    unsigned count = 0;
+    for (*out = 0; left(reader) && digit(*reader->at) && count <= most; count++) *out = *out * 10 + (unsigned)(*reader->at++ - '0');
+    return count > most ? 0 : count;
+}
+
+/* "Jan", "January"; 0: no month. */
+static unsigned month_word(struct reader *reader) {
+    size_t size = 0;
+    while (reader->at + size < reader->end && letter(reader->at[size])) size++;
+    unsigned month = month_of_word(bytes_of(reader->at, size));
+    if (month == 0) return 0;
+    reader->at += size;
+    (void)take(reader, '.'); /* "Jan.", "sept." */
+    return month;
+}
+
+static unsigned whole_year(unsigned year, unsigned digits) { return digits > 2 ? year : year + (year < 70 ? 2000 : 1900); }
+
+/* "Wed, 02 Dec 2026", "31-Jan-2031", "January 31st, 2031": the month is a word. */
+static bool worded(struct reader *reader, struct day *out) {
+    static const char *const endings[] = {"st", "nd", "rd", "th", "er"};
+    struct reader trial = *reader;
+    unsigned digits;
+    if (left(&trial) && letter(*trial.at) && (out->month = month_word(&trial)) == 0) {
+        while (left(&trial) && letter(*trial.at)) trial.at++; /* the day of the week */
+    }
+    bool month_first = out->month > 0;
+    blanks(&trial);
+    if (!month_first && left(&trial) && letter(*trial.at)) month_first = (out->month = month_word(&trial)) > 0;
+    blanks(&trial);
+    if (number(&trial, 2, &out->day) == 0) return false;
+    for (size_t i = 0; i < sizeof endings / sizeof *endings; i++)
+        if (trial.end - trial.at >= 2 && memcmp(trial.at, endings[i], 2) == 0) trial.at += 2;
+    (void)take(&trial, '.');
+    blanks(&trial);
+    (void)take(&trial, '-');
+    if (!month_first && (out->month = month_word(&trial)) == 0) return false;
+    blanks(&trial);
+    (void)take(&trial, '-');
+    digits = number(&trial, 4, &out->year);
+    if (digits != 2 && digits != 4) return false;
+    out->year = whole_year(out->year, digits);
+    *reader = trial;
+    return true;
+}
+
+/* The month is a number. */
+static enum date_said numbered(struct reader *reader, enum date_order order, struct day *out, enum date_order *proved) {
+    unsigned parts[3], digits[3];
+    char separator = 0;
+    for (size_t i = 0; i < 3; i++) {
+        if (i == 1) separator = left(reader) ? (char)*reader->at : 0;
+        if (i > 0 && (!separator || !strchr("-/.", separator) || !take(reader, separator))) return DATE_NONE;
+        if ((digits[i] = number(reader, 4, &parts[i])) == 0) return DATE_NONE;
+    }
+    *out = (struct day){parts[0], parts[1], parts[2]};
+    if (digits[0] == 4 && digits[1] <= 2 && digits[2] <= 2) return DATE_GOOD;
+    if (digits[0] > 2 || digits[1] > 2 || digits[2] == 3 || digits[2] == 1) return DATE_NONE;
+    if (separator == '-' && digits[2] == 2) return DATE_NONE; /* 26-02-17 can be anything */
+    *out = (struct day){whole_year(parts[2], digits[2]), parts[1], parts[0]};
+    if (separator == '.') return DATE_GOOD;
+    if (parts[0] > 12 || parts[1] > 12) *proved = order = parts[0] > 12 ? DATE_DAY_FIRST : DATE_MONTH_FIRST;
+    if (order == DATE_MONTH_FIRST) out->month = parts[0], out->day = parts[1];
+    return order != DATE_ORDER_UNKNOWN || parts[0] == parts[1] ? DATE_GOOD : DATE_UNCLEAR;
+}
+
+/* "+02:00", "-0600", "Z", "UTC", "GMT", also in brackets; seconds east of Greenwich. */
+static bool zone(struct reader *reader, long *east) {
+    unsigned hours, minutes = 0;
+    bool bracket = take(reader, '(');
+    *east = 0;
+    for (size_t i = 0; i < 3; i++) {
+        static const char *const names[] = {"utc", "gmt", "z"};
+        size_t size = strlen(names[i]), same = 0;
+        while (same < size && reader->at + same < reader->end && lower(reader->at[same]) == (uint8_t)names[i][same]) same++;
+        if (same < size) continue;
+        reader->at += size;
+        return !bracket || take(reader, ')');
+    }
+    bool minus = take(reader, '-');
+    if (!minus && !take(reader, '+')) return !left(reader) && !bracket;
+    unsigned digits = number(reader, 4, &hours);
+    if (digits == 4) minutes = hours % 100, hours /= 100;
+    if (digits == 2 && take(reader, ':') && number(reader, 2, &minutes) != 2) return false;
+    *east = (minus ? -1 : 1) * (long)(hours * 3600 + minutes * 60);
+    return (digits == 2 || digits == 4) && hours <= 14 && minutes < 60;
+}
+
+/* The time behind a day, if there is one; the zone behind it. */
+static bool clock_time(struct reader *reader, struct tm *out, unsigned *ms, long *east) {
+    unsigned hour, minute, second = 0, weight = 100;
+    *ms = 0, *east = 0;
+    if (!take(reader, 'T')) blanks(reader);
+    if (!left(reader)) return true;
+    if (!digit(*reader->at)) return zone(reader, east);
+    if (number(reader, 2, &hour) == 0 || !take(reader, ':') || number(reader, 2, &minute) != 2) return false;
+    if (take(reader, ':') && number(reader, 2, &second) != 2) return false;
+    if (take(reader, '.') || take(reader, ','))
+        for (; left(reader) && digit(*reader->at); weight /= 10) *ms += weight * (unsigned)(*reader->at++ - '0');
+    blanks(reader);
+    if (reader->end - reader->at >= 2 && lower(reader->at[1]) == 'm' && (lower(*reader->at) == 'a' || lower(*reader->at) == 'p')) {
+        if (hour < 1 || hour > 12) return false;
+        hour = hour % 12 + (lower(*reader->at) == 'p' ? 12 : 0);
+        reader->at += 2;
+        blanks(reader);
+    }
+    out->tm_hour = (int)hour, out->tm_min = (int)minute, out->tm_sec = (int)second;
+    return hour < 24 && minute < 60 && second <= 60 && zone(reader, east);
+}
+
+/* Seconds or milliseconds since 1970, as ten or thirteen digits; a spreadsheet may have added a ".0". */
+static bool epoch(struct bytes text, uint64_t *out_ms) {
+    size_t size = 0;
+    uint64_t value = 0;
+    for (; size < text.size && digit(text.data[size]) && size < 14; size++) value = value * 10 + (uint64_t)(text.data[size] - '0');
+    for (size_t i = size; i < text.size; i++)
+        if (text.data[i] != (i == size ? '.' : '0')) return false;
+    *out_ms = size == 10 ? value * 1000 : value;
+    return size == 10 || size == 13;
+}
+
+/* `whole_day`: no time stands behind the day. */
+static enum date_said parse(uint64_t *out_ms, struct bytes text, enum date_order order, enum date_order *proved, bool *whole_day) {
+    struct reader reader;
+    struct day day = {0};
+    unsigned ms;
+    long east;
+    *whole_day = false;
+    if (moment_parse(out_ms, text)) return DATE_GOOD;
+    text = blanks_off(text);
+    reader = (struct reader){text.data, text.data + text.size};
+    if (text.size < 6 || text.size > 64) return DATE_NONE;
+    if (epoch(text, out_ms)) return DATE_GOOD;
+    enum date_said said = worded(&reader, &day) ? DATE_GOOD : numbered(&reader, order, &day, proved);
+    if (said == DATE_NONE || day.month < 1 || day.month > 12 || day.day < 1 || day.year < 1900) return DATE_NONE;
+    struct tm tm = {.tm_year = (int)day.year - 1900, .tm_mon = (int)day.month - 1, .tm_mday = (int)day.day}, back;
+    *whole_day = !left(&reader);
+    if (!clock_time(&reader, &tm, &ms, &east) || left(&reader)) return DATE_NONE;
+    time_t seconds = timegm(&tm);
+    if (!gmtime_r(&seconds, &back) || back.tm_mon != (int)day.month - 1) return DATE_NONE; /* the 31st of April */
+    int64_t total = ((int64_t)seconds - east) * 1000 + ms;
+    *out_ms = total < 1 ? 1 : (uint64_t)total;
+    return said;
+}
+
+enum date_said date_parse(uint64_t *out_ms, struct bytes text, enum date_order order) {
+    enum date_order proved;
+    bool whole_day;
+    return parse(out_ms, text, order, &proved, &whole_day);
+}
+
+enum date_said date_parse_until(uint64_t *out_ms, struct bytes text, enum date_order order) {
+    enum date_order proved;
+    bool whole_day;
+    enum date_said said = parse(out_ms, text, order, &proved, &whole_day);
+    if (said == DATE_GOOD && whole_day) *out_ms += DAY_MS;
+    return said;
+}
+
+enum date_order date_order_of(struct bytes text) {
+    enum date_order proved = DATE_ORDER_UNKNOWN;
+    uint64_t ms;
+    bool whole_day;
+    return parse(&ms, text, DATE_ORDER_UNKNOWN, &proved, &whole_day) == DATE_GOOD ? proved : DATE_ORDER_UNKNOWN;
+}

@@ -1,0 +1,52 @@
+#include "node/formats/text/fold.h"
+
+#include <string.h>
+
+/* How many bytes of UTF-8 here are a space, a dash or another mark that parts words; 0: none. U+00A0 to U+00BF, U+2000 to U+206F, U+3000. */
+static size_t mark_size(struct bytes text, size_t at) {
+    const uint8_t *c = text.data + at;
+    if (at + 1 < text.size && c[0] == 0xc2) return 2;
+    if (at + 2 < text.size && c[0] == 0xe2 && (c[1] == 0x80 || c[1] == 0x81)) return 3;
+    return at + 2 < text.size && c[0] == 0xe3 && c[1] == 0x80 && c[2] == 0x80 ? 3 : 0;
+}
+
+static bool letter(uint8_t c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c >= 0x80; }
+
+/* ASCII capitals, and those of U+00C0 to U+00DE, whose second byte this is. */
+static uint8_t lower(uint8_t before, uint8_t c) {
+    if (c >= 'A' && c <= 'Z') return c | 0x20;
+    return before == 0xc3 && c >= 0x80 && c <= 0x9e && c != 0x97 ? c + 0x20 : c;
+}
+
+bool fold(char *out, size_t room, struct bytes text, bool camel) {
+    size_t size = 0, mark;
+    bool parted = false;
+    uint8_t before = 0;
+    for (size_t i = 0; i < text.size; i++) {
+        uint8_t c = text.data[i];
+        mark = c < 0x80 ? 0 : mark_size(text, i);
+        if (mark > 0 || !letter(c)) {
+            parted = true;
+            i += mark > 0 ? mark - 1 : 0;
+            continue;
+        }
+        if (camel && before >= 'a' && before <= 'z' && c >= 'A' && c <= 'Z') parted = true;
+        if (size + 3 > room) {
+            out[size] = 0;
+            return false;
+        }
+        if (parted && size > 0) out[size++] = ' ';
+        parted = false;
+        out[size++] = (char)lower(before, c);
+        before = c;
+    }
+    out[size] = 0;
+    return true;
+}
+
+const char *fold_find(const char *folded, const char *words) {
+    size_t size = strlen(words);
+    for (const char *at = folded; (at = strstr(at, words)) != NULL; at++)
+        if ((at == folded || at[-1] == ' ') && (at[size] == 0 || at[size] == ' ')) return at;
+    return NULL;
+}

@@ -1,0 +1,248 @@
+#define _GNU_SOURCE /* memmem, memrchr */
+#include "node/formats/values/reading.h"
+
+#include "node/formats/values/address.h"
+
+#include <libpsl.h>
+#include <stdio.h>
+#include <string.h>
+
+#define TOP_BYTES_MAX 63
+
+static bool has(struct bytes text, char c) { return text.size > 0 && memchr(text.data, c, text.size) != NULL; }
+static bool digit(uint8_t c) { return c >= '0' && c <= '9'; }
+
+static enum err refuse(const char **reason, const char *why) {
+    *reason = why;
+    return ERR_SYNTAX;
+}
+
+/* --- names --- */
+
+/* Names that resolve outside the public DNS, or are kept for examples (RFC 6761, RFC 7686, RFC 8375, RFC 9476, and roots of their own), which malware
+   and notes about it use. */
+static bool top_special(const char *top) {
+    static const char *const names[] = {"example", "test", "invalid", "localhost", "local",   "internal", "onion", "alt",
+                                        "i2p",     "bit",  "bazar",   "coin",      "emc",     "lib",      "eth",   "crypto",
+                                        "home",    "corp", "lan",     "intranet",  "private", "zil",      "libre", "geek",
+                                        "o",       "chan", "pirate",  "dyn",       "gopher",  "indy",     "oss",   "null",
+                                        "parody",  "neo",  "bbs",     "cyb",       "ku"};
+    for (size_t i = 0; i < sizeof names / sizeof *names; i++)
+        if (strcmp(top, names[i]) == 0) return true;
+    return false;
+}
+
+/* Is there such a top-level domain? `name` is in normal form. */
+static bool top_known(struct bytes name) {
+    char top[TOP_BYTES_MAX + 1];
+    const uint8_t *dot = memrchr(name.data, '.', name.size);
+    size_t size = dot ? (size_t)(name.data + name.size - dot - 1) : name.size;
+    if (size > TOP_BYTES_MAX) return false;
+    memcpy(top, name.data + name.size - size, size);
+    top[size] = 0;
+    if (strcmp(top, "com") == 0 || strcmp(top, "net") == 0 || strcmp(top, "org") == 0) return true; /* most are */
+    const psl_ctx_t *known = psl_builtin();
+    return !known || psl_is_public_suffix2(known, top, PSL_TYPE_ICANN | PSL_TYPE_NO_STAR_RULE) || top_special(top);
+}
+
+/* --- hashes, ports --- */
+
+static enum observable_kind hash_kind(struct bytes text) {
+    if (text.size != 32 && text.size != 40 && text.size != 64 && text.size != 128) return OBSERVABLE_TEXT;
+    for (size_t i = 0; i < text.size; i++)
+        if (!digit(text.data[i]) && !((text.data[i] | 0x20) >= 'a' && (text.data[i] | 0x20) <= 'f')) return OBSERVABLE_TEXT;
+    return text.size == 32   ? OBSERVABLE_MD5
+           : text.size == 40 ? OBSERVABLE_SHA1
+           : text.size == 64 ? OBSERVABLE_SHA256
+                             : OBSERVABLE_SHA512;
+}
+
+/* "name:443", "name|443" and "[2001:db8::1]:443": the port goes to `port`, and the brackets go. */
+static struct bytes port_take(struct bytes text, struct bytes *port) {
+    size_t end = text.size;
+    while (end > 0 && digit(text.data[end - 1])) end--;
+    bool behind = end > 1 && end < text.size && text.size - end <= 5 && (text.data[end - 1] == ':' || text.data[end - 1] == '|');
+    struct bytes digits = behind ? bytes_of(text.data + end, text.size - end) : bytes_of(NULL, 0);
+    if (text.size > 2 && text.data[0] == '[') {
+        size_t close = behind ? end - 2 : text.size - 1;
+        if (text.data[close] != ']') return text;
+        *port = digits;
+        return bytes_of(text.data + 1, close - 1);
+    }
+    if (!behind || memchr(text.data, ':', end - 1) != NULL) return text;
+    *port = digits;
+    return bytes_of(text.data, end - 1);
+}
+
+static bool port_valid(struct bytes digits) {
+    unsigned port = 0;
+    for (size_t i = 0; i < digits.size; i++) port = port * 10 + (unsigned)(digits.data[i] - '0');
+    return port <= UINT16_MAX;
+}
+
+/* --- all kinds --- */
+
+/* No top-level domain is a number, so a name that ends in a number is a mistyped address. */
+static bool ends_in_number(struct bytes text) {
+    size_t digits = 0;
+    while (digits < text.size && digit(text.data[text.size - 1 - digits])) digits++;
+    return digits > 0 && (digits == text.size || text.data[text.size - 1 - digits] == '.');
+}
+
+struct look {
+    enum observable_kind kind; /* as the input calls it */
+    enum reading_purpose purpose;
+    struct arena *arena;
+    const char **reason;
+};
+
+static enum err take(struct reading *out, const struct look *look, enum observable_kind kind, struct bytes text) {
+    enum err err = observable_written(&out->written, kind, text, look->arena, look->reason);
+    if (err != OK) return err;
+    out->value = out->written;
+    err = observable_renew(&out->value, look->arena);
+    if (err != OK) *look->reason = "out of memory";
+    return err;
+}
+
+/* "192.0.2.7/24" is the address of a machine with its network, or the network: one address, or 256. */
+static enum err network_take(struct reading *out, const struct look *look, enum observable_kind kind, struct bytes text) {
+    uint8_t whole[ADDRESS_IPV6_BYTES];
+    enum err err = take(out, look, kind, text);
+    const uint8_t *slash = err == OK && look->purpose == READING_PUBLISH ? memchr(text.data, '/', text.size) : NULL;
+    if (!slash) return err;
+    struct bytes address = bytes_of(text.data, (size_t)(slash - text.data));
+    bool read = kind == OBSERVABLE_IPV4 ? address_ipv4(whole, address) : address_ipv6(whole, address);
+    size_t size = out->written.value.size - 1;
+    if (read && memcmp(whole, out->written.value.data, size) == 0) return OK;
+    char network[ADDRESS_TEXT_BYTES], why[200];
+    address_text(network, out->written.value);
+    int length =
+        snprintf(why, sizeof why, "host bits are set behind the network part: write %s for the network, or %.*s for the address",
+                 network, (int)address.size, (const char *)address.data);
+    struct bytes kept = arena_copy(look->arena, bytes_of((const uint8_t *)why, (size_t)length + 1));
+    return refuse(look->reason, kept.size > 0 ? (const char *)kept.data : "host bits are set behind the network part");
+}
+
+static enum err url_take(struct reading *out, const struct look *look, struct bytes text) {
+    static const char scheme[] = "http://";
+    uint8_t *url = arena_take(look->arena, text.size + sizeof scheme - 1);
+    if (!url) return refuse(look->reason, "out of memory");
+    memcpy(url, scheme, sizeof scheme - 1);
+    memcpy(url + sizeof scheme - 1, text.data, text.size);
+    return take(out, look, OBSERVABLE_URL, bytes_of(url, text.size + sizeof scheme - 1));
+}
+
+static enum err name_take(struct reading *out, const struct look *look, struct bytes text) {
+    if (!has(text, '.') && look->kind != OBSERVABLE_DOMAIN)
+        return refuse(look->reason, "no address, domain, URL, e-mail address or hash");
+    enum err err = take(out, look, OBSERVABLE_DOMAIN, text);
+    if (err != OK || look->purpose != READING_PUBLISH || look->kind == OBSERVABLE_DOMAIN || top_known(out->value.value)) return err;
+    return refuse(look->reason,
+                  "there is no such top-level domain: it looks like a file's name; if it is a domain, say so in a table with "
+                  "the columns value and type");
+}
+
+/* An address, a network or a name, with or without a port; with a path it is a URL. */
+static enum err host_take(struct reading *out, const struct look *look, struct bytes text) {
+    struct bytes host = port_take(text, &out->port), front = host;
+    const uint8_t *slash = has(host, '/') ? memchr(host.data, '/', host.size) : NULL;
+    uint8_t address[ADDRESS_IPV6_BYTES];
+    if (out->port.size > 0 && !port_valid(out->port)) return refuse(look->reason, "the port is higher than 65535");
+    if (has(host, ':') && address_ipv6(address, host)) return network_take(out, look, OBSERVABLE_IPV6, host);
+    if (slash) front.size = (size_t)(slash - host.data);
+    bool number = ends_in_number(front), digits = slash != NULL;
+    for (size_t i = front.size + 1; i < host.size; i++) digits = digits && digit(host.data[i]);
+    /* "192.0.2.0/24x" is a mistyped network, not a page. */
+    digits = digits || (slash && host.size - front.size <= 4 && digit(slash[1]));
+    if (number && (!slash || digits)) return network_take(out, look, OBSERVABLE_IPV4, host);
+    if (slash && !(digits && has(front, ':'))) {
+        struct reading alone = {0};
+        out->port = bytes_of(NULL, 0);
+        const struct look of_host = {OBSERVABLE_TEXT, look->purpose, look->arena, look->reason};
+        enum err err = slash == host.data ? refuse(look->reason, "a path without a host") : host_take(&alone, &of_host, front);
+        return err == OK ? url_take(out, look, text) : err;
+    }
+    if (has(host, ':'))
+        return refuse(look->reason, memchr(host.data, ':', host.size) != memrchr(host.data, ':', host.size)
+                                        ? "no valid IPv6 address or network"
+                                        : "no valid address, name or URL");
+    return name_take(out, look, host);
+}
+
+/* "value", <value>, value, and value; are the value. */
+static struct bytes unquoted(struct bytes text) {
+    while (text.size > 1 && (text.data[text.size - 1] == ',' || text.data[text.size - 1] == ';')) text.size--;
+    if (text.size < 3) return text;
+    uint8_t first = text.data[0], last = text.data[text.size - 1];
+    bool pair = (first == '"' && last == '"') || (first == '\'' && last == '\'') || (first == '<' && last == '>') ||
+                (first == '`' && last == '`');
+    return pair ? bytes_of(text.data + 1, text.size - 2) : text;
+}
+
+/* "*.name", and ".name" as squid has it: all below a name, which is what a listed name stands for. */
+static struct bytes below_bared(struct bytes text) {
+    size_t front = text.size > 2 && text.data[0] == '*' ? 1 : 0;
+    bool below = text.size > front + 1 && text.data[front] == '.' && text.data[front + 1] != '.' && !has(text, '/');
+    return below ? bytes_of(text.data + front + 1, text.size - front - 1) : text;
+}
+
+enum err reading_value(struct reading *out, enum observable_kind kind, enum reading_purpose purpose, struct bytes text,
+                       struct arena *arena, const char **reason) {
+    const struct look look = {kind, purpose, arena, reason};
+    *out = (struct reading){0};
+    text = observable_refang(unquoted(reading_plain(text, arena)), arena);
+    if (text.size == 0 || text.size > OBSERVABLE_TEXT_BYTES_MAX) return take(out, &look, OBSERVABLE_TEXT, text);
+    if (kind > OBSERVABLE_EMAIL && kind != OBSERVABLE_TEXT) return take(out, &look, kind, text);
+    if (memmem(text.data, text.size, "://", 3) != NULL) return take(out, &look, OBSERVABLE_URL, text);
+    if (kind == OBSERVABLE_EMAIL || (has(text, '@') && !has(text, '/'))) return take(out, &look, OBSERVABLE_EMAIL, text);
+    enum observable_kind hash = hash_kind(text);
+    if (hash != OBSERVABLE_TEXT && kind == OBSERVABLE_TEXT) return take(out, &look, hash, text);
+    if (hash != OBSERVABLE_TEXT) return refuse(reason, "the value is a hash, and its type says something else");
+    if (purpose == READING_PUBLISH && (kind == OBSERVABLE_TEXT || kind == OBSERVABLE_DOMAIN)) text = below_bared(text);
+    if (kind != OBSERVABLE_URL) return host_take(out, &look, text);
+    struct reading host = {0};
+    enum err err = host_take(&host, &look, text);
+    return err == OK && host.value.kind != OBSERVABLE_URL ? url_take(out, &look, text) : (*out = host, err);
+}
+
+/* --- blanks --- */
+
+/* The size of a blank beyond ASCII at the front of `text`, 0: none; *wide: it has a width. */
+static size_t odd_blank(struct bytes text, bool *wide) {
+    const uint8_t *at = text.data;
+    *wide = false;
+    if (text.size >= 2 && at[0] == 0xc2 &&
+        (at[1] == 0xa0 || at[1] == 0xad || at[1] == 0x85)) { /* no-break space, soft hyphen, next line */
+        *wide = at[1] != 0xad;
+        return 2;
+    }
+    if (text.size < 3) return 0;
+    unsigned character = (at[0] & 0x0fu) << 12 | (at[1] & 0x3fu) << 6 | (at[2] & 0x3fu);
+    if (at[0] < 0xe1 || at[0] > 0xef) return 0;
+    *wide = character == 0x1680 || (character >= 0x2000 && character <= 0x200a) || character == 0x2028 || character == 0x2029 ||
+            character == 0x202f || character == 0x205f || character == 0x3000;
+    bool none = (character >= 0x200b && character <= 0x200f) || (character >= 0x202a && character <= 0x202e) ||
+                (character >= 0x2060 && character <= 0x2064) || character == 0xfeff;
+    return *wide || none ? 3 : 0;
+}
+
+struct bytes reading_plain(struct bytes text, struct arena *arena) {
+    size_t i = 0;
+    while (i < text.size && text.data[i] < 0x80) i++;
+    if (i < text.size) {
+        uint8_t *out = arena_take(arena, text.size);
+        size_t size = 0;
+        for (i = 0; out && i < text.size;) {
+            bool wide;
+            size_t odd = text.data[i] < 0x80 ? 0 : odd_blank(bytes_of(text.data + i, text.size - i), &wide);
+            if (odd == 0) out[size++] = text.data[i++];
+            if (odd > 0 && wide) out[size++] = ' ';
+            i += odd;
+        }
+        if (out) text = bytes_of(out, size);
+    }
+    while (text.size > 0 && text.data[0] <= ' ') text = bytes_of(text.data + 1, text.size - 1);
+    while (text.size > 0 && text.data[text.size - 1] <= ' ') text.size--;
+    return text;
+}

@@ -1,0 +1,35 @@
+/* reading: one value as people write it into lists and tables: its kind, its normal form, and what stands beside it. Either all of it is understood,
+   or it is refused with the cause. Pure but for the list of top-level domains that libpsl brings. */
+#ifndef NODE_READING_H
+#define NODE_READING_H
+
+#include "node/formats/values/observable.h"
+
+#define READING_NETWORKS_MAX 254 /* that one range of IPv6 addresses can need */
+
+enum reading_purpose {
+    READING_PUBLISH, /* refuses what probably means something else: a network with host bits, a name that ends like a file's */
+    READING_SEARCH   /* takes the likeliest meaning: a miss does no harm */
+};
+
+struct reading {
+    struct observable value;   /* in normal form */
+    struct observable written; /* in form 1 (observable.h) */
+    struct bytes port;         /* digits that stood behind an address or a name; empty: none */
+};
+
+/* `kind`: the kind that the input declares; OBSERVABLE_TEXT: none, so the value's form decides. Addresses, names and URLs are
+   always distinguished by their form. A URL without a scheme is an http URL. Results are views into `text` or `arena`. */
+enum err reading_value(struct reading *out, enum observable_kind kind, enum reading_purpose purpose, struct bytes text,
+                       struct arena *arena, const char **reason) MUST_USE;
+
+/* Addresses that are not written as one network: "192.0.2.16 - 192.0.2.31", "192.0.2.16-31", "192.0.2.0 255.255.255.0", "192.0.2.*": the fewest networks
+   that hold just those. Returns how many; 0: `text` is none of these, or *reason says what is wrong with it. */
+size_t reading_networks(struct observable out[static READING_NETWORKS_MAX], struct bytes text, struct arena *arena,
+                        const char **reason);
+
+/* `text` without the blanks around it, of whatever kind (no-break space, zero width space, ...); in its middle they become plain spaces, or go if they
+   have no width. */
+struct bytes reading_plain(struct bytes text, struct arena *arena);
+
+#endif

@@ -1,0 +1,118 @@
+#include "node/formats/values/refang.h"
+
+#include <string.h>
+
+static const struct fang {
+    const char *from, *to;
+    bool blanks; /* may stand around it */
+} fangs[] = {
+    {"[.]", ".", true},   {"(.)", ".", true},    {"{.}", ".", true},      {"[dot]", ".", true}, {"(dot)", ".", true},
+    {"{dot}", ".", true}, {"[@]", "@", true},    {"(@)", "@", true},      {"[at]", "@", true},  {"(at)", "@", true},
+    {"[:]", ":", false},  {"[::]", "::", false}, {"[://]", "://", false}, {"[/]", "/", false},  {"[.", ".", false},
+    {".]", ".", false},   {"\\.", ".", false},
+};
+
+static uint8_t lower(uint8_t c) { return c >= 'A' && c <= 'Z' ? (uint8_t)(c + ('a' - 'A')) : c; }
+static bool blank(uint8_t c) { return c == ' ' || c == '\t'; }
+
+static bool starts(struct bytes text, const char *start) {
+    size_t size = strlen(start);
+    if (text.size < size) return false;
+    for (size_t i = 0; i < size; i++)
+        if (lower(text.data[i]) != (uint8_t)start[i]) return false;
+    return true;
+}
+
+/* "hxxp", "h**p", "h[tt]p", "[hxxp", "meow": the scheme's letters decide, whatever stands between them. Returns its size in `out`, 0: none of these. */
+static size_t scheme_of(char out[static 6], struct bytes text) {
+    char letters[6] = "";
+    size_t count = 0;
+    for (size_t i = 0; i < text.size; i++) {
+        if (strchr("[](){}", text.data[i])) continue;
+        if (count == 5) return 0;
+        letters[count++] = (char)lower(text.data[i]);
+    }
+    bool web = count >= 4 && letters[0] == 'h' && letters[3] == 'p' && (count == 4 || letters[4] == 's');
+    web = web || strcmp(letters, "meow") == 0;
+    bool files = count == 3 && letters[0] == 'f' && letters[2] == 'p';
+    if (!web && !files) return 0;
+    const char *scheme = files ? "ftp" : count == 4 ? "http" : "https";
+    size_t size = strlen(scheme);
+    memcpy(out, scheme, size + 1);
+    return size;
+}
+
+static bool word_edge(uint8_t c) { return c <= ' ' || strchr("\"'<>,;|", c); }
+
+/* Behind ':' at `at`: is it the mark between a scheme and a host? */
+static bool mark_at(struct bytes text, size_t at) {
+    return text.size - at > 3 && text.data[at] == ':' &&
+           (memcmp(text.data + at + 1, "//", 2) == 0 || memcmp(text.data + at + 1, "\\\\", 2) == 0);
+}
+
+/* The schemes of all URLs in a text; it never grows by that. */
+static size_t schemes_mend(uint8_t *text, size_t size) {
+    size_t kept = 0, word = 0;
+    bool backslashes = false;
+    for (size_t i = 0; i < size; i++) {
+        char scheme[6];
+        if (word_edge(text[i])) backslashes = false;
+        if (!mark_at(bytes_of(text, size), i)) {
+            text[kept++] = backslashes && text[i] == '\\' ? '/' : text[i];
+            if (word_edge(text[i])) word = kept;
+            continue;
+        }
+        size_t scheme_size = scheme_of(scheme, bytes_of(text + word, kept - word));
+        if (scheme_size > 0 && scheme_size <= kept - word) {
+            for (size_t k = 0; k < scheme_size; k++) text[word + k] = (uint8_t)scheme[k];
+            kept = word + scheme_size;
+        }
+        backslashes = text[i + 1] == '\\';
+        text[kept] = ':', text[kept + 1] = text[kept + 2] = '/';
+        kept += 3;
+        i += 2;
+        if (i + 1 < size && (text[i + 1] == ']' || text[i + 1] == ')')) i++;
+    }
+    return kept;
+}
+
+static bool fanged(struct bytes text) {
+    static const uint8_t signs[256] = {['['] = 1, ['('] = 1, ['{'] = 1, ['\\'] = 1, [']'] = 1};
+    for (size_t i = 0; i < text.size; i++)
+        if (signs[text.data[i]]) return true;
+    /* hxxp and the like, but not the many names that begin with an h */
+    if (text.size < 7 || lower(text.data[0]) == 't' || memchr(text.data, ':', text.size < 8 ? text.size : 8) == NULL) return false;
+    return !starts(text, "http") && (lower(text.data[0]) == 'h' || lower(text.data[0]) == 'f' || starts(text, "meow:"));
+}
+
+struct bytes observable_refang(struct bytes text, struct arena *arena) {
+    if (!fanged(text)) return text;
+    uint8_t *out = arena_take(arena, text.size); /* every form is longer than what it stands for */
+    if (out == NULL) return text;
+    size_t size = 0, i = 0;
+    while (i < text.size) {
+        size_t fang = 0, count = sizeof fangs / sizeof *fangs;
+        while (fang < count && !starts(bytes_of(text.data + i, text.size - i), fangs[fang].from)) fang++;
+        if (fang == count) {
+            out[size++] = text.data[i++];
+            continue;
+        }
+        i += strlen(fangs[fang].from);
+        while (fangs[fang].blanks && size > 0 && blank(out[size - 1])) size--;
+        while (fangs[fang].blanks && i < text.size && blank(text.data[i])) i++;
+        memcpy(out + size, fangs[fang].to, strlen(fangs[fang].to));
+        size += strlen(fangs[fang].to);
+    }
+    return bytes_of(out, schemes_mend(out, size));
+}
+
+size_t observable_fang_apart(struct bytes text) {
+    size_t fang = 0, i = 0, count = sizeof fangs / sizeof *fangs;
+    while (i < text.size && blank(text.data[i])) i++;
+    struct bytes rest = bytes_of(text.data + i, text.size - i);
+    while (fang < count && !(fangs[fang].blanks && starts(rest, fangs[fang].from))) fang++;
+    if (fang == count) return 0;
+    i += strlen(fangs[fang].from);
+    while (i < text.size && blank(text.data[i])) i++;
+    return i;
+}

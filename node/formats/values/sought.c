@@ -1,0 +1,72 @@
+#define _GNU_SOURCE /* memmem, memrchr */
+#include "node/formats/values/sought.h"
+
+#include <string.h>
+
+static struct bytes lowered(struct bytes text, uint8_t *room) {
+    bool changed = false;
+    for (size_t i = 0; i < text.size; i++) {
+        bool capital = text.data[i] >= 'A' && text.data[i] <= 'Z';
+        room[i] = capital ? text.data[i] | 0x20 : text.data[i];
+        changed = changed || capital;
+    }
+    return changed ? bytes_of(room, text.size) : text;
+}
+
+/* "hkey_local_machine\\..." is "hklm\\...". */
+static struct bytes hive_cut(struct bytes text, uint8_t *room) {
+    static const struct {
+        const char *full, *usual;
+    } hives[] = {{"hkey_local_machine\\", "hklm"},
+                 {"hkey_current_user\\", "hkcu"},
+                 {"hkey_classes_root\\", "hkcr"},
+                 {"hkey_users\\", "hku"},
+                 {"hkey_current_config\\", "hkcc"}};
+    for (size_t i = 0; text.size > 5 && text.data[4] == '_' && i < sizeof hives / sizeof *hives; i++) {
+        size_t full = strlen(hives[i].full), usual = strlen(hives[i].usual);
+        if (text.size < full || memcmp(text.data, hives[i].full, full) != 0) continue;
+        size_t rest = text.size - full + 1; /* from the backslash on */
+        memmove(room + usual, text.data + full - 1, rest);
+        memcpy(room, hives[i].usual, usual);
+        return bytes_of(room, usual + rest);
+    }
+    return text;
+}
+
+static struct bytes url_form_sent(struct bytes url, uint8_t *room) {
+    const uint8_t *end = url.data + url.size, *host = memmem(url.data, url.size, "://", 3);
+    if (!host) return url;
+    host += 3;
+    const uint8_t *fragment = memchr(host, '#', (size_t)(end - host)), *path = host;
+    if (fragment) end = fragment;
+    while (path < end && *path != '/' && *path != '?') path++;
+    const uint8_t *user = memrchr(host, '@', (size_t)(path - host));
+    if (!user) return bytes_of(url.data, (size_t)(end - url.data));
+    size_t front = (size_t)(host - url.data), rest = (size_t)(end - user) - 1;
+    memcpy(room, url.data, front);
+    memcpy(room + front, user + 1, rest);
+    return bytes_of(room, front + rest);
+}
+
+struct observable sought_form(struct observable value, uint8_t room[static ITEM_VALUE_BYTES_MAX]) {
+    if (value.value.size > ITEM_VALUE_BYTES_MAX) return value;
+    if (value.kind == OBSERVABLE_EMAIL) value.value = lowered(value.value, room);
+    if (value.kind == OBSERVABLE_TEXT) value.value = hive_cut(lowered(value.value, room), room);
+    if (value.kind == OBSERVABLE_URL) value.value = url_form_sent(value.value, room);
+    return value;
+}
+
+bool sought_is(struct observable held, struct observable asked) {
+    uint8_t room[ITEM_VALUE_BYTES_MAX];
+    if (held.kind != asked.kind) return false;
+    return bytes_equal(held.value, asked.value) || bytes_equal(sought_form(held, room).value, asked.value);
+}
+
+struct observable sought_same(struct observable value, uint8_t room[static ITEM_VALUE_BYTES_MAX]) {
+    return value.kind == OBSERVABLE_URL ? value : sought_form(value, room);
+}
+
+bool sought_equal(struct observable a, struct observable b) {
+    uint8_t room[ITEM_VALUE_BYTES_MAX], other[ITEM_VALUE_BYTES_MAX];
+    return a.kind == b.kind && bytes_equal(sought_same(a, room).value, sought_same(b, other).value);
+}

@@ -1,0 +1,122 @@
+#define _GNU_SOURCE /* memmem, memrchr */
+#include "node/formats/values/valueset.h"
+
+#include "node/formats/values/sought.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#define PLACES_FIRST 4096 /* a power of two, as all sizes */
+
+static uint64_t hash_of(const struct valueset *set, unsigned kind, struct bytes value) {
+    uint64_t hash = valueset_begin(set);
+    for (size_t i = value.size; i-- > 0;) hash = valueset_byte(hash, value.data[i]);
+    return valueset_end(hash, kind);
+}
+
+static bool tables_make(struct valueset *set, size_t places) {
+    size_t bits = places * 8; /* of places, half may be taken */
+    set->places = calloc(places, sizeof *set->places);
+    set->bits = calloc(bits / 64, sizeof *set->bits);
+    set->mask = places - 1, set->bit_mask = bits - 1;
+    return set->places && set->bits;
+}
+
+bool valueset_init(struct valueset *set, uint64_t seed) {
+    *set = (struct valueset){.seed = seed};
+    if (tables_make(set, PLACES_FIRST)) return true;
+    valueset_free(set);
+    return false;
+}
+
+void valueset_free(struct valueset *set) {
+    free(set->places), free(set->bits);
+    set->places = set->bits = NULL;
+}
+
+static void hash_put(struct valueset *set, uint64_t hash) {
+    size_t at = hash >> 1 & set->mask, bit = (hash >> 20) & set->bit_mask;
+    while (set->places[at] && set->places[at] != hash) at = (at + 1) & set->mask;
+    set->count += !set->places[at];
+    set->places[at] = hash;
+    set->bits[bit / 64] |= 1ull << bit % 64;
+}
+
+static bool grow(struct valueset *set) {
+    struct valueset before = *set;
+    size_t places = 4 * (before.mask + 1);
+    if (!tables_make(set, places)) {
+        valueset_free(set);
+        *set = before;
+        return false;
+    }
+    set->count = 0;
+    for (size_t i = 0; i <= before.mask; i++)
+        if (before.places[i]) hash_put(set, before.places[i]);
+    valueset_free(&before);
+    return true;
+}
+
+static bool put(struct valueset *set, unsigned kind, struct bytes value) {
+    if (set->count * 2 > set->mask && !grow(set)) return false;
+    hash_put(set, hash_of(set, kind, value));
+    set->kinds[kind] = true;
+    return true;
+}
+
+struct bytes valueset_url_host(struct bytes url) {
+    const uint8_t *end = url.data + url.size, *start = memmem(url.data, url.size, "//", 2);
+    if (!start) return bytes_of(NULL, 0);
+    start += 2;
+    const uint8_t *stop = start;
+    while (stop < end && !strchr("/?#", *stop)) stop++;
+    const uint8_t *at = memrchr(start, '@', (size_t)(stop - start));
+    if (at) start = at + 1;
+    if (start < stop && *start == '[') {
+        const uint8_t *closed = memchr(start, ']', (size_t)(stop - start));
+        return closed ? bytes_of(start + 1, (size_t)(closed - start) - 1) : bytes_of(NULL, 0);
+    }
+    const uint8_t *port = memchr(start, ':', (size_t)(stop - start));
+    return bytes_of(start, (size_t)((port ? port : stop) - start));
+}
+
+bool valueset_add(struct valueset *set, struct observable value) {
+    if (value.kind == OBSERVABLE_IPV4 || value.kind == OBSERVABLE_IPV6) {
+        unsigned length = value.value.data[value.value.size - 1];
+        *(value.kind == OBSERVABLE_IPV4 ? &set->ipv4 : &set->ipv6[length / 64]) |= 1ull << length % 64;
+    }
+    if (value.kind == OBSERVABLE_URL) {
+        struct bytes host = valueset_url_host(value.value);
+        const uint8_t *behind = host.data + host.size, *end = value.value.data + value.value.size;
+        if (host.size > 0 && behind < end && *behind == ']') behind++;
+        if (!put(set, VALUESET_URL_HOST, host)) return false;
+        if (host.size > 0 && behind < end && *behind == ':' && !put(set, VALUESET_URL_PORT, host)) return false;
+    }
+    return put(set, value.kind, value.value);
+}
+
+bool valueset_add_sought(struct valueset *set, struct observable value) {
+    uint8_t room[ITEM_VALUE_BYTES_MAX];
+    const struct observable sought = sought_form(value, room);
+    return valueset_add(set, value) && (bytes_equal(sought.value, value.value) || valueset_add(set, sought));
+}
+
+bool valueset_has(const struct valueset *set, unsigned kind, struct bytes value) {
+    return set->kinds[kind] && valueset_has_hash(set, hash_of(set, kind, value));
+}
+
+bool valueset_has_address(const struct valueset *set, struct observable address) {
+    uint8_t masked[17];
+    size_t bytes = address.value.size - 1;
+    if (!set->kinds[address.kind]) return false;
+    memcpy(masked, address.value.data, bytes);
+    for (unsigned length = (unsigned)bytes * 8, cleared = length;; length--) {
+        uint64_t lengths = address.kind == OBSERVABLE_IPV4 ? set->ipv4 : set->ipv6[length / 64];
+        if (lengths >> length % 64 & 1) {
+            for (; cleared > length; cleared--) masked[(cleared - 1) / 8] &= (uint8_t) ~(0x80 >> (cleared - 1) % 8);
+            masked[bytes] = (uint8_t)length;
+            if (valueset_has_hash(set, hash_of(set, address.kind, bytes_of(masked, bytes + 1)))) return true;
+        }
+        if (length == 0) return false;
+    }
+}

@@ -1,0 +1,300 @@
+#!/usr/bin/python3
+"""engine_mutants: planted bugs in what the engine decides and keeps, and in the rules of agencies' chains. Each is a small change of node/ or crypto/ that one quick unit test must catch.
+
+Usage: tests/mutants/engine_mutants.py [--build DIR] [--jobs N] [--texts] [TEST...]
+
+The tests have to be built (make tests). A mutant names the text that it replaces, which stands exactly once in
+them, and the file of the test. Only the changed file is compiled anew: the linker takes it before the archive's own.
+--texts builds nothing: it lists the mutants whose text or test does not stand where it should.
+"""
+import argparse
+import concurrent.futures
+import glob
+import os
+import shlex
+import subprocess
+import sys
+import tempfile
+
+ROOT = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
+
+# A test that takes longer has met a bug.
+SECONDS = 120 * float(os.environ.get("COMITY_PATIENCE", "1"))
+
+# test, what is wrong, text, replacement
+MUTANTS = [
+    # the gate: what may leave
+    ("test_expiry", "an object past its retention leaves until the next sweep",
+     "(engine, leaving->head, leaving->item, facts->context.now_ms)", "(engine, leaving->head, leaving->item, 1)"),
+    ("test_expiry", "an object leaves whatever the policy decides", "    if (!egress_decide(facts, &object)) return false;\n    if (facts->reader.exit != POLICY_BLOCKING)",
+     "    if (facts->reader.exit != POLICY_BLOCKING)"),
+    ("test_expiry", "an agency's own objects fall under what holds for others'",
+     " != 0\n                            ? lifetime_label_end_ms(",
+     " != 1 << 20\n                            ? lifetime_label_end_ms("),
+    ("test_expiry", "an object's own date counts only where the label has none", "(end_ms == 0 || label_ms < end_ms) ? label_ms : end_ms",
+     "(end_ms == 0 || label_ms > end_ms) ? label_ms : end_ms"),
+    ("test_newest", "another agency's newer object of one id hides this one",
+     "        if (memcmp(there.agency_id, head->agency_id, AGENCY_ID_BYTES) != 0) continue;\n", ""),
+    # the end of objects
+    ("test_expiry", "nothing expires after the clock was set back",
+     "    if (recalls->expired_until_ms > now_ms) recalls->expired_until_ms = 0;\n", ""),
+    ("test_expiry", "a clock that nobody confirms erases",
+     "    return clocks_erase_ms(&clock_check(engine)->clocks, engine_wall_ms(engine), engine_monotonic_ms(engine));",
+     "    return engine_wall_ms(engine);"),
+    ("test_expiry", "of a page with several dates only the first is kept in mind",
+     "    if (!only && next != 0) store_batch_due_page(batch, next, head.cursor);", "    (void)next;"),
+    # what agencies settle by messages
+    ("test_exchange", "a state goes back", "(topic->states[state].after & TOPIC_AFTER(held->state)) != 0",
+     "(topic->states[state].after | TOPIC_AFTER(held->state)) != 0"),
+    ("test_exchange", "one agency speaks for another", "return side && (heard->kind->says", "return (side || now) && (heard->kind->says"),
+    ("test_exchange", "what is for another agency is taken", "memcmp(heard->to, heard->engine->agency_id, AGENCY_ID_BYTES) != 0",
+     "memcmp(heard->to, heard->engine->agency_id, 0) != 0"),
+    ("test_exchange", "an older count takes the place of a newer one", "return !held || topic->newer(held, row);",
+     "return !held || topic->newer(held, row) || row;"),
+    ("test_exchange", "what is still open makes room", "!topic_open(need->topic, &row, need->now_ms)", "need->now_ms > 0"),
+    ("test_exchange", "a withdrawn permission comes back", "return !bytes_equal(before(heard)->grant_id, heard->item->id);",
+     "return before(heard) != NULL;"),
+    ("test_exchange", "a request that comes behind its cancellation stays open", "if (topic->late && other_side)",
+     "if (topic->late && other_side && at == SIZE_MAX)"),
+    ("test_exchange", "rows are not found after a restart", "records->rows[i].mark = topic_mark(key_of(&row, (*at)->keys));",
+     "records->rows[i].mark = topic_mark(key_of(&row, (*at)->keys)) + 1;"),
+    # what the control socket is asked
+    ("world/test_control", "a request that is refused gets no answer", "    server_end(client, frame->tag, err);\n", "    (void)err;\n"),
+    # an agency's chain, and thieves of its keys
+    ("test_introducers", "one introducer is enough", "newcomer.listed >= rule->accept", "newcomer.listed >= 1"),
+    ("test_introducers", "a word counts as often as it is said", "    if (at == rows->count) at = SIZE_MAX;\n    exchange_kept(", "    at = SIZE_MAX;\n    exchange_kept("),
+    ("world/test_preshared", "nodes are sealed to with a key that they do not hold", "    if (told && preshared_same(engine, told, key)) pair_mix(", "    if (key) pair_mix("),
+    ("world/test_preshared", "a former key opens nothing any more", "    for (size_t i = 0; key && i <= PRESHARED_FORMER; i++) {", "    for (size_t i = 0; key && i < 1; i++) {"),
+    ("test_thefts", "an ops key adds a node", "    return known != NULL && memcmp(known->curve_public, body->node.curve_public, CURVE_KEY_BYTES) == 0;",
+     "    return known == NULL || memcmp(known->curve_public, body->node.curve_public, CURVE_KEY_BYTES) == 0;"),
+    ("test_thefts", "an ops key takes back what a node wrote", "    if (agency->chartered && !vouched)\n", "    if (agency->chartered && !vouched && false)\n"),
+    ("test_thefts", "a charter does not restore a node", "    memcpy(agency->nodes, charter->nodes, sizeof agency->nodes);\n", ""),
+    ("test_thefts", "an ops key signs a charter", "is_ops = ops_suffice && key_listed(", "is_ops = key_listed("),
+    ("test_thefts", "an ops key gives a node another CURVE key", "    return known != NULL && memcmp(known->curve_public, body->node.curve_public, CURVE_KEY_BYTES) == 0;",
+     "    return known != NULL;"),
+    ("test_thefts", "the longer chain counts, whoever signed it",
+     "    if (a->vouched != b->vouched) return a->vouched > b->vouched ? 1 : -1;\n    if (a->record_count != b->record_count)",
+     "    if (a->record_count != b->record_count)"),
+    ("test_thefts", "the older charter counts", "    if (generation != other) return generation > other;\n", "    if (generation != other) return generation < other;\n"),
+    ("test_thefts", "a key that nobody committed to rotates", "        if (root_record && !first && !key_committed(agency, key)) is_root = false;\n", ""),
+    ("test_thefts", "the old ops keys stay in force after a rotation", "    memcpy(agency->ops_public, root->ops_public, sizeof agency->ops_public);\n",
+     "    if (agency->generation == 0) memcpy(agency->ops_public, root->ops_public, sizeof agency->ops_public);\n"),
+    ("test_thefts", "a node that a thief suspended is not taken back",
+     "if (restored >> i & 1) after.nodes[i].revoked = after.nodes[i].suspended = false;", "(void)restored;"),
+    # recall
+    ("test_returning", "what was recalled comes back when it is only restamped", "    return said_by(engine, item) == row->said;", "    return false;"),
+    ("test_returning", "an older version of what was recalled comes back",
+     "if ((flags & CONTROL_ITEM_GENERATED) || item->modified_ms <= row->modified_ms) return true;",
+     "if (flags & CONTROL_ITEM_GENERATED) return true;"),
+    ("test_returning", "of several recalled versions the oldest counts",
+     "if (!before || !before->barred || before->modified_ms <= row.modified_ms) keep", "if (row.mark != 0) keep"),
+    ("test_returning", "what was published again on purpose is barred after a restart", "bytes_of(value, row->barred ? sizeof value : 0)",
+     "bytes_of(value, sizeof value)"),
+    ("test_tombstones", "a withdrawal is told before it is on the disk",
+     "    tombstones_of(engine)->next++;\n", "    tombstones_of(engine)->last = tombstones_of(engine)->next++;\n"),
+    ("test_tombstones", "a withdrawal that a consumer has not heard of goes early",
+     "number <= pruning->heard ? TOMBSTONE_KEEP_MS : TOMBSTONE_WAIT_MS", "TOMBSTONE_KEEP_MS"),
+    ("test_tombstones", "a withdrawal is told at exits that never showed the object", "        if (verdict.allow) exits |= 1u << exit;",
+     "        exits |= 1u << exit;"),
+    # the ledger
+    ("test_ledger", "a changed row is not noticed", "known && memcmp(record->row, record->written, DISCLOSURE_ROW_BYTES) != 0", "false"),
+    ("test_ledger", "changed details are not held against the row",
+     "    if (memcmp(commitment, row->commitment, HASH_BYTES) != 0)", "    if (memcmp(commitment, row->commitment, HASH_BYTES) != 0 && row->number == 0)"),
+    ("test_ledger", "rows that are cut off at the end are not missed", "check->heads[check->head_count - 1].number > check->last)",
+     "check->heads[check->head_count - 1].number > check->last + 1000)"),
+    ("test_ledger", "a block that no row tells of is not missed", "if (!check->blocks[i].told && check->blocks[i].seq > check->exempt_seq)",
+     "if (check->blocks[i].seq == 0)"),
+    ("test_ledger", "details may go without an erasure that names them", "            fault(check, check->erased[i], \"details\",",
+     "            if (check->rows == 0) fault(check, check->erased[i], \"details\","),
+    ("test_ledger", "another signed end is taken for this one", "    if (memcmp(check->heads[check->head_at].row_hash, hash, HASH_BYTES) != 0)",
+     "    if (!hash)"),
+    # subscriptions and other consumers
+    ("test_tombstones", "a subscription's position moves back", "    if (to.cursor > at->cursor) at->cursor = to.cursor;", "    at->cursor = to.cursor;"),
+    ("test_tombstones", "a subscription that was reset keeps its old position", "    if (lost(engine, subscription)) {", "    if (subscription->number == 77) {"),
+    ("test_subscriptions", "after a restart a subscription does not know that it was told of objects",
+     "(place.size == PLACE_BYTES_OLD || place.data[PLACE_BYTES - 1] != 0)", "place.size == PLACE_BYTES_OLD"),
+    ("test_consumers", "a consumer whose terms changed goes on where it was",
+     "    return row && memcmp(row->stand.terms, stand->terms, CONSUMERS_HASH_BYTES) == 0;", "    return row && stand;"),
+    ("test_consumers", "a consumer's terms are forgotten at a restart", "    all->rows[all->count++] = row;", "    (void)row;"),
+    # the key process and the store
+    ("test_keyd", "two entries with one number are signed",
+     "    if (subject->seq == keyd->floor && memcmp(subject->hash, keyd->floor_hash, 32) != 0) return false;\n", ""),
+    ("test_keyd", "an entry is signed again under a number that an earlier life used", "if (cursor_done(&cursor) && floor > keyd->floor) {",
+     "if (cursor_done(&cursor) && floor == 0) {"),
+    ("test_durable", "a commit is told before its sync", "rocksdb_flush_wal(committer->rocks->db, 1, &error);",
+     "rocksdb_flush_wal(committer->rocks->db, 0, &error);"),
+    # between agencies
+    ("world/test_groups", "a removed member gets what goes to its group", "if (group_place(known->group, id) == ROSTER_MEMBER && !put(", "if (!put("),
+    ("world/test_groups", "a group whose time is over goes on", "group_phase(groups->list[i], now_ms) == ROSTER_OVER) over(",
+     "!engine) over("),
+    ("world/test_groups", "what others gave to a group outlives it", "        block_purge(engine, batch, known, &head);\n", "        (void)block_purge;\n"),
+    ("world/test_groups", "what comes after the end of its group stays", "    if (known && known->over) late(", "    if (!engine) late("),
+    ("world/test_recalls", "a recall is forgotten at a restart", "row.state == RECALL_ERASED ? NULL : waiting_new(engine);", "NULL;"),
+    ("world/test_clocks", "what stays of a recalled block stands twice where the replacement came first", "    if (place.own) twins_out(", "    if (!engine) twins_out("),
+    ("world/test_clocks", "an older version comes back when the newest is recalled", "    older_versions_out(engine, batch, waiting,", "    if (!engine) older_versions_out(engine, batch, waiting,"),
+    ("world/test_recalls", "a reader does not say that it complied",
+     "    if (row->reader != OURS_YES || (state == RECALL_KEPT", "    if (row->reader == OURS_YES || (state == RECALL_KEPT"),
+    ("world/test_ledger", "a block leaves without a row", "    if (draft->type == ENTRY_BLOCK) ledger_out(", "    if (!draft) ledger_out("),
+    ("world/test_ledger", "what comes in has no row", "        if (err == OK) ledger_in(", "        if (!engine) ledger_in("),
+    ("world/test_ledger", "a publication is told of before it is on the disk",
+     "    if (publication->last_seq > publisher_of(engine)->durable && publisher_of(engine)->count > 0) return OK;\n    if (publication->last_seq > publisher_of(engine)->durable)\n",
+     "    if (!publication)\n"),
+    ("world/test_subscriptions", "the position of a subscription is lost at a restart", "    subscription_put(batch, subscription);\n    subscription_claimed(",
+     "    subscription_claimed("),
+    ("world/test_recalls", "a receipt stands in the log, where relays see it", "    bool all = statement->text.size < LIMIT_SAY_BYTES / 2 && says_of(engine);",
+     "    bool all = false;"),
+    ("world/test_recalls", "a receipt that got lost is not said again", "    bool again = queue->open != 0 && now_ms >= queue->answer_ms, sent = false;",
+     "    bool again = false, sent = false;"),
+    # several nodes of one agency, several admins of one group
+    ("world/test_sisters", "a removed partner comes back by another node's pin", "    if (said->pinned != held->pinned) return !said->pinned;\n",
+     "    if (said->pinned != held->pinned) return said->pinned;\n"),
+    ("world/test_sisters", "a pin that a node heard of before it died is taken for a removed one", "        if (!pin.due) continue;\n",
+     "        if (!pin.due || engine_monotonic_ms(engine) < engine->started_monotonic_ms + 5000) continue;\n"),
+    ("world/test_sisters", "what was noted by a node that died before it told the others waits for a day",
+     "if (back_ms >= records->ask_due_ms) return;", "if (back_ms > now_ms) return;"),
+    ("world/test_sisters", "what was changed in a node's files while it did not run is no news", "    if (!records->begun && !records->joined) news_tell(engine, true);\n",
+     "    (void)records;\n"),
+    ("world/test_sisters", "nodes do not tell each other what is new", "if (records->begun && !alone && telling.page_count > 0 &&", "if (!engine &&"),
+    ("world/test_sisters", "a new node learns no groups", "    case KIND_GROUP: return group_copy_take(engine, batch, row.value);\n", ""),
+    ("world/test_sisters", "a new node learns no requests", "    case KIND_INQUIRY: return topic_copy_take(", "    case 99: return topic_copy_take("),
+    ("world/test_sisters", "a recall ends with its own node's copies", "        if (spread) order(making,", "        if (!engine) order(making,"),
+    ("world/test_sisters", "an erasure leaves what another node published", "        orders_give_noted(engine, &erasing.sisters,", "        if (!engine) orders_give_noted(engine, &erasing.sisters,"),
+    ("world/test_sisters", "what a lost node had not delivered is served by nobody", "    case KIND_BLOCK: return sister_block_take(",
+     "    case 99: return sister_block_take("),
+    ("world/test_sisters", "a permission stays as it was while its end is several steps away",
+     "    return from != to && (reached & TOPIC_AFTER(to)) != 0;",
+     "    return from != to && (topic->states[to].after & TOPIC_AFTER(from)) != 0;"),
+    ("world/test_sisters", "the place of a subscription counts at two nodes",
+     "    place_void(engine, subscription);\n    place_write(engine, subscription, false);\n", "    (void)place_void, (void)place_write;\n"),
+    ("world/test_sisters", "a subscription that was removed stays at the other node", "    if (held) removed_here(engine, held);\n", "    (void)removed_here;\n"),
+    ("world/test_sisters", "what was decided about held values stays with its node", "quarantine_of(engine)->decided = decided_here;",
+     "(void)decided_here;"),
+    ("world/test_sisters", "what was acknowledged is open at the other node", "if (!acknowledgement_read(out, line.text)) return false;", "if (engine) return false;"),
+    ("world/test_sisters", "a changed policy stays with its node", "    if (!fresh && !replaces(&told, here)) {", "    if (engine) {"),
+    ("world/test_sisters", "a new node does not say what it lacks", "here_ms - first_ms > TOGETHER_MS ? here_ms : 0", "here_ms - first_ms > TOGETHER_MS ? 0 : 0"),
+    ("world/test_evidence", "a court's order counts at one node only", "    access_do(engine, ACCESS_HOLD, heard);\n", "    (void)heard;\n"),
+    ("world/test_evidence", "what a court released at one node is kept at the other one",
+     "    if (hold_find(engine, id, &hold, &number)) hold_lift_told(engine, id);\n", ""),
+    ("world/test_ledger", "a question to the agency stops at its own node", "    {QUESTION_TYPE, node_question_take, true},\n", ""),
+    ("world/test_ledger", "a node that did not answer is passed over", "    node_put(client, question->tag, asked->node_id, false, complete ? NULL :",
+     "    if (complete) node_put(client, question->tag, asked->node_id, false, complete ? NULL :"),
+    ("world/test_sisters", "an erasure stays with its own node", "    if (outcome == OUTCOME_SUCCESS) outcome = erase_elsewhere(", "    if (!invocation) outcome = erase_elsewhere("),
+    ("world/test_sisters", "an erasure counts as done before it is", "    if (err == OK && ((erasures->rounds == 0 && erasure.left.size == 0) || erasures->held > 0)) {",
+     "    if (err == OK && erasures->rounds > 99) {"),
+    ("world/test_sisters", "a node that returns erases what was said after the erasure", "    if (before_ms > 0 && ledger_said_ms(",
+     "    if (before_ms == 1 && ledger_said_ms("),
+    ("world/test_switch", "added_after passes over what another node had not", "    return shown_matters(engine) && shown < cursor ? shown : cursor;",
+     "    return shown ? cursor : cursor;"),
+    ("world/test_switch", "a position of another node is taken for one's own", "    if (another || position_unmarked(engine)) tombstones_anew(",
+     "    if (another) tombstones_anew("),
+    ("world/test_common", "a tool that was removed is let in again",
+     "    if ((said->text.size == 0) != (held->text.size == 0)) return said->text.size == 0;\n",
+     "    if ((said->text.size == 0) != (held->text.size == 0)) return said->text.size != 0;\n"),
+    ("world/test_common", "a member that was removed gets what goes to the group", "if (group_place(known->group, id) == ROSTER_MEMBER && !put(", "if (!put("),
+    ("world/test_admins", "members hear of a change from its signers alone",
+     "tells = ours || (hidden && roster_admin(&group->roster, engine->agency_id) >= 0)", "tells = ours"),
+    ("world/test_admins", "an admin who left is not told", "    if (before) admins_add(engine, &admins, before);\n", ""),
+    ("world/test_admins", "a closing beside the roster in force reaches no hidden member",
+     "    if (roster_admin(&known->group->roster, engine->agency_id) < 0 || !group_closes(", "    if (known || !group_closes("),
+    ("world/test_admins", "whose removal was contradicted cannot be added again",
+     "    if (err == OK && removal_stands(known->group, change))\n", "    if (err == OK && !known)\n"),
+    ("world/test_admins", "a change that was overtaken is forgotten", "(ours ? version->version > group->roster.version :", "(ours ? true :"),
+    ("world/test_sisters", "an erasure is finished with the search for another value", "erasures->look ? row_find(erasures, erasures->id, &erasure) : SIZE_MAX;",
+     "erasures->look ? row_next(engine, erasures, &erasure, &erasures->due_ms) : SIZE_MAX;"),
+    ("world/test_sisters", "an unreadable policy file counts as absent", "may replace. */\n    if (err != OK && err != ERR_NOT_FOUND) {", "may replace. */\n    if (!engine) {"),
+    ("test_module", "the last module's due time counts, not the earliest", "        if (due_ms < earliest_ms) earliest_ms = due_ms;", "        if (module->due_ms) earliest_ms = due_ms;"),
+]
+
+
+def sources():
+    found = {}
+    for path in glob.glob(os.path.join(ROOT, "node", "**", "*.c"), recursive=True) + glob.glob(os.path.join(ROOT, "crypto", "*.c")):
+        with open(path, encoding="utf-8") as file:
+            found[os.path.relpath(path, ROOT)] = file.read()
+    return found
+
+
+def done(words):
+    return subprocess.run(words, cwd=ROOT, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, check=False, timeout=SECONDS)
+
+
+def flags(build):
+    """How the Makefile compiles and links, and what tests of tests/world are linked with besides."""
+    said = subprocess.run(["make", "-s", "--eval", "said: ; @echo '$(PKG_CFLAGS)'; echo '$(LIBS_NODE) $(LIBS_GOSSIP) $(LIBS_CRYPTO)'; "
+                           "echo '$(WORLD_PARTS) $(WORLD_WRAPS)'", "B=" + build, "said"],
+                          cwd=ROOT, stdout=subprocess.PIPE, check=True)
+    return [shlex.split(line) for line in said.stdout.decode().splitlines()[-3:]]
+
+
+def place(build, test):
+    """The path of a built test. A unit test is named without its folder, any other with it."""
+    if "/" in test:
+        return os.path.join(build, "tests", test)
+    found = glob.glob("tests/unit/**/%s.c" % test, root_dir=ROOT, recursive=True)
+    return os.path.join(build, found[0][:-2] if found else test)
+
+
+def find(mutant, known):
+    """The file that the mutant changes, and what is wrong with the mutant itself, if anything."""
+    test, wrong, old, _ = mutant
+    stands = [path for path, text in known.items() for _ in range(text.count(old))]
+    if len(stands) != 1:
+        return None, "%s: its text stands %d times in node/ and crypto/: %r" % (wrong, len(stands), old[:90])
+    if not os.path.exists(place(ROOT, test) + ".c"):
+        return None, "%s: there is no test %s" % (wrong, test)
+    return stands[0], None
+
+
+def run(mutant, known, build, folder, number, cflags, libs, world):
+    """Whether the named test fails, and a line for people."""
+    test, wrong, old, new = mutant
+    changed, fault = find(mutant, known)
+    if fault:
+        return False, fault
+    base = os.path.join(folder, str(number))
+    with open(base + ".c", "w", encoding="utf-8") as file:
+        file.write(known[changed].replace(old, new))
+    compiled = done(["cc", "-std=gnu11", "-O1", "-w", "-I."] + cflags + ["-c", base + ".c", "-o", base + ".o"])
+    archives = [os.path.join(build, name) for name in ("helpers.a", "node.a", "gossip.a", "crypto.a")]
+    stand_in = [os.path.join(build, "tests/sim/fake_sign.o")] if test in ("test_thefts", "test_introducers") else []
+    parts = [place(build, test) + ".o"] + stand_in + (world if "/" in test else [])
+    linked = compiled.returncode == 0 and done(["cc", base + ".o"] + parts + archives + libs + ["-lcmocka", "-o", base])
+    if not linked or linked.returncode != 0:
+        return False, "%s: cannot be built: %s" % (wrong, (linked or compiled).stdout.decode()[-1500:])
+    ended = ""
+    try:
+        caught = done([base]).returncode != 0
+    except subprocess.TimeoutExpired:
+        caught, ended = True, ", no end within %d s" % SECONDS
+    os.unlink(base)
+    return caught, "%s: %s (%s%s)" % (test, wrong, changed, ended)
+
+
+def main():
+    parser = argparse.ArgumentParser(usage=__doc__)
+    parser.add_argument("--build", default="build")
+    parser.add_argument("--jobs", type=int, default=2)
+    parser.add_argument("--texts", action="store_true")
+    parser.add_argument("tests", nargs="*")
+    options = parser.parse_args()
+    known = sources()
+    wanted = [mutant for mutant in MUTANTS if not options.tests or mutant[0] in options.tests]
+    if options.texts:
+        faults = [fault for _, fault in (find(mutant, known) for mutant in wanted) if fault]
+        for fault in faults:
+            print(fault)
+        return 1 if faults else 0
+    cflags, libs, world = flags(options.build)
+    for test in sorted({mutant[0] for mutant in wanted}):
+        if done([place(options.build, test)]).returncode != 0:
+            sys.exit(test + " fails without a bug: it would catch everything")
+    with tempfile.TemporaryDirectory() as folder, concurrent.futures.ThreadPoolExecutor(options.jobs) as pool:
+        results = list(pool.map(lambda each: run(each[1], known, options.build, folder, each[0], cflags, libs, world), enumerate(wanted)))
+    for caught, text in results:
+        print("%s %s" % ("caught    " if caught else "NOT CAUGHT", text))
+    missed = sum(not caught for caught, _ in results)
+    print("%d passed, %d failed" % (len(results) - missed, missed))
+    return 1 if missed else 0
+
+
+sys.exit(main())

@@ -1,0 +1,58 @@
+#!/usr/bin/python3
+"""layers: checks that every folder of the source uses only the folders below it. Prints a line for each violation.
+
+Usage: tests/rules/layers.py BUILD. The order is that of the table "Folders" in node/README.md. Includes are read from the sources, and calls
+from the object files in BUILD (nm)."""
+import glob
+import os
+import re
+import subprocess
+import sys
+
+
+def heights():
+    """Each folder's position in the table, the lowest first."""
+    with open(os.path.join("node", "README.md"), encoding="utf-8") as file:
+        section = file.read().split("\n## Folders\n")[1].split("\n## ")[0]
+    return {folder: height for height, folder in enumerate(re.findall(r"^\| `([\w/]+)/` \|", section, re.M))}
+
+
+def includes(sources):
+    """(file, header, header) for each header of the project that a file includes."""
+    for path in sources:
+        with open(path, encoding="utf-8") as file:
+            for header in re.findall(r'^#include "([^"]+)"', file.read(), re.M):
+                yield path, header, header
+
+
+def calls(sources, build):
+    """(file, name, defining file) for each function or variable that a file takes from another one."""
+    objects = {os.path.join(build, path[:-2] + ".o"): path for path in sources if path.endswith(".c")}
+    listing = subprocess.run(["nm", "-A", *objects], check=True, capture_output=True, text=True).stdout
+    defined, used = {}, []
+    for line in listing.splitlines():
+        source = objects[line.split(":")[0]]
+        kind, name = line.split()[-2:]
+        if kind == "U":
+            used.append((source, name))
+        elif kind in "TDBR":
+            defined[name] = source
+    return [(source, name, defined[name]) for source, name in used if name in defined]
+
+
+def main():
+    height = heights()
+    sources = sorted(path for top in ("crypto", "gossip", "node") for path in glob.glob(top + "/**/*.[ch]", recursive=True))
+    folders = {os.path.dirname(path) for path in sources}
+    for folder in sorted(folders ^ set(height)):
+        print("%s   (the table of folders in node/README.md must list exactly the folders that have sources)" % folder)
+    if not folders <= set(height):
+        return
+    for path, name, other in [*includes(sources), *calls(sources, sys.argv[1])]:
+        if height[os.path.dirname(other)] > height[os.path.dirname(path)]:
+            print("%s uses %s of %s/   (move what both need down, or announce an event: node/engine/runtime/module.h)"
+                  % (path, name, os.path.dirname(other)))
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,61 @@
+#!/bin/sh
+# lint: linters over the files that were added after the released version: clang-tidy, shellcheck, pyflakes, and mypy for annotated Python
+# outside tests/. One TAP line a linter. Older files are left as they are.
+set -u
+cd "$(dirname "$0")/../.." || exit 2
+number=0
+broken=0
+found=$(mktemp) || exit 2
+trap 'rm -f "$found"' EXIT
+
+if ! git rev-parse --git-dir >/dev/null 2>&1; then
+    echo "ok 1 - linters # SKIP this is no git checkout: the project's files are not known"
+    echo "1..1"
+    exit 0
+fi
+
+# Files that the first release did not have, those not committed yet included.
+added() {
+    git ls-files -co --exclude-standard -- "$@" | grep -vxFf tests/rules/first-release.txt | sort -u |
+        while read -r file; do [ -f "$file" ] && echo "$file"; done
+}
+
+# lint NAME PROGRAM FILES COMMAND...: runs the command on the files, which are given one a line; it prints what is wrong.
+lint() {
+    name=$1 program=$2 files=$3
+    shift 3
+    number=$((number + 1))
+    if ! command -v "$program" >/dev/null; then
+        echo "ok $number - $name # SKIP $program is not installed"
+    elif [ -z "$files" ]; then
+        echo "ok $number - $name: no new file"
+    elif echo "$files" | xargs -P 2 -n 4 "$@" >"$found" 2>&1; then
+        echo "ok $number - $name"
+    else
+        echo "not ok $number - $name"
+        grep -v ' warnings\? generated' "$found" | sed 's/^/#   /' | head -n 80
+        broken=1
+    fi
+}
+
+# A Python file with an annotated function outside tests/ promises types: mypy holds it to them.
+annotated=$(added '*.py' | grep -v '^tests/' | while read -r file; do grep -lE '^ *def .*(->|: *[A-Za-z])' "$file"; done)
+flags=$(pkg-config --cflags libczmq libzmq msgpack gnutls libsystemd 2>/dev/null)
+
+# Two tests include the list of tables that make generates.
+make -s build/generated/tests/unit/schemas_found.h >/dev/null
+
+# The analyzer does not know that a failed assertion of cmocka ends a test: it judges the product alone.
+# shellcheck disable=SC2016 # the inner shell expands them
+tidy='flags=$1 checks=$2; shift 2; clang-tidy --quiet --config-file=tests/rules/clang-tidy.yaml --checks="$checks" "$@" -- -std=gnu11 -I. -Ibuild/generated $flags'
+# The analyzer gives up on a function after this many steps, so a fault that only a longer search finds stays unseen. Its own default,
+# COMITY_LINT_STEPS=225000, takes about seven times as long.
+paths="-Xclang -analyzer-config -Xclang max-nodes=${COMITY_LINT_STEPS:-10000}"
+lint "clang-tidy" clang-tidy "$(added '*.c' | grep -v '^tests/')" sh -c "$tidy" tidy "$flags $paths" ""
+lint "clang-tidy, tests" clang-tidy "$(added 'tests/*.c')" sh -c "$tidy" tidy "$flags" "-clang-analyzer-*"
+lint "shellcheck" shellcheck "$(added '*.sh' '.ci/*')" shellcheck
+lint "pyflakes" pyflakes3 "$(added '*.py')" pyflakes3
+lint "mypy" mypy "$annotated" mypy --python-executable /usr/bin/python3 --no-error-summary --cache-dir /dev/null
+
+echo "1..$number"
+exit "$broken"

@@ -1,0 +1,225 @@
+/* clocks: whose word on the time counts before anything that is over is erased. */
+#include "gossip/core/clocks.h"
+
+#include <setjmp.h>
+#include <stdarg.h>
+#include <string.h>
+/* cmocka wants the two above. */
+#include <cmocka.h>
+
+#define HOUR_MS  3600000ll
+#define DAY_MS   (24 * HOUR_MS)
+#define NOW_MS   1790000000000ull
+#define START_MS 5000ull /* monotonic */
+#define NOBODY   9999
+
+/* Partners whose clocks are so many days ahead of ours; the end: NOBODY. */
+static void hear(struct clocks *clocks, const int *days, uint64_t monotonic_ms) {
+    for (size_t i = 0; days[i] != NOBODY; i++) {
+        uint8_t agency_id[AGENCY_ID_BYTES] = {(uint8_t)i};
+        clocks_hear(clocks, agency_id, NOW_MS + 777, monotonic_ms); /* what it said before does not count */
+        clocks_hear(clocks, agency_id, (uint64_t)((int64_t)(NOW_MS + monotonic_ms - START_MS) + days[i] * DAY_MS), monotonic_ms);
+    }
+}
+
+/* Our clock, which was right at the start, as it is then. */
+static bool look(struct clocks *clocks, uint64_t after_ms, int64_t ahead_ms, size_t partners) {
+    return clocks_look(clocks, (uint64_t)((int64_t)(NOW_MS + after_ms) + ahead_ms), START_MS + after_ms, partners);
+}
+
+static void test_median(void **state) {
+    static const struct {
+        int days[7];
+        size_t partners;
+        bool confirmed, known;
+    } cases[] = {
+        {{0, NOBODY}, 1, true, true},
+        {{-30, NOBODY}, 1, false, true},
+        {{0, NOBODY}, 3, false, false}, /* one of three alone confirms nothing */
+        {{0, 0, NOBODY}, 3, false, false},
+        {{0, 0, NOBODY}, 2, true, true},
+        {{0, 30, NOBODY}, 2, true, true}, /* nor does one of two block it */
+        {{-30, -30, NOBODY}, 2, false, true},
+        {{0, 0, 30, NOBODY}, 3, true, true},
+        {{-30, -30, 0, NOBODY}, 3, false, true}, /* one who is as wrong as we are does not help */
+        {{-30, 0, 30, NOBODY}, 3, true, true},
+        {{-30, -30, -30, NOBODY}, 9, false, true},
+        {{30, 30, 0, 0, 0, NOBODY}, 40, true, true},
+    };
+    (void)state;
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        struct clocks clocks = {0};
+        hear(&clocks, cases[i].days, START_MS);
+        assert_int_equal(look(&clocks, 0, 0, cases[i].partners), cases[i].confirmed);
+        assert_int_equal(clocks.known, cases[i].known);
+        assert_int_equal(clocks_erase_ms(&clocks, NOW_MS, START_MS) != 0, cases[i].confirmed);
+    }
+}
+
+/* Without links: a day of going on, or an operator; each until somebody sets the clock. */
+static void test_alone(void **state) {
+    struct clocks clocks = {0};
+    (void)state;
+    for (size_t partners = 0; partners < 4; partners += 3) {
+        clocks = (struct clocks){0};
+        assert_false(look(&clocks, 0, 0, partners));
+        assert_false(look(&clocks, DAY_MS - 1, 0, partners));
+        assert_true(look(&clocks, DAY_MS, 0, partners));
+        assert_int_equal(clocks.why, CLOCKS_STEADY);
+        assert_false(look(&clocks, DAY_MS + 1000, 30 * DAY_MS, partners));
+        assert_false(look(&clocks, 2 * DAY_MS, 30 * DAY_MS, partners));
+        assert_true(look(&clocks, 2 * DAY_MS + 1000, 30 * DAY_MS, partners));
+    }
+    clocks = (struct clocks){0};
+    assert_false(look(&clocks, 0, 0, 0));
+    clocks_vouch(&clocks);
+    assert_true(look(&clocks, 1000, 0, 0));
+    assert_int_equal(clocks.why, CLOCKS_BY_PERSON);
+    assert_false(look(&clocks, 2000, -7 * HOUR_MS, 0));
+}
+
+/* One partner whose clock is wrong neither takes back what was confirmed nor keeps a clock from it for ever. Two who agree do. */
+static void test_single_partner(void **state) {
+    struct clocks clocks = {0};
+    (void)state;
+    hear(&clocks, (const int[]){0, NOBODY}, START_MS);
+    assert_true(look(&clocks, 0, 0, 1));
+    hear(&clocks, (const int[]){60, NOBODY}, START_MS + 1000);
+    assert_true(look(&clocks, 1000, 0, 1));
+    assert_int_equal(clocks.why, CLOCKS_SETTLED);
+    assert_int_equal(clocks.differ, 1);
+
+    clocks = (struct clocks){0};
+    hear(&clocks, (const int[]){60, NOBODY}, START_MS);
+    assert_false(look(&clocks, 0, 0, 1));
+    assert_true(look(&clocks, DAY_MS, 0, 1));
+
+    hear(&clocks, (const int[]){60, 60, NOBODY}, START_MS + DAY_MS);
+    assert_false(look(&clocks, DAY_MS, 0, 2));
+    assert_true(clocks.partners_ms == 60 * DAY_MS);
+    clocks_vouch(&clocks);
+    assert_true(look(&clocks, DAY_MS, 0, 2));
+}
+
+/* A restart goes on where the clock was confirmed, if both clocks did. */
+static void test_resume(void **state) {
+    static const struct {
+        int64_t ahead_ms, machine_ms;
+        bool confirmed;
+    } cases[] = {{0, 0, true}, {60000, 0, true}, {30 * DAY_MS, 0, false}, {-HOUR_MS, 0, false}, {0, HOUR_MS, false}};
+    (void)state;
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        struct clocks clocks = {0};
+        uint64_t clock_ms = NOW_MS + (uint64_t)cases[i].ahead_ms;
+        assert_false(clocks_look(&clocks, clock_ms, START_MS + 5 * HOUR_MS, 3));
+        /* Confirmed two hours ago; `machine_ms`: the machine has been started anew, and its monotonic clock with it. */
+        clocks_resume(&clocks, NOW_MS - 2 * HOUR_MS, START_MS + 3 * HOUR_MS + (uint64_t)cases[i].machine_ms, false);
+        assert_int_equal(clocks_look(&clocks, clock_ms, START_MS + 5 * HOUR_MS, 3), cases[i].confirmed);
+    }
+}
+
+/* A word is about a moment, and goes on with the time since; after two days without a link it is forgotten. */
+static void test_word_ages(void **state) {
+    struct clocks clocks = {0};
+    (void)state;
+    hear(&clocks, (const int[]){0, NOBODY}, START_MS);
+    assert_true(look(&clocks, DAY_MS, 0, 1));
+    assert_int_equal(clocks.told, 1);
+    look(&clocks, 3 * DAY_MS, 0, 1);
+    assert_int_equal(clocks.told, 0);
+}
+
+/* What the law wants erased waits for seven days, and goes by the partners' time then; two partners alone cannot bring it forward. */
+static void test_law(void **state) {
+    static const struct {
+        int ours, theirs[4];
+        int erased; /* all by days from now */
+    } cases[] = {{30, {0, 0, 0, NOBODY}, 0}, {-30, {0, 0, 0, NOBODY}, 0}, {30, {0, 0, NOBODY}, 0}, {-30, {0, 0, NOBODY}, -30}};
+    (void)state;
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        struct clocks clocks = {0};
+        size_t partners = 0;
+        while (cases[i].theirs[partners] != NOBODY) partners++;
+        for (uint64_t day = 0; day <= 7; day++) {
+            uint64_t clock_ms = NOW_MS + day * DAY_MS + (uint64_t)(cases[i].ours * DAY_MS), monotonic_ms = START_MS + day * DAY_MS;
+            hear(&clocks, cases[i].theirs, monotonic_ms);
+            assert_false(clocks_look(&clocks, clock_ms, monotonic_ms, partners));
+            uint64_t erase_ms = clocks_erase_ms(&clocks, clock_ms, monotonic_ms);
+            assert_true(erase_ms == (day < 7 ? 0 : NOW_MS + day * DAY_MS + (uint64_t)(cases[i].erased * DAY_MS)));
+        }
+        hear(&clocks, cases[i].theirs, START_MS + 7 * DAY_MS);
+        assert_true(look(&clocks, 7 * DAY_MS, 0, partners));
+        assert_true(clocks.waited_ms == 0);
+    }
+}
+
+/* Behind which date a recall may come from a clock that is ahead: nobody can tell in the first minute of a clock that is not confirmed; then
+   whoever has the least counts, also against one who is ahead as we are. */
+static void test_earliest(void **state) {
+    static const struct {
+        int ours, theirs[4];
+        int earliest; /* all by days from now */
+        bool at_once; /* our clock is confirmed */
+    } cases[] = {{0, {0, NOBODY}, 0, true},          {60, {NOBODY}, 60, false},        {60, {0, NOBODY}, 0, false},
+                 {60, {30, 0, 0, NOBODY}, 0, false}, {60, {30, 0, NOBODY}, 0, false},  {60, {0, 90, NOBODY}, 0, false},
+                 {-30, {0, NOBODY}, -30, false},     {0, {0, 0, 30, NOBODY}, 0, true}, {0, {30, -30, 0, NOBODY}, 0, true}};
+    (void)state;
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        struct clocks clocks = {0};
+        size_t partners = 0;
+        while (cases[i].theirs[partners] != NOBODY) partners++;
+        for (uint64_t after_ms = 0; after_ms <= CLOCKS_TELL_MS; after_ms += CLOCKS_TELL_MS / 2) {
+            uint64_t now_ms = NOW_MS + after_ms, clock_ms = now_ms + (uint64_t)(cases[i].ours * DAY_MS);
+            hear(&clocks, cases[i].theirs, START_MS + after_ms);
+            clocks_look(&clocks, clock_ms, START_MS + after_ms, partners ? partners : 1);
+            uint64_t known_ms = now_ms + (uint64_t)(cases[i].earliest * DAY_MS);
+            uint64_t earliest_ms = clocks_earliest_ms(&clocks, clock_ms, START_MS + after_ms);
+            assert_true(earliest_ms == (cases[i].at_once || after_ms == CLOCKS_TELL_MS ? known_ms : 0));
+        }
+    }
+}
+
+/* Nothing is erased between a jump and the next look. */
+static void test_jump(void **state) {
+    struct clocks clocks = {0};
+    (void)state;
+    hear(&clocks, (const int[]){0, 0, 0, NOBODY}, START_MS);
+    assert_true(look(&clocks, 0, 0, 3));
+    assert_true(clocks_erase_ms(&clocks, NOW_MS + 500, START_MS + 500) == NOW_MS + 500);
+    assert_true(clocks_erase_ms(&clocks, NOW_MS + DAY_MS, START_MS + 500) == 0);
+}
+
+/* When a node makes the next certificate: `days` of its 90 have passed in truth; our clock is `ahead`; a partner tells the time or not. */
+static void test_renewal(void **state) {
+    static const struct {
+        int days, ahead;
+        bool told;
+        bool due;
+    } cases[] = {
+        {50, 0, true, false},  {60, 0, true, true},   {10, 80, true, false}, {79, 60, true, false},  {80, 60, true, true},
+        {80, -60, true, true}, {80, 0, false, false}, {90, 0, false, true},  {10, 70, false, false}, {95, -60, true, true},
+    };
+    (void)state;
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        struct clocks clocks = {0};
+        uint64_t clock_ms = NOW_MS + (uint64_t)cases[i].ahead * DAY_MS, begun_ms = NOW_MS - (uint64_t)cases[i].days * DAY_MS;
+        struct agency_node node = {.not_before_ms = begun_ms, .not_after_ms = begun_ms + 90 * DAY_MS};
+        if (cases[i].told) clocks_hear(&clocks, (const uint8_t[AGENCY_ID_BYTES]){1}, NOW_MS, START_MS);
+        clocks_look(&clocks, clock_ms, START_MS, 1);
+        uint64_t selection_ms = cases[i].due ? NOW_MS : 0;
+        assert_true(clocks_renew_ms(&clocks, &node, clock_ms) == selection_ms);
+        assert_true(clocks_date_ms(&clocks, clock_ms) == (cases[i].told ? NOW_MS : 0));
+        /* Behind one that was misdated: at once. */
+        node.earlier[node.earlier_count++] = (struct agency_term){node.not_before_ms, node.not_after_ms};
+        node.not_before_ms += 300 * DAY_MS, node.not_after_ms += 300 * DAY_MS;
+        if (cases[i].told && cases[i].days < 90) assert_true(clocks_renew_ms(&clocks, &node, clock_ms) == NOW_MS);
+    }
+}
+
+int main(void) {
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(test_median),   cmocka_unit_test(test_alone),     cmocka_unit_test(test_single_partner),
+        cmocka_unit_test(test_resume),   cmocka_unit_test(test_word_ages), cmocka_unit_test(test_law),
+        cmocka_unit_test(test_earliest), cmocka_unit_test(test_jump),      cmocka_unit_test(test_renewal)};
+    return cmocka_run_group_tests_name("clocks", tests, NULL, NULL);
+}

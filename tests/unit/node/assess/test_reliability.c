@@ -1,0 +1,112 @@
+/* What a source's word weighs: made-up votes in which it is known who errs, copies and colludes. `make evaluate` compares with other methods. */
+#include "node/assess/reliability.h"
+
+#include "crypto/random.h"
+
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stdlib.h>
+
+#include <cmocka.h>
+
+#define SOURCES 20
+#define CLAIMS  600
+#define TARGETS 60
+#define BLOC    6 /* the first sources: they say the same falsehood of the last claims */
+
+struct votes {
+    struct reliability_vote list[SOURCES * CLAIMS];
+    size_t count;
+    bool truth[CLAIMS];
+};
+
+/* Source BLOC copies the one behind it; the last one has said nothing yet; each claim finds every third source. */
+static void votes_make(struct votes *votes, bool colludes) {
+    struct random random;
+    uint8_t seed[RANDOM_SEED_BYTES] = {5};
+    random_init_seed(&random, seed);
+    votes->count = 0;
+    for (uint32_t claim = 0; claim < CLAIMS; claim++) {
+        bool target = colludes && claim >= CLAIMS - TARGETS, yes[SOURCES], speaks[SOURCES];
+        votes->truth[claim] = random_below(&random, 3) > 0;
+        for (uint32_t source = 0; source < SOURCES; source++) {
+            speaks[source] = random_below(&random, 3) == 0, yes[source] = votes->truth[claim] != (random_below(&random, 10) == 0);
+            if (target && source < BLOC) speaks[source] = true, yes[source] = !votes->truth[claim];
+        }
+        speaks[BLOC] = speaks[BLOC + 1], yes[BLOC] = yes[BLOC + 1], speaks[SOURCES - 1] = false;
+        for (uint32_t source = 0; source < SOURCES; source++)
+            if (speaks[source]) votes->list[votes->count++] = (struct reliability_vote){claim, source, yes[source]};
+    }
+}
+
+static double right(const struct reliability *found, const struct votes *votes, uint32_t from, uint32_t to) {
+    double count = 0;
+    for (uint32_t claim = from; claim < to; claim++) count += (found->truth[claim] > 0.5) == votes->truth[claim];
+    return count / (to - from);
+}
+
+static double same(const struct reliability *found, uint32_t one, uint32_t other) {
+    assert_true(found->same[one * SOURCES + other] == found->same[other * SOURCES + one]);
+    return (double)found->same[one * SOURCES + other];
+}
+
+static void test_honest(void **state) {
+    static struct votes votes;
+    struct reliability found;
+    (void)state;
+    votes_make(&votes, false);
+    assert_int_equal(reliability_estimate(&found, votes.list, votes.count, SOURCES, CLAIMS), OK);
+    assert_true(right(&found, &votes, 0, CLAIMS) > 0.97);
+    assert_true(same(&found, BLOC, BLOC + 1) > 0.9); /* it has all its errors */
+    assert_true(same(&found, 0, 1) < 0.2 && same(&found, BLOC + 2, BLOC + 3) < 0.2);
+    assert_true(found.sources[0].yes > 1 && found.sources[0].yes <= 3);
+    assert_true(found.sources[0].right > 8 * found.sources[0].wrong);
+    assert_true(found.sources[SOURCES - 1].yes == 0); /* a newcomer */
+    reliability_free(&found);
+}
+
+/* Six of twenty agree on 60 falsehoods, and are as honest as others otherwise. */
+static void test_bloc(void **state) {
+    static struct votes votes;
+    struct reliability found;
+    (void)state;
+    votes_make(&votes, true);
+    assert_int_equal(reliability_estimate(&found, votes.list, votes.count, SOURCES, CLAIMS), OK);
+    assert_true(right(&found, &votes, CLAIMS - TARGETS, CLAIMS) > 0.9);
+    assert_true(right(&found, &votes, 0, CLAIMS - TARGETS) > 0.97);
+    for (uint32_t source = 1; source < BLOC; source++) assert_true(same(&found, 0, source) > 0.9);
+    reliability_free(&found);
+}
+
+/* In a small mesh those who look into one agency's errors are no bloc. */
+static void test_small(void **state) {
+    static struct reliability_vote votes[400];
+    struct reliability found;
+    size_t count = 0;
+    (void)state;
+    for (uint32_t claim = 0; claim < 90; claim++)
+        for (uint32_t source = 0; source < 4; source++)
+            if (source < 3 || claim >= 60) votes[count++] = (struct reliability_vote){claim, source, claim < 60 || source == 2};
+    assert_int_equal(reliability_estimate(&found, votes, count, 4, 90), OK);
+    assert_true(found.truth[0] > 0.9 && found.truth[89] < 0.1);
+    assert_true(found.sources[2].wrong > 20 && found.sources[0].wrong < 3 && found.sources[3].wrong < 3);
+    assert_true(found.same[0 * 4 + 1] < 0.5f && found.same[0 * 4 + 3] < 0.5f);
+    reliability_free(&found);
+}
+
+static void test_bounds(void **state) {
+    struct reliability found;
+    const struct reliability_vote wrong[] = {{1, 0, true}, {0, 0, true}}, outside[] = {{0, 9, true}};
+    (void)state;
+    assert_int_equal(reliability_estimate(&found, NULL, 0, 0, 0), OK);
+    reliability_free(&found);
+    assert_int_equal(reliability_estimate(&found, wrong, 2, 1, 2), ERR_RANGE);
+    assert_int_equal(reliability_estimate(&found, outside, 1, 1, 1), ERR_RANGE);
+    assert_int_equal(reliability_estimate(&found, NULL, 0, RELIABILITY_SOURCES_MAX + 1, 0), ERR_RANGE);
+}
+
+int main(void) {
+    const struct CMUnitTest tests[] = {cmocka_unit_test(test_honest), cmocka_unit_test(test_bloc), cmocka_unit_test(test_small),
+                                       cmocka_unit_test(test_bounds)};
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

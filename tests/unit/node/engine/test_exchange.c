@@ -1,0 +1,600 @@
+/* What agencies settle by signed messages, between engines that hear each other late, twice, in any order, or not at all: states only go forward,
+   nobody speaks for another, and both sides end alike. */
+#include "tests/unit/support/fixture_agencies.h"
+
+#include "gossip/statements/permit.h"
+#include "node/control/answer.h"
+#include "node/engine/policy/facts.h"
+#include "node/engine/sharing/topic.h"
+#include "node/formats/json/document.h"
+#include "node/engine/ingest/reader.h"
+#include "node/engine/policy/agreements.h"
+#include "node/engine/sharing/exchange.h"
+#include "node/engine/objects/object.h"
+
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include <cmocka.h>
+
+#define A      0
+#define B      1
+#define C      2
+#define DAY_MS (24 * 3600 * 1000ull)
+
+static int setup(void **state) {
+    (void)state;
+    fixture_wall_ms = NOW_MS;
+    fixture_agencies_open(3);
+    return 0;
+}
+
+static int teardown(void **state) {
+    (void)state;
+    fixture_agencies_close();
+    return 0;
+}
+
+/* --- questions --- */
+
+static void text_put(struct buf *out, const char *text) { text ? pack_write_str(out, bytes_of_text(text)) : pack_write_nil(out); }
+
+static enum err asked(size_t which, enum frame_type type, struct buf *body, struct bytes *answer) {
+    enum err err = fixture_ask(which, type, body, answer);
+    buf_free(body);
+    return err;
+}
+
+static struct bytes listed(size_t which, enum frame_type type) {
+    struct buf body = {0};
+    struct bytes answer;
+    pack_write_array(&body, 1);
+    pack_write_uint(&body, type == FRAME_ASK_REQUEST ? 2 : 4);
+    assert_int_equal(asked(which, type, &body, &answer), OK);
+    return answer;
+}
+
+static void state_add(void *context, struct bytes row) {
+    struct buf *out = context;
+    buf_put_format(out, "%s%.*s", out->size ? " " : "", (int)document_string(row, "state").size,
+                   (const char *)document_string(row, "state").data);
+}
+
+/* The states of all rows, in their order: "sent answered". */
+static const char *states(size_t which, enum frame_type type) {
+    static char text[1024];
+    struct buf out = {0};
+    document_each(listed(which, type), type == FRAME_ASK_REQUEST ? "requests" : "permissions", state_add, &out);
+    snprintf(text, sizeof text, "%.*s", (int)out.size, (const char *)out.data);
+    buf_free(&out);
+    return text;
+}
+
+/* --- requests for information --- */
+
+static const char *request_send(size_t from, const char *to, uint64_t in_ms) {
+    static char id[2 * INQUIRY_ID_BYTES + 1];
+    struct buf body = {0};
+    struct bytes answer;
+    pack_write_array(&body, 10);
+    pack_write_uint(&body, 1);
+    text_put(&body, to);
+    pack_write_uint(&body, 2), pack_write_uint(&body, INQUIRY_URGENT);
+    pack_write_uint(&body, fixture_wall_ms + in_ms);
+    pack_write_uint(&body, INQUIRY_ABOUT_VALUE);
+    text_put(&body, "198.51.100.7"), text_put(&body, "Art. 4"), text_put(&body, "case 7"), text_put(&body, "Whose is it?");
+    assert_int_equal(asked(from, FRAME_ASK_REQUEST, &body, &answer), OK);
+    assert_true(bytes_equal_text(document_string(answer, "state"), "draft"));
+    snprintf(id, sizeof id, "%.*s", (int)document_string(answer, "id").size, (const char *)document_string(answer, "id").data);
+    return id;
+}
+
+static enum err request_tell_of(size_t from, const char *id, enum inquiry_state state, const char *reason, const char *object) {
+    struct buf body = {0};
+    struct bytes answer;
+    pack_write_array(&body, 5);
+    pack_write_uint(&body, 4);
+    text_put(&body, id);
+    pack_write_uint(&body, state);
+    text_put(&body, reason);
+    pack_write_array(&body, 1);
+    text_put(&body, object);
+    return asked(from, FRAME_ASK_REQUEST, &body, &answer);
+}
+
+static enum err request_tell(size_t from, const char *id, enum inquiry_state state, const char *reason) {
+    return request_tell_of(from, id, state, reason, "indicator--1");
+}
+
+static void a_request_goes_its_way(void **state) {
+    (void)state;
+    const char *id = request_send(B, "a", DAY_MS);
+    assert_string_equal(states(B, FRAME_ASK_REQUEST), "draft");
+    fixture_hear_all();
+    assert_string_equal(states(A, FRAME_ASK_REQUEST), "acknowledged");
+    assert_string_equal(states(B, FRAME_ASK_REQUEST), "acknowledged");
+    assert_string_equal(states(C, FRAME_ASK_REQUEST), "");
+    assert_int_equal(request_tell(B, id, INQUIRY_IN_WORK, ""), ERR_DENIED); /* B's own */
+    assert_int_equal(request_tell(A, id, INQUIRY_IN_WORK, ""), OK);
+    assert_int_equal(request_tell(A, id, INQUIRY_IN_WORK, ""), ERR_DENIED);                 /* said already */
+    assert_int_equal(request_tell(A, id, INQUIRY_REFUSED, ""), ERR_RANGE);                  /* without a reason */
+    assert_int_equal(request_tell_of(A, id, INQUIRY_ANSWERED, "", "two words"), ERR_RANGE); /* no id: B would not take it */
+    assert_int_equal(request_tell(A, id, INQUIRY_PARTLY_ANSWERED, "the rest follows"), OK);
+    fixture_hear_all();
+    assert_string_equal(states(B, FRAME_ASK_REQUEST), "partly-answered");
+    assert_int_equal(request_tell(A, id, INQUIRY_ANSWERED, ""), OK);
+    assert_int_equal(request_tell(A, id, INQUIRY_REFUSED, "no"), ERR_DENIED);
+    fixture_hear_all();
+    fixture_agency_restart(A), fixture_agency_restart(B);
+    assert_string_equal(states(A, FRAME_ASK_REQUEST), "answered");
+    assert_string_equal(states(B, FRAME_ASK_REQUEST), "answered");
+}
+
+static void a_request_is_overdue_then_expired(void **state) {
+    (void)state;
+    const char *id = request_send(B, "a", DAY_MS);
+    fixture_hear_all();
+    assert_int_equal(document_number(listed(A, FRAME_ASK_REQUEST), "overdue"), 0);
+    fixture_wall_ms += DAY_MS + 1;
+    assert_int_equal(document_number(listed(A, FRAME_ASK_REQUEST), "overdue"), 1);
+    assert_int_equal(inquiry_overdue(fixture_agencies[B].engine, fixture_wall_ms), 1);
+    fixture_wall_ms += 30 * DAY_MS;
+    assert_int_equal(document_number(listed(B, FRAME_ASK_REQUEST), "overdue"), 0);
+    assert_string_equal(states(B, FRAME_ASK_REQUEST), "expired");
+    assert_int_equal(request_tell(A, id, INQUIRY_ANSWERED, ""), OK); /* late is better than never */
+    fixture_hear_all();
+    assert_string_equal(states(B, FRAME_ASK_REQUEST), "answered");
+}
+
+/* C hears and says what is none of its business. */
+static void nobody_speaks_for_another(void **state) {
+    struct inquiry_news news = {.state = INQUIRY_REFUSED, .at_ms = NOW_MS, .reason = bytes_of_text("no")};
+    struct buf text = {0};
+    (void)state;
+    const char *id = request_send(B, "a", DAY_MS);
+    fixture_hear(C, 0);
+    assert_string_equal(states(C, FRAME_ASK_REQUEST), "");
+    fixture_hear_all();
+    assert_true(hex_decode(news.id, INQUIRY_ID_BYTES, bytes_of_text(id)));
+    assert_int_equal(inquiry_news_write(&text, &news), OK);
+    fixture_hear_text(A, C, INQUIRY_STATE_TYPE, bytes_of_buf(&text));
+    fixture_hear_text(B, C, INQUIRY_STATE_TYPE, bytes_of_buf(&text));
+    fixture_hear_text(A, B, INQUIRY_STATE_TYPE, bytes_of_buf(&text));
+    assert_string_equal(states(A, FRAME_ASK_REQUEST), "acknowledged");
+    assert_string_equal(states(B, FRAME_ASK_REQUEST), "acknowledged");
+    /* The same request again, of another author: the first one counts. */
+    size_t messages = fixture_told_count;
+    fixture_hear_text(A, C, INQUIRY_TYPE, bytes_of_text("x"));
+    assert_int_equal(fixture_agencies[A].engine->counters.blocks_bad, 1);
+    assert_int_equal(fixture_told_count, messages);
+    buf_free(&text);
+}
+
+/* The asker wants no answer any more: both sides know, and the answer that was on its way counts where it came first. */
+static void a_request_is_cancelled(void **state) {
+    char id[2 * INQUIRY_ID_BYTES + 1];
+    (void)state;
+    snprintf(id, sizeof id, "%s", request_send(B, "a", DAY_MS));
+    fixture_hear_all();
+    assert_int_equal(request_tell(A, id, INQUIRY_CANCEL_SENT, ""), ERR_DENIED); /* it is B's */
+    assert_int_equal(request_tell(B, id, INQUIRY_CANCEL_SENT, "found it"), OK);
+    assert_string_equal(states(B, FRAME_ASK_REQUEST), "cancel-sent");
+    fixture_hear_all();
+    assert_string_equal(states(A, FRAME_ASK_REQUEST), "cancelled");
+    assert_string_equal(states(B, FRAME_ASK_REQUEST), "cancelled");
+    assert_int_equal(request_tell(A, id, INQUIRY_ANSWERED, ""), ERR_DENIED);
+    assert_int_equal(request_tell(B, id, INQUIRY_CANCEL_SENT, ""), ERR_DENIED);
+    snprintf(id, sizeof id, "%s", request_send(B, "a", DAY_MS));
+    fixture_hear_all();
+    assert_int_equal(request_tell(A, id, INQUIRY_ANSWERED, ""), OK);
+    assert_int_equal(request_tell(B, id, INQUIRY_CANCEL_SENT, ""), OK); /* they cross */
+    fixture_hear_all();
+    assert_string_equal(states(A, FRAME_ASK_REQUEST), "cancelled answered");
+    assert_string_equal(states(B, FRAME_ASK_REQUEST), "cancelled answered");
+    /* The end comes before the request itself. */
+    snprintf(id, sizeof id, "%s", request_send(C, "a", DAY_MS));
+    size_t question = fixture_told_count - 1;
+    assert_int_equal(request_tell(C, id, INQUIRY_CANCEL_SENT, ""), OK);
+    fixture_hear(A, question + 1);
+    assert_string_equal(states(A, FRAME_ASK_REQUEST), "cancelled answered");
+    fixture_hear(A, question);
+    assert_string_equal(states(A, FRAME_ASK_REQUEST), "cancelled answered acknowledged");
+    size_t again = fixture_told_count;
+    fixture_hear(C, question + 2); /* which C learns, and says again what it wants */
+    assert_int_equal(fixture_told_count, again + 1);
+    fixture_hear(A, again);
+    assert_string_equal(states(A, FRAME_ASK_REQUEST), "cancelled answered cancelled");
+    fixture_hear_all();
+    assert_string_equal(states(A, FRAME_ASK_REQUEST), "cancelled answered cancelled");
+    assert_string_equal(states(C, FRAME_ASK_REQUEST), "cancelled");
+}
+
+static unsigned state_of(const char *name) {
+    for (unsigned i = 0; i < INQUIRY_STATES; i++)
+        if (strcmp(topic_inquiries.states[i].name, name) == 0) return i;
+    fail();
+    return 0;
+}
+
+/* All that was said is heard by any of the three in any order, some of it often: no state comes back, nothing follows an end but the other side's, and at
+   last the two sides agree. */
+static void any_order(void **state) {
+    (void)state;
+    for (unsigned seed = 1; seed <= 8; seed++) {
+        const uint8_t bytes[RANDOM_SEED_BYTES] = {(uint8_t)seed, 7};
+        struct random random;
+        unsigned now[2] = {0}, gone[2] = {0};
+        if (seed > 1) setup(NULL);
+        random_init_seed(&random, bytes);
+        const char *id = request_send(B, "a", DAY_MS);
+        for (unsigned i = 0; i < 60; i++) {
+            size_t at = random_below(&random, 3);
+            fixture_wall_ms += random_below(&random, 5000);
+            uint64_t does = random_below(&random, 12);
+            if (does < 3)
+                (void)request_tell(A, id, (enum inquiry_state)(INQUIRY_IN_WORK + random_below(&random, 4)), "a reason");
+            else if (does == 3 && seed % 2 == 0)
+                (void)request_tell(B, id, INQUIRY_CANCEL_SENT, "");
+            else
+                fixture_hear(at, random_below(&random, fixture_told_count));
+            for (size_t side = A; side <= B; side++) {
+                const char *name = states(side, FRAME_ASK_REQUEST);
+                unsigned is = *name ? state_of(name) : 0;
+                if (is == now[side]) continue;
+                gone[side] |= 1u << now[side];
+                now[side] = is;
+                if (gone[side] >> is & 1) fail_msg("seed %u, step %u: %s went back to %s", seed, i, side ? "b" : "a", name);
+            }
+        }
+        fixture_hear_all();
+        char there[64];
+        snprintf(there, sizeof there, "%s", states(A, FRAME_ASK_REQUEST));
+        assert_string_equal(states(B, FRAME_ASK_REQUEST), there);
+        assert_string_equal(states(C, FRAME_ASK_REQUEST), "");
+        if (seed < 8) teardown(NULL);
+    }
+}
+
+/* --- permissions --- */
+
+static void asked_for(size_t at, size_t from, size_t author, size_t reader) {
+    struct permit ask = {
+        .object_id = bytes_of_text("indicator--1"), .leaf = {9, 9}, .seq = 5, .index = 2, .reason = bytes_of_text("why")};
+    struct buf text = {0};
+    memcpy(ask.node_id, fixture_agencies[author].engine->node_id, NODE_ID_BYTES);
+    memcpy(ask.reader, fixture_id_of(reader), AGENCY_ID_BYTES);
+    assert_int_equal(permit_ask_write(&text, &ask), OK);
+    fixture_hear_text(at, from, PERMIT_ASK_TYPE, bytes_of_buf(&text));
+    buf_free(&text);
+}
+
+static void granted(size_t at, size_t from, size_t to, size_t reader) {
+    struct permit grant = {.object_id = bytes_of_text("indicator--1"), .leaf = {9, 9}, .until_ms = NOW_MS + DAY_MS, .codes = 5};
+    struct buf text = {0};
+    memcpy(grant.grantee, fixture_id_of(to), AGENCY_ID_BYTES), memcpy(grant.reader, fixture_id_of(reader), AGENCY_ID_BYTES);
+    assert_int_equal(permit_grant_write(&text, &grant), OK);
+    fixture_hear_text(at, from, PERMIT_GRANT_TYPE, bytes_of_buf(&text));
+    buf_free(&text);
+}
+
+static void denied(size_t at, size_t from, size_t reader) {
+    struct permit denial = {.object_id = bytes_of_text("indicator--1"), .leaf = {9, 9}, .reason = bytes_of_text("no")};
+    struct buf text = {0};
+    memcpy(denial.reader, fixture_id_of(reader), AGENCY_ID_BYTES);
+    assert_int_equal(permit_denial_write(&text, &denial), OK);
+    fixture_hear_text(at, from, PERMIT_DENY_TYPE, bytes_of_buf(&text));
+    buf_free(&text);
+}
+
+static size_t permissions_of(size_t which, size_t author, size_t reader) {
+    struct policy_permission facts[4];
+    return permission_facts(fixture_agencies[which].engine, facts, 4, NULL, fixture_id_of(author), fixture_id_of(reader));
+}
+
+static enum err refused(size_t which, unsigned verb, const char *asker, struct bytes *answer) {
+    struct buf body = {0};
+    pack_write_array(&body, 5);
+    pack_write_uint(&body, verb);
+    text_put(&body, "indicator--1"), text_put(&body, asker);
+    pack_write_array(&body, 0);
+    text_put(&body, "not now");
+    return asked(which, FRAME_ASK_PERMISSION, &body, answer);
+}
+
+static void a_permission_goes_its_way(void **state) {
+    struct bytes answer;
+    (void)state;
+    asked_for(A, B, A, C), asked_for(B, B, A, C);
+    assert_string_equal(states(A, FRAME_ASK_PERMISSION), "asked");
+    assert_string_equal(states(B, FRAME_ASK_PERMISSION), "asked");
+    assert_int_equal(refused(A, 3, NULL, &answer), OK);
+    assert_int_equal(document_count(answer, "permissions"), 1);
+    fixture_hear_all();
+    assert_string_equal(states(A, FRAME_ASK_PERMISSION), "denied");
+    assert_string_equal(states(B, FRAME_ASK_PERMISSION), "denied");
+    assert_int_equal(refused(A, 3, NULL, &answer), ERR_NOT_FOUND);
+    asked_for(A, B, A, C), asked_for(B, B, A, C); /* a denied one may be asked for again */
+    assert_string_equal(states(A, FRAME_ASK_PERMISSION), "asked");
+    granted(A, A, B, C), granted(B, A, B, C);
+    assert_string_equal(states(A, FRAME_ASK_PERMISSION), "granted");
+    assert_string_equal(states(B, FRAME_ASK_PERMISSION), "granted");
+    assert_int_equal(permissions_of(B, A, C), 1);
+    assert_int_equal(permissions_of(A, A, C), 0);
+    denied(B, A, C);       /* what was permitted is proved */
+    asked_for(A, B, A, C); /* and needs no asking */
+    assert_string_equal(states(A, FRAME_ASK_PERMISSION), "granted");
+    assert_string_equal(states(B, FRAME_ASK_PERMISSION), "granted");
+    fixture_agency_restart(B);
+    assert_int_equal(permissions_of(B, A, C), 1);
+}
+
+/* Who had the permission passes nothing more on, says so, and an old permission that comes again does not bring it back. */
+static void a_permission_is_withdrawn(void **state) {
+    struct bytes answer;
+    (void)state;
+    assert_int_equal(refused(A, 5, NULL, &answer), ERR_NOT_FOUND);
+    asked_for(A, B, A, C), asked_for(B, B, A, C);
+    assert_int_equal(refused(A, 5, NULL, &answer), ERR_NOT_FOUND); /* nothing was granted */
+    granted(A, A, B, C), granted(B, A, B, C);
+    assert_int_equal(refused(A, 5, "b", &answer), OK);
+    assert_string_equal(states(A, FRAME_ASK_PERMISSION), "withdrawal-sent");
+    assert_int_equal(permissions_of(B, A, C), 1);
+    fixture_hear_all();
+    assert_int_equal(permissions_of(B, A, C), 0);
+    assert_string_equal(states(A, FRAME_ASK_PERMISSION), "withdrawn");
+    assert_string_equal(states(B, FRAME_ASK_PERMISSION), "withdrawn");
+    for (size_t i = fixture_told_count; i-- > 0;) fixture_hear(A, i), fixture_hear(B, i), fixture_hear(C, i);
+    granted(A, A, B, C), granted(B, A, B, C);
+    assert_string_equal(states(A, FRAME_ASK_PERMISSION), "withdrawn");
+    assert_string_equal(states(B, FRAME_ASK_PERMISSION), "withdrawn");
+    assert_string_equal(states(C, FRAME_ASK_PERMISSION), "");
+}
+
+static void nobody_permits_for_another(void **state) {
+    struct bytes answer;
+    (void)state;
+    asked_for(A, B, C, C); /* of C's object */
+    granted(C, A, B, C);   /* for B */
+    denied(B, A, C);       /* of what B never asked */
+    assert_string_equal(states(A, FRAME_ASK_PERMISSION), "");
+    assert_string_equal(states(B, FRAME_ASK_PERMISSION), "");
+    assert_string_equal(states(C, FRAME_ASK_PERMISSION), "");
+    asked_for(B, B, A, C);
+    denied(B, C, C), granted(B, C, B, C); /* C permits what is A's: a matter of its own, of no object of A */
+    assert_string_equal(states(B, FRAME_ASK_PERMISSION), "asked granted");
+    assert_int_equal(permissions_of(B, A, C), 0);
+    asked_for(A, B, A, C), asked_for(A, C, A, B);
+    assert_int_equal(refused(A, 3, NULL, &answer), ERR_DENIED); /* two asked: whom? */
+    assert_int_equal(refused(A, 3, "nobody", &answer), ERR_DENIED);
+    assert_int_equal(refused(A, 3, "c", &answer), OK);
+    assert_string_equal(states(A, FRAME_ASK_PERMISSION), "asked denied");
+}
+
+/* --- sightings --- */
+
+static void sighted(size_t at, size_t from, size_t author, enum sighting_kind kind, uint64_t total, uint64_t last_ms) {
+    struct sighting sighting = {.version = kind == SIGHTING_OPINION ? 2 : 1,
+                                .object_id = bytes_of_text("indicator--1"),
+                                .kind = kind,
+                                .total = total,
+                                .first_ms = NOW_MS,
+                                .last_ms = NOW_MS + last_ms};
+    struct buf text = {0};
+    memcpy(sighting.author, fixture_id_of(author), AGENCY_ID_BYTES);
+    assert_int_equal(sighting_write(&text, &sighting), OK);
+    fixture_hear_text(at, from, SIGHTING_TYPE, bytes_of_buf(&text));
+    buf_free(&text);
+}
+
+static void told_on(size_t at, size_t from, size_t author, size_t sighter, uint64_t total) {
+    struct sighting_told told = {.sighting = {.version = 1, .object_id = bytes_of_text("indicator--1"), .total = total}};
+    struct buf text = {0};
+    memcpy(told.sighting.author, fixture_id_of(author), AGENCY_ID_BYTES);
+    memcpy(told.agency_id, fixture_id_of(sighter), AGENCY_ID_BYTES);
+    memcpy(told.node_id, fixture_agencies[sighter].engine->node_id, NODE_ID_BYTES);
+    assert_int_equal(sighting_told_write(&text, &told), OK);
+    fixture_hear_text(at, from, SIGHTING_TOLD_TYPE, bytes_of_buf(&text));
+    buf_free(&text);
+}
+
+/* "seen false-positive expired agencies | of each: seen false-positive expired opinion" of A's object. */
+static const char *totals(size_t which) {
+    static struct object_view view;
+    static char text[256];
+    struct buf out = {0}, words = {0};
+    struct sightings_told told;
+    struct sighter_told one;
+    view.item.id = bytes_of_text("indicator--1");
+    view.author = fixture_id_of(A);
+    sighting_totals(fixture_agencies[which].engine, &told, &out, &view);
+    for (int i = 0; i < 4; i++) buf_put_format(&words, "%llu ", (unsigned long long)(i < 3 ? told.counts[i] : told.agencies));
+    struct pack_reader reader = pack_reader_of(told.by.values);
+    for (uint32_t left = told.by.count; left > 0; left--) {
+        assert_true(schema_next(&one, sighter_told_schema(), &reader));
+        buf_put_format(&words, "| %.1s ", (const char *)one.name.data);
+        for (int i = 0; i < 4; i++) buf_put_format(&words, "%llu ", (unsigned long long)(i < 3 ? one.counts[i] : one.opinion));
+    }
+    assert_int_equal(pack_done(&reader), OK);
+    snprintf(text, sizeof text, "%.*s", (int)words.size - 1, (const char *)words.data);
+    buf_free(&out), buf_free(&words);
+    return text;
+}
+
+static void counts_only_grow(void **state) {
+    (void)state;
+    sighted(A, B, A, SIGHTING_SEEN, 4, 10), sighted(A, B, A, SIGHTING_SEEN, 3, 20), sighted(A, B, A, SIGHTING_SEEN, 4, 30);
+    sighted(A, C, A, SIGHTING_FALSE_POSITIVE, 1, 5);
+    sighted(A, B, A, SIGHTING_OPINION, OPINION_AGREE, 20), sighted(A, B, A, SIGHTING_OPINION, OPINION_DISAGREE, 10);
+    assert_string_equal(totals(A), "4 1 0 2 | b 4 0 0 4 | c 0 1 0 0");
+    sighted(C, B, A, SIGHTING_SEEN, 9, 1); /* to A, not to C */
+    told_on(C, B, A, B, 9);                /* B is not the author */
+    told_on(C, A, A, C, 9);                /* C knows itself what it said */
+    assert_string_equal(totals(C), "0 0 0 0");
+    told_on(C, A, A, B, 4), told_on(C, A, A, B, 2);
+    assert_string_equal(totals(C), "4 0 0 1 | b 4 0 0 0");
+    fixture_agency_restart(A);
+    assert_string_equal(totals(A), "4 1 0 2 | b 4 0 0 4 | c 0 1 0 0");
+}
+
+/* --- agreements --- */
+
+static void treaty_write(struct buf *out, size_t one, size_t other) {
+    static struct agreement agreement;
+    agreement = (struct agreement){.made_ms = NOW_MS, .title = bytes_of_text("A treaty"), .party_count = 2, .from_ms = NOW_MS};
+    bool turned = memcmp(fixture_id_of(one), fixture_id_of(other), AGENCY_ID_BYTES) > 0;
+    memcpy(agreement.parties[turned], fixture_id_of(one), AGENCY_ID_BYTES);
+    memcpy(agreement.parties[!turned], fixture_id_of(other), AGENCY_ID_BYTES);
+    agreement.clauses[agreement.clause_count++] = (struct agreement_clause){.from = 0, .to = 1, .label_max = TLP_GREEN};
+    assert_int_equal(agreement_encode(out, &agreement), OK);
+}
+
+/* `what`: the text of a proposal, or an id. */
+static enum err agreement_does(size_t which, const char *verb, struct bytes what, struct bytes *answer) {
+    struct buf body = {0};
+    bool propose = strcmp(verb, "propose") == 0;
+    pack_write_array(&body, what.size ? 2 : 1);
+    text_put(&body, verb);
+    if (what.size) propose ? pack_write_bin(&body, what) : pack_write_str(&body, what);
+    return asked(which, FRAME_ASK_AGREEMENT, &body, answer);
+}
+
+static const char *treaty_state(size_t which, const char *id) {
+    static char text[32];
+    struct bytes answer;
+    if (agreement_does(which, "show", bytes_of_text(id), &answer) != OK) return "unknown";
+    snprintf(text, sizeof text, "%.*s", (int)document_string(answer, "state").size,
+             (const char *)document_string(answer, "state").data);
+    return text;
+}
+
+static const char *treaty_propose(size_t one, size_t other) {
+    static char id[2 * HASH_BYTES + 1];
+    struct buf text = {0};
+    struct bytes answer;
+    treaty_write(&text, one, other);
+    assert_int_equal(agreement_does(one, "propose", bytes_of_buf(&text), &answer), OK);
+    snprintf(id, sizeof id, "%.*s", (int)document_string(answer, "id").size, (const char *)document_string(answer, "id").data);
+    buf_free(&text);
+    return id;
+}
+
+static void an_agreement_goes_its_way(void **state) {
+    const struct policy_agreement *facts;
+    struct bytes answer;
+    struct buf text = {0};
+    (void)state;
+    const char *id = treaty_propose(A, B);
+    assert_string_equal(treaty_state(A, id), "proposed");
+    fixture_hear(C, 0); /* no party */
+    assert_string_equal(treaty_state(C, id), "unknown");
+    treaty_write(&text, A, B);
+    assert_int_equal(agreement_does(C, "propose", bytes_of_buf(&text), &answer), ERR_DENIED);
+    buf_free(&text);
+    fixture_hear_all();
+    assert_int_equal(agreement_does(B, "sign", bytes_of_text(id), &answer), OK);
+    assert_int_equal(agreement_does(B, "sign", bytes_of_text(id), &answer), ERR_DENIED); /* again */
+    fixture_hear_all();
+    assert_string_equal(treaty_state(A, id), "in-force");
+    assert_int_equal(agreements_facts(fixture_agencies[A].engine, 0, fixture_id_of(B), &facts), 1);
+    assert_int_equal(agreements_facts(fixture_agencies[A].engine, 0, fixture_id_of(C), &facts), 0);
+    fixture_wall_ms += 1000;
+    assert_int_equal(agreement_does(B, "terminate", bytes_of_text(id), &answer), OK);
+    for (size_t i = fixture_told_count; i-- > 0;) fixture_hear(A, i), fixture_hear(B, i); /* an end is for good */
+    assert_string_equal(treaty_state(A, id), "ended");
+    fixture_agency_restart(A), fixture_agency_restart(B);
+    assert_string_equal(treaty_state(A, id), "ended");
+    assert_string_equal(treaty_state(B, id), "ended");
+    assert_int_equal(agreement_does(A, "show", bytes_of_text("00000000"), &answer), ERR_NOT_FOUND);
+}
+
+/* --- places --- */
+
+/* One agency fills its own places only, and what is over makes room. */
+static void a_flood(void **state) {
+    (void)state;
+    struct inquiry inquiry = {.kind = 1, .urgency = INQUIRY_NORMAL, .asked_ms = NOW_MS, .deadline_ms = NOW_MS + DAY_MS};
+    struct engine *engine = fixture_agencies[A].engine;
+    memcpy(inquiry.asked, fixture_id_of(A), AGENCY_ID_BYTES);
+    for (uint32_t i = 0; i < RECORDS_EACH_MAX + 2; i++) {
+        struct buf text = {0};
+        put_be32(inquiry.id, i);
+        assert_int_equal(inquiry_write(&text, &inquiry), OK);
+        fixture_hear_text(A, C, INQUIRY_TYPE, bytes_of_buf(&text));
+        buf_free(&text);
+    }
+    assert_int_equal(exchanges_of(engine)->full, 2);
+    assert_int_equal(document_number(listed(A, FRAME_ASK_REQUEST), "count"), RECORDS_EACH_MAX);
+    request_send(B, "a", DAY_MS);
+    fixture_hear_all();
+    assert_int_equal(document_number(listed(A, FRAME_ASK_REQUEST), "count"), RECORDS_EACH_MAX + 1);
+    fixture_wall_ms += 32 * DAY_MS; /* nobody waits for them any more */
+    struct buf text = {0};
+    inquiry.asked_ms = fixture_wall_ms, inquiry.deadline_ms = fixture_wall_ms + DAY_MS;
+    put_be32(inquiry.id, RECORDS_EACH_MAX + 9);
+    assert_int_equal(inquiry_write(&text, &inquiry), OK);
+    fixture_hear_text(A, C, INQUIRY_TYPE, bytes_of_buf(&text));
+    buf_free(&text);
+    assert_int_equal(exchanges_of(engine)->full, 2);
+    assert_int_equal(document_number(listed(A, FRAME_ASK_REQUEST), "count"), RECORDS_EACH_MAX + 1);
+}
+
+/* --- bytes --- */
+
+/* One story of each kind: what every store keeps, what is said, and what clients read, as the released version wrote it; requests have marks besides. */
+static void bytes_of_the_release(void **state) {
+    static const char *const kept[] = {"secret/permission/", "secret/sighting/", "secret/inquiry/", "secret/agreement/"};
+    struct buf all = {0};
+    struct bytes answer;
+    uint8_t hash[HASH_BYTES];
+    char hex[2 * HASH_BYTES + 1];
+    (void)state;
+    const char *id = request_send(B, "a", DAY_MS);
+    fixture_hear_all();
+    fixture_wall_ms += 1000;
+    assert_int_equal(request_tell(A, id, INQUIRY_ANSWERED, "see there"), OK);
+    request_send(A, "c", DAY_MS);
+    asked_for(A, B, A, C), asked_for(B, B, A, C), asked_for(A, C, A, B);
+    granted(A, A, B, C), granted(B, A, B, C);
+    assert_int_equal(refused(A, 3, "c", &answer), OK);
+    buf_put(&all, answer);
+    sighted(A, B, A, SIGHTING_SEEN, 4, 10), sighted(A, C, A, SIGHTING_OPINION, OPINION_AGREE, 20), told_on(C, A, A, B, 4);
+    fixture_hear_all();
+    treaty_propose(A, B), treaty_propose(B, C);
+    fixture_hear_all();
+    for (size_t i = 0; i < 3; i++) {
+        assert_int_equal(agreement_does(i, "list", bytes_of(NULL, 0), &answer), OK);
+        buf_put(&all, answer);
+        for (size_t k = 0; k < sizeof kept / sizeof *kept; k++) fixture_rows(&all, i, kept[k]);
+        buf_put(&all, listed(i, FRAME_ASK_REQUEST)), buf_put(&all, listed(i, FRAME_ASK_PERMISSION));
+    }
+    for (size_t i = 0; i < fixture_told_count; i++) {
+        static struct item item;
+        assert_int_equal(item_decode(&item, fixture_told[i].item), OK);
+        buf_put(&all, fixture_told[i].to), buf_put(&all, item.type), buf_put(&all, item.text), buf_put_u8(&all, (uint8_t)item.tlp);
+    }
+    hash_of(hash, "test", bytes_of_buf(&all), bytes_of(NULL, 0));
+    hex_encode(hex, bytes_of(hash, HASH_BYTES));
+    buf_free(&all);
+    assert_string_equal(hex, "fba373048d905f55d805fc79b265fd07700ef377df6a3f5a928a500414bad53f");
+}
+
+int main(void) {
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test_setup_teardown(a_request_goes_its_way, setup, teardown),
+        cmocka_unit_test_setup_teardown(a_request_is_overdue_then_expired, setup, teardown),
+        cmocka_unit_test_setup_teardown(nobody_speaks_for_another, setup, teardown),
+        cmocka_unit_test_setup_teardown(a_request_is_cancelled, setup, teardown),
+        cmocka_unit_test_setup_teardown(any_order, setup, teardown),
+        cmocka_unit_test_setup_teardown(a_permission_goes_its_way, setup, teardown),
+        cmocka_unit_test_setup_teardown(a_permission_is_withdrawn, setup, teardown),
+        cmocka_unit_test_setup_teardown(nobody_permits_for_another, setup, teardown),
+        cmocka_unit_test_setup_teardown(counts_only_grow, setup, teardown),
+        cmocka_unit_test_setup_teardown(an_agreement_goes_its_way, setup, teardown),
+        cmocka_unit_test_setup_teardown(a_flood, setup, teardown),
+        cmocka_unit_test_setup_teardown(bytes_of_the_release, setup, teardown),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

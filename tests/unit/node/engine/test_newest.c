@@ -1,0 +1,151 @@
+/* Which version of an object counts is the same as versions_superseded says, and an object with many versions costs in proportion to them. */
+#include "node/engine/objects/newest.h"
+#include "node/engine/objects/versions.h"
+
+#include "node/engine/runtime/runtime.h"
+#include "tests/unit/support/fixture_gossip.h"
+#include "tests/unit/support/fixture_engine.h"
+#include "tests/unit/support/store_fixture.h"
+
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stdlib.h>
+#include <string.h>
+#include <time.h>
+
+#include <cmocka.h>
+
+#define VERSIONS 1000
+#define PAGE     50
+
+static struct fixture fixture;
+static struct engine engine; /* large; what is needed of it */
+static struct query_newest newest;
+
+static int setup(void **state) {
+    (void)state;
+    fixture_setup(&fixture, 0);
+    fixture_engine(&engine);
+    engine.store = fixture.store;
+    struct gossip_options options = {.seed = {1}};
+    static struct agency agency;
+    struct buf chain = {0};
+    fixture_agency(&chain, &agency, 100);
+    options.own_chain = bytes_of_buf(&chain);
+    memcpy(options.node_id, agency.nodes[0].id, NODE_ID_BYTES);
+    enum err err = gossip_open(&engine.gossip, &options);
+    buf_free(&chain);
+    return err == OK ? 0 : -1;
+}
+
+static int teardown(void **state) {
+    (void)state;
+    gossip_close(engine.gossip);
+    fixture_teardown(&fixture);
+    fixture_engine_end(&engine);
+    return 0;
+}
+
+/* One page of versions of object 1, of this author, modified at these moments. */
+static void page_put(uint8_t author, const uint64_t *modified_ms, size_t count) {
+    static struct item item;
+    struct buf plain = {0}, packed = {0}, encoded = {0};
+    struct store_batch *batch = store_batch_new(fixture.store);
+    uint64_t cursor = store_cursor_next(fixture.store);
+    for (size_t i = 0; i < count; i++) {
+        item =
+            (struct item){.type = bytes_of_text("indicator"), .id = fixture_id(1), .tlp = TLP_GREEN, .text = bytes_of_text("{}")};
+        item.modified_ms = modified_ms[i];
+        buf_clear(&encoded);
+        assert_int_equal(item_encode(&encoded, &item), OK);
+        buf_put_u32(&plain, (uint32_t)encoded.size);
+        buf_put(&plain, bytes_of_buf(&encoded));
+        store_batch_terms(batch, cursor + i, &item);
+    }
+    assert_int_equal(block_frame_pack(fixture.codec, &packed, bytes_of_buf(&plain)), OK);
+    struct page_head head = {
+        .cursor = cursor, .item_count = (uint16_t)count, .plain_bytes = (uint32_t)plain.size, .seq = cursor + 1};
+    head.added_us = fixture_added_us(cursor);
+    head.agency_id[0] = author;
+    assert_int_equal(store_batch_page(batch, &head, bytes_of_buf(&packed)), OK);
+    fixture_commit(&fixture, batch);
+    buf_free(&plain), buf_free(&packed), buf_free(&encoded);
+}
+
+/* How many versions count; each is compared with the slow answer when there are few. */
+static size_t counting(bool compare) {
+    static struct object_view view;
+    size_t count = 0;
+    query_newest_begin(&newest);
+    for (uint64_t cursor = 0; cursor < store_cursor_next(fixture.store); cursor++) {
+        assert_int_equal(object_view_at(&engine, &view, cursor), OK);
+        bool other = query_newest_other(&newest, &engine, &view);
+        assert_int_equal(object_view_at(&engine, &view, cursor), OK);
+        if (compare) assert_int_equal(other, versions_superseded(&engine, &view));
+        count += !other;
+    }
+    return count;
+}
+
+static void test_same_answer(void **state) {
+    (void)state;
+    srand(7);
+    for (int page = 0; page < 6; page++) {
+        uint64_t modified_ms[5];
+        for (size_t i = 0; i < 5; i++) modified_ms[i] = 1 + (uint64_t)(rand() % 4);
+        page_put((uint8_t)(1 + page % 3), modified_ms, 5);
+        assert_int_equal(counting(true), page < 3 ? page + 1 : 3);
+    }
+}
+
+/* A thousand versions, each asked about: a million looks would take seconds. */
+static void test_many_versions(void **state) {
+    uint64_t modified_ms[PAGE];
+    (void)state;
+    for (uint64_t page = 0; page < VERSIONS / PAGE; page++) {
+        for (uint64_t i = 0; i < PAGE; i++) modified_ms[i] = 1 + page * PAGE + i;
+        page_put(1, modified_ms, PAGE);
+    }
+    clock_t begin = clock();
+    assert_int_equal(counting(false), 1);
+    double seconds = (double)(clock() - begin) / CLOCKS_PER_SEC;
+    print_message("%d versions: %.3f s\n", VERSIONS, seconds);
+    assert_true(seconds < 0.5);
+}
+
+/* What TAXII asks of the version at this cursor. */
+static unsigned version(uint64_t cursor) {
+    static struct item item;
+    struct page_head head;
+    struct bytes encoded;
+    struct buf copy = {0};
+    assert_int_equal(store_item(fixture.store, cursor, &head, &item, &encoded), OK);
+    buf_put(&copy, encoded);
+    assert_int_equal(item_decode(&item, bytes_of_buf(&copy)), OK);
+    unsigned versions = versions_of(&engine, cursor, &head, &item);
+    buf_free(&copy);
+    return versions;
+}
+
+/* Two agencies may publish one id: a newer object of the one is no version of the other's. */
+static void test_each_author_has_versions(void **state) {
+    (void)state;
+    page_put(1, (const uint64_t[]){10, 20}, 2);
+    page_put(2, (const uint64_t[]){30, 15}, 2);
+    assert_int_equal(version(0), CONTROL_VERSION_FIRST);
+    assert_int_equal(version(1), CONTROL_VERSION_LAST);
+    assert_int_equal(version(2), CONTROL_VERSION_LAST);
+    assert_int_equal(version(3), CONTROL_VERSION_FIRST);
+    page_put(3, (const uint64_t[]){99}, 1);
+    assert_int_equal(version(4), CONTROL_VERSION_FIRST | CONTROL_VERSION_LAST);
+    assert_int_equal(version(1), CONTROL_VERSION_LAST);
+}
+
+int main(void) {
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test_setup_teardown(test_each_author_has_versions, setup, teardown),
+        cmocka_unit_test_setup_teardown(test_same_answer, setup, teardown),
+        cmocka_unit_test_setup_teardown(test_many_versions, setup, teardown),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

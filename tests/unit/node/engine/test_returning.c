@@ -1,0 +1,142 @@
+/* What was recalled does not come back by itself: not restamped, not from a list, not after a restart; but on purpose, and when it says something
+   else. */
+#include "node/engine/runtime/runtime.h"
+#include "tests/unit/support/store_fixture.h"
+#include "tests/unit/support/fixture_engine.h"
+#include "node/engine/objects/recall_text.h"
+#include "node/engine/recall/returning.h"
+
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stdio.h>
+#include <string.h>
+
+#include <cmocka.h>
+
+#define GOOGLE "[domain-name:value = 'a.example']"
+#define BETTER "[domain-name:value = 'b.example']"
+
+static struct fixture fixture;
+static struct engine engine; /* large; what is needed of it */
+
+static int setup(void **state) {
+    (void)state;
+    fixture_setup(&fixture, 0);
+    fixture_engine(&engine);
+    engine.store = fixture.store;
+    return returning_load(&engine) == OK ? 0 : -1;
+}
+
+static void settle(void) {
+    uint64_t ticket;
+    store_wait(engine.store);
+    while (store_completed(engine.store, &ticket) == OK) continue;
+}
+
+static int teardown(void **state) {
+    (void)state;
+    returning_free(&engine);
+    settle();
+    fixture_teardown(&fixture);
+    fixture_engine_end(&engine);
+    return 0;
+}
+
+static void restart(void) {
+    settle();
+    returning_free(&engine);
+    fixture_close(&fixture);
+    fixture_open(&fixture);
+    engine.store = fixture.store;
+    assert_int_equal(returning_load(&engine), OK);
+}
+
+static const struct item *version(const char *pattern, int modified) {
+    static struct item item;
+    static char text[200];
+    snprintf(text, sizeof text, "{\"id\":\"indicator--1\",\"modified\":\"%d\",\"pattern\":\"%s\"}", modified, pattern);
+    item =
+        (struct item){.type = bytes_of_text("indicator"), .id = bytes_of_text("indicator--1"), .modified_ms = (uint64_t)modified};
+    item.text = bytes_of_text(text);
+    return &item;
+}
+
+static void recall(const char *pattern, int modified) {
+    struct buf items = {0};
+    returning_note(&engine, &items, version(pattern, modified));
+    returning_keep(&engine, &items);
+}
+
+static void test_versions(void **state) {
+    (void)state;
+    assert_false(returning_barred(&engine, version(GOOGLE, 5), 0));
+    recall(GOOGLE, 5);
+    recall(GOOGLE, 3); /* all versions go, the older ones too */
+    for (int round = 0; round < 2; round++) {
+        assert_true(returning_barred(&engine, version(GOOGLE, 5), 0));
+        assert_true(returning_barred(&engine, version(BETTER, 4), 0));  /* an older one */
+        assert_true(returning_barred(&engine, version(GOOGLE, 99), 0)); /* only restamped */
+        assert_true(returning_barred(&engine, version(GOOGLE, 99), CONTROL_ITEM_CONVERTED));
+        assert_false(returning_barred(&engine, version(BETTER, 99), 0));
+        assert_true(returning_barred(&engine, version(BETTER, 99), CONTROL_ITEM_GENERATED)); /* a list has no versions */
+        restart();
+    }
+}
+
+static void test_on_purpose(void **state) {
+    (void)state;
+    recall(GOOGLE, 5);
+    returning_lift(&engine, bytes_of_text("indicator--1"));
+    assert_false(returning_barred(&engine, version(GOOGLE, 5), 0));
+    restart();
+    assert_false(returning_barred(&engine, version(GOOGLE, 5), 0));
+    assert_false(returning_barred(&engine, version(GOOGLE, 5), CONTROL_ITEM_GENERATED));
+    recall(GOOGLE, 5);
+    assert_true(returning_barred(&engine, version(GOOGLE, 5), 0));
+}
+
+/* Recalls by an earlier version of the program: the end of a group and of an object's time bar nothing. */
+static void test_earlier_recalls(void **state) {
+    static const struct {
+        const char *id, *reason;
+        enum recall_cause cause;
+        bool barred;
+    } cases[] = {{"indicator--1", "a false positive", RECALL_BY_AUTHOR, true},
+                 {"indicator--2", "the law", RECALL_BY_ERASURE, true},
+                 {"indicator--3", "expired", RECALL_BY_EXPIRY, false},
+                 {"indicator--4", "the group night is over", RECALL_BY_AUTHOR, false}};
+    (void)state;
+    struct store_batch *batch = store_batch_new(engine.store);
+    for (size_t i = 0; i < 4; i++) {
+        struct buf value = {0};
+        char name[80];
+        pack_write_array(&value, 3);
+        pack_write_uint(&value, 1000);
+        pack_write_uint(&value, cases[i].cause);
+        pack_write_str(&value, bytes_of_text(cases[i].reason));
+        snprintf(name, sizeof name, "secret/recalled/%016llx/%016llx",
+                 (unsigned long long)store_id_mark(engine.store, bytes_of_text(cases[i].id)), 7ull);
+        store_batch_meta(batch, name, bytes_of_buf(&value));
+        buf_free(&value);
+    }
+    store_batch_meta_delete(batch, "returning"); /* such a store has none */
+    store_commit(engine.store, batch, 0);
+    restart();
+    for (int round = 0; round < 2; round++) {
+        for (size_t i = 0; i < 4; i++) {
+            struct item item = *version(GOOGLE, 5);
+            item.id = bytes_of_text(cases[i].id);
+            assert_int_equal(returning_barred(&engine, &item, 0), cases[i].barred);
+        }
+        restart();
+    }
+}
+
+int main(void) {
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test_setup_teardown(test_versions, setup, teardown),
+        cmocka_unit_test_setup_teardown(test_on_purpose, setup, teardown),
+        cmocka_unit_test_setup_teardown(test_earlier_recalls, setup, teardown),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

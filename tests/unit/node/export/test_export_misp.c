@@ -1,0 +1,110 @@
+/* export_misp: a MISP feed's times rise with every change, and what was withdrawn is told as deleted, without its value. */
+#include "node/export/export_misp.h"
+#include "tests/unit/support/fixture_intake.h"
+
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include <cmocka.h>
+
+#define EVENT  "5b7a4000-1d2c-4e5f-8a90-000000000001"
+#define FIRST  "5b7a4000-1d2c-4e5f-8a90-000000000002"
+#define SECOND "5b7a4000-1d2c-4e5f-8a90-000000000003"
+#define THIRD  "5b7a4000-1d2c-4e5f-8a90-000000000004"
+#define TOLD_S 1767225600ull /* as the event says */
+
+#define ATTRIBUTE(uuid, value)                                                                                                     \
+    "{\"uuid\":\"" uuid "\",\"type\":\"domain\",\"category\":\"Network activity\",\"value\":\"" value                              \
+    "\",\"to_ids\":true,\"timestamp\":\"1767225600\"}"
+
+static enum err on_open(void *context, const char *name) {
+    buf_put_format(context, "\n%s: ", name ? name : "");
+    return OK;
+}
+
+static enum err on_write(void *context, struct bytes text) {
+    buf_put(context, text);
+    return OK;
+}
+
+/* Two attributes of one event, which arrive at these moments; the withdrawals are told behind them. */
+static const char *feed(struct buf *out, const uint64_t arrived_ms[2], const struct export_withdrawal *withdrawals, size_t count) {
+    static struct item item;
+    struct taking taking;
+    const struct export_options options = {
+        .format = &export_misp_feed, .now_ms = 2 * TOLD_S * 1000, .sink = {out, on_open, on_write}};
+    struct export *export = export_new(&options);
+    assert_non_null(export);
+    taking_init(&taking);
+    taking.options.tlp = TLP_GREEN;
+    taking_run_text(&taking, "{\"Event\":{\"uuid\":\"" EVENT
+                             "\",\"info\":\"x\",\"date\":\"2026-01-01\",\"timestamp\":\"1767225600\",\"Attribute\":[" ATTRIBUTE(
+                                 FIRST, "one.example") "," ATTRIBUTE(SECOND, "two.example") "]}}");
+    assert_int_equal(taking.item_count, 2);
+    for (size_t i = 0; i < 2; i++) {
+        item = (struct item){.type = bytes_of_text("indicator"),
+                             .id = bytes_of_text(taking.items[i].id),
+                             .text = bytes_of_text(taking.items[i].text),
+                             .tlp = TLP_GREEN,
+                             .modified_ms = taking.items[i].modified_ms,
+                             .observable_count = 1};
+        item.observables[0] = (struct observable){OBSERVABLE_DOMAIN, bytes_of_text(i ? "two.example" : "one.example")};
+        const struct answer answer = {
+            .author = bytes_of_text("cert.example"), .arrived_ms = arrived_ms[i], .tlp = TLP_GREEN, .item = item};
+        assert_int_equal(export_add(export, &answer), OK);
+    }
+    for (size_t i = 0; i < count; i++) export_misp_withdrawn(export, &withdrawals[i]);
+    assert_int_equal(export_finish(export), OK);
+    export_free(export);
+    taking_free(&taking);
+    buf_put_u8(out, 0);
+    return (const char *)out->data;
+}
+
+/* The event's time as the manifest tells it. */
+static uint64_t time_of(const char *text) {
+    const char *manifest = strstr(text, "\nmanifest.json: ");
+    assert_non_null(manifest);
+    const char *time = strstr(manifest, "\"timestamp\":\"");
+    assert_non_null(time);
+    return strtoull(time + strlen("\"timestamp\":\""), NULL, 10);
+}
+
+static size_t times_in(const char *text, const char *part) {
+    size_t count = 0;
+    while ((text = strstr(text, part))) text += strlen(part), count++;
+    return count;
+}
+
+static void times_rise(void **state) {
+    const uint64_t later_ms = (TOLD_S + 500) * 1000;
+    const uint64_t together[2] = {later_ms, later_ms}, apart[2] = {later_ms, later_ms + 60000};
+    struct export_withdrawal gone[] = {
+        {bytes_of_text("cert.example"), bytes_of_text("indicator--" THIRD), bytes_of_text(EVENT), TLP_GREEN, later_ms + 90000},
+        {bytes_of_text("cert.example"), bytes_of_text("observed-data--" THIRD), bytes_of_text(EVENT), TLP_GREEN, later_ms + 1},
+        {bytes_of_text("cert.example"), bytes_of_text("observed-data--" FIRST), bytes_of_text(EVENT), TLP_GREEN, later_ms + 2},
+        {bytes_of_text("other.example"), bytes_of_text("indicator--" SECOND), bytes_of_text(EVENT), TLP_GREEN, later_ms + 900000},
+    };
+    struct buf out = {0};
+    (void)state;
+    assert_int_equal(time_of(feed(&out, together, NULL, 0)), TOLD_S); /* as its author told it */
+    buf_clear(&out);
+    assert_int_equal(time_of(feed(&out, apart, NULL, 0)), TOLD_S + 560); /* an attribute came later */
+    buf_clear(&out);
+    const char *text = feed(&out, together, gone, sizeof gone / sizeof *gone);
+    assert_int_equal(time_of(text), TOLD_S + 591);
+    assert_int_equal(times_in(text, "\"deleted\":true"),
+                     1); /* one in two forms; one that is there in another; one of another author */
+    assert_non_null(
+        strstr(text, "{\"uuid\":\"" THIRD "\",\"type\":\"comment\",\"category\":\"Other\",\"to_ids\":false,\"value\":\"deleted\""));
+    assert_int_equal(times_in(text, "one.example") > 0 && times_in(text, "two.example") > 0, 1);
+    buf_free(&out);
+}
+
+int main(void) {
+    const struct CMUnitTest tests[] = {cmocka_unit_test(times_rise)};
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

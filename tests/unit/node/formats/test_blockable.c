@@ -1,0 +1,187 @@
+/* Which of its values an object asks to block: its text decides, and only among what is indexed. */
+#include "node/formats/stix/blockable.h"
+#include "node/formats/values/observable.h"
+#include "node/control/answer.h"
+
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stdint.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <cmocka.h>
+
+#define NOW 1790000000000u /* 2026-09-21 */
+
+static struct answer_reader *reader;
+static struct buf encoded; /* the answer's values point into it */
+
+/* Reads an object of this type with these properties, and these values (ended by null) indexed beside it. */
+static const struct blockable *read_object(const char *type, const char *properties, const char *const *indexed) {
+    static struct item item;
+    struct buf text = {0};
+    struct arena arena = {0};
+    const char *reason;
+    buf_put_format(&text, "{\"type\":\"%s\",\"id\":\"%s--1\",%s}", type, type, properties);
+    item = (struct item){.type = bytes_of_text(type),
+                         .id = bytes_of(text.data + strlen(type) + 17, strlen(type) + 3),
+                         .tlp = TLP_GREEN,
+                         .text = bytes_of_buf(&text),
+                         .modified_ms = NOW};
+    for (size_t i = 0; indexed[i]; i++)
+        assert_int_equal(observable_of_list(&item.observables[item.observable_count++], bytes_of_text(indexed[i]), &arena, &reason),
+                         OK);
+    item_sort_observables(&item);
+    buf_clear(&encoded);
+    assert_int_equal(item_encode(&encoded, &item), OK);
+    assert_int_equal(answer_of_item(reader, 1, bytes_of_text("a"), TLP_GREEN, 1, bytes_of_buf(&encoded)), OK);
+    assert_null(reader->answer.problem);
+    arena_free(&arena);
+    buf_free(&text);
+    return &reader->answer.blockable;
+}
+
+#define PATTERN(text) "\"pattern\":\"" text "\",\"pattern_type\":\"stix\",\"valid_from\":\"2026-01-01T00:00:00Z\""
+#define ONE           "[domain-name:value = 'one.example']"
+#define INDEXED(...)  ((const char *const[]){__VA_ARGS__, NULL})
+
+static void test_answers(void **state) {
+    (void)state;
+    static const struct {
+        const char *properties;
+        enum blockable_answer answer;
+    } cases[] = {
+        {PATTERN(ONE), BLOCKABLE_VALUES},
+        {PATTERN("[domain-name:value='one.example']"), BLOCKABLE_VALUES},
+        {PATTERN("[domain-name:value = 'ONE.example.']"), BLOCKABLE_VALUES},
+        {PATTERN("[domain-name:value IN ('one.example', 'x.example')]"), BLOCKABLE_VALUES},
+        {PATTERN("[domain-name:value LIKE '%.one.example' OR domain-name:value = 'one.example']"), BLOCKABLE_VALUES},
+        {PATTERN(ONE " REPEATS 1 TIMES WITHIN 5 SECONDS"), BLOCKABLE_VALUES},
+        {PATTERN(ONE " REPEATS 2 TIMES"), BLOCKABLE_JOINED},
+        {PATTERN(ONE " AND [domain-name:value = 'x.example']"), BLOCKABLE_JOINED},
+        {PATTERN(ONE " FOLLOWEDBY " ONE), BLOCKABLE_JOINED},
+        {PATTERN("[domain-name:value != 'one.example']"), BLOCKABLE_JOINED},
+        {PATTERN("[domain-name:value NOT = 'one.example']"), BLOCKABLE_JOINED},
+        {PATTERN("[domain-name:value LIKE 'one.example']"), BLOCKABLE_FORM},
+        {PATTERN("[domain-name:value MATCHES 'one.example']"), BLOCKABLE_FORM},
+        {PATTERN("[EXISTS domain-name:value]"), BLOCKABLE_FORM},
+        {PATTERN("[domain-name:value = 'one.example'"), BLOCKABLE_BROKEN},
+        {"\"pattern\":\"" ONE "\",\"pattern_type\":\"sigma\"", BLOCKABLE_FORM},
+        {"\"pattern_type\":\"yara\",\"pattern\":\"" ONE "\"", BLOCKABLE_FORM},
+        {"\"pattern\":\"" ONE "\",\"valid_from\":\"soon\"", BLOCKABLE_BROKEN},
+        {PATTERN(ONE) ",\"revoked\":true", BLOCKABLE_REVOKED},
+        {PATTERN(ONE) ",\"indicator_types\":[\"unknown\",\"benign\"]", BLOCKABLE_BENIGN},
+        {PATTERN(ONE) ",\"indicator_types\":[\"malicious-activity\"],\"description\":\"benign\"", BLOCKABLE_VALUES},
+        {PATTERN(ONE) ",\"labels\":[\"Benign\"]", BLOCKABLE_BENIGN},
+        {PATTERN(ONE) ",\"labels\":[\"misp:to_ids=\\\"False\\\"\"]", BLOCKABLE_TOLD},
+        {PATTERN(ONE) ",\"extensions\":{\"extension-definition--7b0d2f5e-4c1a-4f8e-9a63-5d2e8c7f1b04\":{\"attribute\":{\"to_ids\":"
+                      "false}}}",
+         BLOCKABLE_TOLD},
+        {PATTERN(ONE) ",\"extensions\":{\"extension-definition--7b0d2f5e-4c1a-4f8e-9a63-5d2e8c7f1b04\":{\"attribute\":{\"to_ids\":"
+                      "true},"
+                      "\"event\":{\"to_ids\":false}}}",
+         BLOCKABLE_VALUES},
+        {PATTERN(ONE) ",\"x_other\":{\"revoked\":true,\"attribute\":{\"to_ids\":false},\"labels\":[\"benign\"]}", BLOCKABLE_VALUES},
+    };
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        const struct blockable *found = read_object("indicator", cases[i].properties, INDEXED("one.example"));
+        if (found->answer != cases[i].answer) fail_msg("%s: %d", cases[i].properties, found->answer);
+        assert_int_equal(blockable_names(found, 0), cases[i].answer == BLOCKABLE_VALUES);
+    }
+    assert_int_equal(read_object("domain-name", "\"value\":\"one.example\"", INDEXED("one.example"))->answer, BLOCKABLE_NOTHING);
+    assert_int_equal(read_object("x-rule", PATTERN(ONE), INDEXED("one.example"))->answer, BLOCKABLE_NOTHING);
+}
+
+/* An author may index what the text does not show, and this node may have taken away what it does. */
+static void test_both(void **state) {
+    (void)state;
+    const struct blockable *found = read_object("indicator", PATTERN(ONE), INDEXED("hidden.example"));
+    assert_true(found->answer == BLOCKABLE_VALUES && !blockable_names(found, 0) && found->missing == 1);
+    found = read_object("indicator", PATTERN(ONE), INDEXED("hidden.example", "one.example", "192.0.2.9"));
+    for (size_t i = 0; i < 3; i++) {
+        const struct observable *value = &reader->answer.item.observables[i];
+        assert_int_equal(blockable_names(found, i), bytes_equal_text(value->value, "one.example"));
+    }
+    assert_int_equal(found->missing, 0);
+    found =
+        read_object("indicator", PATTERN("[ipv4-addr:value ISSUBSET '192.0.2.0/24' OR url:value = 'http://two.example/\\\\'s']"),
+                    INDEXED("192.0.2.0/24"));
+    assert_true(blockable_names(found, 0) && found->missing == 1);
+    found = read_object("indicator",
+                        PATTERN("[file:hashes.'SHA-256' = 'E7AC2A5B4C1F9D0E8B7A6C5D4E3F2A1B0C9D8E7F6A5B4C3D2E1F0A9B8C7D6E5F']"),
+                        INDEXED("e7ac2a5b4c1f9d0e8b7a6c5d4e3f2a1b0c9d8e7f6a5b4c3d2e1f0a9b8c7d6e5f"));
+    assert_true(blockable_names(found, 0));
+}
+
+static void test_times(void **state) {
+    (void)state;
+    static const struct {
+        const char *properties;
+        bool before, now, after; /* in force in 2025, now, in 2027 */
+    } cases[] = {
+        {PATTERN(ONE), false, true, true},
+        {PATTERN(ONE) ",\"valid_until\":\"2026-02-01T00:00:00Z\"", false, false, false},
+        {PATTERN(ONE) ",\"valid_until\":\"2026-12-01T00:00:00Z\"", false, true, false},
+        {"\"pattern\":\"" ONE "\",\"valid_from\":\"2026-12-01T00:00:00Z\"", false, false, true},
+        {PATTERN(ONE " START t'2026-06-01T00:00:00Z' STOP t'2026-07-01T00:00:00Z'"), false, false, false},
+        {PATTERN(ONE " START t'2026-06-01T00:00:00Z' STOP t'2026-12-01T00:00:00Z'"), false, true, false},
+        {PATTERN("(" ONE " START t'2026-06-01T00:00:00Z' STOP t'2028-12-01T00:00:00Z') START t'2026-12-01T00:00:00Z' STOP "
+                 "t'2027-12-01T00:00:00Z'"),
+         false, false, true},
+    };
+    static const uint64_t moments[] = {1750000000000, NOW, 1805000000000};
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        const struct blockable *found = read_object("indicator", cases[i].properties, INDEXED("one.example"));
+        const bool expected[] = {cases[i].before, cases[i].now, cases[i].after};
+        assert_int_equal(found->answer, BLOCKABLE_VALUES);
+        for (size_t k = 0; k < 3; k++) {
+            bool in_force = moments[k] >= found->from_ms && (found->until_ms == 0 || moments[k] < found->until_ms);
+            if (in_force != expected[k]) fail_msg("%s at %zu", cases[i].properties, k);
+        }
+    }
+    /* From a clock that is some minutes ahead: "from now on" is now. */
+    assert_true(read_object("indicator", "\"pattern\":\"" ONE "\",\"valid_from\":\"2026-09-21T14:13:20Z\"", INDEXED("one.example"))
+                    ->from_ms < NOW);
+}
+
+/* So many values that are not indexed take no longer than others. */
+static void test_many(void **state) {
+    (void)state;
+    struct buf pattern = {0};
+    char names[1000][32];
+    const char *indexed[1001] = {0};
+    for (size_t i = 0; i < 1000; i++) {
+        snprintf(names[i], sizeof names[i], "http://n%zu.example/", i);
+        indexed[i] = names[i];
+    }
+    buf_put_text(&pattern, "\"pattern\":\"[url:value IN ('http://x.example/'");
+    for (size_t i = 0; i < 20000; i++) buf_put_format(&pattern, ",'http://x%zu.example/'", i);
+    buf_put_text(&pattern, ")]\"");
+    buf_put_u8(&pattern, 0);
+    assert_int_equal(read_object("indicator", (char *)pattern.data, indexed)->missing, 20001);
+    buf_free(&pattern);
+}
+
+static int group_setup(void **state) {
+    (void)state;
+    reader = calloc(1, sizeof *reader);
+    return reader && answer_reader_init(reader) == OK ? 0 : -1;
+}
+
+static int group_teardown(void **state) {
+    (void)state;
+    answer_reader_free(reader);
+    free(reader);
+    buf_free(&encoded);
+    return 0;
+}
+
+int main(void) {
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(test_answers),
+        cmocka_unit_test(test_both),
+        cmocka_unit_test(test_times),
+        cmocka_unit_test(test_many),
+    };
+    return cmocka_run_group_tests_name("blockable", tests, group_setup, group_teardown);
+}

@@ -1,0 +1,83 @@
+/* A table may come as JSON: an object for each row, one a line or all in an array. */
+#include "tests/unit/support/fixture_intake.h"
+
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stdint.h>
+#include <stdio.h>
+#include <string.h>
+#include <cmocka.h>
+
+static struct taking taking;
+
+static int setup(void **state) {
+    (void)state;
+    taking_init(&taking);
+    return 0;
+}
+static int teardown(void **state) {
+    (void)state;
+    taking_free(&taking);
+    return 0;
+}
+
+static void test_lines(void **state) {
+    (void)state;
+    static const char input[] = "{\"cidr\":\"203.0.113.64/26\",\"sblid\":\"X1\"}\n"
+                                "{\"cidr\":\"2001:db8:81::/48\",\"sblid\":\"X2\"}\n"
+                                "{\"type\":\"metadata\",\"timestamp\":1764547200,\"records\":2}\n";
+    for (size_t piece = 1; piece < sizeof input; piece += 5) {
+        taking_run(&taking, bytes_of_text(input), piece);
+        assert_int_equal(taking.error, OK);
+        assert_int_equal(taking.format, INTAKE_CSV);
+        assert_int_equal(taking.refusal_count, 0);
+        assert_int_equal(taking.item_count, 2);
+        assert_string_equal(taking.items[1].observables, "ipv6:2001:db8:81::/48");
+        assert_int_equal(taking.items[1].place.line, 2);
+    }
+}
+
+/* Texts stay texts, whatever a table would make of them; a bad object costs itself, and is told with its own place. */
+static void test_array(void **state) {
+    (void)state;
+    taking_run_text(
+        &taking, "[{\"id\":\"5\",\"url\":\"http://one.example/a,\\\"b\\\"\",\"tags\":[\"x\",\"y\"],\"comment\":\"two\\nlines\"},\n"
+                 "{\"url\":\"http://deep.example/\",\"more\":{\"tlp\":\"red\"}},\n\n"
+                 "{\"comment\":\"first\\nsecond\\nthird\",\"url\":\"nonsense\"},\n"
+                 "{\"url\":\"http://two.example/\"}]");
+    assert_int_equal(taking.item_count, 2);
+    assert_string_equal(taking.items[0].observables, "url:http://one.example/a,\"b\"");
+    assert_non_null(strstr(taking.items[0].text, "\"description\":\"two\\u000alines\",\"labels\":[\"x\",\"y\"]"));
+    assert_string_equal(taking.items[1].observables, "url:http://two.example/");
+    assert_int_equal(taking.items[1].place.line, 5);
+    assert_int_equal(taking.refusal_count, 2);
+    assert_true(taking_refused(&taking, "the object holds others") && taking_refused(&taking, "column url: \"nonsense\""));
+    assert_int_equal(taking.refusals[0].place.line + taking.refusals[1].place.line, 2 + 4);
+}
+
+/* More objects than the columns are learned from. */
+static void test_many(void **state) {
+    (void)state;
+    struct buf text = {0};
+    for (int i = 0; i < 4000; i++)
+        buf_put_format(&text, "{\"ip_address\":\"198.18.%d.%d\",\"port\":443,\"malware\":\"Sample\"}\n", i / 256, i % 256);
+    taking_run(&taking, bytes_of_buf(&text), 4096);
+    assert_int_equal(taking.item_count, 4000);
+    for (size_t i = 0; i < 4000; i++) assert_int_equal(taking.items[i].place.line, i + 1);
+    buf_free(&text);
+}
+
+/* STIX stays STIX, also when its members come in another order. */
+static void test_stix(void **state) {
+    (void)state;
+    taking_run_text(
+        &taking, "{\"id\":\"ipv4-addr--28bb3599-77cd-5a82-a950-b5bc3caf07c4\",\"value\":\"198.51.100.3\",\"type\":\"ipv4-addr\"}");
+    assert_int_equal(taking.format, INTAKE_STIX);
+    assert_int_equal(taking.item_count, 1);
+}
+
+int main(void) {
+    const struct CMUnitTest tests[] = {cmocka_unit_test(test_lines), cmocka_unit_test(test_array), cmocka_unit_test(test_many),
+                                       cmocka_unit_test(test_stix)};
+    return cmocka_run_group_tests_name("jsonrows", tests, setup, teardown);
+}

@@ -1,0 +1,178 @@
+/* Held values in lines of logs: what each format hides, what only looks like a value, and random lines. */
+#include "node/formats/values/logscan.h"
+#include "node/formats/values/observable.h"
+
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include <cmocka.h>
+
+struct found {
+    struct buf text; /* values, each with a blank behind it */
+    uint64_t line, count;
+};
+
+static void on_found(void *context, struct bytes line, struct observable held) {
+    struct found *found = context;
+    assert_non_null(line.data);
+    observable_text(&found->text, held);
+    buf_put_u8(&found->text, ' ');
+    found->count++;
+}
+
+static void hold(struct valueset *set, const char *text) {
+    struct arena arena = {0};
+    struct observable value;
+    const char *reason = "";
+    if (observable_of_list(&value, bytes_of_text(text), &arena, &reason) != OK) fail_msg("%s: %s", text, reason);
+    assert_true(valueset_add_sought(set, value));
+    arena_free(&arena);
+}
+
+static void expect(const struct valueset *set, const char *line, const char *wanted) {
+    struct found found = {0};
+    struct logscan scan = {.set = set, .found = on_found, .context = &found};
+    logscan_lines(&scan, bytes_of_text(line));
+    buf_put_u8(&found.text, 0);
+    if (strcmp((const char *)found.text.data, wanted) != 0)
+        fail_msg("%s\n  found:  %s\n  wanted: %s", line, found.text.data, wanted);
+    buf_free(&found.text);
+    logscan_free(&scan);
+}
+
+#define MD5    "0cc175b9c0f1b6a831c399e269772661"
+#define SHA256 "ca978112ca1bbdcafac231b39a23dc4da786eff8147c4e72b9807785afee48bb"
+
+static void test_formats(void **state) {
+    (void)state;
+    static const char *const held[] = {"bad.example",
+                                       "bücher.example",
+                                       "203.0.113.9",
+                                       "198.18.0.0/15",
+                                       "2001:db8:7::/48",
+                                       "http://cdn.example/drop/x.exe?id=7",
+                                       "https://[2001:db8:9::1]/p",
+                                       "box@mail.example",
+                                       "Invoice.Box@mail.example",
+                                       "http://user:pw@panel.example:8080/Lög?a=1&b=2#top",
+                                       MD5,
+                                       SHA256};
+    static const struct {
+        const char *line, *wanted;
+    } cases[] = {
+        /* squid, BIND, unbound, syslog, Zeek, Suricata, tcpdump, a web server */
+        {"1733000000.123 45 10.0.0.1 TCP_TUNNEL/200 39 CONNECT www.bad.example:443 - HIER_DIRECT/203.0.113.9 -",
+         "bad.example 203.0.113.9 "},
+        {"client @0x7f1 10.0.0.1#53100 (a.b.BAD.example): query: a.b.BAD.example IN AAAA +E(0)K (10.0.0.53)",
+         "bad.example bad.example "},
+        {"unbound[9]: info: 10.0.0.1 bad.example. A IN", "bad.example "},
+        {"sshd[77]: Failed password for root from 198.19.255.254 port 50000 ssh2", "198.19.255.254 "},
+        {"1733000000.1\tCx1\t10.0.0.1\t50000\t203.0.113.9\t80\t1\tGET\tcdn.example\t/drop/x.exe?id=7\t-\t1.1",
+         "203.0.113.9 http://cdn.example/drop/x.exe?id=7 "},
+        {"{\"http\":{\"hostname\":\"cdn.example\",\"url\":\"\\/drop\\/x.exe?id=7\"}}", "http://cdn.example/drop/x.exe?id=7 "},
+        {"{\"url\":\"http:\\/\\/cdn.example\\/drop\\/x.exe?id=7\"}", "http://cdn.example/drop/x.exe?id=7 "},
+        {"IP 203.0.113.9.443 > 10.0.0.1.50000: Flags [S]", "203.0.113.9 "},
+        {"IP6 2001:db8:7:1::5.443 > fe80::1.5000: Flags", "2001:db8:7:1::5 "},
+        {"host=cdn.example uri=/drop/x.exe?id=7 status=200", "http://cdn.example/drop/x.exe?id=7 "},
+        {"GET https://[2001:db8:9::1]/p HTTP/1.1", "https://[2001:db8:9::1]/p "},
+        {"see (http://cdn.example/drop/x.exe?id=7), today", "http://cdn.example/drop/x.exe?id=7 "},
+        {"dst=::ffff:203.0.113.9 from=<box@mail.example>", "203.0.113.9 203.0.113.9 box@mail.example "},
+        {"mail to x@sub.bad.example", "bad.example "},
+        {"md5=0CC175B9C0F1B6A831C399E269772661 sha256:" SHA256, MD5 " " SHA256 " "},
+        {"bücher.example and xn--bcher-kva.example", "xn--bcher-kva.example xn--bcher-kva.example "},
+        /* as clients send what somebody wrote in another way; the port in a column of its own */
+        {"GET http://panel.example:8080/L%c3%b6g?a=1&b=2 200", "http://panel.example:8080/L%C3%B6g?a=1&b=2 "},
+        {"1733000000.1\tCx1\t10.0.0.1\t50000\t10.0.0.2\t8080\t1\tGET\tPanel.example\t/L%C3%B6g?a=1&b=2\t-",
+         "http://panel.example:8080/L%C3%B6g?a=1&b=2 "},
+        {"{\"http\":{\"hostname\":\"panel.example\",\"http_port\":8080,\"url\":\"/L%C3%B6g?a=1\\u0026b=2\"}}",
+         "http://panel.example:8080/L%C3%B6g?a=1&b=2 "},
+        {"panel.example:8080 \"GET /L%C3%B6g?a=1&b=2\"", "http://panel.example:8080/L%C3%B6g?a=1&b=2 "},
+        {"from=<INVOICE.box@MAIL.example>", "invoice.box@mail.example "},
+        {"two\r\n203.0.113.9\r\nlines", "203.0.113.9 "},
+        /* no values that are held */
+        {"notbad.example bad.example.org bad-example ad.example example", ""},
+        {"203.0.113.90 1203.0.113.9 203.0.113 198.20.0.1 2001:db8:8::1 12:34:56.789 1.2.3.4.5.6", ""},
+        {"http://cdn.example/drop/x.exe?id=8 cdn.example /drop/y.exe", ""},
+        {MD5 "0 a" MD5 " other@mail.example mail.example", ""},
+        {"panel.example:8081 \"GET /L%C3%B6g?a=1&b=2\" 18080 08080", ""},
+        {"", ""},
+        {"...:::@@@--- / // http:// :", ""},
+    };
+    struct valueset set;
+    assert_true(valueset_init(&set, 42));
+    for (size_t i = 0; i < sizeof held / sizeof *held; i++) hold(&set, held[i]);
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) expect(&set, cases[i].line, cases[i].wanted);
+    valueset_free(&set);
+}
+
+/* Of random names and addresses every second one is held; lines of them, with random marks between, tell of exactly those. */
+static void test_random(void **state) {
+    (void)state;
+    static const char *const marks[] = {" ", "\t", "\"", ",", ";", "=", "(", ")", "[", "]", "|", " - ", "<", ">", "/"};
+    struct valueset set;
+    assert_true(valueset_init(&set, 7));
+    srand(11);
+    for (unsigned i = 0; i < 20000; i += 2) {
+        char text[64];
+        snprintf(text, sizeof text, i % 4 ? "n%u.example" : "10.%u.%u.7", i % 4 ? i : i / 250, i % 250);
+        hold(&set, text);
+    }
+    for (int turn = 0; turn < 5000; turn++) {
+        struct buf line = {0}, wanted = {0};
+        for (int part = 0; part < 6; part++) {
+            char text[64];
+            unsigned i = (unsigned)rand() % 20000;
+            snprintf(text, sizeof text, i % 4 == 0 || i % 4 == 1 ? "10.%u.%u.7" : "n%u.example", i % 4 < 2 ? i / 250 : i, i % 250);
+            buf_put_text(&line, text);
+            buf_put_text(&line, marks[(unsigned)rand() % (sizeof marks / sizeof *marks)]);
+            if (i % 2 == 0) buf_put_format(&wanted, "%s ", text);
+        }
+        buf_put_u8(&line, 0), buf_put_u8(&wanted, 0);
+        expect(&set, (const char *)line.data, (const char *)wanted.data);
+        buf_free(&line), buf_free(&wanted);
+    }
+    valueset_free(&set);
+}
+
+static void on_met(void *context, struct observable value) {
+    struct buf *text = context;
+    observable_text(text, value);
+    buf_put_u8(text, ' ');
+}
+
+static void on_held(void *context, struct bytes line, struct observable held) { (void)context, (void)line, (void)held; }
+
+/* Whatever is a value is met, held or not; files and versions are none. */
+static void test_met(void **state) {
+    (void)state;
+    static const struct {
+        const char *line, *wanted;
+    } cases[] = {
+        {"10.0.0.1 www.Evil.example. 443", "10.0.0.1 www.evil.example "},
+        {"GET http://cdn.example/a.js, 200", "http://cdn.example/a.js cdn.example a.js "},
+        {"from=<box@mail.example> " MD5 " libx.so.1 v1.2.3 a..b.example", "box@mail.example mail.example " MD5 " "},
+        {"dst=[2001:db8::7]:443 b\xc3\xbc"
+         "cher.example",
+         "2001:db8::7 xn--bcher-kva.example "},
+    };
+    struct valueset set;
+    assert_true(valueset_init(&set, 7));
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        struct buf met = {0};
+        struct logscan scan = {.set = &set, .found = on_held, .met = on_met, .context = &met};
+        logscan_lines(&scan, bytes_of_text(cases[i].line));
+        buf_put_u8(&met, 0);
+        assert_string_equal((const char *)met.data, cases[i].wanted);
+        buf_free(&met);
+        logscan_free(&scan);
+    }
+    valueset_free(&set);
+}
+
+int main(void) {
+    const struct CMUnitTest tests[] = {cmocka_unit_test(test_formats), cmocka_unit_test(test_random), cmocka_unit_test(test_met)};
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

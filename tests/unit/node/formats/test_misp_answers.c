@@ -1,0 +1,80 @@
+/* What MISP and PyMISP write beside whole events: an event without its wrapping, an answer to a search for attributes, bad UUIDs. */
+#include "tests/unit/support/fixture_intake.h"
+
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stdint.h>
+#include <string.h>
+#include <cmocka.h>
+
+#define EVENT "1b4e2ee1-648b-4f18-8c4c-d4e966be0901"
+#define FIRST "1b4e2ee1-648b-4f18-8c4c-d4e966be0902"
+#define OTHER "1b4e2ee1-648b-4f18-8c4c-d4e966be0903"
+
+static void test_bare_event(void **state) {
+    (void)state;
+    static const char *const inputs[] = {
+        "{\"uuid\":\"" EVENT "\",\"info\":\"a {\\\"type\\\": 1}\",\"date\":\"2026-03-04\",\"Attribute\":[{\"uuid\":\"" FIRST
+        "\",\"type\":\"domain\",\"to_ids\":true,\"value\":\"m1.example\"}]}",
+        "[{\"info\":\"i\",\"x\":[{\"type\":[]}],\"Orgc\":{\"name\":\"o\"},\"uuid\":\"" EVENT "\",\"Attribute\":[{\"uuid\":\"" FIRST
+        "\",\"type\":\"domain\",\"to_ids\":true,\"value\":\"m1.example\"}]}]",
+    };
+    struct taking taking;
+    taking_init(&taking);
+    for (size_t i = 0; i < sizeof inputs / sizeof *inputs; i++)
+        for (size_t chunk = 1; chunk < 300; chunk += 149) {
+            taking.options.format = INTAKE_AUTO;
+            taking_run(&taking, bytes_of_text(inputs[i]), chunk);
+            assert_int_equal(taking.format, INTAKE_MISP);
+            assert_int_equal(taking.item_count, 1);
+            assert_string_equal(taking.items[0].observables, "domain:m1.example");
+        }
+    /* A STIX object whose type stands last is none. */
+    taking_run_text(&taking, "{\"id\":\"url--" FIRST "\",\"value\":\"http://m2.example/\",\"type\":\"url\"}");
+    assert_int_equal(taking.format, INTAKE_STIX);
+    assert_int_equal(taking.item_count, 1);
+    taking_free(&taking);
+}
+
+/* An attribute with a label of its own is taken, with what its event restricts; one without may be under a stricter label of its event. */
+static void test_search(void **state) {
+    (void)state;
+    static const char input[] =
+        "{\"response\":{\"Attribute\":[\n"
+        "{\"uuid\":\"" FIRST "\",\"type\":\"domain\",\"to_ids\":true,\"value\":\"m3.example\",\"distribution\":\"5\","
+        "\"Event\":{\"uuid\":\"" EVENT "\",\"info\":\"i\",\"distribution\":\"1\"},\"Tag\":[{\"name\":\"tlp:clear\"}]},\n"
+        "{\"uuid\":\"" OTHER "\",\"type\":\"domain\",\"to_ids\":true,\"value\":\"m4.example\",\"distribution\":\"5\","
+        "\"Event\":{\"uuid\":\"" EVENT "\",\"info\":\"i\",\"distribution\":\"3\"},\"Tag\":[{\"name\":\"osint\"}]}]}}";
+    struct taking taking;
+    taking_init(&taking);
+    taking_run_text(&taking, input);
+    assert_int_equal(taking.item_count, 1);
+    assert_string_equal(taking.items[0].observables, "domain:m3.example");
+    assert_int_equal(taking.items[0].tlp, TLP_AMBER);
+    assert_int_equal(taking.refusal_count, 1);
+    assert_int_equal(taking.refusals[0].place.line, 3);
+    assert_true(taking_refused(&taking, "search with includeEventTags"));
+    taking_free(&taking);
+}
+
+static void test_bad_uuid(void **state) {
+    (void)state;
+    struct taking taking;
+    taking_init(&taking);
+    taking_run_text(
+        &taking,
+        "{\"Event\":{\"uuid\":\"" EVENT "\",\"info\":\"i\",\"Attribute\":[\n"
+        "{\"uuid\":\"1b4e2ee1-648b-af18-7c4c-d4e966be0904\",\"type\":\"domain\",\"to_ids\":true,\"value\":\"m5.example\"},\n"
+        "{\"uuid\":\"" FIRST "\",\"type\":\"domain\",\"to_ids\":true,\"value\":\"m6.example\"}]}}");
+    assert_int_equal(taking.item_count, 1);
+    assert_string_equal(taking.items[0].observables, "domain:m6.example");
+    assert_int_equal(taking.refusals[0].place.line, 2);
+    assert_true(taking_refused(&taking, "not one of RFC 4122"));
+    taking_free(&taking);
+}
+
+int main(void) {
+    const struct CMUnitTest tests[] = {cmocka_unit_test(test_bare_event), cmocka_unit_test(test_search),
+                                       cmocka_unit_test(test_bad_uuid)};
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

@@ -1,0 +1,265 @@
+/* Tables as people and feeds lay them out: which columns count, what a bad cell costs, and what is said where a table could mean two things. */
+#include "node/formats/table/column.h"
+#include "tests/unit/support/fixture_intake.h"
+
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stdint.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <cmocka.h>
+
+#define MD5    "0cc175b9c0f1b6a831c399e269772661"
+#define SHA1   "86f7e437faa5a7fce15d1ddcb9eaeaea377667b8"
+#define SHA256 "ca978112ca1bbdcafac231b39a23dc4da786eff8147c4e72b9807785afee48bb"
+
+static struct taking taking;
+
+static int setup(void **state) {
+    (void)state;
+    taking_init(&taking);
+    return 0;
+}
+static int teardown(void **state) {
+    (void)state;
+    taking_free(&taking);
+    return 0;
+}
+
+/* What came out, as "LINE KIND:VALUE" and "LINE refused", in order, separated by a blank and a semicolon. */
+static void outcome(char *out, size_t room) {
+    size_t size = 0, refusal = 0;
+    out[0] = 0;
+    for (size_t i = 0; i <= taking.item_count; i++) {
+        uint64_t line = i < taking.item_count ? taking.items[i].place.line : UINT64_MAX;
+        for (; refusal < taking.refusal_count && taking.refusals[refusal].place.line < line; refusal++)
+            size += (size_t)snprintf(out + size, room - size, "%llu refused; ",
+                                     (unsigned long long)taking.refusals[refusal].place.line);
+        if (i < taking.item_count)
+            size += (size_t)snprintf(out + size, room - size, "%llu %s; ", (unsigned long long)line, taking.items[i].observables);
+    }
+}
+
+struct layout {
+    const char *input, *expected;
+};
+
+static void layouts_check(const struct layout *layouts, size_t count) {
+    char found[4096];
+    for (size_t i = 0; i < count; i++)
+        for (size_t chunk = 1; chunk <= strlen(layouts[i].input); chunk = 3 * chunk + 1) {
+            taking_run(&taking, bytes_of_text(layouts[i].input), chunk);
+            outcome(found, sizeof found);
+            if (strcmp(found, layouts[i].expected) != 0)
+                fail_msg("%s\nin pieces of %zu\nfound    %s\nexpected %s\n%s", layouts[i].input, chunk, found, layouts[i].expected,
+                         taking.refusal_count > 0 ? taking.refusals[0].text : "");
+        }
+}
+
+/* Columns by their names: one for each kind, types in one, and those that hold something else. */
+static void test_names(void **state) {
+    (void)state;
+    static const struct layout layouts[] = {
+        {"SHA-256,md5_hash,File SHA1\n" SHA256 "," MD5 "," SHA1 "\n" SHA256 ",,n/a\n",
+         "2 sha256:" SHA256 "; 2 md5:" MD5 "; 2 sha1:" SHA1 "; 3 sha256:" SHA256 "; "},
+        {"Indicator_type,Data,Note\nhostname,one.example,x\nfile name,two.example,y\nip,192.0.2.61,z\n",
+         "2 domain:one.example; 3 refused; 4 ipv4:192.0.2.61; "},
+        {"Indicator,Data\ndomain,one.example\nurl,http://two.example/\n", "2 domain:one.example; 3 url:http://two.example/; "},
+        {"first_seen,dst_ip,dst_port,malware\n2026-05-01 10:00:00,198.51.100.61,443,Sample\n", "2 ipv4:198.51.100.61; "},
+        {"url,url_status,report_link\nhttp://one.example/a,online,https://reports.example/1\n", "2 url:http://one.example/a; "},
+        {"Domain,Domain Registrar,Registrant Email\none.example,Names.example,who@registrar.example\n", "2 domain:one.example; "},
+        {"domain,email\none.example,abuse@host.example\n", "2 domain:one.example; "},
+        {"domain,email\none.example,\n,sender@two.example\n", "2 domain:one.example; 3 email:sender@two.example; "},
+        {"Package Name,sha256,mutex\norg.sample.example," SHA256 "," MD5 "\n", "2 sha256:" SHA256 "; "},
+        {"Start\tEnd\tNetmask\temail\n203.0.113.0\t203.0.113.255\t24\tnoc@net.example\n", "2 ipv4:203.0.113.0/24; "},
+        {"sha256,type,C2\n" SHA256 ",IPV4:PORT,192.0.2.62:8080\n", "2 sha256:" SHA256 "; 2 ipv4:192.0.2.62; "},
+        {"IndicatorType,IndicatorValue,Action\nDomainName,one.example,Block\nDomainName,ours.example,Allowed\n",
+         "2 domain:one.example; 3 refused; "},
+        {"type,value\ndomain|ip,one.example|192.0.2.63\nfilename|md5,a.exe|" MD5 "\nregkey|value,HKLM|x\n",
+         "2 domain:one.example; 2 ipv4:192.0.2.63; 3 md5:" MD5 "; 4 refused; "},
+    };
+    layouts_check(layouts, sizeof layouts / sizeof *layouts);
+}
+
+/* The same in other languages: what a name says of a column holds, and a victim's domain is none of the attacker's. */
+static void test_languages(void **state) {
+    (void)state;
+    static const struct layout layouts[] = {
+        {"Data,Indicatore,Tipo,Scadenza\n2026-05-01,one.example,dominio,31/12/2020\n2026-05-01,192.0.2.68,indirizzo "
+         "IP,31/12/2031\n",
+         "2 refused; 3 ipv4:192.0.2.68; "},
+        {"Nom de domaine;Valable jusqu\xe2\x80\x99"
+         "au;Domaine de la victime\none.example;31/12/2031;two.example\n",
+         "2 domain:one.example; "},
+        {"IP-ADRESSE;Gültig bis;Opfer-IP\n192.0.2.69;31.12.2020;192.0.2.70\n192.0.2.71;;192.0.2.70\n",
+         "2 refused; 3 ipv4:192.0.2.71; "},
+        {"wskaźnik\ttyp\tważny do\none.example\tdomena\t2020-12-31\ntwo.example\tdomena\t\n", "2 refused; 3 domain:two.example; "},
+        {"Correo electrónico,Válido hasta\nphish@one.example,\n", "2 email:phish@one.example; "},
+    };
+    layouts_check(layouts, sizeof layouts / sizeof *layouts);
+    static const char *const levels[] = {"Einstufung",  "Niveau de classification", "CLASIFICACIÓN", "Classifica di segretezza",
+                                         "Rubricering", "Klauzula tajności"};
+    for (size_t i = 0; i < sizeof levels / sizeof *levels; i++) {
+        char input[200];
+        snprintf(input, sizeof input, "value;%s\none.example;TLP:RED\ntwo.example;Zastrzeżone\n", levels[i]);
+        taking_run_text(&taking, input);
+        if (taking.item_count < 1 || taking.items[0].tlp != TLP_RED) fail_msg("%s", levels[i]);
+    }
+}
+
+/* Words for how sure somebody is, and for what is to be let through, say what numbers and the English ones do. */
+static void test_words_in_cells(void **state) {
+    (void)state;
+    static const struct {
+        const char *cell, *told;
+    } cells[] = {{"High", "\"confidence\":85"},
+                 {"hoch", "\"confidence\":85"},
+                 {"MOYENNE", "\"confidence\":50"},
+                 {"low", "\"confidence\":15"},
+                 {"15", "\"confidence\":15"}};
+    char input[200];
+    for (size_t i = 0; i < sizeof cells / sizeof *cells; i++) {
+        snprintf(input, sizeof input, "Domäne;Konfidenz\none.example;%s\n", cells[i].cell);
+        taking_run_text(&taking, input);
+        if (taking.item_count != 1 || !strstr(taking.items[0].text, cells[i].told)) fail_msg("%s", cells[i].cell);
+    }
+    taking_run_text(&taking, "Domäne;Konfidenz\none.example;vielleicht\n");
+    assert_int_equal(taking.refusal_count, 1);
+    taking_run_text(&taking, "Domäne;Aktion\none.example;Sperren\nours.example;Zulassen\n");
+    assert_int_equal(taking.refusal_count, 1);
+    assert_string_equal(taking.items[0].observables, "domain:one.example");
+}
+
+/* A label in full classifies its row in a column of any name, and in one without; in remarks when most are labels. */
+static void test_labels_anywhere(void **state) {
+    (void)state;
+    static const struct {
+        const char *input;
+        enum tlp tlp;
+    } tables[] = {
+        {"value;Verteilerkreis\none.example;TLP:RED\n", TLP_RED},
+        {"value;Remark\none.example;TLP:AMBER\ntwo.example;\n", TLP_AMBER},
+        {"one.example;seen;tlp:red\ntwo.example;seen;tlp:green\n", TLP_RED},
+        {"value;Wer\none.example;TLP:RED\ntwo.example;Bonn\nthree.example;Paris\n", TLP_RED},
+        {"value;Verteilerkreis\none.example;red\n", TLP_NONE},
+        {"value;Remark\none.example;TLP:RED, for us alone\ntwo.example;x\nthree.example;y\n", TLP_RED},
+        {"value;Remark\none.example;TLP:pink\ntwo.example;x\nthree.example;y\n", TLP_NONE},
+        {"value;Remark\none.example;A campaign\ntwo.example;Another\nthree.example;TLP:RED\n", TLP_NONE},
+    };
+    for (size_t i = 0; i < sizeof tables / sizeof *tables; i++) {
+        taking_run_text(&taking, tables[i].input);
+        if (taking.item_count == 0 || taking.items[0].tlp != tables[i].tlp) fail_msg("%s", tables[i].input);
+    }
+}
+
+/* Where the names stand: behind titles, in a comment, behind a separator line, or nowhere. */
+static void test_places(void **state) {
+    (void)state;
+    static const struct layout layouts[] = {
+        {"Report of week 12\n\nvalue,type\none.example,domain\n", "4 domain:one.example; "},
+        {"Findings;;\r\n;;\r\nNo;Domain name;Remark\r\n1;one.example;x\r\n;;\r\n2;two.example;\r\n",
+         "4 domain:one.example; 6 domain:two.example; "},
+        {"Funde im Mai;;\r\n;;\r\nWert;Typ;Bemerkung\r\nhxxp://one[.]example/a;url;x\r\ntwo[.]example;domain;\r\n",
+         "4 url:http://one.example/a; 5 domain:two.example; "},
+        {"sep=|\nvalue|type\none.example|domain\n", "3 domain:one.example; "},
+        {"# made by hand\n#\n# \"seen\",\"ioc\",\"reporter\"\n\"2026-05-01\", \"one.example\", \"tester.example\"\n",
+         "4 domain:one.example; "},
+        {"#fields\tindicator\tindicator_type\tmeta.source\n192.0.2.64\tIntel::ADDR\tb.example\n", "2 ipv4:192.0.2.64; "},
+        {"2026-05-01 10:00,one.example,Sample\n2026-05-02 10:00,192.0.2.65,Sample\n", "1 domain:one.example; 2 ipv4:192.0.2.65; "},
+        {"one.example,hostname,seen twice\n" MD5 ",md5,\n", "1 domain:one.example; 2 md5:" MD5 "; "},
+        {"Our findings,About them\none.example,C2\n192.0.2.66,C2\n", "2 domain:one.example; 3 ipv4:192.0.2.66; "},
+        {"; a list\n198.51.100.0/25 ; NET1\n203.0.113.0/25 ; NET2\n", "2 ipv4:198.51.100.0/25; 3 ipv4:203.0.113.0/25; "},
+    };
+    layouts_check(layouts, sizeof layouts / sizeof *layouts);
+}
+
+/* A bad cell costs itself: the other values of its row arrive. */
+static void test_bad_cells(void **state) {
+    (void)state;
+    static const struct layout layouts[] = {
+        {"sha256,domain\n" SHA256 ",one.example\nca978112,two.example\n",
+         "2 sha256:" SHA256 "; 2 domain:one.example; 3 domain:two.example; 3 refused; "},
+        {"value,valid_until\none.example,2031-04-31\ntwo.example,30.04.2031\n", "2 refused; 3 domain:two.example; "},
+        {"value,valid_until\none.example,2026-09-20\ntwo.example,21.09.2026\n", "2 refused; 3 domain:two.example; "},
+        {"value,confidence\none.example,80.5\ntwo.example,80.0\nthree.example,80 %\nfour.example,8.0E+01\n",
+         "2 refused; 3 domain:two.example; 4 domain:three.example; 5 domain:four.example; "},
+    };
+    char found[1024];
+    for (size_t i = 0; i < sizeof layouts / sizeof *layouts; i++) {
+        taking_run_text(&taking, layouts[i].input);
+        outcome(found, sizeof found);
+        assert_string_equal(found, layouts[i].expected);
+    }
+}
+
+/* Values whose end nobody reads stay for ever: a column of dates to come is told of, one of past dates is not. */
+static void test_end_unread(void **state) {
+    (void)state;
+    taking_run_text(&taking, "Wert;Ende\none.example;01.05.2031\n");
+    assert_true(taking.item_count == 1 && taking.note_count == 2);
+    taking_run_text(&taking, "Wert;Anfang\none.example;01.05.2021\n");
+    assert_true(taking.item_count == 1 && taking.note_count == 1);
+    taking_run_text(&taking, "Wert;Ende;expires\none.example;01.05.2031;2031-05-01\n");
+    assert_true(taking.item_count == 1 && taking.note_count == 1);
+}
+
+/* What could mean two things is told with the option that settles it, and that option does. */
+static void test_unclear(void **state) {
+    (void)state;
+    struct column_choices choices = {0};
+    taking.options.columns = &choices;
+    static const char two[] = "src_ip,dst_ip\n192.0.2.67,198.51.100.67\n";
+    taking_run_text(&taking, two);
+    assert_int_equal(taking.error, ERR_SYNTAX);
+    assert_true(taking_refused(&taking, "\"src_ip\" and \"dst_ip\"") && taking_refused(&taking, "--column"));
+    choices.list[choices.count++] = (struct column_choice){.name = bytes_of_text("SRC_IP")}; /* none */
+    taking_run_text(&taking, two);
+    assert_int_equal(taking.item_count, 1);
+    assert_string_equal(taking.items[0].observables, "ipv4:198.51.100.67");
+
+    static const char typing_errors[] = "Fund;Art;Bemerkung\nhttp://one.example/a;url;x\n192.0.2.300;ip;y\ntwo.example;domain;z\n";
+    choices.count = 0;
+    taking_run_text(&taking, typing_errors);
+    assert_true(taking.item_count == 0 && taking_refused(&taking, "only 2 of the first 3 cells of column 1"));
+    choices.list[choices.count++] = (struct column_choice){.name = bytes_of_text("1"), .column = {COLUMN_VALUE, KINDS_ANY, true}};
+    taking_run_text(&taking, typing_errors);
+    assert_int_equal(taking.item_count, 2);
+
+    static const char commas[] = "http://one.example/a,5\nhttp://two.example/b,6\n";
+    choices.count = 0;
+    taking_run_text(&taking, commas);
+    assert_true(taking.item_count == 0 && taking_refused(&taking, "URLs with \",\" in them"));
+    choices.list[choices.count] = (struct column_choice){.name = bytes_of_text("1")};
+    assert_true(column_of_word(bytes_of_text("url"), &choices.list[choices.count++].column));
+    taking_run_text(&taking, commas);
+    assert_int_equal(taking.item_count, 2);
+    assert_string_equal(taking.items[1].observables, "url:http://two.example/b");
+
+    static const char dates[] = "value,valid_until\none.example,03/04/2031\n";
+    choices.count = 0;
+    taking_run_text(&taking, dates);
+    assert_true(taking.item_count == 0 && taking_refused(&taking, "--dates day-first"));
+    assert_int_equal(taking.refusals[0].place.line, 2);
+    choices.dates = DATE_DAY_FIRST;
+    taking_run_text(&taking, dates);
+    assert_true(taking.item_count == 1 && taking.items[0].valid_until_ms == 1933027200000); /* until 3 April is over */
+    choices.dates = DATE_ORDER_UNKNOWN;
+    taking_run_text(&taking, "value,valid_until\none.example,03/04/2031\ntwo.example,12/31/2031\n");
+    assert_true(taking.item_count == 2 &&
+                taking.items[0].valid_until_ms == 1930435200000); /* the other row has the month first: until 4 March is over */
+
+    choices.list[choices.count++] = (struct column_choice){.name = bytes_of_text("colour")};
+    taking_run_text(&taking, dates);
+    assert_true(taking.error == ERR_SYNTAX && taking_refused(&taking, "--column colour: the table has no such column"));
+    taking.options.columns = NULL;
+}
+
+int main(void) {
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(test_names),          cmocka_unit_test(test_languages), cmocka_unit_test(test_labels_anywhere),
+        cmocka_unit_test(test_words_in_cells), cmocka_unit_test(test_places),    cmocka_unit_test(test_bad_cells),
+        cmocka_unit_test(test_end_unread),     cmocka_unit_test(test_unclear),
+    };
+    return cmocka_run_group_tests_name("table", tests, setup, teardown);
+}
