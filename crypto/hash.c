@@ -1,8 +1,6 @@
 /* hash: BLAKE2b-256 (RFC 7693) under a domain label; Merkle root and path. */
 #include "crypto/hash.h"
 
-#include "crypto/hash_lanes.h"
-
 #include <assert.h>
 #include <sodium.h>
 #include <string.h>
@@ -48,57 +46,24 @@ void hash_derive(uint8_t out[static HASH_BYTES], const uint8_t key[static 32], c
     hash_keyed(out, key, label, a, bytes_of(NULL, 0));
 }
 
-/* Four hashes at a time cost less than two, and as much as the longest text. */
-static bool lanes_pay(const struct bytes *texts) {
-    size_t sum = 0, most = 0;
-    for (size_t i = 0; i < HASH_LANES; i++) {
-        sum += texts[i].size;
-        if (texts[i].size > most) most = texts[i].size;
-    }
-    return sum >= 2 * most;
-}
-
 void hash_salted(uint8_t *keys, const struct bytes *texts, size_t count) {
-    bool lanes = hash_lanes_usable();
-    for (size_t at = 0, taken; at < count; at += taken) {
-        uint8_t *place = keys + at * HASH_BYTES;
-        taken = lanes && count - at >= HASH_LANES && lanes_pay(texts + at) ? HASH_LANES : 1;
-        if (taken == HASH_LANES)
-            hash_lanes(place, place, texts + at);
-        else
-            crypto_generichash(place, HASH_BYTES, texts[at].data, texts[at].size, place, HASH_BYTES);
+    for (size_t i = 0; i < count; i++) {
+        uint8_t *place = keys + i * HASH_BYTES;
+        crypto_generichash(place, HASH_BYTES, texts[i].data, texts[i].size, place, HASH_BYTES);
     }
-}
-
-#define NODE_BYTES (1 + 2 * HASH_BYTES)
-
-static void node_write(uint8_t *out, const uint8_t *left, const uint8_t *right) {
-    out[0] = 1;
-    memcpy(out + 1, left, HASH_BYTES);
-    memcpy(out + 1 + HASH_BYTES, right, HASH_BYTES);
 }
 
 /* Safe when `out` is one of the inputs. */
 static void merkle_node(uint8_t *out, const uint8_t *left, const uint8_t *right) {
-    uint8_t node[NODE_BYTES];
-    node_write(node, left, right);
+    uint8_t node[1 + 2 * HASH_BYTES] = {1};
+    memcpy(node + 1, left, HASH_BYTES);
+    memcpy(node + 1 + HASH_BYTES, right, HASH_BYTES);
     crypto_generichash(out, HASH_BYTES, node, sizeof node, NULL, 0);
 }
 
 /* The level above `count` nodes, written over them. */
 static void merkle_level(uint8_t *nodes, size_t count) {
-    size_t i = 0;
-    for (bool lanes = hash_lanes_usable(); lanes && i + HASH_LANES <= count / 2; i += HASH_LANES) {
-        uint8_t written[HASH_LANES][NODE_BYTES];
-        struct bytes texts[HASH_LANES];
-        for (size_t lane = 0; lane < HASH_LANES; lane++) {
-            const uint8_t *pair = nodes + 2 * (i + lane) * HASH_BYTES;
-            node_write(written[lane], pair, pair + HASH_BYTES);
-            texts[lane] = bytes_of(written[lane], NODE_BYTES);
-        }
-        hash_lanes(nodes + i * HASH_BYTES, NULL, texts);
-    }
-    for (; i < count / 2; i++) merkle_node(nodes + i * HASH_BYTES, nodes + 2 * i * HASH_BYTES, nodes + (2 * i + 1) * HASH_BYTES);
+    for (size_t i = 0; i < count / 2; i++) merkle_node(nodes + i * HASH_BYTES, nodes + 2 * i * HASH_BYTES, nodes + (2 * i + 1) * HASH_BYTES);
     if (count % 2 != 0) memcpy(nodes + count / 2 * HASH_BYTES, nodes + (count - 1) * HASH_BYTES, HASH_BYTES);
 }
 

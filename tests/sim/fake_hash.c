@@ -1,6 +1,6 @@
-/* fake_hash: stands in for BLAKE2b, libsodium's and crypto/hash_lanes.c, which would take a third of the time of a run: linked before both. It mixes well enough
+/* fake_hash: stands in for BLAKE2b, which would take a third of the time of a run: linked before libsodium. It mixes well enough
    that no two inputs of a simulation meet, and nobody here looks for two that do. Sizes, messages and delays are the same with either. */
-#include "crypto/hash_lanes.h"
+#include "crypto/hash.h"
 
 #include <sodium.h>
 #include <string.h>
@@ -86,12 +86,4 @@ int crypto_generichash_update(crypto_generichash_state *state, const unsigned ch
 int crypto_generichash_final(crypto_generichash_state *state, unsigned char *out, const size_t out_size) {
     end((struct mixer *)(void *)state, out, out_size);
     return 0;
-}
-
-bool hash_lanes_usable(void) { return false; }
-
-void hash_lanes(uint8_t *out, const uint8_t *keys, const struct bytes texts[static HASH_LANES]) {
-    for (size_t i = 0; i < HASH_LANES; i++)
-        crypto_generichash(out + i * HASH_BYTES, HASH_BYTES, texts[i].data, texts[i].size, keys ? keys + i * HASH_BYTES : NULL,
-                           keys ? HASH_BYTES : 0);
 }
