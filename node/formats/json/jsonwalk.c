@@ -1,7 +1,6 @@
 #include "node/formats/json/jsonwalk.h"
 
 #include "gossip/codec/pack.h"
-#include "node/formats/json/jsonlayout.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -25,7 +24,6 @@ struct jsonwalk {
     size_t roots;    /* complete values */
     size_t root_end; /* where the first of them ended */
     uint64_t shape;
-    struct jsonlayouts *layouts;
 };
 
 static int stop(struct jsonwalk *walk, enum err error, const char *reason) {
@@ -57,7 +55,6 @@ static int open_level(struct jsonwalk *walk, bool object) {
     walk->bases[++walk->depth] = walk->hash_count;
     walk->seen[walk->depth] = 0;
     walk->shape = mixed(walk->shape, object ? SHAPE_OPEN_OBJECT : SHAPE_OPEN);
-    jsonlayout_add(walk->layouts, JSONLAYOUT_OPEN, object, bytes_of(NULL, 0));
     walk->events->open(walk->context, object);
     return 1;
 }
@@ -80,7 +77,6 @@ static int close_level(struct jsonwalk *walk, bool object) {
     walk->hash_count = base;
     walk->depth--;
     walk->shape = mixed(walk->shape, SHAPE_CLOSE);
-    jsonlayout_add(walk->layouts, JSONLAYOUT_CLOSE, object, bytes_of(NULL, 0));
     walk->events->close(walk->context, object);
     value_ended(walk);
     return 1;
@@ -134,7 +130,6 @@ static int on_key(void *context, const unsigned char *key, size_t size) {
     walk->hashes[walk->hash_count++] = hash;
     walk->seen[walk->depth] |= bit;
     walk->shape = mixed(walk->shape, hash);
-    jsonlayout_add(walk->layouts, JSONLAYOUT_KEY, 0, bytes_of(key, size));
     walk->events->key(walk->context, bytes_of(key, size));
     return 1;
 }
@@ -142,7 +137,6 @@ static int on_key(void *context, const unsigned char *key, size_t size) {
 static int on_string(void *context, const unsigned char *value, size_t size) {
     struct jsonwalk *walk = context;
     walk->shape = mixed(walk->shape, SHAPE_STRING);
-    jsonlayout_add(walk->layouts, JSONLAYOUT_STRING, 0, bytes_of(value, size));
     walk->events->string(walk->context, bytes_of(value, size));
     value_ended(walk);
     return 1;
@@ -152,7 +146,6 @@ static int scalar(struct jsonwalk *walk, enum jsonwalk_scalar kind, struct bytes
     uint64_t digits = 0;
     if (number.size > 0 && number.size <= JSONWALK_SHAPE_DIGITS) memcpy(&digits, number.data, number.size);
     walk->shape = mixed(walk->shape, digits << 8 | (uint64_t)(SHAPE_SCALAR + kind));
-    jsonlayout_add(walk->layouts, JSONLAYOUT_SCALAR, kind, number);
     walk->events->scalar(walk->context, kind, number);
     value_ended(walk);
     return 1;
@@ -186,16 +179,12 @@ struct jsonwalk *jsonwalk_new(const struct jsonwalk_events *events) {
     struct jsonwalk *walk = calloc(1, sizeof *walk);
     if (walk == NULL) return NULL;
     walk->events = events;
-    walk->layouts = jsonlayouts_new();
-    if (walk->layouts != NULL) return walk;
-    jsonwalk_free(walk);
-    return NULL;
+    return walk;
 }
 
 void jsonwalk_free(struct jsonwalk *walk) {
     if (walk == NULL) return;
     if (walk->yajl != NULL) yajl_free(walk->yajl);
-    jsonlayouts_free(walk->layouts);
     free(walk->hashes);
     free(walk);
 }
@@ -284,23 +273,6 @@ static struct bytes end_trimmed(struct bytes text) {
     return text;
 }
 
-/* Tells what is in a text whose layout was parsed before. */
-static bool walk_known(struct jsonwalk *walk, struct bytes text) {
-    size_t count;
-    const struct jsonlayout_part *parts = jsonlayout_find(walk->layouts, text, &count, &walk->shape);
-    for (size_t i = 0; parts && i < count; i++) {
-        struct bytes part = bytes_of(text.data + parts[i].at, parts[i].size);
-        switch (parts[i].kind) {
-        case JSONLAYOUT_OPEN: walk->events->open(walk->context, parts[i].what); break;
-        case JSONLAYOUT_CLOSE: walk->events->close(walk->context, parts[i].what); break;
-        case JSONLAYOUT_KEY: walk->events->key(walk->context, part); break;
-        case JSONLAYOUT_STRING: walk->events->string(walk->context, part); break;
-        case JSONLAYOUT_SCALAR: walk->events->scalar(walk->context, (enum jsonwalk_scalar)parts[i].what, part); break;
-        }
-    }
-    return parts != NULL;
-}
-
 enum err jsonwalk_run(struct jsonwalk *walk, struct bytes text, void *context, struct jsonwalk_fault *fault) {
     walk->context = context;
     walk->fault = fault;
@@ -314,16 +286,13 @@ enum err jsonwalk_run(struct jsonwalk *walk, struct bytes text, void *context, s
         return ERR_UTF8;
     }
     text = end_trimmed(text);
-    if (walk_known(walk, text)) return OK;
     if (!surrogates_valid(text, &fault->offset)) {
         snprintf(fault->reason, sizeof fault->reason, "a \\u escape is half of a surrogate pair; write the whole character");
         return ERR_UTF8;
     }
     if (!yajl_ready(walk)) return ERR_MEMORY;
     walk->shape = 0;
-    jsonlayout_begin(walk->layouts, text);
     enum err error = walk_text(walk, text);
-    if (error == OK) jsonlayout_keep(walk->layouts, walk->shape);
     if (error != OK) {
         yajl_free(walk->yajl); /* it cannot be used again after a failure */
         walk->yajl = NULL;
