@@ -8,8 +8,7 @@
        SCHEMA_FOR(grant);     declares grant_write(), grant_read() and grant_schema(). In one .c file stands the table (schema_table.h):
 
        SCHEMA(grant, IS(1), STR(object_id, 1, 256), FIXED(reader), UINT(until_ms));
-   A record is its fields in the table's order, as a canonical MessagePack array or (LAYOUT) in a fixed layout. Every table is tested and fuzzed (tests/unit/support/schemas.h).
-   A struct that is nothing but its fields is written together with its table: schema_struct.h. */
+   A record is its fields in the table's order, as a canonical MessagePack array or (LAYOUT) in a fixed layout. Every table is tested and fuzzed (tests/unit/support/schemas.h). */
 #ifndef GOSSIP_SCHEMA_H
 #define GOSSIP_SCHEMA_H
 

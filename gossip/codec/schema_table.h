@@ -2,7 +2,7 @@
 #ifndef GOSSIP_SCHEMA_TABLE_H
 #define GOSSIP_SCHEMA_TABLE_H
 
-#include "gossip/codec/schema_struct.h"
+#include "gossip/codec/schema.h"
 
 /* Fields are named as members of struct T. */
 #define SCHEMA(T, ...) SCHEMA_DEFINE(T, SCHEMA_ARRAY, 0, NULL, __VA_ARGS__)
@@ -18,31 +18,31 @@
 #define LAYOUT(T, ...)                    SCHEMA_DEFINE(T, SCHEMA_LAYOUT, 0, NULL, __VA_ARGS__)
 #define LAYOUT_WITH(T, least, check, ...) SCHEMA_DEFINE(T, SCHEMA_LAYOUT, least, check, __VA_ARGS__)
 
-#define IS(...)    SCHEMA_AS_IS(SCHEMA_ROW_OF, __VA_ARGS__)
-#define WORD(...)  SCHEMA_AS_WORD(SCHEMA_ROW_OF, __VA_ARGS__)
-#define BOOL(...)  SCHEMA_AS_BOOL(SCHEMA_ROW_OF, __VA_ARGS__)
-#define CHARS(...) SCHEMA_AS_CHARS(SCHEMA_ROW_OF, __VA_ARGS__)
-#define FIXED(...) SCHEMA_AS_FIXED(SCHEMA_ROW_OF, __VA_ARGS__)
+#define IS(number) SCHEMA_VALUE(SCHEMA_IS, .limits = {number, number})
+#define WORD(text) SCHEMA_VALUE(SCHEMA_WORD, .name = text)
+#define BOOL(m)    SCHEMA_FIELD(m, bool : SCHEMA_BOOL, )
+#define CHARS(m)   SCHEMA_FIELD(m, char * : SCHEMA_CHARS, )
+#define FIXED(m)   SCHEMA_FIELD(m, uint8_t * : SCHEMA_FIXED, )
 #define PART(m, length)                                                                                                            \
     SCHEMA_FIELD(m, uint8_t * : SCHEMA_PART, .length_at = offsetof(record, length), .length_size = sizeof((record *)0)->length)
 #define RECORD(m, T) SCHEMA_FIELD(m, struct T : SCHEMA_RECORD, .of = T##_schema)
 #define PACKED(m, T) SCHEMA_FIELD(m, struct T : SCHEMA_PACKED, .of = T##_schema)
 /* Limits may be left out: STR(reason), STR(reason, 0, 1024). */
-#define UINT(...)          SCHEMA_AS_UINT(SCHEMA_ROW_OF, __VA_ARGS__)
-#define STR(...)           SCHEMA_AS_STR(SCHEMA_ROW_OF, __VA_ARGS__)
-#define NAME(...)          SCHEMA_AS_NAME(SCHEMA_ROW_OF, __VA_ARGS__)
-#define BIN(...)           SCHEMA_AS_BIN(SCHEMA_ROW_OF, __VA_ARGS__)
-#define STR_OR_NIL(...)    SCHEMA_AS_STR_OR_NIL(SCHEMA_ROW_OF, __VA_ARGS__)
+#define UINT(m, ...)       SCHEMA_FIELD(m, SCHEMA_UNSIGNED, .limits = {__VA_ARGS__})
+#define STR(m, ...)        SCHEMA_TEXT(m, SCHEMA_STR, .limits = {__VA_ARGS__})
+#define NAME(m, ...)       SCHEMA_TEXT(m, SCHEMA_NAME, .limits = {__VA_ARGS__})
+#define BIN(m, ...)        SCHEMA_TEXT(m, SCHEMA_BIN, .limits = {__VA_ARGS__})
+#define STR_OR_NIL(m, ...) SCHEMA_TEXT(m, SCHEMA_STR, .or_nil = true, .limits = {__VA_ARGS__})
 #define BIN_OR_NIL(m, ...) SCHEMA_TEXT(m, SCHEMA_BIN, .or_nil = true, .limits = {__VA_ARGS__})
 /* Many of them; the limits are those of each. */
-#define UINTS(...)   SCHEMA_AS_UINTS(SCHEMA_ROW_OF, __VA_ARGS__)
-#define STRS(...)    SCHEMA_AS_STRS(SCHEMA_ROW_OF, __VA_ARGS__)
-#define NAMES(...)   SCHEMA_AS_NAMES(SCHEMA_ROW_OF, __VA_ARGS__)
-#define BINS(m, ...) SCHEMA_MANY(m, SCHEMA_BIN, .limits = {__VA_ARGS__})
-#define RECORDS(...) SCHEMA_AS_RECORDS(SCHEMA_ROW_OF, __VA_ARGS__)
+#define UINTS(m, ...) SCHEMA_MANY(m, SCHEMA_UINT, .limits = {__VA_ARGS__})
+#define STRS(m, ...)  SCHEMA_MANY(m, SCHEMA_STR, .limits = {__VA_ARGS__})
+#define NAMES(m, ...) SCHEMA_MANY(m, SCHEMA_NAME, .limits = {__VA_ARGS__})
+#define BINS(m, ...)  SCHEMA_MANY(m, SCHEMA_BIN, .limits = {__VA_ARGS__})
+#define RECORDS(m, T) SCHEMA_MANY(m, SCHEMA_RECORD, .of = T##_schema)
 /* The same as the last field, without an array of their own: [name, reader, reader...]. */
-#define STRS_BEHIND(...)    SCHEMA_AS_STRS_BEHIND(SCHEMA_ROW_OF, __VA_ARGS__)
-#define RECORDS_BEHIND(...) SCHEMA_AS_RECORDS_BEHIND(SCHEMA_ROW_OF, __VA_ARGS__)
+#define STRS_BEHIND(m, ...)  SCHEMA_MANY(m, SCHEMA_STR, .rest = true, .limits = {__VA_ARGS__})
+#define RECORDS_BEHIND(m, T) SCHEMA_MANY(m, SCHEMA_RECORD, .rest = true, .of = T##_schema)
 
 #define NIL SCHEMA_VALUE(SCHEMA_NIL, .name = "reserved")
 /* From the first of these members to the last one. */
@@ -53,7 +53,7 @@
 /* Zeros are written as an empty bin. */
 #define FIXED_OR_EMPTY(m) SCHEMA_FIELD(m, uint8_t * : SCHEMA_FIXED, .or_empty = true)
 #define VIEW(m, bytes)    SCHEMA_FIELD(m, const uint8_t * : SCHEMA_VIEW, .limits = {bytes, bytes})
-#define LINE(...)         SCHEMA_AS_LINE(SCHEMA_ROW_OF, __VA_ARGS__)
+#define LINE(m, ...)      SCHEMA_TEXT(m, SCHEMA_STR, .line = true, .limits = {__VA_ARGS__})
 #define LINE_CHARS(m)     SCHEMA_FIELD(m, char * : SCHEMA_CHARS, .line = true)
 
 /* Rows of an array, and the member that says how many there are; SORTED: each is greater than the one before it. */
@@ -66,7 +66,7 @@
 #define RECORD_SORTED(m, count, T) SCHEMA_ROWS(m, count, struct T : SCHEMA_RECORD, .of = T##_schema, .sorted = true)
 
 /* A member for which T_own says how it is written and read. */
-#define OWN(...) SCHEMA_AS_OWN(SCHEMA_ROW_OF, __VA_ARGS__)
+#define OWN(m, T) SCHEMA_FIELD(m, struct T : SCHEMA_OWN, .own = &T##_own)
 
 /* --- of a fixed layout --- */
 #define IS8(number) SCHEMA_VALUE(SCHEMA_IS, .limits = {number, number}, .width = 1)
@@ -87,6 +87,31 @@
 #define IDS8(m, each)  SCHEMA_TEXT(m, SCHEMA_BIN, .width = 1, .unit = each)
 #define IDS16(m, each) SCHEMA_TEXT(m, SCHEMA_BIN, .width = 2, .unit = each)
 #define REST(m, ...)   SCHEMA_TEXT(m, SCHEMA_BIN, .limits = {__VA_ARGS__})
+
+/* --- what the words above are made of --- */
+#define SCHEMA_TEXT(m, is, ...) SCHEMA_FIELD(m, struct bytes : is, __VA_ARGS__)
+#define SCHEMA_MANY(m, is, ...) SCHEMA_FIELD(m, struct schema_list : is, .many = true, __VA_ARGS__)
+/* A member of another type than the field's does not compile. */
+#define SCHEMA_FIELD(m, type, ...)                                                                                                 \
+    SCHEMA_VALUE(_Generic(((record *)0)->m, type), .at = offsetof(record, m), .size = sizeof((record *)0)->m, .name = #m,          \
+                 __VA_ARGS__)
+#define SCHEMA_DEFINE(T, ...) SCHEMA_TABLE(T, T, __VA_ARGS__)
+#define SCHEMA_NAMED(name, ...)                                                                                                    \
+    const struct schema *name##_schema(void);                                                                                      \
+    SCHEMA_TABLE(name, __VA_ARGS__)
+#define SCHEMA_TABLE(text, T, form, least, check, ...)                                                                             \
+    const struct schema *text##_schema(void) {                                                                                     \
+        typedef struct T record;                                                                                                   \
+        static const struct schema_field fields[] = {__VA_ARGS__};                                                                 \
+        static const struct schema schema = {#text, form, sizeof(record), least, check, fields, sizeof fields / sizeof *fields};   \
+        return &schema;                                                                                                            \
+    }                                                                                                                              \
+    struct T
+
+#define SCHEMA_VALUE(is, ...)                                                                                                      \
+    { .kind = is, __VA_ARGS__ }
+#define SCHEMA_UNSIGNED                                                                                                            \
+    unsigned long long : SCHEMA_UINT, uint8_t : SCHEMA_UINT, uint16_t : SCHEMA_UINT, uint32_t : SCHEMA_UINT, uint64_t : SCHEMA_UINT
 
 #define SCHEMA_ROWS(m, count, type, ...)                                                                                           \
     SCHEMA_VALUE(_Generic(*((record *)0)->m, type), .at = offsetof(record, m), .size = sizeof *((record *)0)->m, .name = #m,       \

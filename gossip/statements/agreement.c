@@ -74,3 +74,7 @@ const char *agreement_reshare_name(enum agreement_reshare reshare) {
 bool agreement_clause_meets(const struct agreement_clause *clause, int from, int to) {
     return (clause->from == AGREEMENT_ANY || clause->from == from) && (clause->to == AGREEMENT_ANY || clause->to == to);
 }
+
+SCHEMA(agreement_level, LINE(authority, 1, AGREEMENT_LEVEL_BYTES), LINE(level, 1, AGREEMENT_LEVEL_BYTES),
+       LINE(other_authority, 1, AGREEMENT_LEVEL_BYTES), LINE(other_level, 1, AGREEMENT_LEVEL_BYTES));
+SCHEMA(agreement_said, IS(1), UINT(word, AGREEMENT_SIGN, AGREEMENT_END), BIN(text), UINT(time_ms));

@@ -6,7 +6,7 @@
 #include "crypto/agency.h"
 #include "gossip/records/item.h"
 #include "gossip/records/limits.h"
-#include "gossip/codec/schema_struct.h"
+#include "gossip/codec/schema.h"
 
 #define AGREEMENT_SALT_BYTES  16
 #define AGREEMENT_ANY         255 /* as a clause's party: each of them */
@@ -27,8 +27,13 @@ struct agreement_clause {
 };
 
 /* A level of one authority counts as that of another. */
-SCHEMA_STRUCT(agreement_level, (LINE, authority, 1, AGREEMENT_LEVEL_BYTES), (LINE, level, 1, AGREEMENT_LEVEL_BYTES),
-              (LINE, other_authority, 1, AGREEMENT_LEVEL_BYTES), (LINE, other_level, 1, AGREEMENT_LEVEL_BYTES));
+struct agreement_level {
+    struct bytes authority;
+    struct bytes level;
+    struct bytes other_authority;
+    struct bytes other_level;
+};
+SCHEMA_FOR(agreement_level);
 
 /* Borrowed views into the encoded text. */
 struct agreement {
@@ -64,8 +69,12 @@ enum agreement_word { AGREEMENT_SIGN = 1, AGREEMENT_END = 2 };
 enum err agreement_take(struct agreement_state *state, const struct agreement *agreement, enum agreement_word word,
                         const uint8_t agency_id[static AGENCY_ID_BYTES], uint64_t time_ms) MUST_USE;
 /* All of the text, so that it does not matter which of them comes first, or whose node has which card. */
-SCHEMA_STRUCT(agreement_said, (IS, 1), (NUMBER, enum agreement_word, word, AGREEMENT_SIGN, AGREEMENT_END), (BIN, text),
-              (UINT, time_ms));
+struct agreement_said {
+    enum agreement_word word;
+    struct bytes text;
+    uint64_t time_ms;
+};
+SCHEMA_FOR(agreement_said);
 
 enum agreement_phase {
     AGREEMENT_PROPOSED, /* a signature is missing */

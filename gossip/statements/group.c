@@ -1,5 +1,6 @@
 #include "gossip/statements/group.h"
 
+#include "gossip/codec/schema_table.h"
 #include "gossip/codec/pack.h"
 
 #include <stdlib.h>
@@ -401,3 +402,6 @@ enum err group_load(struct group *out, struct bytes saved) {
     if (err != OK) group_free(out);
     return err;
 }
+
+SCHEMA(group_vote, BIN(roster), BIN(signers));
+SCHEMA(group_saved, IS(1), BIN(first), BIN(base), RECORDS(versions, group_vote));

@@ -4,7 +4,7 @@
 #define GOSSIP_GROUP_H
 
 #include "gossip/statements/roster.h"
-#include "gossip/codec/schema_struct.h"
+#include "gossip/codec/schema.h"
 
 /* One version, and who published it. */
 struct group_version {
@@ -67,8 +67,19 @@ size_t group_signed(const struct group *group, const uint8_t agency_id[static AG
                     const struct group_version *out[static LIMIT_GROUP_VERSIONS]);
 
 /* The form in which a group is kept: its versions, each with the ids of who published it. */
-SCHEMA_STRUCT(group_vote, (BIN, roster), (BIN, signers));
-SCHEMA_STRUCT(group_saved, (IS, 1), (BIN, first), (BIN, base), (RECORDS, versions, group_vote));
+struct group_vote {
+    struct bytes roster;
+    struct bytes signers;
+};
+SCHEMA_FOR(group_vote);
+
+struct group_saved {
+    struct bytes first;
+    struct bytes base;
+    struct schema_list versions;
+};
+SCHEMA_FOR(group_saved);
+
 /* The whole state, and back. ERR_FORMAT and what roster_decode returns. */
 enum err group_save(struct buf *out, const struct group *group) MUST_USE;
 enum err group_load(struct group *out, struct bytes saved) MUST_USE;

@@ -33,7 +33,7 @@ uint64_t inquiry_due_ms(const struct inquiry *inquiry, uint64_t received_ms) {
     return span && received_ms != 0 ? received_ms + means_ms : inquiry->deadline_ms;
 }
 
-bool inquiry_sound(const void *record) {
+static bool inquiry_sound(const void *record) {
     const struct inquiry *inquiry = record;
     return inquiry->deadline_ms > inquiry->asked_ms && (inquiry->about == INQUIRY_ABOUT_NOTHING) == (inquiry->about_text.size == 0);
 }
@@ -51,3 +51,9 @@ SCHEMA_OF(inquiry_cancel, inquiry_news, IS(1), FIXED(id), UINT(state, INQUIRY_CA
 
 SCHEMA_TABLE(inquiry_term, inquiry_news, SCHEMA_ARRAY, 0, news_sound, IS(1), FIXED(id), UINT(at_ms, 1), UINT(seen_ms),
              UINT(until_ms), STR(reason, 0, INQUIRY_WORD_BYTES_MAX));
+
+SCHEMA_WITH(inquiry, 0, inquiry_sound, IS(1), FIXED(id), UINT(kind, 1, INQUIRY_KIND_LAST),
+            UINT(urgency, INQUIRY_NORMAL, INQUIRY_IMMEDIATE), UINT(asked_ms, 1), UINT(deadline_ms),
+            UINT(about, 0, INQUIRY_ABOUT_VALUE), STR(about_text, 0, ITEM_VALUE_BYTES_MAX),
+            STR(legal_basis, 0, INQUIRY_WORD_BYTES_MAX), STR(purpose, 0, INQUIRY_WORD_BYTES_MAX),
+            STR(text, 0, INQUIRY_TEXT_BYTES_MAX), FIXED(asked));

@@ -4,7 +4,7 @@
 
 #include "gossip/records/entry.h"
 #include "gossip/records/item.h"
-#include "gossip/codec/schema_struct.h"
+#include "gossip/codec/schema.h"
 
 #define INQUIRY_TYPE           "comity-request"
 #define INQUIRY_STATE_TYPE     "comity-request-state"
@@ -40,12 +40,20 @@ enum inquiry_state {
 enum inquiry_about { INQUIRY_ABOUT_NOTHING = 0, INQUIRY_ABOUT_OBJECT = 1, INQUIRY_ABOUT_VALUE = 2 };
 
 /* Random id; the deadline is later than the moment; the text of what it is about is empty exactly when it is about nothing; legal basis and purpose may be empty. */
-SCHEMA_STRUCT_SOUND(inquiry, (IS, 1), (FIXED, id, INQUIRY_ID_BYTES), (NUMBER, uint8_t, kind, 1, INQUIRY_KIND_LAST),
-                    (NUMBER, enum inquiry_urgency, urgency, INQUIRY_NORMAL, INQUIRY_IMMEDIATE), (UINT, asked_ms, 1),
-                    (UINT, deadline_ms), (NUMBER, enum inquiry_about, about, 0, INQUIRY_ABOUT_VALUE),
-                    (STR, about_text, 0, ITEM_VALUE_BYTES_MAX), (STR, legal_basis, 0, INQUIRY_WORD_BYTES_MAX),
-                    (STR, purpose, 0, INQUIRY_WORD_BYTES_MAX), (STR, text, 0, INQUIRY_TEXT_BYTES_MAX),
-                    (FIXED, asked, AGENCY_ID_BYTES));
+struct inquiry {
+    uint8_t id[INQUIRY_ID_BYTES];
+    uint8_t kind;
+    enum inquiry_urgency urgency;
+    uint64_t asked_ms;
+    uint64_t deadline_ms;
+    enum inquiry_about about;
+    struct bytes about_text;
+    struct bytes legal_basis;
+    struct bytes purpose;
+    struct bytes text;
+    uint8_t asked[AGENCY_ID_BYTES];
+};
+SCHEMA_FOR(inquiry);
 
 /* What is said about one later. Each of three messages has some of these fields (inquiry.c). */
 struct inquiry_news {

@@ -17,7 +17,7 @@ bool sighting_follows(const struct sighting *held, const struct sighting *later)
     return later->last_ms != held->last_ms ? later->last_ms > held->last_ms : later->total > held->total;
 }
 
-bool sighting_sound(const void *record) {
+static bool sighting_sound(const void *record) {
     const struct sighting *sighting = record;
     bool opinion = sighting->kind == SIGHTING_OPINION;
     return sighting->version == (opinion ? 2 : 1) && (!opinion || sighting->total <= OPINION_STRONGLY_AGREE) &&
@@ -25,3 +25,6 @@ bool sighting_sound(const void *record) {
 }
 
 SCHEMA(sighting_told, IS(1), FIXED(agency_id), FIXED(node_id), PACKED(sighting, sighting));
+
+SCHEMA_WITH(sighting, 0, sighting_sound, UINT(version, 1, 2), NAME(object_id, 1, ITEM_ID_BYTES_MAX), FIXED(author),
+            UINT(kind, 0, SIGHTING_OPINION), UINT(total, 1, SIGHTING_COUNT_MAX), UINT(first_ms), UINT(last_ms));

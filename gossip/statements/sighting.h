@@ -5,7 +5,7 @@
 
 #include "gossip/records/entry.h"
 #include "gossip/records/item.h"
-#include "gossip/codec/schema_struct.h"
+#include "gossip/codec/schema.h"
 
 #define SIGHTING_TYPE      "comity-sighting"
 #define SIGHTING_TOLD_TYPE "comity-sighting-told"
@@ -33,9 +33,16 @@ enum opinion {
 const char *opinion_name(uint64_t opinion);
 
 /* Version: 1; of an opinion 2, so that a node that knows none says so. The author is the object's. Total: all that this node counted so far. */
-SCHEMA_STRUCT_SOUND(sighting, (NUMBER, uint8_t, version, 1, 2), (NAME, object_id, 1, ITEM_ID_BYTES_MAX),
-                    (FIXED, author, AGENCY_ID_BYTES), (NUMBER, enum sighting_kind, kind, 0, SIGHTING_OPINION),
-                    (UINT, total, 1, SIGHTING_COUNT_MAX), (UINT, first_ms), (UINT, last_ms));
+struct sighting {
+    uint8_t version;
+    struct bytes object_id;
+    uint8_t author[AGENCY_ID_BYTES];
+    enum sighting_kind kind;
+    uint64_t total;
+    uint64_t first_ms;
+    uint64_t last_ms;
+};
+SCHEMA_FOR(sighting);
 
 /* "seen", "false-positive", "expired"; null for another number. */
 const char *sighting_kind_name(enum sighting_kind kind);

@@ -22,3 +22,15 @@ struct schema_list observables_list(struct buf *out, const struct observable *va
     for (size_t i = 0; i < count; i++) observable_write(out, &values[i]);
     return (struct schema_list){(uint32_t)count, bytes_of_buf(out)};
 }
+
+SCHEMA(ask_name, STR(name));
+SCHEMA(ask_flag, BOOL(on));
+SCHEMA(ask_number, UINT(number));
+SCHEMA(told_error, UINT(err, 1, ERR_COUNT - 1), STR(text));
+SCHEMA(told_bytes, BIN(bytes));
+SCHEMA(ask_verb, STR(verb));
+SCHEMA(ask_named, STR(verb), STR(name));
+SCHEMA(ask_noted, STR(verb), STR(name), STR(note));
+SCHEMA(ask_verb_number, STR(verb), UINT(number));
+SCHEMA(ask_values, RECORDS_BEHIND(values, observable));
+SCHEMA(ask_look, STR(verb), RECORDS(values, observable));

@@ -4,7 +4,7 @@
 #define NODE_BODIES_H
 
 #include "gossip/records/item.h"
-#include "gossip/codec/schema_struct.h"
+#include "gossip/codec/schema.h"
 
 /* A command line argument as a field. Null gives a view without data. A text that is not UTF-8 becomes the empty text: neither can name anything. */
 struct bytes asked_text(const char *text);
@@ -16,26 +16,73 @@ struct ask_nothing {
 };
 SCHEMA_FOR(ask_nothing);
 /* The name of an agency, the id of an object, and the like. */
-SCHEMA_STRUCT(ask_name, (STR, name));
-SCHEMA_STRUCT(ask_flag, (BOOL, on));
-SCHEMA_STRUCT(ask_number, (UINT, number));
+struct ask_name {
+    struct bytes name;
+};
+SCHEMA_FOR(ask_name);
+
+struct ask_flag {
+    bool on;
+};
+SCHEMA_FOR(ask_flag);
+
+struct ask_number {
+    uint64_t number;
+};
+SCHEMA_FOR(ask_number);
 
 /* The body of ANSWER_ERROR. */
-SCHEMA_STRUCT(told_error, (NUMBER, enum err, err, 1, ERR_COUNT - 1), (STR, text));
-/* The body of answers that are just bytes: a card's chain, a file. */
-SCHEMA_STRUCT(told_bytes, (BIN, bytes));
+struct told_error {
+    enum err err;
+    struct bytes text;
+};
+SCHEMA_FOR(told_error);
 
-SCHEMA_STRUCT(ask_verb, (STR, verb));
-SCHEMA_STRUCT(ask_named, (STR, verb), (STR, name));
+/* The body of answers that are just bytes: a card's chain, a file. */
+struct told_bytes {
+    struct bytes bytes;
+};
+SCHEMA_FOR(told_bytes);
+
+struct ask_verb {
+    struct bytes verb;
+};
+SCHEMA_FOR(ask_verb);
+
+struct ask_named {
+    struct bytes verb;
+    struct bytes name;
+};
+SCHEMA_FOR(ask_named);
+
 /* The note is a reason, or another name. */
-SCHEMA_STRUCT(ask_noted, (STR, verb), (STR, name), (STR, note));
-SCHEMA_STRUCT(ask_verb_number, (STR, verb), (UINT, number));
+struct ask_noted {
+    struct bytes verb;
+    struct bytes name;
+    struct bytes note;
+};
+SCHEMA_FOR(ask_noted);
+
+struct ask_verb_number {
+    struct bytes verb;
+    uint64_t number;
+};
+SCHEMA_FOR(ask_verb_number);
 
 /* A value; kind 0: an object's id; LEDGER_SCAN_KIND: any other text (node/engine/ledger/ledger_scan.h). */
 SCHEMA_FOR(observable);
 /* The values to look for: all possible readings of a command line argument. */
-SCHEMA_STRUCT(ask_values, (RECORDS_BEHIND, values, observable));
-SCHEMA_STRUCT(ask_look, (STR, verb), (RECORDS, values, observable));
+struct ask_values {
+    struct schema_list values;
+};
+SCHEMA_FOR(ask_values);
+
+struct ask_look {
+    struct bytes verb;
+    struct schema_list values;
+};
+SCHEMA_FOR(ask_look);
+
 /* Encodes such a list into `out`. */
 struct schema_list observables_list(struct buf *out, const struct observable *values, size_t count);
 

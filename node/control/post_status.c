@@ -89,3 +89,5 @@ uint64_t post_status_without(struct buf *out, struct bytes document, const struc
     buf_free(&kept);
     return gone;
 }
+
+SCHEMA(post_subject, RECORDS(values, observable), BIN(ids));

@@ -4,7 +4,7 @@
 #ifndef NODE_POST_STATUS_H
 #define NODE_POST_STATUS_H
 
-#include "gossip/codec/schema_struct.h"
+#include "gossip/codec/schema.h"
 #include "node/control/bodies.h"
 
 /* The result for one object. */
@@ -32,7 +32,12 @@ bool post_status_read(struct post_status *out, struct bytes document) MUST_USE;
 
 /* The subject to erase: values (kind 0: an object's id), and the ids of objects that contain them, each prefixed with its size (2
    bytes). */
-SCHEMA_STRUCT(post_subject, (RECORDS, values, observable), (BIN, ids));
+struct post_subject {
+    struct schema_list values;
+    struct bytes ids;
+};
+SCHEMA_FOR(post_subject);
+
 /* Appends the document without the rows that name one of these ids, or whose reason contains one of the values as a word; the
    counts stay. Returns how many rows were removed; 0: nothing is appended. */
 uint64_t post_status_without(struct buf *out, struct bytes document, const struct post_subject *subject);

@@ -8,7 +8,7 @@
 
    number    the frame type FRAME_<type> (node/control/frame.h): a new one is the next free number from 156 to 255. A number never changes its meaning.
    name      appears in the log and in the ledger
-   body      TABLE(T): the engine decodes a struct T (gossip/codec/schema_struct.h; node/control/bodies.h has the common ones). ANY: the function checks it.
+   body      TABLE(T): the engine decodes a struct T (gossip/codec/schema.h; node/control/bodies.h has the common ones). ANY: the function checks it.
    roles     enum principal_role; flags: enum request_flags (node/engine/runtime/request.h)
 
    The comment on a row gives its answer: the frames, then the DONE that ends it. An ERROR (told_error) may end it at any point. "document" means one

@@ -1,4 +1,4 @@
-/* requests/console: the console's accounts (node/engine/policy/accounts.h) and pages (node/web/console/).
+/* requests_console: the console's accounts (node/engine/policy/accounts.h) and pages (node/web/console/).
    node/control/requests.h explains the notation. */
 #ifdef REQUEST
 
@@ -51,18 +51,56 @@ VERB(ASK_OFFICE, "ledger", "ledger newest", TABLE(ask_rows), BY_LOGIN | BY_OFFIC
 #include "node/control/bodies.h"
 
 /* verb: "add" or "change". An empty text leaves that setting unchanged. */
-SCHEMA_STRUCT(ask_user, (STR, verb), (STR, name), (STR, role), (STR, label), (STR, collections));
-/* number: of the session; 0: all sessions. */
-SCHEMA_STRUCT(ask_user_end, (WORD, "end"), (STR, name), (UINT, number));
-/* device: the value that the browser got at an earlier login; empty: none. Only the first step may lack the key. */
-SCHEMA_STRUCT_WHERE(ask_login, 4, it->key.size > 0 || !bytes_equal_text(it->verb, "login"), (STR, verb), (STR, name),
-                    (STR, address), (BIN, device), (BIN, key, USERS_SECRET_BYTES, USERS_SECRET_BYTES));
-SCHEMA_STRUCT_WHERE(ask_welcome, 4, it->key.size > 0 || !bytes_equal_text(it->verb, "passphrase"), (STR, verb),
-                    (BIN, link, USERS_SECRET_BYTES, USERS_SECRET_BYTES), (STR, address), (BIN, device),
-                    (BIN, key, USERS_SECRET_BYTES, USERS_SECRET_BYTES));
+struct ask_user {
+    struct bytes verb;
+    struct bytes name;
+    struct bytes role;
+    struct bytes label;
+    struct bytes collections;
+};
+SCHEMA_FOR(ask_user);
 
-SCHEMA_STRUCT(ask_newest, (WORD, "newest"), (UINT, before), (UINT, after), (UINT, limit), (STR, filter), (STR, words));
+/* number: of the session; 0: all sessions. */
+struct ask_user_end {
+    struct bytes name;
+    uint64_t number;
+};
+SCHEMA_FOR(ask_user_end);
+
+/* device: the value that the browser got at an earlier login; empty: none. Only the first step may lack the key. */
+struct ask_login {
+    struct bytes verb;
+    struct bytes name;
+    struct bytes address;
+    struct bytes device;
+    struct bytes key;
+};
+SCHEMA_FOR(ask_login);
+
+struct ask_welcome {
+    struct bytes verb;
+    struct bytes link;
+    struct bytes address;
+    struct bytes device;
+    struct bytes key;
+};
+SCHEMA_FOR(ask_welcome);
+
+struct ask_newest {
+    uint64_t before;
+    uint64_t after;
+    uint64_t limit;
+    struct bytes filter;
+    struct bytes words;
+};
+SCHEMA_FOR(ask_newest);
+
 /* Rows before a number (0: the end), of one kind, whose principal's name contains `by`; empty: any. */
-SCHEMA_STRUCT(ask_rows, (WORD, "ledger"), (UINT, before), (STR, kind), (STR, by));
+struct ask_rows {
+    uint64_t before;
+    struct bytes kind;
+    struct bytes by;
+};
+SCHEMA_FOR(ask_rows);
 
 #endif

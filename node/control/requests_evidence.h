@@ -1,4 +1,4 @@
-/* requests/evidence: objects that are kept for a court (node/engine/evidence/evidence.h).
+/* requests_evidence: objects that are kept for a court (node/engine/evidence/evidence.h).
    node/control/requests.h explains the notation. */
 #ifdef REQUEST
 

@@ -1,4 +1,4 @@
-/* requests/ledger: the disclosure ledger, and finding and erasing all data about a value.
+/* requests_ledger: the disclosure ledger, and finding and erasing all data about a value.
    node/control/requests.h explains the notation. */
 #ifdef REQUEST
 
@@ -34,7 +34,13 @@ VERB(ASK_NODES, "erase", "nodes erase", TABLE(ask_noted), BY_LOGIN, 0, nodes_ask
 
 enum ledger_part { LEDGER_ROWS = 1, LEDGER_HEADS = 2, LEDGER_BLOCKS = 3, LEDGER_WITNESSES = 4 };
 /* until 0: to the end. */
-SCHEMA_STRUCT(ask_ledger, (NUMBER, enum ledger_part, part, LEDGER_ROWS, LEDGER_WITNESSES), (UINT, from), (UINT, until));
+struct ask_ledger {
+    enum ledger_part part;
+    uint64_t from;
+    uint64_t until;
+};
+SCHEMA_FOR(ask_ledger);
+
 /* A row as it is stored; damaged or erased parts are empty. */
 struct told_ledger_row {
     uint64_t number;
@@ -43,27 +49,68 @@ struct told_ledger_row {
     struct bytes written, salt, details;
     uint64_t gone; /* told_disclosed only: how many of the block's objects are no longer stored */
 };
-#define TOLD_LEDGER_ROW                                                                                                            \
-    (UINT, number), (BIN, row), (UINT, row_state, 0, DISCLOSURE_DAMAGED), (UINT, details_state, 0, DISCLOSURE_DAMAGED),            \
-        (BIN, written), (BIN, salt), (BIN, details)
-SCHEMA_FIELDS(told_ledger_row, told_ledger_row, TOLD_LEDGER_ROW);
-SCHEMA_FIELDS(told_disclosed, told_ledger_row, TOLD_LEDGER_ROW, (UINT, gone));
+SCHEMA_FOR(told_ledger_row);
+SCHEMA_AS(told_disclosed, told_ledger_row);
 /* head empty: it is damaged. */
-SCHEMA_STRUCT(told_ledger_head, (BIN, head));
-/* A BLOCK entry of this node, which must have rows; or a CHECKPOINT, with its content in place of the Merkle root. */
-SCHEMA_STRUCT(told_ledger_block, (UINT, seq), (FIXED, node_id, NODE_ID_BYTES), (FIXED, root, HASH_BYTES));
-/* Selects rows by number (until 0: to the end), time and the recipient's agency id (empty: any). */
-SCHEMA_STRUCT(ask_disclosed, (UINT, from), (UINT, until), (UINT, since_ms), (UINT, until_ms), (BIN, to, 0, AGENCY_ID_BYTES));
+struct told_ledger_head {
+    struct bytes head;
+};
+SCHEMA_FOR(told_ledger_head);
 
-SCHEMA_STRUCT(told_held, (UINT, cursor), (STR, author), (FIXED, agency_id, AGENCY_ID_BYTES), (FIXED, node_id, NODE_ID_BYTES),
-              (UINT, seq), (UINT, arrived_ms), (BIN, encoded));
+/* A BLOCK entry of this node, which must have rows; or a CHECKPOINT, with its content in place of the Merkle root. */
+struct told_ledger_block {
+    uint64_t seq;
+    uint8_t node_id[NODE_ID_BYTES];
+    uint8_t root[HASH_BYTES];
+};
+SCHEMA_FOR(told_ledger_block);
+
+/* Selects rows by number (until 0: to the end), time and the recipient's agency id (empty: any). */
+struct ask_disclosed {
+    uint64_t from;
+    uint64_t until;
+    uint64_t since_ms;
+    uint64_t until_ms;
+    struct bytes to;
+};
+SCHEMA_FOR(ask_disclosed);
+
+struct told_held {
+    uint64_t cursor;
+    struct bytes author;
+    uint8_t agency_id[AGENCY_ID_BYTES];
+    uint8_t node_id[NODE_ID_BYTES];
+    uint64_t seq;
+    uint64_t arrived_ms;
+    struct bytes encoded;
+};
+SCHEMA_FOR(told_held);
+
 /* rows: ledger rows whose details are erased. cursors: items that have the value in their text only, which no index covers. before_ms: only versions
    that their author wrote until then; 0: all. */
-SCHEMA_STRUCT_SHORT(ask_erase, 3, (RECORDS, values, observable), (UINTS, rows), (STR, reason, 1, 1000), (UINTS, cursors),
-                    (UINT, before_ms));
+struct ask_erase {
+    struct schema_list values;
+    struct schema_list rows;
+    struct bytes reason;
+    struct schema_list cursors;
+    uint64_t before_ms;
+};
+SCHEMA_FOR(ask_erase);
+
 /* Counts of other agencies' objects, ledger rows, objects in the outbox, and rows of POST status documents. */
-SCHEMA_STRUCT(told_erased, (UINT, others), (UINT, rows), (UINT, waited), (UINT, statuses));
+struct told_erased {
+    uint64_t others;
+    uint64_t rows;
+    uint64_t waited;
+    uint64_t statuses;
+};
+SCHEMA_FOR(told_erased);
+
 /* known: the question_version_mark of each version to leave out. */
-SCHEMA_STRUCT(ask_nodes_subject, (WORD, "subject"), (STR, value), (BIN, known));
+struct ask_nodes_subject {
+    struct bytes value;
+    struct bytes known;
+};
+SCHEMA_FOR(ask_nodes_subject);
 
 #endif

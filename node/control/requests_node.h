@@ -1,4 +1,4 @@
-/* requests/node: this node, its partners and its open matters.
+/* requests_node: this node, its partners and its open matters.
    node/control/requests.h explains the notation. */
 #ifdef REQUEST
 
@@ -63,23 +63,77 @@ VERB(ASK_MATTER, "refuse", "matter refuse", TABLE(ask_named), BY_LOGIN, 0, secon
 #include "node/identity/trust_files.h"
 
 /* number: of the last entry sent. */
-SCHEMA_STRUCT(told_quarantine, (UINT, number), (BOOL, more));
-SCHEMA_STRUCT(ask_chain, (BIN, chain), (BIN, prekeys));
+struct told_quarantine {
+    uint64_t number;
+    bool more;
+};
+SCHEMA_FOR(told_quarantine);
+
+struct ask_chain {
+    struct bytes chain;
+    struct bytes prekeys;
+};
+SCHEMA_FOR(ask_chain);
+
 /* node_id empty: this node. */
-SCHEMA_STRUCT(ask_entry, (BIN, node_id), (BOOL, last), (UINT, seq));
-SCHEMA_STRUCT(told_entry, (FIXED, node_id, NODE_ID_BYTES), (UINT, seq), (FIXED, id, HASH_BYTES));
+struct ask_entry {
+    struct bytes node_id;
+    bool last;
+    uint64_t seq;
+};
+SCHEMA_FOR(ask_entry);
+
+struct told_entry {
+    uint8_t node_id[NODE_ID_BYTES];
+    uint64_t seq;
+    uint8_t id[HASH_BYTES];
+};
+SCHEMA_FOR(told_entry);
 
 /* name empty: all cards. */
-SCHEMA_STRUCT_SHORT(ask_trust, 0, (STR, name, 0, TRUST_NAME_BYTES_MAX));
+struct ask_trust {
+    struct bytes name;
+};
+SCHEMA_FOR(ask_trust);
+
 /* as: the guest's local name; empty: the name that the guest gives. address: where the guest finds this node; empty: as in comity.yaml. partners: names
    of the agencies that are introduced to the guest, and the guest to them. */
-SCHEMA_STRUCT(ask_invite, (WORD, "make"), (STR, as), (STR, address), (BOOL, accepted), (STRS, partners));
-SCHEMA_STRUCT(ask_introduce, (WORD, "introduce"), (STR, agency), (STR, note), (STRS, readers));
+struct ask_invite {
+    struct bytes as;
+    struct bytes address;
+    bool accepted;
+    struct schema_list partners;
+};
+SCHEMA_FOR(ask_invite);
+
+struct ask_introduce {
+    struct bytes agency;
+    struct bytes note;
+    struct schema_list readers;
+};
+SCHEMA_FOR(ask_introduce);
+
 /* key empty: the current key is removed. */
-SCHEMA_STRUCT(ask_preshared, (WORD, "preshared"), (STR, agency), (BIN, key));
+struct ask_preshared {
+    struct bytes agency;
+    struct bytes key;
+};
+SCHEMA_FOR(ask_preshared);
 
 /* kind empty: any. place and id: from the told_matters of the previous part. */
-SCHEMA_STRUCT(ask_matters, (WORD, "list"), (STR, kind), (UINT, limit), (UINT, place), (STR, id));
-SCHEMA_STRUCT(told_matters, (BOOL, more), (UINT, place), (CHARS, id, MATTER_ID_BYTES));
+struct ask_matters {
+    struct bytes kind;
+    uint64_t limit;
+    uint64_t place;
+    struct bytes id;
+};
+SCHEMA_FOR(ask_matters);
+
+struct told_matters {
+    bool more;
+    uint64_t place;
+    char id[MATTER_ID_BYTES];
+};
+SCHEMA_FOR(told_matters);
 
 #endif

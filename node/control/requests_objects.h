@@ -1,4 +1,4 @@
-/* requests/objects: reading objects, directly or through a subscription.
+/* requests_objects: reading objects, directly or through a subscription.
    node/control/requests.h explains the notation. */
 #ifdef REQUEST
 
@@ -50,32 +50,91 @@ VERB(ASK_SUBSCRIPTION, "test", "subscription test", TABLE(ask_subscription_test)
 #include "node/formats/filter/filter.h"
 
 /* all: the values of all objects, not only of indicators. */
-SCHEMA_STRUCT(ask_held, (UINT, after), (BOOL, all));
+struct ask_held {
+    uint64_t after;
+    bool all;
+};
+SCHEMA_FOR(ask_held);
+
 /* author null: any. */
-SCHEMA_STRUCT(ask_get, (STR, id, 0, ITEM_ID_BYTES_MAX), (STR_OR_NIL, author));
+struct ask_get {
+    struct bytes id;
+    struct bytes author;
+};
+SCHEMA_FOR(ask_get);
+
 /* type and author null, tlp_max TLP_NONE: any. limit 0: none. exit left out: local. If filter and subscription are both null, neither is sent: a node of
    the first release takes both or neither. */
-SCHEMA_STRUCT_SHORT(ask_feed, 6, (UINT, after), (BOOL, follow), (STR_OR_NIL, type, 0, ITEM_TYPE_BYTES_MAX),
-                    (NUMBER, enum tlp, tlp_max, 0, TLP_RED), (STR_OR_NIL, author), (UINT, limit),
-                    (NUMBER, enum policy_exit, exit, POLICY_LOCAL, POLICY_CONSOLE), (STR, filter, 0, FILTER_BYTES_MAX),
-                    (STR, subscription));
+struct ask_feed {
+    uint64_t after;
+    bool follow;
+    struct bytes type;
+    enum tlp tlp_max;
+    struct bytes author;
+    uint64_t limit;
+    enum policy_exit exit;
+    struct bytes filter;
+    struct bytes subscription;
+};
+SCHEMA_FOR(ask_feed);
+
 /* versions: the CONTROL_VERSION_ bits that are wanted; 0: all versions, unmarked; CONTROL_VERSION_GONE alone: the last month's withdrawals, and `after` is
    a tombstone's number. No types, no ids: any. */
-SCHEMA_STRUCT_SHORT(ask_page, 9, (UINT, after), (UINT, after_us), (NUMBER, unsigned, labels), (NUMBER, unsigned, versions),
-                    (UINT, limit), (NUMBER, enum policy_exit, exit, POLICY_LOCAL + 1, POLICY_EXIT_END - 1),
-                    (STR, who, 0, TOKENS_NAME_BYTES_MAX), (STRS, types, 0, ITEM_TYPE_BYTES_MAX), (STRS, ids, 0, ITEM_ID_BYTES_MAX),
-                    (IN, BOOL, scope.only), (OWN, scope, scope));
-SCHEMA_STRUCT(told_page_end, (UINT, count), (UINT, after), (BOOL, more));
-/* to: an agency or an exit. */
-SCHEMA_STRUCT(ask_why, (STR, id, 0, ITEM_ID_BYTES_MAX), (STR, to));
+struct ask_page {
+    uint64_t after;
+    uint64_t after_us;
+    unsigned labels;
+    unsigned versions;
+    uint64_t limit;
+    enum policy_exit exit;
+    struct bytes who;
+    struct schema_list types;
+    struct schema_list ids;
+    struct scope scope;
+};
+SCHEMA_FOR(ask_page);
 
-SCHEMA_STRUCT(ask_subscription_add, (WORD, "add"), (STR, name), (STR, filter, 0, FILTER_BYTES_MAX),
-              (NUMBER, enum tlp, tlp_max, 0, TLP_RED), (NUMBER, enum policy_exit, exit, POLICY_LOCAL, POLICY_CONSOLE),
-              (BOOL, from_start));
-SCHEMA_STRUCT(ask_subscription_rewind, (WORD, "rewind"), (STR, name), (UINT, cursor));
+struct told_page_end {
+    uint64_t count;
+    uint64_t after;
+    bool more;
+};
+SCHEMA_FOR(told_page_end);
+
+/* to: an agency or an exit. */
+struct ask_why {
+    struct bytes id;
+    struct bytes to;
+};
+SCHEMA_FOR(ask_why);
+
+struct ask_subscription_add {
+    struct bytes name;
+    struct bytes filter;
+    enum tlp tlp_max;
+    enum policy_exit exit;
+    bool from_start;
+};
+SCHEMA_FOR(ask_subscription_add);
+
+struct ask_subscription_rewind {
+    struct bytes name;
+    uint64_t cursor;
+};
+SCHEMA_FOR(ask_subscription_rewind);
+
 /* after: the last name of the previous part. */
-SCHEMA_STRUCT_SHORT(ask_subscription_list, 1, (WORD, "list"), (STR, after));
+struct ask_subscription_list {
+    struct bytes after;
+};
+SCHEMA_FOR(ask_subscription_list);
+
 /* Without a name, the filter alone is tested. */
-SCHEMA_STRUCT(ask_subscription_test, (WORD, "test"), (STR, name), (STR, filter, 0, FILTER_BYTES_MAX), (UINT, limit, 0, 10000));
+struct ask_subscription_test {
+    struct bytes name;
+    struct bytes filter;
+    uint64_t limit;
+};
+SCHEMA_FOR(ask_subscription_test);
 
 #endif

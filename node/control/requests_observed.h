@@ -1,4 +1,4 @@
-/* requests/observed: values seen in this agency's own logs (node/engine/observed/retro.h), and the reliability of sources.
+/* requests_observed: values seen in this agency's own logs (node/engine/observed/retro.h), and the reliability of sources.
    node/control/requests.h explains the notation. */
 #ifdef REQUEST
 
@@ -32,17 +32,42 @@ REQUEST(147, ASK_SOURCES, "sources", TABLE(ask_nothing), BY_LOGIN, 0, sources_as
 #include "node/control/bodies.h"
 #include "node/formats/values/fingerprint.h"
 
-SCHEMA_STRUCT(ask_observed_start, (WORD, "start"), (STR, purpose), (UINT, days));
-SCHEMA_STRUCT(told_observed_day, (UINT, day), (FIXED, key, FINGERPRINT_KEY_BYTES));
+struct ask_observed_start {
+    struct bytes purpose;
+    uint64_t days;
+};
+SCHEMA_FOR(ask_observed_start);
+
+struct told_observed_day {
+    uint64_t day;
+    uint8_t key[FINGERPRINT_KEY_BYTES];
+};
+SCHEMA_FOR(told_observed_day);
+
 /* fingerprints: 8 bytes each, in rising order; the last byte is the count. */
-SCHEMA_STRUCT(ask_observed_put, (WORD, "put"), (UINT, day), (BIN, fingerprints));
+struct ask_observed_put {
+    uint64_t day;
+    struct bytes fingerprints;
+};
+SCHEMA_FOR(ask_observed_put);
+
 /* start: a hash of the log's first bytes, which identifies the log. */
-SCHEMA_STRUCT(ask_observed_place, (WORD, "place"), (BIN, start));
-SCHEMA_STRUCT(ask_observed_read, (WORD, "read"), (UINT, day), (BIN, start), (UINT, at));
+struct ask_observed_place {
+    struct bytes start;
+};
+SCHEMA_FOR(ask_observed_place);
+
+struct ask_observed_read {
+    uint64_t day;
+    struct bytes start;
+    uint64_t at;
+};
+SCHEMA_FOR(ask_observed_read);
+
 struct ask_observed_tell {
     struct observable value;
     uint64_t count; /* of log lines with the value */
 };
-SCHEMA_FIELDS(ask_observed_tell, ask_observed_tell, (WORD, "tell"), (UINT, value.kind), (BIN, value.value), (UINT, count));
+SCHEMA_FOR(ask_observed_tell);
 
 #endif

@@ -1,4 +1,4 @@
-/* requests/processes: requests of the web, live and hook processes, and about them.
+/* requests_processes: requests of the web, live and hook processes, and about them.
    node/control/requests.h explains the notation. */
 #ifdef REQUEST
 
@@ -38,19 +38,53 @@ VERB(ASK_HOOK, "reload", "hook reload", TABLE(ask_verb), BY_LOGIN, 0, hooks_ask_
 #include "node/control/protocol.h"
 
 /* files: CONTROL_WATCH_ bits. */
-SCHEMA_STRUCT_SHORT(ask_watch, 0, (UINT, files));
+struct ask_watch {
+    uint64_t files;
+};
+SCHEMA_FOR(ask_watch);
+
 /* The newest object, its time of arrival, and the newest tombstone. added_us UINT64_MAX: other nodes of the agency have assigned times too, so every
    object has to be checked. */
-SCHEMA_STRUCT(told_newest, (UINT, cursor), (UINT, added_us), (UINT, gone));
+struct told_newest {
+    uint64_t cursor;
+    uint64_t added_us;
+    uint64_t gone;
+};
+SCHEMA_FOR(told_newest);
 
 /* who: a token's name. number and document: the POST's number and status (node/control/post_status.h). */
-SCHEMA_STRUCT(ask_keep, (STR, who, 1, TOKENS_NAME_BYTES_MAX), (STR, number), (UINT, asked_ms),
-              (BIN, document, 0, CONTROL_KEPT_BYTES_MAX));
-SCHEMA_STRUCT(ask_kept, (STR, who, 1, TOKENS_NAME_BYTES_MAX), (STR, number));
+struct ask_keep {
+    struct bytes who;
+    struct bytes number;
+    uint64_t asked_ms;
+    struct bytes document;
+};
+SCHEMA_FOR(ask_keep);
 
-SCHEMA_STRUCT(ask_hook_tell, (WORD, "tell"), (BIN, document), (UINT, hooks), (UINT, failing));
+struct ask_kept {
+    struct bytes who;
+    struct bytes number;
+};
+SCHEMA_FOR(ask_kept);
+
+struct ask_hook_tell {
+    struct bytes document;
+    uint64_t hooks;
+    uint64_t failing;
+};
+SCHEMA_FOR(ask_hook_tell);
+
 /* The number of a run, and the name of its hook. */
-SCHEMA_STRUCT(told_hook, (UINT, number), (STR, name));
-SCHEMA_STRUCT(told_reload, (UINT, hooks), (BOOL, changed));
+struct told_hook {
+    uint64_t number;
+    struct bytes name;
+};
+SCHEMA_FOR(told_hook);
+
+struct told_reload {
+    uint64_t hooks;
+    bool changed;
+};
+SCHEMA_FOR(told_reload);
 
 #endif

@@ -1,4 +1,4 @@
-/* requests/publish: publishing objects, and recalling them.
+/* requests_publish: publishing objects, and recalling them.
    node/control/requests.h explains the notation. */
 #ifdef REQUEST
 
@@ -34,13 +34,35 @@ REQUEST(91, ASK_FORKED, "forked", TABLE(ask_flag), BY_LOGIN, 0, forked_ask)     
 
 /* tlp TLP_NONE: each object's own label. Recipients are expressions (gossip/policy/setexpr.h). own_source: the user's statement on the source of values that
    this node holds under a stricter label; empty: none. The other fields describe the user of an outer process; exit 0: a local login asks. */
-SCHEMA_STRUCT_SHORT(ask_publish, 3, (NUMBER, enum tlp, tlp, 0, TLP_RED), (BOOL, to_all), (STRS, recipients), (STR, own_source),
-                    (NUMBER, enum policy_exit, exit, POLICY_LOCAL, POLICY_METRICS - 1), (NUMBER, unsigned, labels),
-                    (STR, who, 0, TOKENS_NAME_BYTES_MAX), (IN, BOOL, scope.only), (OWN, scope, scope));
+struct ask_publish {
+    enum tlp tlp;
+    bool to_all;
+    struct schema_list recipients;
+    struct bytes own_source;
+    enum policy_exit exit;
+    unsigned labels;
+    struct bytes who;
+    struct scope scope;
+};
+SCHEMA_FOR(ask_publish);
+
 /* The outcome for one item; err: enum err. */
-SCHEMA_STRUCT(told_item, (UINT, index), (UINT, err), (STR, rule), (STR, reason));
+struct told_item {
+    uint64_t index;
+    uint64_t err;
+    struct bytes rule;
+    struct bytes reason;
+};
+SCHEMA_FOR(told_item);
 
 /* cause: 1 recall or 3 erasure (enum recall_cause), plus CONTROL_RECALL_BY_SOURCE. With cursors only those items are recalled, otherwise every version. */
-SCHEMA_STRUCT_SHORT(ask_recall, 4, (NUMBER, unsigned, cause), (STR, reason, 1), (BOOL, dry_run), (STRS, ids), (UINTS, cursors));
+struct ask_recall {
+    unsigned cause;
+    struct bytes reason;
+    bool dry_run;
+    struct schema_list ids;
+    struct schema_list cursors;
+};
+SCHEMA_FOR(ask_recall);
 
 #endif

@@ -1,4 +1,4 @@
-/* requests/sharing: groups, agreements, permissions, sightings and requests for information. Each is answered with a document.
+/* requests_sharing: groups, agreements, permissions, sightings and requests for information. Each is answered with a document.
    node/control/requests.h explains the notation. */
 #ifdef REQUEST
 
@@ -52,15 +52,39 @@ VERB(ASK_REQUEST, "8", "alert receipts", TABLE(ask_number), BY_LOGIN, 0, topic_l
 #include "node/control/bodies.h"
 
 /* admins: in addition to this agency. */
-SCHEMA_STRUCT(ask_group_create, (WORD, "create"), (STR, name, 0, LIMIT_GROUP_NAME_BYTES), (NUMBER, enum tlp, ceiling, 0, TLP_RED),
-              (BOOL, hidden), (UINT, starts_ms), (UINT, ends_ms), (STR, purpose, 0, LIMIT_GROUP_TEXT_BYTES),
-              (NUMBER, enum roster_history, history, 0, ROSTER_HISTORY_ALL), (STRS, admins),
-              (NUMBER, uint8_t, threshold, 0, LIMIT_GROUP_ADMINS));
+struct ask_group_create {
+    struct bytes name;
+    enum tlp ceiling;
+    bool hidden;
+    uint64_t starts_ms;
+    uint64_t ends_ms;
+    struct bytes purpose;
+    enum roster_history history;
+    struct schema_list admins;
+    uint8_t threshold;
+};
+SCHEMA_FOR(ask_group_create);
+
 /* verb: "add" or "remove". */
-SCHEMA_STRUCT(ask_group_members, (STR, verb), (STR, name), (STRS_BEHIND, agencies));
+struct ask_group_members {
+    struct bytes verb;
+    struct bytes name;
+    struct schema_list agencies;
+};
+SCHEMA_FOR(ask_group_members);
+
 /* agreement, case_ref empty: none. */
-SCHEMA_STRUCT(ask_group_link, (WORD, "link"), (STR, name), (STR, agreement), (STR, case_ref));
-SCHEMA_STRUCT(ask_agreement_propose, (WORD, "propose"), (BIN, text));
+struct ask_group_link {
+    struct bytes name;
+    struct bytes agreement;
+    struct bytes case_ref;
+};
+SCHEMA_FOR(ask_group_link);
+
+struct ask_agreement_propose {
+    struct bytes text;
+};
+SCHEMA_FOR(ask_agreement_propose);
 
 enum { VERB_PERMISSION_ASK = 1, VERB_PERMISSION_GRANT, VERB_PERMISSION_DENY, VERB_PERMISSION_LIST, VERB_PERMISSION_WITHDRAW };
 struct ask_permission {
@@ -72,16 +96,25 @@ struct ask_permission {
     uint64_t until_ms; /* of a grant, as in struct permit */
     uint8_t codes;
 };
-SCHEMA_FIELDS(ask_permission, ask_permission, (UINT, verb), (STR, object), (STR_OR_NIL, other), (STRS, readers), (STR, reason));
-SCHEMA_FIELDS(ask_permission_grant, ask_permission, (UINT, verb), (STR, object), (STR_OR_NIL, other), (STRS, readers),
-              (UINT, until_ms), (UINT, codes, 0, PERMIT_CODES_MAX));
+SCHEMA_FOR(ask_permission);
+SCHEMA_AS(ask_permission_grant, ask_permission);
 
 /* author null: any. */
-SCHEMA_STRUCT_WHERE(ask_share, 0, it->readers.count > 0, (STR, object), (STR_OR_NIL, author), (STRS, readers));
+struct ask_share {
+    struct bytes object;
+    struct bytes author;
+    struct schema_list readers;
+};
+SCHEMA_FOR(ask_share);
+
 /* count: a number of sightings, or an opinion; 0 takes back all earlier reports of that kind. */
-SCHEMA_STRUCT_WHERE(ask_sighting, 0, it->kind != SIGHTING_OPINION || it->count <= OPINION_STRONGLY_AGREE, (STR, object),
-                    (STR_OR_NIL, author), (NUMBER, enum sighting_kind, kind, 0, SIGHTING_OPINION),
-                    (UINT, count, 0, SIGHTING_COUNT_MAX / 2));
+struct ask_sighting {
+    struct bytes object;
+    struct bytes author;
+    enum sighting_kind kind;
+    uint64_t count;
+};
+SCHEMA_FOR(ask_sighting);
 
 enum {
     VERB_REQUEST_SEND = 1,
@@ -94,19 +127,33 @@ enum {
     VERB_ALERT_RECEIPTS
 };
 /* A numeric verb, and the id of a request for information or an alert. */
-SCHEMA_STRUCT(ask_numbered, (UINT, verb), (STR, id));
+struct ask_numbered {
+    uint64_t verb;
+    struct bytes id;
+};
+SCHEMA_FOR(ask_numbered);
+
 struct ask_request_send {
     struct bytes asked;
     struct inquiry inquiry; /* without its id, the agency's id and the time; its own table limits the texts */
     struct bytes marks;     /* encoded; empty: none */
     enum tlp tlp;           /* TLP_NONE: TLP:AMBER */
 };
-SCHEMA_FIELDS_SHORT(ask_request_send, ask_request_send, 10, (IS, VERB_REQUEST_SEND), (STR, asked), (UINT, inquiry.kind),
-                    (UINT, inquiry.urgency), (UINT, inquiry.deadline_ms), (UINT, inquiry.about), (STR, inquiry.about_text),
-                    (STR, inquiry.legal_basis), (STR, inquiry.purpose), (STR, inquiry.text), (BIN, marks), (UINT, tlp, 0, TLP_RED));
+SCHEMA_FOR(ask_request_send);
 /* state: the next state. objects: ids. */
-SCHEMA_STRUCT(ask_request_tell, (IS, VERB_REQUEST_TELL), (STR, id),
-              (NUMBER, enum inquiry_state, state, INQUIRY_IN_WORK, INQUIRY_CANCEL_SENT), (STR, reason), (STRS, objects));
-SCHEMA_STRUCT(ask_request_extend, (IS, VERB_REQUEST_EXTEND), (STR, id), (UINT, by_ms), (STR, reason));
+struct ask_request_tell {
+    struct bytes id;
+    enum inquiry_state state;
+    struct bytes reason;
+    struct schema_list objects;
+};
+SCHEMA_FOR(ask_request_tell);
+
+struct ask_request_extend {
+    struct bytes id;
+    uint64_t by_ms;
+    struct bytes reason;
+};
+SCHEMA_FOR(ask_request_extend);
 
 #endif

@@ -1,6 +1,7 @@
 #define _GNU_SOURCE /* memmem */
 #include "node/formats/stix/references.h"
 
+#include "gossip/codec/schema_table.h"
 #include "node/formats/json/jsonwalk.h"
 #include "node/formats/values/stixid.h"
 
@@ -108,3 +109,5 @@ enum err references_each(struct references *references, struct bytes text, refer
     references->next = references->creator = false;
     return jsonwalk_run(references->walk, text, references, &fault);
 }
+
+SCHEMA(reference, STR(id), BOOL(inside));

@@ -3,12 +3,16 @@
 #ifndef NODE_REFERENCES_H
 #define NODE_REFERENCES_H
 
-#include "gossip/codec/schema_struct.h"
+#include "gossip/codec/schema.h"
 
 #define REFERENCES_MAX 65536 /* an object of the largest size has fewer */
 
 /* As whoever publishes tells the engine of it, in a list behind the object (CONTROL_ITEM_REFERS). `inside`: the same input has that object. */
-SCHEMA_STRUCT(reference, (STR, id), (BOOL, inside));
+struct reference {
+    struct bytes id;
+    bool inside;
+};
+SCHEMA_FOR(reference);
 
 struct references;
 struct references *references_new(void); /* null without memory */

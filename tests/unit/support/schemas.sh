@@ -4,8 +4,6 @@ set -eu
 export LC_ALL=C
 table='^(SCHEMA|LAYOUT)(_[A-Z]+)*\('
 
-# A table that is defined in a header is static, so that header is included.
-grep -lE '^SCHEMA_(STRUCT|FIELDS)' "$@" | sed 's/.*/#include "&"/'
 printf '#define SCHEMAS(X)'
 grep -ohE "${table}[a-z_0-9]+" "$@" | sed 's/.*(//' | sort -u | sed 's/.*/ X(&)/' | tr -d '\n'
 echo

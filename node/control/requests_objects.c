@@ -1,0 +1,20 @@
+/* The tables of the records in requests_objects.h. */
+#include "node/control/requests_objects.h"
+
+#include "gossip/codec/schema_table.h"
+
+SCHEMA(ask_held, UINT(after), BOOL(all));
+SCHEMA(ask_get, STR(id, 0, ITEM_ID_BYTES_MAX), STR_OR_NIL(author));
+SCHEMA_SHORT(ask_feed, 6, NULL, UINT(after), BOOL(follow), STR_OR_NIL(type, 0, ITEM_TYPE_BYTES_MAX), UINT(tlp_max, 0, TLP_RED),
+             STR_OR_NIL(author), UINT(limit), UINT(exit, POLICY_LOCAL, POLICY_CONSOLE), STR(filter, 0, FILTER_BYTES_MAX),
+             STR(subscription));
+SCHEMA_SHORT(ask_page, 9, NULL, UINT(after), UINT(after_us), UINT(labels), UINT(versions), UINT(limit),
+             UINT(exit, POLICY_LOCAL + 1, POLICY_EXIT_END - 1), STR(who, 0, TOKENS_NAME_BYTES_MAX),
+             STRS(types, 0, ITEM_TYPE_BYTES_MAX), STRS(ids, 0, ITEM_ID_BYTES_MAX), BOOL(scope.only), OWN(scope, scope));
+SCHEMA(told_page_end, UINT(count), UINT(after), BOOL(more));
+SCHEMA(ask_why, STR(id, 0, ITEM_ID_BYTES_MAX), STR(to));
+SCHEMA(ask_subscription_add, WORD("add"), STR(name), STR(filter, 0, FILTER_BYTES_MAX), UINT(tlp_max, 0, TLP_RED),
+       UINT(exit, POLICY_LOCAL, POLICY_CONSOLE), BOOL(from_start));
+SCHEMA(ask_subscription_rewind, WORD("rewind"), STR(name), UINT(cursor));
+SCHEMA_SHORT(ask_subscription_list, 1, NULL, WORD("list"), STR(after));
+SCHEMA(ask_subscription_test, WORD("test"), STR(name), STR(filter, 0, FILTER_BYTES_MAX), UINT(limit, 0, 10000));

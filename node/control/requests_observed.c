@@ -1,0 +1,11 @@
+/* The tables of the records in requests_observed.h. */
+#include "node/control/requests_observed.h"
+
+#include "gossip/codec/schema_table.h"
+
+SCHEMA(ask_observed_start, WORD("start"), STR(purpose), UINT(days));
+SCHEMA(told_observed_day, UINT(day), FIXED(key));
+SCHEMA(ask_observed_put, WORD("put"), UINT(day), BIN(fingerprints));
+SCHEMA(ask_observed_place, WORD("place"), BIN(start));
+SCHEMA(ask_observed_read, WORD("read"), UINT(day), BIN(start), UINT(at));
+SCHEMA(ask_observed_tell, WORD("tell"), UINT(value.kind), BIN(value.value), UINT(count));

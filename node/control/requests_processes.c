@@ -1,0 +1,12 @@
+/* The tables of the records in requests_processes.h. */
+#include "node/control/requests_processes.h"
+
+#include "gossip/codec/schema_table.h"
+
+SCHEMA(ask_watch, UINT(files));
+SCHEMA(told_newest, UINT(cursor), UINT(added_us), UINT(gone));
+SCHEMA(ask_keep, STR(who, 1, TOKENS_NAME_BYTES_MAX), STR(number), UINT(asked_ms), BIN(document, 0, CONTROL_KEPT_BYTES_MAX));
+SCHEMA(ask_kept, STR(who, 1, TOKENS_NAME_BYTES_MAX), STR(number));
+SCHEMA(ask_hook_tell, WORD("tell"), BIN(document), UINT(hooks), UINT(failing));
+SCHEMA(told_hook, UINT(number), STR(name));
+SCHEMA(told_reload, UINT(hooks), BOOL(changed));

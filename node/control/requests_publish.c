@@ -1,0 +1,10 @@
+/* The tables of the records in requests_publish.h. */
+#include "node/control/requests_publish.h"
+
+#include "gossip/codec/schema_table.h"
+
+SCHEMA_SHORT(ask_publish, 3, NULL, UINT(tlp, 0, TLP_RED), BOOL(to_all), STRS(recipients), STR(own_source),
+             UINT(exit, POLICY_LOCAL, POLICY_METRICS - 1), UINT(labels), STR(who, 0, TOKENS_NAME_BYTES_MAX), BOOL(scope.only),
+             OWN(scope, scope));
+SCHEMA(told_item, UINT(index), UINT(err), STR(rule), STR(reason));
+SCHEMA_SHORT(ask_recall, 4, NULL, UINT(cause), STR(reason, 1), BOOL(dry_run), STRS(ids), UINTS(cursors));

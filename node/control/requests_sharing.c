@@ -1,0 +1,35 @@
+/* The tables of the records in requests_sharing.h. */
+#include "node/control/requests_sharing.h"
+
+#include "gossip/codec/schema_table.h"
+
+SCHEMA(ask_group_create, WORD("create"), STR(name, 0, LIMIT_GROUP_NAME_BYTES), UINT(ceiling, 0, TLP_RED), BOOL(hidden),
+       UINT(starts_ms), UINT(ends_ms), STR(purpose, 0, LIMIT_GROUP_TEXT_BYTES), UINT(history, 0, ROSTER_HISTORY_ALL), STRS(admins),
+       UINT(threshold, 0, LIMIT_GROUP_ADMINS));
+SCHEMA(ask_group_members, STR(verb), STR(name), STRS_BEHIND(agencies));
+SCHEMA(ask_group_link, WORD("link"), STR(name), STR(agreement), STR(case_ref));
+SCHEMA(ask_agreement_propose, WORD("propose"), BIN(text));
+SCHEMA(ask_permission, UINT(verb), STR(object), STR_OR_NIL(other), STRS(readers), STR(reason));
+SCHEMA_OF(ask_permission_grant, ask_permission, UINT(verb), STR(object), STR_OR_NIL(other), STRS(readers), UINT(until_ms),
+          UINT(codes, 0, PERMIT_CODES_MAX));
+
+static bool ask_share_sound(const void *record) {
+    const struct ask_share *ask = record;
+    return ask->readers.count > 0;
+}
+SCHEMA_WITH(ask_share, 0, ask_share_sound, STR(object), STR_OR_NIL(author), STRS(readers));
+
+static bool ask_sighting_sound(const void *record) {
+    const struct ask_sighting *ask = record;
+    return ask->kind != SIGHTING_OPINION || ask->count <= OPINION_STRONGLY_AGREE;
+}
+SCHEMA_WITH(ask_sighting, 0, ask_sighting_sound, STR(object), STR_OR_NIL(author), UINT(kind, 0, SIGHTING_OPINION),
+            UINT(count, 0, SIGHTING_COUNT_MAX / 2));
+
+SCHEMA(ask_numbered, UINT(verb), STR(id));
+SCHEMA_SHORT(ask_request_send, 10, NULL, IS(VERB_REQUEST_SEND), STR(asked), UINT(inquiry.kind), UINT(inquiry.urgency),
+             UINT(inquiry.deadline_ms), UINT(inquiry.about), STR(inquiry.about_text), STR(inquiry.legal_basis),
+             STR(inquiry.purpose), STR(inquiry.text), BIN(marks), UINT(tlp, 0, TLP_RED));
+SCHEMA(ask_request_tell, IS(VERB_REQUEST_TELL), STR(id), UINT(state, INQUIRY_IN_WORK, INQUIRY_CANCEL_SENT), STR(reason),
+       STRS(objects));
+SCHEMA(ask_request_extend, IS(VERB_REQUEST_EXTEND), STR(id), UINT(by_ms), STR(reason));
