@@ -1,5 +1,5 @@
-/* agency_charter: the body of a charter: the nodes of an agency as its root keys list them, beside the chain's other records. For crypto/, and for
-   whoever shows one before it is signed. PROTOCOL.md 3.9 */
+/* agency_charter: the body of a charter: the nodes of an agency as its root keys list them, beside the chain's other records. For
+   crypto/, and for whoever shows one before it is signed. PROTOCOL.md 3.9 */
 #ifndef CRYPTO_AGENCY_CHARTER_H
 #define CRYPTO_AGENCY_CHARTER_H
 

@@ -212,8 +212,8 @@ static bool continues(const struct parts *longer, const struct parts *shorter) {
     return true;
 }
 
-/* 1: the first one counts; -1: the second; 0: no root key says so, and nobody need agree. Under one charter all have to, since an ops key can
-   make as many continuations as its holder likes: what root keys signed counts first, then the longer one. */
+/* 1: the first one counts; -1: the second; 0: no root key says so, and nobody need agree. Under one charter all have to, since an
+   ops key can make as many continuations as its holder likes: what root keys signed counts first, then the longer one. */
 static int weigh(const struct candidate *one, const struct candidate *two) {
     const struct agency *a = &one->agency, *b = &two->agency;
     if (a->generation != b->generation) return a->generation > b->generation ? 1 : -1;

@@ -63,7 +63,8 @@ static void merkle_node(uint8_t *out, const uint8_t *left, const uint8_t *right)
 
 /* The level above `count` nodes, written over them. */
 static void merkle_level(uint8_t *nodes, size_t count) {
-    for (size_t i = 0; i < count / 2; i++) merkle_node(nodes + i * HASH_BYTES, nodes + 2 * i * HASH_BYTES, nodes + (2 * i + 1) * HASH_BYTES);
+    for (size_t i = 0; i < count / 2; i++)
+        merkle_node(nodes + i * HASH_BYTES, nodes + 2 * i * HASH_BYTES, nodes + (2 * i + 1) * HASH_BYTES);
     if (count % 2 != 0) memcpy(nodes + count / 2 * HASH_BYTES, nodes + (count - 1) * HASH_BYTES, HASH_BYTES);
 }
 

@@ -25,7 +25,13 @@ static void permute(uint64_t a[static 25]) {
         const uint64_t c4 = a[4] ^ a[9] ^ a[14] ^ a[19] ^ a[24];
         const uint64_t d0 = c4 ^ turn(c1, 1), d1 = c0 ^ turn(c2, 1), d2 = c1 ^ turn(c3, 1), d3 = c2 ^ turn(c4, 1);
         const uint64_t d4 = c3 ^ turn(c0, 1);
-        for (uint64_t *row = a; row < a + 25; row += 5) row[0] ^= d0, row[1] ^= d1, row[2] ^= d2, row[3] ^= d3, row[4] ^= d4;
+        for (uint64_t *row = a; row < a + 25; row += 5) {
+            row[0] ^= d0;
+            row[1] ^= d1;
+            row[2] ^= d2;
+            row[3] ^= d3;
+            row[4] ^= d4;
+        }
         uint64_t moving = a[1];
         for (int i = 0; i < 24; i++) {
             uint64_t next = a[lane_next[i]];
@@ -34,8 +40,11 @@ static void permute(uint64_t a[static 25]) {
         }
         for (uint64_t *row = a; row < a + 25; row += 5) {
             const uint64_t r0 = row[0], r1 = row[1], r2 = row[2], r3 = row[3], r4 = row[4];
-            row[0] = r0 ^ (~r1 & r2), row[1] = r1 ^ (~r2 & r3), row[2] = r2 ^ (~r3 & r4);
-            row[3] = r3 ^ (~r4 & r0), row[4] = r4 ^ (~r0 & r1);
+            row[0] = r0 ^ (~r1 & r2);
+            row[1] = r1 ^ (~r2 & r3);
+            row[2] = r2 ^ (~r3 & r4);
+            row[3] = r3 ^ (~r4 & r0);
+            row[4] = r4 ^ (~r0 & r1);
         }
         a[0] ^= round_constants[round];
     }

@@ -1,4 +1,5 @@
-/* keccak: SHA-3 and SHAKE (FIPS 202), for ML-KEM, which is made of them. Everything else here hashes with BLAKE2b (crypto/hash.h). */
+/* keccak: SHA-3 and SHAKE (FIPS 202), for ML-KEM, which is made of them. Everything else here hashes with BLAKE2b
+   (crypto/hash.h). */
 #ifndef CRYPTO_KECCAK_H
 #define CRYPTO_KECCAK_H
 

@@ -6,9 +6,9 @@ uint64_t layout_number(const void *member, size_t size) {
     uint64_t eight;
     switch (size) {
     case 1: return *(const uint8_t *)member;
-    case 2: return memcpy(&two, member, size), two;
-    case 4: return memcpy(&four, member, size), four;
-    default: return memcpy(&eight, member, sizeof eight), eight;
+    case 2: memcpy(&two, member, size); return two;
+    case 4: memcpy(&four, member, size); return four;
+    default: memcpy(&eight, member, sizeof eight); return eight;
     }
 }
 

@@ -1,4 +1,5 @@
-/* layout: records of numbers of fixed width, big-endian, and of bytes as they are: one table of the fields, for writing and for reading. */
+/* layout: records of numbers of fixed width, big-endian, and of bytes as they are: one table of the fields, for writing and for
+   reading. */
 #ifndef CRYPTO_LAYOUT_H
 #define CRYPTO_LAYOUT_H
 

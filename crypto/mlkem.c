@@ -63,7 +63,8 @@ static void numbers_read(poly out, const uint8_t *in, unsigned bits) {
     for (size_t i = 0; i < N; i++) {
         for (; count < bits; count += 8) held |= (uint32_t)*in++ << count;
         out[i] = (uint16_t)(held & ((1u << bits) - 1));
-        held >>= bits, count -= bits;
+        held >>= bits;
+        count -= bits;
     }
 }
 

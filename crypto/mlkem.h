@@ -1,8 +1,9 @@
 /* mlkem: ML-KEM-1024 (FIPS 203), the half of a pair's secret that a quantum computer does not open. PROTOCOL.md 5.15
 
-   Debian 12 has no library with it: its libsodium, OpenSSL, GnuTLS, nettle and Botan are older than the standard. So it is written here, for one
-   parameter set, in the standard's own steps and without a branch or an index that depends on a secret (tests/unit/crypto/test_mlkem, which also has the
-   published vectors). Three functions are all that others use: libcrypto 3.5, say, can take their place. */
+   Debian 12 has no library with it: its libsodium, OpenSSL, GnuTLS, nettle and Botan are older than the standard. So it is written
+   here, for one parameter set, in the standard's own steps and without a branch or an index that depends on a secret
+   (tests/unit/crypto/test_mlkem, which also has the published vectors). Three functions are all that others use: libcrypto 3.5,
+   say, can take their place. */
 #ifndef CRYPTO_MLKEM_H
 #define CRYPTO_MLKEM_H
 

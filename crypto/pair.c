@@ -46,7 +46,10 @@ enum err pair_seal(struct buf *body, const struct epoch_author *author, const st
     uint8_t *head = buf_grow(body, PAIR_HEAD_BYTES + count * PAIR_TEXT_BYTES);
     if (!head) return buf_result(body);
     random_bytes(random, ephemeral, sizeof ephemeral);
-    head[0] = VERSION, head[1] = SUITE, head[2] = (uint8_t)count, head[3] = 0;
+    head[0] = VERSION;
+    head[1] = SUITE;
+    head[2] = (uint8_t)count;
+    head[3] = 0;
     crypto_scalarmult_base(head + 4, ephemeral);
     enum err err = OK;
     for (size_t i = 0; i < count && err == OK; i++) {

@@ -1,5 +1,5 @@
-/* pair: the secret that an author shares with one reader beside the X25519 key of an epoch's slot, by ML-KEM: made once for each prekey, and told in an
-   entry that hides for whom it is. PROTOCOL.md 5.15 */
+/* pair: the secret that an author shares with one reader beside the X25519 key of an epoch's slot, by ML-KEM: made once for each
+   prekey, and told in an entry that hides for whom it is. PROTOCOL.md 5.15 */
 #ifndef CRYPTO_PAIR_H
 #define CRYPTO_PAIR_H
 

@@ -1,4 +1,5 @@
-/* sign_key: a signing key wherever it lives: its seed is here, or a function has the string signed elsewhere, as in a hardware token. */
+/* sign_key: a signing key wherever it lives: its seed is here, or a function has the string signed elsewhere, as in a hardware
+   token. */
 #ifndef CRYPTO_SIGN_KEY_H
 #define CRYPTO_SIGN_KEY_H
 

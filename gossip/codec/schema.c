@@ -49,7 +49,8 @@ static bool row_rises(const struct schema_field *field, const uint8_t *row) {
     const uint8_t *at = field->kind == SCHEMA_RECORD ? row + by->at : row;
     struct bytes before, text;
     if (by->kind == SCHEMA_FIXED) return memcmp(at - field->size, at, by->size) < 0;
-    memcpy(&before, at - field->size, sizeof before), memcpy(&text, at, sizeof text);
+    memcpy(&before, at - field->size, sizeof before);
+    memcpy(&text, at, sizeof text);
     return bytes_compare(before, text) < 0;
 }
 
@@ -188,8 +189,14 @@ static bool value_write(struct buf *out, const struct schema_field *field, const
     default: break;
     }
     memcpy(&text, at, sizeof text);
-    if (field->or_nil && !text.data) return pack_write_nil(out), true;
-    field->kind == SCHEMA_BIN ? pack_write_bin(out, text) : pack_write_str(out, text);
+    if (field->or_nil && !text.data) {
+        pack_write_nil(out);
+        return true;
+    }
+    if (field->kind == SCHEMA_BIN)
+        pack_write_bin(out, text);
+    else
+        pack_write_str(out, text);
     return text_fits(field, text) && (field->kind != SCHEMA_STR || pack_utf8_valid(text));
 }
 
@@ -292,7 +299,8 @@ static enum err list_read(uint8_t *at, const struct schema_field *field, uint32_
     return err;
 }
 
-/* So many times as many rows as there may be are looked at, to tell a broken text from one that says too much; a partner may send a million. */
+/* So many times as many rows as there may be are looked at, to tell a broken text from one that says too much; a partner may send a
+   million. */
 #define ROWS_TIMES_READ 16
 
 static enum err rows_read(uint8_t *at, const struct schema_field *field, struct pack_reader *reader) {
@@ -335,7 +343,10 @@ static enum err fields_read(uint8_t *out, const struct schema *schema, struct pa
     const bool layout = schema->form == SCHEMA_LAYOUT;
     size_t count = layout ? schema->count : pack_read_array(reader), values = 0;
     enum err err = OK;
-    if (rest_of(schema) && count + 1 >= schema->count) values = count + 1 - schema->count, count = schema->count;
+    if (rest_of(schema) && count + 1 >= schema->count) {
+        values = count + 1 - schema->count;
+        count = schema->count;
+    }
     if (count < least || count > schema->count) return ERR_FORMAT;
     if (schema->form == SCHEMA_EITHER && count > least && count < schema->count) return ERR_FORMAT;
     for (size_t i = 0; i < count && !(layout && i >= least && reader->cursor.left == 0); i++) {

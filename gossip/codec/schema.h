@@ -1,14 +1,17 @@
-/* schema: a record as a table of its fields. Encoding, strict decoding, the limits of each field, its description and its tests follow from the table.
+/* schema: a record as a table of its fields. Encoding, strict decoding, the limits of each field, its description and its tests
+   follow from the table.
 
        struct grant {
            struct bytes object_id;
            uint8_t reader[AGENCY_ID_BYTES];
            uint64_t until_ms;
        };
-       SCHEMA_FOR(grant);     declares grant_write(), grant_read() and grant_schema(). In one .c file stands the table (schema_table.h):
+       SCHEMA_FOR(grant);     declares grant_write(), grant_read() and grant_schema(). In one .c file stands the table
+                              (schema_table.h):
 
        SCHEMA(grant, IS(1), STR(object_id, 1, 256), FIXED(reader), UINT(until_ms));
-   A record is its fields in the table's order, as a canonical MessagePack array or (LAYOUT) in a fixed layout. Every table is tested and fuzzed (tests/unit/support/schemas.h). */
+   A record is its fields in the table's order, as a canonical MessagePack array or (LAYOUT) in a fixed layout. Every table is
+   tested and fuzzed (tests/unit/support/schemas.h). */
 #ifndef GOSSIP_SCHEMA_H
 #define GOSSIP_SCHEMA_H
 
@@ -77,8 +80,8 @@ struct schema {
     size_t count;
 };
 
-/* A field of many values: encoded, one behind the other. The reader of a record has checked them; pack_read_ or schema_read take them from
-   pack_reader_of(values). */
+/* A field of many values: encoded, one behind the other. The reader of a record has checked them; pack_read_ or schema_read take
+   them from pack_reader_of(values). */
 struct schema_list {
     uint32_t count;
     struct bytes values;

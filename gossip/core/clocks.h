@@ -1,5 +1,5 @@
-/* clocks: is this node's clock right? What is over by it is hidden at once, but erased, recalled and renewed only when the answer is yes: a
-   clock that is wrong for a minute must destroy nothing that is valid. Pure: both times are handed in. PROTOCOL.md 5.13
+/* clocks: is this node's clock right? What is over by it is hidden at once, but erased, recalled and renewed only when the answer
+   is yes: a clock that is wrong for a minute must destroy nothing that is valid. Pure: both times are handed in. PROTOCOL.md 5.13
 
    Partners' nodes say in HELLO what time they have (6.8). Of each agency the newest word counts, so that none has more than one. */
 #ifndef GOSSIP_CLOCKS_H
@@ -14,8 +14,9 @@
 #define CLOCKS_ALONE_MS  (24ull * 3600 * 1000) /* a clock that goes on so long is taken as it is while nobody else can tell */
 #define CLOCKS_TELL_MS   (60ull * 1000) /* after a start, or when it was set, links open and partners tell their time within this */
 #define CLOCKS_RENEW_MS  (720ull * 3600 * 1000) /* with so much left of a certificate the next one is made: 30 days */
-#define CLOCKS_LATE_MS   (240ull * 3600 * 1000) /* and with so much, 10 days, by the partners' time if this clock is not confirmed */
-#define CLOCKS_LAW_MS    (168ull * 3600 * 1000) /* what the law wants erased waits no longer for a clock to be confirmed: 7 days */
+/* and with so much, 10 days, by the partners' time if this clock is not confirmed */
+#define CLOCKS_LATE_MS (240ull * 3600 * 1000)
+#define CLOCKS_LAW_MS  (168ull * 3600 * 1000) /* what the law wants erased waits no longer for a clock to be confirmed: 7 days */
 
 /* What an agency's node said: its clock minus our monotonic one. */
 struct clocks_word {
@@ -54,8 +55,8 @@ struct clocks {
 
 void clocks_hear(struct clocks *clocks, const uint8_t agency_id[static AGENCY_ID_BYTES], uint64_t clock_ms, uint64_t monotonic_ms);
 
-/* After the first look: a moment before the start at which it was confirmed, by both clocks. The monotonic one counts from the machine's start:
-   when both went on alike nobody has set the clock since. */
+/* After the first look: a moment before the start at which it was confirmed, by both clocks. The monotonic one counts from the
+   machine's start: when both went on alike nobody has set the clock since. */
 void clocks_resume(struct clocks *clocks, uint64_t clock_ms, uint64_t monotonic_ms, bool by_person);
 
 /* An operator says that this clock is right. */
@@ -76,7 +77,8 @@ static inline bool clocks_alike(int64_t ahead_ms) {
 /* Up to when what is over may be erased by now; 0: nothing may. */
 uint64_t clocks_erase_ms(const struct clocks *clocks, uint64_t clock_ms, uint64_t monotonic_ms);
 
-/* The earliest that it can be, by whatever is known: a date behind that may come from a clock that is ahead. 0: partners are still to be heard. */
+/* The earliest that it can be, by whatever is known: a date behind that may come from a clock that is ahead. 0: partners are still
+   to be heard. */
 uint64_t clocks_earliest_ms(const struct clocks *clocks, uint64_t clock_ms, uint64_t monotonic_ms);
 
 /* The best that is known: this clock, or what partners say while it is not confirmed. For dates that have to be written now. */

@@ -1,5 +1,5 @@
-/* lacking: the payloads of one log that this node should hold and that it does not take, or cannot read, and why. Those that it still asks for
-   stand in log.h. Peers hear the sums: PROTOCOL.md 6.7 */
+/* lacking: the payloads of one log that this node should hold and that it does not take, or cannot read, and why. Those that it
+   still asks for stand in log.h. Peers hear the sums: PROTOCOL.md 6.7 */
 #ifndef GOSSIP_LACKING_H
 #define GOSSIP_LACKING_H
 

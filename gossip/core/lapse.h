@@ -1,5 +1,5 @@
-/* lapse: links with a node whose certificate has ended, or whose partner's has. The keys are still those that the pinned root vouches for,
-   so the two may connect, and tell each other newer chains of their agencies and nothing else. PROTOCOL.md 6.1 */
+/* lapse: links with a node whose certificate has ended, or whose partner's has. The keys are still those that the pinned root
+   vouches for, so the two may connect, and tell each other newer chains of their agencies and nothing else. PROTOCOL.md 6.1 */
 #ifndef GOSSIP_LAPSE_H
 #define GOSSIP_LAPSE_H
 

@@ -5,7 +5,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* PROTOCOL.md 6.7: what this node lacks of the common logs and does not ask for, and why: told to their authors, and to whoever asks by VERIFY. */
+/* PROTOCOL.md 6.7: what this node lacks of the common logs and does not ask for, and why: told to their authors, and to whoever
+   asks by VERIFY. */
 
 /* --- what is lacking here --- */
 

@@ -1,7 +1,7 @@
 #include "gossip/core/core.h"
 
-/* PROTOCOL.md 6.9: statements for one node alone. They stand in no log, so that nobody else sees who said something. What is not confirmed by SAID is
-   said again by the caller, which keeps it. */
+/* PROTOCOL.md 6.9: statements for one node alone. They stand in no log, so that nobody else sees who said something. What is not
+   confirmed by SAID is said again by the caller, which keeps it. */
 
 void say_send(struct gossip *gossip, const struct event *event) {
     struct peer *peer = peers_find(&gossip->peers, event->say.node_id);

@@ -1,5 +1,5 @@
-/* sister: `direct` blocks that other nodes of this agency published, and readers who still waited for them. They may fetch them here, so that no object is lost with the node
-   that wrote it. gossip/AGENCY.md */
+/* sister: `direct` blocks that other nodes of this agency published, and readers who still waited for them. They may fetch them
+   here, so that no object is lost with the node that wrote it. gossip/AGENCY.md */
 #ifndef GOSSIP_SISTER_H
 #define GOSSIP_SISTER_H
 

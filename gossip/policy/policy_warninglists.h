@@ -1,5 +1,5 @@
-/* policy_warninglists: which of MISP's warninglists the policy file enables for the never-block list (deploy/manual/POLICY.md 9). The core
-   does not look at them. */
+/* policy_warninglists: which of MISP's warninglists the policy file enables for the never-block list (deploy/manual/POLICY.md 9).
+   The core does not look at them. */
 #ifndef GOSSIP_POLICY_WARNINGLISTS_H
 #define GOSSIP_POLICY_WARNINGLISTS_H
 

@@ -1,6 +1,6 @@
-/* features: what a node understands beyond the first released version, as it announces it in HELLO (PROTOCOL.md 6.1), and what time it has. A
-   later version sends new messages, item forms, kinds of observables and statements only to nodes that announced the feature which they belong
-   to. */
+/* features: what a node understands beyond the first released version, as it announces it in HELLO (PROTOCOL.md 6.1), and what time
+   it has. A later version sends new messages, item forms, kinds of observables and statements only to nodes that announced the
+   feature which they belong to. */
 #ifndef GOSSIP_FEATURES_H
 #define GOSSIP_FEATURES_H
 
@@ -8,8 +8,8 @@
 
 #include <string.h>
 
-/* The field of HELLO: these 8 bytes, then 64 bits: the minutes since 1970 by the sender's clock in the upper half (0: not told), features in the
-   lower one. The released version fills it with random bytes, and announces nothing. */
+/* The field of HELLO: these 8 bytes, then 64 bits: the minutes since 1970 by the sender's clock in the upper half (0: not told),
+   features in the lower one. The released version fills it with random bytes, and announces nothing. */
 #define FEATURES_MARK        "comity+f"
 #define FEATURES_MARK_BYTES  8
 #define FEATURES_FIELD_BYTES 16

@@ -1,5 +1,5 @@
-/* group_reply: what agencies say to a group beside its roster. A member: that it agrees to belong to the group, or leaves it. An admin: to which agreement and
-   case the group belongs. PROTOCOL.md 5.7 */
+/* group_reply: what agencies say to a group beside its roster. A member: that it agrees to belong to the group, or leaves it. An
+   admin: to which agreement and case the group belongs. PROTOCOL.md 5.7 */
 #ifndef GOSSIP_GROUP_REPLY_H
 #define GOSSIP_GROUP_REPLY_H
 

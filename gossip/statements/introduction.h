@@ -1,5 +1,5 @@
-/* introduction: an agency vouches for another one: it hands that one's card on to partners, as a statement in its own log. What they make of it is up to
-   them. PROTOCOL.md 5.14 */
+/* introduction: an agency vouches for another one: it hands that one's card on to partners, as a statement in its own log. What
+   they make of it is up to them. PROTOCOL.md 5.14 */
 #ifndef GOSSIP_INTRODUCTION_H
 #define GOSSIP_INTRODUCTION_H
 

@@ -27,8 +27,14 @@ void invitation_code_write(char out[static INVITATION_CODE_BYTES], const struct 
     uint32_t bits = 0;
     unsigned held = 0, next = 0;
     for (unsigned i = 0; i < INVITATION_SECRET_CHARS; i++) {
-        while (held < 5 && next < INVITATION_SECRET_BYTES) bits = bits << 8 | code->secret[next++], held += 8;
-        if (held < 5) bits = bits << CHECK_BITS | check_of(code->secret), held += CHECK_BITS;
+        while (held < 5 && next < INVITATION_SECRET_BYTES) {
+            bits = bits << 8 | code->secret[next++];
+            held += 8;
+        }
+        if (held < 5) {
+            bits = bits << CHECK_BITS | check_of(code->secret);
+            held += CHECK_BITS;
+        }
         if (i > 0 && i % GROUP_CHARS == 0) text[size++] = '-';
         held -= 5;
         text[size++] = alphabet[bits >> held & 31];
@@ -73,8 +79,12 @@ static enum err secret_read(struct invitation_code *out, const char *text, char 
         }
         count++;
         if (count > INVITATION_SECRET_CHARS) continue;
-        bits = bits << 5 | (uint32_t)value, held += 5;
-        if (held >= 8 && next < INVITATION_SECRET_BYTES) held -= 8, out->secret[next++] = (uint8_t)(bits >> held);
+        bits = bits << 5 | (uint32_t)value;
+        held += 5;
+        if (held >= 8 && next < INVITATION_SECRET_BYTES) {
+            held -= 8;
+            out->secret[next++] = (uint8_t)(bits >> held);
+        }
     }
     if (count != INVITATION_SECRET_CHARS) {
         snprintf(problem, INVITATION_PROBLEM_BYTES, "behind the last '/' stand %u characters, and a code has %d there: %s", count,

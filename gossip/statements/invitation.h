@@ -1,5 +1,5 @@
-/* invitation: two agencies exchange their cards by a code that one reads to the other: "node.cert.example/7K4M-...", the address of the one that
-   invites and 128 random bits. Both derive the same keys from it. PROTOCOL.md 3.10 */
+/* invitation: two agencies exchange their cards by a code that one reads to the other: "node.cert.example/7K4M-...", the address of
+   the one that invites and 128 random bits. Both derive the same keys from it. PROTOCOL.md 3.10 */
 #ifndef GOSSIP_INVITATION_H
 #define GOSSIP_INVITATION_H
 
@@ -26,7 +26,8 @@ struct invitation_code {
 };
 
 void invitation_code_write(char out[static INVITATION_CODE_BYTES], const struct invitation_code *code);
-/* As people read, write and paste it: lower case, blanks and line breaks anywhere, O for 0, I and L for 1. ERR_SYNTAX with what is wrong with it. */
+/* As people read, write and paste it: lower case, blanks and line breaks anywhere, O for 0, I and L for 1. ERR_SYNTAX with what is
+   wrong with it. */
 enum err invitation_code_read(struct invitation_code *out, struct bytes text,
                               char problem[static INVITATION_PROBLEM_BYTES]) MUST_USE;
 

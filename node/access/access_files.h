@@ -1,5 +1,6 @@
-/* access_files: the files in DIR that say who may use the node's services: a line each, that begins with a name, with tabs between its fields. Lines that the agency's other nodes told of
-   stand in them as well (node/engine/sharing/shared_access.h), each behind the comment ACCESS_ELSEWHERE. Commands and the engine change these files, one at a time. */
+/* access_files: the files in DIR that say who may use the node's services: a line each, that begins with a name, with tabs between
+   its fields. Lines that the agency's other nodes told of stand in them as well (node/engine/sharing/shared_access.h), each behind
+   the comment ACCESS_ELSEWHERE. Commands and the engine change these files, one at a time. */
 #ifndef NODE_ACCESS_FILES_H
 #define NODE_ACCESS_FILES_H
 
@@ -8,7 +9,8 @@
 #define ACCESS_LOCK      "access.lock" /* in DIR; flock */
 #define ACCESS_ELSEWHERE "# from another node of this agency:"
 
-/* Numbers are told to other nodes: never used twice. A new file is a row in access_files.c. Behind the files stands what is shared like their lines, and kept elsewhere. */
+/* Numbers are told to other nodes: never used twice. A new file is a row in access_files.c. Behind the files stands what is shared
+   like their lines, and kept elsewhere. */
 enum access_file {
     ACCESS_TOKENS = 1,
     ACCESS_CLIENTS = 2,

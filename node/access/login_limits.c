@@ -28,11 +28,16 @@ static struct login_bucket *bucket_of(struct login_limits *limits, enum login_li
 static size_t kinds_of(enum login_limit kinds[static 2], uint64_t keys[static 2], const struct login_try *by) {
     size_t count = 0;
     if (by->device != 0) {
-        kinds[0] = LOGIN_DEVICE, keys[0] = by->device;
+        kinds[0] = LOGIN_DEVICE;
+        keys[0] = by->device;
         return 1;
     }
-    kinds[count] = LOGIN_ADDRESS, keys[count++] = by->address;
-    if (by->account != 0) kinds[count] = LOGIN_ACCOUNT, keys[count++] = by->account;
+    kinds[count] = LOGIN_ADDRESS;
+    keys[count++] = by->address;
+    if (by->account != 0) {
+        kinds[count] = LOGIN_ACCOUNT;
+        keys[count++] = by->account;
+    }
     return count;
 }
 

@@ -45,7 +45,8 @@ struct users {
     size_t count, capacity;
 };
 
-/* ERR_SYNTAX with the number of the bad line, ERR_EXISTS (a name stands twice), ERR_LIMIT, ERR_MEMORY; release with users_free, also after an error. */
+/* ERR_SYNTAX with the number of the bad line, ERR_EXISTS (a name stands twice), ERR_LIMIT, ERR_MEMORY; release with users_free,
+   also after an error. */
 enum err users_parse(struct users *out, struct bytes file, size_t *line) MUST_USE;
 void users_free(struct users *users);
 void users_write(struct buf *out, const struct users *users);

@@ -35,7 +35,8 @@ static void confirmed_count(const struct conduct *conduct, double *confirmed) {
     }
 }
 
-/* *parts, for each source: 1 as often as it was confirmed elsewhere, less where it speaks against the accused more often than that. */
+/* *parts, for each source: 1 as often as it was confirmed elsewhere, less where it speaks against the accused more often than
+   that. */
 static bool parts_make(const struct conduct *conduct, double **parts) {
     size_t sources = conduct->estimate->source_count;
     double *confirmed = *parts = calloc(2 * sources + 1, sizeof **parts), *against = confirmed + sources;

@@ -1,6 +1,7 @@
-/* conduct: how many of the values that a source reports do others know to be false? Their words count as in the estimate of reliability.h: sources that are one
-   voice count once, a newcomer's word does not count, and no record makes a word more than 95 % sure. Besides, a source speaks against another one only as often
-   as it was confirmed elsewhere. So a group that lies together brings nobody into disrepute. Pure. */
+/* conduct: how many of the values that a source reports do others know to be false? Their words count as in the estimate of
+   reliability.h: sources that are one voice count once, a newcomer's word does not count, and no record makes a word more than 95 %
+   sure. Besides, a source speaks against another one only as often as it was confirmed elsewhere. So a group that lies together
+   brings nobody into disrepute. Pure. */
 #ifndef NODE_CONDUCT_H
 #define NODE_CONDUCT_H
 

@@ -5,7 +5,8 @@
 #include <string.h>
 
 void related_free(struct related *related) {
-    free(related->nodes), free(related->table);
+    free(related->nodes);
+    free(related->table);
     arena_free(&related->texts);
     *related = (struct related){0};
 }
@@ -32,7 +33,9 @@ static bool grow(struct related *related) {
         return false;
     }
     free(related->table);
-    related->table = table, related->slots = 2 * capacity, related->capacity = capacity;
+    related->table = table;
+    related->slots = 2 * capacity;
+    related->capacity = capacity;
     if (related->count == 0) related->nodes[related->count++] = (struct related_node){0};
     for (uint32_t i = 1; i < related->count; i++) table[slot_of(related, nodes[i].object, nodes[i].key)] = i;
     return true;
@@ -83,7 +86,10 @@ void related_link(struct related *related, uint32_t number, uint32_t end) {
     struct related_node *node = &related->nodes[number], *to = &related->nodes[end];
     if (end == 0 || end == number || node->degree == 0 || to->done) return;
     double share = node->strength * share_of(node);
-    if (share > to->share) to->share = share, to->from = number;
+    if (share > to->share) {
+        to->share = share;
+        to->from = number;
+    }
     /* Several links add up, but what an object says of its values it says once. */
     to->strength = to->object ? fmin(1, to->strength + share) : fmax(to->strength, share);
 }

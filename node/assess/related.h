@@ -1,14 +1,15 @@
 /* related: finds the values and objects related to a value, through objects that name several values or refer to each other.
-   Follows the strongest link first; a link through something that many objects share is weak (deploy/manual/RELATED.md has the rules).
-   Pure: the caller does the lookups. */
+   Follows the strongest link first; a link through something that many objects share is weak (deploy/manual/RELATED.md has the
+   rules). Pure: the caller does the lookups. */
 #ifndef NODE_RELATED_H
 #define NODE_RELATED_H
 
 #include "node/formats/text/arena.h"
 
-#define RELATED_SHOWN      0.33 /* weaker results are shown only on request: see the measurement in deploy/manual/RELATED.md */
-#define RELATED_FOLLOWED   0.05 /* nothing weaker is looked up */
-#define RELATED_HOSTED     0.9 /* of what an object counts whose names all stand where anybody gets one (dynamic DNS) is taken away */
+#define RELATED_SHOWN    0.33 /* weaker results are shown only on request: see the measurement in deploy/manual/RELATED.md */
+#define RELATED_FOLLOWED 0.05 /* nothing weaker is looked up */
+/* of what an object counts whose names all stand where anybody gets one (dynamic DNS) is taken away */
+#define RELATED_HOSTED     0.9
 #define RELATED_VALUES_BIG 50 /* an object with more values is a list: it says less of each */
 #define RELATED_ASKED_BIG  10 /* a value that is asked for, and stands in more objects, says less of each */
 

@@ -92,7 +92,10 @@ static void claims_judge(struct work *work) {
         votes_weigh(work, from, to);
         for (size_t i = from; i < to; i++) odds += work->weights[i];
         all->truth[claim] = chance(odds);
-        if (to - from > 1) sum += all->truth[claim], count++;
+        if (to - from > 1) {
+            sum += all->truth[claim];
+            count++;
+        }
     }
     double share = (sum + PRIOR_VOTES / 2) / (count + PRIOR_VOTES);
     all->prior = bounded(log(share / (1 - share)), PRIOR_MAX);
@@ -139,13 +142,15 @@ static void sources_judge(struct work *work) {
         double right = right_of(alone->counts) + right_of(gathered->counts),
                wrong = wrong_of(alone->counts) + wrong_of(gathered->counts);
         double usual = (right + COIN) / (right + wrong + 2 * COIN);
-        record_settle(alone, usual), record_settle(gathered, usual);
+        record_settle(alone, usual);
+        record_settle(gathered, usual);
     }
 }
 
 /* --- who is the same voice --- */
 
-/* How disputed a claim is: 0 when nobody or one alone stands against the others, a half with two on the smaller side, towards 1 with more. */
+/* How disputed a claim is: 0 when nobody or one alone stands against the others, a half with two on the smaller side, towards 1
+   with more. */
 static double split_of(const struct reliability *all, uint32_t claim) {
     size_t from = all->firsts[claim], to = all->firsts[claim + 1], yes = 0;
     for (size_t i = from; i < to; i++) yes += all->votes[i].yes;
@@ -202,20 +207,25 @@ static enum err blocs_find(struct work *work) {
     struct habit *habits = calloc(all->source_count + 1u, sizeof *habits);
     double square = 0, sum = 0, count = 0;
     if (!means || !habits) {
-        free(means), free(habits);
+        free(means);
+        free(habits);
         return ERR_MEMORY;
     }
     for (uint32_t claim = 0; claim < all->claim_count; claim++) {
         double split = split_of(all, claim);
         for (size_t i = all->firsts[claim], to = all->firsts[claim + 1]; i < to; i++) {
             struct habit *habit = &habits[all->votes[i].source];
-            habit->votes++, habit->disputed += split, habit->calm += split <= 0;
+            habit->votes++;
+            habit->disputed += split;
+            habit->calm += split <= 0;
             for (size_t k = i + 1; k < to; k++) {
                 if (all->votes[i].yes != all->votes[k].yes) continue;
                 uint32_t one = all->votes[i].source, other = all->votes[k].source;
                 *pair(work->together, all, one < other ? one : other, one < other ? other : one) += 1;
                 *pair(work->disputed, all, one < other ? one : other, one < other ? other : one) += (float)split;
-                sum += split, square += split * split, count++;
+                sum += split;
+                square += split * split;
+                count++;
             }
         }
     }
@@ -231,7 +241,8 @@ static enum err blocs_find(struct work *work) {
             double excess = (double)*pair(work->disputed, all, one, other) - expected;
             if (met >= BLOC_LEAST) *pair(work->blocs, all, one, other) = (float)voice(excess / (deviation * sqrt(met) + 0.01));
         }
-    free(means), free(habits);
+    free(means);
+    free(habits);
     blocs_gather(work);
     return OK;
 }
@@ -240,7 +251,8 @@ static enum err blocs_find(struct work *work) {
 static void voices_find(struct work *work) {
     struct reliability *all = work->out;
     size_t bytes = sizeof(float) * all->source_count * all->source_count;
-    memset(work->errors, 0, bytes), memset(work->by_chance, 0, bytes);
+    memset(work->errors, 0, bytes);
+    memset(work->by_chance, 0, bytes);
     for (uint32_t claim = 0; claim < all->claim_count; claim++)
         for (size_t i = all->firsts[claim], to = all->firsts[claim + 1]; i < to; i++)
             for (size_t k = i + 1; k < to; k++) {
@@ -309,8 +321,10 @@ enum err reliability_estimate(struct reliability *out, const struct reliability_
                         .together = calloc(5 * pairs + 1, sizeof(float))};
     enum err err = ERR_MEMORY;
     if (out->sources && out->truth && out->same && out->firsts && work.weights && work.gathered && work.records && work.together) {
-        work.disputed = work.together + pairs, work.blocs = work.disputed + pairs;
-        work.errors = work.blocs + pairs, work.by_chance = work.errors + pairs;
+        work.disputed = work.together + pairs;
+        work.blocs = work.disputed + pairs;
+        work.errors = work.blocs + pairs;
+        work.by_chance = work.errors + pairs;
         err = votes_index(out);
         if (err == OK) err = blocs_find(&work);
         for (size_t i = 0; i < 2 * (size_t)source_count; i++)
@@ -320,14 +334,23 @@ enum err reliability_estimate(struct reliability *out, const struct reliability_
             sources_judge(&work);
             voices_find(&work);
         }
-        if (err == OK) claims_judge(&work), result_fill(&work);
+        if (err == OK) {
+            claims_judge(&work);
+            result_fill(&work);
+        }
     }
-    free(work.weights), free(work.gathered), free(work.records), free(work.together);
+    free(work.weights);
+    free(work.gathered);
+    free(work.records);
+    free(work.together);
     if (err != OK) reliability_free(out);
     return err;
 }
 
 void reliability_free(struct reliability *reliability) {
-    free(reliability->sources), free(reliability->truth), free(reliability->same), free(reliability->firsts);
+    free(reliability->sources);
+    free(reliability->truth);
+    free(reliability->same);
+    free(reliability->firsts);
     *reliability = (struct reliability){0};
 }

@@ -1,6 +1,7 @@
-/* reliability: how far a source's word goes, and whether a claim is true, from who said what of it. Sources are judged by others alone that are
-   independent of them: those that come together where there is dispute, or make the same errors, count as one. Weights are capped, and who was never
-   confirmed has none. The node and the simulated community (tests/community/) share this one estimator. Pure. */
+/* reliability: how far a source's word goes, and whether a claim is true, from who said what of it. Sources are judged by others
+   alone that are independent of them: those that come together where there is dispute, or make the same errors, count as one.
+   Weights are capped, and who was never confirmed has none. The node and the simulated community (tests/community/) share this one
+   estimator. Pure. */
 #ifndef NODE_RELIABILITY_H
 #define NODE_RELIABILITY_H
 

@@ -67,7 +67,8 @@ enum err spans_remove(struct spans *spans, uint64_t from, uint64_t until) {
         if (cut_from > span.from && cut_until < span.until) {
             memmove(spans->list + at + 1, spans->list + at, (spans->count - at) * sizeof *spans->list);
             spans->count++;
-            spans->list[at].until = cut_from, spans->list[at + 1].from = cut_until;
+            spans->list[at].until = cut_from;
+            spans->list[at + 1].from = cut_until;
             return OK;
         }
         if (cut_from > span.from) {

@@ -1,4 +1,5 @@
-/* spans: a set of numbers that mostly follow each other, as cursors of what was published do: 16 bytes for each run of them. Pure. */
+/* spans: a set of numbers that mostly follow each other, as cursors of what was published do: 16 bytes for each run of them.
+   Pure. */
 #ifndef NODE_SPANS_H
 #define NODE_SPANS_H
 

@@ -90,7 +90,8 @@ void answer_line_sighted(struct buf *out, const struct answer *answer);
 void answer_object(struct buf *out, const struct answer *answer);
 /* Like answer_object, and notes in `seen` the marking-definitions that the object refers to. */
 void answer_object_seen(struct buf *out, const struct answer *answer, struct markrefs_seen *seen);
-/* {"author","agency","tlp","cursor","arrived","object"} and a line end; "conditions", "via", "sightings" and "problem" too where there are any. */
+/* {"author","agency","tlp","cursor","arrived","object"} and a line end; "conditions", "via", "sightings" and "problem" too where
+   there are any. */
 void answer_json(struct buf *out, const struct answer *answer);
 /* A human-readable block of lines. */
 void answer_block(struct buf *out, const struct answer *answer);

@@ -18,7 +18,8 @@ struct saying {
 static void on_open(void *context, bool object) {
     struct saying *saying = context;
     (void)object;
-    saying->depth++, saying->next = false;
+    saying->depth++;
+    saying->next = false;
 }
 
 static void on_close(void *context, bool object) {
@@ -60,7 +61,8 @@ enum err answer_score_init(struct answer_score *sum) {
 void answer_score_free(struct answer_score *sum) { jsonwalk_free(sum->walk); }
 
 void answer_score_begin(struct answer_score *sum, enum observable_kind kind, const struct policy_score *terms, uint64_t now_ms) {
-    sum->score = (struct score){.kind = kind, .terms = terms}, sum->now_ms = now_ms;
+    sum->score = (struct score){.kind = kind, .terms = terms};
+    sum->now_ms = now_ms;
 }
 
 /* --- the objects --- */
@@ -97,7 +99,8 @@ bool answer_score_add(struct answer_score *sum, const struct answer *answer, boo
     /* Low trust in the author, from others' reports, lowers the confidence (deploy/manual/SOURCES.md). */
     if (answer->trust < 100) {
         unsigned confidence = report.said ? report.confidence : score_terms(&sum->score)->unsaid;
-        report.confidence = (confidence * answer->trust + 50) / 100, report.said = true;
+        report.confidence = (confidence * answer->trust + 50) / 100;
+        report.said = true;
     }
     struct bytes creator = said_creator(item->text);
     text_copy(report.origin, sizeof report.origin, creator.size > 0 ? creator : item->id);

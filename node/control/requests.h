@@ -1,18 +1,23 @@
-/* requests: every request that the engine answers on its control socket. Each file requests_SUBJECT.h covers one subject and has two parts: first
-   its rows, which a file reads by defining REQUEST, VERBS and VERB; then the bodies and answers of these rows, which a plain #include declares. A new
-   request therefore touches one of these files, and the engine's folder that has its function.
+/* requests: every request that the engine answers on its control socket. Each file requests_SUBJECT.h covers one subject and has
+   two parts: first its rows, which a file reads by defining REQUEST, VERBS and VERB; then the bodies and answers of these rows,
+   which a plain #include declares. A new request therefore touches one of these files, and the engine's folder that has its
+   function.
 
        REQUEST(number, type, name, body, roles, flags, function)
-       VERBS(number, type)                                        one type for several requests, whose bodies begin with a word or a number:
+       VERBS(number, type)                                        one type for several requests, whose bodies begin with a word or a
+                                                                  number:
        VERB(type, verb, name, body, roles, flags, function)
 
-   number    the frame type FRAME_<type> (node/control/frame.h): a new one is the next free number from 156 to 255. A number never changes its meaning.
+   number    the frame type FRAME_<type> (node/control/frame.h): a new one is the next free number from 156 to 255. A number never
+             changes its meaning.
    name      appears in the log and in the ledger
-   body      TABLE(T): the engine decodes a struct T (gossip/codec/schema.h; node/control/bodies.h has the common ones). ANY: the function checks it.
+   body      TABLE(T): the engine decodes a struct T (gossip/codec/schema.h; node/control/bodies.h has the common ones). ANY: the
+             function checks it.
    roles     enum principal_role; flags: enum request_flags (node/engine/runtime/request.h)
 
-   The comment on a row gives its answer: the frames, then the DONE that ends it. An ERROR (told_error) may end it at any point. "document" means one
-   ANSWER_DOCUMENT, a map with string keys, and DONE []. In a set of labels or exits, bit n is enum tlp n or enum policy_exit n. */
+   The comment on a row gives its answer: the frames, then the DONE that ends it. An ERROR (told_error) may end it at any point.
+   "document" means one ANSWER_DOCUMENT, a map with string keys, and DONE []. In a set of labels or exits, bit n is enum tlp n or
+   enum policy_exit n. */
 #include "node/control/requests_console.h"
 #include "node/control/requests_evidence.h"
 #include "node/control/requests_ledger.h"

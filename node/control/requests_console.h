@@ -16,8 +16,8 @@ VERB(ASK_USER, "sessions", "user sessions", TABLE(ask_verb), BY_LOGIN, 0, accoun
 VERB(ASK_USER, "self", "user self", TABLE(ask_verb), BY_USERS, 0, accounts_ask_self)
 /* As `end`, for the user's own sessions. */
 VERB(ASK_USER, "logout", "user logout", TABLE(ask_verb_number), BY_USERS, CHANGES, accounts_ask_logout)
-/* A login with name and passphrase has two steps. `salt`: DONE [salt bin]. `login`, with the key that Argon2id derives from the passphrase:
-   DONE [session bin, device bin, ends_ms uint]. */
+/* A login with name and passphrase has two steps. `salt`: DONE [salt bin]. `login`, with the key that Argon2id derives from the
+   passphrase: DONE [session bin, device bin, ends_ms uint]. */
 VERB(ASK_USER, "salt", "user salt", TABLE(ask_login), BY_WEB, 0, accounts_ask_salt)
 VERB(ASK_USER, "login", "user login", TABLE(ask_login), BY_WEB, 0, accounts_ask_login)
 /* The same two steps with a link. `welcome`: DONE [name str, salt bin]. `passphrase`: as `login`. */
@@ -25,9 +25,9 @@ VERB(ASK_USER, "welcome", "user welcome", TABLE(ask_welcome), BY_WEB, 0, account
 VERB(ASK_USER, "passphrase", "user passphrase", TABLE(ask_welcome), BY_WEB, 0, accounts_ask_passphrase)
 
 /* Counts of the objects that the principal may read, for the last `number` hours (24 to 168) and as many hours before.
-   document {before, concerns: [{agency, id, list, seen, seen_last_ms, since_ms, tlp, value}...] (node/engine/ingest/concerns.h), concerns_more, counting:
-   the sums are not complete yet, hours, labels, left_out, now, own: [48 sums of this agency's objects], own_before, own_now, received: [the same for other
-   agencies], sources: [{agency, before, kind, now}...], until_ms} */
+   document {before, concerns: [{agency, id, list, seen, seen_last_ms, since_ms, tlp, value}...] (node/engine/ingest/concerns.h),
+   concerns_more, counting: the sums are not complete yet, hours, labels, left_out, now, own: [48 sums of this agency's objects],
+   own_before, own_now, received: [the same for other agencies], sources: [{agency, before, kind, now}...], until_ms} */
 REQUEST(151, ASK_TODAY, "today", TABLE(ask_number), BY_LOGIN | BY_USERS, SHOWS, tallies_ask)
 VERBS(152, ASK_LOOK)
 /* Like `search`; kind 0 looks for an id. ANSWER_OBJECT... for at most 200 objects, DONE [found uint] */
@@ -38,10 +38,11 @@ VERB(ASK_LOOK, "newest", "look newest", TABLE(ask_newest), BY_LOGIN | BY_USERS, 
 /* document {id, decisions: [{author, label, readers: [{agency, allow, reason, rule}...]}...]} */
 VERB(ASK_LOOK, "readers", "look readers", TABLE(ask_named), BY_LOGIN | BY_ANALYSTS, SHOWS, why_readers)
 VERBS(153, ASK_OFFICE)
-/* The groups whose objects the principal may see, and this node's newest recalls. document {groups: [{ends_ms, label, members, name}...],
-   recalls: [{reason, receipts: [{agency, erased_ms, state, withdrawn_ms}...], since_ms, waiting}...]} */
+/* The groups whose objects the principal may see, and this node's newest recalls. document {groups: [{ends_ms, label, members,
+   name}...], recalls: [{reason, receipts: [{agency, erased_ms, state, withdrawn_ms}...], since_ms, waiting}...]} */
 VERB(ASK_OFFICE, "work", "work", TABLE(ask_verb), BY_LOGIN | BY_ANALYSTS, 0, office_ask_work)
-/* One step backwards through the disclosure ledger. document {before: for the next step; 0: that was all, rows: [{by, kind, number, text, time_ms}...]} */
+/* One step backwards through the disclosure ledger. document {before: for the next step; 0: that was all, rows: [{by, kind, number,
+   text, time_ms}...]} */
 VERB(ASK_OFFICE, "ledger", "ledger newest", TABLE(ask_rows), BY_LOGIN | BY_OFFICERS, 0, office_ask_ledger)
 
 #elif !defined NODE_REQUESTS_CONSOLE_H

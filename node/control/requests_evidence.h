@@ -3,9 +3,9 @@
 #ifdef REQUEST
 
 VERBS(109, ASK_EVIDENCE)
-/* Every stored version of an object, in a form that others can check. ANSWER_DOCUMENT {agency, chain} before each author's versions, and for each version
-   {agency, author, consents: [{proof, to}...], item (only without a proof), problem: why there is no proof, proof (gossip/records/proof.h), received_ms, via,
-   withdrawn_because, withdrawn_ms}. DONE [count uint] */
+/* Every stored version of an object, in a form that others can check. ANSWER_DOCUMENT {agency, chain} before each author's
+   versions, and for each version {agency, author, consents: [{proof, to}...], item (only without a proof), problem: why there is no
+   proof, proof (gossip/records/proof.h), received_ms, via, withdrawn_because, withdrawn_ms}. DONE [count uint] */
 VERB(ASK_EVIDENCE, "export", "evidence export", TABLE(ask_named), BY_LOGIN, SHOWS, evidence_export_ask)
 /* A legal hold keeps a copy even if the object is withdrawn. DONE [1] */
 VERB(ASK_EVIDENCE, "hold", "evidence hold", TABLE(ask_noted), BY_LOGIN, CHANGES | NAMES, evidence_hold_ask)

@@ -2,26 +2,28 @@
    node/control/requests.h explains the notation. */
 #ifdef REQUEST
 
-/* ANSWER_LEDGER..., DONE [count uint, last uint]. The answers are told_ledger_row for LEDGER_ROWS, told_ledger_head for LEDGER_HEADS (the signed ends),
-   and otherwise told_ledger_block. */
+/* ANSWER_LEDGER..., DONE [count uint, last uint]. The answers are told_ledger_row for LEDGER_ROWS, told_ledger_head for
+   LEDGER_HEADS (the signed ends), and otherwise told_ledger_block. */
 REQUEST(136, ASK_LEDGER, "ledger", TABLE(ask_ledger), BY_LOGIN, 0, ledger_ask)
 /* Records that the ledger is exported, then signs its end. DONE [number uint, 0] once both are durable. */
 REQUEST(137, ASK_LEDGER_SIGN, "ledger sign", TABLE(ask_name), BY_LOGIN, 0, ledger_ask_sign)
-/* Every stored version of every object that contains one of the values (kind 0: that has this id). ANSWER_HELD told_held..., DONE [count uint, more uint]. */
+/* Every stored version of every object that contains one of the values (kind 0: that has this id). ANSWER_HELD told_held..., DONE
+   [count uint, more uint]. */
 REQUEST(138, ASK_SUBJECT, "subject", TABLE(ask_values), BY_LOGIN, SHOWS, ledger_ask_subject)
-/* For each row about a block of this node: ANSWER_HELD... for the block's objects that are still stored, then ANSWER_LEDGER told_disclosed.
-   DONE [next row uint or 0 at the end, last uint: the `until` of the next request]. */
+/* For each row about a block of this node: ANSWER_HELD... for the block's objects that are still stored, then ANSWER_LEDGER
+   told_disclosed. DONE [next row uint or 0 at the end, last uint: the `until` of the next request]. */
 REQUEST(155, ASK_DISCLOSED, "ledger objects", TABLE(ask_disclosed), BY_LOGIN, SHOWS, disclosed_ask)
-/* Erases the objects with these values (own objects are recalled), their copies in the outbox and in POST status documents, and the details of these rows.
-   ANSWER_LEDGER told_erased, then the answer of `recall`. */
+/* Erases the objects with these values (own objects are recalled), their copies in the outbox and in POST status documents, and the
+   details of these rows. ANSWER_LEDGER told_erased, then the answer of `recall`. */
 REQUEST(139, ASK_ERASE, "erase", TABLE(ask_erase), BY_LOGIN, 0, ledger_erase_ask)
 
-/* The same for all nodes of this agency. For each node, this one first: a document {answered, here, node, why: the reason for no answer}, then that
-   node's answer as described below. DONE [other nodes uint]. */
+/* The same for all nodes of this agency. For each node, this one first: a document {answered, here, node, why: the reason for no
+   answer}, then that node's answer as described below. DONE [other nodes uint]. */
 VERBS(154, ASK_NODES)
 /* A document with the node's verdict on its ledger (ledger_check_document). */
 VERB(ASK_NODES, "verify", "nodes verify", TABLE(ask_verb), BY_LOGIN, 0, nodes_ask_verify)
-/* ANSWER_HELD, ANSWER_KEPT (the same for objects that only a legal hold keeps), ANSWER_LEDGER, and a document {more, texts_read}. */
+/* ANSWER_HELD, ANSWER_KEPT (the same for objects that only a legal hold keeps), ANSWER_LEDGER, and a document {more,
+   texts_read}. */
 VERB(ASK_NODES, "subject", "nodes subject", TABLE(ask_nodes_subject), BY_LOGIN, SHOWS, nodes_ask_subject)
 /* A document {erased}. A node that does not answer now erases and answers when it returns. */
 VERB(ASK_NODES, "erase", "nodes erase", TABLE(ask_noted), BY_LOGIN, 0, nodes_ask_erase)
@@ -86,8 +88,8 @@ struct told_held {
 };
 SCHEMA_FOR(told_held);
 
-/* rows: ledger rows whose details are erased. cursors: items that have the value in their text only, which no index covers. before_ms: only versions
-   that their author wrote until then; 0: all. */
+/* rows: ledger rows whose details are erased. cursors: items that have the value in their text only, which no index covers.
+   before_ms: only versions that their author wrote until then; 0: all. */
 struct ask_erase {
     struct schema_list values;
     struct schema_list rows;

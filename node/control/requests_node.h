@@ -24,7 +24,8 @@ REQUEST(93, ASK_ENTRY_ID, "entry id", TABLE(ask_entry), BY_LOGIN, 0, own_entry_a
 REQUEST(88, ASK_TRUST_RELOAD, "trust", TABLE(ask_trust), BY_LOGIN, 0, trust_reload_ask)
 /* ANSWER_CARD [chain bin], DONE []. The chain as this node knows it may be longer than the one in DIR/trust. */
 REQUEST(126, ASK_CARD, "card", TABLE(ask_name), BY_LOGIN, 0, trust_card_ask)
-/* Unless noted: document {code, ends, open, listening, problem, name, card, accepted, agreed, used} on the invitation (gossip/statements/invitation.h) and its guest. */
+/* Unless noted: document {code, ends, open, listening, problem, name, card, accepted, agreed, used} on the invitation
+   (gossip/statements/invitation.h) and its guest. */
 VERBS(134, ASK_INVITE)
 VERB(ASK_INVITE, "make", "invite", TABLE(ask_invite), BY_LOGIN, CHANGES, invitation_ask_make)
 VERB(ASK_INVITE, "show", "invite show", TABLE(ask_verb), BY_LOGIN, 0, invitation_ask_show)
@@ -32,7 +33,8 @@ VERB(ASK_INVITE, "accept", "invite accept", TABLE(ask_verb), BY_LOGIN, CHANGES, 
 VERB(ASK_INVITE, "end", "invite end", TABLE(ask_verb), BY_LOGIN, CHANGES, invitation_ask_end)
 /* Introduces a partner and other partners to each other. DONE [agencies uint] */
 VERB(ASK_INVITE, "introduce", "introduce", TABLE(ask_introduce), BY_LOGIN, CHANGES | NAME, introduction_ask_send)
-/* The introduced agencies that wait to be accepted: document {introductions: [{agency, card, fingerprint, introduced_by, note, since}...]} */
+/* The introduced agencies that wait to be accepted: document {introductions: [{agency, card, fingerprint, introduced_by, note,
+   since}...]} */
 VERB(ASK_INVITE, "introduced", "introduced", TABLE(ask_verb), BY_LOGIN, 0, introduction_ask_list)
 /* DONE [] once the agency is pinned. */
 VERB(ASK_INVITE, "take", "trust accept", TABLE(ask_noted), BY_LOGIN, CHANGES | NAME, introduction_ask_take)
@@ -48,8 +50,8 @@ VERB(ASK_MATTER, "list", "matter list", TABLE(ask_matters), BY_LOGIN | BY_TOKEN 
 /* Both: document */
 VERB(ASK_MATTER, "show", "matter show", TABLE(ask_named), BY_LOGIN | BY_TOKEN | BY_HOOK, 0, matters_ask_show)
 VERB(ASK_MATTER, "acknowledge", "matter acknowledge", TABLE(ask_noted), BY_LOGIN, CHANGES | NAME, matters_ask_acknowledge)
-/* An act that waits for a second person (node/engine/admin/second_person.h): document {about, at_ms, by, name; for an erasure reason and value; for an
-   agreement text}. */
+/* An act that waits for a second person (node/engine/admin/second_person.h): document {about, at_ms, by, name; for an erasure
+   reason and value; for an agreement text}. */
 VERB(ASK_MATTER, "act", "matter act", TABLE(ask_named), BY_LOGIN, 0, second_person_ask)
 /* Carries the act out, and is answered as that act. */
 VERB(ASK_MATTER, "confirm", "matter confirm", TABLE(ask_named), BY_LOGIN, 0, second_person_ask)
@@ -96,8 +98,8 @@ struct ask_trust {
 };
 SCHEMA_FOR(ask_trust);
 
-/* as: the guest's local name; empty: the name that the guest gives. address: where the guest finds this node; empty: as in comity.yaml. partners: names
-   of the agencies that are introduced to the guest, and the guest to them. */
+/* as: the guest's local name; empty: the name that the guest gives. address: where the guest finds this node; empty: as in
+   comity.yaml. partners: names of the agencies that are introduced to the guest, and the guest to them. */
 struct ask_invite {
     struct bytes as;
     struct bytes address;

@@ -16,17 +16,17 @@ REQUEST(85, ASK_FEED, "feed", TABLE(ask_feed), BY_LOGIN, SHOWS, query_feed)
 /* The objects after a cursor and a moment, in order of arrival: ANSWER_PAGE... (node/control/page_record.h), DONE told_page_end. */
 REQUEST(112, ASK_PAGE, "page", TABLE(ask_page), BY_LOGIN | BY_TOKEN | BY_LIVE, SHOWS, query_page)
 /* The changes after a consumer's position, or with `stored` after the subscription's (node/control/fetch_wire.h).
-   Withdrawals come first, as records with CONTROL_VERSION_GONE. The cursor is the object's; added_us is the tombstone's number (0: there is none, a newer
-   version is not for this consumer). The item has type, id, label, the moment as its time of modification, and the text {"cause": "recall", "expiry",
-   "retention", "erasure", "group", "revoked" or "newer"}. Objects after the position get no withdrawal; objects of which another version is stored get
-   one only with `keeps`.
+   Withdrawals come first, as records with CONTROL_VERSION_GONE. The cursor is the object's; added_us is the tombstone's number (0:
+   there is none, a newer version is not for this consumer). The item has type, id, label, the moment as its time of modification,
+   and the text {"cause": "recall", "expiry", "retention", "erasure", "group", "revoked" or "newer"}. Objects after the position get
+   no withdrawal; objects of which another version is stored get one only with `keeps`.
    ANSWER_PAGE... (with as_objects: ANSWER_OBJECT...), DONE fetch_end. */
 REQUEST(116, ASK_TAKE, "take", TABLE(fetch_question), READERS, SHOWS, fetch_ask)
-/* DONE [] once the subscription's position is on disk. The position only moves forward, but is set after a reset, and stays between a rewind and the
-   next stored `take`. With cursor and gone 0 only the counts change. */
+/* DONE [] once the subscription's position is on disk. The position only moves forward, but is set after a reset, and stays between
+   a rewind and the next stored `take`. With cursor and gone 0 only the counts change. */
 REQUEST(117, ASK_TAKEN, "taken", TABLE(acknowledge_question), READERS, 0, acknowledge_ask)
-/* document {id, to, decisions: [{author, label, exit, allow, rule, reason, inputs: [{name, value}...], sent}...]} for each author's newest version.
-   `sent`: yes, no or waits; empty if another node published the object or `to` is an exit. */
+/* document {id, to, decisions: [{author, label, exit, allow, rule, reason, inputs: [{name, value}...], sent}...]} for each author's
+   newest version. `sent`: yes, no or waits; empty if another node published the object or `to` is an exit. */
 REQUEST(130, ASK_WHY, "why", TABLE(ask_why), BY_LOGIN | BY_ANALYSTS, SHOWS, why_ask)
 
 /* Each is answered with a document, except `test`. Filters: deploy/manual/FILTER.md. */
@@ -38,7 +38,8 @@ VERB(ASK_SUBSCRIPTION, "rewind", "subscription rewind", TABLE(ask_subscription_r
      subscription_ask_rewind)
 VERB(ASK_SUBSCRIPTION, "show", "subscription show", TABLE(ask_named), READERS, 0, subscription_ask_show)
 VERB(ASK_SUBSCRIPTION, "list", "subscription list", TABLE(ask_subscription_list), BY_LOGIN, 0, subscription_ask_list)
-/* ANSWER_OBJECT... for the newest matches, DONE [count, examined, matched, withheld by policy or label, cursor after which the search began]. */
+/* ANSWER_OBJECT... for the newest matches, DONE [count, examined, matched, withheld by policy or label, cursor after which the
+   search began]. */
 VERB(ASK_SUBSCRIPTION, "test", "subscription test", TABLE(ask_subscription_test), BY_LOGIN, SHOWS, subscription_ask_test)
 
 #elif !defined NODE_REQUESTS_OBJECTS_H
@@ -63,8 +64,8 @@ struct ask_get {
 };
 SCHEMA_FOR(ask_get);
 
-/* type and author null, tlp_max TLP_NONE: any. limit 0: none. exit left out: local. If filter and subscription are both null, neither is sent: a node of
-   the first release takes both or neither. */
+/* type and author null, tlp_max TLP_NONE: any. limit 0: none. exit left out: local. If filter and subscription are both null,
+   neither is sent: a node of the first release takes both or neither. */
 struct ask_feed {
     uint64_t after;
     bool follow;
@@ -78,8 +79,8 @@ struct ask_feed {
 };
 SCHEMA_FOR(ask_feed);
 
-/* versions: the CONTROL_VERSION_ bits that are wanted; 0: all versions, unmarked; CONTROL_VERSION_GONE alone: the last month's withdrawals, and `after` is
-   a tombstone's number. No types, no ids: any. */
+/* versions: the CONTROL_VERSION_ bits that are wanted; 0: all versions, unmarked; CONTROL_VERSION_GONE alone: the last month's
+   withdrawals, and `after` is a tombstone's number. No types, no ids: any. */
 struct ask_page {
     uint64_t after;
     uint64_t after_us;

@@ -2,12 +2,13 @@
    node/control/requests.h explains the notation. */
 #ifdef REQUEST
 
-/* First the files that were asked for and that this process may have (ANSWER_TOKENS: the tokens; ANSWER_CLIENTS: DIR/live.clients), each again when it
-   changes. Then ANSWER_WATCH told_newest, at once and after every change. No DONE. */
+/* First the files that were asked for and that this process may have (ANSWER_TOKENS: the tokens; ANSWER_CLIENTS: DIR/live.clients),
+   each again when it changes. Then ANSWER_WATCH told_newest, at once and after every change. No DONE. */
 REQUEST(113, ASK_WATCH, "watch", TABLE(ask_watch), BY_LOGIN | BY_WEB | BY_LIVE | BY_HOOKS, 0, watch_begin)
 /* The process confirms the oldest file that it has not confirmed yet. No answer. */
 REQUEST(124, ASK_HELD, "held", TABLE(ask_nothing), BY_WEB | BY_LIVE, 0, watch_held)
-/* DONE [] once all watchers have confirmed the current file. ERR_BUSY: one watcher is late; the file takes effect there when it confirms. */
+/* DONE [] once all watchers have confirmed the current file. ERR_BUSY: one watcher is late; the file takes effect there when it
+   confirms. */
 REQUEST(114, ASK_TOKENS, "tokens", TABLE(ask_nothing), BY_LOGIN, 0, watch_tokens)
 /* From a login: [act str], answered like `tokens`. From the live process: its counts; DONE []. */
 REQUEST(118, ASK_CLIENTS, "live clients", ANY, BY_LOGIN | BY_LIVE, 0, watch_clients)
@@ -43,8 +44,8 @@ struct ask_watch {
 };
 SCHEMA_FOR(ask_watch);
 
-/* The newest object, its time of arrival, and the newest tombstone. added_us UINT64_MAX: other nodes of the agency have assigned times too, so every
-   object has to be checked. */
+/* The newest object, its time of arrival, and the newest tombstone. added_us UINT64_MAX: other nodes of the agency have assigned
+   times too, so every object has to be checked. */
 struct told_newest {
     uint64_t cursor;
     uint64_t added_us;

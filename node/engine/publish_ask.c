@@ -58,7 +58,8 @@ static enum err audience_take(struct engine *engine, struct client *client, cons
         return server_refuse(client, ERR_FORMAT, "the request to publish is not well formed");
     publication->tlp = ask->tlp;
     publication->user.uid = client->uid;
-    publication->named = !ask->to_all, publication->everybody = ask->to_all;
+    publication->named = !ask->to_all;
+    publication->everybody = ask->to_all;
     publication->lint = frame->type == FRAME_ASK_LINT;
     room_look(engine);
     const char *why = publication->lint ? NULL : room_barred(engine);
@@ -176,7 +177,9 @@ static enum err items_done(struct engine *engine, struct client *client) {
     }
     uint64_t counts[3] = {publishing->frame_accepted, publishing->frame_known, publishing->frame_refused};
     struct buf body = {0};
-    publication->accepted += counts[0], publication->known += counts[1], publication->refused += counts[2];
+    publication->accepted += counts[0];
+    publication->known += counts[1];
+    publication->refused += counts[2];
     pack_write_array(&body, publishing->answer_count);
     buf_put(&body, bytes_of_buf(&publishing->answer));
     server_answer(client, FRAME_ANSWER_ITEMS, publishing->frame.tag, bytes_of_buf(&body));
@@ -209,7 +212,8 @@ static enum err items_go_on(struct engine *engine, struct client *client) {
             client->closing = true;
             return server_refuse(client, ERR_FORMAT, "the items are not well formed");
         }
-        publication->references = row.references, publication->answers = row.answers;
+        publication->references = row.references;
+        publication->answers = row.answers;
         const struct bytes encoded = groups_mark(engine, group_id, row.encoded, &groups_of(engine)->marked);
         bool barred = item_barred(engine, client, encoded, &verdict);
         enum err err = barred ? OK : item_take(engine, publication, encoded, row.flags, &verdict);

@@ -16,7 +16,10 @@ static void csv_moment(struct buf *out, uint64_t ms) {
 static void csv_value(struct buf *out, struct observable value) {
     bool text = value.kind == OBSERVABLE_DOMAIN || value.kind == OBSERVABLE_URL || value.kind == OBSERVABLE_EMAIL ||
                 value.kind == OBSERVABLE_TEXT;
-    text ? csvcell_put(out, value.value) : observable_text(out, value);
+    if (text)
+        csvcell_put(out, value.value);
+    else
+        observable_text(out, value);
 }
 
 static void csv_head(struct export *work) {

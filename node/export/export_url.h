@@ -1,4 +1,5 @@
-/* export_url: the HTTP request that a URL stands for, as sensors on the line see it: Suricata's http.host and http.uri, Zeek's Intel::URL. Pure. */
+/* export_url: the HTTP request that a URL stands for, as sensors on the line see it: Suricata's http.host and http.uri, Zeek's
+   Intel::URL. Pure. */
 #ifndef NODE_EXPORT_URL_H
 #define NODE_EXPORT_URL_H
 
@@ -16,7 +17,8 @@ struct export_url {
     uint8_t decoded[EXPORT_URL_PATH_BYTES]; /* the same with its escapes undone */
     size_t sent_size, decoded_size;
     bool
-        steady; /* each server and sensor undoes them in the same way: no escaped slash, no double slash, only ASCII in the path, ... */
+        /* each server and sensor undoes them in the same way: no escaped slash, no double slash, only ASCII in the path, ... */
+        steady;
 };
 
 /* `url` in normal form (gossip/records/item.h). EXPORT_SCHEME, EXPORT_NAME (no host): there is no such request. */

@@ -1,5 +1,5 @@
-/* misp_tags: the tags of a MISP attribute: the labels that hold, what its author called it, and the conditions under which it may be used, as machine
-   tags: of MISP's taxonomies where one says it, else comity:purpose="investigation". Pure. */
+/* misp_tags: the tags of a MISP attribute: the labels that hold, what its author called it, and the conditions under which it may
+   be used, as machine tags: of MISP's taxonomies where one says it, else comity:purpose="investigation". Pure. */
 #ifndef NODE_MISP_TAGS_H
 #define NODE_MISP_TAGS_H
 
@@ -9,7 +9,8 @@
 /* {"name": ...}, an element of an array. */
 void misp_tag(struct json_out *json, struct bytes name);
 
-/* The author's own tags; null: none, and then the key "Tag" is only there when something is said beside the TLP label, which the event has. */
+/* The author's own tags; null: none, and then the key "Tag" is only there when something is said beside the TLP label, which the
+   event has. */
 struct misp_own_tags {
     const struct bytes *tags;
     size_t count;

@@ -31,7 +31,10 @@ static enum err on_accept(void *context, const struct item *item, const struct i
 }
 
 static void on_refuse(void *context, const struct intake_place *place, const char *id, const char *reason) {
-    (void)context, (void)place, (void)id, (void)reason;
+    (void)context;
+    (void)place;
+    (void)id;
+    (void)reason;
 }
 
 static struct intake *reader_new(struct derived *derived, void (*layout)(void *context, const struct table *table)) {
@@ -94,8 +97,8 @@ size_t derived_look(struct derived *derived, struct bytes window, bool last) { r
 
 static bool answered(const struct answers *answers) { return answers && answers->count > 0; }
 
-/* Rows of a table and attributes of an event have their labels in too many forms to look for them, and what the operator says that markings mean can
-   be anything. */
+/* Rows of a table and attributes of an event have their labels in too many forms to look for them, and what the operator says that
+   markings mean can be anything. */
 bool derived_reads(struct derived *derived) {
     enum intake_format format = derived->options.format;
     derived->values =

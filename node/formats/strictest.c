@@ -41,7 +41,8 @@ static bool grow(struct strictest *strictest) {
     for (size_t i = 0; i < strictest->capacity; i++)
         if (strictest->slots[i]) grown[slot_of(grown, capacity, strictest->slots[i] & ~(uint64_t)LABEL_BITS)] = strictest->slots[i];
     free(strictest->slots);
-    strictest->slots = grown, strictest->capacity = capacity;
+    strictest->slots = grown;
+    strictest->capacity = capacity;
     return true;
 }
 

@@ -1,5 +1,6 @@
-/* strictest: the strictest label that one input gives to each object and each value in it, so that no other object of the input tells of them under a
-   weaker one. A value's own observable object (node/formats/values/scoid.h) counts as the value. Keyed hashes in memory; pure. */
+/* strictest: the strictest label that one input gives to each object and each value in it, so that no other object of the input
+   tells of them under a weaker one. A value's own observable object (node/formats/values/scoid.h) counts as the value. Keyed hashes
+   in memory; pure. */
 #ifndef NODE_STRICTEST_H
 #define NODE_STRICTEST_H
 

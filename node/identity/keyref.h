@@ -1,4 +1,5 @@
-/* keyref: the file in a key's usual place when the key itself lives in a PKCS#11 token: a text that says where, and holds no secret. Pure. deploy/manual/PKCS11.md */
+/* keyref: the file in a key's usual place when the key itself lives in a PKCS#11 token: a text that says where, and holds no
+   secret. Pure. deploy/manual/PKCS11.md */
 #ifndef NODE_KEYREF_H
 #define NODE_KEYREF_H
 

@@ -41,7 +41,10 @@ static CK_ULONG wanted_write(const struct pkcs11_token *token, CK_ATTRIBUTE out[
 
 /* A point is an octet string around its 32 bytes; some tokens leave the wrapping out. */
 static bool point_read(uint8_t out[static SIGN_PUBLIC_BYTES], const uint8_t *point, CK_ULONG size) {
-    if (size == SIGN_PUBLIC_BYTES + 2 && point[0] == 0x04 && point[1] == SIGN_PUBLIC_BYTES) point += 2, size -= 2;
+    if (size == SIGN_PUBLIC_BYTES + 2 && point[0] == 0x04 && point[1] == SIGN_PUBLIC_BYTES) {
+        point += 2;
+        size -= 2;
+    }
     if (size != SIGN_PUBLIC_BYTES) return false;
     memcpy(out, point, SIGN_PUBLIC_BYTES);
     return true;

@@ -12,8 +12,8 @@ struct pkcs11_key {
     bool extractable; /* the token would give it away: it was made elsewhere, or carelessly */
 };
 
-/* The key that the token's URL names; after a login. ERR_NOT_FOUND: there is none, and pkcs11_key_make may make it. ERR_RANGE: several, or one of another
-   kind. `problem` as in pkcs11_open. */
+/* The key that the token's URL names; after a login. ERR_NOT_FOUND: there is none, and pkcs11_key_make may make it. ERR_RANGE:
+   several, or one of another kind. `problem` as in pkcs11_open. */
 enum err pkcs11_key_find(struct pkcs11_key *key, char problem[static PKCS11_PROBLEM_MAX]) MUST_USE;
 /* Makes it: sensitive, never extractable. ERR_RANGE: the token does not make Ed25519 keys. */
 enum err pkcs11_key_make(struct pkcs11_key *key, char problem[static PKCS11_PROBLEM_MAX]) MUST_USE;

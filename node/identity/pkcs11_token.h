@@ -1,5 +1,5 @@
-/* pkcs11_token: a hardware token or HSM that a PKCS#11 URL names (RFC 7512), and the login at it. p11-kit finds the modules: those that the machine has
-   registered, or the one that the URL names with module-path. */
+/* pkcs11_token: a hardware token or HSM that a PKCS#11 URL names (RFC 7512), and the login at it. p11-kit finds the modules: those
+   that the machine has registered, or the one that the URL names with module-path. */
 #ifndef NODE_PKCS11_TOKEN_H
 #define NODE_PKCS11_TOKEN_H
 
@@ -33,8 +33,8 @@ const char *pkcs11_url_problem(const char *url);
 /* The label of the token that a URL names; empty where it names it otherwise. */
 void pkcs11_url_label(char out[static PKCS11_LABEL_BYTES], const char *url);
 
-/* Finds the one token that the URL means. After an error `problem` tells a person what and what to do. ERR_SYNTAX: the URL; ERR_NOT_FOUND: no such
-   module or token, or several; ERR_MEMORY, ERR_IO. */
+/* Finds the one token that the URL means. After an error `problem` tells a person what and what to do. ERR_SYNTAX: the URL;
+   ERR_NOT_FOUND: no such module or token, or several; ERR_MEMORY, ERR_IO. */
 enum err pkcs11_open(struct pkcs11_token *out, const char *url, char problem[static PKCS11_PROBLEM_MAX]) MUST_USE;
 enum pkcs11_pin pkcs11_pin_state(const struct pkcs11_token *token);
 /* ERR_PASSPHRASE: a wrong PIN, or a locked one. `pin` is ignored where the token has keys of its own to type it on. */

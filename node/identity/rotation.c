@@ -35,8 +35,8 @@ enum err rotation_charter(struct buf *chain, struct agency *agency, struct sign_
     return err;
 }
 
-/* The records that the new ROOT follows, without the charter that ends with it: as far as they are a chain without it. Behind a charter, a thief's ops key
-   signs what released versions refuse. *at: where they end. */
+/* The records that the new ROOT follows, without the charter that ends with it: as far as they are a chain without it. Behind a
+   charter, a thief's ops key signs what released versions refuse. *at: where they end. */
 static enum err base_write(struct buf *out, struct agency *at, const struct request *request) {
     struct bytes chain = bytes_of_buf(&request->chain);
     struct buf released = {0};

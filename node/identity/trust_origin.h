@@ -1,5 +1,5 @@
-/* trust_origin: how a pinned agency came in, as lines in front of its card in DIR/trust/NAME.card: "introduced by: cert.a, cert.b", "accepted by: policy".
-   Text around a card is no part of it, so every version reads the file. */
+/* trust_origin: how a pinned agency came in, as lines in front of its card in DIR/trust/NAME.card: "introduced by: cert.a, cert.b",
+   "accepted by: policy". Text around a card is no part of it, so every version reads the file. */
 #ifndef NODE_TRUST_ORIGIN_H
 #define NODE_TRUST_ORIGIN_H
 

@@ -48,12 +48,14 @@ static bool address_read(struct bytes endpoint, struct sockaddr_storage *out, so
     host[0] = 0;
     if (endpoint_split(endpoint, host, &port) != OK) return false;
     if (inet_pton(AF_INET, host, &ipv4->sin_addr) == 1) {
-        ipv4->sin_family = AF_INET, ipv4->sin_port = htons(port);
+        ipv4->sin_family = AF_INET;
+        ipv4->sin_port = htons(port);
         *size = sizeof *ipv4;
         return true;
     }
     if (inet_pton(AF_INET6, host, &ipv6->sin6_addr) != 1) return false;
-    ipv6->sin6_family = AF_INET6, ipv6->sin6_port = htons(port);
+    ipv6->sin6_family = AF_INET6;
+    ipv6->sin6_port = htons(port);
     *size = sizeof *ipv6;
     return true;
 }

@@ -16,7 +16,8 @@ enum address_kind {
 
 /* Of "tcp://HOST:PORT". An IPv4 address inside an IPv6 one counts as itself. A name says nothing (0) but for "localhost". */
 unsigned address_kind(struct bytes endpoint);
-/* Of this machine's own address for reaching a literal endpoint, as the system would choose it; nothing is sent. 0: there is no route. */
+/* Of this machine's own address for reaching a literal endpoint, as the system would choose it; nothing is sent. 0: there is no
+   route. */
 unsigned address_kind_from(struct bytes endpoint);
 /* "private", "loopback" ... */
 const char *address_kind_name(unsigned kind);

@@ -1,10 +1,10 @@
 /* net_invite: a listener for one guest, who knows an invitation's code and no key of this node (gossip/statements/invitation.h).
 
-   ZeroMQ gives each listening socket one CURVE key, and the guest can speak only to a key that follows from the code. So the invitation has a
-   socket of its own. It shares the port of the node's: firewalls let that one pass already. Of sockets that share a port the kernel chooses one
-   for each connection, by a filter that knows only the packet that opens it. The guest therefore tries twice: the first connection reaches the
-   node's own socket and fails, and for the next seconds those from the same network are led here. A partner from there that connects in the same
-   seconds fails once, and tries again as after any broken line. */
+   ZeroMQ gives each listening socket one CURVE key, and the guest can speak only to a key that follows from the code. So the
+   invitation has a socket of its own. It shares the port of the node's: firewalls let that one pass already. Of sockets that share
+   a port the kernel chooses one for each connection, by a filter that knows only the packet that opens it. The guest therefore
+   tries twice: the first connection reaches the node's own socket and fails, and for the next seconds those from the same network
+   are led here. A partner from there that connects in the same seconds fails once, and tries again as after any broken line. */
 #include "node/net/net_state.h"
 
 #include "node/base/clock.h"
@@ -168,7 +168,10 @@ static void events_hear(struct net *net, uint64_t now_ms) {
         if (event == ZMQ_EVENT_ACCEPTED) curve_guard_opened(&net->door.guard, (int)value, true, SERIAL_NONE, now_ms);
         if (event != ZMQ_EVENT_DISCONNECTED) continue;
         curve_guard_closed(&net->door.guard, (int)value);
-        if (invite->connection == (int)value) invite->connection = -1, invite->routing_id_bytes = 0;
+        if (invite->connection == (int)value) {
+            invite->connection = -1;
+            invite->routing_id_bytes = 0;
+        }
     }
 }
 

@@ -31,8 +31,8 @@ const char *reach_text(enum reach reach);
 /* Of what a NET_DOWN says; REACH_UNKNOWN when it is another reason. */
 enum reach reach_of(struct bytes text);
 
-/* Why a TCP connection to a literal endpoint comes to nothing. ZeroMQ tells only that it did, so the system is asked with a connection that
-   carries nothing. Returns a descriptor to be given to reach_step, or -1 when *out is known at once. */
+/* Why a TCP connection to a literal endpoint comes to nothing. ZeroMQ tells only that it did, so the system is asked with a
+   connection that carries nothing. Returns a descriptor to be given to reach_step, or -1 when *out is known at once. */
 int reach_ask(const char *endpoint, enum reach *out);
 /* True when *out is known, or `last` says that there is no more time. The descriptor is closed then. */
 bool reach_step(int fd, bool last, enum reach *out);

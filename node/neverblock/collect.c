@@ -128,7 +128,8 @@ static bool text_take(struct work *work, const char *name, const struct textlist
     if (found && err != OK) problem_of(work, path, err);
     if (err == OK) {
         date_of(date, path);
-        options.file = path, options.date = date;
+        options.file = path;
+        options.date = date;
         textlist_write(work->writer, bytes_of_buf(&text), &options, &result);
         if (result.refused > 0) {
             char more[64] = "";

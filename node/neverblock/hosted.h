@@ -1,4 +1,5 @@
-/* hosted: names that a provider hands out to anybody, such as those below duckdns.org: two of them at one address have little to do with each other. */
+/* hosted: names that a provider hands out to anybody, such as those below duckdns.org: two of them at one address have little to do
+   with each other. */
 #ifndef NODE_HOSTED_H
 #define NODE_HOSTED_H
 

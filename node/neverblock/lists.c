@@ -293,7 +293,8 @@ bool lists_compare(const struct lists *a, const struct lists *b, bool (*each)(vo
     return wide_hash(a) == wide_hash(b) && lone(a, b, each, context) && lone(b, a, each, context);
 }
 
-/* --- the compact form: magic 4, then each list: 1, name and date (each after its length 1), flags 1, entries 4, and of each entry match 1,
+/* --- the compact form: magic 4, then each list: 1, name and date (each after its length 1), flags 1, entries 4, and of each entry
+   match 1,
    kind 1, length 1, value; at the end 0 --- */
 
 #define REFUSES 1u
@@ -372,7 +373,8 @@ static bool about_read(struct cursor *in, struct lists_about *out) {
     memcpy(out->name, name.data, name.size);
     if (date.size > 0) memcpy(out->date, date.data, date.size);
     unsigned flags = cursor_u8(in);
-    out->refuses = (flags & REFUSES) != 0, out->own = (flags & OWN) != 0;
+    out->refuses = (flags & REFUSES) != 0;
+    out->own = (flags & OWN) != 0;
     out->entries = cursor_u32(in);
     return !in->failed && out->entries <= LISTS_ENTRIES_MAX;
 }
@@ -455,7 +457,8 @@ static bool entry_add(struct lists *lists, const struct entry *entry, void *cont
     if (entry->match == LISTS_BELOW) table_add(lists, &lists->below, &place);
     if (entry->match == LISTS_TREE) table_add(lists, &lists->trees, &place);
     struct bytes site = name_site(entry->value.value);
-    place.at += (uint32_t)(entry->value.value.size - site.size), place.size = (uint8_t)site.size;
+    place.at += (uint32_t)(entry->value.value.size - site.size);
+    place.size = (uint8_t)site.size;
     table_add(lists, refuses ? &lists->stopped : &lists->flagged, &place);
     if (own) table_add(lists, &lists->own, &place);
     return true;
@@ -504,10 +507,20 @@ struct bytes lists_compact(const struct lists *lists) {
 void lists_free(struct lists *lists) {
     if (!lists) return;
     for (size_t i = 0; i < lists->regex_count; i++) regfree(&lists->programs[i]);
-    table_free(&lists->anyway), table_free(&lists->stopped), table_free(&lists->flagged), table_free(&lists->below),
-        table_free(&lists->trees), table_free(&lists->suffixes), table_free(&lists->own);
-    free(lists->stopped_ranges.rows), free(lists->flagged_ranges.rows), free(lists->own_ranges.rows);
-    free(lists->parts), free(lists->regexes), free(lists->programs), free(lists->about);
+    table_free(&lists->anyway);
+    table_free(&lists->stopped);
+    table_free(&lists->flagged);
+    table_free(&lists->below);
+    table_free(&lists->trees);
+    table_free(&lists->suffixes);
+    table_free(&lists->own);
+    free(lists->stopped_ranges.rows);
+    free(lists->flagged_ranges.rows);
+    free(lists->own_ranges.rows);
+    free(lists->parts);
+    free(lists->regexes);
+    free(lists->programs);
+    free(lists->about);
     buf_free(&lists->copy);
     free(lists);
 }

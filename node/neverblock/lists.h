@@ -54,13 +54,14 @@ struct lists_verdict lists_judge(const struct lists *lists, struct observable va
 /* The same for people who ask before an export does, or why: also of what no format writes. */
 struct lists_verdict lists_explain(const struct lists *lists, struct observable value);
 bool lists_flags(const struct lists *lists); /* can lists_judge say LISTS_FLAGGED at all? */
-/* The list by which a name, an address or a network belongs to this agency; null: it does not. Networks do that share an address with one of its own. */
+/* The list by which a name, an address or a network belongs to this agency; null: it does not. Networks do that share an address
+   with one of its own. */
 const char *lists_own(const struct lists *lists, struct observable value);
 size_t lists_count(const struct lists *lists);
 const struct lists_about *lists_about(const struct lists *lists, size_t index);
 
-/* Calls `each` for every name and single address that only one of the two stops, until it returns false. False then, and when networks, whole
-   trees of names or patterns differ: then more values are judged otherwise than can be named. */
+/* Calls `each` for every name and single address that only one of the two stops, until it returns false. False then, and when
+   networks, whole trees of names or patterns differ: then more values are judged otherwise than can be named. */
 bool lists_compare(const struct lists *a, const struct lists *b, bool (*each)(void *context, struct observable value),
                    void *context) MUST_USE;
 

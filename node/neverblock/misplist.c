@@ -39,9 +39,15 @@ static bool escape_put(struct buf *out, uint8_t byte, bool bracket, const char *
     bool letter = (byte >= 'a' && byte <= 'z') || (byte >= 'A' && byte <= 'Z') || (byte >= '0' && byte <= '9');
     *reason = "an escape that is not understood here";
     if (found && bracket && place > 2) return false;
-    if (found) return buf_put_text(out, bracket ? inside[place] : outside[place]), true;
+    if (found) {
+        buf_put_text(out, bracket ? inside[place] : outside[place]);
+        return true;
+    }
     if (letter) return false;
-    if (bracket) return buf_put_format(out, "[.%c.]", byte), true;
+    if (bracket) {
+        buf_put_format(out, "[.%c.]", byte);
+        return true;
+    }
     if (strchr(".[]{}()*+?^$|\\", byte)) buf_put_u8(out, '\\');
     buf_put_u8(out, byte);
     return true;
@@ -69,8 +75,14 @@ static bool regex_body(struct buf *out, struct bytes body, const char **reason) 
         if (!bracket && byte == '[') {
             bracket = true;
             buf_put_u8(out, byte);
-            if (next == '^') buf_put_u8(out, next), i++;
-            if (i + 1 < body.size && body.data[i + 1] == ']') buf_put_u8(out, ']'), i++;
+            if (next == '^') {
+                buf_put_u8(out, next);
+                i++;
+            }
+            if (i + 1 < body.size && body.data[i + 1] == ']') {
+                buf_put_u8(out, ']');
+                i++;
+            }
             continue;
         }
         if (bracket && byte == ']') bracket = false;
@@ -170,7 +182,10 @@ static void entry_take(struct reading *reading, struct bytes entry) {
 
 static void on_open(void *context, bool object) {
     struct reading *reading = context;
-    if (++reading->depth == 2 && reading->member == MEMBER_LIST) reading->list_found = true, reading->list_keys = object;
+    if (++reading->depth == 2 && reading->member == MEMBER_LIST) {
+        reading->list_found = true;
+        reading->list_keys = object;
+    }
     if (reading->depth == 2 && reading->member == MEMBER_ATTRIBUTES) reading->attributes_told = true;
 }
 
@@ -257,7 +272,8 @@ enum err misplist_write(struct lists_writer *writer, struct bytes json, const ch
         snprintf(about.date, sizeof about.date, "%s", reading.version);
         lists_write_list(writer, &about);
         reading.writer = writer;
-        reading.depth = 0, reading.member = MEMBER_OTHER;
+        reading.depth = 0;
+        reading.member = MEMBER_OTHER;
         err = jsonwalk_run(walk, json, &reading, &fault);
     }
     jsonwalk_free(walk);

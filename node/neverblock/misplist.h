@@ -1,8 +1,8 @@
 /* misplist: one of MISP's warninglists (the list.json of a folder of misp-warninglists) into the compact form of lists.h. Pure.
 
-   It matches as MISP does (PyMISPWarningLists and MISP's own Warninglist model): "cidr" networks, "string" whole values, "hostname" a name and
-   all names below it, "substring" a part, "regex" a pattern; and only attributes that matching_attributes names. Here those are domains
-   and addresses: lists of hashes, URLs, e-mail addresses and phone numbers have nothing to say. */
+   It matches as MISP does (PyMISPWarningLists and MISP's own Warninglist model): "cidr" networks, "string" whole values, "hostname"
+   a name and all names below it, "substring" a part, "regex" a pattern; and only attributes that matching_attributes names. Here
+   those are domains and addresses: lists of hashes, URLs, e-mail addresses and phone numbers have nothing to say. */
 #ifndef NODE_NEVERBLOCK_MISPLIST_H
 #define NODE_NEVERBLOCK_MISPLIST_H
 
@@ -22,8 +22,8 @@ struct misplist_result {
 enum err misplist_write(struct lists_writer *writer, struct bytes json, const char *file, const char *name, bool refuses,
                         struct misplist_result *result) MUST_USE;
 
-/* A regular expression as MISP writes it (PCRE in slashes) as an extended one of POSIX, for whether it matches at all. False with the reason:
-   it uses what POSIX does not have. */
+/* A regular expression as MISP writes it (PCRE in slashes) as an extended one of POSIX, for whether it matches at all. False with
+   the reason: it uses what POSIX does not have. */
 bool misplist_regex(struct buf *out, struct bytes pcre, const char **reason);
 
 #endif

@@ -1,5 +1,5 @@
-/* partners: names and addresses of agencies that this node is linked with, as one more never-block list. A link that goes up and down must not
-   change what others block each time: a partner counts until PARTNERS_KEPT_MS after it was last linked. Pure. */
+/* partners: names and addresses of agencies that this node is linked with, as one more never-block list. A link that goes up and
+   down must not change what others block each time: a partner counts until PARTNERS_KEPT_MS after it was last linked. Pure. */
 #ifndef NODE_NEVERBLOCK_PARTNERS_H
 #define NODE_NEVERBLOCK_PARTNERS_H
 

@@ -66,8 +66,8 @@ void ranges_finish(struct ranges *ranges) {
     ranges->count = kept;
 }
 
-/* A network that shares an address with this one; null: none. Networks lie in each other or apart, so it is one around the last that sorts
-   before this one, or the next. */
+/* A network that shares an address with this one; null: none. Networks lie in each other or apart, so it is one around the last
+   that sorts before this one, or the next. */
 const struct range *ranges_find(const struct ranges *ranges, const struct range *asked) {
     size_t low = 0, high = ranges->count;
     while (low < high) {

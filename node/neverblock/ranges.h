@@ -25,7 +25,8 @@ void range_of(struct range *out, struct bytes network);
 /* Back again: a view into `value`. */
 struct bytes range_network(uint8_t value[static ADDRESS_IPV6_BYTES], const struct range *range);
 
-/* After the rows were filled in: sorts them, drops doubles (the list with the lower number stays), and links each to the one around it. */
+/* After the rows were filled in: sorts them, drops doubles (the list with the lower number stays), and links each to the one around
+   it. */
 void ranges_finish(struct ranges *ranges);
 /* A network that shares an address with this one; null: none. */
 const struct range *ranges_find(const struct ranges *ranges, const struct range *asked);

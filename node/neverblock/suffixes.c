@@ -21,7 +21,8 @@ const char *suffixes_path(void) {
     for (size_t i = 0; i < sizeof paths / sizeof *paths; i++) {
         struct stat about;
         if (stat(paths[i], &about) != 0 || !S_ISREG(about.st_mode) || (newest && about.st_mtime <= newest_s)) continue;
-        newest = paths[i], newest_s = about.st_mtime;
+        newest = paths[i];
+        newest_s = about.st_mtime;
     }
     return newest;
 }

@@ -1,9 +1,9 @@
-/* textlist: lists of names and addresses as text, one a line, into the compact form of lists.h. Three files have this form: well-known.txt,
-   a list of popular names, and the operator's own (deploy/examples/never-block.txt.example). Pure.
+/* textlist: lists of names and addresses as text, one a line, into the compact form of lists.h. Three files have this form:
+   well-known.txt, a list of popular names, and the operator's own (deploy/examples/never-block.txt.example). Pure.
 
-   A line holds a name, an address or a network, also defanged; "*.name" covers all names below it too; "rank,name" as lists of popular
-   sites have it; "block anyway VALUE" frees a value. Everything behind # is a comment; "# list: NAME" begins a new list and "# date: DATE"
-   says of when it is. */
+   A line holds a name, an address or a network, also defanged; "*.name" covers all names below it too; "rank,name" as lists of
+   popular sites have it; "block anyway VALUE" frees a value. Everything behind # is a comment; "# list: NAME" begins a new list and
+   "# date: DATE" says of when it is. */
 #ifndef NODE_NEVERBLOCK_TEXTLIST_H
 #define NODE_NEVERBLOCK_TEXTLIST_H
 

@@ -1,5 +1,5 @@
-/* laststop: why the node of a directory is not running: a small text file, written when a start or a run ended in a failure, and gone after the
-   next good start. */
+/* laststop: why the node of a directory is not running: a small text file, written when a start or a run ended in a failure, and
+   gone after the next good start. */
 #ifndef NODE_LASTSTOP_H
 #define NODE_LASTSTOP_H
 

@@ -9,8 +9,9 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-/* Blocks; then where each of them begins, and its first fingerprint's upper half, which stand in memory while the file is open; then the tail, in clear.
-   Each part is sealed under a number of its own, with a key that is made of the day's and the file's nonce, as XChaCha20 does. */
+/* Blocks; then where each of them begins, and its first fingerprint's upper half, which stand in memory while the file is open;
+   then the tail, in clear. Each part is sealed under a number of its own, with a key that is made of the day's and the file's
+   nonce, as XChaCha20 does. */
 
 #define BLOCK_SMALL     256 /* entries */
 #define BLOCK_LARGE     1024
@@ -125,7 +126,8 @@ static uint64_t distance_get(struct bits *bits, unsigned rest, size_t end) {
     uint64_t ones = 0;
     while (bits->at < end) {
         unsigned run = (unsigned)__builtin_ctzll(~(bits_look(bits) & ((1ull << REST_LOW) - 1)));
-        ones += run, bits->at += run;
+        ones += run;
+        bits->at += run;
         if (run < REST_LOW) break;
     }
     bits->at++;
@@ -189,7 +191,8 @@ static enum err tail_read(struct observed_file *file, const uint8_t *key) {
     bool known = bytes_equal(cursor_take(&in, MAGIC_BYTES), bytes_of(MAGIC, MAGIC_BYTES));
     key_make(file->key, key, cursor_take(&in, NONCE_BYTES).data);
     file->width = cursor_u8(&in);
-    file->count = cursor_u64(&in), file->blocks = cursor_u64(&in);
+    file->count = cursor_u64(&in);
+    file->blocks = cursor_u64(&in);
     file->bytes = (uint64_t)size;
     if (!known || file->width < 33 || file->width > 64 || file->blocks == 0 || file->blocks > file->bytes) return ERR_CORRUPT;
     size_t index = sizeof *file->places * (file->blocks + 1) + TAG_BYTES;
@@ -275,8 +278,10 @@ static enum err source_next(struct source *source) {
     if (!source->file) {
         source->over = source->left == 0;
         if (source->over) return OK;
-        source->key = *source->entries & ~0xffull, source->times = observed_times(*source->entries & 0xff);
-        source->entries++, source->left--;
+        source->key = *source->entries & ~0xffull;
+        source->times = observed_times(*source->entries & 0xff);
+        source->entries++;
+        source->left--;
         return OK;
     }
     if (source->at == source->block.count) {
@@ -352,7 +357,10 @@ static enum err join(struct writing *writing, struct source *sources, size_t cou
         uint64_t least = UINT64_MAX, times = 0;
         bool any = false;
         for (size_t i = 0; i < count; i++)
-            if (!sources[i].over && (!any || sources[i].key >> shift < least)) least = sources[i].key >> shift, any = true;
+            if (!sources[i].over && (!any || sources[i].key >> shift < least)) {
+                least = sources[i].key >> shift;
+                any = true;
+            }
         if (!any) return block_end(writing);
         for (size_t i = 0; i < count; i++)
             while (!sources[i].over && sources[i].key >> shift == least) {
@@ -361,7 +369,8 @@ static enum err join(struct writing *writing, struct source *sources, size_t cou
                 if (err != OK) return err;
             }
         struct block *block = &writing->block;
-        block->keys[block->count] = least, block->often[block->count++] = (uint8_t)observed_often(times);
+        block->keys[block->count] = least;
+        block->often[block->count++] = (uint8_t)observed_often(times);
         enum err err = block->count == writing->block_entries ? block_end(writing) : OK;
         if (err != OK) return err;
     }
@@ -389,11 +398,13 @@ enum err observed_file_write(const char *path, const uint8_t key[static OBSERVED
     struct source *all = calloc(count, sizeof *all);
     enum err err = writing && all ? OK : ERR_MEMORY;
     if (err == OK) {
-        writing->file.fd = -1, writing->stop = sources->stop;
+        writing->file.fd = -1;
+        writing->stop = sources->stop;
         form_choose(writing, sources);
         randombytes_buf(writing->nonce, NONCE_BYTES);
         key_make(writing->key, key, writing->nonce);
-        all[0].entries = sources->entries, all[0].left = sources->entry_count;
+        all[0].entries = sources->entries;
+        all[0].left = sources->entry_count;
         for (size_t i = 1; i < count; i++) all[i].file = sources->files[i - 1];
         for (size_t i = 0; i < count && err == OK; i++) err = source_next(&all[i]);
         if (err == OK) err = outfile_open_path(&writing->file, path);
@@ -401,9 +412,11 @@ enum err observed_file_write(const char *path, const uint8_t key[static OBSERVED
         if (err == OK) err = index_put(writing);
         if (err == OK) err = outfile_place(&writing->file);
         outfile_drop(&writing->file);
-        buf_free(&writing->out), buf_free(&writing->index);
+        buf_free(&writing->out);
+        buf_free(&writing->index);
     }
     if (writing) sodium_memzero(writing->key, sizeof writing->key);
-    free(writing), free(all);
+    free(writing);
+    free(all);
     return err;
 }

@@ -1,7 +1,7 @@
-/* observed_file: which fingerprints (node/formats/values/fingerprint.h) were met, and about how often, as a file that is written once and read at random. Sorted,
-   in blocks that are compressed (Rice codes of the distances) and sealed with the key of their day: ten million cost 32 MB. It keeps as many bits of
-   each fingerprint as its number of them needs, so that a value that was never met is found in one of 2^OBSERVED_MISS_BITS files. Without the key it
-   tells how many there are, and nothing else. */
+/* observed_file: which fingerprints (node/formats/values/fingerprint.h) were met, and about how often, as a file that is written
+   once and read at random. Sorted, in blocks that are compressed (Rice codes of the distances) and sealed with the key of their
+   day: ten million cost 32 MB. It keeps as many bits of each fingerprint as its number of them needs, so that a value that was
+   never met is found in one of 2^OBSERVED_MISS_BITS files. Without the key it tells how many there are, and nothing else. */
 #ifndef NODE_OBSERVED_FILE_H
 #define NODE_OBSERVED_FILE_H
 
@@ -38,8 +38,8 @@ struct observed_sources {
     bool grows;              /* it will be joined with others: it keeps bits for them */
     const atomic_bool *stop; /* null, or true once it need not be written any more: ERR_CLOSED */
 };
-/* Writes it, and syncs it, in one step: an existing file of that name is whole at any time. ERR_FULL, ERR_IO, ERR_CORRUPT, ERR_MEMORY. For any thread;
-   the sources must not be closed meanwhile. */
+/* Writes it, and syncs it, in one step: an existing file of that name is whole at any time. ERR_FULL, ERR_IO, ERR_CORRUPT,
+   ERR_MEMORY. For any thread; the sources must not be closed meanwhile. */
 enum err observed_file_write(const char *path, const uint8_t key[static OBSERVED_KEY_BYTES],
                              const struct observed_sources *sources) MUST_USE;
 

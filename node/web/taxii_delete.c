@@ -85,7 +85,8 @@ static enum err recall(struct web_request *request, const char *id, struct delet
                                    .cursors = {(uint32_t)deletion->cursor_count, bytes_of_buf(&cursors)}};
     const struct link_question *question = QUESTION_OF(RECALL, ask_recall, &ask, .part = link_document);
     enum err err = ids.failed || cursors.failed ? ERR_MEMORY : web_ask(request->web, &request->user.proof, question, &end, NULL);
-    buf_free(&ids), buf_free(&cursors);
+    buf_free(&ids);
+    buf_free(&cursors);
     if (end.why[0]) snprintf(deletion->why, sizeof deletion->why, "%.280s", end.why);
     return err;
 }

@@ -33,7 +33,10 @@ void taxii_page_add(struct taxii_page *page, const struct web_record *record, si
     page->entries = grown;
     page->entries[page->count++] = (struct taxii_entry){
         .start = start, .id = page->ids.size, .cursor = record->cursor, .added_us = record->added_us, .doubtful = doubtful};
-    if (doubtful) buf_put(&page->ids, record->item->id), buf_put_u8(&page->ids, 0);
+    if (doubtful) {
+        buf_put(&page->ids, record->item->id);
+        buf_put_u8(&page->ids, 0);
+    }
     buf_put_text(&page->text, ",");
 }
 
@@ -55,7 +58,8 @@ static bool on_copy(void *context, const struct web_record *record) {
         struct taxii_copy *grown = realloc(lookup->copies[at].items, room * sizeof *grown);
         lookup->failed |= !grown;
         if (!grown) return false;
-        lookup->copies[at].items = grown, lookup->copies[at].room = room;
+        lookup->copies[at].items = grown;
+        lookup->copies[at].room = room;
     }
     struct taxii_copy *copy = &lookup->copies[at].items[lookup->copies[at].count++];
     *copy = (struct taxii_copy){.cursor = record->cursor, .modified_us = web_facts_version_us(&record->facts)};
@@ -118,12 +122,16 @@ enum err taxii_page_settle(struct taxii_page *page, struct web *web, const struc
             size_t size = (i + 1 < page->count ? page->entries[i + 1].start : page->text.size) - entry.start;
             if (!chosen(lookup, page, &entry)) continue;
             memmove(page->text.data + end, page->text.data + entry.start, size);
-            entry.start = end, entry.doubtful = false;
+            entry.start = end;
+            entry.doubtful = false;
             end += size;
             page->entries[kept++] = entry;
         }
     }
-    if (err == OK) page->count = kept, page->text.size = end;
+    if (err == OK) {
+        page->count = kept;
+        page->text.size = end;
+    }
     buf_clear(&page->ids);
     for (size_t i = 0; i < TAXII_VALUES_MAX; i++) free(lookup->copies[i].items);
     free(lookup);

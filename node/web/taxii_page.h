@@ -1,5 +1,6 @@
-/* taxii_page: the entries of an answer under construction, from which some may be taken out again: the engine tells of each version whether it is
-   an author's first or last, not whether it is the last of its specification, nor which of several copies came first. */
+/* taxii_page: the entries of an answer under construction, from which some may be taken out again: the engine tells of each version
+   whether it is an author's first or last, not whether it is the last of its specification, nor which of several copies came
+   first. */
 #ifndef NODE_TAXII_PAGE_H
 #define NODE_TAXII_PAGE_H
 

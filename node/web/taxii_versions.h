@@ -1,5 +1,6 @@
-/* taxii_versions: match[version] among the copies of one object that are left when all other filters were applied (TAXII 2.1, 3.4.1). The engine
-   tells which version is an author's first or last; where only a part of them is asked for, that is for here. Pure. */
+/* taxii_versions: match[version] among the copies of one object that are left when all other filters were applied (TAXII 2.1,
+   3.4.1). The engine tells which version is an author's first or last; where only a part of them is asked for, that is for here.
+   Pure. */
 #ifndef NODE_TAXII_VERSIONS_H
 #define NODE_TAXII_VERSIONS_H
 

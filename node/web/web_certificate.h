@@ -26,7 +26,8 @@ enum web_certificate {
 enum web_certificate web_certificate_check(struct bytes certificates, const struct web_names *names, uint64_t now_s,
                                            struct buf *authority);
 
-/* Appends a new certificate of the server, and its authority. ERR_FORMAT: the key is not the authority's. ERR_MEMORY, ERR_INTERNAL. */
+/* Appends a new certificate of the server, and its authority. ERR_FORMAT: the key is not the authority's. ERR_MEMORY,
+   ERR_INTERNAL. */
 enum err web_certificate_renew(struct buf *out, struct bytes authority, struct bytes key, const struct web_names *names,
                                uint64_t now_s) MUST_USE;
 

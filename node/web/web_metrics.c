@@ -30,9 +30,10 @@ enum err web_figures_ask(struct web *web) {
     if (err != OK && err != ERR_TIMEOUT) link_pool_break(&web->links, err_text(err));
     if (err == OK && end.err != OK) err = ERR_BUSY;
     buf_free(&web->figures);
-    if (err == OK)
-        web->figures = fresh, web->figures_ms = now_ms;
-    else
+    if (err == OK) {
+        web->figures = fresh;
+        web->figures_ms = now_ms;
+    } else
         buf_free(&fresh);
     return err;
 }

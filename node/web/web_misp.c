@@ -116,7 +116,8 @@ static enum err feed_make(struct feed *feed, struct web_request *request) {
     feed_free(feed);
     buf_init(&feed->text, FEED_BYTES_MAX);
     memcpy(feed->token, request->user.token.hash, sizeof feed->token);
-    feed->news = atomic_load(&request->web->news), feed->gone = atomic_load(&request->web->newest_gone);
+    feed->news = atomic_load(&request->web->news);
+    feed->gone = atomic_load(&request->web->newest_gone);
     feed->made_ms = clock_monotonic_ms();
     if (filter) {
         taxii_filter_init(filter);
@@ -127,7 +128,10 @@ static enum err feed_make(struct feed *feed, struct web_request *request) {
     }
     if (err == OK) err = web_scope(request->web, &request->user, &filter->scope);
     if (err == OK) err = pages_take(request, filter, on_record, &making);
-    if (err == OK) filter->gone = true, err = pages_take(request, filter, on_withdrawal, &making);
+    if (err == OK) {
+        filter->gone = true;
+        err = pages_take(request, filter, on_withdrawal, &making);
+    }
     if (err == OK) err = export_finish(making.export);
     export_free(making.export);
     free(filter);

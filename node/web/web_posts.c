@@ -1,4 +1,5 @@
-/* web_posts: status resources that outlive this process and the node: it may open no file, so the engine keeps them among its records. */
+/* web_posts: status resources that outlive this process and the node: it may open no file, so the engine keeps them among its
+   records. */
 #include "node/control/requests_processes.h"
 #include "node/web/web_state.h"
 

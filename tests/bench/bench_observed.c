@@ -1,5 +1,5 @@
-/* A look-up of one value in all days that a node remembers: as many files of COUNT fingerprints. Some are made, and stand under several names.
-   Prints "name value" lines.
+/* A look-up of one value in all days that a node remembers: as many files of COUNT fingerprints. Some are made, and stand under
+   several names. Prints "name value" lines.
 
    Usage: bench_observed FOLDER COUNT */
 #include "crypto/random.h"

@@ -1,4 +1,5 @@
-/* bench_patterns: how many STIX patterns are read and made ready a second of processor time. Prints "patterns N", "patterns_us N". */
+/* bench_patterns: how many STIX patterns are read and made ready a second of processor time. Prints "patterns N", "patterns_us
+   N". */
 #include "node/formats/pattern/pattern_plan.h"
 
 #include <inttypes.h>
@@ -6,8 +7,8 @@
 #include <stdlib.h>
 #include <time.h>
 
-/* What feeds send: mostly one value or a hash, some with several, a few with qualifiers or a regular expression. @ stands for a number, # for one of three
-   digits. */
+/* What feeds send: mostly one value or a hash, some with several, a few with qualifiers or a regular expression. @ stands for a
+   number, # for one of three digits. */
 static const char *const forms[] = {
     "[ipv4-addr:value = '198.51.@.@']",
     "[domain-name:value = 'h@.site@.example']",

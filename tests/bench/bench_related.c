@@ -1,8 +1,8 @@
-/* bench_related: how often what `comity related` shows together belongs to one malware family, beside "shares an address" alone. Reads reports from a
-   file: a line "report FAMILY", then "ip VALUE" and "name VALUE" of each. Prints "name value" lines.
+/* bench_related: how often what `comity related` shows together belongs to one malware family, beside "shares an address" alone.
+   Reads reports from a file: a line "report FAMILY", then "ip VALUE" and "name VALUE" of each. Prints "name value" lines.
 
-   A block is an address that several reports name; its pairs are those of reports. Shares are means over the blocks, so that an address of a thousand reports
-   counts as one. */
+   A block is an address that several reports name; its pairs are those of reports. Shares are means over the blocks, so that an
+   address of a thousand reports counts as one. */
 #include "node/base/clock.h"
 #include "node/assess/related.h"
 #include "node/neverblock/hosted.h"
@@ -134,13 +134,22 @@ int main(int argc, char **argv) {
             for (size_t k = i + 1; k < count; k++) {
                 uint32_t other = values[v].reports[k];
                 bool family = strcmp(reports[one].family, reports[other].family) == 0;
-                all++, good += family;
-                with += found[one][other], good_with += found[one][other] && family;
+                all++;
+                good += family;
+                with += found[one][other];
+                good_with += found[one][other] && family;
             }
         }
-        blocks++, alone += (double)good / (double)all;
-        pairs += all, kept += with, same += good, same_kept += good_with;
-        if (with > 0) shown++, related += (double)good_with / (double)with;
+        blocks++;
+        alone += (double)good / (double)all;
+        pairs += all;
+        kept += with;
+        same += good;
+        same_kept += good_with;
+        if (with > 0) {
+            shown++;
+            related += (double)good_with / (double)with;
+        }
     }
     printf("blocks %" PRIu64 "\nalone %.4f\nshown %" PRIu64 "\nrelated %.4f\n", blocks, alone / (double)blocks, shown,
            related / (double)shown);

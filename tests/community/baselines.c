@@ -11,8 +11,10 @@ void majority(const struct community *community, double *truth) {
     double *count = calloc(community->claims, sizeof *count);
     assert(count);
     for (uint32_t claim = 0; claim < community->claims; claim++) truth[claim] = 0;
-    for (size_t i = 0; i < community->vote_count; i++)
-        truth[community->votes[i].claim] += community->votes[i].yes, count[community->votes[i].claim]++;
+    for (size_t i = 0; i < community->vote_count; i++) {
+        truth[community->votes[i].claim] += community->votes[i].yes;
+        count[community->votes[i].claim]++;
+    }
     for (uint32_t claim = 0; claim < community->claims; claim++)
         truth[claim] = count[claim] > 0 ? truth[claim] / count[claim] : 0.5;
     free(count);
@@ -33,8 +35,10 @@ void dawid_skene(const struct community *community, double *truth) {
         for (size_t i = 0; i < community->vote_count; i++) {
             const struct reliability_vote *vote = &community->votes[i];
             double chance[2] = {1 - truth[vote->claim], truth[vote->claim]};
-            for (int is = 0; is < 2; is++)
-                rates[vote->source].all[is] += chance[is], rates[vote->source].yes[is] += vote->yes * chance[is];
+            for (int is = 0; is < 2; is++) {
+                rates[vote->source].all[is] += chance[is];
+                rates[vote->source].yes[is] += vote->yes * chance[is];
+            }
         }
         for (uint32_t claim = 0; claim < community->claims; claim++) sum += truth[claim];
         double prior = (sum + SMOOTH) / (community->claims + 2 * SMOOTH);
@@ -47,5 +51,6 @@ void dawid_skene(const struct community *community, double *truth) {
         }
         for (uint32_t claim = 0; claim < community->claims; claim++) truth[claim] = 1 / (1 + exp(-odds[claim]));
     }
-    free(rates), free(odds);
+    free(rates);
+    free(odds);
 }

@@ -80,19 +80,24 @@ void community_make(struct community *out, const struct community_parameters *pa
     uint8_t *said = calloc(parameters->members, 1);
     *out = (struct community){.members = parameters->members, .claims = claims};
     out->votes = calloc((size_t)claims * parameters->members, sizeof *out->votes);
-    out->truth = calloc(claims, sizeof *out->truth), out->target = calloc(claims, sizeof *out->target);
+    out->truth = calloc(claims, sizeof *out->truth);
+    out->target = calloc(claims, sizeof *out->target);
     assert(said && out->votes && out->truth && out->target);
     for (uint32_t claim = 0; claim < claims; claim++) {
-        out->truth[claim] = happens(&random, parameters->bad), out->target[claim] = claim >= parameters->claims;
+        out->truth[claim] = happens(&random, parameters->bad);
+        out->target[claim] = claim >= parameters->claims;
         if (out->target[claim] && parameters->burst) out->truth[claim] = parameters->burst == BURST_FRAMED;
         claim_vote(parameters, members, &random, out->truth[claim], out->target[claim], said);
         for (uint32_t i = 0; i < parameters->members; i++)
             if (said[i]) out->votes[out->vote_count++] = (struct reliability_vote){claim, i, said[i] == 2};
     }
-    free(members), free(said);
+    free(members);
+    free(said);
 }
 
 void community_free(struct community *community) {
-    free(community->votes), free(community->truth), free(community->target);
+    free(community->votes);
+    free(community->truth);
+    free(community->target);
     *community = (struct community){0};
 }

@@ -1,5 +1,6 @@
-/* community: made-up agencies that say of values whether they are bad, some of them wrongly, some after others, and some to mislead. All that a run depends
-   on stands in struct community_parameters; community_usual has the values that `make evaluate` uses. */
+/* community: made-up agencies that say of values whether they are bad, some of them wrongly, some after others, and some to
+   mislead. All that a run depends on stands in struct community_parameters; community_usual has the values that `make evaluate`
+   uses. */
 #ifndef TESTS_COMMUNITY_H
 #define TESTS_COMMUNITY_H
 

@@ -1,7 +1,10 @@
-/* How well is the truth found when agencies err, copy and collude? The product's estimate (node/assess/reliability.h) beside a majority and Dawid-Skene.
+/* How well is the truth found when agencies err, copy and collude? The product's estimate (node/assess/reliability.h) beside a
+   majority and Dawid-Skene.
 
-   Usage: community [SEEDS] [NAME=VALUE...]   parameters of community.h, such as members=200; with nothing: both sizes that `make evaluate` shows
-          community --votes FILE              real votes: lines of "source claim 0|1 TRUTH", in words without blanks; TRUTH, 0 or 1, where it is known */
+   Usage: community [SEEDS] [NAME=VALUE...]   parameters of community.h, such as members=200; with nothing: both sizes that `make
+                                              evaluate` shows
+          community --votes FILE              real votes: lines of "source claim 0|1 TRUTH", in words without blanks; TRUTH, 0 or 1,
+                                              where it is known */
 #define _GNU_SOURCE /* tdestroy */
 #include "tests/community/community.h"
 
@@ -42,14 +45,17 @@ static bool community_judge(const struct community *community, struct tally *ord
                                                                community->members, community->claims)
                                         : ERR_MEMORY;
     if (err == OK) {
-        majority(community, truth[0]), dawid_skene(community, truth[1]);
+        majority(community, truth[0]);
+        dawid_skene(community, truth[1]);
         truth[2] = reliability.truth;
-        tally_add(ordinary, community, truth, false), tally_add(targets, community, truth, true);
+        tally_add(ordinary, community, truth, false);
+        tally_add(targets, community, truth, true);
         reliability_free(&reliability);
     } else {
         fprintf(stderr, "community: %s\n", err_text(err));
     }
-    free(truth[0]), free(truth[1]);
+    free(truth[0]);
+    free(truth[1]);
     return err == OK;
 }
 
@@ -67,7 +73,8 @@ static bool table_print(struct community_parameters parameters, unsigned seeds) 
     printf("\n%10s %-38s %s\n", "", "ordinary claims", "the colluders' targets");
     for (size_t i = 0; i < sizeof colluders / sizeof *colluders && colluders[i] < parameters.members; i++) {
         struct tally ordinary = {0}, targets = {0};
-        parameters.colluders = colluders[i], parameters.targets = colluders[i] > 0 ? wanted : 0;
+        parameters.colluders = colluders[i];
+        parameters.targets = colluders[i] > 0 ? wanted : 0;
         for (unsigned seed = 1; seed <= seeds; seed++) {
             struct community community;
             parameters.seed = 1000 * (uint64_t)seed + i;
@@ -77,7 +84,8 @@ static bool table_print(struct community_parameters parameters, unsigned seeds) 
             if (!judged) return false;
         }
         printf("%-10u", parameters.colluders);
-        tally_print(&ordinary), tally_print(&targets);
+        tally_print(&ordinary);
+        tally_print(&targets);
         printf("\n");
     }
     return true;
@@ -114,12 +122,14 @@ static bool bursts_print(struct community_parameters parameters, unsigned seeds)
            parameters.members);
     for (size_t i = 0; i < sizeof colluders / sizeof *colluders && colluders[i] < parameters.members; i++) {
         double sum = 0, most = 0;
-        parameters.colluders = colluders[i], parameters.burst = i == 0 ? BURST_FALSE : BURST_FRAMED;
+        parameters.colluders = colluders[i];
+        parameters.burst = i == 0 ? BURST_FALSE : BURST_FRAMED;
         for (unsigned seed = 1; seed <= seeds; seed++) {
             parameters.seed = 1000 * (uint64_t)seed + i;
             double part = burst_judge(&parameters);
             if (part < 0) return false;
-            sum += part, most = part > most ? part : most;
+            sum += part;
+            most = part > most ? part : most;
         }
         printf(i == 0 ? "they are false            " : "true, %2u colluders deny it", colluders[i]);
         printf(" %8.4f %8.4f\n", sum / seeds, most);
@@ -206,15 +216,21 @@ static bool votes_read(struct community *community, FILE *file, const char *path
         }
         uint32_t at = name_number(&claims, claim);
         if (votes == room) community->votes = realloc(community->votes, (room = 2 * room + 64) * sizeof *community->votes);
-        community->truth = realloc(community->truth, claims.count), community->target = realloc(community->target, claims.count);
+        community->truth = realloc(community->truth, claims.count);
+        community->target = realloc(community->target, claims.count);
         if (!community->votes || !community->truth || !community->target) abort();
         community->votes[votes++] = (struct reliability_vote){at, name_number(&sources, source), yes[0] == '1'};
         if (at == claims.count - 1 && claims.count > community->claims) community->target[at] = true;
-        if (words == 4) community->truth[at] = truth[0] == '1', community->target[at] = false;
+        if (words == 4) {
+            community->truth[at] = truth[0] == '1';
+            community->target[at] = false;
+        }
         community->claims = claims.count;
     }
-    community->vote_count = votes, community->members = sources.count;
-    tdestroy(sources.tree, free), tdestroy(claims.tree, free);
+    community->vote_count = votes;
+    community->members = sources.count;
+    tdestroy(sources.tree, free);
+    tdestroy(claims.tree, free);
     return true;
 }
 

@@ -7,10 +7,18 @@
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 
-static void on_part(void *context, bool object) { (void)context, (void)object; }
-static void on_text(void *context, struct bytes text) { (void)context, (void)text; }
+static void on_part(void *context, bool object) {
+    (void)context;
+    (void)object;
+}
+static void on_text(void *context, struct bytes text) {
+    (void)context;
+    (void)text;
+}
 static void on_scalar(void *context, enum jsonwalk_scalar scalar, struct bytes number) {
-    (void)context, (void)scalar, (void)number;
+    (void)context;
+    (void)scalar;
+    (void)number;
 }
 
 static bool is_json(struct bytes text) {

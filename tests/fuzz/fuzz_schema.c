@@ -13,6 +13,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
     assert(schema->least > 0 || bytes_equal(bytes_of_buf(&text), bytes_of(data + 1, size - 1)));
     assert(schema_read(record, schema, bytes_of_buf(&text)) == OK && schema_write(&again, schema, record) == OK);
     assert(bytes_equal(bytes_of_buf(&text), bytes_of_buf(&again)));
-    buf_free(&text), buf_free(&again);
+    buf_free(&text);
+    buf_free(&again);
     return 0;
 }

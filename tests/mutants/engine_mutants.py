@@ -16,6 +16,8 @@ import subprocess
 import sys
 import tempfile
 
+import planting
+
 ROOT = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
 
 # A test that takes longer has met a bug.
@@ -201,17 +203,17 @@ MUTANTS = [
     ("world/test_admins", "a change that was overtaken is forgotten", "(ours ? version->version > group->roster.version :", "(ours ? true :"),
     ("world/test_sisters", "an erasure is finished with the search for another value", "erasures->look ? row_find(erasures, erasures->id, &erasure) : SIZE_MAX;",
      "erasures->look ? row_next(engine, erasures, &erasure, &erasures->due_ms) : SIZE_MAX;"),
-    ("world/test_sisters", "an unreadable policy file counts as absent", "may replace. */\n    if (err != OK && err != ERR_NOT_FOUND) {", "may replace. */\n    if (!engine) {"),
+    ("world/test_sisters", "an unreadable policy file counts as absent", "->awaited; buf_free(&file);    if (err != OK && err != ERR_NOT_FOUND) {", "->awaited; buf_free(&file);    if (!engine) {"),
     ("test_module", "the last module's due time counts, not the earliest", "        if (due_ms < earliest_ms) earliest_ms = due_ms;", "        if (module->due_ms) earliest_ms = due_ms;"),
 ]
 
 
 def sources():
     found = {}
-    for path in glob.glob(os.path.join(ROOT, "node", "**", "*.c"), recursive=True) + glob.glob(os.path.join(ROOT, "crypto", "*.c")):
+    for path in (path for top in ("crypto", "gossip", "node") for path in glob.glob(os.path.join(ROOT, top, "**", "*.c"), recursive=True)):
         with open(path, encoding="utf-8") as file:
             found[os.path.relpath(path, ROOT)] = file.read()
-    return found
+    return planting.Sources(found)
 
 
 def done(words):
@@ -235,25 +237,26 @@ def place(build, test):
 
 
 def find(mutant, known):
-    """The file that the mutant changes, and what is wrong with the mutant itself, if anything."""
-    test, wrong, old, _ = mutant
-    stands = [path for path, text in known.items() for _ in range(text.count(old))]
-    if len(stands) != 1:
-        return None, "%s: its text stands %d times in node/ and crypto/: %r" % (wrong, len(stands), old[:90])
+    """The file that the mutant changes with its new text, and what is wrong with the mutant itself, if anything."""
+    test, wrong, old, new = mutant
     if not os.path.exists(place(ROOT, test) + ".c"):
         return None, "%s: there is no test %s" % (wrong, test)
-    return stands[0], None
+    try:
+        return known.plant(old, new), None
+    except LookupError as error:
+        return None, "%s: %s" % (wrong, error)
 
 
 def run(mutant, known, build, folder, number, cflags, libs, world):
     """Whether the named test fails, and a line for people."""
-    test, wrong, old, new = mutant
-    changed, fault = find(mutant, known)
+    test, wrong, _, _ = mutant
+    planted, fault = find(mutant, known)
     if fault:
         return False, fault
+    changed, text = planted
     base = os.path.join(folder, str(number))
     with open(base + ".c", "w", encoding="utf-8") as file:
-        file.write(known[changed].replace(old, new))
+        file.write(text)
     compiled = done(["cc", "-std=gnu11", "-O1", "-w", "-I."] + cflags + ["-c", base + ".c", "-o", base + ".o"])
     archives = [os.path.join(build, name) for name in ("helpers.a", "node.a", "gossip.a", "crypto.a")]
     stand_in = [os.path.join(build, "tests/sim/fake_sign.o")] if test in ("test_thefts", "test_introducers") else []

@@ -17,6 +17,8 @@ import shlex
 import subprocess
 import sys
 
+import planting
+
 ROOT = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
 
 # name, what is wrong, invariants that may catch it first, [(text, replacement), ...]
@@ -61,7 +63,7 @@ MUTANTS = [
      [("    if (!block_payload_matches(payload, &missing->body.seal)) return ERR_HASH;", "")]),
     ("out-of-order", "an entry is taken although the one before it is missing", "NoInvention",
      [("        if (expected == 0 && entry->seq > log->head + 1) return ERR_CHAIN;", ""),
-      ("    if (entry.seq > log->head + 1) {\n        /* The claim is believed", "    if (entry.seq > log->head + 2) {\n        /* The claim is believed")]),
+      ("    if (entry.seq > log->head + 1) { sync_heard(", "    if (entry.seq > log->head + 2) { sync_heard(")]),
     ("store-twice", "a payload that is on its way to the disk is stored again", "Idempotent",
      [("    if (!missing || missing->storing) return OK;\n    uint64_t mark", "    if (!missing) return OK;\n    uint64_t mark")]),
     ("number-again", "a node publishes without asking where its log ends", "NoSelfFork",
@@ -121,8 +123,8 @@ MUTANTS = [
     ("proof-kept-back", "the proof of a fork is told to nobody", "ForkEvidence",
      [("    if (gossip->fork_count == 0 || !link->generation_heard) return;", "    if (link) return;")]),
     ("serve-the-fork", "what lies behind a fork is served as if it were clean", "ForkEvidence",
-     [("    if (peer->log.frozen || peer->node->revoked) return false; /* what is recent", "    if (peer->node->revoked) return false; /* what is recent"),
-      ("    if (peer->node->revoked || peer->log.frozen) return false; /* the store's answer", "    if (peer->node->revoked) return false; /* the store's answer")]),
+     [("    if (peer->log.frozen || peer->node->revoked) return false; for (", "    if (peer->node->revoked) return false; for ("),
+      ("    if (peer->node->revoked || peer->log.frozen) return false;", "    if (peer->node->revoked) return false;")]),
     ("direct-by-hearsay", "a reader waits for heads before it asks an author for its own payload", "Converge",
      [("        bool holds = (direct && (int)slot == author->slot) || link->logs", "        bool holds = link->logs"),
       ("if (!link && !anyone) link = best_for_payload", "if (false) link = best_for_payload")]),
@@ -177,18 +179,16 @@ MINUTES = {"clock-settled-for-ever": 8}
 
 
 def sources():
-    return {path: open(path, encoding="utf-8").read() for path in sorted(glob.glob(os.path.join(ROOT, "gossip", "*", "*.[ch]")))}
+    paths = sorted(glob.glob(os.path.join(ROOT, "gossip", "*", "*.[ch]")))
+    return planting.Sources({path: open(path, encoding="utf-8").read() for path in paths})
 
 
 def apply(mutant, texts):
     """The files that the mutant changes, as it leaves them."""
     changed = {}
     for text, replacement in mutant[3]:
-        places = [path for path in texts if text in changed.get(path, texts[path])]
-        count = sum(changed.get(path, texts[path]).count(text) for path in places)
-        if count != 1:
-            raise LookupError("its text stands %d times in gossip/: %r" % (count, text.strip().splitlines()[0][:90]))
-        changed[places[0]] = changed.get(places[0], texts[places[0]]).replace(text, replacement)
+        path, changed[path] = texts.plant(text, replacement)
+        texts = texts.with_file(path, changed[path])
     return changed
 
 

@@ -95,7 +95,15 @@ fi
 for script in tests/mutants/sim_mutants.py tests/mutants/policy_mutants.py tests/mutants/engine_mutants.py; do
     /usr/bin/python3 -B "$script" --texts 2>&1 | sed "s,\$,   ($script: give it the text that stands there now),"
 done >"$found"
-verdict "planted bugs change a text that stands exactly once"
+verdict "planted bugs name code that stands exactly once"
+
+# --- style, in files that the first release did not have --------------------------------------------------------------------
+newer() { files "$@" | grep -vxFf tests/rules/first-release.txt; }
+newer '*.c' '*.h' | xargs -r /usr/bin/python3 -B tests/rules/statements.py >"$found" 2>&1
+verdict "one statement a line"
+
+newer '*.c' '*.h' | LC_ALL=C.UTF-8 xargs -r grep -nE '^.{133}' /dev/null | cut -d: -f1,2 | sed 's/$/   (at most 132 columns)/' >"$found"
+verdict "lines end at column 132"
 
 # --- sizes ----------------------------------------------------------------------------------------------------------------
 # As clang-format lays code out, a function starts at the margin with a line that ends in "{" and ends with "}" at the margin.

@@ -19,15 +19,18 @@ static uint64_t publish(struct world *world) {
     return seq;
 }
 
-/* Node 2 is away, and its certificate ends; the others renew theirs, which it doesn't hear. One story lives through all these days; in the others the
-   machines stand still for most of them. */
+/* Node 2 is away, and its certificate ends; the others renew theirs, which it doesn't hear. One story lives through all these days;
+   in the others the machines stand still for most of them. */
 static void away_for_long(struct world *world, uint64_t seed, bool all_days) {
     world_mesh(world, seed, 3);
     world_crash(world, 2);
     for (size_t part = 0; part < 2; part++) {
         if (!all_days) world->now_ms += 49 * DAYS;
         world_run(world, all_days ? 50 * DAYS : 1 * DAYS);
-        for (size_t i = 0; i < 2; i++) renew(world, i), world_prekey_rotate(world, i, true);
+        for (size_t i = 0; i < 2; i++) {
+            renew(world, i);
+            world_prekey_rotate(world, i, true);
+        }
         world_run(world, 1 * MINUTES);
     }
 }

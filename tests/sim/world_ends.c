@@ -5,8 +5,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* Objects end, and nodes take out what is over: by the judgement of gossip/core/clocks.h. Every other author is of the released version, which went
-   by its own clock alone, and recalls what is over by that. ValidStays: no node throws away what is valid in truth. */
+/* Objects end, and nodes take out what is over: by the judgement of gossip/core/clocks.h. Every other author is of the released
+   version, which went by its own clock alone, and recalls what is over by that. ValidStays: no node throws away what is valid in
+   truth. */
 
 #define SWEEP_MS 3000
 #define SLACK_MS (20ull * 60 * 1000) /* clocks may stand ten minutes off, and partners tell theirs by the minute */

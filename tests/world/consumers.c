@@ -49,7 +49,8 @@ static enum err record_take(void *context, const struct page_record *record) {
 static void ask(struct world *world, struct showing *page, struct link_question question) {
     struct link_end end;
     question.timeout_ms = WAIT_MS;
-    question.part = link_page, question.context = &(struct link_records){record_take, page};
+    question.part = link_page;
+    question.context = &(struct link_records){record_take, page};
     assert_int_equal(link_once(world_dir(world, page->node), &question, &end), OK);
     if (end.err != OK) fail_msg("%s is refused: %s", page->consumer->name, end.why);
 }
@@ -89,7 +90,8 @@ void consumer_feed(struct world *world, size_t node, struct consumer *consumer) 
                                                 .kind = FETCH_KIND_TOKEN};
         ask(world, &page, *QUESTION_OF(TAKE, fetch_question, &question, TOLD(fetch_end, &end)));
         if (end.reset) begin_anew(consumer);
-        consumer->at = end.at, consumer->begun = true;
+        consumer->at = end.at;
+        consumer->begun = true;
     }
 }
 

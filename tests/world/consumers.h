@@ -1,5 +1,6 @@
-/* consumers: tools of an agency that go from one of its nodes to another. Each remembers which of the values "v0.example", "v1.example" ... it was told of, and fails the test when one comes twice:
-   to readers of feeds without a reset, to TAXII clients from the same node (answers name theirs). */
+/* consumers: tools of an agency that go from one of its nodes to another. Each remembers which of the values "v0.example",
+   "v1.example" ... it was told of, and fails the test when one comes twice: to readers of feeds without a reset, to TAXII clients
+   from the same node (answers name theirs). */
 #ifndef TESTS_CONSUMERS_H
 #define TESTS_CONSUMERS_H
 

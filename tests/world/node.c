@@ -92,7 +92,8 @@ void world_start(struct world *world, size_t index) {
     int fds[2];
     node->crash_at = 0;
     if (node->engine) return;
-    node->crashed = false, node->writes = 0;
+    node->crashed = false;
+    node->writes = 0;
     assert_int_equal(dir_read(&yaml, node->dir, DIR_CONFIG, 1 << 20), OK);
     if (config_parse(&config, bytes_of_buf(&yaml), DIR_CONFIG, message) != OK) fail_msg("%s", message);
     engine_settings_of_config(&settings, &config, node->dir);
@@ -103,7 +104,9 @@ void world_start(struct world *world, size_t index) {
     assert_int_equal(proc_pair(fds), OK);
     key_start(node, bytes_of_buf(&key_text), fds[0]);
     engine_start(node, bytes_of_buf(&engine_text), fds[1]);
-    buf_free(&yaml), buf_free(&engine_text), buf_free(&key_text);
+    buf_free(&yaml);
+    buf_free(&engine_text);
+    buf_free(&key_text);
 }
 
 /* --- rounds --- */
@@ -164,9 +167,12 @@ void node_end(struct world_node *node) {
     (void)engine_free(node->engine);
     leave(node);
     keyd_free(node->keyd);
-    node->engine = NULL, node->keyd = NULL;
-    channel_close(&node->engine_parent), channel_close(&node->key_parent);
-    channel_close(&node->engine_net), channel_close(&node->key_net);
+    node->engine = NULL;
+    node->keyd = NULL;
+    channel_close(&node->engine_parent);
+    channel_close(&node->key_parent);
+    channel_close(&node->engine_net);
+    channel_close(&node->key_net);
 }
 
 bool world_holds(struct world *world, size_t index, const char *text) {

@@ -1,5 +1,6 @@
-/* Cheap new stores. RocksDB writes and parses its options again for each column family that it creates, and fills 40 MB for its log: together a
-   third of a short story. So only a program's first database is created; later ones start as copies of it, and no room is set aside. */
+/* Cheap new stores. RocksDB writes and parses its options again for each column family that it creates, and fills 40 MB for its
+   log: together a third of a short story. So only a program's first database is created; later ones start as copies of it, and no
+   room is set aside. */
 #define _GNU_SOURCE /* fallocate64 */
 #include "node/base/dir.h"
 
@@ -72,6 +73,9 @@ rocksdb_t *__wrap_rocksdb_open_column_families(const rocksdb_options_t *options,
 
 /* RocksDB finds this function before the C library's. */
 int fallocate64(int fd, int mode, off64_t offset, off64_t size) {
-    (void)fd, (void)mode, (void)offset, (void)size;
+    (void)fd;
+    (void)mode;
+    (void)offset;
+    (void)size;
     return 0;
 }

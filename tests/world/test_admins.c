@@ -17,7 +17,8 @@ static bool says(struct world *world, size_t node, const char *line, const char 
     return strstr(world_must(world, node, "%s", line), text) != NULL;
 }
 
-/* Each of two admins removes a member while they cannot hear each other. Both stay out, also behind the next change, until one is added again. */
+/* Each of two admins removes a member while they cannot hear each other. Both stay out, also behind the next change, until one is
+   added again. */
 static void test_removals_hold(void **state) {
     (void)state;
     struct world *world = world_open(5, 1);
@@ -55,12 +56,14 @@ static void test_added_again(void **state) {
     world_must(world, A, "group create op --admins b");
     world_must(world, A, "group add op c");
     world_run(world, 2 * SECOND);
-    world_cut(world, A, B), world_cut(world, B, C);
+    world_cut(world, A, B);
+    world_cut(world, B, C);
     world_must(world, A, "group remove op c");
     world_must(world, A, "group add op c"); /* by a clock that is behind */
     world_run(world, MINUTE);
     world_must(world, B, "group remove op c");
-    world_heal(world, A, B), world_heal(world, B, C);
+    world_heal(world, A, B);
+    world_heal(world, B, C);
     world_run(world, MINUTE);
     assert_true(says(world, A, "group show op", "contested"));
     world_clock_set(world, A, -5 * (int64_t)MINUTE);
@@ -73,8 +76,9 @@ static void test_added_again(void **state) {
     world_close(world);
 }
 
-/* One admin closes the group, the first one adds a member meanwhile: it is closed for all, the new one included, and takes back what went to it.
-   `lost`: the admin who closed it is not there any more when the others hear of it, and they tell the new member. */
+/* One admin closes the group, the first one adds a member meanwhile: it is closed for all, the new one included, and takes back
+   what went to it. `lost`: the admin who closed it is not there any more when the others hear of it, and they tell the new
+   member. */
 static void closing_wins(bool hidden, bool lost) {
     struct world *world = world_open(4, 3);
     world_must(world, A, "group create op --admins b%s", hidden ? " --hidden" : "");
@@ -107,7 +111,8 @@ static void test_hidden_closing_wins(void **state) {
     closing_wins(true, true);
 }
 
-/* A hidden group of which two of three admins must sign. The first one leaves: members hear it from those who stay, and seal nothing more to it. */
+/* A hidden group of which two of three admins must sign. The first one leaves: members hear it from those who stay, and seal
+   nothing more to it. */
 static void test_hidden_admin_leaves(void **state) {
     (void)state;
     struct world *world = world_open(4, 4);
@@ -132,7 +137,8 @@ static void test_hidden_admin_leaves(void **state) {
     world_close(world);
 }
 
-/* The second admin reads what waits, who asks for it, and the command that signs it; a change that another one overtook is not forgotten. */
+/* The second admin reads what waits, who asks for it, and the command that signs it; a change that another one overtook is not
+   forgotten. */
 static void test_second_signature(void **state) {
     (void)state;
     struct world *world = world_open(5, 5);

@@ -55,7 +55,8 @@ static void test_far_ahead_publishes(void **state) {
     world_close(world);
 }
 
-/* One partner with a wrong clock neither shifts nor blocks the others. It stands before all certificates, and hears nothing until it is set. */
+/* One partner with a wrong clock neither shifts nor blocks the others. It stands before all certificates, and hears nothing until
+   it is set. */
 static void test_one_wrong_partner(void **state) {
     (void)state;
     struct world *world = world_open(4, 3);
@@ -70,8 +71,8 @@ static void test_one_wrong_partner(void **state) {
     world_close(world);
 }
 
-/* An operator vouches for a clock that is a month ahead, so that the node recalls what is over by it. A partner that was away, and whose own
-   clock is two months ahead when it comes back, throws nothing valid away either. */
+/* An operator vouches for a clock that is a month ahead, so that the node recalls what is over by it. A partner that was away, and
+   whose own clock is two months ahead when it comes back, throws nothing valid away either. */
 static void test_recalled_by_wrong_clock(void **state) {
     (void)state;
     struct world *world = world_open(4, 4);
@@ -94,8 +95,8 @@ static void test_recalled_by_wrong_clock(void **state) {
     world_close(world);
 }
 
-/* The same author then takes another object of that block back, by a clock that was set right. What is valid stays, and what was taken back reaches nobody from
-   the payload that partners kept for its sake. */
+/* The same author then takes another object of that block back, by a clock that was set right. What is valid stays, and what was
+   taken back reaches nobody from the payload that partners kept for its sake. */
 static void test_recalled_after_that(void **state) {
     (void)state;
     struct world *world = world_open(4, 5);
@@ -112,7 +113,8 @@ static void test_recalled_after_that(void **state) {
     world_run(world, MINUTE);
     world_must(world, A, "recall %s --reason 'a mistake'", world_id(world, A, "wrong.example"));
     world_run(world, MINUTE);
-    world_crash(world, C), world_start(world, C);
+    world_crash(world, C);
+    world_start(world, C);
     world_start(world, D);
     world_run(world, 10 * MINUTE);
     assert_true(world_finds(world, B, "soon.example") && world_finds(world, C, "soon.example"));
@@ -123,8 +125,9 @@ static void test_recalled_after_that(void **state) {
     world_close(world);
 }
 
-/* The same, where a partner that was away gets what stays from the author, and the older payload, which the author has no more, from other partners behind it. What
-   stays stands there once, so that the next recall clears all of it, whichever of the two comes first. `restarts`: that partner dies between the steps. */
+/* The same, where a partner that was away gets what stays from the author, and the older payload, which the author has no more,
+   from other partners behind it. What stays stands there once, so that the next recall clears all of it, whichever of the two comes
+   first. `restarts`: that partner dies between the steps. */
 static void replacement_first(uint64_t seed, bool recall_first, bool restarts) {
     struct world *world = world_open(4, seed);
     char text[200], wrong[64];
@@ -138,15 +141,22 @@ static void replacement_first(uint64_t seed, bool recall_first, bool restarts) {
     world_run(world, HOUR);
     world_clock_set(world, A, 0);
     (void)snprintf(wrong, sizeof wrong, "%s", world_id(world, A, "wrong.example"));
-    world_cut(world, B, D), world_cut(world, C, D);
+    world_cut(world, B, D);
+    world_cut(world, C, D);
     world_start(world, D);
     world_run(world, 10 * MINUTE);
     assert_true(world_finds(world, D, "wrong.example"));
     assert_false(world_finds(world, D, "soon.example"));
     for (unsigned step = 0; step < 2; step++) {
-        if (restarts) world_crash(world, D), world_start(world, D);
+        if (restarts) {
+            world_crash(world, D);
+            world_start(world, D);
+        }
         if (recall_first == (step == 0)) world_must(world, A, "recall %s --reason 'a mistake'", wrong);
-        if (recall_first != (step == 0)) world_heal(world, B, D), world_heal(world, C, D);
+        if (recall_first != (step == 0)) {
+            world_heal(world, B, D);
+            world_heal(world, C, D);
+        }
         world_run(world, 10 * MINUTE);
     }
     assert_int_equal(world_finds(world, D, "soon.example"), !recall_first);
@@ -178,8 +188,8 @@ static void version_publish(struct world *world, const char *value, int day, con
     world_run(world, 5 * SECOND);
 }
 
-/* An object is over by its author's wrong clock alone, which partners do not believe, and is published again with another value. When its author then takes it back, no
-   version of it is shown anywhere any more, also where a partner was away. */
+/* An object is over by its author's wrong clock alone, which partners do not believe, and is published again with another value.
+   When its author then takes it back, no version of it is shown anywhere any more, also where a partner was away. */
 static void test_recalled_with_older_version(void **state) {
     (void)state;
     struct world *world = world_open(4, 10);
@@ -195,11 +205,13 @@ static void test_recalled_with_older_version(void **state) {
     world_run(world, MINUTE);
     assert_true(world_holds(world, B, "before.example") && world_finds(world, B, "after.example"));
     world_must(world, A, "recall indicator--00000000-0000-4000-8000-000000000001 --reason 'a mistake'");
-    world_crash(world, C), world_start(world, C);
+    world_crash(world, C);
+    world_start(world, C);
     world_run(world, MINUTE);
     world_start(world, D);
     world_run(world, 10 * MINUTE);
-    world_crash(world, B), world_start(world, B);
+    world_crash(world, B);
+    world_start(world, B);
     world_run(world, MINUTE);
     for (size_t node = A; node <= D; node++) {
         assert_false(world_holds(world, node, "before.example") || world_holds(world, node, "after.example"));

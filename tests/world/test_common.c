@@ -1,5 +1,5 @@
-/* Random stories of an agency with three nodes that leads a group together with another agency: each admin's nodes change the group, publish, take back, let tools in and out, while lines are cut
-   and nodes die. Whatever happens, once all is calm
+/* Random stories of an agency with three nodes that leads a group together with another agency: each admin's nodes change the
+   group, publish, take back, let tools in and out, while lines are cut and nodes die. Whatever happens, once all is calm
    - the nodes of one agency say the same of groups and tools,
    - whoever was removed last is no member, and gets nothing new; a group that somebody closed is closed for all,
    - what was taken back is nowhere, and what was acknowledged is at every node of its author.

@@ -1,4 +1,5 @@
-/* What the console shows of a node is right whatever happened: sums of what came, and users who log in at every node of the agency. */
+/* What the console shows of a node is right whatever happened: sums of what came, and users who log in at every node of the
+   agency. */
 #include "tests/world/world.h"
 
 #include <setjmp.h>

@@ -15,7 +15,8 @@
 #define RECORDS 6 /* of each request; every third one is damaged */
 #define TAG     7
 
-/* Their answers never end, or there is none (node/control/requests.h); the hooks' file is read by a node's parent process, which this world has not. */
+/* Their answers never end, or there is none (node/control/requests.h); the hooks' file is read by a node's parent process, which
+   this world has not. */
 static bool endless(const char *name) {
     static const char *const names[] = {"watch", "held", "hook attach", "hook reload"};
     for (size_t i = 0; i < sizeof names / sizeof *names; i++)

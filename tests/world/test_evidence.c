@@ -9,7 +9,8 @@
 
 #include <cmocka.h>
 
-/* What the auditor's tool says of a file, until the next call; its exit code in *code. The test is skipped where the tool cannot run. */
+/* What the auditor's tool says of a file, until the next call; its exit code in *code. The test is skipped where the tool cannot
+   run. */
 static const char *audited(const char *path, int *code) {
     static char said[64 * 1024];
     char line[1024];
@@ -69,7 +70,8 @@ static void test_export(void **unused) {
     world_close(world);
 }
 
-/* A court's order keeps what its author recalls: nobody finds it any more, an export has it, and the author hears why it is not erased. */
+/* A court's order keeps what its author recalls: nobody finds it any more, an export has it, and the author hears why it is not
+   erased. */
 static void test_hold(void **unused) {
     (void)unused;
     struct world *world = world_open(2, 32);
@@ -149,7 +151,8 @@ static const char *contents(const char *path) {
     return text;
 }
 
-/* The answer for a citizen says what is held, why, since and until when, and who got it; what may have to be withheld is marked. Similar names stand apart. */
+/* The answer for a citizen says what is held, why, since and until when, and who got it; what may have to be withheld is marked.
+   Similar names stand apart. */
 static void test_answer(void **unused) {
     (void)unused;
     struct world *world = world_open(3, 34);
@@ -196,7 +199,8 @@ static void test_file(void **unused) {
     struct world *world = world_open(2, 35);
     char from[512], to[512], id[128];
     for (uint32_t i = 0, x = 1; i < sizeof sent; i++) sent[i] = (uint8_t)((x = x * 1664525 + 1013904223) >> 24);
-    snprintf(from, sizeof from, "%s/photo.jpg", world_dir(world, A)), snprintf(to, sizeof to, "%s/photo.jpg", world_dir(world, B));
+    snprintf(from, sizeof from, "%s/photo.jpg", world_dir(world, A));
+    snprintf(to, sizeof to, "%s/photo.jpg", world_dir(world, B));
     FILE *file = fopen(from, "w");
     assert_non_null(file);
     assert_int_equal(fwrite(sent, 1, sizeof sent, file), sizeof sent);
@@ -232,7 +236,8 @@ static void test_reason(void **unused) {
     world_close(world);
 }
 
-/* A court orders the agency, not a node: what one node was told to keep the other one keeps, too, until it is released at either. */
+/* A court orders the agency, not a node: what one node was told to keep the other one keeps, too, until it is released at
+   either. */
 static void test_hold_of_all_nodes(void **unused) {
     (void)unused;
     struct world *world = world_open(2, 37);

@@ -1,4 +1,5 @@
-/* Groups: who belongs to one reads what goes to it, and from its removal on nothing more; at its end what went to it goes everywhere. */
+/* Groups: who belongs to one reads what goes to it, and from its removal on nothing more; at its end what went to it goes
+   everywhere. */
 #include "tests/world/world.h"
 
 #include <setjmp.h>
@@ -71,7 +72,8 @@ static void test_over(void **state) {
     world_close(world);
 }
 
-/* The end reaches those who had left or were removed: what they hold of the group goes, and they learn of nobody who came after them. */
+/* The end reaches those who had left or were removed: what they hold of the group goes, and they learn of nobody who came after
+   them. */
 static void test_end_reaches_former_members(void **state) {
     (void)state;
     struct world *world = group_open(6);
@@ -93,7 +95,8 @@ static void test_end_reaches_former_members(void **state) {
     assert_true(world_finds(world, B, "apart.example"));
     assert_null(strstr(world_must(world, B, "group show nightfall --json"), "\"agency\":\"d\""));
     assert_non_null(strstr(world_must(world, B, "group show nightfall --json"), "\"state\":\"over\""));
-    world_crash(world, B), world_start(world, B);
+    world_crash(world, B);
+    world_start(world, B);
     assert_non_null(strstr(world_must(world, B, "group show nightfall --json"), "\"state\":\"over\""));
     world_start(world, C);
     world_run(world, MINUTE);
@@ -153,17 +156,22 @@ static void test_members_speak(void **state) {
     world_close(world);
 }
 
-/* What a member that was cut off gave to the group after its end comes to nobody, though its author dies before it could take it back. */
+/* What a member that was cut off gave to the group after its end comes to nobody, though its author dies before it could take it
+   back. */
 static void test_after_the_end(void **state) {
     (void)state;
     struct world *world = group_open(5);
-    world_cut(world, A, B), world_cut(world, A, D), world_cut(world, C, B), world_cut(world, C, D);
+    world_cut(world, A, B);
+    world_cut(world, A, D);
+    world_cut(world, C, B);
+    world_cut(world, C, D);
     world_must(world, A, "group close nightfall");
     world_publish(world, B, "late.example", "green", "group:nightfall");
     world_publish(world, B, "apart.example", "green", "a");
     world_run(world, 30 * SECOND);
     world_crash(world, B);
-    world_heal(world, A, D), world_heal(world, C, D); /* which carries it */
+    world_heal(world, A, D);
+    world_heal(world, C, D); /* which carries it */
     for (int i = 0; i < 60 && !world_finds(world, A, "apart.example"); i++) world_run(world, SECOND);
     world_run(world, 30 * SECOND);
     assert_true(world_finds(world, A, "apart.example"));

@@ -1,5 +1,5 @@
-/* host: a world for stories in Python (tests/e2e/world.py). They come over the descriptor whose number is the first argument, and are answered
-   in turn; without an argument this tests itself.
+/* host: a world for stories in Python (tests/e2e/world.py). They come over the descriptor whose number is the first argument, and
+   are answered in turn; without an argument this tests itself.
    A request is u32 size, that many bytes of words, each ended by a zero, u32 size, standard input of a command.
    An answer is u32 exit code, u32 size, standard output, u32 size, standard error. Numbers are big-endian. */
 #include "tests/world/parts.h"
@@ -74,7 +74,8 @@ static size_t node_of(struct world *world, const char *dir) {
 static uint32_t carry_out(struct world *world, int count, char **words, struct bytes input) {
     const char *what = words[0];
     if (strcmp(what, "comity") == 0) return (uint32_t)world_command(world, count, words, input);
-    buf_clear(&world->said), buf_clear(&world->blamed);
+    buf_clear(&world->said);
+    buf_clear(&world->blamed);
     fail_if(count < 2, "a request without a subject");
     if (strcmp(what, "run") == 0) {
         world_run(world, strtoull(words[1], NULL, 10));
@@ -113,7 +114,8 @@ static void serve(int fd) {
         fail_if(count == 0, "an empty request");
         give(world, carry_out(world, count, words, bytes_of_buf(&input)));
     }
-    buf_free(&line), buf_free(&input);
+    buf_free(&line);
+    buf_free(&input);
     world_close(world);
 }
 
@@ -134,7 +136,8 @@ static void test_answers(void **state) {
     assert_int_equal(get_be32((const uint8_t *)answer), 0);
     assert_int_equal(get_be32((const uint8_t *)answer + 4) + 12, size);
     assert_non_null(strstr(answer + 8, "Usage: comity search"));
-    close(fds[0]), close(fds[1]);
+    close(fds[0]);
+    close(fds[1]);
 }
 
 int main(int argc, char **argv) {

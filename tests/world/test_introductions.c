@@ -46,7 +46,8 @@ static void test_accepted(void **state) {
     world_close(world);
 }
 
-/* The policy file asks for two of three: one partner alone, however often it says so, and partners that are not named, bring nobody in. */
+/* The policy file asks for two of three: one partner alone, however often it says so, and partners that are not named, bring nobody
+   in. */
 static void test_policy(void **state) {
     struct world *world = *state = newcomer_world(5, 2);
     policy_set(world, E, "version: 1\nintroductions: {accept: 2 of [a, b], label_max: TLP:GREEN}\n");
@@ -75,7 +76,8 @@ static void test_policy(void **state) {
     world_close(world);
 }
 
-/* Nobody vouches for itself or changes who is pinned; what was said survives a crash; an introducer who was removed counts for nothing. */
+/* Nobody vouches for itself or changes who is pinned; what was said survives a crash; an introducer who was removed counts for
+   nothing. */
 static void test_no_force(void **state) {
     struct world *world = *state = newcomer_world(5, 3);
     policy_set(world, E, "version: 1\nintroductions:\n  accept: 1 of [a]\n");

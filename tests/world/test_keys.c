@@ -15,8 +15,8 @@ static const char *own_key(struct world *world, const char *name) {
     return path;
 }
 
-/* Whoever holds ops.key revokes the agency's node from its first entry on. Partners close their links and hide what came in the last days; what is older
-   stays, and the next root key takes all of it back. */
+/* Whoever holds ops.key revokes the agency's node from its first entry on. Partners close their links and hide what came in the
+   last days; what is older stays, and the next root key takes all of it back. */
 static void a_stolen_ops_key(void **state) {
     (void)state;
     struct world *world = world_open(2, 31);
@@ -53,7 +53,8 @@ static void a_stolen_ops_key(void **state) {
     world_close(world);
 }
 
-/* The node is stolen, and the root key lies in a safe: the ops key stops the thief at once, and the root key confirms the cut later, for good. */
+/* The node is stolen, and the root key lies in a safe: the ops key stops the thief at once, and the root key confirms the cut
+   later, for good. */
 static void a_stolen_node(void **state) {
     (void)state;
     struct world *world = world_open(2, 32);
@@ -90,8 +91,9 @@ static const char *own_node(struct world *world) {
     return node;
 }
 
-/* A number too low was typed, with the root key: all that the node published is gone at partners, and they let it in no more. A charter takes the
-   node back. One partner is given the card, which is as good as the first one, and the others hear of it from there. */
+/* A number too low was typed, with the root key: all that the node published is gone at partners, and they let it in no more. A
+   charter takes the node back. One partner is given the card, which is as good as the first one, and the others hear of it from
+   there. */
 static void a_revocation_by_mistake(void **state) {
     (void)state;
     struct world *world = world_open(3, 33);

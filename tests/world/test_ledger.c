@@ -32,7 +32,8 @@ static void test_tells_of_both_ends(void **state) {
     world_close(world);
 }
 
-/* The author dies at each commit of a publication in turn. What partners read, its ledger tells of; what the command told of is never lost. */
+/* The author dies at each commit of a publication in turn. What partners read, its ledger tells of; what the command told of is
+   never lost. */
 static void test_crash_at_each_commit(void **state) {
     (void)state;
     struct world *world = world_open(2, 2);
@@ -60,7 +61,8 @@ static void test_crash_at_each_commit(void **state) {
     world_close(world);
 }
 
-/* An operator puts yesterday's store back, to hide whom he asked about today: the node's own log, which partners hold, tells of it. */
+/* An operator puts yesterday's store back, to hide whom he asked about today: the node's own log, which partners hold, tells of
+   it. */
 static void test_store_put_back(void **state) {
     (void)state;
     struct world *world = world_open(2, 7);

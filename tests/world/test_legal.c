@@ -185,7 +185,8 @@ static void test_citizen(void **unused) {
     world_close(world);
 }
 
-/* A wanted person is found by a name in another spelling, in an object's text, an alert and a request; each answer says what was searched. */
+/* A wanted person is found by a name in another spelling, in an object's text, an alert and a request; each answer says what was
+   searched. */
 static void test_search_names(void **unused) {
     (void)unused;
     struct world *world = world_of_police(29);
@@ -232,7 +233,8 @@ static void test_two_persons(void **unused) {
     assert_int_equal(sscanf(at, "comity matter confirm %63s", id), 1);
     assert_non_null(strstr(world_said(world), "login 1001 asks for"));
     world_refused(world, A, "another person", "matter confirm %s", id);
-    world_stop(world, A), world_start(world, A);
+    world_stop(world, A);
+    world_start(world, A);
     world_user(world, 1002);
     world_must(world, A, "matter confirm %s", id);
     assert_int_equal(world_ask(world, A, "matter confirm %s", id), 1);

@@ -1,4 +1,5 @@
-/* Open matters, as the people of several agencies meet them: what a partner waits for, what ends, and alarms about whom is trusted. */
+/* Open matters, as the people of several agencies meet them: what a partner waits for, what ends, and alarms about whom is
+   trusted. */
 #include "node/base/dir.h"
 #include "tests/world/world.h"
 
@@ -31,7 +32,8 @@ static void partners_wait(void **state) {
     assert_non_null(
         strstr(world_must(world, B, "status"), "WAITS FOR SOMEBODY HERE\n  * a asks for information (context) about 198.51.100.7"));
     world_must(world, B, "matter acknowledge request-1 --note 'Anna looks'");
-    world_crash(world, B), world_start(world, B);
+    world_crash(world, B);
+    world_start(world, B);
     world_run(world, 5 * SECOND);
     assert_non_null(strstr(world_must(world, B, "matter show request-1"), ": Anna looks\n"));
     assert_null(strstr(world_must(world, B, "status"), "asks for information"));
@@ -83,7 +85,8 @@ static void stolen_ops_key(void **state) {
         assert_non_null(strstr(status, "WAITS FOR SOMEBODY HERE\n  * URGENT: record 2 of this agency's own trust chain was not "
                                        "made at this node: it adds the node"));
         assert_non_null(strstr(status, "`comity root rotate --new-ops`"));
-        world_crash(world, A), world_start(world, A);
+        world_crash(world, A);
+        world_start(world, A);
         world_run(world, 5 * SECOND);
     }
     world_must(world, A, "matter acknowledge trust-record-2");
@@ -95,7 +98,8 @@ static void stolen_ops_key(void **state) {
     world_close(world);
 }
 
-/* A rotation may leave the chain shorter than it was. What a thief puts there later is told all the same, under a number that was used before. */
+/* A rotation may leave the chain shorter than it was. What a thief puts there later is told all the same, under a number that was
+   used before. */
 static void stolen_after_rotation(void **state) {
     (void)state;
     struct world *world = world_open(2, 21);
@@ -140,7 +144,8 @@ static void new_node_waits(void **state) {
     world_publish(world, A, "second.example", "red", "b");
     world_run(world, 10 * SECOND);
     assert_true(world_finds(world, B, "second.example") && world_finds(world, second, "second.example"));
-    world_crash(world, A), world_start(world, A);
+    world_crash(world, A);
+    world_start(world, A);
     world_run(world, 5 * SECOND);
     assert_false(lists(world, A, "trust-"));
     world_close(world);

@@ -1,4 +1,5 @@
-/* Sealing with ML-KEM: secrets are shared by themselves, survive restarts on both sides, and cost one entry for each of a reader's prekeys. */
+/* Sealing with ML-KEM: secrets are shared by themselves, survive restarts on both sides, and cost one entry for each of a reader's
+   prekeys. */
 #include "tests/world/world.h"
 
 #include <setjmp.h>
@@ -61,11 +62,13 @@ static void test_crashes(void **state) {
 }
 
 static bool nobody(size_t by, size_t whom) {
-    (void)by, (void)whom;
+    (void)by;
+    (void)whom;
     return false;
 }
 
-/* The policy file may want it, for a label. A partner of which only the card is known has told no key. `comity why` says with what is sealed. */
+/* The policy file may want it, for a label. A partner of which only the card is known has told no key. `comity why` says with what
+   is sealed. */
 static void test_required(void **state) {
     (void)state;
     struct world *world = world_open_where(2, 60, nobody);

@@ -1,4 +1,5 @@
-/* What an agency's own logs showed, and what comes of it when an indicator arrives later; and authors that hear how often theirs was met. */
+/* What an agency's own logs showed, and what comes of it when an indicator arrives later; and authors that hear how often theirs
+   was met. */
 #include "tests/world/world.h"
 
 #include <dirent.h>
@@ -49,7 +50,8 @@ static void seen_before(void **state) {
     remember(world, B, "c2.evil.example", 30);
     world_clock_set(world, B, 2 * DAY);
     remember(world, B, "198.51.100.9", 1);
-    world_crash(world, B), world_start(world, B);
+    world_crash(world, B);
+    world_start(world, B);
     world_run(world, 5 * SECOND);
     world_publish(world, A, "evil.example", "amber", "b");
     world_publish(world, A, "198.51.100.0/24", "amber", "b");
@@ -113,7 +115,8 @@ static void joined(void **state) {
 
 static const char *look(struct world *world, const char *value) { return world_must(world, B, "observed look %s", value); }
 
-/* What was remembered of a log does not count again: not when it grows, from a few lines to many, nor under another name or packed. */
+/* What was remembered of a log does not count again: not when it grows, from a few lines to many, nor under another name or
+   packed. */
 static void read_again(void **state) {
     (void)state;
     struct world *world = world_open(2, 6);
@@ -135,7 +138,8 @@ static void read_again(void **state) {
     for (unsigned i = 0; i < 20; i++) assert_int_equal(world_ask(world, B, "match --remember %s %s.gz", other, other), 1);
     assert_non_null(strstr(look(world, "once.example"), "some hundred times\n"));
     /* A restart knows it, too. The day forgets it. */
-    world_crash(world, B), world_start(world, B);
+    world_crash(world, B);
+    world_start(world, B);
     world_run(world, 5 * SECOND);
     assert_int_equal(world_ask(world, B, "match --remember %s", other), 1);
     assert_non_null(strstr(look(world, "once.example"), "some hundred times\n"));

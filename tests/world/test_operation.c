@@ -1,4 +1,5 @@
-/* A joint operation of six agencies, from the first contact to the citizen who asks what is held: police a, b and f, the CERT c, the court d, the ministry e. */
+/* A joint operation of six agencies, from the first contact to the citizen who asks what is held: police a, b and f, the CERT c,
+   the court d, the ministry e. */
 #include "tests/world/world.h"
 
 #include <setjmp.h>

@@ -25,7 +25,8 @@ static void keys_read(struct world *world, size_t node, uint32_t *oldest, uint32
     size_t size = fread(bytes, 1, sizeof bytes, file);
     assert_int_equal(fclose(file), 0);
     assert_int_equal(keyfile_open(keys, bytes_of(bytes, size), bytes_of(NULL, 0)), OK);
-    *oldest = keys->prekeys[0].public_half.id, *newest = keys->prekeys[keys->prekey_count - 1].public_half.id;
+    *oldest = keys->prekeys[0].public_half.id;
+    *newest = keys->prekeys[keys->prekey_count - 1].public_half.id;
     secret_free(keys);
 }
 
@@ -34,14 +35,16 @@ static void days(struct world *world, unsigned count) {
     for (unsigned i = 0; i < 4 * count; i++) world_sleep(world, DAY / 4);
 }
 
-/* The author was away for longer than prekeys are kept, and published all the while; and an agency that is pinned late had published long before. */
+/* The author was away for longer than prekeys are kept, and published all the while; and an agency that is pinned late had
+   published long before. */
 static void test_nothing_is_lost(void **state) {
     (void)state;
     struct world *world = world_open(3, 71);
     uint32_t oldest, newest, before;
     world_run(world, MINUTE);
     keys_read(world, B, &oldest, &before);
-    world_cut(world, A, B), world_cut(world, A, C);
+    world_cut(world, A, B);
+    world_cut(world, A, C);
     world_publish(world, A, "first.example", "amber", "b");
     days(world, 12);
     world_publish(world, A, "second.example", "amber", "b");
@@ -49,7 +52,8 @@ static void test_nothing_is_lost(void **state) {
     assert_true(oldest > before && newest >= oldest + 6 && newest <= oldest + 7);
     keys_read(world, A, &oldest, &newest);
     assert_int_equal(oldest, before); /* without a link it keeps its own */
-    world_heal(world, A, B), world_heal(world, A, C);
+    world_heal(world, A, B);
+    world_heal(world, A, C);
     for (int i = 0; i < 40 && !(world_finds(world, B, "first.example") && world_finds(world, B, "second.example")); i++)
         world_run(world, 10 * SECOND);
     assert_true(world_finds(world, B, "first.example") && world_finds(world, B, "second.example"));

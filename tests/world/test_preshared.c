@@ -20,7 +20,8 @@ static const char *key_path(struct world *world, const char *name) {
 /* Publishes one value more from each side, and wants it to arrive. */
 static void both_ways(struct world *world, const char *name) {
     char there[64], back[64];
-    (void)snprintf(there, sizeof there, "%s-there.example", name), (void)snprintf(back, sizeof back, "%s-back.example", name);
+    (void)snprintf(there, sizeof there, "%s-there.example", name);
+    (void)snprintf(back, sizeof back, "%s-back.example", name);
     world_publish(world, A, there, "amber", "b");
     world_publish(world, B, back, "amber", "a");
     world_run(world, MINUTE);

@@ -53,8 +53,8 @@ static void test_overtakes_the_object(void **state) {
     world_close(world);
 }
 
-/* The author dies at each commit of a recall in turn: afterwards the object is there, and can be recalled, or it is gone for good; and the author hears that
-   it is gone, whatever was lost of that. */
+/* The author dies at each commit of a recall in turn: afterwards the object is there, and can be recalled, or it is gone for good;
+   and the author hears that it is gone, whatever was lost of that. */
 static void test_crash_in_the_midst(void **state) {
     (void)state;
     struct world *world = world_open(2, 3);
@@ -93,8 +93,8 @@ static void heads(struct world *world, uint64_t out[static 3]) {
     }
 }
 
-/* Each object goes to one of b, c and d, and is recalled. The relay e, which gets all logs, takes the one whose log grew most for the reader, and does no
-   better than somebody who guesses. COMITY_RECALLS: so many. */
+/* Each object goes to one of b, c and d, and is recalled. The relay e, which gets all logs, takes the one whose log grew most for
+   the reader, and does no better than somebody who guesses. COMITY_RECALLS: so many. */
 static void test_relay_learns_no_reader(void **state) {
     (void)state;
     const char *said = getenv("COMITY_RECALLS");
@@ -132,8 +132,8 @@ static void test_relay_learns_no_reader(void **state) {
     world_close(world);
 }
 
-/* A reader was away for three recalls in a row, by an author whose clock is an hour ahead. Only the last one's notice reaches it: that one takes effect at once, the
-   others when their date has come. */
+/* A reader was away for three recalls in a row, by an author whose clock is an hour ahead. Only the last one's notice reaches it:
+   that one takes effect at once, the others when their date has come. */
 static void test_ahead_in_a_row(void **state) {
     (void)state;
     static const char *const values[] = {"one.example", "two.example", "three.example"};
@@ -154,7 +154,8 @@ static void test_ahead_in_a_row(void **state) {
     world_close(world);
 }
 
-/* What stood with the recalled object stays, though many others say the same as that one: their pages are looked at while its own is changed. */
+/* What stood with the recalled object stays, though many others say the same as that one: their pages are looked at while its own
+   is changed. */
 static void test_spares_its_neighbours(void **state) {
     (void)state;
     static char object[8192];

@@ -12,8 +12,8 @@
 #define MALWARE   "malware--00000000-0000-4000-8000-000000000005"
 #define INDICATOR "indicator--00000000-0000-4000-8000-000000000002"
 
-/* drop.example shares an address with start.example; malware joins gate.example to it, and a report last.example. ` stands for a quotation mark, @ for the
-   beginning of a UUID, and $ for what all objects say. */
+/* drop.example shares an address with start.example; malware joins gate.example to it, and a report last.example. ` stands for a
+   quotation mark, @ for the beginning of a UUID, and $ for what all objects say. */
 static const char *const objects[] = {
     "{`type`:`indicator`,`id`:`indicator--@1`,$,`pattern`:`[domain-name:value = 'start.example' OR ipv4-addr:value = "
     "'203.0.113.9']`}",
@@ -44,7 +44,10 @@ static void text_put(struct buf *out, const char *text) {
 static const char *scene(struct world *world) {
     struct buf text = {0};
     text_put(&text, "{`type`:`bundle`,`id`:`bundle--@9`,`objects`:[");
-    for (size_t i = 0; i < sizeof objects / sizeof *objects; i++) text_put(&text, i ? "," : ""), text_put(&text, objects[i]);
+    for (size_t i = 0; i < sizeof objects / sizeof *objects; i++) {
+        text_put(&text, i ? "," : "");
+        text_put(&text, objects[i]);
+    }
     text_put(&text, "]}");
     buf_put_u8(&text, 0);
     const char *path = world_file(world, "scene.json", (const char *)text.data);

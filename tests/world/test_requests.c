@@ -1,4 +1,5 @@
-/* Requests and alerts between officers: urgent ones come first, everybody knows who has received and who has seen one, and time runs from the receipt. */
+/* Requests and alerts between officers: urgent ones come first, everybody knows who has received and who has seen one, and time
+   runs from the receipt. */
 #include "tests/world/world.h"
 
 #include <setjmp.h>
@@ -15,7 +16,8 @@ static const char *value_of(const char *json, const char *key) {
     snprintf(quoted, sizeof quoted, "\"%s\":", key);
     const char *at = strstr(json, quoted);
     if (!at) return "";
-    at += strlen(quoted), at += *at == '"';
+    at += strlen(quoted);
+    at += *at == '"';
     snprintf(value, sizeof value, "%.*s", (int)strcspn(at, "\",}]"), at);
     return value;
 }

@@ -1,4 +1,5 @@
-/* A node is lost, and another one is made of its backup: it reads what partners sealed to the lost one since, up to the very end, and nothing else. */
+/* A node is lost, and another one is made of its backup: it reads what partners sealed to the lost one since, up to the very end,
+   and nothing else. */
 #include "tests/world/parts.h"
 
 #include "node/engine/ingest/lost_epochs.h"
@@ -205,7 +206,8 @@ static void recall_falsely(struct world *world, size_t by, const char *value) {
     buf_free(&body);
 }
 
-/* What the lost node published its agency takes back, whether that was before the backup or behind it; also where the object comes later. */
+/* What the lost node published its agency takes back, whether that was before the backup or behind it; also where the object comes
+   later. */
 static void test_recalls_for_the_lost(void **state) {
     struct world *world = *state = world_open(4, 95);
     char early[64], late[64], lost[2 * NODE_ID_BYTES + 1];
@@ -248,8 +250,8 @@ static void test_recalls_for_the_lost(void **state) {
     world_close(world);
 }
 
-/* The node that took something back for a lost one is lost as well, and revoked: its word still counts, at a reader that was away, and at the node that
-   is made of its backup. */
+/* The node that took something back for a lost one is lost as well, and revoked: its word still counts, at a reader that was away,
+   and at the node that is made of its backup. */
 static void test_lost_twice(void **state) {
     struct world *world = *state = world_open(4, 97);
     char early[64], lost[2 * NODE_ID_BYTES + 1], second[2 * NODE_ID_BYTES + 1], dir[WORLD_DIR_BYTES], path[512];
@@ -288,8 +290,8 @@ static void test_lost_twice(void **state) {
     world_close(world);
 }
 
-/* A payload may be nowhere any more, such as one of which something was recalled for a lost node. A node from an older backup does not wait for it before
-   it shows what it has. */
+/* A payload may be nowhere any more, such as one of which something was recalled for a lost node. A node from an older backup does
+   not wait for it before it shows what it has. */
 static void test_gone_for_good(void **state) {
     struct world *world = *state = world_open(2, 99);
     char lost[2 * NODE_ID_BYTES + 1], dir[WORLD_DIR_BYTES];
@@ -334,7 +336,8 @@ static void test_recall_from_ahead(void **state) {
     world_close(world);
 }
 
-/* There is no backup, or nobody knows its passphrase. The only node that is left gets what its agency published, and takes back what was wrong. */
+/* There is no backup, or nobody knows its passphrase. The only node that is left gets what its agency published, and takes back
+   what was wrong. */
 static void test_no_backup(void **state) {
     struct world *world = *state = world_open(2, 98);
     char lost[2 * NODE_ID_BYTES + 1], path[WORLD_DIR_BYTES + 8];
@@ -372,7 +375,9 @@ static uint64_t said(const struct world *world, size_t node, size_t to) {
 /* `by` asks a for the secrets of all epochs that b's node made. */
 static void ask_for_epochs_of_b(struct world *world, size_t by) {
     struct buf logs = {0}, text = {0};
-    buf_put_raw(&logs, world->nodes[B].engine->node_id, NODE_ID_BYTES), buf_put_u64(&logs, 1), buf_put_u64(&logs, INT64_MAX);
+    buf_put_raw(&logs, world->nodes[B].engine->node_id, NODE_ID_BYTES);
+    buf_put_u64(&logs, 1);
+    buf_put_u64(&logs, INT64_MAX);
     const struct lost_ask ask = {bytes_of_buf(&logs)};
     assert_int_equal(lost_ask_write(&text, &ask), OK);
     say_to_a(world, by, LOST_ASK_TYPE, &text);

@@ -1,6 +1,6 @@
-/* Random stories: agencies publish to each other and to a group, take things back, change the group, lose lines and die at any commit. Whatever happens:
-   those who may read an object read it, nobody else ever does, nothing that was acknowledged is lost, a recall ends everywhere, and each ledger
-   verifies. WORLD_SEEDS=FIRST:COUNT runs others; a seed that fails says what it did. */
+/* Random stories: agencies publish to each other and to a group, take things back, change the group, lose lines and die at any
+   commit. Whatever happens: those who may read an object read it, nobody else ever does, nothing that was acknowledged is lost, a
+   recall ends everywhere, and each ledger verifies. WORLD_SEEDS=FIRST:COUNT runs others; a seed that fails says what it did. */
 #include "tests/world/world.h"
 
 #include "crypto/bytes.h"
@@ -78,7 +78,8 @@ static void publish(struct story *story) {
     value->may |= 1u << value->author;
     int code = world_ask(world, value->author, "publish %s --format list --tlp amber --to %s",
                          world_file(world, "value", value->text), to);
-    value->told = code == 0, value->group = group;
+    value->told = code == 0;
+    value->group = group;
     value->must = value->told ? value->may : 0;
     did(story, "\n  %c publishes %s to %s: %d", (char)('a' + value->author), value->text, to, code);
 }

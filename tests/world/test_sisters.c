@@ -23,7 +23,8 @@ static size_t sister(struct world *world, size_t first) {
     return node;
 }
 
-/* A node that is added later knows groups and requests, reads what goes to the group, and administers it when the first one is lost. */
+/* A node that is added later knows groups and requests, reads what goes to the group, and administers it when the first one is
+   lost. */
 static void test_knows_what_was_settled(void **state) {
     (void)state;
     struct world *world = world_open(3, 1);
@@ -45,7 +46,8 @@ static void test_knows_what_was_settled(void **state) {
     world_close(world);
 }
 
-/* A node that is added later says what it lacks; one that is made of a backup has everything, and both go on beside the first one. */
+/* A node that is added later says what it lacks; one that is made of a backup has everything, and both go on beside the first
+   one. */
 static void test_objects_from_before(void **state) {
     (void)state;
     struct world *world = world_open(2, 14);
@@ -74,7 +76,8 @@ static void test_objects_from_before(void **state) {
     world_close(world);
 }
 
-/* A node that was added at another place publishes nothing before it has heard what the agency has settled; a running node hears of it by its card. */
+/* A node that was added at another place publishes nothing before it has heard what the agency has settled; a running node hears of
+   it by its card. */
 static void test_added_elsewhere(void **state) {
     (void)state;
     struct world *world = world_open(2, 16);
@@ -95,8 +98,8 @@ static void test_added_elsewhere(void **state) {
     world_close(world);
 }
 
-/* What a node answers to another one, which lacks a sighting, is not all that a new node has to know, who hears it as well. With the agency's other nodes lost
-   it asks partners for their agreements, and goes on waiting. */
+/* What a node answers to another one, which lacks a sighting, is not all that a new node has to know, who hears it as well. With
+   the agency's other nodes lost it asks partners for their agreements, and goes on waiting. */
 static void test_answer_to_another(void **state) {
     (void)state;
     struct world *world = world_open(2, 22);
@@ -118,7 +121,8 @@ static void test_answer_to_another(void **state) {
     world_must(world, A, "sighting %s --seen", world_id(world, A, "evil.example"));
     world_start(world, second);
     world_run(world, 2 * MINUTE);
-    world_crash(world, A), world_crash(world, second);
+    world_crash(world, A);
+    world_crash(world, second);
     world_must(world, third, "trust add %s/../b.card --as b --yes", world_dir(world, A));
     world_start(world, third);
     world_run(world, 5 * MINUTE);
@@ -174,7 +178,8 @@ static void test_permission_ends_unheard(void **state) {
     world_close(world);
 }
 
-/* Whom one node removes from its trust the others send nothing; it stays so until somebody pins that agency again, at whichever node. */
+/* Whom one node removes from its trust the others send nothing; it stays so until somebody pins that agency again, at whichever
+   node. */
 static void test_trust_is_shared(void **state) {
     (void)state;
     struct world *world = world_open(3, 2);
@@ -197,8 +202,8 @@ static void test_trust_is_shared(void **state) {
     world_close(world);
 }
 
-/* A node dies at each of its commits in turn while one of the two pins an agency: the one that says so, or the one that hears it. Both trust the same in the end, and a
-   pin that was heard is not taken for one that an operator removed. */
+/* A node dies at each of its commits in turn while one of the two pins an agency: the one that says so, or the one that hears it.
+   Both trust the same in the end, and a pin that was heard is not taken for one that an operator removed. */
 static void crash_at_each_commit(size_t dying, uint64_t seed) {
     struct world *world = world_open(3, seed);
     const size_t second = sister(world, A);
@@ -233,7 +238,8 @@ static void test_dies_while_it_tells(void **state) {
 
 static const char client_key[] = "rq:rM>}U?@Lns47E1%kR.o@n%FcmmsL/@{H8]yf7";
 
-/* A tool's token and a client of the live feed are let in at every node, until one node removes them; each node may make a token of one name. */
+/* A tool's token and a client of the live feed are let in at every node, until one node removes them; each node may make a token of
+   one name. */
 static void test_tools_are_shared(void **state) {
     (void)state;
     struct world *world = world_open(2, 11);
@@ -261,7 +267,8 @@ static void test_tools_are_shared(void **state) {
     world_close(world);
 }
 
-/* A subscription is made once. Its consumer goes on from the place that is kept for it, at whichever node: where that place is another node's, it begins anew. */
+/* A subscription is made once. Its consumer goes on from the place that is kept for it, at whichever node: where that place is
+   another node's, it begins anew. */
 static void test_subscriptions_are_shared(void **state) {
     (void)state;
     struct world *world = world_open(2, 12);
@@ -361,7 +368,8 @@ static void indicator_publish(struct world *world, size_t node, const char *valu
     world_run(world, 2 * SECOND);
 }
 
-/* An object has versions of both nodes, and a value objects of both. What one node takes back or erases the other one takes back as well, when it returns at the latest. */
+/* An object has versions of both nodes, and a value objects of both. What one node takes back or erases the other one takes back as
+   well, when it returns at the latest. */
 static void test_orders_reach_all(void **state) {
     (void)state;
     struct world *world = world_open(2, 3);
@@ -396,7 +404,8 @@ static void test_orders_reach_all(void **state) {
     world_close(world);
 }
 
-/* A person's data are erased at every node: objects that only one of them holds, those of partners too, and also at a node that was away. */
+/* A person's data are erased at every node: objects that only one of them holds, those of partners too, and also at a node that was
+   away. */
 static void test_erasure_reaches_all(void **state) {
     (void)state;
     struct world *world = world_open(2, 15);
@@ -449,7 +458,9 @@ static void test_erasures_overlap(void **state) {
                                      .reason = bytes_of_text("her wish"),
                                      .left = bytes_of(engine->node_id, NODE_ID_BYTES)};
     struct erasure asked = answered;
-    asked.id[0] = 2, asked.value = bytes_of_text("joe.example"), asked.left = bytes_of(NULL, 0);
+    asked.id[0] = 2;
+    asked.value = bytes_of_text("joe.example");
+    asked.left = bytes_of(NULL, 0);
     assert_true(world_holds(world, A, "jane.example"));
     /* A second list of erasures beside the engine's own, so that this test decides when it works. */
     assert_int_equal(erasures_load(engine, &erasures), OK);
@@ -460,13 +471,17 @@ static void test_erasures_overlap(void **state) {
     world_run(world, SECOND);
     erasures_work(engine, erasures); /* begins the search for joe.example */
     world_run(world, 11 * MINUTE);
-    for (size_t turn = 0; turn < 200; turn++) erasures_work(engine, erasures), world_run(world, 100);
+    for (size_t turn = 0; turn < 200; turn++) {
+        erasures_work(engine, erasures);
+        world_run(world, 100);
+    }
     erasures_free(erasures);
     assert_false(world_holds(world, A, "jane.example"));
     world_close(world);
 }
 
-/* A strict object goes from its author to its readers only. When the author is lost before they came for it, another node of its agency gives it, and to them alone. */
+/* A strict object goes from its author to its readers only. When the author is lost before they came for it, another node of its
+   agency gives it, and to them alone. */
 static void test_serves_the_lost_ones(void **state) {
     (void)state;
     struct world *world = world_open(3, 4);

@@ -1,5 +1,5 @@
-/* One value, five agencies: a and b report it, c passes on what a says, d calls it harmless, e saw it in its logs before. What e's analyst finds in search,
-   lists and open matters, before and after recalls. */
+/* One value, five agencies: a and b report it, c passes on what a says, d calls it harmless, e saw it in its logs before. What e's
+   analyst finds in search, lists and open matters, before and after recalls. */
 #include "tests/world/world.h"
 
 #include <setjmp.h>
@@ -152,7 +152,8 @@ static void harmless_contradicts(void **state) {
 /* The matter about what is held back of e, as d sees it, or null. */
 static const char *held(struct world *world) { return strstr(world_must(world, D, "matter --kind held"), "comity held release"); }
 
-/* A known partner suddenly reports what three others know to be false: what it publishes from then on blocks only after a decision. */
+/* A known partner suddenly reports what three others know to be false: what it publishes from then on blocks only after a
+   decision. */
 static void errors_wait(void **state) {
     (void)state;
     struct world *world = world_open(5, 7);

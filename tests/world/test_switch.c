@@ -33,14 +33,16 @@ static void test_added_after(void **state) {
     consumer_taxii(world, A, &siem);
     assert_int_equal(siem.repeats, 0);
     world_refused(world, second, "another node gave it", "feed --after 1000"); /* a bare number does not tell whose it is */
-    world_cut(world, second, A), world_cut(world, second, B);
+    world_cut(world, second, A);
+    world_cut(world, second, B);
     publish(world, B, "v", 1, "a");
     world_run(world, 2 * SECOND);
     publish(world, second, "v", 2, "b");
     world_run(world, 2 * SECOND);
     consumer_taxii(world, second, &siem);
     assert_true(siem.seen[2] && !siem.seen[1]);
-    world_heal(world, second, A), world_heal(world, second, B);
+    world_heal(world, second, A);
+    world_heal(world, second, B);
     world_run(world, MINUTE);
     consumer_taxii(world, A, &siem);
     consumer_has(&siem, 3);
@@ -53,7 +55,8 @@ static void test_added_after(void **state) {
     world_close(world);
 }
 
-/* Three nodes of one agency die one after the other, and each comes back when the next one dies. Tools use the first one that runs. Minutes: COMITY_KILL_MINUTES. */
+/* Three nodes of one agency die one after the other, and each comes back when the next one dies. Tools use the first one that runs.
+   Minutes: COMITY_KILL_MINUTES. */
 static void test_nodes_die(void **state) {
     (void)state;
     static struct consumer taxii, feed, desk;
@@ -62,7 +65,9 @@ static void test_nodes_die(void **state) {
     unsigned said = 0, published = 0;
     struct world *world = world_open(2, 32);
     size_t nodes[3] = {A}, dead = 3;
-    taxii = (struct consumer){.name = "siem"}, feed = (struct consumer){.name = "tool"}, desk = (struct consumer){.name = "desk"};
+    taxii = (struct consumer){.name = "siem"};
+    feed = (struct consumer){.name = "tool"};
+    desk = (struct consumer){.name = "desk"};
     for (size_t i = 1; i < 3; i++) {
         nodes[i] = world_join(world, "--from %s", world_dir(world, A));
         world_start(world, nodes[i]);
@@ -90,7 +95,9 @@ static void test_nodes_die(void **state) {
         consumer_taxii(world, nodes[i], &taxii);
         consumer_feed(world, nodes[i], &feed);
         consumer_subscription(world, nodes[i], &desk);
-        consumer_has(&taxii, said), consumer_has(&feed, said), consumer_has(&desk, said);
+        consumer_has(&taxii, said);
+        consumer_has(&feed, said);
+        consumer_has(&desk, said);
     }
     for (unsigned i = 0; i < published; i++) {
         char value[32];

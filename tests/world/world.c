@@ -143,7 +143,8 @@ struct world *world_new(uint64_t seed, uint64_t start_ms) {
     assert_null(world_here);
     put_be64(bytes, seed);
     random_init_seed(&world->random, bytes);
-    world->now_ms = 1000, world->start_ms = start_ms;
+    world->now_ms = 1000;
+    world->start_ms = start_ms;
     for (int i = 0; i < 3; i++) world->streams[i] = fcntl(i, F_DUPFD_CLOEXEC, 3);
     world->err_fd = world->streams[STDERR_FILENO];
     world_here = world;
@@ -177,7 +178,8 @@ void world_close(struct world *world) {
     }
     net_free(world);
     assert_int_equal(folder_remove(world->dir), OK);
-    buf_free(&world->said), buf_free(&world->blamed);
+    buf_free(&world->said);
+    buf_free(&world->blamed);
     for (int i = 0; i < 3; i++) close(world->streams[i]);
     world_here = NULL;
     free(world);

@@ -1,5 +1,6 @@
-/* world: agencies' nodes in one process. The engine, the key service, the store and the commands are the real ones; the network, the parent process and
-   the time are the test's: a second costs what happens in it. A story asks nodes by command lines, as their operators do.
+/* world: agencies' nodes in one process. The engine, the key service, the store and the commands are the real ones; the network,
+   the parent process and the time are the test's: a second costs what happens in it. A story asks nodes by command lines, as their
+   operators do.
 
        struct world *world = world_open(3, 1);               agencies a, b and c, who pinned each other
        world_must(world, A, "group create nightfall");

@@ -1,4 +1,5 @@
-/* What the linker makes of calls that lead out of the test (ld, --wrap): the time, random seeds, waits for an answer, and writes to the store. */
+/* What the linker makes of calls that lead out of the test (ld, --wrap): the time, random seeds, waits for an answer, and writes to
+   the store. */
 #include "node/process/keyd.h"
 #include "tests/world/parts.h"
 
@@ -30,8 +31,8 @@ void __wrap_random_init_kernel(struct random *random) {
     random_init_seed(random, seed);
 }
 
-/* A command waits for its node, or a starting engine for its key service: meanwhile everybody else goes on. A command may read answers in a thread of
-   its own; then its first one does nothing else. */
+/* A command waits for its node, or a starting engine for its key service: meanwhile everybody else goes on. A command may read
+   answers in a thread of its own; then its first one does nothing else. */
 enum err __wrap_channel_wait(struct channel *channel, struct frame *frame, int timeout_ms) {
     static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;
     struct world *world = world_here;

@@ -18,8 +18,8 @@ enum outcome access_change_open(const struct invocation *invocation, struct acce
                                 bool write);
 void access_change_end(struct access_change *change);
 
-/* The file without the lines of this name (no data: with all of them), and with this line (no data: none), which ends with a newline. Then `question` tells the
-   node, if one runs, and the answer is waited for. */
+/* The file without the lines of this name (no data: with all of them), and with this line (no data: none), which ends with a
+   newline. Then `question` tells the node, if one runs, and the answer is waited for. */
 enum outcome access_change_save(const struct invocation *invocation, struct access_change *change, struct bytes without,
                                 struct bytes added, const struct link_question *question);
 

@@ -58,7 +58,8 @@ static enum outcome link_say(const struct invocation *invocation, struct bytes d
     }
     command_print_buf(&out);
     command_flush();
-    buf_free(&out), buf_free(&link);
+    buf_free(&out);
+    buf_free(&link);
     if (!config.web_listen[0])
         command_fail(invocation, OUTCOME_SUCCESS,
                      "note: this node serves no console yet: set web.listen in %s/" DIR_CONFIG " and start it again",

@@ -20,8 +20,10 @@ struct change {
 };
 
 static void change_free(struct change *change) {
-    passphrase_free(&change->before), passphrase_free(&change->after);
-    secret_free(change->keys), secret_free(change->random);
+    passphrase_free(&change->before);
+    passphrase_free(&change->after);
+    secret_free(change->keys);
+    secret_free(change->random);
 }
 
 static enum outcome file_seal(const struct invocation *invocation, struct change *change, const char *name) {
@@ -34,12 +36,14 @@ static enum outcome file_seal(const struct invocation *invocation, struct change
     if (open && err == OK) err = dir_write(invocation->dir, name, bytes_of_buf(&sealed), 0600);
     if (open && err == OK) change->sealed++;
     if (err == ERR_PASSPHRASE && keyfile_open(change->keys, bytes_of_buf(&file), passphrase_bytes(&change->after)) == OK) {
-        change->sealed++, err = OK; /* by the command that was broken off */
+        change->sealed++;
+        err = OK; /* by the command that was broken off */
     } else if (err == ERR_PASSPHRASE && name != files[FILES - 1]) {
         (void)command_fail(invocation, OUTCOME_SUCCESS, "%s/%s has another passphrase, and keeps it", invocation->dir, name);
         err = OK;
     }
-    buf_free(&file), buf_free(&sealed);
+    buf_free(&file);
+    buf_free(&sealed);
     if (!there || err == OK) return OUTCOME_SUCCESS;
     return command_fail(invocation, err == ERR_PASSPHRASE ? OUTCOME_REFUSED : OUTCOME_INTERNAL, "%s/%s: %s", invocation->dir, name,
                         err_text(err));

@@ -67,7 +67,10 @@ enum outcome node_rules_bring(const struct invocation *invocation, const char *f
         return command_fail(invocation, command_outcome(err), "copying %s/%s to %s: %s", from, name, invocation->dir,
                             err_text(err));
     *complete = from && (never_ran(from) || agreements_ask(from, &values, &count));
-    if (!*complete) buf_clear(&values), count = 0;
+    if (!*complete) {
+        buf_clear(&values);
+        count = 0;
+    }
     err = common_joined_write(&joined, *complete, bytes_of_buf(&values), count);
     if (err == OK) err = dir_create(invocation->dir, DIR_JOINED, bytes_of_buf(&joined), 0600);
     buf_free(&values);

@@ -17,12 +17,14 @@ struct token_key {
 };
 
 /* PINs come from --pin-file, which the command needs in its table, as passphrases do from theirs (node/identity/passphrase.h).
-   The key that a file refers to: the one with the public half that stands in it, and no other. Says so when that fails; release with token_key_close. */
+   The key that a file refers to: the one with the public half that stands in it, and no other. Says so when that fails; release
+   with token_key_close. */
 enum outcome token_key_open(struct token_key *out, const struct invocation *invocation, const struct keyref *ref) MUST_USE;
 /* The key that a URL names, for a new keyref without an agency; made when the token has none. */
 enum outcome token_key_make(struct token_key *out, const struct invocation *invocation, const char *url,
                             enum keyfile_kind kind) MUST_USE;
-/* For a process that is to use the key in this file of the directory: the PIN of its token. None where the key is no token's, or nobody gives a PIN. */
+/* For a process that is to use the key in this file of the directory: the PIN of its token. None where the key is no token's, or
+   nobody gives a PIN. */
 enum outcome token_pin_get(const struct invocation *invocation, const char *name, struct passphrase *out) MUST_USE;
 /* In the place of a key file: what says where the key is. ERR_EXISTS: there is one. */
 enum err token_key_write(struct token_key *key, const char *dir, const char *name,

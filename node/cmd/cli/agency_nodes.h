@@ -1,4 +1,5 @@
-/* agency_nodes: a question to all nodes of this agency, which the running node passes on (node/engine/nodes/questions.h): who answered, and which node did not, and why. */
+/* agency_nodes: a question to all nodes of this agency, which the running node passes on (node/engine/nodes/questions.h): who
+   answered, and which node did not, and why. */
 #ifndef NODE_AGENCY_NODES_H
 #define NODE_AGENCY_NODES_H
 
@@ -8,7 +9,8 @@
 
 struct agency_nodes {
     struct buf list
-        [AGENCY_NODES_MAX]; /* documents: {answered, here, node, why}, with the keys of what the node summed up; this node's own comes first */
+        /* documents: {answered, here, node, why}, with the keys of what the node summed up; this node's own comes first */
+        [AGENCY_NODES_MAX];
     size_t count;
     link_part *part; /* receives the parts of a node's answer before its summary; that node is the last one in the list */
     void *context;

@@ -24,23 +24,29 @@ static void id_new(char out[static 64], const char *type) {
     uint8_t uuid[UUID_BYTES];
     char text[UUID_CHARS + 1];
     randombytes_buf(uuid, sizeof uuid);
-    uuid[6] = (uint8_t)((uuid[6] & 0x0f) | 0x40), uuid[8] = (uint8_t)((uuid[8] & 0x3f) | 0x80); /* version 4 */
+    uuid[6] = (uint8_t)((uuid[6] & 0x0f) | 0x40);
+    uuid[8] = (uint8_t)((uuid[8] & 0x3f) | 0x80); /* version 4 */
     uuid_text(text, uuid);
     snprintf(out, 64, "%s--%s", type, text);
 }
 
 static void object_begin(struct json_out *json, const char *type, const char *id) {
     json_out_object(json);
-    json_out_key(json, "type"), json_out_text(json, type);
-    json_out_key(json, "spec_version"), json_out_text(json, "2.1");
-    json_out_key(json, "id"), json_out_text(json, id);
+    json_out_key(json, "type");
+    json_out_text(json, type);
+    json_out_key(json, "spec_version");
+    json_out_text(json, "2.1");
+    json_out_key(json, "id");
+    json_out_text(json, id);
 }
 
 static void sha256_put(struct json_out *json, struct bytes content) {
     uint8_t hash[crypto_hash_sha256_BYTES];
     crypto_hash_sha256(hash, content.data, content.size);
-    json_out_key(json, "hashes"), json_out_object(json);
-    json_out_key(json, "SHA-256"), json_out_hex(json, bytes_of(hash, sizeof hash));
+    json_out_key(json, "hashes");
+    json_out_object(json);
+    json_out_key(json, "SHA-256");
+    json_out_hex(json, bytes_of(hash, sizeof hash));
     json_out_object_end(json);
 }
 
@@ -48,7 +54,8 @@ static void part_put(struct json_out *json, const char *id, struct bytes part) {
     static char text[sodium_base64_ENCODED_LEN(FILE_PART_BYTES, sodium_base64_VARIANT_ORIGINAL)];
     sodium_bin2base64(text, sizeof text, part.data, part.size, sodium_base64_VARIANT_ORIGINAL);
     object_begin(json, "artifact", id);
-    json_out_key(json, "payload_bin"), json_out_text(json, text);
+    json_out_key(json, "payload_bin");
+    json_out_text(json, text);
     json_out_object_end(json);
 }
 
@@ -59,9 +66,12 @@ static void bundle_put(struct buf *out, const char *path, struct bytes content) 
     size_t count = 0;
     id_new(id, "bundle");
     json_out_object(&json);
-    json_out_key(&json, "type"), json_out_text(&json, "bundle");
-    json_out_key(&json, "id"), json_out_text(&json, id);
-    json_out_key(&json, "objects"), json_out_array(&json);
+    json_out_key(&json, "type");
+    json_out_text(&json, "bundle");
+    json_out_key(&json, "id");
+    json_out_text(&json, id);
+    json_out_key(&json, "objects");
+    json_out_array(&json);
     for (size_t at = 0; at < content.size; at += FILE_PART_BYTES, count++) {
         const size_t left = content.size - at;
         id_new(ids[count], "artifact");
@@ -69,11 +79,17 @@ static void bundle_put(struct buf *out, const char *path, struct bytes content) 
     }
     id_new(id, "file");
     object_begin(&json, "file", id);
-    json_out_key(&json, "name"), json_out_text(&json, slash ? slash + 1 : path);
-    json_out_key(&json, "size"), json_out_uint(&json, content.size);
+    json_out_key(&json, "name");
+    json_out_text(&json, slash ? slash + 1 : path);
+    json_out_key(&json, "size");
+    json_out_uint(&json, content.size);
     sha256_put(&json, content);
-    if (count == 1) json_out_key(&json, "content_ref"), json_out_text(&json, ids[0]); /* every STIX reader understands this key */
-    json_out_key(&json, PARTS_KEY), json_out_array(&json);
+    if (count == 1) {
+        json_out_key(&json, "content_ref");
+        json_out_text(&json, ids[0]);
+    } /* every STIX reader understands this key */
+    json_out_key(&json, PARTS_KEY);
+    json_out_array(&json);
     for (size_t i = 0; i < count; i++) json_out_text(&json, ids[i]);
     json_out_array_end(&json);
     json_out_object_end(&json);
@@ -126,7 +142,10 @@ struct joining {
     bool found, damaged;
 };
 
-static void on_bracket(void *context, bool object) { (void)context, (void)object; }
+static void on_bracket(void *context, bool object) {
+    (void)context;
+    (void)object;
+}
 
 static void on_key(void *context, struct bytes key) {
     struct joining *joining = context;
@@ -146,14 +165,21 @@ static void payload_take(struct joining *joining, struct bytes text) {
 
 static void on_string(void *context, struct bytes value) {
     struct joining *joining = context;
-    if (strcmp(joining->key, PARTS_KEY) == 0 && joining->count < PARTS_MAX) pack_write_str(&joining->ids, value), joining->count++;
-    if (strcmp(joining->key, "SHA-256") == 0 && value.size < sizeof joining->sha256)
-        memcpy(joining->sha256, value.data, value.size), joining->sha256[value.size] = 0;
+    if (strcmp(joining->key, PARTS_KEY) == 0 && joining->count < PARTS_MAX) {
+        pack_write_str(&joining->ids, value);
+        joining->count++;
+    }
+    if (strcmp(joining->key, "SHA-256") == 0 && value.size < sizeof joining->sha256) {
+        memcpy(joining->sha256, value.data, value.size);
+        joining->sha256[value.size] = 0;
+    }
     if (strcmp(joining->key, "payload_bin") == 0) payload_take(joining, value);
 }
 
 static void on_scalar(void *context, enum jsonwalk_scalar scalar, struct bytes number) {
-    (void)context, (void)scalar, (void)number;
+    (void)context;
+    (void)scalar;
+    (void)number;
 }
 
 /* Of several authors the first counts: the parts are asked of the same. */
@@ -161,7 +187,8 @@ static enum err object_take(void *context, const struct answer *answer) {
     struct joining *joining = context;
     struct jsonwalk_fault fault;
     if (joining->found) return OK;
-    joining->found = true, joining->key[0] = 0;
+    joining->found = true;
+    joining->key[0] = 0;
     snprintf(joining->author, sizeof joining->author, "%.*s", (int)answer->author.size, (const char *)answer->author.data);
     joining->damaged |= jsonwalk_run(joining->walk, answer->item.text, joining, &fault) != OK;
     return OK;
@@ -183,7 +210,8 @@ static enum outcome joining_open(const struct invocation *invocation, struct joi
 
 static void joining_close(struct joining *joining) {
     jsonwalk_free(joining->walk);
-    buf_free(&joining->ids), buf_free(&joining->content);
+    buf_free(&joining->ids);
+    buf_free(&joining->content);
 }
 
 enum outcome file_parts_ids(struct client *client, const char *id, struct buf *ids, uint32_t *count) {
@@ -191,7 +219,10 @@ enum outcome file_parts_ids(struct client *client, const char *id, struct buf *i
     if (strncmp(id, "file--", strlen("file--")) != 0) return OUTCOME_SUCCESS;
     enum outcome outcome = joining_open(client->invocation, &joining);
     if (outcome == OUTCOME_SUCCESS) outcome = object_ask(client, &joining, bytes_of_text(id), NULL);
-    if (outcome == OUTCOME_SUCCESS) buf_put(ids, bytes_of_buf(&joining.ids)), *count += joining.count;
+    if (outcome == OUTCOME_SUCCESS) {
+        buf_put(ids, bytes_of_buf(&joining.ids));
+        *count += joining.count;
+    }
     joining_close(&joining);
     return outcome;
 }

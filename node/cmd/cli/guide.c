@@ -6,7 +6,8 @@
 #include <string.h>
 #include <strings.h>
 
-/* In the order in which an operation meets them. `words`: what people call it besides. The commands are checked by tests/e2e/test_guide.py. */
+/* In the order in which an operation meets them. `words`: what people call it besides. The commands are checked by
+   tests/e2e/test_guide.py. */
 static const struct step {
     const char *what, *words, *command;
 } STEPS[] = {

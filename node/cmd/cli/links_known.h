@@ -1,4 +1,5 @@
-/* links_known: which pinned agencies the running node has no link with, and why, for commands that name agencies. Silent where no node runs. */
+/* links_known: which pinned agencies the running node has no link with, and why, for commands that name agencies. Silent where no
+   node runs. */
 #ifndef NODE_LINKS_KNOWN_H
 #define NODE_LINKS_KNOWN_H
 
@@ -19,8 +20,8 @@ enum links_state { LINKS_UNKNOWN, LINKS_OPEN, LINKS_MISSING };
 /* Of an agency by its name here: is any of its nodes linked? If none is, `why` says it of the first that has a reason, escaped. */
 enum links_state links_of(const struct links_known *links, struct bytes agency, char why[static LINKS_WHY_BYTES]);
 
-/* Of a publication that is on disk: its recipients (as ANSWER_AUDIENCE names them) that have no link with this node, so that it waits here for
-   them. Nothing is appended when there are none, or when others carry it. */
+/* Of a publication that is on disk: its recipients (as ANSWER_AUDIENCE names them) that have no link with this node, so that it
+   waits here for them. Nothing is appended when there are none, or when others carry it. */
 void links_awaited_text(struct buf *out, const struct invocation *invocation, struct bytes audience);
 void links_awaited_json(struct json_out *json, const struct invocation *invocation, struct bytes audience); /* an array of names */
 

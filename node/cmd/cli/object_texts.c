@@ -7,10 +7,18 @@
 
 #define LINE_TEXT_BYTES 1000 /* of each text in a line */
 
-static void on_open(void *context, bool object) { (void)object, ((struct object_texts *)context)->depth++; }
-static void on_close(void *context, bool object) { (void)object, ((struct object_texts *)context)->depth--; }
+static void on_open(void *context, bool object) {
+    (void)object;
+    ((struct object_texts *)context)->depth++;
+}
+static void on_close(void *context, bool object) {
+    (void)object;
+    ((struct object_texts *)context)->depth--;
+}
 static void on_scalar(void *context, enum jsonwalk_scalar scalar, struct bytes number) {
-    (void)context, (void)scalar, (void)number;
+    (void)context;
+    (void)scalar;
+    (void)number;
 }
 
 static void on_key(void *context, struct bytes key) {

@@ -21,8 +21,8 @@ struct object_texts {
 bool object_texts_read(struct object_texts *texts, struct bytes json) MUST_USE;
 void object_texts_free(struct object_texts *texts);
 
-/* An object in a list: when, from whom, under which label (where it is wanted), then the texts of {property, what stands before it}, ended by one
-   without a name; and its id, for other commands. */
+/* An object in a list: when, from whom, under which label (where it is wanted), then the texts of {property, what stands before
+   it}, ended by one without a name; and its id, for other commands. */
 void object_texts_line(struct buf *out, const struct answer *answer, bool label, const char *const (*shown)[2]);
 
 #endif

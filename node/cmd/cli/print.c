@@ -36,7 +36,8 @@ struct column {
 static bool column_next(struct column *out, const char **list) {
     const char *at = *list + strspn(*list, ", ");
     const size_t size = strcspn(at, ",");
-    *list = at + size, *out = (struct column){0};
+    *list = at + size;
+    *out = (struct column){0};
     snprintf(out->heading, sizeof out->heading, "%.*s", (int)size, at);
     char *last = strrchr(out->heading, ' '), *key;
     if (last && (out->most = (unsigned)strtoul(last + 1, NULL, 10)) > 0) *last = 0;

@@ -1,4 +1,5 @@
-/* print: a document of the node as people read it: tables of the keys that answer a question, and lines of facts. `--json` has all keys. Pure. */
+/* print: a document of the node as people read it: tables of the keys that answer a question, and lines of facts. `--json` has all
+   keys. Pure. */
 #ifndef NODE_PRINT_H
 #define NODE_PRINT_H
 
@@ -12,11 +13,11 @@ struct print_own {
     print_cell *cell;
 };
 
-/* Columns, and facts, stand in a text: "id 16, state, answer: reason" shows 16 characters of the key "id", then "state", and "reason" under the heading
-   "answer". */
+/* Columns, and facts, stand in a text: "id 16, state, answer: reason" shows 16 characters of the key "id", then "state", and
+   "reason" under the heading "answer". */
 
-/* The rows of the document's array under this key, with a heading, or nothing when there are none. A column that is empty in every row is left out.
-   `own` may be null. Returns the number of rows. */
+/* The rows of the document's array under this key, with a heading, or nothing when there are none. A column that is empty in every
+   row is left out. `own` may be null. Returns the number of rows. */
 size_t print_table(struct buf *out, struct bytes document, const char *array, const char *columns, const struct print_own *own);
 
 /* "heading   value", unless the value is empty. */

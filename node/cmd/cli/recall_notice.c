@@ -19,7 +19,10 @@ void recall_notice_put(struct buf *out, const struct invocation *invocation, con
         buf_put(out, document_string(told, "by"));
         buf_put_text(out, bytes_equal_text(document_string(told, "cause"), "erasure") ? " had it erased on " : " took it back on ");
         document_cell(out, told, "withdrawn_ms");
-        if (reason.size > 0) buf_put_text(out, ": "), buf_put(out, reason);
+        if (reason.size > 0) {
+            buf_put_text(out, ": ");
+            buf_put(out, reason);
+        }
     }
     buf_free(&document);
 }

@@ -47,7 +47,10 @@ static enum err object_put(struct exporting *exporting, struct bytes document) {
     json_out_key(json, "object");
     enum err err = answer_of_item(&exporting->reader, 0, bytes_of(NULL, 0), TLP_NONE, 0, encoded);
     if (err != OK) return err;
-    answer_text_is_json(answer) ? json_out_raw(json, answer->item.text) : json_out_null(json);
+    if (answer_text_is_json(answer))
+        json_out_raw(json, answer->item.text);
+    else
+        json_out_null(json);
     return OK;
 }
 
@@ -91,12 +94,14 @@ static void file_put(struct buf *out, const struct exporting *exporting, const c
 
 static enum outcome versions_ask(const struct invocation *invocation, struct exporting *exporting, const char *id) {
     struct client client = {.link.channel.fd = -1};
-    json_out_object(&exporting->chains_json), json_out_array(&exporting->versions_json);
+    json_out_object(&exporting->chains_json);
+    json_out_array(&exporting->versions_json);
     enum outcome outcome = client_open(&client, invocation);
     if (outcome == OUTCOME_SUCCESS)
         outcome = client_exchange(&client, QUESTION(EVIDENCE, ask_named, asked_text("export"), asked_text(id)), document_take,
                                   exporting, NULL);
-    json_out_object_end(&exporting->chains_json), json_out_array_end(&exporting->versions_json);
+    json_out_object_end(&exporting->chains_json);
+    json_out_array_end(&exporting->versions_json);
     client_close(&client);
     if (outcome != OUTCOME_SUCCESS || exporting->count > 0) return outcome;
     struct buf notice = {0};
@@ -114,11 +119,15 @@ static enum outcome export_object(const struct invocation *invocation) {
     struct card_file own = {0};
     struct buf out = {0};
     if (answer_reader_init(&exporting.reader) != OK) return command_fail(invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
-    exporting.chains_json = json_out_of(&exporting.chains), exporting.versions_json = json_out_of(&exporting.versions);
+    exporting.chains_json = json_out_of(&exporting.chains);
+    exporting.versions_json = json_out_of(&exporting.versions);
     enum outcome outcome = versions_ask(invocation, &exporting, id);
     if (outcome == OUTCOME_SUCCESS) outcome = setup_own_card(invocation, &own);
     if (outcome == OUTCOME_SUCCESS) outcome = private_file_open(&file, invocation, path);
-    if (outcome == OUTCOME_SUCCESS) file_put(&out, &exporting, id, &own.card), private_file_write(&file, &out);
+    if (outcome == OUTCOME_SUCCESS) {
+        file_put(&out, &exporting, id, &own.card);
+        private_file_write(&file, &out);
+    }
     outcome = private_file_finish(&file, outcome);
     if (outcome == OUTCOME_SUCCESS && exporting.unproved > 0)
         outcome = command_fail(invocation, OUTCOME_REFUSED,
@@ -131,7 +140,9 @@ static enum outcome export_object(const struct invocation *invocation) {
     }
     card_file_free(&own);
     answer_reader_free(&exporting.reader);
-    buf_free(&exporting.chains), buf_free(&exporting.versions), buf_free(&out);
+    buf_free(&exporting.chains);
+    buf_free(&exporting.versions);
+    buf_free(&out);
     return outcome;
 }
 

@@ -1,5 +1,5 @@
-/* comity ledger subject --answer: the answer to a person who asked what is held about them (Directive (EU) 2016/680, article 14), as a page that an officer finishes:
-   what may have to be withheld (article 15) is marked, with the reason. */
+/* comity ledger subject --answer: the answer to a person who asked what is held about them (Directive (EU) 2016/680, article 14),
+   as a page that an officer finishes: what may have to be withheld (article 15) is marked, with the reason. */
 #include "node/cmd/ledger/cmd_ledger.h"
 
 #include "gossip/records/marks.h"
@@ -30,7 +30,10 @@ static void text_put(struct buf *out, struct bytes text) {
     for (size_t i = 0; i < text.size; i++) {
         const uint8_t byte = text.data[i];
         const char *safe = byte == '<' ? "&lt;" : byte == '>' ? "&gt;" : byte == '&' ? "&amp;" : byte == '"' ? "&quot;" : NULL;
-        safe ? buf_put_text(out, safe) : buf_put_u8(out, byte < ' ' ? ' ' : byte);
+        if (safe)
+            buf_put_text(out, safe);
+        else
+            buf_put_u8(out, byte < ' ' ? ' ' : byte);
     }
 }
 
@@ -75,7 +78,8 @@ static void on_string(void *context, struct bytes value) {
     struct letter *letter = context;
     struct buf name = {0};
     if (letter->passed_over) return;
-    text_put(&name, bytes_of_text(letter->key)), buf_put_u8(&name, 0);
+    text_put(&name, bytes_of_text(letter->key));
+    buf_put_u8(&name, 0);
     if (!name.failed) line_put(&letter->out, (const char *)name.data, value, letter->reason);
     buf_free(&name);
 }
@@ -84,14 +88,18 @@ static void on_scalar(void *context, enum jsonwalk_scalar scalar, struct bytes n
     if (scalar == JSONWALK_NUMBER) on_string(context, number);
 }
 
-static void on_bracket(void *context, bool object) { (void)context, (void)object; }
+static void on_bracket(void *context, bool object) {
+    (void)context;
+    (void)object;
+}
 
 static void words_put(struct letter *letter, const struct item *item) {
     struct jsonwalk_fault fault;
     struct buf scratch = {0};
     const size_t before = letter->out.size;
     const struct bytes words = ledger_words(item, &scratch);
-    letter->passed_over = false, letter->key[0] = 0;
+    letter->passed_over = false;
+    letter->key[0] = 0;
     if (statement_is(item->type) || jsonwalk_run(letter->walk, words, letter, &fault) != OK) {
         letter->out.size = before;
         line_put(&letter->out, "text", words, letter->reason);
@@ -185,7 +193,8 @@ static void letter_put(struct letter *letter) {
     const struct subject *subject = letter->subject;
     struct buf *out = &letter->out;
     char place[SUBJECT_PLACE_BYTES];
-    buf_put_text(out, HEAD), buf_put_text(out, BEFORE);
+    buf_put_text(out, HEAD);
+    buf_put_text(out, BEFORE);
     buf_put_text(out, "<table>\n");
     line_put(out, "from", bytes_of_text(subject->source.own.card.agency.name), NULL);
     line_put(out, "asked about", bytes_of_text(subject->value), NULL);
@@ -211,7 +220,10 @@ enum outcome ledger_answer(const struct subject *subject, const char *path) {
     struct private_file file = {0};
     if (!letter.walk) return command_fail(subject->invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
     enum outcome outcome = private_file_open(&file, subject->invocation, path);
-    if (outcome == OUTCOME_SUCCESS) letter_put(&letter), private_file_write(&file, &letter.out);
+    if (outcome == OUTCOME_SUCCESS) {
+        letter_put(&letter);
+        private_file_write(&file, &letter.out);
+    }
     outcome = private_file_finish(&file, outcome);
     jsonwalk_free(letter.walk);
     buf_free(&letter.out);

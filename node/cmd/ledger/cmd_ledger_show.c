@@ -174,7 +174,8 @@ static enum outcome objects_show(struct showing *showing) {
         uint64_t counts[2] = {0};
         outcome =
             client_counts(&showing->source.client, QUESTION_OF(DISCLOSED, ask_disclosed, &ask), answer_take, showing, counts, 2);
-        ask.from = counts[0], ask.until = counts[1];
+        ask.from = counts[0];
+        ask.until = counts[1];
     } while (outcome == OUTCOME_SUCCESS && ask.from > 0);
     return outcome;
 }
@@ -218,6 +219,8 @@ enum outcome ledger_show(const struct invocation *invocation) {
         outcome = showing.with_objects ? objects_show(&showing) : ledger_source_rows(&showing.source, 1, 0, row_show, &showing);
     ledger_source_close(&showing.source);
     ledger_names_free(&showing.names);
-    buf_free(&showing.out), buf_free(&showing.objects), buf_free(&showing.record.details);
+    buf_free(&showing.out);
+    buf_free(&showing.objects);
+    buf_free(&showing.record.details);
     return outcome == OUTCOME_SUCCESS && showing.shown == 0 ? OUTCOME_NOT_FOUND : outcome;
 }

@@ -57,7 +57,8 @@ static struct held *held_new(struct subject *subject) {
         struct held *grown = realloc(subject->held, capacity * sizeof *grown);
         subject->memory_failed |= !grown;
         if (!grown) return NULL;
-        subject->held = grown, subject->held_capacity = capacity;
+        subject->held = grown;
+        subject->held_capacity = capacity;
     }
     return &subject->held[subject->held_count];
 }
@@ -134,7 +135,8 @@ static enum err kept_take(void *context, const struct frame *frame) {
     const struct bytes words = ledger_words(&item, &keeping->words);
     held.named = person_said(words, bytes_of_text(subject->value)) || bytes_equal_text(item.id, subject->value);
     if (!held.named && !(keeping->named && person_in(&keeping->person, words))) return OK;
-    held.arrived_ms = document_number(frame->body, "received_ms"), held.personal = personal_is(encoded);
+    held.arrived_ms = document_number(frame->body, "received_ms");
+    held.personal = personal_is(encoded);
     snprintf(held.author, sizeof held.author, "%.*s", (int)author.size, (const char *)author.data);
     struct held *place = held_new(subject);
     if (!place) return ERR_MEMORY;
@@ -169,7 +171,9 @@ static enum outcome kept_ask(struct subject *subject) {
     for (uint32_t i = 0; i < keeping.count && outcome == OUTCOME_SUCCESS; i++)
         outcome = client_exchange(client, QUESTION(EVIDENCE, ask_named, asked_text("export"), pack_read_str(&ids)), kept_take,
                                   &keeping, NULL);
-    buf_free(&document), buf_free(&keeping.words), buf_free(&keeping.ids);
+    buf_free(&document);
+    buf_free(&keeping.words);
+    buf_free(&keeping.ids);
     return outcome;
 }
 
@@ -216,7 +220,10 @@ static void found_line(struct subject *subject, struct buf *out, const struct di
     ledger_put_row(&json, row);
     json_out_key(&json, "details");
     ledger_put_details(&json, record);
-    if (subject->at[0]) json_out_key(&json, "at"), json_out_text(&json, subject->at);
+    if (subject->at[0]) {
+        json_out_key(&json, "at");
+        json_out_text(&json, subject->at);
+    }
     json_out_object_end(&json);
 }
 
@@ -256,7 +263,8 @@ static bool row_visit(void *context, uint64_t number, const struct disclosure_re
         struct found *grown = realloc(subject->found, capacity * sizeof *grown);
         subject->memory_failed |= !grown;
         if (!grown) return false;
-        subject->found = grown, subject->found_capacity = capacity;
+        subject->found = grown;
+        subject->found_capacity = capacity;
     }
     struct found *found = &subject->found[subject->found_count++];
     *found = (struct found){.number = row.number, .kind = row.kind};
@@ -287,7 +295,8 @@ static enum err elsewhere_held(struct subject *subject, const struct frame *fram
     if (!told_held_read(&told, frame->body) || item_decode(&item, told.encoded) != OK) return ERR_FORMAT;
     if (version_known(subject, question_version_mark(&item))) return OK;
     const size_t before = subject->held_count;
-    subject->scanning = true, subject->indexed_count = 0; /* numbers of objects are each node's own */
+    subject->scanning = true;
+    subject->indexed_count = 0; /* numbers of objects are each node's own */
     held_take(subject, frame->body);
     if (subject->held_count == before) return OK;
     struct held *held = &subject->held[before];
@@ -318,13 +327,15 @@ enum outcome subject_nodes(struct subject *subject) {
     for (size_t i = 0; i < subject->held_count && i < QUESTION_KNOWN_MAX; i++)
         if (item_decode(&item, bytes_of_buf(&subject->held[i].encoded)) == OK) buf_put_u64(&known, question_version_mark(&item));
     const struct ask_nodes_subject ask = {bytes_of_text(subject->value), bytes_of_buf(&known)};
-    subject->nodes.part = elsewhere_take, subject->nodes.context = subject;
+    subject->nodes.part = elsewhere_take;
+    subject->nodes.context = subject;
     enum outcome outcome = agency_nodes_ask(&subject->nodes, &subject->source.client, QUESTION_OF(NODES, ask_nodes_subject, &ask));
     buf_free(&known);
     subject->at[0] = 0;
     for (size_t i = 0; i < subject->nodes.count; i++) {
         const struct bytes node = bytes_of_buf(&subject->nodes.list[i]);
-        subject->more |= document_flag(node, "more"), subject->read += document_number(node, "texts_read");
+        subject->more |= document_flag(node, "more");
+        subject->read += document_number(node, "texts_read");
     }
     if (subject->held_count > 1) qsort(subject->held, subject->held_count, sizeof *subject->held, held_compare);
     if (outcome == OUTCOME_SUCCESS && subject->memory_failed)
@@ -368,8 +379,12 @@ void subject_close(struct subject *subject) {
     ledger_source_close(&subject->source);
     ledger_names_free(&subject->names);
     agency_nodes_free(&subject->nodes);
-    for (size_t i = 0; i < subject->held_count; i++) buf_free(&subject->held[i].encoded), buf_free(&subject->held[i].readers);
+    for (size_t i = 0; i < subject->held_count; i++) {
+        buf_free(&subject->held[i].encoded);
+        buf_free(&subject->held[i].readers);
+    }
     for (size_t i = 0; i < subject->found_count; i++) buf_free(&subject->found[i].line);
-    free(subject->held), free(subject->found);
+    free(subject->held);
+    free(subject->found);
     arena_free(&subject->arena);
 }

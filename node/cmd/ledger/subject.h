@@ -58,7 +58,8 @@ struct subject {
 
 /* Asks the running node; says what is wrong. Release with subject_close, also after a failure. */
 enum outcome subject_open(struct subject *subject, const struct invocation *invocation, const char *value, bool readers) MUST_USE;
-/* Adds what the other nodes of this agency hold, and what their ledgers tell. A node that does not answer is among what was not searched. */
+/* Adds what the other nodes of this agency hold, and what their ledgers tell. A node that does not answer is among what was not
+   searched. */
 enum outcome subject_nodes(struct subject *subject) MUST_USE;
 void subject_close(struct subject *subject);
 

@@ -211,7 +211,8 @@ static enum outcome run(const struct invocation *invocation) {
     struct matching *matching = calloc(1, sizeof *matching);
     if (!matching) return command_fail(invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
     matching->invocation = invocation;
-    matching->remembers = command_has(invocation, "remember"), matching->tells = command_has(invocation, "tell");
+    matching->remembers = command_has(invocation, "remember");
+    matching->tells = command_has(invocation, "tell");
     for (size_t i = 0; i < count && outcome == OUTCOME_SUCCESS; i++) {
         enum err err = match_input_open(&matching->inputs[i], paths[i]);
         matching->inputs[i].path = paths[i];
@@ -233,7 +234,9 @@ static enum outcome run(const struct invocation *invocation) {
         if (matching->remembers) match_remember_close(&matching->remember);
     }
     for (size_t i = 0; i < matching->input_count; i++) match_input_close(&matching->inputs[i]);
-    buf_free(&matching->out), buf_free(&matching->value), buf_free(&matching->last);
+    buf_free(&matching->out);
+    buf_free(&matching->value);
+    buf_free(&matching->last);
     free(matching);
     return outcome;
 }

@@ -1,4 +1,5 @@
-/* comity observed: whether this node remembers what its agency's own logs showed, for how long and what for; and what it knows of a value. */
+/* comity observed: whether this node remembers what its agency's own logs showed, for how long and what for; and what it knows of a
+   value. */
 #include "gossip/codec/pack.h"
 #include "node/cmd/cli/client.h"
 #include "node/cmd/cli/cmd.h"
@@ -19,7 +20,8 @@ static void day_put(void *context, struct bytes value) {
     char values[HUMAN_BYTES], bytes[HUMAN_BYTES];
     struct buf day = {0};
     document_cell(&day, value, "day");
-    human_count(values, document_number(value, "values")), human_size(bytes, document_number(value, "bytes"));
+    human_count(values, document_number(value, "values"));
+    human_size(bytes, document_number(value, "bytes"));
     buf_put_format(context, "  %.*s  %s values, %s\n", day.size < 10 ? (int)day.size : 10, day.data ? (const char *)day.data : "",
                    values, bytes);
     buf_free(&day);
@@ -63,7 +65,8 @@ static enum outcome look(const struct invocation *invocation) {
     if (outcome == OUTCOME_SUCCESS) outcome = client_document_print(invocation, bytes_of_buf(&document), look_words);
     if (outcome == OUTCOME_SUCCESS && document_number(bytes_of_buf(&document), "days") == 0) outcome = OUTCOME_NOT_FOUND;
     arena_free(&arena);
-    buf_free(&values), buf_free(&document);
+    buf_free(&values);
+    buf_free(&document);
     return outcome;
 }
 

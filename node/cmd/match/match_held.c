@@ -179,7 +179,8 @@ static enum outcome answer_read_next(struct match_held *held, struct buf *out) {
     json_out_array_end(&summary.out);
     if (outcome == OUTCOME_SUCCESS) summary_put(&summary, held->client.invocation->json, out);
     bool whole = !summary.json.failed && !summary.authors.failed && !out->failed;
-    buf_free(&summary.json), buf_free(&summary.authors);
+    buf_free(&summary.json);
+    buf_free(&summary.authors);
     if (outcome != OUTCOME_SUCCESS || whole) return outcome;
     return command_fail(held->client.invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
 }

@@ -17,7 +17,8 @@ enum err match_input_open(struct match_input *input, const char *path) {
     bool standard = strcmp(path, "-") == 0;
     *input = (struct match_input){.path = path, .fd = standard ? STDIN_FILENO : open(path, O_RDONLY | O_CLOEXEC)};
     if (input->fd < 0) return dir_err_of(errno);
-    input->data = malloc(MATCH_PIECE_BYTES), input->raw = malloc(RAW_BYTES);
+    input->data = malloc(MATCH_PIECE_BYTES);
+    input->raw = malloc(RAW_BYTES);
     if (input->data && input->raw) return OK;
     match_input_close(input);
     return ERR_MEMORY;
@@ -26,7 +27,8 @@ enum err match_input_open(struct match_input *input, const char *path) {
 void match_input_close(struct match_input *input) {
     if (input->packed) inflateEnd(&input->unpacker);
     if (input->fd > STDIN_FILENO) close(input->fd);
-    free(input->data), free(input->raw);
+    free(input->data);
+    free(input->raw);
     *input = (struct match_input){.fd = -1};
 }
 
@@ -44,12 +46,15 @@ static enum err unpack(struct match_input *input) {
     if (input->raw_at == input->raw_size) {
         ssize_t got = read_some(input->fd, input->raw, RAW_BYTES);
         if (got < 0) return ERR_IO;
-        input->raw_at = 0, input->raw_size = (size_t)got;
+        input->raw_at = 0;
+        input->raw_size = (size_t)got;
         input->ended = got == 0;
         if (got == 0) return unpacker->total_in > 0 ? ERR_CORRUPT : OK;
     }
-    unpacker->next_in = input->raw + input->raw_at, unpacker->avail_in = (unsigned)(input->raw_size - input->raw_at);
-    unpacker->next_out = input->data + input->size, unpacker->avail_out = (unsigned)(MATCH_PIECE_BYTES - input->size);
+    unpacker->next_in = input->raw + input->raw_at;
+    unpacker->avail_in = (unsigned)(input->raw_size - input->raw_at);
+    unpacker->next_out = input->data + input->size;
+    unpacker->avail_out = (unsigned)(MATCH_PIECE_BYTES - input->size);
     int result = inflate(unpacker, Z_NO_FLUSH);
     input->raw_at = input->raw_size - unpacker->avail_in;
     input->size = MATCH_PIECE_BYTES - unpacker->avail_out;
@@ -61,13 +66,15 @@ static enum err begin(struct match_input *input) {
     while (input->size < 2 && !input->ended) {
         ssize_t got = read_some(input->fd, input->data + input->size, RAW_BYTES - input->size);
         if (got < 0) return ERR_IO;
-        input->size += (size_t)got, input->ended = got == 0;
+        input->size += (size_t)got;
+        input->ended = got == 0;
     }
     input->begun = true;
     input->packed = input->size >= 2 && input->data[0] == 0x1f && input->data[1] == 0x8b;
     if (!input->packed) return OK;
     memcpy(input->raw, input->data, input->size);
-    input->raw_size = input->size, input->size = 0;
+    input->raw_size = input->size;
+    input->size = 0;
     return inflateInit2(&input->unpacker, GZIP_OR_ZLIB) == Z_OK ? OK : ERR_MEMORY;
 }
 
@@ -83,7 +90,8 @@ static enum err fill(struct match_input *input) {
         }
         ssize_t got = read_some(input->fd, input->data + input->size, MATCH_PIECE_BYTES - input->size);
         if (got < 0) return ERR_IO;
-        input->size += (size_t)got, input->ended = got == 0;
+        input->size += (size_t)got;
+        input->ended = got == 0;
         if (!regular) break;
     }
     return OK;
@@ -92,7 +100,8 @@ static enum err fill(struct match_input *input) {
 enum err match_input_next(struct match_input *input, struct bytes *lines) {
     memmove(input->data, input->data + input->given, input->size - input->given);
     input->at += input->given;
-    input->size -= input->given, input->given = 0;
+    input->size -= input->given;
+    input->given = 0;
     *lines = bytes_of(NULL, 0);
     if (!input->begun) input->err = begin(input);
     while (input->given == 0) {
@@ -119,10 +128,13 @@ enum err match_input_again(struct match_input *input) {
         int fd = open(input->path, O_RDONLY | O_CLOEXEC);
         if (fd < 0) return errno == ENOENT ? OK : dir_err_of(errno);
         close(input->fd);
-        input->fd = fd, input->lines = input->at = 0, input->begun = input->ended = false;
+        input->fd = fd;
+        input->lines = input->at = 0;
+        input->begun = input->ended = false;
     } else if (now.st_size < at) {
         if (lseek(input->fd, 0, SEEK_SET) < 0) return ERR_IO;
-        input->lines = input->at = 0, input->ended = false;
+        input->lines = input->at = 0;
+        input->ended = false;
     }
     return OK;
 }

@@ -1,4 +1,5 @@
-/* match_input: one log, in pieces of whole lines: a file, what gzip packed, or a pipe; on request also what is written to it later, under its name. */
+/* match_input: one log, in pieces of whole lines: a file, what gzip packed, or a pipe; on request also what is written to it later,
+   under its name. */
 #ifndef NODE_MATCH_INPUT_H
 #define NODE_MATCH_INPUT_H
 
@@ -29,11 +30,12 @@ struct match_input {
 enum err match_input_open(struct match_input *input, const char *path) MUST_USE;
 void match_input_close(struct match_input *input);
 
-/* The next whole lines; empty: none is there now, and `ended` tells whether any can come. ERR_IO with errno; ERR_CORRUPT: the packed data is damaged or
-   ends early. */
+/* The next whole lines; empty: none is there now, and `ended` tells whether any can come. ERR_IO with errno; ERR_CORRUPT: the
+   packed data is damaged or ends early. */
 enum err match_input_next(struct match_input *input, struct bytes *lines) MUST_USE;
 
-/* For a file that is written on: goes on at its end; opens what stands under its name now when that is another file, or when it was emptied. */
+/* For a file that is written on: goes on at its end; opens what stands under its name now when that is another file, or when it was
+   emptied. */
 enum err match_input_again(struct match_input *input) MUST_USE;
 
 #endif

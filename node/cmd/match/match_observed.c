@@ -78,7 +78,10 @@ static enum err on_value(void *context, struct bytes text, const struct intake_p
 }
 
 static enum err on_shell(void *context, struct bytes text, const struct intake_place *place, bool complete, bool *enter) {
-    (void)context, (void)text, (void)place, (void)complete;
+    (void)context;
+    (void)text;
+    (void)place;
+    (void)complete;
     *enter = true; /* a list of "objects": only bundles have one */
     return OK;
 }
@@ -117,12 +120,18 @@ static void observed_json(struct matching *matching, struct json_out *json) {
 static void hit_json(struct matching *matching, const struct answer *answer, struct bytes pattern, uint64_t said_ms, bool expired) {
     struct json_out json = json_out_of(&matching->out);
     json_out_object(&json);
-    json_out_key(&json, "id"), json_out_string(&json, answer->item.id);
-    json_out_key(&json, "author"), json_out_string(&json, answer->author);
-    json_out_key(&json, "tlp"), json_out_text(&json, tlp_name(answer->tlp));
-    json_out_key(&json, "modified"), json_out_time(&json, said_ms);
-    json_out_key(&json, "expired"), json_out_bool(&json, expired);
-    json_out_key(&json, "pattern"), json_out_string(&json, pattern);
+    json_out_key(&json, "id");
+    json_out_string(&json, answer->item.id);
+    json_out_key(&json, "author");
+    json_out_string(&json, answer->author);
+    json_out_key(&json, "tlp");
+    json_out_text(&json, tlp_name(answer->tlp));
+    json_out_key(&json, "modified");
+    json_out_time(&json, said_ms);
+    json_out_key(&json, "expired");
+    json_out_bool(&json, expired);
+    json_out_key(&json, "pattern");
+    json_out_string(&json, pattern);
     observed_json(matching, &json);
     json_out_object_end(&json);
     json_out_line(&json);
@@ -224,13 +233,17 @@ static enum outcome look(struct matching *matching, char *const *paths, size_t c
 enum outcome match_observed(const struct invocation *invocation, char *const *paths, size_t count) {
     struct matching *matching = calloc(1, sizeof *matching);
     if (matching == NULL) return command_fail(invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
-    matching->invocation = invocation, matching->pool = POOL_STEPS, matching->now_ms = clock_wall_ms();
+    matching->invocation = invocation;
+    matching->pool = POOL_STEPS;
+    matching->now_ms = clock_wall_ms();
     matching->client.link.channel.fd = -1;
     enum outcome outcome = look(matching, paths, count);
     command_flush();
     client_close(&matching->client);
     jsontree_free(&matching->object);
-    pattern_match_free(&matching->match), pattern_plan_free(&matching->plan), observed_free(&matching->observed);
+    pattern_match_free(&matching->match);
+    pattern_plan_free(&matching->plan);
+    observed_free(&matching->observed);
     buf_free(&matching->out);
     free(matching);
     return outcome;

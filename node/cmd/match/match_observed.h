@@ -1,4 +1,5 @@
-/* match_observed: `comity match` on STIX observed data: which held indicators' patterns match what was observed, all their conditions taken together. */
+/* match_observed: `comity match` on STIX observed data: which held indicators' patterns match what was observed, all their
+   conditions taken together. */
 #ifndef NODE_MATCH_OBSERVED_H
 #define NODE_MATCH_OBSERVED_H
 

@@ -17,7 +17,8 @@ static void start_of(uint8_t out[static HASH_BYTES], const struct match_place *p
         return;
     }
     (void)fstat(input->fd, &there);
-    put_be64(disk, (uint64_t)there.st_dev), put_be64(disk + 8, (uint64_t)there.st_ino);
+    put_be64(disk, (uint64_t)there.st_dev);
+    put_be64(disk + 8, (uint64_t)there.st_ino);
     hash_of(out, "comity-log-line", bytes_of(disk, sizeof disk),
             bytes_of(place->head, end ? (size_t)(end - place->head) : place->head_size));
 }

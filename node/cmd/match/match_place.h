@@ -1,5 +1,6 @@
-/* match_place: how far a log was read by `comity match --remember` before, so that no line counts twice. A log is known by its first 4 KiB, also when it was renamed,
-   copied or packed since; a shorter one by its first line and its place on the disk. The node keeps where it was read up to. */
+/* match_place: how far a log was read by `comity match --remember` before, so that no line counts twice. A log is known by its
+   first 4 KiB, also when it was renamed, copied or packed since; a shorter one by its first line and its place on the disk. The
+   node keeps where it was read up to. */
 #ifndef NODE_MATCH_PLACE_H
 #define NODE_MATCH_PLACE_H
 

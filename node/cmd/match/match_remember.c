@@ -38,7 +38,8 @@ enum outcome match_remember_open(struct match_remember *remember, const struct i
 
 void match_remember_close(struct match_remember *remember) {
     client_close(&remember->client);
-    free(remember->places), free(remember->counts);
+    free(remember->places);
+    free(remember->counts);
     memset(remember->key, 0, sizeof remember->key);
 }
 

@@ -1,5 +1,5 @@
-/* match_remember: collects which values lines showed, as fingerprints with counts, and hands them to the node: when many have come, when some time has
-   passed, and at the end. The node keeps no value itself (node/engine/observed/retro.h). */
+/* match_remember: collects which values lines showed, as fingerprints with counts, and hands them to the node: when many have come,
+   when some time has passed, and at the end. The node keeps no value itself (node/engine/observed/retro.h). */
 #ifndef NODE_MATCH_REMEMBER_H
 #define NODE_MATCH_REMEMBER_H
 

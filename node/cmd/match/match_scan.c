@@ -64,7 +64,8 @@ struct bytes match_scan_met(const struct match_scan *scan, size_t worker) {
 }
 
 static void part_look(struct worker *worker) {
-    buf_clear(&worker->found), buf_clear(&worker->met);
+    buf_clear(&worker->found);
+    buf_clear(&worker->met);
     worker->logscan.lines = 0;
     logscan_lines(&worker->logscan, worker->lines);
 }
@@ -115,7 +116,8 @@ void match_scan_free(struct match_scan *scan) {
     for (size_t i = 0; i < scan->worker_count; i++) {
         if (scan->workers[i].started) pthread_join(scan->workers[i].thread, NULL);
         logscan_free(&scan->workers[i].logscan);
-        buf_free(&scan->workers[i].found), buf_free(&scan->workers[i].met);
+        buf_free(&scan->workers[i].found);
+        buf_free(&scan->workers[i].met);
     }
     pthread_cond_destroy(&scan->changed);
     pthread_mutex_destroy(&scan->lock);
@@ -141,7 +143,9 @@ bool match_scan_run(struct match_scan *scan, struct bytes lines, uint64_t *count
     *count = 0;
     if (parts > 1) {
         pthread_mutex_lock(&scan->lock);
-        scan->parts = parts, scan->busy = parts - 1, scan->run++;
+        scan->parts = parts;
+        scan->busy = parts - 1;
+        scan->run++;
         pthread_cond_broadcast(&scan->changed);
         pthread_mutex_unlock(&scan->lock);
     }
@@ -152,7 +156,10 @@ bool match_scan_run(struct match_scan *scan, struct bytes lines, uint64_t *count
     bool whole = true;
     for (size_t i = 0; i < scan->worker_count; i++) {
         struct worker *worker = &scan->workers[i];
-        if (i >= parts) buf_clear(&worker->found), buf_clear(&worker->met);
+        if (i >= parts) {
+            buf_clear(&worker->found);
+            buf_clear(&worker->met);
+        }
         worker->first = *count;
         if (i < parts) *count += worker->logscan.lines;
         whole = whole && !worker->found.failed && !worker->met.failed;
@@ -163,8 +170,10 @@ bool match_scan_run(struct match_scan *scan, struct bytes lines, uint64_t *count
 void match_scan_again(struct match_scan *scan) { scan->reading = scan->read = 0; }
 
 bool match_scan_next(struct match_scan *scan, struct match_hit *hit) {
-    while (scan->reading < scan->worker_count && scan->read == scan->workers[scan->reading].found.size)
-        scan->reading++, scan->read = 0;
+    while (scan->reading < scan->worker_count && scan->read == scan->workers[scan->reading].found.size) {
+        scan->reading++;
+        scan->read = 0;
+    }
     if (scan->reading == scan->worker_count) return false;
     const struct worker *worker = &scan->workers[scan->reading];
     const uint8_t *at = worker->found.data + scan->read;

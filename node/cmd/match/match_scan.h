@@ -20,7 +20,8 @@ void match_scan_free(struct match_scan *scan); /* null is fine */
 
 /* Looks at whole lines; returns how many. False: no memory for what was found. */
 bool match_scan_run(struct match_scan *scan, struct bytes lines, uint64_t *count) MUST_USE;
-/* From now on it notes the fingerprints of all values of the lines, too, under this key (node/formats/values/fingerprint.h); null: no more. */
+/* From now on it notes the fingerprints of all values of the lines, too, under this key (node/formats/values/fingerprint.h); null:
+   no more. */
 void match_scan_remember(struct match_scan *scan, const uint8_t *key);
 /* The fingerprints that worker 0, 1, ... of MATCH_WORKERS_MAX noted in the last run: an array of uint64_t. */
 struct bytes match_scan_met(const struct match_scan *scan, size_t worker);

@@ -18,8 +18,10 @@ bool match_tell_add(struct match_tell *tell, struct observable value) {
     if (!tell->values && !(tell->values = calloc(PLACES, sizeof *tell->values))) return false;
     size_t at = place_of(value);
     struct match_told *told = &tell->values[at];
-    while (told->lines > 0 && (told->value.kind != value.kind || !bytes_equal(told->value.value, value.value)))
-        at = (at + 1) % PLACES, told = &tell->values[at];
+    while (told->lines > 0 && (told->value.kind != value.kind || !bytes_equal(told->value.value, value.value))) {
+        at = (at + 1) % PLACES;
+        told = &tell->values[at];
+    }
     if (told->lines == 0) {
         if (tell->count == MATCH_TELL_MAX) return true;
         uint8_t *copy = malloc(value.value.size + 1);

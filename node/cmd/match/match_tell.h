@@ -1,4 +1,5 @@
-/* match_tell: in how many lines each held value stood, for its author. The node decides who hears of it (node/engine/observed/retro_ask.c). */
+/* match_tell: in how many lines each held value stood, for its author. The node decides who hears of it
+   (node/engine/observed/retro_ask.c). */
 #ifndef NODE_MATCH_TELL_H
 #define NODE_MATCH_TELL_H
 

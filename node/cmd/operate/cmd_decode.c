@@ -1,4 +1,5 @@
-/* comity decode: what a file of the protocol says, field by field, and where it is wrong: for whoever writes a node of another kind. */
+/* comity decode: what a file of the protocol says, field by field, and where it is wrong: for whoever writes a node of another
+   kind. */
 #include "gossip/codec/armour.h"
 #include "node/base/dir.h"
 #include "node/cmd/cli/cmd.h"
@@ -58,9 +59,15 @@ static enum outcome run(const struct invocation *invocation) {
         out = (struct buf){0};
         struct json_out json = json_out_of(&out);
         json_out_object(&json);
-        json_out_key(&json, "good"), json_out_bool(&json, good);
-        json_out_key(&json, "problem"), good ? json_out_null(&json) : json_out_text(&json, explain.problem);
-        json_out_key(&json, "fields"), json_out_array(&json);
+        json_out_key(&json, "good");
+        json_out_bool(&json, good);
+        json_out_key(&json, "problem");
+        if (good)
+            json_out_null(&json);
+        else
+            json_out_text(&json, explain.problem);
+        json_out_key(&json, "fields");
+        json_out_array(&json);
         for (const char *at = (const char *)lines.data, *end = at + lines.size; at < end;) {
             const char *stop = memchr(at, '\n', (size_t)(end - at));
             json_out_string(&json, bytes_of(at, (size_t)(stop - at)));
@@ -73,7 +80,8 @@ static enum outcome run(const struct invocation *invocation) {
     }
     command_print_buf(&out);
     command_flush();
-    buf_free(&file), buf_free(&out);
+    buf_free(&file);
+    buf_free(&out);
     return good ? OUTCOME_SUCCESS
                 : command_fail(invocation, OUTCOME_REFUSED, "%s: %s", path, explain.problem[0] ? explain.problem : "it is empty");
 }

@@ -1,4 +1,5 @@
-/* comity matter: everything that waits for a person at this agency: the list, one matter, and the word that somebody has seen it. */
+/* comity matter: everything that waits for a person at this agency: the list, one matter, and the word that somebody has seen
+   it. */
 #include "node/cmd/cli/agency_nodes.h"
 #include "node/cmd/cli/cmd.h"
 #include "node/cmd/cli/dealing.h"
@@ -87,7 +88,9 @@ static enum outcome second(const struct invocation *invocation, const char *id) 
     buf_put_text(&out, confirms ? "Done: you are the second person.\n" : "It will not be done.\n");
     if (outcome == OUTCOME_SUCCESS && !invocation->json) command_print_buf(&out);
     client_close(&client);
-    buf_free(&act), buf_free(&document), buf_free(&out);
+    buf_free(&act);
+    buf_free(&document);
+    buf_free(&out);
     return outcome;
 }
 

@@ -22,7 +22,10 @@ static void rows_json(struct buf *out, const struct lists *lists) {
                       KEY("entries", about->entries));
         json_out_key(&json, "date");
         uint64_t date_ms = lists_date_ms(about);
-        date_ms > 0 ? json_out_time(&json, date_ms) : json_out_null(&json);
+        if (date_ms > 0)
+            json_out_time(&json, date_ms);
+        else
+            json_out_null(&json);
         json_out_object_end(&json);
     }
     json_out_array_end(&json);

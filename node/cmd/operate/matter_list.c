@@ -51,7 +51,8 @@ enum outcome matter_list(struct client *client, const char *kind, uint64_t limit
         buf_put(document, bytes_of(counts.cursor.at, counts.cursor.left));
         if (listing.rows.failed || document->failed) outcome = client_lost(client, ERR_MEMORY);
     }
-    buf_free(&listing.rows), buf_free(&listing.counts);
+    buf_free(&listing.rows);
+    buf_free(&listing.counts);
     return outcome;
 }
 

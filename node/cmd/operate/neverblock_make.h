@@ -5,8 +5,8 @@
 #include "node/cmd/cli/command.h"
 #include "node/neverblock/lists.h"
 
-/* Reads all sources and says on standard error what of them is left out. `keep`: writes DIR/never-block.made, which the engine reads. `out` may be
-   null, and is freed by lists_free. */
+/* Reads all sources and says on standard error what of them is left out. `keep`: writes DIR/never-block.made, which the engine
+   reads. `out` may be null, and is freed by lists_free. */
 enum outcome neverblock_make(const struct invocation *invocation, bool keep, struct lists **out) MUST_USE;
 
 #endif

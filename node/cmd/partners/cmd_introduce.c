@@ -25,7 +25,8 @@ static enum outcome run(const struct invocation *invocation) {
                        "%s and %llu partner%s hear of each other. Each decides for itself: `comity matter` shows it to them.\n",
                        name, (unsigned long long)count, count == 1 ? "" : "s");
     if (outcome == OUTCOME_SUCCESS) command_print_buf(&out);
-    buf_free(&names), buf_free(&out);
+    buf_free(&names);
+    buf_free(&out);
     return outcome;
 }
 

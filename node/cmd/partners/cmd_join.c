@@ -204,9 +204,12 @@ static void done_print(struct join *join) {
     if (join->invocation->json) {
         struct json_out json = json_out_of(&out);
         json_out_object(&json);
-        json_out_key(&json, "name"), json_out_text(&json, join->name);
-        json_out_key(&json, "introduced"), json_out_uint(&json, join->other_count);
-        json_out_key(&json, "running"), json_out_bool(&json, join->running);
+        json_out_key(&json, "name");
+        json_out_text(&json, join->name);
+        json_out_key(&json, "introduced");
+        json_out_uint(&json, join->other_count);
+        json_out_key(&json, "running");
+        json_out_bool(&json, join->running);
         card_json(&json, &join->host.card, clock_wall_ms());
         json_out_object_end(&json);
         buf_put_text(&out, "\n");
@@ -248,7 +251,8 @@ static enum outcome run(const struct invocation *invocation) {
     }
     for (uint32_t i = 0; i < join.other_count; i++) card_file_free(&join.others[i].file);
     free(join.others);
-    card_file_free(&join.own), card_file_free(&join.host);
+    card_file_free(&join.own);
+    card_file_free(&join.host);
     return outcome;
 }
 

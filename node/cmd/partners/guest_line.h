@@ -1,4 +1,5 @@
-/* guest_line: the connection of `comity join` to the node that invites (gossip/statements/invitation.h). It is made anew when it breaks. */
+/* guest_line: the connection of `comity join` to the node that invites (gossip/statements/invitation.h). It is made anew when it
+   breaks. */
 #ifndef NODE_GUEST_LINE_H
 #define NODE_GUEST_LINE_H
 
@@ -16,7 +17,8 @@ struct guest_line {
 void guest_line_start(struct guest_line *line, const struct invitation_code *code, const struct invitation_keys *keys);
 void guest_line_end(struct guest_line *line);
 
-/* ERR_NOT_FOUND: the name or address does not answer; ERR_KEY: a node answers, and does not know the code. `problem` says what to do. */
+/* ERR_NOT_FOUND: the name or address does not answer; ERR_KEY: a node answers, and does not know the code. `problem` says what to
+   do. */
 enum err guest_line_open(struct guest_line *line) MUST_USE;
 /* ERR_CLOSED: the connection broke. */
 enum err guest_line_say(struct guest_line *line, struct invitation_message *message) MUST_USE;

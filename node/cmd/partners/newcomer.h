@@ -1,5 +1,5 @@
-/* newcomer: an agency that is about to be pinned without a card file: shown to the user, and pinned if the user agrees. For `invite`, `join` and
-   `trust accept`. */
+/* newcomer: an agency that is about to be pinned without a card file: shown to the user, and pinned if the user agrees. For
+   `invite`, `join` and `trust accept`. */
 #ifndef NODE_NEWCOMER_H
 #define NODE_NEWCOMER_H
 

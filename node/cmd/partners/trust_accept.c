@@ -54,9 +54,12 @@ static enum outcome pin(const struct invocation *invocation, struct client *clie
     if (invocation->json) {
         struct json_out json = json_out_of(&out);
         json_out_object(&json);
-        json_out_key(&json, "name"), json_out_text(&json, name);
-        json_out_key(&json, "fingerprint"), json_out_text(&json, wanted->fingerprint);
-        json_out_key(&json, "introduced_by"), json_out_text(&json, wanted->introducers);
+        json_out_key(&json, "name");
+        json_out_text(&json, name);
+        json_out_key(&json, "fingerprint");
+        json_out_text(&json, wanted->fingerprint);
+        json_out_key(&json, "introduced_by");
+        json_out_text(&json, wanted->introducers);
         json_out_object_end(&json);
         buf_put_text(&out, "\n");
     } else {

@@ -1,4 +1,5 @@
-/* trust_accept: `comity trust accept`: pins an agency that partners introduce, or confirms one that the policy file has accepted. */
+/* trust_accept: `comity trust accept`: pins an agency that partners introduce, or confirms one that the policy file has
+   accepted. */
 #ifndef NODE_TRUST_ACCEPT_H
 #define NODE_TRUST_ACCEPT_H
 

@@ -59,8 +59,10 @@ static void told(const struct invocation *invocation, const char *name, const ch
     if (invocation->json) {
         struct json_out json = json_out_of(&out);
         json_out_object(&json);
-        json_out_key(&json, "name"), json_out_text(&json, name);
-        json_out_key(&json, "preshared"), json_out_text(&json, change);
+        json_out_key(&json, "name");
+        json_out_text(&json, name);
+        json_out_key(&json, "preshared");
+        json_out_text(&json, change);
         json_out_object_end(&json);
         json_out_line(&json);
     } else {

@@ -69,7 +69,8 @@ static enum outcome pdf_text(const struct invocation *invocation, struct buf *te
             execlp("pdftotext", "pdftotext", "-q", "-enc", "UTF-8", "-", "-", (char *)NULL);
         _exit(127);
     }
-    close(file), close(pipe_fds[1]);
+    close(file);
+    close(pipe_fds[1]);
     buf_clear(text);
     enum err err = pid > 0 ? read_all(text, pipe_fds[0]) : ERR_IO;
     close(pipe_fds[0]);
@@ -168,7 +169,8 @@ static void on_found(void *context, struct observable value, bool defanged, stru
         texts->size = row.value;
         return;
     }
-    row.sentence = texts->size, row.sentence_size = sentence.size;
+    row.sentence = texts->size;
+    row.sentence_size = sentence.size;
     buf_put(texts, sentence);
     buf_put_raw(&extraction->rows, &row, sizeof row);
     extraction->defanged += defanged;
@@ -242,7 +244,10 @@ static enum outcome run(const struct invocation *invocation) {
         if (outcome == OUTCOME_SUCCESS && extraction.written == 0) outcome = OUTCOME_NOT_FOUND;
     }
     lists_free(extraction.lists);
-    buf_free(&text), buf_free(&extraction.texts), buf_free(&extraction.rows), buf_free(&extraction.out);
+    buf_free(&text);
+    buf_free(&extraction.texts);
+    buf_free(&extraction.rows);
+    buf_free(&extraction.out);
     return outcome;
 }
 

@@ -1,5 +1,5 @@
-/* forewarn: tells who publishes that nobody will block some of the values: they are on the never-block list, and so they are on most partners'.
-   A warning: the objects are published all the same. */
+/* forewarn: tells who publishes that nobody will block some of the values: they are on the never-block list, and so they are on
+   most partners'. A warning: the objects are published all the same. */
 #ifndef NODE_FOREWARN_H
 #define NODE_FOREWARN_H
 

@@ -1,5 +1,5 @@
-/* forked_again: `comity publish --again-forked`, and `comity lint --again-forked`, which only lists: what stood behind the fork of an earlier log
-   of this node (node/engine/publish/forked.h). */
+/* forked_again: `comity publish --again-forked`, and `comity lint --again-forked`, which only lists: what stood behind the fork of
+   an earlier log of this node (node/engine/publish/forked.h). */
 #ifndef NODE_FORKED_AGAIN_H
 #define NODE_FORKED_AGAIN_H
 

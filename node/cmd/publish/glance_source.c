@@ -26,17 +26,24 @@ static void *part_look(void *context) {
     while (more) {
         ssize_t got = source_read_at(part->source, part->from + have, window + have, WINDOW_BYTES - have);
         bool last = got >= 0 && (size_t)got < WINDOW_BYTES - have;
-        if (got < 0) part->err = ERR_IO, part->error = errno;
+        if (got < 0) {
+            part->err = ERR_IO;
+            part->error = errno;
+        }
         if (got < 0) break;
         have += (size_t)got;
         /* Behind the part's end stands only what may belong to something that begins before it. */
         uint64_t wanted = part->end == UINT64_MAX ? UINT64_MAX : part->end + GLANCE_AHEAD - part->from;
         more = have < wanted && !last;
-        if (have >= wanted) have = (size_t)wanted, last = false;
+        if (have >= wanted) {
+            have = (size_t)wanted;
+            last = false;
+        }
         size_t done = glance_look(&part->glance, bytes_of(window, have), last);
         if (!more) break;
         memmove(window, window + done, have - done);
-        part->from += done, have -= done;
+        part->from += done;
+        have -= done;
     }
     free(window);
     return NULL;
@@ -47,7 +54,8 @@ enum err glance_source(struct glance *glance, const struct source *source, uint6
     struct part first = {.source = source, .end = UINT64_MAX}, second = {.source = source, .end = UINT64_MAX};
     if (size >= halved_min) {
         /* The first part may leave as much as it looks back to. */
-        second.from = middle - 2 * GLANCE_BACK, second.glance.seen = GLANCE_BACK;
+        second.from = middle - 2 * GLANCE_BACK;
+        second.glance.seen = GLANCE_BACK;
         if (pthread_create(&second.thread, NULL, part_look, &second) == 0) first.end = middle;
     }
     part_look(&first);

@@ -1,5 +1,5 @@
-/* glance_source: the quick look (node/formats/stix/glance.h) over a whole input; over both halves of a large one at once, as nothing else can begin before it
-   has ended. */
+/* glance_source: the quick look (node/formats/stix/glance.h) over a whole input; over both halves of a large one at once, as
+   nothing else can begin before it has ended. */
 #ifndef NODE_GLANCE_SOURCE_H
 #define NODE_GLANCE_SOURCE_H
 

@@ -1,11 +1,13 @@
-/* grading_option: how good a source and its information are, as the command line says it: "B2", "europol-4x4:A1", "uk-3x5x2:1AP". */
+/* grading_option: how good a source and its information are, as the command line says it: "B2", "europol-4x4:A1",
+   "uk-3x5x2:1AP". */
 #ifndef NODE_GRADING_OPTION_H
 #define NODE_GRADING_OPTION_H
 
 #include "gossip/records/marks.h"
 #include "node/cmd/cli/command.h"
 
-/* The third part of 3x5x2 says who may have the information. It stands as a grading of its own, which versions that know two parts keep and show. */
+/* The third part of 3x5x2 says who may have the information. It stands as a grading of its own, which versions that know two parts
+   keep and show. */
 #define GRADING_3X5X2_HANDLING "uk-3x5x2:handling"
 
 enum outcome grading_option(const struct invocation *invocation, struct marks *out) MUST_USE;

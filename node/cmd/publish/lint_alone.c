@@ -56,7 +56,10 @@ static void on_note(void *context, const struct intake_place *place, const char 
 static void on_layout(void *context, const struct table *table) {
     struct reading *reading = context;
     struct json_out json = json_out_of(&reading->columns);
-    reading->invocation->json ? table_options_json(&json, table) : table_options_text(&reading->columns, table);
+    if (reading->invocation->json)
+        table_options_json(&json, table);
+    else
+        table_options_text(&reading->columns, table);
 }
 
 static void report_text(struct reading *reading, enum intake_format format) {
@@ -134,7 +137,10 @@ enum outcome lint_alone(const struct invocation *invocation) {
     struct intake *intake = intake_new(&options);
     outcome = file_read(&reading, fd, intake, standard ? "standard input" : path);
     if (outcome == OUTCOME_SUCCESS || outcome == OUTCOME_REFUSED) {
-        invocation->json ? report_json(&reading, intake_format(intake)) : report_text(&reading, intake_format(intake));
+        if (invocation->json)
+            report_json(&reading, intake_format(intake));
+        else
+            report_text(&reading, intake_format(intake));
         command_print_buf(&reading.out);
     }
     intake_free(intake);

@@ -1,4 +1,5 @@
-/* lint_alone: `comity lint FILE` without recipients: how a file is read, without a node: which columns and values it has, and what is wrong with it. */
+/* lint_alone: `comity lint FILE` without recipients: how a file is read, without a node: which columns and values it has, and what
+   is wrong with it. */
 #ifndef NODE_CMD_LINT_ALONE_H
 #define NODE_CMD_LINT_ALONE_H
 

@@ -44,11 +44,16 @@ static void object_json(struct linting *linting, const struct intake_place *plac
     }
     json.comma = linting->out.size > 0;
     json_out_object(&json);
-    json_out_key(&json, "allowed"), json_out_bool(&json, allow);
-    json_out_key(&json, "line"), json_out_uint(&json, place->line);
-    json_out_key(&json, "id"), json_out_string(&json, id);
-    json_out_key(&json, "rule"), json_out_string(&json, rule);
-    json_out_key(&json, "reason"), json_out_string(&json, reason);
+    json_out_key(&json, "allowed");
+    json_out_bool(&json, allow);
+    json_out_key(&json, "line");
+    json_out_uint(&json, place->line);
+    json_out_key(&json, "id");
+    json_out_string(&json, id);
+    json_out_key(&json, "rule");
+    json_out_string(&json, rule);
+    json_out_key(&json, "reason");
+    json_out_string(&json, reason);
     json_out_object_end(&json);
 }
 
@@ -175,14 +180,20 @@ static void report(struct linting *linting, enum intake_format format, bool comp
         return;
     }
     json_out_object(&json);
-    json_out_key(&json, "allowed"), json_out_uint(&json, linting->allowed);
-    json_out_key(&json, "refused"), json_out_uint(&json, linting->refused);
-    json_out_key(&json, "complete"), json_out_bool(&json, complete);
-    json_out_key(&json, "format"), json_out_text(&json, intake_format_name(format));
-    json_out_key(&json, "objects"), json_out_array(&json);
+    json_out_key(&json, "allowed");
+    json_out_uint(&json, linting->allowed);
+    json_out_key(&json, "refused");
+    json_out_uint(&json, linting->refused);
+    json_out_key(&json, "complete");
+    json_out_bool(&json, complete);
+    json_out_key(&json, "format");
+    json_out_text(&json, intake_format_name(format));
+    json_out_key(&json, "objects");
+    json_out_array(&json);
     if (linting->out.size > 0) json_out_raw(&json, bytes_of_buf(&linting->out));
     json_out_array_end(&json);
-    json_out_key(&json, "objects_left_out"), json_out_uint(&json, linting->left_out);
+    json_out_key(&json, "objects_left_out");
+    json_out_uint(&json, linting->left_out);
     json_out_object_end(&json);
     json_out_line(&json);
     command_print_buf(&out);
@@ -223,7 +234,8 @@ enum outcome lint_policy(const struct invocation *invocation, const struct audie
     if (outcome != OUTCOME_SUCCESS) return outcome;
     struct linting *linting = calloc(1, sizeof *linting);
     if (!linting) return command_fail(invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
-    linting->invocation = invocation, linting->now_ms = clock_wall_ms();
+    linting->invocation = invocation;
+    linting->now_ms = clock_wall_ms();
     struct intake_options options = {.format = format,
                                      .now_ms = linting->now_ms,
                                      .tlp = request->tlp,

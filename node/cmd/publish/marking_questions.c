@@ -43,7 +43,10 @@ void marking_questions_add(struct marking_questions *questions, const struct int
         questions->left_out++;
         return;
     }
-    if (question->objects++ == 0) question->path = arena_copy(&questions->texts, bytes_of_text(path)), question->line = line;
+    if (question->objects++ == 0) {
+        question->path = arena_copy(&questions->texts, bytes_of_text(path));
+        question->line = line;
+    }
     while (at < question->source_count && !bytes_equal(question->sources[at], unsure->source)) at++;
     if (at == question->source_count && at < MARKING_SOURCES_MAX)
         question->sources[question->source_count++] = arena_copy(&questions->texts, unsure->source);

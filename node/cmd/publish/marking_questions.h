@@ -1,5 +1,5 @@
-/* marking_questions: markings of a file that this node does not understand: one question each, whatever the number of objects; and the
-   operator's answers (node/formats/markings/answers.h), from --marking, from DIR/markings.yaml or typed in. */
+/* marking_questions: markings of a file that this node does not understand: one question each, whatever the number of objects; and
+   the operator's answers (node/formats/markings/answers.h), from --marking, from DIR/markings.yaml or typed in. */
 #ifndef NODE_MARKING_QUESTIONS_H
 #define NODE_MARKING_QUESTIONS_H
 

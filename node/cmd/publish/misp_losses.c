@@ -88,11 +88,13 @@ enum err misp_losses_event(struct misp_losses *losses, const struct misp_event *
     if (before && now.source == 0) now.source = before->source;
     if (missing > 0 && !changed) {
         losses->parts += now.timestamp == before->timestamp ? missing : 0;
-        now.timestamp = before->timestamp, missing = 0;
+        now.timestamp = before->timestamp;
+        missing = 0;
         err = merge(&now, before) ? OK : ERR_MEMORY;
     } else if (missing > 0 && doubtful(losses, before->count, now.count)) {
         keep(losses, now.uuid, missing);
-        now.timestamp = before->timestamp, missing = 0; /* the operator's word, or the next state, still finds it */
+        now.timestamp = before->timestamp;
+        missing = 0; /* the operator's word, or the next state, still finds it */
         err = merge(&now, before) ? OK : ERR_MEMORY;
     }
     for (size_t i = 0; err == OK && missing > 0 && i < before->count; i++)

@@ -1,6 +1,6 @@
-/* misp_memory: which attributes MISP events had when they were published last, so that what is gone from them can be recalled. It is a folder of the
-   node's directory, DIR/misp-events, with one file for all events whose UUIDs begin with the same two digits. A line that is none is passed over:
-   nothing is recalled for it. */
+/* misp_memory: which attributes MISP events had when they were published last, so that what is gone from them can be recalled. It
+   is a folder of the node's directory, DIR/misp-events, with one file for all events whose UUIDs begin with the same two digits. A
+   line that is none is passed over: nothing is recalled for it. */
 #ifndef NODE_CMD_MISP_MEMORY_H
 #define NODE_CMD_MISP_MEMORY_H
 

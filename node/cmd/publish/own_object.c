@@ -13,8 +13,12 @@ enum outcome own_object_id(const struct invocation *invocation, struct bytes wor
     enum outcome outcome = setup_own_card(invocation, &own);
     buf_put_u64(&name, now_ms);
     buf_put(&name, words);
-    if (outcome == OUTCOME_SUCCESS) uuid_v5(uuid, own.card.agency.id, bytes_of_buf(&name)), uuid_text(out, uuid);
-    buf_free(&name), card_file_free(&own);
+    if (outcome == OUTCOME_SUCCESS) {
+        uuid_v5(uuid, own.card.agency.id, bytes_of_buf(&name));
+        uuid_text(out, uuid);
+    }
+    buf_free(&name);
+    card_file_free(&own);
     return outcome;
 }
 
@@ -49,6 +53,7 @@ enum outcome own_object_publish(const struct invocation *invocation, struct publ
         buf_put_format(&line, "%s--%s\n", said, uuid);
         command_print_buf(&line);
     }
-    buf_free(&line), buf_free(object);
+    buf_free(&line);
+    buf_free(object);
     return outcome;
 }

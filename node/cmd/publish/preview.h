@@ -1,5 +1,5 @@
-/* preview: reads an input before it is published, as far as that is needed to know whether its objects tell of others that it marks more strictly
-   (node/formats/derived.h). */
+/* preview: reads an input before it is published, as far as that is needed to know whether its objects tell of others that it marks
+   more strictly (node/formats/derived.h). */
 #ifndef NODE_PREVIEW_H
 #define NODE_PREVIEW_H
 

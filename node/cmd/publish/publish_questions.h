@@ -11,7 +11,8 @@ bool publish_source_asked(const struct invocation *invocation, const struct publ
 /* Is what MISP events lost to be recalled, although little is left of them? */
 bool publish_missing_asked(const struct invocation *invocation, const struct publish_task *task);
 
-/* Markings that are not understood: a question each at a terminal, then a second reading for the objects that the answers let go. `outcome`: of the first. */
+/* Markings that are not understood: a question each at a terminal, then a second reading for the objects that the answers let go.
+   `outcome`: of the first. */
 enum outcome publish_markings_settle(const struct invocation *invocation, const struct publish_task *task,
                                      enum outcome outcome) MUST_USE;
 

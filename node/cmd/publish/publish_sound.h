@@ -1,5 +1,5 @@
-/* publish_sound: looks at the STIX objects of others before they are published: what is not valid goes as it is, and is counted, unless the operator
-   wants it refused. */
+/* publish_sound: looks at the STIX objects of others before they are published: what is not valid goes as it is, and is counted,
+   unless the operator wants it refused. */
 #ifndef NODE_PUBLISH_SOUND_H
 #define NODE_PUBLISH_SOUND_H
 

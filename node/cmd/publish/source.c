@@ -32,7 +32,8 @@ static bool write_all(int fd, const uint8_t *data, size_t size) {
         ssize_t put = write(fd, data, size);
         if (put < 0 && errno == EINTR) continue;
         if (put <= 0) return false;
-        data += put, size -= (size_t)put;
+        data += put;
+        size -= (size_t)put;
     }
     return true;
 }
@@ -53,7 +54,9 @@ static void seal(const struct source *source, uint64_t at, uint8_t *data, size_t
         memcpy(block + skip, data, part);
         crypto_stream_xchacha20_xor_ic(block, block, sizeof block, source->nonce, at / CIPHER_BLOCK, source->key);
         memcpy(data, block + skip, part);
-        at += part, data += part, size -= part;
+        at += part;
+        data += part;
+        size -= part;
     }
     crypto_stream_xchacha20_xor_ic(data, data, size, source->nonce, at / CIPHER_BLOCK, source->key);
 }
@@ -68,8 +71,14 @@ static bool packed(int fd, off_t first) {
 static ssize_t unpack(gzFile input, uint8_t *piece, uint64_t at) {
     int got = gzread(input, piece, PIECE_BYTES), fault = Z_OK;
     if (got == 0) (void)gzerror(input, &fault);
-    if ((got < 0 && errno == 0) || fault == Z_BUF_ERROR) errno = EBADMSG, got = -1;
-    if (got > 0 && !gzdirect(input) && at + (uint64_t)got > SOURCE_UNPACKED_MAX) errno = EFBIG, got = -1;
+    if ((got < 0 && errno == 0) || fault == Z_BUF_ERROR) {
+        errno = EBADMSG;
+        got = -1;
+    }
+    if (got > 0 && !gzdirect(input) && at + (uint64_t)got > SOURCE_UNPACKED_MAX) {
+        errno = EFBIG;
+        got = -1;
+    }
     return got;
 }
 

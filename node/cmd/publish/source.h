@@ -1,5 +1,5 @@
-/* source: an input that can be read twice: a file, bytes in memory, or what comes through a pipe or is packed by gzip, which is kept beside it in a
-   temporary file without a name, sealed under a key that only this process has. */
+/* source: an input that can be read twice: a file, bytes in memory, or what comes through a pipe or is packed by gzip, which is
+   kept beside it in a temporary file without a name, sealed under a key that only this process has. */
 #ifndef NODE_SOURCE_H
 #define NODE_SOURCE_H
 
@@ -18,8 +18,8 @@ struct source {
 
 #define SOURCE_UNPACKED_MAX (4ull << 30) /* bytes that a packed input may become */
 
-/* Reads a pipe to its end, and what gzip packed; the temporary file stands in `dir`. ERR_IO, ERR_FULL and others: errno says more. EBADMSG: the packed
-   input is damaged or ends early; EFBIG: it becomes larger than SOURCE_UNPACKED_MAX. */
+/* Reads a pipe to its end, and what gzip packed; the temporary file stands in `dir`. ERR_IO, ERR_FULL and others: errno says more.
+   EBADMSG: the packed input is damaged or ends early; EFBIG: it becomes larger than SOURCE_UNPACKED_MAX. */
 enum err source_open(struct source *source, int fd, struct bytes data, const char *dir) MUST_USE;
 void source_close(struct source *source);
 

@@ -44,7 +44,10 @@ enum outcome still_recalled_options(struct still_recalled *recalled, const struc
     return outcome;
 }
 
-void still_recalled_free(struct still_recalled *recalled) { buf_free(&recalled->again), buf_free(&recalled->ids); }
+void still_recalled_free(struct still_recalled *recalled) {
+    buf_free(&recalled->again);
+    buf_free(&recalled->ids);
+}
 
 bool still_recalled_again(const struct still_recalled *recalled, struct bytes id) {
     struct cursor walk = cursor_of(bytes_of_buf(&recalled->again));

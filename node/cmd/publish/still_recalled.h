@@ -1,5 +1,5 @@
-/* still_recalled: objects of a publication that were recalled before (node/engine/recall/returning.h): those that --again names are published on
-   purpose, the others are passed over, named and counted. */
+/* still_recalled: objects of a publication that were recalled before (node/engine/recall/returning.h): those that --again names are
+   published on purpose, the others are passed over, named and counted. */
 #ifndef NODE_STILL_RECALLED_H
 #define NODE_STILL_RECALLED_H
 

@@ -28,7 +28,10 @@ enum outcome table_options(const struct invocation *invocation, struct column_ch
 
 static const char *delimiter_text(char delimiter, char out[static 4]) {
     if (delimiter == '\t') return "tab";
-    out[0] = '"', out[1] = delimiter, out[2] = '"', out[3] = 0;
+    out[0] = '"';
+    out[1] = delimiter;
+    out[2] = '"';
+    out[3] = 0;
     return out;
 }
 

@@ -25,7 +25,8 @@ static size_t way_of(const struct related *related, uint32_t node, uint32_t way[
     for (uint32_t at = node; at != 0 && count < STEPS_MAX; at = related->nodes[at].from) way[count++] = at;
     for (size_t i = 0; i < count / 2; i++) {
         uint32_t other = way[i];
-        way[i] = way[count - 1 - i], way[count - 1 - i] = other;
+        way[i] = way[count - 1 - i];
+        way[count - 1 - i] = other;
     }
     return count;
 }
@@ -50,16 +51,23 @@ static void line_json(struct buf *out, const struct related *related, uint32_t n
     size_t count = way_of(related, node, way);
     snprintf(strength, sizeof strength, "%.3f", related->nodes[node].strength);
     json_out_object(&json);
-    json_out_key(&json, "value"), json_out_string(&json, related->nodes[node].label);
-    json_out_key(&json, "kind"), json_out_text(&json, observable_kind_name((enum observable_kind)related->nodes[node].key.data[0]));
-    json_out_key(&json, "strength"), json_out_raw(&json, bytes_of_text(strength));
+    json_out_key(&json, "value");
+    json_out_string(&json, related->nodes[node].label);
+    json_out_key(&json, "kind");
+    json_out_text(&json, observable_kind_name((enum observable_kind)related->nodes[node].key.data[0]));
+    json_out_key(&json, "strength");
+    json_out_raw(&json, bytes_of_text(strength));
     json_out_key(&json, "path");
     json_out_array(&json);
     for (size_t i = 0; i < count; i++) {
         const struct related_node *step = &related->nodes[way[i]];
         json_out_object(&json);
-        json_out_key(&json, step->object ? "object" : "value"), json_out_string(&json, step->object ? step->key : step->label);
-        if (step->degree > 0) json_out_key(&json, "links"), json_out_uint(&json, step->degree);
+        json_out_key(&json, step->object ? "object" : "value");
+        json_out_string(&json, step->object ? step->key : step->label);
+        if (step->degree > 0) {
+            json_out_key(&json, "links");
+            json_out_uint(&json, step->degree);
+        }
         json_out_object_end(&json);
     }
     json_out_array_end(&json);

@@ -48,7 +48,8 @@ static enum outcome run(const struct invocation *invocation) {
         command_print_buf(&out);
         if (listing.found == 0 && listing.name.size > 0) outcome = OUTCOME_NOT_FOUND;
     }
-    buf_free(&document), buf_free(&out);
+    buf_free(&document);
+    buf_free(&out);
     return outcome;
 }
 

@@ -33,7 +33,8 @@ void related_look_close(struct related_look *look) {
     jsontree_free(&look->tree);
     related_free(&look->related);
     arena_free(&look->arena);
-    free(look->held), free(look->ends);
+    free(look->held);
+    free(look->ends);
 }
 
 /* --- nodes --- */
@@ -65,7 +66,8 @@ static struct related_held *held_of(struct related_look *look, uint32_t node) {
             return NULL;
         }
         memset(held + look->held_count, 0, (count - look->held_count) * sizeof *held);
-        look->held = held, look->held_count = count;
+        look->held = held;
+        look->held_count = count;
     }
     return &look->held[node];
 }
@@ -76,7 +78,8 @@ static void end_add(struct related_look *look, uint32_t node) {
         uint32_t *ends = realloc(look->ends, capacity * sizeof *ends);
         look->related.failed = look->related.failed || ends == NULL;
         if (ends == NULL) return;
-        look->ends = ends, look->end_capacity = capacity;
+        look->ends = ends;
+        look->end_capacity = capacity;
     }
     for (size_t i = 0; i < look->end_count; i++)
         if (look->ends[i] == node) return;
@@ -86,7 +89,9 @@ static void end_add(struct related_look *look, uint32_t node) {
 /* --- an object's references --- */
 
 static void end_put(struct buf *ends, uint8_t kind, struct bytes text) {
-    buf_put_u8(ends, kind), buf_put_u16(ends, (uint16_t)text.size), buf_put(ends, text);
+    buf_put_u8(ends, kind);
+    buf_put_u16(ends, (uint16_t)text.size);
+    buf_put(ends, text);
 }
 
 static void on_reference(void *context, struct bytes id) { end_put(context, 0, id); }
@@ -100,8 +105,13 @@ static void label_put(struct related_look *look, struct buf *out, const struct a
     bool read = jsontree_add(&look->tree, answer->item.text, &root, &fault) == OK,
          joins = bytes_equal_text(answer->item.type, "relationship");
     struct bytes name = read ? jsontree_string(&look->tree, root, joins ? "relationship_type" : "name") : bytes_of(NULL, 0);
-    if (name.size > 0 && !bytes_equal_text(answer->item.type, "indicator")) buf_put_u8(out, ' '), buf_put(out, name);
-    buf_put_text(out, " ("), buf_put(out, answer->author), buf_put_text(out, ")");
+    if (name.size > 0 && !bytes_equal_text(answer->item.type, "indicator")) {
+        buf_put_u8(out, ' ');
+        buf_put(out, name);
+    }
+    buf_put_text(out, " (");
+    buf_put(out, answer->author);
+    buf_put_text(out, ")");
 }
 
 static uint32_t object_take(struct related_look *look, const struct answer *answer) {
@@ -128,7 +138,8 @@ static uint32_t object_take(struct related_look *look, const struct answer *answ
                                       names ? (double)hosted_names / (double)names : 0};
         look->related.failed = look->related.failed || ends.failed || label.failed || held->ends.size != ends.size;
     }
-    buf_free(&ends), buf_free(&label);
+    buf_free(&ends);
+    buf_free(&label);
     return node;
 }
 

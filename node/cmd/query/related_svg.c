@@ -11,7 +11,8 @@ struct place {
     unsigned column, row; /* row: from 1; 0: not drawn */
 };
 
-/* Text of others stays text: what means something in XML is written as a reference, and control characters, which XML has no place for, as a blank. */
+/* Text of others stays text: what means something in XML is written as a reference, and control characters, which XML has no place
+   for, as a blank. */
 static void text_put(struct buf *out, struct bytes text) {
     size_t size = text.size;
     bool cut = size > TEXT_BYTES;
@@ -71,5 +72,6 @@ void related_svg(struct buf *out, const struct related *related, uint32_t start,
             if (places[i].row != 0) node_put(out, related, places, i);
         buf_put_text(out, "</svg>\n");
     }
-    free(places), free(rows);
+    free(places);
+    free(rows);
 }

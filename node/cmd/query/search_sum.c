@@ -32,7 +32,10 @@ struct search_sum *search_sum_new(struct observable value, const struct policy_s
 }
 
 void search_sum_free(struct search_sum *sum) {
-    if (sum) answer_score_free(&sum->of), buf_free(&sum->doubts);
+    if (sum) {
+        answer_score_free(&sum->of);
+        buf_free(&sum->doubts);
+    }
     free(sum);
 }
 
@@ -114,7 +117,8 @@ void search_sum_put(struct search_sum *sum, const struct invocation *invocation,
     score_end(&sum->of.score);
     if (sum->of.score.count == 0) return;
     authors_put(sum, out);
-    moment_text(first, sum->first_ms), moment_text(last, sum->last_ms);
+    moment_text(first, sum->first_ms);
+    moment_text(last, sum->last_ms);
     buf_put_format(out, "%-13s%s", "said", first);
     if (sum->last_ms != sum->first_ms) buf_put_format(out, " to %s", last);
     buf_put_format(out, "\n%-13s%s\n", "label", tlp_name(sum->tlp));
@@ -126,9 +130,10 @@ void search_sum_put(struct search_sum *sum, const struct invocation *invocation,
         buf_put_format(out, "%-13sfor %" PRIu64 " agenc%s\n", "false alarm", sum->of.score.harmless,
                        sum->of.score.harmless == 1 ? "y" : "ies");
     blocking_put(sum, invocation, out);
-    if (explain)
-        score_explain(out, &sum->of.score), buf_put(out, bytes_of_buf(&sum->doubts));
-    else
+    if (explain) {
+        score_explain(out, &sum->of.score);
+        buf_put(out, bytes_of_buf(&sum->doubts));
+    } else
         buf_put_format(out, "%-13s%u of 100 (--explain shows its terms)\n", "score", sum->of.score.points);
     buf_put_text(out, "\n");
 }

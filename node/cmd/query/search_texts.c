@@ -98,7 +98,9 @@ static enum outcome requests_ask(struct search_texts *search) {
         buf_put_text(&search->out, "one in full: comity request show ID\n");
         command_print_buf(&search->out);
     }
-    buf_free(&asking.rows), buf_free(&document), buf_free(&found);
+    buf_free(&asking.rows);
+    buf_free(&document);
+    buf_free(&found);
     return outcome;
 }
 
@@ -128,4 +130,8 @@ enum outcome search_texts_run(struct search_texts *search) {
     return outcome;
 }
 
-void search_texts_free(struct search_texts *search) { buf_free(&search->shown), buf_free(&search->out), buf_free(&search->words); }
+void search_texts_free(struct search_texts *search) {
+    buf_free(&search->shown);
+    buf_free(&search->out);
+    buf_free(&search->words);
+}

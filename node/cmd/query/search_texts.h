@@ -17,7 +17,8 @@ struct search_texts {
     struct buf out, words; /* words: a readable list of the data that was searched */
 };
 
-/* Is this a name or some other word, for which texts are read without being asked to? An address has an index, which is complete. */
+/* Is this a name or some other word, for which texts are read without being asked to? An address has an index, which is
+   complete. */
 bool search_texts_wanted(const char *value);
 
 /* Prints what it finds. */

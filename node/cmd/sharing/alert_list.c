@@ -30,7 +30,8 @@ static void alert_whole(struct buf *out, const struct answer *answer) {
         log_escape(safe, sizeof safe, bytes_of_buf(&alert.texts[i]));
         if (alert.texts[i].size > 0) buf_put_format(out, "%-9s %s\n", headings[i], safe);
     }
-    object_texts_free(&alert), buf_free(&conditions);
+    object_texts_free(&alert);
+    buf_free(&conditions);
 }
 
 enum outcome alert_list(const struct invocation *invocation) {

@@ -39,6 +39,7 @@ enum outcome group_conflict(const struct invocation *invocation) {
                      name, (int)names.size, (const char *)names.data);
         outcome = person_asks(invocation);
     }
-    buf_free(&document), buf_free(&names);
+    buf_free(&document);
+    buf_free(&names);
     return outcome;
 }

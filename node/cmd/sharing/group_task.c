@@ -74,7 +74,8 @@ static enum outcome publish(const struct invocation *invocation, struct task *ta
     outcome = to.failed ? command_fail(invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY))
                         : own_object_publish(invocation, (struct publish_task){.request = &request, .path = "the task"}, &object,
                                              "Task " TASK_TYPE, task->uuid);
-    buf_free(&object), buf_free(&to);
+    buf_free(&object);
+    buf_free(&to);
     return outcome;
 }
 

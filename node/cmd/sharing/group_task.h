@@ -1,5 +1,5 @@
-/* group_task: the plan of a joint operation: tasks, a common time of action, and what was done. They are objects of the group (type x-comity-task), so that
-   its members get them and its end deletes them. */
+/* group_task: the plan of a joint operation: tasks, a common time of action, and what was done. They are objects of the group (type
+   x-comity-task), so that its members get them and its end deletes them. */
 #ifndef NODE_GROUP_TASK_H
 #define NODE_GROUP_TASK_H
 

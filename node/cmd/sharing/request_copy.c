@@ -36,7 +36,8 @@ enum outcome request_copy(const struct invocation *invocation, struct bytes id, 
     if (personal) marks.personal = marks.police = true;
     if (marks.retain_until_ms == 0 && (marks.personal || marks.police))
         marks.retain_until_ms = now_ms + INQUIRY_SPAN_MS(INQUIRY_NORMAL) + KEPT_MORE_MS;
-    raw[6] = (uint8_t)(0x40 | (raw[6] & 0x0f)), raw[8] = (uint8_t)(0x80 | (raw[8] & 0x3f)); /* RFC 4122 4.4: a random one */
+    raw[6] = (uint8_t)(0x40 | (raw[6] & 0x0f));
+    raw[8] = (uint8_t)(0x80 | (raw[8] & 0x3f)); /* RFC 4122 4.4: a random one */
     uuid_text(uuid, raw);
     object_write(invocation, &object, uuid, now_ms);
     outcome = own_object_publish(invocation, (struct publish_task){.request = &request, .marks = &marks, .path = "the copy"},

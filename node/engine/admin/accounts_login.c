@@ -149,7 +149,9 @@ enum err accounts_ask_passphrase(struct engine *engine, struct client *client, c
     if (err != OK) return err;
     const struct user before = *user;
     user_key_hash(user->key, told->key.data);
-    user->keyed = true, user->linked = false, user->link_ends_ms = 0;
+    user->keyed = true;
+    user->linked = false;
+    user->link_ends_ms = 0;
     err = accounts_keep(engine);
     if (err != OK) {
         *user = before;

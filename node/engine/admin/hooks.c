@@ -34,7 +34,8 @@ enum err hooks_ask_reload(struct engine *engine, struct client *client, const st
     desk->reload_waits = desk->reload_fresh = false;
     if (channel_send(&engine->child.parent, FRAME_RELOAD, ++desk->reload_number, bytes_of(NULL, 0)) != OK)
         return server_refuse(client, ERR_CLOSED, "the node is stopping");
-    desk->reloader = client, desk->reload_tag = frame->tag;
+    desk->reloader = client;
+    desk->reload_tag = frame->tag;
     return OK;
 }
 
@@ -63,7 +64,8 @@ enum err hooks_ask_tell(struct engine *engine, struct client *client, const stru
     if (!hook_client_of(client)->on) return server_refuse(client, ERR_FORMAT, "only the hook process may report on hooks");
     buf_clear(&desk->document);
     buf_put(&desk->document, ask->document);
-    desk->count = ask->hooks, desk->failing = ask->failing;
+    desk->count = ask->hooks;
+    desk->failing = ask->failing;
     server_counts(client, frame->tag, NULL, 0);
     if (desk->reload_fresh) reload_done(engine, true);
     return OK;

@@ -172,7 +172,8 @@ enum err office_ask_ledger(struct engine *engine, struct client *client, const s
     if (!reading) return ERR_MEMORY;
     if (before == 0 || before > last + 1) before = last + 1;
     reading->engine = engine;
-    reading->kind = ask->kind, reading->by = ask->by;
+    reading->kind = ask->kind;
+    reading->by = ask->by;
     reading->from = before > ROWS_LOOKED_MAX ? before - ROWS_LOOKED_MAX : 1;
     enum err err = before > 1 ? store_disclosures(engine->store, reading->from, before - 1, row_take, reading) : OK;
     for (; before > reading->from && count < ROWS_MAX; before--) {

@@ -86,7 +86,8 @@ static bool erasure_read(struct bytes *value, struct bytes *reason, struct bytes
     struct pack_reader values = pack_reader_of(asked.values.values);
     for (uint32_t i = 0; i < asked.values.count; i++)
         if (!schema_next(&meaning, observable_schema(), &values)) return false;
-    *value = meaning.value, *reason = asked.reason;
+    *value = meaning.value;
+    *reason = asked.reason;
     return true;
 }
 
@@ -150,8 +151,10 @@ static void agreement_words(const struct engine *engine, struct buf *out, struct
         buf_put_format(out, "; clause %zu: %s to %s, up to %s, passed on: %s", i + 1, party_name(engine, &agreement, clause->from),
                        party_name(engine, &agreement, clause->to), tlp_name(clause->label_max),
                        agreement_reshare_name(clause->reshare));
-        for (size_t k = 0; k < clause->purpose_count; k++)
-            buf_put_text(out, k ? ", " : ", for "), buf_put(out, clause->purposes[k]);
+        for (size_t k = 0; k < clause->purpose_count; k++) {
+            buf_put_text(out, k ? ", " : ", for ");
+            buf_put(out, clause->purposes[k]);
+        }
         if (clause->retention_ms) buf_put_format(out, ", kept %llu hours", (unsigned long long)(clause->retention_ms / 3600000));
     }
 }
@@ -237,7 +240,8 @@ static bool matter_tell(void *context, const char *key, struct bytes value) {
         matter.tlp = TLP_RED;
         erase_words(act.about, act.body);
     }
-    matter.since_ms = act.at_ms, matter.deadline_ms = act.at_ms + WAITING_MS;
+    matter.since_ms = act.at_ms;
+    matter.deadline_ms = act.at_ms + WAITING_MS;
     matter_id(&matter, MATTER_SIGNATURE, "act-%s", key + strlen(PREFIX));
     matter_cause(&matter, "%s asks for \"%s%s%s\", which needs a second person", act.by, act.name, act.about[0] ? " " : "",
                  act.about);

@@ -151,7 +151,11 @@ static void jump_note(struct engine *engine, struct store_batch *batch, const st
     bool fresh = !entry;
     if (fresh) entry = quarantine_entry_new(engine, source, QUARANTINE_JUMP, object->cursor);
     if (!entry) return;
-    if (fresh) entry->day = entry->day_last = verdict.day, entry->settled = source->volume.settled, entry->usual = verdict.usual;
+    if (fresh) {
+        entry->day = entry->day_last = verdict.day;
+        entry->settled = source->volume.settled;
+        entry->usual = verdict.usual;
+    }
     if (verdict.day < entry->day) entry->day = verdict.day;
     if (verdict.day > entry->day_last) entry->day_last = verdict.day;
     quarantine_entry_grow(engine, source, entry, object->cursor, verdict.objects);
@@ -201,7 +205,8 @@ static void flagged_note(struct engine *engine, const struct quarantine_object *
         entry = quarantine_entry_new(engine, source, QUARANTINE_FLAGGED, object->cursor);
         if (!entry) return;
         if (own) {
-            entry->kind = (uint8_t)value.kind, entry->value_bytes = (uint8_t)value.value.size;
+            entry->kind = (uint8_t)value.kind;
+            entry->value_bytes = (uint8_t)value.value.size;
             memcpy(entry->value, value.value.data, value.value.size);
         }
         snprintf(entry->list, sizeof entry->list, "%s", verdict.list);
@@ -216,7 +221,8 @@ void quarantine_flags(struct engine *engine, const struct page_head *head, uint6
     if (!lists_flags(neverblock_of(engine)->lists)) return;
     if (bytes_equal_text(item->type, SHARE_TYPE)) {
         if (share_read(&facts, &original, item->text) != OK) return;
-        object.author = facts.object.entry.agency_id, object.item = &original;
+        object.author = facts.object.entry.agency_id;
+        object.item = &original;
     }
     if (memcmp(object.author, engine->agency_id, AGENCY_ID_BYTES) == 0) return;
     for (size_t i = 0; i < object.item->observable_count; i++) flagged_note(engine, &object, object.item->observables[i]);
@@ -460,7 +466,10 @@ static bool volumes_write(struct engine *engine, size_t most) {
         most--;
     }
     if (quarantine_of(engine)->changed && !batch) batch = store_batch_new(engine->store);
-    if (batch) quarantine_stored(engine, batch), store_commit(engine->store, batch, 0);
+    if (batch) {
+        quarantine_stored(engine, batch);
+        store_commit(engine->store, batch, 0);
+    }
     return most == 0;
 }
 

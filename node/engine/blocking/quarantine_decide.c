@@ -71,9 +71,15 @@ enum err quarantine_decide(struct engine *engine, const struct client *client, u
     /* A released jump needs no entry any more; a released value keeps its entry to record the release. An "always" entry has no
        objects. */
     bool over = (jump && state == QUARANTINE_RELEASED) || (state == QUARANTINE_WAITS && entry->objects == 0);
-    if (state == QUARANTINE_ALWAYS) entry->objects = 0, always_sweep(source, batch, number, out->reason);
+    if (state == QUARANTINE_ALWAYS) {
+        entry->objects = 0;
+        always_sweep(source, batch, number, out->reason);
+    }
     entry = find(engine, number, &source);
-    over ? quarantine_drop(source, batch, entry) : quarantine_put(batch, entry);
+    if (over)
+        quarantine_drop(source, batch, entry);
+    else
+        quarantine_put(batch, entry);
     store_commit(engine->store, batch, 0);
     quarantine_of(engine)->fence |= held != holds(state);
     return OK;

@@ -47,7 +47,9 @@ void quarantine_errors_found(struct engine *engine, const struct quarantine_erro
     if (!source || found->first <= quarantine_errors_decided(engine, found->agency_id)) return;
     struct quarantine_entry *entry = quarantine_entry_new(engine, source, QUARANTINE_ERRORS, found->first);
     if (!entry) return;
-    entry->day = entry->day_last = found->day, entry->settled = found->reports, entry->usual = found->errors;
+    entry->day = entry->day_last = found->day;
+    entry->settled = found->reports;
+    entry->usual = found->errors;
     snprintf(entry->list, sizeof entry->list, "%s", found->list);
     for (size_t i = 0; i < found->knowing_count; i++) {
         memcpy(entry->value + entry->value_bytes, found->knowing[i], AGENCY_ID_BYTES);

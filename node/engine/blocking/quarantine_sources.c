@@ -51,7 +51,10 @@ enum err quarantine_terms(struct engine *engine) {
     if (err == OK && !bytes_equal(bytes_of_buf(&told), bytes_of_buf(&now))) {
         struct store_batch *batch = store_batch_new(engine->store);
         err = batch ? OK : ERR_MEMORY;
-        if (batch) store_batch_meta(batch, TERMS_KEY, bytes_of_buf(&now)), store_commit(engine->store, batch, 0);
+        if (batch) {
+            store_batch_meta(batch, TERMS_KEY, bytes_of_buf(&now));
+            store_commit(engine->store, batch, 0);
+        }
         quarantine_of(engine)->fence = true;
     }
     buf_free(&told);
@@ -135,10 +138,15 @@ static void survey_end(struct engine *engine, uint64_t now_ms) {
         struct quarantine_source *source;
         struct quarantine_entry *entry = entry_of(engine, quarantine_of(engine)->sources[i]->agency_id, &source);
         if (entry && source->waiting == 0) quarantine_drop(source, batch, entry);
-        if (entry && source->waiting > 0 && entry->objects != source->waiting)
-            entry->objects = source->waiting, entry->changed = source->changed = quarantine_of(engine)->changed = true;
+        if (entry && source->waiting > 0 && entry->objects != source->waiting) {
+            entry->objects = source->waiting;
+            entry->changed = source->changed = quarantine_of(engine)->changed = true;
+        }
     }
-    if (batch) quarantine_stored(engine, batch), store_commit(engine->store, batch, 0);
+    if (batch) {
+        quarantine_stored(engine, batch);
+        store_commit(engine->store, batch, 0);
+    }
     quarantine_of(engine)->survey.whole = true;
     uint64_t rest_ms = (now_ms - quarantine_of(engine)->survey.began_ms) * SURVEY_REST;
     quarantine_of(engine)->survey.again_ms = now_ms + (rest_ms > SURVEY_AGAIN_MS ? rest_ms : SURVEY_AGAIN_MS);

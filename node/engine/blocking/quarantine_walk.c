@@ -16,8 +16,10 @@
 
 static void begin(struct engine *engine, bool volumes, bool flags) {
     struct quarantine_walk *walk = &quarantine_of(engine)->walk;
-    walk->volumes |= volumes, walk->flags |= flags;
-    walk->at = 0, walk->end = last_cursor(engine);
+    walk->volumes |= volumes;
+    walk->flags |= flags;
+    walk->at = 0;
+    walk->end = last_cursor(engine);
     if (flags) quarantine_flags_begin(engine);
 }
 
@@ -27,7 +29,8 @@ static void lists_look(struct engine *engine) {
     const struct lists *lists = neverblock_of(engine)->lists;
     struct buf counted = {0};
     if (walk->lists_known && walk->stamp == neverblock_of(engine)->stamp) return;
-    walk->lists_known = true, walk->stamp = neverblock_of(engine)->stamp;
+    walk->lists_known = true;
+    walk->stamp = neverblock_of(engine)->stamp;
     memset(walk->lists, 0, sizeof walk->lists);
     if (lists_flags(lists)) hash_of(walk->lists, "comity-held-lists", lists_compact(lists), bytes_of(NULL, 0));
     enum err err = store_meta(engine->store, LISTS_KEY, &counted);

@@ -32,7 +32,10 @@ static bool day_open(struct volume *volume, uint32_t day) {
     if (day > volume->newest + VOLUME_DAYS) memset(volume->counts, 0, sizeof volume->counts);
     for (uint32_t next = volume->newest + 1; next <= day && next <= volume->newest + VOLUME_DAYS; next++)
         volume->counts[next % VOLUME_DAYS] = 0;
-    if (day > volume->newest) volume->newest = day, volume->revision++;
+    if (day > volume->newest) {
+        volume->newest = day;
+        volume->revision++;
+    }
     return true;
 }
 
@@ -68,7 +71,9 @@ static void judge(const struct volume *volume, struct volume_day *out) {
         if (day + VOLUME_DAYS <= volume->newest) break;
         if (count == 0 || count & VOLUME_JUMP) continue;
         uint64_t log = log_of(count);
-        days++, sum += log, squares += log * log;
+        days++;
+        sum += log;
+        squares += log * log;
         peak = larger(peak, count);
     }
     out->revision = volume->revision;
@@ -147,7 +152,10 @@ void volume_write(struct buf *out, const struct volume *volume) {
     schema_write(out, volume_schema(), volume);
     for (uint32_t back = 0; back < VOLUME_DAYS && back < volume->newest; back++) {
         uint32_t day = volume->newest - back, count = volume->counts[day % VOLUME_DAYS];
-        if (count > 0) buf_put_u32(out, day), buf_put_u32(out, count);
+        if (count > 0) {
+            buf_put_u32(out, day);
+            buf_put_u32(out, count);
+        }
     }
 }
 

@@ -48,8 +48,10 @@ static uint32_t consents_put(struct engine *engine, struct buf *out, const struc
                      memcmp(row.head.other, copy->agency_id, AGENCY_ID_BYTES) == 0;
         if (!about) continue;
         memcpy(reader, row.permit.reader, sizeof reader);
-        if (permission_proof(engine, &proof, leaf, copy->agency_id, reader) == OK)
-            consent_put(engine, out, reader, bytes_of_buf(&proof)), count++;
+        if (permission_proof(engine, &proof, leaf, copy->agency_id, reader) == OK) {
+            consent_put(engine, out, reader, bytes_of_buf(&proof));
+            count++;
+        }
         buf_free(&proof);
     }
     return count;
@@ -112,7 +114,8 @@ static void version_answer(struct exporting *exporting, const struct evidence_co
     else
         server_answer(exporting->client, FRAME_ANSWER_DOCUMENT, exporting->tag, bytes_of_buf(&document));
     exporting->count++;
-    buf_free(&document), buf_free(&consents);
+    buf_free(&document);
+    buf_free(&consents);
 }
 
 /* --- export --- */
@@ -209,8 +212,11 @@ enum err evidence_lift_ask(struct engine *engine, struct client *client, const s
 static void copy_count(void *context, uint64_t cursor, const struct evidence_copy *copy, uint64_t gone_ms,
                        enum tombstone_cause cause) {
     uint64_t *counts = context;
-    (void)cursor, (void)copy, (void)cause;
-    counts[0]++, counts[1] += gone_ms != 0;
+    (void)cursor;
+    (void)copy;
+    (void)cause;
+    counts[0]++;
+    counts[1] += gone_ms != 0;
 }
 
 enum err evidence_list_ask(struct engine *engine, struct client *client, const struct frame *frame) {

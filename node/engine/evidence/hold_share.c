@@ -27,9 +27,10 @@ static bool settled(struct engine *engine) {
 enum err hold_lift_here(struct engine *engine, struct bytes id) {
     struct store_batch *batch = settled(engine) ? store_batch_new(engine->store) : NULL;
     enum err err = batch ? hold_lift(engine, batch, id) : ERR_BUSY;
-    if (err == OK)
-        withdraw_commit(engine, batch), engine_settle(engine);
-    else if (batch)
+    if (err == OK) {
+        withdraw_commit(engine, batch);
+        engine_settle(engine);
+    } else if (batch)
         store_batch_free(batch);
     return err;
 }
@@ -37,7 +38,10 @@ enum err hold_lift_here(struct engine *engine, struct bytes id) {
 enum err hold_set_here(struct engine *engine, const struct hold *hold) {
     struct store_batch *batch = store_batch_new(engine->store);
     enum err err = batch ? hold_set(engine, batch, hold) : ERR_MEMORY;
-    if (batch && err != ERR_EXISTS) store_commit(engine->store, batch, 0), engine_settle(engine);
+    if (batch && err != ERR_EXISTS) {
+        store_commit(engine->store, batch, 0);
+        engine_settle(engine);
+    }
     if (batch && err == ERR_EXISTS) store_batch_free(batch);
     return err;
 }

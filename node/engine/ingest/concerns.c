@@ -98,7 +98,10 @@ void concerns_note(struct engine *engine, struct concerns *concerns, const struc
     uint64_t mark = store_id_mark(engine->store, item->id);
     struct concern *row = place_for(concerns, mark, tally->author);
     if (row->cursor > cursor) return; /* the scan of stored objects can reach an old version after a newer one arrived */
-    row->cursor = cursor, row->at_ms = at_ms, row->mark = mark, row->tally = *tally;
+    row->cursor = cursor;
+    row->at_ms = at_ms;
+    row->mark = mark;
+    row->tally = *tally;
     row_fill(row, item->observables[at - 1], item, list);
 }
 

@@ -87,7 +87,8 @@ static void giving_send(struct giving *giving) {
 }
 
 void giving_put(struct giving *giving, uint64_t epoch, const uint8_t secret[static EPOCH_SECRET_BYTES]) {
-    buf_put_u64(&giving->epochs, epoch), buf_put_raw(&giving->epochs, secret, EPOCH_SECRET_BYTES);
+    buf_put_u64(&giving->epochs, epoch);
+    buf_put_raw(&giving->epochs, secret, EPOCH_SECRET_BYTES);
     if (giving->epochs.size == (size_t)GRANT_BYTES * GRANTS_MAX) giving_send(giving);
 }
 
@@ -266,7 +267,8 @@ static void granted_work(struct engine *engine, uint64_t now_ms) {
     struct granted granted = {.engine = engine, .row = grants->row};
     store_wait(engine->store);
     if (store_meta_each(engine->store, GRANTED, granted_pick, &granted) != OK || granted.seen == 0) {
-        grants->taken_ms = 0, grants->row[0] = 0;
+        grants->taken_ms = 0;
+        grants->row[0] = 0;
         return;
     }
     enum err err = granted_take(engine, &granted);
@@ -293,7 +295,8 @@ void grants_work(struct engine *engine) {
 }
 
 static bool any(void *context, const char *key, struct bytes value) {
-    (void)key, (void)value;
+    (void)key;
+    (void)value;
     *(uint64_t *)context = 1;
     return false;
 }

@@ -54,7 +54,9 @@ static void logs_look(struct engine *engine, struct buf *logs, uint64_t *last) {
         snprintf(name, sizeof name, EPOCHS_OURS_PREFIX "/%s/", hex);
         if (memcmp(losing.node_id, engine->node_id, NODE_ID_BYTES) == 0) continue;
         if (store_meta_each(engine->store, name, epoch_look, &losing) != OK || losing.first == 0) continue;
-        buf_put_raw(logs, losing.node_id, NODE_ID_BYTES), buf_put_u64(logs, losing.first), buf_put_u64(logs, losing.last);
+        buf_put_raw(logs, losing.node_id, NODE_ID_BYTES);
+        buf_put_u64(logs, losing.first);
+        buf_put_u64(logs, losing.last);
         *last += losing.last;
     }
 }
@@ -80,13 +82,18 @@ static void lost_look(struct engine *engine, uint64_t now_ms) {
     uint64_t last = 0;
     store_wait(engine->store);
     logs_look(engine, &logs, &last);
-    if (now_ms >= lost->again_ms || last > lost->last) lost->asked = 0, lost->again_ms = now_ms + AGAIN_MS;
-    lost->last = last, lost->lacking = logs.size > 0;
+    if (now_ms >= lost->again_ms || last > lost->last) {
+        lost->asked = 0;
+        lost->again_ms = now_ms + AGAIN_MS;
+    }
+    lost->last = last;
+    lost->lacking = logs.size > 0;
     const struct lost_ask ask = {bytes_of_buf(&logs)};
     enum err err = logs.size > 0 ? lost_ask_write(&text, &ask) : ERR_NOT_FOUND;
     for (; err == OK && lost->asked < announced_of(engine)->count; lost->asked++)
         err = node_ask(engine, &announced_of(engine)->nodes[lost->asked], bytes_of_buf(&text));
-    buf_free(&logs), buf_free(&text);
+    buf_free(&logs);
+    buf_free(&text);
 }
 
 bool lost_epochs_awaited(struct engine *engine) {
@@ -176,7 +183,8 @@ static bool ask_serve(void *context, const char *key, struct bytes text) {
     for (size_t at = 0; at < ask.logs.size; at += LOST_LOG_BYTES) {
         const uint8_t *author = ask.logs.data + at;
         back.giving.author = author;
-        back.first = get_be64(author + NODE_ID_BYTES), back.last = get_be64(author + NODE_ID_BYTES + 8);
+        back.first = get_be64(author + NODE_ID_BYTES);
+        back.last = get_be64(author + NODE_ID_BYTES + 8);
         if (gossip_gives_back(engine->gossip, author, node_id)) giving_epochs(&back.giving, author, epoch_give, &back);
     }
     if (!giving_end(&back.giving, key)) grants_of(engine)->lost.asked_ms = engine_monotonic_ms(engine) + SOON_MS;

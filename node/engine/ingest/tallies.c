@@ -114,7 +114,9 @@ static bool table_again(struct tallies *tallies) {
     while (capacity < 3 * live) capacity *= 2;
     struct tally *rows = calloc(capacity, sizeof *rows);
     if (!rows) return false;
-    tallies->rows = rows, tallies->capacity = capacity, tallies->used = live;
+    tallies->rows = rows;
+    tallies->capacity = capacity;
+    tallies->used = live;
     for (uint32_t i = 0; i < count; i++)
         if (before[i].count > 0 && before[i].hour + TALLIES_HOURS > tallies->hour) rows[place_of(tallies, &before[i])] = before[i];
     free(before);
@@ -204,7 +206,8 @@ static void item_note(struct engine *engine, const struct page_head *head, uint6
     const uint8_t *author = head->agency_id;
     if (bytes_equal_text(item->type, SHARE_TYPE)) {
         if (share_read(&facts, &original, item->text) != OK) return;
-        item = &original, author = facts.object.entry.agency_id;
+        item = &original;
+        author = facts.object.entry.agency_id;
     }
     if (statement_is(item->type)) return;
     const struct tally tally = tally_of(engine, head, author, cursor, item);

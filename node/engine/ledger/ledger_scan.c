@@ -22,8 +22,10 @@ static void inquiry_words(struct buf *out, const struct item *item) {
     struct inquiry inquiry;
     struct inquiry_news news;
     if (bytes_equal_text(item->type, INQUIRY_TYPE) && inquiry_read(&inquiry, item->text)) {
-        word_put(out, inquiry.about_text), word_put(out, inquiry.text);
-        word_put(out, inquiry.purpose), word_put(out, inquiry.legal_basis);
+        word_put(out, inquiry.about_text);
+        word_put(out, inquiry.text);
+        word_put(out, inquiry.purpose);
+        word_put(out, inquiry.legal_basis);
     } else if ((bytes_equal_text(item->type, INQUIRY_STATE_TYPE) && inquiry_news_read(&news, item->text)) ||
                (bytes_equal_text(item->type, INQUIRY_CANCEL_TYPE) && inquiry_cancel_read(&news, item->text))) {
         word_put(out, news.reason);

@@ -9,8 +9,10 @@
 void ledger_witness_load(struct engine *engine) {
     struct ledger *ledger = ledger_of(engine);
     uint64_t last[2];
-    if (meta_numbers(engine->store, LEDGER_WITNESS_KEY, last, 2) == OK)
-        ledger->witness_ms = last[0], ledger->witness_number = last[1];
+    if (meta_numbers(engine->store, LEDGER_WITNESS_KEY, last, 2) == OK) {
+        ledger->witness_ms = last[0];
+        ledger->witness_number = last[1];
+    }
 }
 
 bool ledger_witness_due(const struct engine *engine) {

@@ -47,9 +47,13 @@ enum err erasures_load(struct engine *engine, struct erasures **out) {
 }
 
 static void look_end(struct erasures *erasures) {
-    subject_look_free(erasures->look), erasures->look = NULL;
-    buf_free(&erasures->cursors), buf_free(&erasures->rows);
-    erasures->cursor_count = erasures->row_count = 0, erasures->held = 0, erasures->erasing = false;
+    subject_look_free(erasures->look);
+    erasures->look = NULL;
+    buf_free(&erasures->cursors);
+    buf_free(&erasures->rows);
+    erasures->cursor_count = erasures->row_count = 0;
+    erasures->held = 0;
+    erasures->erasing = false;
 }
 
 void erasures_free(struct erasures *erasures) {
@@ -116,12 +120,17 @@ static void found(void *context, const struct subject_look *look, const struct f
     struct disclosure_row row;
     struct buf scratch = {0};
     if (frame->type == FRAME_ANSWER_LEDGER && told_ledger_row_read(&told, frame->body) &&
-        disclosure_row_read(&row, told.row) == OK && row.kind == DISCLOSURE_LOOK)
-        pack_write_uint(&erasures->rows, told.number), erasures->row_count++;
+        disclosure_row_read(&row, told.row) == OK && row.kind == DISCLOSURE_LOOK) {
+        pack_write_uint(&erasures->rows, told.number);
+        erasures->row_count++;
+    }
     if (frame->type != FRAME_ANSWER_HELD || !told_held_read(&held, frame->body) || item_decode(&item, held.encoded) != OK) return;
     if (ledger_said_ms(erasures->engine, held.node_id, held.seq) > erasures->before_ms) return;
     bool named = look->part == SUBJECT_INDEX || person_said(ledger_words(&item, &scratch), bytes_of_buf(&look->value));
-    if (named && look->part == SUBJECT_TEXTS) pack_write_uint(&erasures->cursors, held.cursor), erasures->cursor_count++;
+    if (named && look->part == SUBJECT_TEXTS) {
+        pack_write_uint(&erasures->cursors, held.cursor);
+        erasures->cursor_count++;
+    }
     erasures->held += named;
     buf_free(&scratch);
 }
@@ -136,9 +145,11 @@ static void erase(struct engine *engine, struct erasures *erasures, struct bytes
                                                      .cursors = {erasures->cursor_count, bytes_of_buf(&erasures->cursors)},
                                                      .before_ms = erasures->before_ms});
     const struct frame frame = {.type = FRAME_ASK_ERASE, .body = bytes_of_buf(&body), .fd = -1};
-    erasures->erasing = true, erasures->rounds++;
+    erasures->erasing = true;
+    erasures->rounds++;
     server_end(&look->client, frame.tag, ledger_erase_ask(engine, &look->client, &frame));
-    buf_free(&body), buf_free(&values);
+    buf_free(&body);
+    buf_free(&values);
 }
 
 /* Returns the first row that is ready. If there is none, *due_ms is the time at which the next row is due. */
@@ -197,7 +208,8 @@ void erasures_work(struct engine *engine, struct erasures *erasures) {
     if (at == SIZE_MAX) return;
     if (memcmp(erasures->id, erasure.id, sizeof erasure.id) != 0) erasures->rounds = 0;
     memcpy(erasures->id, erasure.id, sizeof erasure.id);
-    erasures->due_ms = 0, erasures->before_ms = erasure.since_ms;
+    erasures->due_ms = 0;
+    erasures->before_ms = erasure.since_ms;
     if (!erasures->look) {
         erasures->look = subject_look_new(engine, erasure.value, erasure.by, found, erasures);
         if (!erasures->look) erasures->due_ms = now_ms + AGAIN_MS;

@@ -9,7 +9,9 @@
 
 void ledger_look_begin(const struct engine *engine, struct ledger_look *look) {
     ledger_check_init(&look->check, NULL);
-    look->part = LEDGER_BLOCKS, look->next = 1, look->last = 0;
+    look->part = LEDGER_BLOCKS;
+    look->next = 1;
+    look->last = 0;
     look->last_entry = publisher_of(engine)->durable;
 }
 
@@ -45,7 +47,10 @@ static bool row_visit(void *context, uint64_t number, const struct disclosure_re
     return true;
 }
 
-static void part_begin(struct ledger_look *look, enum ledger_part part) { look->part = part, look->next = 1; }
+static void part_begin(struct ledger_look *look, enum ledger_part part) {
+    look->part = part;
+    look->next = 1;
+}
 
 static enum err entries_turn(struct engine *engine, struct ledger_look *look, enum ledger_part behind) {
     struct entries entries = {.look = look};

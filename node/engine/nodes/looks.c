@@ -35,12 +35,16 @@ struct looks *looks_new(void) {
 }
 
 static void first_end(struct looks *looks) {
-    buf_free(&looks->waiting[0].value), buf_free(&looks->waiting[0].known);
+    buf_free(&looks->waiting[0].value);
+    buf_free(&looks->waiting[0].known);
     memmove(looks->waiting, looks->waiting + 1, --looks->count * sizeof *looks->waiting);
-    subject_look_free(looks->subject), looks->subject = NULL;
+    subject_look_free(looks->subject);
+    looks->subject = NULL;
     if (looks->ledger) ledger_check_free(&looks->ledger->check);
-    free(looks->ledger), looks->ledger = NULL;
-    buf_free(&looks->answer), looks->cut = false;
+    free(looks->ledger);
+    looks->ledger = NULL;
+    buf_free(&looks->answer);
+    looks->cut = false;
 }
 
 void looks_free(struct looks *looks) {
@@ -96,14 +100,18 @@ enum err looks_add(struct engine *engine, struct store_batch *batch, const uint8
     if (looks->count == LOOKS_MAX) return ERR_FULL;
     for (size_t i = 0; i < looks->count; i++)
         if (memcmp(looks->waiting[i].id, question->id, sizeof look.id) == 0) return OK; /* duplicate question */
-    memcpy(look.id, question->id, sizeof look.id), memcpy(look.node_id, node_id, sizeof look.node_id);
+    memcpy(look.id, question->id, sizeof look.id);
+    memcpy(look.node_id, node_id, sizeof look.node_id);
     (void)snprintf(look.by, sizeof look.by, "%.*s", (int)question->by.size, (const char *)question->by.data);
-    buf_put(&look.value, question->value), buf_put(&look.known, question->known);
+    buf_put(&look.value, question->value);
+    buf_put(&look.known, question->known);
     enum err err = look.value.failed || look.known.failed ? ERR_MEMORY : answer_say(engine, batch, &look, bytes_of(NULL, 0));
     if (err == OK)
         looks->waiting[looks->count++] = look;
-    else
-        buf_free(&look.value), buf_free(&look.known);
+    else {
+        buf_free(&look.value);
+        buf_free(&look.known);
+    }
     return err;
 }
 

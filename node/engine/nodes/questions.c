@@ -111,7 +111,8 @@ void node_question_take(struct engine *engine, struct store_batch *batch, const 
                               .by = question.by,
                               .value = question.value,
                               .reason = question.reason};
-    memcpy(erasure.id, question.id, sizeof erasure.id), memcpy(erasure.node_id, seen->node_id, sizeof erasure.node_id);
+    memcpy(erasure.id, question.id, sizeof erasure.id);
+    memcpy(erasure.node_id, seen->node_id, sizeof erasure.node_id);
     enum err err = question.what == QUESTION_ERASE ? erasure_take(engine, batch, questions_of(engine)->erasures, &erasure)
                                                    : looks_add(engine, batch, seen->node_id, &question);
     if (err != OK) engine_notice(engine, "a question of another node of this agency is not answered: %s", err_text(err));
@@ -150,12 +151,16 @@ enum err node_answer_erasure(struct engine *engine, struct store_batch *batch, c
                              const uint8_t node_id[static NODE_ID_BYTES], bool over) {
     struct node_answer answer = {.parts = over};
     struct buf document = {0}, text = {0};
-    pack_write_map(&document, 1), document_put_bool(&document, "erased", true);
-    pack_write_uint(&text, FRAME_ANSWER_DOCUMENT), pack_write_bin(&text, bytes_of_buf(&document));
-    memcpy(answer.id, id, sizeof answer.id), answer.text = bytes_of(text.data, over ? text.size : 0);
+    pack_write_map(&document, 1);
+    document_put_bool(&document, "erased", true);
+    pack_write_uint(&text, FRAME_ANSWER_DOCUMENT);
+    pack_write_bin(&text, bytes_of_buf(&document));
+    memcpy(answer.id, id, sizeof answer.id);
+    answer.text = bytes_of(text.data, over ? text.size : 0);
     enum err err = document.failed || text.failed ? ERR_MEMORY : OK;
     if (err == OK) err = nodes_say(engine, batch, ANSWER_TYPE, node_answer_schema(), &answer, node_id, ERASURE_LASTS_MS);
-    buf_free(&document), buf_free(&text);
+    buf_free(&document);
+    buf_free(&text);
     return err;
 }
 
@@ -172,8 +177,10 @@ static void node_put(struct client *client, uint64_t tag, const uint8_t *node_id
 
 static void answer_pass_on(struct client *client, uint64_t tag, const struct asked *asked) {
     struct buf text = {0};
-    for (uint64_t i = 0; i < asked->part_count; i++)
-        buf_put(&text, bytes_of_buf(&asked->parts[i])), text.failed |= asked->parts[i].failed;
+    for (uint64_t i = 0; i < asked->part_count; i++) {
+        buf_put(&text, bytes_of_buf(&asked->parts[i]));
+        text.failed |= asked->parts[i].failed;
+    }
     struct pack_reader reader = pack_reader_of(bytes_of_buf(&text));
     while (reader.cursor.left > 0 && !pack_failed(&reader)) {
         const uint64_t type = pack_read_uint(&reader);
@@ -283,7 +290,8 @@ static enum err nodes_tell(struct engine *engine, struct store_batch *batch, con
         buf_put_raw(&left, node_id, NODE_ID_BYTES);
         err = nodes_say(engine, batch, QUESTION_TYPE, node_question_schema(), told, node_id, lasts_ms);
     }
-    memcpy(erasure.id, told->id, sizeof erasure.id), memcpy(erasure.node_id, engine->node_id, sizeof erasure.node_id);
+    memcpy(erasure.id, told->id, sizeof erasure.id);
+    memcpy(erasure.node_id, engine->node_id, sizeof erasure.node_id);
     erasure.left = bytes_of_buf(&left);
     if (err == OK && erase && left.size > 0) err = erasure_begin(engine, batch, questions_of(engine)->erasures, &erasure);
     buf_free(&left);
@@ -305,7 +313,8 @@ static enum err nodes_ask(struct engine *engine, struct client *client, const st
     }
     random_bytes(&engine->random, question.id, sizeof question.id);
     memcpy(told.id, question.id, sizeof told.id);
-    principal_text(by, &client->principal), told.by = bytes_of_text(by);
+    principal_text(by, &client->principal);
+    told.by = bytes_of_text(by);
     nodes_add(engine, &question, client);
     questions->list[questions->count++] = question;
     enum err err = nodes_tell(engine, batch, &question, &told);

@@ -26,7 +26,8 @@ struct subject_look *subject_look_new(struct engine *engine, struct bytes value,
         free(look);
         return NULL;
     }
-    look->found = found, look->context = context;
+    look->found = found;
+    look->context = context;
     look->client.channel.fd = 0; /* not -1, so that answers are queued; nothing is sent */
     look->client.number = ++engine->counters.sessions;
     look->client.principal = (struct principal){.role = BY_NODE};
@@ -44,9 +45,12 @@ struct subject_look *subject_look_new(struct engine *engine, struct bytes value,
 
 void subject_look_free(struct subject_look *look) {
     if (!look) return;
-    buf_free(&look->client.channel.out), buf_free(&ledger_client_of(&look->client)->look.asked);
+    buf_free(&look->client.channel.out);
+    buf_free(&ledger_client_of(&look->client)->look.asked);
     modules_client_end(look->modules, &look->client);
-    buf_free(&look->value), buf_free(&look->cursors), buf_free(&look->blocks);
+    buf_free(&look->value);
+    buf_free(&look->cursors);
+    buf_free(&look->blocks);
     arena_free(&look->arena);
     free(look);
 }
@@ -67,7 +71,8 @@ static void held_found(struct subject_look *look, const struct frame *frame) {
     /* Already found under another meaning of the value, or by its text. */
     if (stands(&look->cursors, cursor, sizeof cursor)) return;
     if (look->part == SUBJECT_INDEX) buf_put_raw(&look->cursors, cursor, sizeof cursor);
-    memcpy(block, told.node_id, NODE_ID_BYTES), put_be64(block + NODE_ID_BYTES, told.seq);
+    memcpy(block, told.node_id, NODE_ID_BYTES);
+    put_be64(block + NODE_ID_BYTES, told.seq);
     if (!stands(&look->blocks, block, sizeof block)) buf_put_raw(&look->blocks, block, sizeof block);
     look->found(look->context, look, frame);
 }
@@ -80,7 +85,8 @@ static bool row_concerns(const struct subject_look *look, const struct disclosur
         if (ledger_details_asked(details, salt.data, (uint8_t)look->meanings[i].kind, look->meanings[i].value)) return true;
     struct bytes node = ledger_details_bin(details, "node");
     if ((row->kind != DISCLOSURE_OUT && row->kind != DISCLOSURE_IN) || node.size != NODE_ID_BYTES) return false;
-    memcpy(block, node.data, NODE_ID_BYTES), put_be64(block + NODE_ID_BYTES, ledger_details_uint(details, "seq"));
+    memcpy(block, node.data, NODE_ID_BYTES);
+    put_be64(block + NODE_ID_BYTES, ledger_details_uint(details, "seq"));
     return stands(&look->blocks, block, sizeof block);
 }
 
@@ -130,7 +136,8 @@ static void texts_turn(struct engine *engine, struct subject_look *look) {
     const struct frame frame = {.type = FRAME_ASK_SUBJECT, .record = &ask, .fd = -1};
     look->err = ledger_ask_subject(engine, &look->client, &frame);
     answers_take(look, counts, 4);
-    look->next = counts[2], look->read += counts[3];
+    look->next = counts[2];
+    look->read += counts[3];
     if (look->next == 0) look->part = SUBJECT_KEPT;
     buf_free(&list);
 }
@@ -159,7 +166,8 @@ static void kept_visit(void *context, uint64_t cursor, const struct evidence_cop
         if (told_held_write(&body, &told) == OK)
             look->found(look->context, look, &(struct frame){.type = FRAME_ANSWER_KEPT, .body = bytes_of_buf(&body), .fd = -1});
     }
-    buf_free(&scratch), buf_free(&body);
+    buf_free(&scratch);
+    buf_free(&body);
 }
 
 static void kept_turn(struct engine *engine, struct subject_look *look) {

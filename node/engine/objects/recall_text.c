@@ -6,7 +6,10 @@
 struct schema_list recall_items_pack(struct buf *out, const uint8_t *marked) {
     uint32_t count = 0;
     for (uint32_t i = 0; i < BLOCK_ITEMS_MAX; i++)
-        if (marked[i / 8] >> i % 8 & 1) pack_write_uint(out, i), count++;
+        if (marked[i / 8] >> i % 8 & 1) {
+            pack_write_uint(out, i);
+            count++;
+        }
     return (struct schema_list){count, bytes_of_buf(out)};
 }
 

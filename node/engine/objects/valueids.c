@@ -49,7 +49,8 @@ static enum err put(struct valueids *ids, uint64_t hash, uint64_t cursor) {
         for (size_t i = 0; i < ids->capacity; i++)
             if (ids->slots[i].cursor != 0) grown[slot_of(grown, capacity, ids->slots[i].hash)] = ids->slots[i];
         free(ids->slots);
-        ids->slots = grown, ids->capacity = capacity;
+        ids->slots = grown;
+        ids->capacity = capacity;
     }
     struct valueid *slot = &ids->slots[slot_of(ids->slots, ids->capacity, hash)];
     ids->count += slot->cursor == 0;

@@ -1,6 +1,6 @@
-/* valueids: finds a stored value by the STIX id of its observable object (node/formats/values/scoid.h), since the id alone does not reveal
-   the value. The table is built in turns when such an id is first referred to, and updated at each later query. It covers only
-   items above TLP:CLEAR. */
+/* valueids: finds a stored value by the STIX id of its observable object (node/formats/values/scoid.h), since the id alone does not
+   reveal the value. The table is built in turns when such an id is first referred to, and updated at each later query. It covers
+   only items above TLP:CLEAR. */
 #ifndef NODE_VALUEIDS_H
 #define NODE_VALUEIDS_H
 

@@ -109,7 +109,10 @@ static bool part_add(struct retro_day *day, uint32_t from, uint32_t to) {
         if (day->parts[i].from < from || day->parts[i].to > to) day->parts[kept++] = day->parts[i];
     day->count = kept;
     if (day->count == OBSERVED_FILES_MAX) return false;
-    while (kept > 0 && day->parts[kept - 1].from > from) day->parts[kept] = day->parts[kept - 1], kept--;
+    while (kept > 0 && day->parts[kept - 1].from > from) {
+        day->parts[kept] = day->parts[kept - 1];
+        kept--;
+    }
     day->parts[kept] = (struct retro_part){from, to, NULL};
     day->count++;
     return true;
@@ -172,11 +175,13 @@ enum err retro_load(struct engine *engine) {
     char path[1100];
     if (!retro) return ERR_MEMORY;
     retro_set(engine, retro);
-    retro->seen.each_max = OBSERVED_SEEN_MAX / 4, retro->seen.max = OBSERVED_SEEN_MAX;
+    retro->seen.each_max = OBSERVED_SEEN_MAX / 4;
+    retro->seen.max = OBSERVED_SEEN_MAX;
     enum err err = store_meta(engine->store, SETTINGS_KEY, &value);
     if (err == OK && schema_read(&settings, retro_settings_schema(), bytes_of_buf(&value)) == OK) {
         snprintf(retro->purpose, sizeof retro->purpose, "%.*s", (int)settings.purpose.size, (const char *)settings.purpose.data);
-        retro->window = settings.days, retro->since_ms = settings.since_ms;
+        retro->window = settings.days;
+        retro->since_ms = settings.since_ms;
     }
     buf_clear(&value);
     if (err == OK || err == ERR_NOT_FOUND) err = store_meta_each(engine->store, DAY_PREFIX, key_read, retro);
@@ -207,7 +212,8 @@ void retro_free(struct engine *engine) {
     retro_write_end(engine);
     for (size_t d = 0; d < retro->day_count; d++)
         for (size_t i = 0; i < retro->days[d].count; i++) observed_file_close(retro->days[d].parts[i].file);
-    records_free(&retro->seen), records_free(&retro->places);
+    records_free(&retro->seen);
+    records_free(&retro->places);
     buf_free(&retro->page);
     sodium_memzero(retro, sizeof *retro);
     free(retro);

@@ -39,7 +39,8 @@ static void settings_set(struct engine *engine, const struct client *client, con
         store_commit(engine->store, batch, 0);
         if (retro->window == 0) retro->at = retro->late[0] = retro->late[1] = last_cursor(engine);
         snprintf(retro->purpose, sizeof retro->purpose, "%.*s", (int)purpose.size, (const char *)purpose.data);
-        retro->window = settings.days, retro->since_ms = settings.since_ms;
+        retro->window = settings.days;
+        retro->since_ms = settings.since_ms;
         retro->swept_day = 0; /* data outside the window is deleted now */
     }
     buf_free(&row);
@@ -91,8 +92,10 @@ enum err retro_ask_show(struct engine *engine, struct client *client, const stru
     for (size_t d = 0; d < retro->day_count; d++) {
         const struct retro_day *day = &retro->days[d];
         uint64_t values = 0, bytes = 0;
-        for (size_t i = 0; i < day->count; i++)
-            values += observed_file_count(day->parts[i].file), bytes += observed_file_bytes(day->parts[i].file);
+        for (size_t i = 0; i < day->count; i++) {
+            values += observed_file_count(day->parts[i].file);
+            bytes += observed_file_bytes(day->parts[i].file);
+        }
         document_map(&document, KEY("bytes", bytes), KEY_TIME("day", day->day * OBSERVED_DAY_MS), KEY("values", values));
     }
     document_keys(&document, KEY("seen", retro->seen.count), KEY_TIME("since", retro->since_ms));

@@ -40,7 +40,8 @@ enum err retro_look(const struct engine *engine, struct observable value, struct
         }
         if (times == 0) continue;
         if (out->days++ == 0) out->first_day = day->day;
-        out->last_day = day->day, out->times += times;
+        out->last_day = day->day;
+        out->times += times;
     }
     return OK;
 }
@@ -49,7 +50,10 @@ static void day_text(char out[static 32], uint64_t day) {
     time_t then = (time_t)(day * 24 * 3600);
     struct tm parts;
     char month[16];
-    if (!gmtime_r(&then, &parts) || strftime(month, sizeof month, "%B", &parts) == 0) month[0] = 0, parts.tm_mday = 0;
+    if (!gmtime_r(&then, &parts) || strftime(month, sizeof month, "%B", &parts) == 0) {
+        month[0] = 0;
+        parts.tm_mday = 0;
+    }
     snprintf(out, 32, "%d %s", parts.tm_mday, month);
 }
 
@@ -64,7 +68,8 @@ void retro_sum_text(char *out, size_t size, const struct retro_sum *sum) {
                                                           "tens of thousands of times",
                                                           "hundreds of thousands of times"};
     char first[32], last[32];
-    day_text(first, sum->first_day), day_text(last, sum->last_day);
+    day_text(first, sum->first_day);
+    day_text(last, sum->last_day);
     const char *times = often[observed_often(sum->times)];
     if (sum->days == 1)
         snprintf(out, size, "on %s, %s", first, times);
@@ -124,7 +129,8 @@ static void seen_add(struct looking *looking, const struct object_view *view, st
         ledger_act(engine, looking->batch, NULL, "observed seen", about);
         retro_of(engine)->seen_total++;
     }
-    buf_free(&text), buf_free(&row);
+    buf_free(&text);
+    buf_free(&row);
 }
 
 /* Finds the indicator's most frequently seen value. Popular names, which no export blocks, are ignored. */
@@ -137,7 +143,10 @@ static void indicator_look(struct looking *looking, const struct object_view *vi
     for (size_t i = 0; i < view->item.observable_count; i++) {
         struct observable value = view->item.observables[i];
         if (neverblock_judge(engine, value).word == LISTS_STOPPED || retro_look(engine, value, &sum) != OK) continue;
-        if (sum.times > best.times) best = sum, which = i;
+        if (sum.times > best.times) {
+            best = sum;
+            which = i;
+        }
     }
     if (best.days == 0 || known(retro_of(engine), store_id_mark(engine->store, view->item.id), view->item.id)) return;
     seen_add(looking, view, view->item.observables[which], &best);
@@ -169,7 +178,8 @@ static void note(struct looking *looking, uint64_t now_ms) {
     if (!looking->batch) return;
     meta_numbers_put(looking->batch, AT_KEY, &retro->at, 1);
     store_commit(engine->store, looking->batch, 0);
-    retro->noted_at = retro->at, retro->note_due_ms = now_ms + NOTE_MS;
+    retro->noted_at = retro->at;
+    retro->note_due_ms = now_ms + NOTE_MS;
 }
 
 void retro_look_work(struct engine *engine) {
@@ -178,8 +188,11 @@ void retro_look_work(struct engine *engine) {
     uint64_t now_ms = engine_monotonic_ms(engine);
     bool more = true;
     if (retro->window == 0 || engine->replaying) return;
-    if (now_ms >= retro->late_ms + OBSERVED_LATE_MS)
-        retro->late[1] = retro->late[0], retro->late[0] = retro->at, retro->late_ms = now_ms;
+    if (now_ms >= retro->late_ms + OBSERVED_LATE_MS) {
+        retro->late[1] = retro->late[0];
+        retro->late[0] = retro->at;
+        retro->late_ms = now_ms;
+    }
     if (now_ms < retro->look_due_ms) {
         retro_again(engine, retro->look_due_ms);
         return;
@@ -198,7 +211,10 @@ void retro_look_work(struct engine *engine) {
         more = page_look(&looking, &page.head, now_ms + TURN_MS);
     }
     note(&looking, now_ms);
-    if (!more) retro->look_due_ms = now_ms + TURN_MS + PAUSE_MS, retro_again(engine, retro->look_due_ms);
+    if (!more) {
+        retro->look_due_ms = now_ms + TURN_MS + PAUSE_MS;
+        retro_again(engine, retro->look_due_ms);
+    }
 }
 
 /* --- withdrawals and matters --- */
@@ -220,7 +236,8 @@ void retro_matters(struct engine *engine, const struct matter_visitor *visitor) 
         struct matter matter = {.tlp = seen.tlp, .once = true, .since_ms = seen.at_ms};
         const struct retro_sum sum = {seen.first_day, seen.last_day, seen.days, seen.times};
         char when[120];
-        memcpy(matter.agency_id, seen.author, AGENCY_ID_BYTES), memcpy(matter.group_id, seen.group_id, HASH_BYTES);
+        memcpy(matter.agency_id, seen.author, AGENCY_ID_BYTES);
+        memcpy(matter.group_id, seen.group_id, HASH_BYTES);
         matter_id(&matter, MATTER_SEEN, "%llu", (unsigned long long)rows->rows[i].number);
         retro_sum_text(when, sizeof when, &sum);
         matter_cause(&matter, "%.*s, which %s reports, was seen here %s", (int)seen.value.size, (const char *)seen.value.data,

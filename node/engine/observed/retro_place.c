@@ -47,7 +47,8 @@ enum err retro_ask_place(struct engine *engine, struct client *client, const str
 }
 
 static bool any_may_go(const void *context, struct bytes value) {
-    (void)context, (void)value;
+    (void)context;
+    (void)value;
     return true;
 }
 

@@ -27,7 +27,8 @@ static void job_start(struct engine *engine, const struct retro_day *day) {
     sigset_t all, before;
     retro_path(engine, job->path, job->day, job->from, job->to);
     memcpy(job->key, day->key, sizeof job->key);
-    atomic_store(&job->done, false), atomic_store(&job->stop, false);
+    atomic_store(&job->done, false);
+    atomic_store(&job->stop, false);
     job->sources.stop = &job->stop;
     sigfillset(&all);
     pthread_sigmask(SIG_SETMASK, &all, &before);
@@ -83,8 +84,10 @@ static void job_end(struct engine *engine) {
     if (job->err == OK) job->err = observed_file_open(&made.file, job->path, job->key);
     if (job->err == OK && day)
         parts_replace(engine, day, &made);
-    else
-        observed_file_close(made.file), unlink(job->path);
+    else {
+        observed_file_close(made.file);
+        unlink(job->path);
+    }
     memset(job->key, 0, sizeof job->key);
     if (job->given.entries) {
         /* Indicators that arrived while these values were being collected have not been looked up among them. */
@@ -116,7 +119,8 @@ static void given_start(struct engine *engine) {
         given_end(engine, &given, day ? ERR_BUSY : ERR_NOT_FOUND);
         return;
     }
-    job->given = given, job->err = OK;
+    job->given = given;
+    job->err = OK;
     job->sources = (struct observed_sources){.entries = given.entries, .entry_count = given.count, .grows = true};
     job->day = given.day;
     job->from = job->to = day->count > 0 ? day->parts[day->count - 1].to + 1 : 1;
@@ -133,7 +137,8 @@ static size_t joined(const struct retro_day *day, bool over) {
     while (count < day->count) {
         uint64_t values = observed_file_count(day->parts[day->count - 1 - count].file);
         if (count > 0 && values > 2 * behind) break;
-        behind += values, count++;
+        behind += values;
+        count++;
     }
     return count >= OBSERVED_JOINED ? count : 0;
 }
@@ -144,7 +149,9 @@ static void join_start(struct engine *engine, const struct retro_day *day, size_
     for (size_t i = 0; i < count; i++) job->files[i] = first[i].file;
     job->err = OK;
     job->sources = (struct observed_sources){.files = job->files, .file_count = count, .grows = !over};
-    job->day = day->day, job->from = first->from, job->to = first[count - 1].to;
+    job->day = day->day;
+    job->from = first->from;
+    job->to = first[count - 1].to;
     job_start(engine, day);
     if (!job->started) job_end(engine);
 }

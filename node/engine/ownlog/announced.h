@@ -1,6 +1,6 @@
-/* announced: the features that each partner's node last announced (gossip/records/features.h). They are stored under "announced/" and
-   survive restarts. So an object in a newer format is never sent to a node that cannot open it, whether or not that node is linked.
-   PROTOCOL.md 6.8 */
+/* announced: the features that each partner's node last announced (gossip/records/features.h). They are stored under "announced/"
+   and survive restarts. So an object in a newer format is never sent to a node that cannot open it, whether or not that node is
+   linked. PROTOCOL.md 6.8 */
 #ifndef NODE_ANNOUNCED_H
 #define NODE_ANNOUNCED_H
 

@@ -87,7 +87,10 @@ static void row_keep(struct engine *engine, struct store_batch *batch, const str
     memcpy(head.agency_id, list->agency_id, AGENCY_ID_BYTES);
     schema_write(&row, owed_row_schema(), &head);
     buf_put(&row, word);
-    for (size_t i = 0; i < count; i++) buf_put_u64(&row, runs[i].from), buf_put_u64(&row, runs[i].until);
+    for (size_t i = 0; i < count; i++) {
+        buf_put_u64(&row, runs[i].from);
+        buf_put_u64(&row, runs[i].until);
+    }
     name_of(name, list->agency_id, number);
     store_batch_meta(batch, name, bytes_of_buf(&row));
     if (row.failed) engine_fail(engine, 5, "out of memory for the objects owed to an agency");
@@ -128,7 +131,9 @@ void owed_add(struct engine *engine, struct store_batch *batch, const uint8_t ag
     row_keep(engine, batch, list, number, flags, word, runs, count);
     list->rows++;
     if (word.size > 0 || count > OWED_RUNS_MAX) return;
-    list->number = number, list->flags = flags, list->run_count = count;
+    list->number = number;
+    list->flags = flags;
+    list->run_count = count;
     memcpy(list->runs, runs, count * sizeof *runs);
 }
 

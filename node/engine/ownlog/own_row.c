@@ -48,7 +48,10 @@ void ledger_out(struct engine *engine, struct store_batch *batch, const struct d
     pack_write_map(&details, 10u + answers + values + 2u * by + cases + grounds + (left_out > 0));
     put_texts(&details, "agreements", cause->clauses[0], LEDGER_CLAUSES_MAX, LEDGER_CLAUSE_BYTES);
     if (answers) put_texts(&details, "answers", cause->answers[0], LEDGER_ANSWERS_MAX, LEDGER_ANSWER_BYTES);
-    if (values) key_put(&details, "asked"), buf_put(&details, bytes_of_buf(&marks));
+    if (values) {
+        key_put(&details, "asked");
+        buf_put(&details, bytes_of_buf(&marks));
+    }
     if (by) document_put_text(&details, "by", cause->by);
     if (cases) put_texts(&details, "cases", cause->cases[0], LEDGER_GROUNDS_MAX, sizeof cause->cases[0]);
     document_put_uint(&details, "count", draft->block ? block_item_count(draft->block) : 0);

@@ -55,8 +55,10 @@ static void save(struct engine *engine) {
     struct buf value = {0};
     if (!batch) return; /* retried in a minute */
     buf_put_u64(&value, prekeys->together_ms);
-    for (size_t i = 0; i < prekeys->count; i++)
-        buf_put_u32(&value, prekeys->noted[i].id), buf_put_u64(&value, prekeys->noted[i].at_ms);
+    for (size_t i = 0; i < prekeys->count; i++) {
+        buf_put_u32(&value, prekeys->noted[i].id);
+        buf_put_u64(&value, prekeys->noted[i].at_ms);
+    }
     if (!value.failed) store_batch_meta(batch, KEY, bytes_of_buf(&value));
     store_commit(engine->store, batch, 0);
     buf_free(&value);

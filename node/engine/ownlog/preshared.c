@@ -143,8 +143,10 @@ enum err preshared_set(struct engine *engine, const uint8_t agency_id[static AGE
     enum err err = say(engine, batch, agency_id, true);
     if (err == OK)
         store_commit(engine->store, batch, 0);
-    else
-        store_batch_free(batch), *key = before;
+    else {
+        store_batch_free(batch);
+        *key = before;
+    }
     secret_wipe(&before, sizeof before);
     return err;
 }

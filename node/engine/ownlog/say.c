@@ -101,10 +101,14 @@ static void queue_leave(struct engine *engine, struct say_queue *queue, bool gon
         buf_clear(&record);
         enum err err = store_meta_settled(engine->store, name, &record);
         if (err == ERR_BUSY || (err == OK && !gone && statement_again_publish(engine, batch, bytes_of_buf(&record)) != OK)) break;
-        if (err == OK) store_batch_meta_delete(batch, name), moved++;
+        if (err == OK) {
+            store_batch_meta_delete(batch, name);
+            moved++;
+        }
         queue->first++;
     }
-    queue->at = queue->first, queue->open = 0;
+    queue->at = queue->first;
+    queue->open = 0;
     buf_free(&record);
     /* An empty commit would keep the store from settling. */
     if (moved > 0)
@@ -129,7 +133,8 @@ static enum err record_send(struct engine *engine, const struct say_queue *queue
     }
     event.say.item = bytes_of_buf(&sealed);
     if (err == OK) engine_must_step(engine, &event);
-    buf_free(&record), buf_free(&sealed);
+    buf_free(&record);
+    buf_free(&sealed);
     return err;
 }
 
@@ -143,7 +148,10 @@ static void queue_send(struct engine *engine, struct say_queue *queue, uint64_t 
     while (queue->at < queue->next && queue->at < queue->first + WINDOW) {
         err = record_send(engine, queue, queue->at);
         if (err == ERR_BUSY || err == ERR_NO_PREKEY) break;
-        if (err == OK) queue->open |= 1ull << (queue->at - queue->first), sent = true;
+        if (err == OK) {
+            queue->open |= 1ull << (queue->at - queue->first);
+            sent = true;
+        }
         queue->at++;
     }
     if (sent) queue->answer_ms = now_ms + ANSWER_MS;
@@ -184,7 +192,11 @@ void say_work(struct engine *engine) {
         struct say_queue *queue = &says->queues[i];
         if (queue->due_ms <= now_ms && queue->first < queue->next) queue_work(engine, queue, now_ms);
         if (queue->open == 0 && queue->at == queue->next) queue->first = queue->next;
-        if (queue->first == queue->next && queue->open == 0) queue->due_ms = UINT64_MAX, queue->alive_ms = 0, queue->head = 0;
+        if (queue->first == queue->next && queue->open == 0) {
+            queue->due_ms = UINT64_MAX;
+            queue->alive_ms = 0;
+            queue->head = 0;
+        }
         if (queue->due_ms < due_ms) due_ms = queue->due_ms;
         says->queues[kept++] = *queue;
     }
@@ -195,7 +207,10 @@ void say_linked(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTE
     struct say_queue *queue = says_of(engine) ? queue_find(says_of(engine), node_id) : NULL;
     if (says_of(engine)) say_session_again(engine, node_id);
     if (!queue) return;
-    queue->due_ms = queue->answer_ms = 0, queue->tries = 0, queue->alive_ms = 0, queue->head = 0;
+    queue->due_ms = queue->answer_ms = 0;
+    queue->tries = 0;
+    queue->alive_ms = 0;
+    queue->head = 0;
     says_of(engine)->due_ms = 0;
 }
 
@@ -210,7 +225,10 @@ void say_confirmed(struct engine *engine, const struct action *action) {
     store_batch_meta_delete(batch, name);
     store_commit(engine->store, batch, 0);
     queue->open &= ~(1ull << (number - queue->first));
-    if (queue->open == 0) queue->due_ms = 0, says_of(engine)->due_ms = 0;
+    if (queue->open == 0) {
+        queue->due_ms = 0;
+        says_of(engine)->due_ms = 0;
+    }
 }
 
 /* --- receiving --- */

@@ -34,7 +34,8 @@ static struct say_session *session_place(struct engine *engine, const uint8_t *n
         if (session->state == SAY_SESSION_NONE || session->used < place->used) place = session;
     }
     secret_wipe(place, sizeof *place);
-    place->out = out, place->used = place->serial = ++says_of(engine)->clock;
+    place->out = out;
+    place->used = place->serial = ++says_of(engine)->clock;
     memcpy(place->node_id, node_id, NODE_ID_BYTES);
     return place;
 }
@@ -63,7 +64,10 @@ static enum err epoch_reader_of(struct engine *engine, const uint8_t *node_id, s
         err = audience_add(&all, engine->gossip, i, engine_wall_ms(engine));
         if (err == OK) err = ERR_NO_PREKEY;
         for (size_t k = 0; k < all.count; k++)
-            if (memcmp(all.readers[k].node_id, node_id, NODE_ID_BYTES) == 0) *out = all.readers[k], err = OK;
+            if (memcmp(all.readers[k].node_id, node_id, NODE_ID_BYTES) == 0) {
+                *out = all.readers[k];
+                err = OK;
+            }
         break;
     }
     audience_free(&all);
@@ -81,12 +85,15 @@ static enum err session_make(struct engine *engine, const uint8_t *node_id, stru
     struct buf body = {0};
     uint8_t secret[EPOCH_SECRET_BYTES];
     size_t bad;
-    memcpy(self.agency_id, engine->agency_id, AGENCY_ID_BYTES), memcpy(self.node_id, engine->node_id, NODE_ID_BYTES);
+    memcpy(self.agency_id, engine->agency_id, AGENCY_ID_BYTES);
+    memcpy(self.node_id, engine->node_id, NODE_ID_BYTES);
     enum err err = epoch_seal(&body, secret, &self, reader, 1, &engine->random, &bad);
     if (err == OK && body.size != EPOCH_BYTES) err = ERR_INTERNAL;
     if (err == OK) {
         struct say_session *session = session_place(engine, node_id, true);
-        session->state = SAY_SESSION_ASKED, session->prekey_id = reader->prekey_id, session->created_ms = engine_wall_ms(engine);
+        session->state = SAY_SESSION_ASKED;
+        session->prekey_id = reader->prekey_id;
+        session->created_ms = engine_wall_ms(engine);
         memcpy(session->secret, secret, sizeof secret);
         memcpy(session->opening, body.data, EPOCH_BYTES);
         subject_of(&subject, engine->agency_id, session->opening, node_id);
@@ -145,7 +152,8 @@ static enum err session_take(struct engine *engine, const uint8_t *node_id, cons
     struct say_session *session = session_place(engine, node_id, false);
     session->state = SAY_SESSION_ASKED;
     memcpy(session->commitment, opening + 4, sizeof session->commitment);
-    buf_put_raw(&frame, log.agency_id, AGENCY_ID_BYTES), buf_put_raw(&frame, node_id, NODE_ID_BYTES);
+    buf_put_raw(&frame, log.agency_id, AGENCY_ID_BYTES);
+    buf_put_raw(&frame, node_id, NODE_ID_BYTES);
     pairs_give(engine, node_id, &frame);
     buf_put_u8(&frame, 0); /* no pre-shared keys: the session must open before the two nodes know which of them holds one */
     buf_put_raw(&frame, opening, EPOCH_BYTES);

@@ -161,7 +161,8 @@ void accounts_look(struct engine *engine, struct client *client, const char *com
     } else if (now_ms < session->noted[at].at_ms + LOOK_MS) {
         return;
     }
-    session->noted[at].command = command, session->noted[at].at_ms = now_ms;
+    session->noted[at].command = command;
+    session->noted[at].at_ms = now_ms;
     ledger_access(engine, client, command);
 }
 

@@ -129,7 +129,9 @@ enum err agreement_file_read(struct buf *out, struct bytes yaml, const char *fil
                              void *context, char message[static AGREEMENT_FILE_TEXT_MAX]) {
     struct work *work = calloc(1, sizeof *work);
     if (!work) return ERR_MEMORY;
-    work->resolve = resolve, work->context = context, work->out = out;
+    work->resolve = resolve;
+    work->context = context;
+    work->out = out;
     memcpy(work->agreement.salt, salt, AGREEMENT_SALT_BYTES);
     work->agreement.made_ms = work->agreement.from_ms = now_ms;
     enum err err = yaml_table_parse(work, agreement_table(), yaml, file_name, message);

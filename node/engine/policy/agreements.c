@@ -16,7 +16,10 @@ static void known_free(struct agreement_known *known) {
 
 /* Frees the agreement on an error. */
 static enum err known_end(struct agreement_known **known, enum err err) {
-    if (err != OK) known_free(*known), *known = NULL;
+    if (err != OK) {
+        known_free(*known);
+        *known = NULL;
+    }
     return err;
 }
 
@@ -133,7 +136,8 @@ enum err agreements_merge(struct engine *engine, struct store_batch *batch, stru
     struct agreement_said said = {.word = AGREEMENT_SIGN, .text = told->text};
     for (size_t i = 0; i < told->agreement.party_count && (err == OK || err == ERR_EXISTS); i++)
         if ((said.time_ms = state->signed_ms[i])) err = agreements_take(engine, batch, parties[i], &said, &known);
-    said.word = AGREEMENT_END, said.time_ms = state->ended_ms;
+    said.word = AGREEMENT_END;
+    said.time_ms = state->ended_ms;
     if (state->ended_ms && (err == OK || err == ERR_EXISTS))
         err = agreements_take(engine, batch, parties[state->ended_by], &said, &known);
     known_free(told);

@@ -140,7 +140,8 @@ static enum err more_keep(struct store_batch *batch, const struct group_known *k
     if (err == OK) err = group_more_write(&value, &more);
     meta_name_of(key, MORE_PREFIX, known->id);
     if (err == OK) store_batch_meta(batch, key, bytes_of_buf(&value));
-    buf_free(&saved), buf_free(&value);
+    buf_free(&saved);
+    buf_free(&value);
     return err;
 }
 
@@ -161,13 +162,17 @@ enum err group_keep(struct store_batch *batch, const struct group_known *known) 
     struct buf value = {0}, part = {0};
     enum err err = known->group ? group_save(&part, known->group) : membership_save(&part, &known->membership);
     struct group_row row = {.roster = known->group != NULL, .over = known->over, .purge_from = known->purge_from};
-    row.pass_cursor = known->pass_cursor, row.pass_old_until = known->pass_old_until;
-    row.newcomers = bytes_of(known->newcomers, known->newcomer_count * AGENCY_ID_BYTES), row.part = bytes_of_buf(&part);
-    memcpy(row.introducer, known->introducer, AGENCY_ID_BYTES), memcpy(row.told, known->told, HASH_BYTES);
+    row.pass_cursor = known->pass_cursor;
+    row.pass_old_until = known->pass_old_until;
+    row.newcomers = bytes_of(known->newcomers, known->newcomer_count * AGENCY_ID_BYTES);
+    row.part = bytes_of_buf(&part);
+    memcpy(row.introducer, known->introducer, AGENCY_ID_BYTES);
+    memcpy(row.told, known->told, HASH_BYTES);
     if (err == OK) err = group_row_write(&value, &row);
     meta_name_of(key, GROUPS_PREFIX, known->id);
     if (err == OK) store_batch_meta(batch, key, bytes_of_buf(&value));
-    buf_free(&value), buf_free(&part);
+    buf_free(&value);
+    buf_free(&part);
     return err == OK ? more_keep(batch, known) : err;
 }
 
@@ -182,11 +187,14 @@ void group_keep_now(struct engine *engine, const struct group_known *known) {
 static enum err known_read(struct group_known *out, struct bytes value) {
     struct group_row row;
     if (!group_row_read(&row, value) || row.newcomers.size % AGENCY_ID_BYTES != 0) return ERR_FORMAT;
-    out->over = row.over, out->purge_from = row.purge_from;
-    out->pass_cursor = row.pass_cursor, out->pass_old_until = row.pass_old_until;
+    out->over = row.over;
+    out->purge_from = row.purge_from;
+    out->pass_cursor = row.pass_cursor;
+    out->pass_old_until = row.pass_old_until;
     if (row.newcomers.size > 0) memcpy(out->newcomers, row.newcomers.data, row.newcomers.size);
     out->newcomer_count = row.newcomers.size / AGENCY_ID_BYTES;
-    memcpy(out->introducer, row.introducer, AGENCY_ID_BYTES), memcpy(out->told, row.told, HASH_BYTES);
+    memcpy(out->introducer, row.introducer, AGENCY_ID_BYTES);
+    memcpy(out->told, row.told, HASH_BYTES);
     if (!row.roster) {
         enum err err = membership_load(&out->membership, row.part);
         memcpy(out->id, out->membership.standing.group_id, HASH_BYTES);

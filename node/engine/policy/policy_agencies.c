@@ -12,15 +12,24 @@
 /* Writes rows that begin with their name: as a map by name in YAML, as a list in JSON. */
 static void named_write(struct json_out *json, const struct yaml_table *table, const void *rows, size_t size, size_t count,
                         bool yaml) {
-    yaml ? json_out_object(json) : json_out_array(json);
+    if (yaml)
+        json_out_object(json);
+    else
+        json_out_array(json);
     for (const char *name = rows; count > 0; name += size, count--) {
         if (yaml) json_out_key(json, name);
         json_out_object(json);
-        if (!yaml) json_out_key(json, "name"), json_out_text(json, name);
+        if (!yaml) {
+            json_out_key(json, "name");
+            json_out_text(json, name);
+        }
         yaml_table_write(json, table, name, yaml);
         json_out_object_end(json);
     }
-    yaml ? json_out_object_end(json) : json_out_array_end(json);
+    if (yaml)
+        json_out_object_end(json);
+    else
+        json_out_array_end(json);
 }
 
 /* --- authorities --- */
@@ -241,7 +250,10 @@ static void quorum_write(struct json_out *json, const void *record, bool yaml) {
     buf_put_format(&text, "%u of [", introductions->accept);
     for (size_t i = 0; i < introductions->by.count; i++) buf_put_format(&text, "%s%s", i ? ", " : "", introductions->by.names[i]);
     buf_put_text(&text, "]");
-    introductions->accept > 0 ? json_out_string(json, bytes_of_buf(&text)) : json_out_null(json);
+    if (introductions->accept > 0)
+        json_out_string(json, bytes_of_buf(&text));
+    else
+        json_out_null(json);
     buf_free(&text);
 }
 

@@ -105,7 +105,8 @@ const struct policy_errors *policy_errors_of(const struct policy_settings *setti
 /* Kinds with the same half-life share one name in the file. */
 static bool half_life_whole(struct yaml_tree *tree, const struct yaml_node *map, void *record) {
     unsigned *days = ((struct policy_score *)record)->half_life_days;
-    (void)tree, (void)map;
+    (void)tree;
+    (void)map;
     days[OBSERVABLE_IPV6] = days[OBSERVABLE_IPV4];
     days[OBSERVABLE_SHA1] = days[OBSERVABLE_SHA256] = days[OBSERVABLE_SHA512] = days[OBSERVABLE_MD5];
     return true;
@@ -138,7 +139,8 @@ static YAML_TABLE(errors_table, policy_errors, "bound for false reports", NULL,
                       DURATION("within", days, 1000, 30 * DAY_MS, .unit = DAY_MS, .json = "within_days"),
                   });
 
-/* --- never_block: which of MISP's warninglists hold values back from files that block (node/neverblock/collect.h reads them) --- */
+/* --- never_block: which of MISP's warninglists hold values back from files that block (node/neverblock/collect.h reads them)
+   --- */
 
 static const char *folder_problem(const char *text) {
     return *text == '/' ? NULL : "write the whole path of the folder that has a folder for each list";
@@ -192,7 +194,10 @@ static void refuse_write(struct json_out *json, const void *record, bool yaml) {
 
 static void flag_write(struct json_out *json, const void *record, bool yaml) {
     const struct policy_warninglists *lists = record;
-    yaml && lists->all ? json_out_text(json, "all") : lists_write(json, lists, false);
+    if (yaml && lists->all)
+        json_out_text(json, "all");
+    else
+        lists_write(json, lists, false);
 }
 
 static bool never_block_whole(struct yaml_tree *tree, const struct yaml_node *map, void *record) {
@@ -303,7 +308,8 @@ static void quorum_mask(char *text) {
         if (strncmp(list, " of [", 5) != 0 || *end != ']') continue;
         for (char *at = list; at < end; at++)
             if (*at == ',') *at = ';';
-        list[4] = '(', *end = ')';
+        list[4] = '(';
+        *end = ')';
     }
 }
 

@@ -16,6 +16,7 @@ const struct policy_facts *reading_facts(struct engine *engine, const struct pol
     if (!grant || facts->context.settings->exits[exit].world) return &reading;
     permission = (struct policy_permission){.object_id = grant->object_id, .handling = grant->codes, .verified = true};
     memcpy(permission.to, reading.reader.agency_id, AGENCY_ID_BYTES);
-    reading.context.permissions = &permission, reading.context.permission_count = 1;
+    reading.context.permissions = &permission;
+    reading.context.permission_count = 1;
     return &reading;
 }

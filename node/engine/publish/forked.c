@@ -125,7 +125,10 @@ static bool row_work(void *context, const char *key, struct bytes value) {
     for (uint32_t i = 0; i < row.items && work->err == OK; i++) {
         if (!object_at(work->engine, row.cursor + i, &item, &encoded)) continue;
         work->count++;
-        if (work->listed < FORKED_IDS_MAX) pack_write_str(&work->ids, item.id), work->listed++;
+        if (work->listed < FORKED_IDS_MAX) {
+            pack_write_str(&work->ids, item.id);
+            work->listed++;
+        }
         if (!work->done) continue;
         buf_put_u8(&work->publication.box, 0);
         buf_put_u32(&work->publication.box, (uint32_t)encoded.size);
@@ -176,7 +179,8 @@ enum err forked_ask(struct engine *engine, struct client *client, const struct f
     if (err == OK) err = buf_result(&body);
     store_batch_free(work.done);
     publisher_drop(engine, &work.publication);
-    buf_free(&work.readers), buf_free(&work.ids);
+    buf_free(&work.readers);
+    buf_free(&work.ids);
     if (err == OK) return server_document(client, frame->tag, &body);
     buf_free(&body);
     return server_refuse(client, err, "the objects after the fork were not published: %s; try again", err_text(err));

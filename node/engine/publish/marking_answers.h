@@ -1,5 +1,5 @@
-/* marking_answers: the engine's part in the operator's answers about unrecognised markings (node/formats/markings/answers.h). It serves
-   DIR/markings.yaml to processes that may not open files, and records the answers in the ledger. */
+/* marking_answers: the engine's part in the operator's answers about unrecognised markings (node/formats/markings/answers.h). It
+   serves DIR/markings.yaml to processes that may not open files, and records the answers in the ledger. */
 #ifndef NODE_MARKING_ANSWERS_H
 #define NODE_MARKING_ANSWERS_H
 

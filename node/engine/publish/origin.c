@@ -91,7 +91,8 @@ static void text_add(struct engine *engine, const struct publication *publicatio
     /* Anyone who guesses a value can derive such an id, so objects that the user may not read are ignored. */
     if (named && !reads) return;
     texts->other = view->cursor;
-    texts->tlp = view->item.tlp, texts->reads = reads;
+    texts->tlp = view->item.tlp;
+    texts->reads = reads;
     snprintf(texts->id, sizeof texts->id, "%.*s", (int)view->item.id.size, (const char *)view->item.id.data);
     memcpy(texts->author, view->author, AGENCY_ID_BYTES);
 }
@@ -182,9 +183,10 @@ bool origin_refuses(struct engine *engine, const struct publication *publication
     if (row ? publication->references.size == 0 : count == 0 && !(flags & CONTROL_ITEM_CONVERTED) && !stixid_named(item->id))
         return false;
     if (nobodys(item)) return false;
-    if (row)
-        texts_find(engine, publication, item, item->id, cursors, count, &texts), texts_of_row(engine, publication, item, &texts);
-    else
+    if (row) {
+        texts_find(engine, publication, item, item->id, cursors, count, &texts);
+        texts_of_row(engine, publication, item, &texts);
+    } else
         texts_all(engine, publication, item, flags, cursors, count, &texts);
     if (texts.other == 0 || (texts.own != 0 && (texts.replicated || texts.own < texts.other))) return false;
     if (origin_catalogue(engine, item) || created_here(engine, item) || permitted(engine, publication, &texts)) return false;

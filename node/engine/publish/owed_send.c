@@ -123,10 +123,13 @@ static bool row_first(void *context, const char *key, struct bytes value) {
 static bool row_read(struct owed_sending *sending, struct owed_row *row) {
     if (!owed_row_read(row, bytes_of_buf(&sending->row)) || row->runs.left == 0) return false;
     free(sending->runs);
-    sending->run_count = row->runs.left / 16, sending->run = 0;
+    sending->run_count = row->runs.left / 16;
+    sending->run = 0;
     sending->runs = calloc(sending->run_count, sizeof *sending->runs);
-    for (size_t i = 0; sending->runs && i < sending->run_count; i++)
-        sending->runs[i].from = cursor_u64(&row->runs), sending->runs[i].until = cursor_u64(&row->runs);
+    for (size_t i = 0; sending->runs && i < sending->run_count; i++) {
+        sending->runs[i].from = cursor_u64(&row->runs);
+        sending->runs[i].until = cursor_u64(&row->runs);
+    }
     return sending->runs != NULL;
 }
 
@@ -211,7 +214,8 @@ static enum err item_send(struct engine *engine, struct bytes encoded) {
     if (err == ERR_NOT_FOUND) return OK;
     if (err == OK) err = items_copy(engine, &sending->publication, encoded, &verdict);
     if (err != OK) return err;
-    sending->taken += verdict.err == OK, sending->sent += verdict.err == OK;
+    sending->taken += verdict.err == OK;
+    sending->sent += verdict.err == OK;
     if (verdict.err == OK || verdict.err == ERR_EXISTS) return OK;
     if (sending->refused++ == 0) snprintf(sending->refused_why, sizeof sending->refused_why, "%s", verdict.reason);
     return OK;

@@ -16,7 +16,11 @@ static bool text_take(char *out, size_t size, struct bytes text) {
 
 bool sender_take(struct sender *out, const struct ask_publish *asked) {
     *out = (struct sender){.set = true, .exit = POLICY_LOCAL, .labels = SENDER_ALL, .scope = {.any = true}};
-    if (asked->exit) out->exit = asked->exit, out->labels = asked->labels, out->scope = asked->scope;
+    if (asked->exit) {
+        out->exit = asked->exit;
+        out->labels = asked->labels;
+        out->scope = asked->scope;
+    }
     return out->labels <= SENDER_ALL && text_take(out->own_source, sizeof out->own_source, asked->own_source) &&
            text_take(out->who, sizeof out->who, asked->who);
 }

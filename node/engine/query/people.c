@@ -159,8 +159,10 @@ static enum err page_before(struct engine *engine, uint64_t before, struct page 
     for (uint64_t step = 256; err == ERR_NOT_FOUND; step *= 4) {
         uint64_t from = before > step ? before - step : 1, at = from;
         struct page_head head, last = {0};
-        while (at < before && store_page_head(engine->store, at, &head) == OK && head.cursor < before)
-            last = head, at = head.cursor + head.item_count;
+        while (at < before && store_page_head(engine->store, at, &head) == OK && head.cursor < before) {
+            last = head;
+            at = head.cursor + head.item_count;
+        }
         if (last.item_count > 0) return store_page_at(engine->store, last.cursor, out);
         if (from == 1) return ERR_NOT_FOUND;
     }
@@ -187,7 +189,8 @@ static bool page_walk(struct walking *walking, const struct page *page) {
         uint64_t cursor = head.cursor + count - 1;
         if (cursor >= walking->before) continue;
         if (cursor <= walking->after) break;
-        walking->before = cursor, walking->looked++;
+        walking->before = cursor;
+        walking->looked++;
         if (object_view_of(engine, &view, &head, cursor, items[count - 1], &why) != OK ||
             !words_take(walking->words, view.item.text))
             continue;
@@ -212,11 +215,13 @@ enum err people_ask_newest(struct engine *engine, struct client *client, const s
     struct walking walking = {.looking = &looking, .selection = &selection, .words = &words};
     struct page page;
     const uint64_t before = ask->before, newest_cursor = last_cursor(engine) + 1;
-    walking.after = ask->after < newest_cursor ? ask->after : newest_cursor, walking.limit = ask->limit;
+    walking.after = ask->after < newest_cursor ? ask->after : newest_cursor;
+    walking.limit = ask->limit;
     struct person_wanted wanted;
     words_read(&words, ask->words);
     person_wanted_of(&wanted, ask->words);
-    words.person = wanted.person, words.named = wanted.named;
+    words.person = wanted.person;
+    words.named = wanted.named;
     if (walking.limit == 0 || walking.limit > SHOWN_MAX) walking.limit = SHOWN_MAX;
     walking.before = before == 0 || before > newest_cursor ? newest_cursor : before;
     enum err err = selection_read(&selection, client, NULL, ask->filter);
@@ -227,7 +232,8 @@ enum err people_ask_newest(struct engine *engine, struct client *client, const s
         struct page_head damaged;
         if (err == ERR_CORRUPT && store_page_head(engine->store, walking.before - 1, &damaged) == OK &&
             damaged.cursor < walking.before) {
-            walking.before = damaged.cursor, walking.looked++; /* the other pages are still good */
+            walking.before = damaged.cursor;
+            walking.looked++; /* the other pages are still good */
             continue;
         }
         if (err != OK) {

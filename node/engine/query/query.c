@@ -39,7 +39,8 @@ void query_object_body(struct engine *engine, struct buf *body, const struct obj
     }
     struct buf sighters = {0};
     const struct source_record *source = sources_record(engine, view->author);
-    told.trust = source ? source->trust : 100, told.voice = source ? source->voice : 0;
+    told.trust = source ? source->trust : 100;
+    told.voice = source ? source->voice : 0;
     sighting_totals(engine, &told.sightings, &sighters, view);
     told_counted_write(body, &told);
     body->failed = body->failed || sighters.failed;

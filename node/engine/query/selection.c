@@ -30,7 +30,8 @@ enum err selection_read(struct selection *out, struct client *client, const stru
 }
 
 void selection_free(struct selection *selection) {
-    filter_free(selection->own), filter_free(selection->asked);
+    filter_free(selection->own);
+    filter_free(selection->asked);
     selection->own = selection->asked = NULL;
 }
 
@@ -79,7 +80,8 @@ bool selection_matches(struct engine *engine, const struct selection *selection,
                                      .score = on_score,
                                      .context = &reader};
     if (selection_asks_score(selection)) {
-        buf_clear(&copy), buf_put(&copy, view->encoded);
+        buf_clear(&copy);
+        buf_put(&copy, view->encoded);
         if (copy.failed || item_decode(&item, bytes_of_buf(&copy)) != OK) return false;
         subject.item = &item;
     }

@@ -115,7 +115,8 @@ enum err subscription_ask_add(struct engine *engine, struct client *client, cons
     struct store_batch *batch = made ? store_batch_new(engine->store) : NULL;
     if (!batch) err = ERR_MEMORY;
     if (batch) {
-        made->tlp_max = ask->tlp_max, made->exit = ask->exit;
+        made->tlp_max = ask->tlp_max;
+        made->exit = ask->exit;
         made->created_ms = engine_wall_ms(engine);
         made->at = (struct fetch_position){ask->from_start ? 0 : last_cursor(engine), tombstones_of(engine)->last};
         made->high = made->at.cursor;

@@ -67,7 +67,9 @@ static void made_here(struct engine *engine, const struct kept_subscription *kep
     struct access_line taker;
     uint64_t before = 0;
     if (!made) return;
-    made->tlp_max = kept->tlp_max, made->exit = kept->exit, made->created_ms = kept->created_ms;
+    made->tlp_max = kept->tlp_max;
+    made->exit = kept->exit;
+    made->created_ms = kept->created_ms;
     if (store_cursor_at(engine->store, kept->created_ms * 1000, &before) != OK) before = 0;
     made->at = (struct fetch_position){before, tombstones_of(engine)->last};
     made->high = before;

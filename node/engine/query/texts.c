@@ -8,7 +8,8 @@
 /* Full-text search: for names in other spellings, and for words that are in no index. */
 
 static void cursor_note(void *context, const struct page_head *head, uint64_t cursor, struct bytes encoded) {
-    (void)head, (void)encoded;
+    (void)head;
+    (void)encoded;
     buf_put_u64(context, cursor);
 }
 

@@ -72,7 +72,10 @@ static void files_send_all(struct engine *engine, unsigned files) {
 }
 
 void watch_files(struct engine *engine, unsigned changed) {
-    if (changed & 1u << ACCESS_TOKENS) group_names_tokens(engine), files_send_all(engine, CONTROL_WATCH_TOKENS);
+    if (changed & 1u << ACCESS_TOKENS) {
+        group_names_tokens(engine);
+        files_send_all(engine, CONTROL_WATCH_TOKENS);
+    }
     if (changed & 1u << ACCESS_CLIENTS) files_send_all(engine, CONTROL_WATCH_CLIENTS);
 }
 
@@ -97,7 +100,8 @@ static enum err files_again(struct engine *engine, struct client *client, const 
 }
 
 enum err watch_held(struct engine *engine, struct client *client, const struct frame *frame) {
-    (void)engine, (void)frame;
+    (void)engine;
+    (void)frame;
     watching_of(client)->unsaid -= watching_of(client)->unsaid > 0;
     return OK;
 }

@@ -29,7 +29,8 @@ static enum err passed_on_copy(struct evidence_copy *copy, const struct item *it
     if (err != OK) return err;
     memcpy(copy->via, copy->agency_id, AGENCY_ID_BYTES);
     memcpy(copy->agency_id, facts.object.entry.agency_id, AGENCY_ID_BYTES);
-    copy->proof = share.object, copy->permission = share.permission;
+    copy->proof = share.object;
+    copy->permission = share.permission;
     return OK;
 }
 
@@ -51,12 +52,15 @@ enum err evidence_copy_make(struct engine *engine, uint64_t cursor, struct buf *
         const enum err proved = prove_item(engine, cursor, &proof, &facts);
         if (proved == OK)
             copy.proof = bytes_of_buf(&proof);
-        else
-            copy.item = bytes_of_buf(&kept), copy.problem = bytes_of_text(err_text(proved));
+        else {
+            copy.item = bytes_of_buf(&kept);
+            copy.problem = bytes_of_text(err_text(proved));
+        }
     }
     if (err == OK) err = evidence_copy_write(out, &copy);
     if (kept.failed) err = ERR_MEMORY;
-    buf_free(&proof), buf_free(&kept);
+    buf_free(&proof);
+    buf_free(&kept);
     return err;
 }
 
@@ -182,7 +186,8 @@ void holds_keep(struct engine *engine, struct store_batch *batch, const struct r
         memcpy(&leaving, keeping->data + at, sizeof leaving);
         enum err err = copy_keep(engine, batch, leaving.number, leaving.cursor);
         if (err != OK) engine_fail(engine, 5, "evidence cannot be kept: %s", err_text(err));
-        put_be64(gone + 1, engine_wall_ms(engine)), put_be64(number, leaving.number);
+        put_be64(gone + 1, engine_wall_ms(engine));
+        put_be64(number, leaving.number);
         copy_name(name, "gone", leaving.number, leaving.cursor);
         store_batch_meta(batch, name, bytes_of(gone, sizeof gone));
         kept_name(name, head.node_id, place->holder);

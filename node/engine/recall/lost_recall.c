@@ -47,14 +47,19 @@ bool lost_recall_block(struct engine *engine, uint64_t mark, uint8_t node_id[sta
     struct buf value = {0};
     snprintf(name, sizeof name, RECALLED "%016llx", (unsigned long long)mark);
     bool known = (mark & MARK_BIT) != 0 && store_meta(engine->store, name, &value) == OK && value.size == BLOCK_KEY;
-    if (known) memcpy(node_id, value.data, NODE_ID_BYTES), *block = get_be64(value.data + NODE_ID_BYTES);
+    if (known) {
+        memcpy(node_id, value.data, NODE_ID_BYTES);
+        *block = get_be64(value.data + NODE_ID_BYTES);
+    }
     buf_free(&value);
     return known;
 }
 
 void lost_recall_note(struct buf *noted, const struct page_head *head, uint64_t cursor, uint64_t id_mark) {
-    buf_put_raw(noted, head->node_id, NODE_ID_BYTES), buf_put_u64(noted, head->seq);
-    buf_put_u32(noted, head->item_first + (uint32_t)(cursor - head->cursor)), buf_put_u64(noted, id_mark);
+    buf_put_raw(noted, head->node_id, NODE_ID_BYTES);
+    buf_put_u64(noted, head->seq);
+    buf_put_u32(noted, head->item_first + (uint32_t)(cursor - head->cursor));
+    buf_put_u64(noted, id_mark);
 }
 
 static int note_compare(const void *a, const void *b) { return memcmp(a, b, NOTE_BYTES); }
@@ -85,7 +90,9 @@ static void waiting_put(struct engine *engine, struct store_batch *batch, const 
     hex_encode(hex, bytes_of(lost->node_id, NODE_ID_BYTES));
     snprintf(name, sizeof name, WAITING "%s/%016llx/%08x", hex, (unsigned long long)block,
              (unsigned)(store_id_mark(engine->store, text) & UINT32_MAX));
-    buf_put_raw(&value, by, NODE_ID_BYTES), buf_put(&value, text), buf_put_u64(&value, seq);
+    buf_put_raw(&value, by, NODE_ID_BYTES);
+    buf_put(&value, text);
+    buf_put_u64(&value, seq);
     if (value.failed)
         engine_fail(engine, 5, "out of memory for a recall");
     else
@@ -106,11 +113,14 @@ static enum err block_make(struct engine *engine, struct store_batch *batch, con
     enum err err = lost_recall_write(&text, &lost);
     if (err == OK) err = tell(engine, batch, bytes_of_buf(&text));
     if (err == OK) waiting_put(engine, batch, engine->node_id, 0, &lost, recall->block, bytes_of_buf(&text));
-    buf_put_raw(&key, node_id, NODE_ID_BYTES), buf_put_u64(&key, recall->block);
+    buf_put_raw(&key, node_id, NODE_ID_BYTES);
+    buf_put_u64(&key, recall->block);
     snprintf(name, sizeof name, RECALLED "%016llx", (unsigned long long)lost_recall_mark(engine, node_id, recall->block));
     if (err == OK) err = buf_result(&key);
     if (err == OK) store_batch_meta(batch, name, bytes_of_buf(&key));
-    buf_free(&body), buf_free(&text), buf_free(&key);
+    buf_free(&body);
+    buf_free(&text);
+    buf_free(&key);
     return err;
 }
 
@@ -141,7 +151,8 @@ void lost_recall_make(struct engine *engine, struct buf *noted, enum recall_caus
     }
     if (batch) store_commit(engine->store, batch, 0);
     if (err != OK) engine_event(engine, LOG_RECALL_FAILED, NULL, "a recall could not be sent to all partners: %s", err_text(err));
-    buf_free(noted), buf_free(&object);
+    buf_free(noted);
+    buf_free(&object);
 }
 
 /* --- carrying out --- */
@@ -167,7 +178,8 @@ struct looking {
 
 static void wait_for(struct engine *engine, const uint8_t *node_id, uint64_t block) {
     struct buf *blocks = &recalls_of(engine)->lost_blocks;
-    buf_put_raw(blocks, node_id, NODE_ID_BYTES), buf_put_u64(blocks, block);
+    buf_put_raw(blocks, node_id, NODE_ID_BYTES);
+    buf_put_u64(blocks, block);
     if (blocks->failed) engine_fail(engine, 5, "out of memory for a recall");
 }
 
@@ -245,7 +257,8 @@ void lost_recall_work(struct engine *engine) {
         withdraw_commit(engine, looking.batch);
         return;
     }
-    recalls->lost_due = false, recalls->lost_again_ms = now_ms + AGAIN_MS;
+    recalls->lost_due = false;
+    recalls->lost_again_ms = now_ms + AGAIN_MS;
 }
 
 bool lost_recall_waits(const struct engine *engine) { return recalls_of(engine)->lost_due; }

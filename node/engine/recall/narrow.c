@@ -54,7 +54,8 @@ static bool block_left_out(struct engine *engine, const struct publication *publ
     if (entry_parse(&entry, bytes_of_buf(&engine->scratch_entry)) != OK || block_body_read(&body, entry.body) != OK) return false;
     if (!same || narrowing->asked_epoch != body.epoch_seq)
         narrowing->left_out = epoch_left_out(engine, publication, body.epoch_seq);
-    narrowing->asked_block = block, narrowing->asked_epoch = body.epoch_seq;
+    narrowing->asked_block = block;
+    narrowing->asked_epoch = body.epoch_seq;
     memcpy(narrowing->asked_audience, publication->audience.key, HASH_BYTES);
     return narrowing->left_out;
 }
@@ -123,7 +124,8 @@ void narrow_keep(struct engine *engine, struct store_batch *batch, uint64_t bloc
 
 static bool count_one(void *context, const char *key, struct bytes value) {
     struct narrowing *narrowing = context;
-    (void)key, (void)value;
+    (void)key;
+    (void)value;
     narrowing->blocks++;
     return true;
 }

@@ -24,7 +24,8 @@ static bool over(const void *context, struct bytes value) {
 enum err notices_load(struct engine *engine) {
     struct records *records = notices(engine);
     const uint64_t now_ms = engine_wall_ms(engine);
-    records->max = RECORDS_MAX, records->each_max = EACH_MAX;
+    records->max = RECORDS_MAX;
+    records->each_max = EACH_MAX;
     enum err err = records_load(records, engine->store, "secret/notice/", engine->agency_id);
     struct store_batch *batch = err == OK ? store_batch_new(engine->store) : NULL;
     for (size_t i = records->count; batch && i > 0; i--)

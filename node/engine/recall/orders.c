@@ -52,7 +52,8 @@ static size_t find(const struct engine *engine, struct bytes object_id, struct o
 
 static bool over(const void *context, struct bytes value) {
     struct order order;
-    (void)context, (void)value;
+    (void)context;
+    (void)value;
     return !order_read(&order, value) || order.done.size > 0; /* the oldest first */
 }
 
@@ -85,7 +86,8 @@ void orders_give(struct engine *engine, struct store_batch *batch, struct bytes 
 
 /* Format: modified (8 bytes), size of the id (2), id. */
 void orders_note(struct buf *objects, const struct item *item) {
-    buf_put_u64(objects, item->modified_ms), buf_put_u16(objects, (uint16_t)item->id.size);
+    buf_put_u64(objects, item->modified_ms);
+    buf_put_u16(objects, (uint16_t)item->id.size);
     buf_put(objects, item->id);
 }
 
@@ -157,7 +159,8 @@ static bool carry_out(struct engine *engine, const struct order *order) {
     bool none = err == OK && task.item_count == 0;
     if (err == OK && !none && recalls->left_count < RECALLS_LEFT_MAX) {
         buf_put(&task.reason, order->reason);
-        task.active = true, task.objects = 1;
+        task.active = true;
+        task.objects = 1;
         returning_keep(engine, &noted);
         recalls->left[recalls->left_count++] = task; /* recall_ask_pump finishes it */
         return false;

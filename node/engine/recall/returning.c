@@ -136,7 +136,10 @@ void returning_lift(struct engine *engine, struct bytes id) {
 static bool row_load(void *context, const char *key, struct bytes value) {
     struct engine *engine = context;
     struct returning_row row = {.mark = strtoull(key + strlen(PREFIX), NULL, 16), .barred = value.size == VALUE_BYTES};
-    if (row.barred) row.modified_ms = get_be64(value.data), row.said = get_be64(value.data + 8);
+    if (row.barred) {
+        row.modified_ms = get_be64(value.data);
+        row.said = get_be64(value.data + 8);
+    }
     if (row.mark != 0 && row_put(&recalls_of(engine)->returning, &row) != OK)
         engine_fail(engine, 5, "out of memory for the list of recalled objects");
     return !engine->stopping;

@@ -16,7 +16,10 @@ void server_later(struct client *client, uint64_t tag, client_go_on *go_on) {
 
 void server_answer(struct client *client, enum frame_type type, uint64_t tag, struct bytes body) {
     const bool last = type == FRAME_ANSWER_DONE || type == FRAME_ANSWER_ERROR;
-    if (last && tag == client->tag) client->later = false, client->go_on = NULL;
+    if (last && tag == client->tag) {
+        client->later = false;
+        client->go_on = NULL;
+    }
     if (channel_queue(&client->channel, type, tag, body) != OK) client->closing = true;
 }
 

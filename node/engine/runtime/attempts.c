@@ -66,7 +66,10 @@ static void ended(struct attempts *attempts, uint32_t link, enum reach reach, st
         struct attempt *attempt = &attempts->list[i];
         bool was_open = attempt->open == link;
         if (!was_open && attempt->trying != link) continue;
-        was_open ? (attempt->open = 0) : (attempt->trying = 0);
+        if (was_open)
+            (attempt->open = 0);
+        else
+            (attempt->trying = 0);
         if (attempt->open) return; /* a redundant link ended */
         attempt->ended = was_open;
         attempt->ended_ms = now_ms;

@@ -1,5 +1,5 @@
-/* clock_check: whether this node's clock is confirmed. The core decides (gossip/core/clocks.h). This module queries the core, reports
-   the result to the operator, and keeps it across restarts. */
+/* clock_check: whether this node's clock is confirmed. The core decides (gossip/core/clocks.h). This module queries the core,
+   reports the result to the operator, and keeps it across restarts. */
 #ifndef NODE_CLOCK_CHECK_H
 #define NODE_CLOCK_CHECK_H
 

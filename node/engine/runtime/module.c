@@ -17,7 +17,10 @@ static enum err state_new(struct states *states, const struct module_state *stat
 }
 
 static void state_free(struct states *states, const struct module_state *state) {
-    if (state->bytes > 0) free(states->slots[*state->slot]), states->slots[*state->slot] = NULL;
+    if (state->bytes > 0) {
+        free(states->slots[*state->slot]);
+        states->slots[*state->slot] = NULL;
+    }
 }
 
 enum err modules_new(struct engine *engine, const struct modules *modules) {

@@ -33,8 +33,10 @@ const struct request *request_find(const struct request *table, const struct fra
     if (table->type != 0 && table->verb && pack_read_array(&reader) > 0) {
         if (is_text(&reader))
             verb = pack_read_str(&reader);
-        else
-            snprintf(number, sizeof number, "%llu", (unsigned long long)pack_read_uint(&reader)), verb = bytes_of_text(number);
+        else {
+            snprintf(number, sizeof number, "%llu", (unsigned long long)pack_read_uint(&reader));
+            verb = bytes_of_text(number);
+        }
     }
     for (; table->type != 0; table++)
         if (table->type == frame->type && (!table->verb || bytes_equal_text(verb, table->verb))) return table;
@@ -45,7 +47,10 @@ const struct request *request_find(const struct request *table, const struct fra
 static void about_add(char out[static REQUEST_ABOUT_BYTES], struct bytes text) {
     size_t at = strlen(out), room = REQUEST_ABOUT_BYTES - at;
     if (text.size == 0 || room < 2) return;
-    if (at > 0) out[at++] = ' ', room--;
+    if (at > 0) {
+        out[at++] = ' ';
+        room--;
+    }
     if (text.size >= room) {
         text.size = room - 1;
         while (text.size > 0 && (text.data[text.size] & 0xc0) == 0x80) text.size--;
@@ -59,6 +64,11 @@ void request_about(char out[static REQUEST_ABOUT_BYTES], const struct request *r
     uint32_t fields = pack_read_array(&reader),
              names = request->flags & REQUEST_NAMES ? fields : (request->flags & REQUEST_NAME) != 0;
     out[0] = 0;
-    if (request->verb && fields-- > 0) is_text(&reader) ? (void)pack_read_str(&reader) : (void)pack_read_uint(&reader);
+    if (request->verb && fields-- > 0) {
+        if (is_text(&reader))
+            (void)pack_read_str(&reader);
+        else
+            (void)pack_read_uint(&reader);
+    }
     for (uint32_t i = 0; i < fields && i < names && is_text(&reader); i++) about_add(out, pack_read_str(&reader));
 }

@@ -1,5 +1,6 @@
-/* runtime: the state and services that all modules of the engine share. Each module's own state is declared in its header (state.h).
-   engine.c starts the engine and runs its loop, engine_frames.c handles the other processes' frames, engine_act.c carries out the core's actions. */
+/* runtime: the state and services that all modules of the engine share. Each module's own state is declared in its header
+   (state.h). engine.c starts the engine and runs its loop, engine_frames.c handles the other processes' frames, engine_act.c
+   carries out the core's actions. */
 #ifndef NODE_RUNTIME_H
 #define NODE_RUNTIME_H
 

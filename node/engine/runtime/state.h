@@ -1,5 +1,5 @@
-/* state: gives a module its own struct in each engine, or in each connection to the control socket, without a member of struct engine or
-   struct client. The module declares the state in its header, and its row in node/engine/modules.c names it:
+/* state: gives a module its own struct in each engine, or in each connection to the control socket, without a member of struct
+   engine or struct client. The module declares the state in its header, and its row in node/engine/modules.c names it:
 
        struct turns { ... };
        MODULE_STATE(turns);                     declares  struct turns *turns_of(engine)
@@ -26,7 +26,8 @@ struct states {
 #define CLIENT_STATE(T) STATE_ACCESSOR(client, T, T)
 /* For a struct that several modules use: MODULE_STATE_AS(share_rows, records) declares struct records *share_rows_of(engine). */
 #define MODULE_STATE_AS(name, T) STATE_ACCESSOR(engine, name, T)
-/* For a struct that the module allocates and frees itself, with T_set(engine, state); null until then. Its row says LATE_STATE(T). */
+/* For a struct that the module allocates and frees itself, with T_set(engine, state); null until then. Its row says
+   LATE_STATE(T). */
 #define MODULE_LATE_STATE(T)                                                                                                       \
     MODULE_STATE(T);                                                                                                               \
     static inline struct T *T##_set(struct engine *engine, struct T *state) {                                                      \

@@ -44,7 +44,8 @@ static void clause_put(const struct engine *engine, struct document_rows *clause
                  KEY("kinds", words_join(&kinds, clause->kinds, clause->kind_count)), KEY("label_max", tlp_name(clause->label_max)),
                  KEY("purposes", words_join(&purposes, clause->purposes, clause->purpose_count)),
                  KEY("reshare", agreement_reshare_name(clause->reshare)), KEY("retention", retention), PARTY("to", clause->to));
-    buf_free(&kinds), buf_free(&purposes);
+    buf_free(&kinds);
+    buf_free(&purposes);
 }
 
 static enum err known_send(struct engine *engine, struct client *client, const struct frame *frame,
@@ -65,7 +66,9 @@ static enum err known_send(struct engine *engine, struct client *client, const s
           state->ended_ms ? PARTY("ended_by", state->ended_by) : KEY("ended_by", ""), KEY("equivalences", &levels),
           KEY_TIME("from", agreement->from_ms), KEY_HEX("id", known->id, HASH_BYTES), KEY("parties", &parties),
           KEY("state", state_of(engine, known)), KEY("title", agreement->title), KEY_TIME("until", agreement->until_ms));
-    buf_free(&clauses.values), buf_free(&levels.values), buf_free(&parties.values);
+    buf_free(&clauses.values);
+    buf_free(&levels.values);
+    buf_free(&parties.values);
     return OK;
 }
 

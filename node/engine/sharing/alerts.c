@@ -76,7 +76,8 @@ static void alert_receive(struct engine *engine, struct store_batch *batch, cons
 
 static bool was_seen(const struct engine *engine, const uint8_t author[static AGENCY_ID_BYTES], struct bytes id) {
     struct alert_row row = {.receipt = {.id = id}}, held;
-    memcpy(row.receipt.author, author, AGENCY_ID_BYTES), memcpy(row.agency_id, engine->agency_id, AGENCY_ID_BYTES);
+    memcpy(row.receipt.author, author, AGENCY_ID_BYTES);
+    memcpy(row.agency_id, engine->agency_id, AGENCY_ID_BYTES);
     return topic_find(engine, &topic_alerts, &row, &held) != SIZE_MAX && held.receipt.seen_ms != 0;
 }
 
@@ -99,7 +100,8 @@ enum err alert_seen(struct engine *engine, struct client *client, const struct f
     if (!bytes_equal_text(view.item.type, ALERT_TYPE))
         return server_refuse(client, ERR_DENIED, "%.*s is not an alert", (int)id.size, (const char *)id.data);
     const bool own = memcmp(view.author, engine->agency_id, AGENCY_ID_BYTES) == 0;
-    memcpy(row.receipt.author, view.author, AGENCY_ID_BYTES), memcpy(row.agency_id, engine->agency_id, AGENCY_ID_BYTES);
+    memcpy(row.receipt.author, view.author, AGENCY_ID_BYTES);
+    memcpy(row.agency_id, engine->agency_id, AGENCY_ID_BYTES);
     size_t at = topic_find(engine, &topic_alerts, &row, &held);
     row.receipt.received_ms = view.head.arrived_ms;
     row.receipt.seen_ms = at != SIZE_MAX && held.receipt.seen_ms ? held.receipt.seen_ms : engine_wall_ms(engine);
@@ -129,12 +131,14 @@ SCHEMA(alert_noted, UINT(cursor), BOOL(urgent));
 
 enum err alerts_load(struct engine *engine) {
     struct records *noted = noted_alert_rows_of(engine);
-    noted->each_max = ALERT_EACH_MAX, noted->max = RECORDS_MAX;
+    noted->each_max = ALERT_EACH_MAX;
+    noted->max = RECORDS_MAX;
     return records_load(noted, engine->store, "secret/alert/", engine->agency_id);
 }
 
 static bool may_go(const void *context, struct bytes value) {
-    (void)context, (void)value;
+    (void)context;
+    (void)value;
     return true;
 }
 

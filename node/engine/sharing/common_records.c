@@ -113,13 +113,22 @@ static void records_each(struct engine *engine, bool news, common_record_visit *
     }
     buf_free(&value);
     group_copies(engine, &visitor);
-    each.kind = KIND_PERMISSION, topic_copies(engine, &topic_permissions, each_visit, &each);
-    each.kind = KIND_INQUIRY, topic_copies(engine, &topic_inquiries, each_visit, &each);
-    if (!news) each.kind = KIND_SIGHTING, topic_copies(engine, &topic_sightings, each_visit, &each);
-    each.kind = KIND_ORDER, orders_each(engine, each_visit, &each);
-    each.kind = KIND_BLOCK, sister_blocks_each(engine, &visitor);
-    each.kind = KIND_PIN, topic_copies(engine, &topic_pins, each_visit, &each);
-    each.kind = KIND_ACCESS, topic_copies(engine, &topic_access, each_visit, &each);
+    each.kind = KIND_PERMISSION;
+    topic_copies(engine, &topic_permissions, each_visit, &each);
+    each.kind = KIND_INQUIRY;
+    topic_copies(engine, &topic_inquiries, each_visit, &each);
+    if (!news) {
+        each.kind = KIND_SIGHTING;
+        topic_copies(engine, &topic_sightings, each_visit, &each);
+    }
+    each.kind = KIND_ORDER;
+    orders_each(engine, each_visit, &each);
+    each.kind = KIND_BLOCK;
+    sister_blocks_each(engine, &visitor);
+    each.kind = KIND_PIN;
+    topic_copies(engine, &topic_pins, each_visit, &each);
+    each.kind = KIND_ACCESS;
+    topic_copies(engine, &topic_access, each_visit, &each);
 }
 
 void common_records_each(struct engine *engine, common_record_visit *visit, void *context) {
@@ -230,7 +239,9 @@ static bool telling_begin(struct telling *telling, struct engine *engine) {
 
 static void telling_end(struct telling *telling) {
     for (uint32_t i = 0; telling->pages && i < telling->page_count; i++) buf_free(&telling->pages[i]);
-    free(telling->pages), free(telling->counts), free(telling->hashes);
+    free(telling->pages);
+    free(telling->counts);
+    free(telling->hashes);
 }
 
 /* Sends to this agency's nodes only. */
@@ -271,7 +282,8 @@ static void news_tell(struct engine *engine, bool alone) {
         engine_notice(engine, "other nodes of this agency cannot be told of a change: the queue is full");
     if (telling.hash_count > 1) qsort(telling.hashes, telling.hash_count, sizeof *telling.hashes, compare);
     free(records->known);
-    records->known = telling.hashes, records->known_count = telling.hash_count;
+    records->known = telling.hashes;
+    records->known_count = telling.hash_count;
     telling.hashes = NULL;
     records->begun = true;
     telling_end(&telling);
@@ -347,7 +359,8 @@ static void page_note(struct common_records *records, const struct common_page *
     for (size_t i = 0; i < ANSWERS && (!place || place->number != page->answer); i++)
         if (records->answers[i].number == page->answer || (!place && records->answers[i].number == 0)) place = &records->answers[i];
     if (!place) memset(place = &records->answers[page->answer % ANSWERS], 0, sizeof *place);
-    place->number = page->answer, place->pages = (uint32_t)page->pages;
+    place->number = page->answer;
+    place->pages = (uint32_t)page->pages;
     place->here += !(place->page_here[at] & bit);
     place->page_here[at] |= bit;
     if (place->here == place->pages) records->complete = true;
@@ -407,7 +420,8 @@ enum err common_records_load(struct engine *engine) {
     if (err == OK) err = sister_blocks_load(engine);
     if (err != OK) return err;
     agreements_of(engine)->awaited = records->joined = dir_read(&file, engine->settings.dir, DIR_JOINED, FILE_MAX) != ERR_NOT_FOUND;
-    records->again = true, records->pause_ms = ASK_BACK_MS;
+    records->again = true;
+    records->pause_ms = ASK_BACK_MS;
     buf_free(&file);
     return OK;
 }
@@ -509,7 +523,8 @@ bool common_records_tick(struct engine *engine, uint64_t monotonic_ms) {
     if (records->joined) joined_look(engine);
     if (common_records_due(engine)) {
         records->again = recalls_of(engine)->orders_told = false;
-        records->facts_seen = engine->facts_changes, records->looked_ms = monotonic_ms;
+        records->facts_seen = engine->facts_changes;
+        records->looked_ms = monotonic_ms;
         if (direct_news(engine)) records->direct_seen = publisher_of(engine)->durable;
         news_tell(engine, alone);
     }

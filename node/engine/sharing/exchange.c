@@ -23,12 +23,18 @@ enum err exchange_load(struct engine *engine) {
 
 void exchange_free(struct engine *engine) {
     struct exchanges *exchanges = exchanges_of(engine);
-    records_free(permission_rows_of(engine)), records_free(share_rows_of(engine)), records_free(noted_alert_rows_of(engine)),
-        records_free(pin_rows_of(engine)), records_free(access_rows_of(engine));
-    records_free(sighting_rows_of(engine)), records_free(inquiry_rows_of(engine)), records_free(alert_rows_of(engine));
+    records_free(permission_rows_of(engine));
+    records_free(share_rows_of(engine));
+    records_free(noted_alert_rows_of(engine));
+    records_free(pin_rows_of(engine));
+    records_free(access_rows_of(engine));
+    records_free(sighting_rows_of(engine));
+    records_free(inquiry_rows_of(engine));
+    records_free(alert_rows_of(engine));
     recall_task_free(&exchanges->withdrawn);
     buf_free(&exchanges->withdrawn_rows);
-    recall_task_free(&exchanges->words), buf_free(&exchanges->words_of);
+    recall_task_free(&exchanges->words);
+    buf_free(&exchanges->words_of);
 }
 
 void exchange_kept(struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES], enum err err) {

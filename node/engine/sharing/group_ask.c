@@ -71,7 +71,8 @@ static enum err document_send(struct engine *engine, struct client *client, cons
     if (roster) {
         size_t needed = roster->threshold, votes = waiting(known->group, &needed);
         standing_of_roster(&facts, roster, known->id, false);
-        members = members_of(engine, known), changes = group_changes(engine, known->group);
+        members = members_of(engine, known);
+        changes = group_changes(engine, known->group);
         if (votes > 0) snprintf(change, sizeof change, "signed by %zu of %zu admins", votes, needed);
     }
     struct document_rows admins = names_of(engine, facts.admins, facts.admin_count);
@@ -86,7 +87,9 @@ static enum err document_send(struct engine *engine, struct client *client, cons
           KEY_IF(roster, KEY("originator", AGENCY(engine, roster->originator))), KEY("purpose", facts.purpose),
           KEY_TIME("starts", facts.starts_ms), KEY("state", phase_name(group_phase(known, engine_wall_ms(engine)))),
           KEY("threshold", facts.threshold), KEY("tlp_max", tlp_name(facts.ceiling)), KEY("version", facts.version));
-    buf_free(&admins.values), buf_free(&members.values), buf_free(&changes.values);
+    buf_free(&admins.values);
+    buf_free(&members.values);
+    buf_free(&changes.values);
     return OK;
 }
 

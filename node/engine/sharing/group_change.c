@@ -26,7 +26,8 @@ enum err group_change_apply(const struct group *group, struct roster *next, cons
 
 void group_change_read(struct group_change *out, const struct group *group, const struct group_version *version) {
     struct roster next, before;
-    out->kind = GROUP_SAME, out->count = 0;
+    out->kind = GROUP_SAME;
+    out->count = 0;
     if (roster_decode(&next, bytes_of_buf(&version->bytes)) != OK || !group_before(group, &next, &before)) return;
     if (next.closed) {
         if (!group->roster.closed) out->kind = GROUP_CLOSE;
@@ -59,9 +60,13 @@ void group_change_words(const struct engine *engine, const struct group *group, 
     buf_put_format(&said, " %s%s", change->kind == GROUP_ADD ? "to " : change->kind == GROUP_REMOVE ? "from " : "", name);
     snprintf(words, MATTER_CAUSE_BYTES, "%.*s", (int)said.size, said.data ? (const char *)said.data : "");
     /* A truncated command would make a different change. */
-    if (typed.size >= MATTER_COMMAND_BYTES) buf_clear(&typed), buf_put_format(&typed, "comity group show %s", name);
+    if (typed.size >= MATTER_COMMAND_BYTES) {
+        buf_clear(&typed);
+        buf_put_format(&typed, "comity group show %s", name);
+    }
     snprintf(command, MATTER_COMMAND_BYTES, "%.*s", (int)typed.size, typed.data ? (const char *)typed.data : "");
-    buf_free(&said), buf_free(&typed);
+    buf_free(&said);
+    buf_free(&typed);
 }
 
 bool group_version_signed(const struct group_version *version, const uint8_t agency_id[static AGENCY_ID_BYTES]) {
@@ -129,7 +134,10 @@ enum err group_change_sign(struct engine *engine, struct store_batch *batch, str
     memcpy(hash, group->hash, HASH_BYTES);
     *at = 0;
     enum err err = version_make(group, change, now_ms, &version, at);
-    if (err == OK) *at = change->count, err = group_take(group, engine->agency_id, bytes_of_buf(&version));
+    if (err == OK) {
+        *at = change->count;
+        err = group_take(group, engine->agency_id, bytes_of_buf(&version));
+    }
     *in_force = err == OK && memcmp(hash, group->hash, HASH_BYTES) != 0;
     if (*in_force) {
         group_changed(engine, batch, known, &before);

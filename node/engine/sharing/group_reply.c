@@ -49,7 +49,8 @@ static enum err removal_sign(struct engine *engine, struct store_batch *batch, s
     bool in_force;
     size_t at;
     if (!change) return ERR_MEMORY;
-    change->kind = GROUP_REMOVE, change->count = 1;
+    change->kind = GROUP_REMOVE;
+    change->count = 1;
     memcpy(change->ids[0], agency_id, AGENCY_ID_BYTES);
     enum err err = group_change_sign(engine, batch, known, change, at_ms, &at, &in_force);
     free(change);

@@ -28,7 +28,10 @@ uint64_t history_lacks(const struct engine *engine, const uint8_t **holder) {
     uint64_t here_ms = since_of(engine, engine->node_id), first_ms = UINT64_MAX;
     for (size_t i = 0; i < own->node_count; i++) {
         uint64_t since_ms = own->nodes[i].revoked ? UINT64_MAX : since_of(engine, own->nodes[i].id);
-        if (since_ms < first_ms) first_ms = since_ms, *holder = own->nodes[i].id;
+        if (since_ms < first_ms) {
+            first_ms = since_ms;
+            *holder = own->nodes[i].id;
+        }
     }
     return first_ms != UINT64_MAX && here_ms - first_ms > TOGETHER_MS ? here_ms : 0;
 }

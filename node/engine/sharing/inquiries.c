@@ -25,8 +25,10 @@ SCHEMA_SHORT(inquiry_row, ROW_FIELDS_BEFORE_MARKS, NULL, BOOL(head.of_us), FIXED
 /* The request's marks are on its item; the first marks received count. */
 static bool asked_take(struct topic_heard *heard, void *out) {
     struct inquiry_row *row = out;
-    if (row->tlp == TLP_NONE && row->marks.size == 0)
-        row->marks = heard->item->marks, row->tlp = inquiry_tlp_kept(heard->item->tlp);
+    if (row->tlp == TLP_NONE && row->marks.size == 0) {
+        row->marks = heard->item->marks;
+        row->tlp = inquiry_tlp_kept(heard->item->tlp);
+    }
     return true;
 }
 
@@ -34,7 +36,8 @@ static bool news_take(struct topic_heard *heard, void *out) {
     const struct inquiry_news *news = heard->message;
     struct inquiry_row *row = out;
     memcpy(row->inquiry.id, news->id, INQUIRY_ID_BYTES);
-    row->head.state = news->state, row->head.at_ms = news->at_ms;
+    row->head.state = news->state;
+    row->head.at_ms = news->at_ms;
     if (news->state != INQUIRY_CANCELLED) row->reason = news->reason;
     if (news->state <= INQUIRY_REFUSED) row->objects = news->objects;
     /* Stored only if the deadline runs from receipt, so that other rows keep the released version's format. */
@@ -48,8 +51,11 @@ static bool term_take(struct topic_heard *heard, void *out) {
     struct inquiry_row *row = out;
     memcpy(row->inquiry.id, term->id, INQUIRY_ID_BYTES);
     if (row->seen_ms == 0) row->seen_ms = term->seen_ms;
-    if (term->until_ms != 0 && term->at_ms > row->term_ms)
-        row->term_ms = term->at_ms, row->until_ms = term->until_ms, row->delay = term->reason;
+    if (term->until_ms != 0 && term->at_ms > row->term_ms) {
+        row->term_ms = term->at_ms;
+        row->until_ms = term->until_ms;
+        row->delay = term->reason;
+    }
     return true;
 }
 
@@ -186,8 +192,9 @@ static enum err asked_find(struct engine *engine, struct client *client, struct 
                            struct inquiry_row *row) {
     enum err err = inquiry_named(engine, client, id, at, row);
     if (err != OK) return err;
-    const char *why = row->head.of_us != of_us       ? of_us ? "that request is this agency's own: the other agency answers it"
-                                                             : "that request is another agency's: use `comity request refuse` instead"
+    const char *wrong_side = of_us ? "that request is this agency's own: the other agency answers it"
+                                   : "that request is another agency's: use `comity request refuse` instead";
+    const char *why = row->head.of_us != of_us       ? wrong_side
                       : states[row->head.state].over ? "that request was answered, refused or cancelled already"
                                                      : NULL;
     return why ? server_refuse(client, ERR_DENIED, "%s", why) : OK;

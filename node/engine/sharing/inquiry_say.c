@@ -76,7 +76,8 @@ static enum err send(struct engine *engine, struct client *client, const struct 
             engine_agency_name(engine, inquiry->asked), inquiry_kind_name(inquiry->kind));
     struct store_batch *batch = store_batch_new(engine->store);
     enum err err = topic_say(engine, batch, &said);
-    row->marks = bytes_of_buf(&said.encoded), row->tlp = inquiry_tlp_kept(row->tlp);
+    row->marks = bytes_of_buf(&said.encoded);
+    row->tlp = inquiry_tlp_kept(row->tlp);
     if (err == OK) err = topic_keep(engine, batch, &topic_inquiries, SIZE_MAX, engine->agency_id, row);
     err = topic_done(engine, client, batch, err, "the request was not sent");
     buf_free(&said.encoded);
@@ -118,8 +119,10 @@ static void reason_forget(struct engine *engine, struct store_batch *batch, cons
     struct inquiry_row wanted = {0}, row;
     struct inquiry_news news;
     if ((bytes_equal_text(item->type, INQUIRY_STATE_TYPE) && inquiry_news_read(&news, item->text)) ||
-        (bytes_equal_text(item->type, INQUIRY_CANCEL_TYPE) && inquiry_cancel_read(&news, item->text)))
-        memcpy(wanted.inquiry.id, news.id, INQUIRY_ID_BYTES), wanted.reason = news.reason;
+        (bytes_equal_text(item->type, INQUIRY_CANCEL_TYPE) && inquiry_cancel_read(&news, item->text))) {
+        memcpy(wanted.inquiry.id, news.id, INQUIRY_ID_BYTES);
+        wanted.reason = news.reason;
+    }
     size_t at = wanted.reason.size > 0 ? topic_find(engine, &topic_inquiries, &wanted, &row) : SIZE_MAX;
     if (at == SIZE_MAX || !bytes_equal(row.reason, wanted.reason)) return;
     row.reason = bytes_of(NULL, 0);
@@ -231,7 +234,8 @@ void inquiry_words_pump(struct engine *engine) {
     if (!task->active) {
         for (size_t at = 0; at + INQUIRY_ID_BYTES <= waiting->size; at += INQUIRY_ID_BYTES) words_find(engine, waiting->data + at);
         buf_free(waiting);
-        task->cause = RECALL_BY_AUTHOR, task->active = true;
+        task->cause = RECALL_BY_AUTHOR;
+        task->active = true;
         buf_put_text(&task->reason, "it was withdrawn");
     }
     recall_task_go_on(engine, task);

@@ -31,7 +31,11 @@ static bool grant_take(struct topic_heard *heard, void *row) {
 static bool withdrawal_take(struct topic_heard *heard, void *out) {
     const struct permit *withdrawal = heard->message;
     struct permission_row *row = out;
-    if (withdrawal->heard) row->head.state = PERMISSION_WITHDRAWN, row->permit.reason = before(heard)->reason, heard->to = NULL;
+    if (withdrawal->heard) {
+        row->head.state = PERMISSION_WITHDRAWN;
+        row->permit.reason = before(heard)->reason;
+        heard->to = NULL;
+    }
     /* The withdrawal does not apply to a newer grant. */
     return before(heard)->grant_id.size == 0 || bytes_equal(before(heard)->grant_id, withdrawal->grant_id);
 }
@@ -42,7 +46,8 @@ static void kept(struct engine *engine, struct store_batch *batch, size_t index,
     (void)heard;
     if (!topic_at(engine, &topic_permissions, index, &row) || row.head.state != PERMISSION_WITHDRAWAL_SENT || row.head.of_us)
         return;
-    row.permit.heard = true, row.permit.reason = bytes_of(NULL, 0);
+    row.permit.heard = true;
+    row.permit.reason = bytes_of(NULL, 0);
     memcpy(row.permit.grantee, engine->agency_id, AGENCY_ID_BYTES);
     engine->facts_changes++;
     struct topic_said said = {.type = PERMIT_WITHDRAW_TYPE, .message = &row.permit, .tlp = TLP_RED};
@@ -108,7 +113,8 @@ enum err permission_proof(struct engine *engine, struct buf *out, const uint8_t 
     struct proof_facts facts;
     uint64_t cursors[4];
     memcpy(wanted.permit.leaf, leaf, HASH_BYTES);
-    memcpy(wanted.head.other, author, AGENCY_ID_BYTES), memcpy(wanted.permit.reader, reader, AGENCY_ID_BYTES);
+    memcpy(wanted.head.other, author, AGENCY_ID_BYTES);
+    memcpy(wanted.permit.reader, reader, AGENCY_ID_BYTES);
     if (topic_find(engine, &topic_permissions, &wanted, &row) == SIZE_MAX || row.head.state != PERMISSION_GRANTED)
         return ERR_NOT_FOUND;
     if (row.permit.until_ms != 0 && row.permit.until_ms < engine_wall_ms(engine)) return ERR_EXPIRED;

@@ -71,7 +71,8 @@ enum err permission_ask(struct engine *engine, struct client *client, const stru
     buf_free(&proof);
     if (err != OK) return server_refuse(client, err, "the object cannot be proved to be its author's: %s", err_text(err));
     permit.seq = facts.entry.seq;
-    memcpy(permit.node_id, facts.entry.node_id, NODE_ID_BYTES), memcpy(permit.leaf, facts.leaf, HASH_BYTES);
+    memcpy(permit.node_id, facts.entry.node_id, NODE_ID_BYTES);
+    memcpy(permit.leaf, facts.leaf, HASH_BYTES);
     memcpy(asking.other, facts.entry.agency_id, AGENCY_ID_BYTES);
     for (size_t i = 0; i < asking.reader_count && err == OK; i++) {
         memcpy(permit.reader, asking.readers[i], AGENCY_ID_BYTES);
@@ -104,7 +105,8 @@ static enum err grantee_find(struct asking *asking, enum permission_state from) 
         if (found && memcmp(asking->other, row.head.other, AGENCY_ID_BYTES) != 0)
             return server_refuse(asking->client, ERR_DENIED,
                                  "several agencies asked about this object: choose one with --for NAME");
-        memcpy(asking->other, row.head.other, AGENCY_ID_BYTES), found = true;
+        memcpy(asking->other, row.head.other, AGENCY_ID_BYTES);
+        found = true;
         if (!named && asking->reader_count < READERS_MAX)
             memcpy(asking->readers[asking->reader_count++], row.permit.reader, AGENCY_ID_BYTES);
     }
@@ -125,8 +127,10 @@ static enum err version_find(const struct asking *asking, struct permit *grant, 
     enum err result = ERR_NOT_FOUND;
     bool asked = false;
     for (size_t i = 0; row_next(asking, grant->grantee, &i, &row); i++)
-        if (row.permit.seq != 0 && memcmp(row.permit.reader, grant->reader, AGENCY_ID_BYTES) == 0)
-            memcpy(grant->leaf, row.permit.leaf, HASH_BYTES), asked = true;
+        if (row.permit.seq != 0 && memcmp(row.permit.reader, grant->reader, AGENCY_ID_BYTES) == 0) {
+            memcpy(grant->leaf, row.permit.leaf, HASH_BYTES);
+            asked = true;
+        }
     for (size_t i = store_find_id(engine->store, grant->object_id, cursors, 256); i-- > 0 && result != OK;) {
         struct page_head head;
         struct bytes encoded;
@@ -144,7 +148,8 @@ static enum err version_find(const struct asking *asking, struct permit *grant, 
         if (result == OK && asked && memcmp(facts.leaf, grant->leaf, HASH_BYTES) != 0) result = ERR_NOT_FOUND;
         if (result == OK) memcpy(grant->leaf, facts.leaf, HASH_BYTES);
     }
-    buf_free(&proof), buf_free(&nodes);
+    buf_free(&proof);
+    buf_free(&nodes);
     return result;
 }
 

@@ -93,8 +93,10 @@ void reshare_take(struct engine *engine, struct store_batch *batch, const struct
     struct share_way way = {seen->agency_id, engine->agency_id, err == OK && reshare_admitted(engine, seen->agency_id, &original)};
     if (author)
         err = share_verify(&facts, &original, &scratch, seen->item->text, author, &way, &why);
-    else if (err == OK)
-        err = ERR_UNKNOWN_AUTHOR, why = "its author is not pinned here, so that nothing vouches for it";
+    else if (err == OK) {
+        err = ERR_UNKNOWN_AUTHOR;
+        why = "its author is not pinned here, so that nothing vouches for it";
+    }
     if (err == ERR_UNKNOWN_AUTHOR && !author) visibility_await(engine, batch, facts.object.entry.agency_id);
     if (err != OK && author) visibility_arrived(engine, batch, original.marks);
     if (err != OK)
@@ -114,7 +116,10 @@ void reshare_recalled(struct engine *engine, struct store_batch *batch, const ui
         row.gone = recall_marked(recall, row.index);
         if (!row.gone && recall->replacement == 0) continue;
         if (row.gone) exchanges_of(engine)->withdrawing = true;
-        if (!row.gone) row.index = recall_index_behind(recall, row.index), row.seq = recall->replacement;
+        if (!row.gone) {
+            row.index = recall_index_behind(recall, row.index);
+            row.seq = recall->replacement;
+        }
         exchange_kept(engine, engine->agency_id, records_keep(records, batch, i, share_row_schema(), &row, NULL));
     }
 }
@@ -196,7 +201,10 @@ enum err reshare_object_proof(struct engine *engine, const struct object_view *v
     if (view->via) { /* it came with its proof */
         err = store_item(engine->store, view->cursor, &head, &wrapper, &encoded);
         if (err == OK) err = share_decode(&share, wrapper.text);
-        if (err == OK) buf_put(out, share.object), err = buf_result(out);
+        if (err == OK) {
+            buf_put(out, share.object);
+            err = buf_result(out);
+        }
     } else {
         err = prove_item(engine, view->cursor, out, facts);
     }
@@ -219,14 +227,18 @@ enum err sharing_begin(struct sharing *sharing, const struct object_view *view) 
     return err;
 }
 
-void sharing_free(struct sharing *sharing) { buf_free(&sharing->encoded), buf_free(&sharing->proof); }
+void sharing_free(struct sharing *sharing) {
+    buf_free(&sharing->encoded);
+    buf_free(&sharing->proof);
+}
 
 bool sharing_allowed(struct sharing *sharing, struct engine *engine, const uint8_t reader[static AGENCY_ID_BYTES],
                      const struct policy_permission *permission) {
     static struct policy_facts facts;
     policy_context_fill(&facts, engine, POLICY_RESHARE, reader);
     policy_context_author(&facts, engine, sharing->author);
-    facts.context.permissions = permission, facts.context.permission_count = permission != NULL;
+    facts.context.permissions = permission;
+    facts.context.permission_count = permission != NULL;
     policy_decide(&sharing->verdict, &sharing->policy, &facts.reader, &facts.context);
     facts.context.permissions = NULL; /* the caller owns the permission */
     if (!sharing->verdict.allow) return false;
@@ -267,8 +279,10 @@ static enum err share_one(struct sharing *sharing, struct engine *engine, struct
     if (!engine_agency(engine, reader)) return ERR_UNKNOWN_AUTHOR;
     if (passed(engine, facts, index, reader)) return ERR_EXISTS;
     enum err err = permission_proof(engine, &proof, facts->leaf, author, reader);
-    if ((err == ERR_NOT_FOUND || err == ERR_EXPIRED) && !share_needs_permission(sharing->policy.tlp, &sharing->marks))
-        buf_clear(&proof), err = OK;
+    if ((err == ERR_NOT_FOUND || err == ERR_EXPIRED) && !share_needs_permission(sharing->policy.tlp, &sharing->marks)) {
+        buf_clear(&proof);
+        err = OK;
+    }
     /* Only permissions for this version count: another author's object may have the same id. */
     const bool permitted = permission_facts(engine, &permission, 1, facts->leaf, author, reader) > 0;
     if (err == OK && !sharing_allowed(sharing, engine, reader, permitted ? &permission : NULL)) err = ERR_DENIED;

@@ -59,7 +59,8 @@ static enum err rivals_settle(struct engine *engine, struct store_batch *batch, 
         bool later =
             said->changed_ms != other.changed_ms ? said->changed_ms > other.changed_ms : bytes_compare(said->key, other.key) > 0;
         struct access_line *loser = later ? &other : said;
-        loser->text = bytes_of(NULL, 0), loser->due = true;
+        loser->text = bytes_of(NULL, 0);
+        loser->due = true;
         if (later) err = row_put(engine, batch, i, &other);
     }
     return err;
@@ -74,8 +75,9 @@ static bool copied(struct engine *engine, struct store_batch *batch, const void 
     /* Before lines were shared, each node managed its own access. An upgrade must not give anyone access. */
     if (said->generation == 0 && said->text.size > 0 && !agreements_of(engine)->awaited) return false;
     said->due = true;
-    exchanges_of(engine)->access_changed |= !plain, exchanges_of(engine)->access_waits |= plain,
-        exchanges_of(engine)->access_noted = true;
+    exchanges_of(engine)->access_changed |= !plain;
+    exchanges_of(engine)->access_waits |= plain;
+    exchanges_of(engine)->access_noted = true;
     return !kind || !kind->second_once || rivals_settle(engine, batch, said) == OK;
 }
 
@@ -173,7 +175,8 @@ static void removals_note(struct looking *looking, struct bytes file, unsigned k
     struct access_line line;
     for (size_t i = 0; looking->err == OK && row_next(looking->engine, looking->file, false, &i, &line); i++) {
         if (line.due || line.text.size == 0 || stands(file, &line, key_fields)) continue;
-        line.text = bytes_of(NULL, 0), line.changed_ms = looking->now_ms;
+        line.text = bytes_of(NULL, 0);
+        line.changed_ms = looking->now_ms;
         looking->err = row_put(looking->engine, looking->batch, i, &line);
     }
 }
@@ -187,13 +190,15 @@ static bool others_put(struct looking *looking, struct buf *out, struct bytes fi
         struct bytes one = fields_split(&text, '\n'), behind = text, next = fields_split(&behind, '\n');
         struct bytes key = access_key(bytes_equal_text(one, ACCESS_ELSEWHERE) ? next : one, key_fields);
         if (one.size > 0 && row_find(looking->engine, looking->file, key, &line) != SIZE_MAX && line.due) continue;
-        buf_put(out, one), buf_put_text(out, "\n");
+        buf_put(out, one);
+        buf_put_text(out, "\n");
     }
     for (size_t i = 0; row_next(looking->engine, looking->file, true, &i, &line); i++) {
         some = true;
         if (line.text.size == 0) continue;
         buf_put_text(&rest, ACCESS_ELSEWHERE "\n");
-        buf_put(&rest, line.text), buf_put_text(&rest, "\n");
+        buf_put(&rest, line.text);
+        buf_put_text(&rest, "\n");
     }
     buf_put(out, bytes_of_buf(&rest));
     out->failed |= rest.failed;
@@ -233,7 +238,8 @@ static bool file_look(struct looking *looking, const struct access_kind *kind) {
     if (err != OK && err != ERR_NOT_FOUND)
         engine_notice(looking->engine, "changes to %s from another node of this agency cannot be applied here: %s", kind->name,
                       err_text(err));
-    buf_free(&file), buf_free(&changed);
+    buf_free(&file);
+    buf_free(&changed);
     return written;
 }
 
@@ -244,7 +250,8 @@ bool access_due(const struct engine *engine) { return exchanges_of(engine)->acce
 bool access_done(struct engine *engine) {
     bool first = !exchanges_of(engine)->access_begun;
     exchanges_of(engine)->access_waits = false;
-    return exchanges_of(engine)->access_begun = true, first;
+    exchanges_of(engine)->access_begun = true;
+    return first;
 }
 
 unsigned access_look(struct engine *engine) {

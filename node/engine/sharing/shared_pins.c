@@ -18,7 +18,8 @@ static bool newer(const void *one, const void *other) {
 /* Each node has its own name and card for the agency. */
 static bool plain(void *row) {
     struct pin *pin = row;
-    pin->due = false, pin->name = pin->card = bytes_of(NULL, 0);
+    pin->due = false;
+    pin->name = pin->card = bytes_of(NULL, 0);
     return true;
 }
 

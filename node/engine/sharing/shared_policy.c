@@ -57,7 +57,8 @@ static void heard(struct engine *engine, const struct access_line *line) {
     struct buf file = {0};
     if (!told_read(&told, line->text)) return;
     enum err err = dir_read(&file, engine->settings.dir, DIR_POLICY, FILE_BYTES);
-    file_hash(here, bytes_of_buf(&file)), file_hash(there, told.file);
+    file_hash(here, bytes_of_buf(&file));
+    file_hash(there, told.file);
     bool fresh = err == ERR_NOT_FOUND && agreements_of(engine)->awaited;
     buf_free(&file);
     /* An unreadable file must not pass for an absent one, which the other node's file may replace. */
@@ -103,7 +104,8 @@ static void tell(struct engine *engine, struct bytes file) {
             access_say(engine, ACCESS_POLICY, bytes_of_text(DIR_POLICY), bytes_of_buf(&text), first);
         here_put(engine, here);
     }
-    buf_free(&before), buf_free(&text);
+    buf_free(&before);
+    buf_free(&text);
 }
 
 void policy_tell(struct engine *engine) {

@@ -83,7 +83,8 @@ void shown_note(struct engine *engine, uint64_t key, uint64_t from, uint64_t unt
     struct store_batch *batch = store_batch_new(engine->store);
     if (!batch) return;
     if (!row) row = row_new(shown, batch, key);
-    row->cursor = until, row->used_ms = row->kept_ms = now_ms;
+    row->cursor = until;
+    row->used_ms = row->kept_ms = now_ms;
     name_of(name, key);
     meta_numbers_put(batch, name, (uint64_t[]){until, now_ms}, 2);
     store_commit(engine->store, batch, 0);

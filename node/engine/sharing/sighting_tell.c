@@ -82,7 +82,8 @@ static enum err row_tell(struct engine *engine, struct store_batch *batch, const
                                             .uuid = uuid};
         err = recipients_say(engine, batch, &statement);
     }
-    buf_free(&nodes), buf_free(&readers);
+    buf_free(&nodes);
+    buf_free(&readers);
     return err;
 }
 

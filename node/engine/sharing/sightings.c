@@ -31,7 +31,8 @@ static bool newer(const void *held, const void *row) {
 /* A sighting from another agency about this agency's object, or from this agency's nodes about any object. */
 static bool said_take(struct topic_heard *heard, void *out) {
     struct sighting_told *row = out;
-    memcpy(row->node_id, heard->node_id, NODE_ID_BYTES), memcpy(row->agency_id, heard->agency_id, AGENCY_ID_BYTES);
+    memcpy(row->node_id, heard->node_id, NODE_ID_BYTES);
+    memcpy(row->agency_id, heard->agency_id, AGENCY_ID_BYTES);
     row->tell = memcmp(row->sighting.author, heard->engine->agency_id, AGENCY_ID_BYTES) == 0; /* may have to be forwarded */
     return true;
 }
@@ -46,10 +47,15 @@ static bool told_take(struct topic_heard *heard, void *out) {
 }
 
 /* Clears `tell` in copies for this agency's other nodes: the node that published the object forwards the sighting itself. */
-static bool plain(void *row) { return ((struct sighting_told *)row)->tell = false, true; }
+static bool plain(void *row) {
+    ((struct sighting_told *)row)->tell = false;
+    return true;
+}
 
 static void kept(struct engine *engine, struct store_batch *batch, size_t index, const struct topic_heard *heard) {
-    (void)batch, (void)index, (void)heard;
+    (void)batch;
+    (void)index;
+    (void)heard;
     exchanges_of(engine)->telling = true;
 }
 
@@ -107,8 +113,10 @@ static void sighters_add(struct sighters *sighters, const struct sighting_told *
     }
     if (sighting->kind < SIGHTING_KINDS)
         sighter->told.counts[sighting->kind] += sighting->total;
-    else if (sighting->last_ms >= sighter->opinion_ms)
-        sighter->told.opinion = sighting->total, sighter->opinion_ms = sighting->last_ms;
+    else if (sighting->last_ms >= sighter->opinion_ms) {
+        sighter->told.opinion = sighting->total;
+        sighter->opinion_ms = sighting->last_ms;
+    }
 }
 
 void sighting_totals(struct engine *engine, struct sightings_told *out, struct buf *by, const struct object_view *view) {
@@ -140,8 +148,10 @@ bool sighting_confirmed(struct engine *engine, const struct object_view *view) {
     uint64_t last_ms = 0, opinion = 0;
     for (size_t i = 0; row_next(engine, view, &i, &row); i++)
         if (row.sighting.kind == SIGHTING_OPINION && memcmp(row.agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0 &&
-            row.sighting.last_ms >= last_ms)
-            opinion = row.sighting.total, last_ms = row.sighting.last_ms;
+            row.sighting.last_ms >= last_ms) {
+            opinion = row.sighting.total;
+            last_ms = row.sighting.last_ms;
+        }
     return opinion >= OPINION_AGREE;
 }
 
@@ -159,11 +169,13 @@ static enum err marks_take(struct marks *marks, const struct item *item) {
 void sighting_uuid(uint8_t out[static INQUIRY_ID_BYTES], const struct sighting *sighting,
                    const uint8_t node_id[static NODE_ID_BYTES]) {
     uint8_t hash[HASH_BYTES], about[AGENCY_ID_BYTES + NODE_ID_BYTES + 1];
-    memcpy(about, sighting->author, AGENCY_ID_BYTES), memcpy(about + AGENCY_ID_BYTES, node_id, NODE_ID_BYTES);
+    memcpy(about, sighting->author, AGENCY_ID_BYTES);
+    memcpy(about + AGENCY_ID_BYTES, node_id, NODE_ID_BYTES);
     about[AGENCY_ID_BYTES + NODE_ID_BYTES] = (uint8_t)sighting->kind;
     hash_of(hash, "comity-sighting-id", bytes_of(about, sizeof about), sighting->object_id);
     memcpy(out, hash, INQUIRY_ID_BYTES);
-    out[6] = (uint8_t)(0x80 | (out[6] & 0x0f)), out[8] = (uint8_t)(0x80 | (out[8] & 0x3f)); /* RFC 9562: version 8 */
+    out[6] = (uint8_t)(0x80 | (out[6] & 0x0f));
+    out[8] = (uint8_t)(0x80 | (out[8] & 0x3f)); /* RFC 9562: version 8 */
 }
 
 /* Stores the new total or opinion and sends it to the author, in one batch. */
@@ -185,7 +197,8 @@ enum err sighting_count(struct engine *engine, const struct object_view *view, e
     const uint64_t now_ms = engine_wall_ms(engine);
     const bool counted = kind != SIGHTING_OPINION;
     memcpy(sighting->author, view->author, AGENCY_ID_BYTES);
-    memcpy(row.node_id, engine->node_id, NODE_ID_BYTES), memcpy(row.agency_id, engine->agency_id, AGENCY_ID_BYTES);
+    memcpy(row.node_id, engine->node_id, NODE_ID_BYTES);
+    memcpy(row.agency_id, engine->agency_id, AGENCY_ID_BYTES);
     row.tell = memcmp(sighting->author, engine->agency_id, AGENCY_ID_BYTES) == 0;
     size_t at = topic_find(engine, &topic_sightings, &row, &held);
     bool first = at == SIZE_MAX;
@@ -200,7 +213,8 @@ enum err sighting_count(struct engine *engine, const struct object_view *view, e
     if (err == OK) err = topic_say(engine, batch, &said);
     if (err == OK) err = topic_keep(engine, batch, &topic_sightings, at, engine->agency_id, &row);
     exchanges_of(engine)->telling = exchanges_of(engine)->telling || row.tell;
-    buf_free(&id), buf_free(&said.encoded);
+    buf_free(&id);
+    buf_free(&said.encoded);
     return topic_commit(engine, batch, err);
 }
 
@@ -213,7 +227,8 @@ static enum err take_back(struct engine *engine, struct client *client, const st
     struct sighting_told row = {.sighting = {.object_id = view->item.id,
                                              .kind = ((const struct ask_sighting *)frame->record)->kind}},
                          held;
-    memcpy(row.sighting.author, view->author, AGENCY_ID_BYTES), memcpy(row.node_id, engine->node_id, NODE_ID_BYTES);
+    memcpy(row.sighting.author, view->author, AGENCY_ID_BYTES);
+    memcpy(row.node_id, engine->node_id, NODE_ID_BYTES);
     if (topic_find(engine, &topic_sightings, &row, &held) == SIZE_MAX)
         return server_refuse(client, ERR_NOT_FOUND, "this node reported nothing of that kind about the object");
     sighting_uuid(uuid, &row.sighting, engine->node_id);

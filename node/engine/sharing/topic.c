@@ -46,7 +46,8 @@ enum err topic_load(struct engine *engine) {
         struct records *records = topic_records(engine, *at);
         union topic_any row;
         assert((*at)->row()->bytes <= sizeof row);
-        records->each_max = (*at)->each_max, records->max = (*at)->max;
+        records->each_max = (*at)->each_max;
+        records->max = (*at)->max;
         err = records_load(records, engine->store, (*at)->prefix, engine->agency_id);
         for (size_t i = 0; i < records->count; i++)
             if (topic_at(engine, *at, i, &row)) records->rows[i].mark = topic_mark(key_of(&row, (*at)->keys));
@@ -119,7 +120,10 @@ static bool message_take(const struct topic *topic, struct topic_heard *heard, v
     memcpy(&before, row, topic->row()->bytes);
     heard->before = &before;
     if (kind->to > 0) heard->to = message + kind->to;
-    if (kind->state > 0) head->state = kind->state, head->at_ms = heard->at_ms;
+    if (kind->state > 0) {
+        head->state = kind->state;
+        head->at_ms = heard->at_ms;
+    }
     for (const struct schema_field *field = schema->fields; kind->into > 0 && field < schema->fields + schema->count; field++) {
         assert(field->length_size == 0); /* a field is one member */
         memcpy((uint8_t *)row + kind->into + field->at, message + field->at, field->size);
@@ -153,7 +157,10 @@ static bool comes_after(const struct topic *topic, const struct topic_heard *hea
 static const struct topic_message *message_of(struct bytes type, const struct topic **topic) {
     for (size_t i = 0; i < TOPIC_COUNT; i++)
         for (const struct topic_message *message = topics[i]->messages; message->type; message++)
-            if (bytes_equal_text(type, message->type)) return *topic = topics[i], message;
+            if (bytes_equal_text(type, message->type)) {
+                *topic = topics[i];
+                return message;
+            }
     return NULL;
 }
 

@@ -87,7 +87,10 @@ static struct day *day_of(struct misreports *misreports, uint32_t number, uint32
 
 static void error_add(struct day *day, uint64_t cursor, uint64_t before) {
     day->errors++;
-    if (day->first == 0 || cursor < day->first) day->first = cursor, day->before = before;
+    if (day->first == 0 || cursor < day->first) {
+        day->first = cursor;
+        day->before = before;
+    }
 }
 
 /* A list that applies to everybody, if all of the item's values are on such lists; otherwise null. */
@@ -168,15 +171,19 @@ void misreports_hear(struct engine *engine, struct misreports *misreports, const
          passed_on = memcmp(view->author, view->head.agency_id, AGENCY_ID_BYTES) != 0;
     if (own || passed_on || source == NOBODY || item->observable_count == 0 || view->head.arrived_ms < misreports->since_ms) return;
     struct source *known = &misreports->sources[source];
-    if (!known->known) known->decided = quarantine_errors_decided(engine, view->author), known->known = true;
+    if (!known->known) {
+        known->decided = quarantine_errors_decided(engine, view->author);
+        known->known = true;
+    }
     if (view->cursor <= known->decided || misreports->bounds.reports == 0) return;
     struct day *day = day_of(misreports, source, (uint32_t)(view->head.arrived_ms / DAY_MS));
     if (day && bytes_equal_text(item->type, "indicator") && !item->revoked && !sources_harmless(item)) {
         const char *list = popular(engine, item);
         day->reports++;
-        if (list)
-            day->list = list, error_add(day, view->cursor, known->objects);
-        else if (sighted)
+        if (list) {
+            day->list = list;
+            error_add(day, view->cursor, known->objects);
+        } else if (sighted)
             dispute_add(engine, misreports, view, (uint32_t)(day - misreports->days));
     }
     known->objects++;
@@ -244,7 +251,8 @@ void misreports_judge(struct misreports *misreports, const struct reliability *e
                                         .voices = misreports->bounds.sources};
         if (conduct_judge(&conduct, found, judging)) knowing_find(judging, day);
     }
-    free(votes), free(judging);
+    free(votes);
+    free(judging);
 }
 
 void misreports_tell(struct engine *engine, const struct misreports *misreports, const uint8_t (*agencies)[AGENCY_ID_BYTES]) {

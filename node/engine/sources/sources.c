@@ -154,10 +154,14 @@ static bool recall_hear(void *context, const struct tombstone_row *row) {
 /* --- the walk --- */
 
 static void walk_begin(struct engine *engine, struct sources *sources, uint64_t now_ms) {
-    sources->at = 0, sources->end = last_cursor(engine);
-    sources->seen_cursor = sources->end, sources->seen_sightings = sighting_rows_of(engine)->next;
+    sources->at = 0;
+    sources->end = last_cursor(engine);
+    sources->seen_cursor = sources->end;
+    sources->seen_sightings = sighting_rows_of(engine)->next;
     sources->began_ms = now_ms;
-    sources->word_count = 0, sources->mask = 0, sources->agency_count = 0;
+    sources->word_count = 0;
+    sources->mask = 0;
+    sources->agency_count = 0;
     memset(sources->sighted, 0, sizeof sources->sighted);
     for (size_t i = 0; i < sighting_rows_of(engine)->count; i++) {
         uint64_t mark = sighting_rows_of(engine)->rows[i].mark % SIGHTED_BITS;
@@ -212,7 +216,8 @@ static int compare(const void *a, const void *b) {
 /* Makes the votes on values that several agencies report. If a source says both yes and no, its vote is no. */
 static void votes_make(struct sources *sources) {
     const struct word *words = sources->words;
-    sources->vote_count = 0, sources->claim_count = 0;
+    sources->vote_count = 0;
+    sources->claim_count = 0;
     qsort(sources->words, sources->word_count, sizeof *sources->words, compare);
     for (size_t from = 0, to; from < sources->word_count; from = to) {
         size_t first = sources->vote_count;
@@ -263,8 +268,10 @@ static void estimate_end(struct sources *sources) {
     for (uint32_t i = 0; records && i < sources->agency_count; i++) {
         struct source_record *record = &records[i];
         memcpy(record->agency_id, sources->agencies[i], AGENCY_ID_BYTES);
-        record->right = (uint64_t)llround(found->sources[i].right), record->wrong = (uint64_t)llround(found->sources[i].wrong);
-        record->taken_back = sources->taken_back[i], record->weight = found->sources[i].yes;
+        record->right = (uint64_t)llround(found->sources[i].right);
+        record->wrong = (uint64_t)llround(found->sources[i].wrong);
+        record->taken_back = sources->taken_back[i];
+        record->weight = found->sources[i].yes;
         record->trust = trust_of(record);
         for (uint32_t other = 0; other < i; other++) {
             if (found->same[(size_t)i * sources->agency_count + other] < VOICE_SURE) continue;
@@ -274,7 +281,8 @@ static void estimate_end(struct sources *sources) {
     }
     if (records) {
         free(sources->records);
-        sources->records = records, sources->record_count = sources->agency_count;
+        sources->records = records;
+        sources->record_count = sources->agency_count;
     }
     reliability_free(&sources->estimate);
 }
@@ -298,7 +306,11 @@ void sources_free(struct engine *engine) {
     struct sources *sources = sources_of(engine);
     if (!sources) return;
     if (sources->estimating) estimate_end(sources);
-    free(sources->records), free(sources->words), free(sources->votes), free(sources->agencies), free(sources->taken_back);
+    free(sources->records);
+    free(sources->words);
+    free(sources->votes);
+    free(sources->agencies);
+    free(sources->taken_back);
     misreports_free(sources->misreports);
     buf_free(&sources->page);
     free(sources);

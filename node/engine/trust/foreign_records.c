@@ -138,7 +138,8 @@ static void keep(struct engine *engine) {
         store_commit(engine->store, batch, 0);
         store_wait(engine->store);
     }
-    buf_free(&value), buf_free(&list);
+    buf_free(&value);
+    buf_free(&list);
 }
 
 static enum err kept_read(struct foreign_records *out, struct bytes value) {

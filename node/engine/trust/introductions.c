@@ -90,7 +90,8 @@ void introductions_pinned(struct engine *engine, const uint8_t agency_id[static 
 enum err introductions_load(struct engine *engine) {
     struct introductions *introductions = introductions_set(engine, calloc(1, sizeof *introductions));
     if (!introductions) return ERR_MEMORY;
-    introductions->rows.each_max = INTRODUCTIONS_EACH_MAX, introductions->rows.max = INTRODUCTIONS_MAX;
+    introductions->rows.each_max = INTRODUCTIONS_EACH_MAX;
+    introductions->rows.max = INTRODUCTIONS_MAX;
     introductions->due = true;
     enum err err = records_load(&introductions->rows, engine->store, "secret/introduction/", engine->agency_id);
     struct introduction_row row;
@@ -315,7 +316,8 @@ enum err introduction_ask_take(struct engine *engine, struct client *client, con
     char fingerprint[TRUST_NAME_BYTES_MAX + 1], wanted[TRUST_NAME_BYTES_MAX + 1], name[TRUST_NAME_BYTES_MAX + 1],
         problem[TRUST_PROBLEM_MAX] = "";
     struct newcomer newcomer;
-    name_copy(fingerprint, ask->name), name_copy(wanted, ask->note);
+    name_copy(fingerprint, ask->name);
+    name_copy(wanted, ask->note);
     for (size_t i = 0; i < introductions_of(engine)->rows.count; i++) {
         if (!newcomer_at(engine, i, &newcomer)) continue;
         bool meant = agency_fingerprint_matches(fingerprint, newcomer.agency_id);

@@ -1,6 +1,6 @@
-/* introductions: agencies for which partners vouch (gossip/statements/introduction.h). Each introduction by a partner is a row. An introduced
-   agency is an open matter until a person accepts it (`comity trust accept`), or until as many partners have vouched for it as the
-   policy file requires. A partner's statement never pins an agency by itself, and never unpins one. */
+/* introductions: agencies for which partners vouch (gossip/statements/introduction.h). Each introduction by a partner is a row. An
+   introduced agency is an open matter until a person accepts it (`comity trust accept`), or until as many partners have vouched for
+   it as the policy file requires. A partner's statement never pins an agency by itself, and never unpins one. */
 #ifndef NODE_INTRODUCTIONS_H
 #define NODE_INTRODUCTIONS_H
 

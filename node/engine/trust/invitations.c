@@ -316,7 +316,8 @@ void invitation_matters(struct engine *engine, const struct matter_visitor *visi
     struct matter matter = {.tlp = TLP_AMBER_STRICT, .urgent = true};
     if (!invitation || !invitation->open || invitation->accepted || invitation->guest.card.chain.size == 0) return;
     agency_fingerprint(fingerprint, invitation->guest.card.agency.id);
-    matter.since_ms = invitation->came_ms, matter.deadline_ms = invitation->ends_wall_ms;
+    matter.since_ms = invitation->came_ms;
+    matter.deadline_ms = invitation->ends_wall_ms;
     memcpy(matter.agency_id, invitation->guest.card.agency.id, AGENCY_ID_BYTES);
     matter_id(&matter, MATTER_TRUST, "invitation-%.4s", fingerprint);
     matter_cause(&matter, "%s (%s) used the code of an invitation and waits to be pinned", invitation->name, fingerprint);

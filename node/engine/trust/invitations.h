@@ -1,6 +1,6 @@
-/* invitations: another agency joins with a code that an operator here read out to it (gossip/statements/invitation.h). The guest connects to a
-   separate listener of this node (node/net/net_invite.c) and may only exchange cards. One invitation is open at a time. It is kept
-   in memory, so a restart ends it.
+/* invitations: another agency joins with a code that an operator here read out to it (gossip/statements/invitation.h). The guest
+   connects to a separate listener of this node (node/net/net_invite.c) and may only exchange cards. One invitation is open at a
+   time. It is kept in memory, so a restart ends it.
    Nothing is pinned before both operators have agreed. This node pins first and reports that; then the guest pins and reports that,
    and the code is used up. If the connection breaks in between, the guest runs `comity join` again with the same code, and the
    exchange resumes. */

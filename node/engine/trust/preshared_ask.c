@@ -50,7 +50,8 @@ enum err preshared_ask_list(struct engine *engine, struct client *client, const 
         for (size_t k = 0; key && k < agency->node_count; k++) {
             const struct preshared_told *told = preshared_told_by(engine, agency->nodes[k].id);
             if (agency->nodes[k].revoked) continue;
-            nodes++, holding += told && preshared_same(engine, told, key);
+            nodes++;
+            holding += told && preshared_same(engine, told, key);
         }
         if (!key) continue;
         document_row(&rows, KEY("agency", engine_agency_name(engine, agency->id)), KEY("nodes", nodes), KEY("holding", holding));

@@ -74,7 +74,9 @@ static bool pinned_note(struct engine *engine, struct store_batch *batch, const 
     if (!agency || (known && held.records >= agency->record_count)) return false;
     if (trust_file_read(&file, engine->settings.dir, name->name) != OK) return false;
     const bool changes = !known || file.card.agency.record_count > held.records;
-    pin.pinned = true, pin.records = file.card.agency.record_count, pin.name = bytes_of_text(name->name);
+    pin.pinned = true;
+    pin.records = file.card.agency.record_count;
+    pin.name = bytes_of_text(name->name);
     pin.generation = known ? held.generation : first ? 0 : held.generation + 1;
     if (file.binary.size <= PIN_CARD_BYTES) pin.card = bytes_of_buf(&file.binary);
     if (changes && pin_keep(engine, batch, at, &pin) != OK) engine_notice(engine, "a pin cannot be shared: too many are kept");
@@ -93,8 +95,8 @@ void trust_changed(struct engine *engine, const char *name) {
     statement_again(engine);
     group_history_again(engine, NULL);
     /* Open publications were resolved with the old pins: their clients have to start again. */
-    engine->recipients_changes++,
-        engine->recipients_changed = "the list of pinned agencies changed while publishing: publish the rest again";
+    engine->recipients_changes++;
+    engine->recipients_changed = "the list of pinned agencies changed while publishing: publish the rest again";
     common_records_again(engine);
 }
 
@@ -127,13 +129,16 @@ void pins_look(struct engine *engine) {
     for (size_t i = 0; (i = topic_next(engine, &topic_pins, i, NULL, 0, &pin)) != SIZE_MAX; i++) {
         if (!pin.due) continue;
         pin_apply(engine, &pin);
-        pin.due = false, noted = true;
+        pin.due = false;
+        noted = true;
         (void)!pin_keep(engine, batch, i, &pin);
     }
     for (size_t i = 0; i < engine->name_count; i++) noted = pinned_note(engine, batch, &engine->names[i], first) || noted;
     for (size_t i = 0; (i = topic_next(engine, &topic_pins, i, NULL, 0, &pin)) != SIZE_MAX; i++) {
         if (!pin.pinned || name_of(engine, pin.agency_id)) continue;
-        pin.pinned = false, pin.card = bytes_of(NULL, 0), noted = true;
+        pin.pinned = false;
+        pin.card = bytes_of(NULL, 0);
+        noted = true;
         (void)!pin_keep(engine, batch, i, &pin);
     }
     if (noted)

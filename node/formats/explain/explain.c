@@ -161,7 +161,9 @@ static bool field_explain(struct explain *explain, const struct schema *schema, 
     } else if (value.size > 0) {
         explain_line(explain, text.data, name, "%.*s", (int)value.size, (const char *)value.data);
     }
-    buf_free(&whole), buf_free(&value), buf_free(&wanted);
+    buf_free(&whole);
+    buf_free(&value);
+    buf_free(&wanted);
     return err == OK;
 }
 

@@ -1,5 +1,6 @@
-/* explain_tables: the fields of what travels between nodes, as PROTOCOL.md lists them, for people (explain.h): cards, records of agencies, and
-   entries with their bodies. Decoders that are faster by hand have no table of their own; tests hold these against them. */
+/* explain_tables: the fields of what travels between nodes, as PROTOCOL.md lists them, for people (explain.h): cards, records of
+   agencies, and entries with their bodies. Decoders that are faster by hand have no table of their own; tests hold these against
+   them. */
 #ifndef NODE_EXPLAIN_TABLES_H
 #define NODE_EXPLAIN_TABLES_H
 

@@ -1,4 +1,5 @@
-/* filter_pattern: a test of a filter that is a STIX pattern: does it match what an object says was observed, or the observable that the object is? */
+/* filter_pattern: a test of a filter that is a STIX pattern: does it match what an object says was observed, or the observable that
+   the object is? */
 #ifndef NODE_FILTER_PATTERN_H
 #define NODE_FILTER_PATTERN_H
 

@@ -57,7 +57,11 @@ void json_out_keys_write(struct json_out *json, const struct document_key *keys)
         case DOCUMENT_UINT: json_out_uint(json, key->number); break;
         case DOCUMENT_BOOL: json_out_bool(json, key->number); break;
         case DOCUMENT_HEX: json_out_hex(json, key->text); break;
-        default: key->number > 0 || key->kind == DOCUMENT_MOMENT ? json_out_time(json, key->number) : json_out_null(json);
+        default:
+            if (key->number > 0 || key->kind == DOCUMENT_MOMENT)
+                json_out_time(json, key->number);
+            else
+                json_out_null(json);
         }
     }
 }

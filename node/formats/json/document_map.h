@@ -44,8 +44,8 @@ void json_out_keys_write(struct json_out *json, const struct document_key *keys)
 #define json_out_keys(json, ...) json_out_keys_write(json, (const struct document_key[]){__VA_ARGS__, {0}})
 #define json_out_map(json, ...)  (json_out_object(json), json_out_keys(json, __VA_ARGS__), json_out_object_end(json))
 
-/* The value is a text (const char *, struct bytes), an unsigned number, a bool (what is only compared is an int, which does not compile), the rows of an
-   array (struct document_rows *) or a struct schema_list. */
+/* The value is a text (const char *, struct bytes), an unsigned number, a bool (what is only compared is an int, which does not
+   compile), the rows of an array (struct document_rows *) or a struct schema_list. */
 #define KEY(name, value)                                                                                                           \
     _Generic((value), char *: document_key_chars, const char *: document_key_chars, struct bytes: document_key_text,               \
              bool: document_key_bool, unsigned char: document_key_uint, unsigned short: document_key_uint,                         \

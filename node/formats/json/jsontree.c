@@ -8,7 +8,10 @@ static void node_add(struct jsontree *tree, enum jsontree_kind kind, struct byte
         size_t capacity = tree->capacity ? 2 * tree->capacity : 256;
         struct jsontree_node *nodes = capacity <= UINT32_MAX ? realloc(tree->nodes, capacity * sizeof *nodes) : NULL;
         tree->failed = nodes == NULL;
-        if (nodes != NULL) tree->nodes = nodes, tree->capacity = capacity;
+        if (nodes != NULL) {
+            tree->nodes = nodes;
+            tree->capacity = capacity;
+        }
     }
     if (tree->failed) return;
     uint32_t node = (uint32_t)tree->count++;
@@ -26,7 +29,8 @@ static void on_open(void *context, bool object) {
     struct jsontree *tree = context;
     node_add(tree, object ? JSONTREE_OBJECT : JSONTREE_ARRAY, bytes_of(NULL, 0));
     uint32_t node = tree->last[tree->depth++];
-    tree->open[tree->depth] = node, tree->last[tree->depth] = 0;
+    tree->open[tree->depth] = node;
+    tree->last[tree->depth] = 0;
 }
 
 static void on_close(void *context, bool object) {
@@ -68,7 +72,9 @@ void jsontree_clear(struct jsontree *tree) {
 
 enum err jsontree_add(struct jsontree *tree, struct bytes text, uint32_t *root, struct jsonwalk_fault *fault) {
     size_t before = tree->count;
-    tree->depth = 0, tree->last[0] = 0, tree->key = bytes_of(NULL, 0);
+    tree->depth = 0;
+    tree->last[0] = 0;
+    tree->key = bytes_of(NULL, 0);
     enum err err = jsonwalk_run(tree->walk, text, tree, fault);
     if (err == OK && tree->failed) err = ERR_MEMORY;
     if (err != OK) tree->count = before;

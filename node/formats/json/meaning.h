@@ -1,4 +1,5 @@
-/* meaning: do two JSON texts say the same? The order of members and of lists, blanks, and how a character is escaped do not count. Pure. */
+/* meaning: do two JSON texts say the same? The order of members and of lists, blanks, and how a character is escaped do not count.
+   Pure. */
 #ifndef NODE_MEANING_H
 #define NODE_MEANING_H
 

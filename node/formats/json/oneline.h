@@ -1,4 +1,5 @@
-/* oneline: JSON on one line. In valid JSON a control byte is a blank between values: a line end among them would end a line of ours. */
+/* oneline: JSON on one line. In valid JSON a control byte is a blank between values: a line end among them would end a line of
+   ours. */
 #ifndef NODE_ONELINE_H
 #define NODE_ONELINE_H
 

@@ -95,7 +95,10 @@ const struct answer *answers_find(const struct answers *answers, struct bytes so
         if (score == 0 || (one->source.size > 0 && !same(one->source, source))) continue;
         if (one->source.size > 0) score += 4;
         if (one->fresh) score += 8; /* a new answer overrides a stored one */
-        if (score > score_best) best = one, score_best = score;
+        if (score > score_best) {
+            best = one;
+            score_best = score;
+        }
     }
     return best;
 }

@@ -28,12 +28,13 @@ struct answers {
 
 void answers_free(struct answers *answers);
 
-/* Adds an answer, or changes the one for the same source and name. ERR_RANGE: the meaning is none, or a name is empty, too long or has
-   control characters; ERR_LIMIT, ERR_MEMORY. */
+/* Adds an answer, or changes the one for the same source and name. ERR_RANGE: the meaning is none, or a name is empty, too long or
+   has control characters; ERR_LIMIT, ERR_MEMORY. */
 enum err answers_add(struct answers *answers, struct bytes source, struct bytes name, struct bytes meaning, bool fresh) MUST_USE;
 
-/* The answer for a marking by any of its names (the id of its definition may be empty), of this source or of anybody; a fresh one comes first,
-   then the source's own. A name is compared whatever its case; "Classification: Stufe 3" is also found as "Classification". Null: nobody said. */
+/* The answer for a marking by any of its names (the id of its definition may be empty), of this source or of anybody; a fresh one
+   comes first, then the source's own. A name is compared whatever its case; "Classification: Stufe 3" is also found as
+   "Classification". Null: nobody said. */
 const struct answer *answers_find(const struct answers *answers, struct bytes source, struct bytes name, struct bytes id);
 
 #endif

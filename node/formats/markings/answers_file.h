@@ -1,4 +1,5 @@
-/* answers_file: DIR/markings.yaml, the answers (answers.h) that are kept; deploy/manual/POLICY.md section 4 tells people of it. Pure. */
+/* answers_file: DIR/markings.yaml, the answers (answers.h) that are kept; deploy/manual/POLICY.md section 4 tells people of it.
+   Pure. */
 #ifndef NODE_ANSWERS_FILE_H
 #define NODE_ANSWERS_FILE_H
 

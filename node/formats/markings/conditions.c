@@ -18,18 +18,33 @@ static void handling_put(struct buf *out, const struct marks *marks) {
         buf_put_format(out, "%sH%u", first ? "" : ", ", code);
         first = 0;
     }
-    if (marks->handling_text.size > 0) buf_put_text(out, ": "), buf_put(out, marks->handling_text);
+    if (marks->handling_text.size > 0) {
+        buf_put_text(out, ": ");
+        buf_put(out, marks->handling_text);
+    }
 }
 
 static void level_put(struct buf *out, const struct marks_level *level) {
-    buf_put(out, level->authority), buf_put_text(out, ":"), buf_put(out, level->level);
-    if (level->caveats.count > 0) buf_put_text(out, " ("), names_put(out, &level->caveats), buf_put_u8(out, ')');
-    if (level->releasable_to.count > 0) buf_put_text(out, ", releasable to "), names_put(out, &level->releasable_to);
+    buf_put(out, level->authority);
+    buf_put_text(out, ":");
+    buf_put(out, level->level);
+    if (level->caveats.count > 0) {
+        buf_put_text(out, " (");
+        names_put(out, &level->caveats);
+        buf_put_u8(out, ')');
+    }
+    if (level->releasable_to.count > 0) {
+        buf_put_text(out, ", releasable to ");
+        names_put(out, &level->releasable_to);
+    }
 }
 
 static void grade_put(struct buf *out, const struct marks_grade *grade) {
-    buf_put(out, grade->source), buf_put(out, grade->information);
-    buf_put_text(out, " ("), buf_put(out, grade->scheme), buf_put_text(out, ")");
+    buf_put(out, grade->source);
+    buf_put(out, grade->information);
+    buf_put_text(out, " (");
+    buf_put(out, grade->scheme);
+    buf_put_text(out, ")");
 }
 
 static void moment_put(struct buf *out, uint64_t ms) {
@@ -56,19 +71,30 @@ static void tell_text(struct telling *telling, const char *name, struct bytes te
 
 void conditions_each(const struct marks *marks, conditions_visit *visit, void *context) {
     struct telling telling = {.visit = visit, .context = context};
-    handling_put(&telling.text, marks), tell(&telling, "handling");
-    for (size_t i = 0; i < marks->level_count; i++) level_put(&telling.text, &marks->levels[i]), tell(&telling, "level");
+    handling_put(&telling.text, marks);
+    tell(&telling, "handling");
+    for (size_t i = 0; i < marks->level_count; i++) {
+        level_put(&telling.text, &marks->levels[i]);
+        tell(&telling, "level");
+    }
     if (marks->pap != PAP_NONE) tell_text(&telling, "actions", bytes_of_text(pap_name(marks->pap)));
     if (marks->personal || marks->police)
         tell_text(&telling, "data",
                   bytes_of_text(!marks->police    ? "personal data"
                                 : marks->personal ? "personal data, police data"
                                                   : "police data"));
-    names_put(&telling.text, &marks->purposes), tell(&telling, "purpose");
+    names_put(&telling.text, &marks->purposes);
+    tell(&telling, "purpose");
     tell_text(&telling, "basis", marks->legal_basis);
     tell_text(&telling, "case", marks->case_ref);
-    for (size_t i = 0; i < marks->grade_count; i++) grade_put(&telling.text, &marks->grades[i]), tell(&telling, "grading");
-    if (marks->retain_until_ms) moment_put(&telling.text, marks->retain_until_ms), tell(&telling, "keep until");
+    for (size_t i = 0; i < marks->grade_count; i++) {
+        grade_put(&telling.text, &marks->grades[i]);
+        tell(&telling, "grading");
+    }
+    if (marks->retain_until_ms) {
+        moment_put(&telling.text, marks->retain_until_ms);
+        tell(&telling, "keep until");
+    }
     tell_text(&telling, "unclear", marks->unknown);
     buf_free(&telling.text);
 }
@@ -147,13 +173,22 @@ void conditions_json(struct json_out *json, const struct marks *marks) {
     handling_json(json, marks);
     levels_json(json, marks);
     if (marks->pap != PAP_NONE) text_json(json, "pap", bytes_of_text(pap_name(marks->pap)));
-    if (marks->personal) json_out_key(json, "personal"), json_out_bool(json, true);
-    if (marks->police) json_out_key(json, "police_data"), json_out_bool(json, true);
+    if (marks->personal) {
+        json_out_key(json, "personal");
+        json_out_bool(json, true);
+    }
+    if (marks->police) {
+        json_out_key(json, "police_data");
+        json_out_bool(json, true);
+    }
     names_json(json, "purposes", &marks->purposes);
     text_json(json, "legal_basis", marks->legal_basis);
     text_json(json, "case", marks->case_ref);
     grades_json(json, "gradings", marks);
-    if (marks->retain_until_ms) json_out_key(json, "retain_until"), json_out_time(json, marks->retain_until_ms);
+    if (marks->retain_until_ms) {
+        json_out_key(json, "retain_until");
+        json_out_time(json, marks->retain_until_ms);
+    }
     text_json(json, "unknown_marking", marks->unknown);
 }
 
@@ -167,7 +202,10 @@ void conditions_extension(struct json_out *json, const struct marks *marks) {
     names_json(json, "purposes", &marks->purposes);
     text_json(json, "legal_basis", marks->legal_basis);
     text_json(json, "case_ref", marks->case_ref);
-    if (marks->retain_until_ms) json_out_key(json, "retain_until"), json_out_time(json, marks->retain_until_ms);
+    if (marks->retain_until_ms) {
+        json_out_key(json, "retain_until");
+        json_out_time(json, marks->retain_until_ms);
+    }
     if (marks->personal || marks->police) {
         json_out_key(json, "data");
         json_out_array(json);

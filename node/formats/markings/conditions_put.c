@@ -14,11 +14,22 @@ struct looking {
     size_t inside; /* behind the brace that opens them; 0: there are none */
 };
 
-static void on_open(void *context, bool object) { (void)object, ((struct looking *)context)->depth++; }
-static void on_close(void *context, bool object) { (void)object, ((struct looking *)context)->depth--; }
-static void on_string(void *context, struct bytes value) { (void)context, (void)value; }
+static void on_open(void *context, bool object) {
+    (void)object;
+    ((struct looking *)context)->depth++;
+}
+static void on_close(void *context, bool object) {
+    (void)object;
+    ((struct looking *)context)->depth--;
+}
+static void on_string(void *context, struct bytes value) {
+    (void)context;
+    (void)value;
+}
 static void on_scalar(void *context, enum jsonwalk_scalar scalar, struct bytes number) {
-    (void)context, (void)scalar, (void)number;
+    (void)context;
+    (void)scalar;
+    (void)number;
 }
 
 static void on_key(void *context, struct bytes key) {
@@ -75,7 +86,11 @@ void conditions_put(struct buf *out, size_t start, struct bytes encoded) {
     buf_put_text(out, name);
     buf_put(out, bytes_of_buf(&extension));
     if (inside && rest.data[0] != '}') buf_put_u8(out, ',');
-    inside ? buf_put(out, bytes_of_buf(&rest)) : buf_put_text(out, "}}");
+    if (inside)
+        buf_put(out, bytes_of_buf(&rest));
+    else
+        buf_put_text(out, "}}");
     out->failed |= extension.failed || rest.failed;
-    buf_free(&extension), buf_free(&rest);
+    buf_free(&extension);
+    buf_free(&rest);
 }

@@ -56,7 +56,8 @@ static bool level_read(struct marks *marks, struct bytes text) {
         name = take(&caveats, " (");
         if (!names_read(&level.caveats, caveats)) return false;
     }
-    level.authority = take(&name, ":"), level.level = name;
+    level.authority = take(&name, ":");
+    level.level = name;
     marks->levels[marks->level_count++] = level;
     return level.authority.size > 0 && level.level.size > 0;
 }
@@ -66,7 +67,8 @@ static bool data_read(struct marks *marks, struct bytes text) {
         const struct bytes kind = take(&text, ", ");
         const bool personal = bytes_equal_text(kind, "personal data"), police = bytes_equal_text(kind, "police data");
         if (!personal && !police) return false;
-        marks->personal |= personal, marks->police |= police;
+        marks->personal |= personal;
+        marks->police |= police;
     }
     return true;
 }

@@ -139,7 +139,10 @@ static enum err hand_on(struct holders *holders, const struct holder *holder, bo
     if (tlp == TLP_NONE && label == 0) return err;
     for (size_t i = 0; i < holder->count && err == OK; i++) {
         struct held *held = held_at(holders, holders->refs[holder->first + i]);
-        if (held->key == 0) held->key = holders->refs[holder->first + i], *changed = true;
+        if (held->key == 0) {
+            held->key = holders->refs[holder->first + i];
+            *changed = true;
+        }
         err = labels_join(holders, held->label, label, &joined);
         if (joined == held->label && held->tlp >= tlp) continue;
         held->label = joined;
@@ -175,7 +178,9 @@ bool holders_find(const struct holders *holders, struct bytes id, struct holders
     out->tlp = (enum tlp)held->tlp;
     if (held->label > 0) {
         const struct holders_marks *marks = &holders->labels[held->label - 1];
-        out->marks = marks->marks, out->unsure = marks->unsure, out->unsure_id = marks->unsure_id;
+        out->marks = marks->marks;
+        out->unsure = marks->unsure;
+        out->unsure_id = marks->unsure_id;
     }
     return true;
 }

@@ -1,5 +1,5 @@
-/* holders: objects that refer to others by `object_refs` (reports, groupings, notes, opinions, observed-data), and the label that follows
-   from that for what they hold: the strictest of all its holders, also through a holder that has none of its own. Pure. */
+/* holders: objects that refer to others by `object_refs` (reports, groupings, notes, opinions, observed-data), and the label that
+   follows from that for what they hold: the strictest of all its holders, also through a holder that has none of its own. Pure. */
 #ifndef NODE_HOLDERS_H
 #define NODE_HOLDERS_H
 
@@ -38,7 +38,8 @@ void holders_free(struct holders *holders);
 /* Stands for an id here. */
 uint64_t holders_key(struct bytes id);
 
-/* A holder, and the keys of what it refers to. `own`: it has a label of its own; else that of its holders goes through. ERR_MEMORY. */
+/* A holder, and the keys of what it refers to. `own`: it has a label of its own; else that of its holders goes through.
+   ERR_MEMORY. */
 enum err holders_add(struct holders *holders, struct bytes id, const uint64_t *refs, size_t ref_count,
                      const struct holders_label *label, bool own) MUST_USE;
 

@@ -4,7 +4,8 @@
 
 #include <string.h>
 
-/* Folded; the levels are those that a policy file knows (node/engine/policy/policy_agencies.c). Longer names stand in front of those in them. */
+/* Folded; the levels are those that a policy file knows (node/engine/policy/policy_agencies.c). Longer names stand in front of
+   those in them. */
 static const struct named {
     const char *words, *authority, *level;
 } names[] = {

@@ -65,8 +65,8 @@ static const struct {
     {"a6f20d4d-0360-59b6-ba22-3b48707828b1", PAP_AMBER}, {"4e4e3b84-de45-53df-9d9b-b21207699fd8", PAP_RED},
 };
 
-/* Copyright statements to which objects refer without bringing them along: of MITRE ATT&CK (its own id, and the one that OpenCTI gives it)
-   and CAPEC. */
+/* Copyright statements to which objects refer without bringing them along: of MITRE ATT&CK (its own id, and the one that OpenCTI
+   gives it) and CAPEC. */
 static const char *const statements[] = {"fa42a846-8d90-4e51-bc29-71d5b4802168", "e8afcdc4-be08-5e57-a3b6-c24d2396d3de",
                                          "17d82bb2-eeeb-4898-bda5-3ddbcd2b799d"};
 

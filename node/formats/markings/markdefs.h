@@ -1,5 +1,5 @@
-/* markdefs: marking-definitions that are the same for everybody: those of TLP 2.0 and TLP 1.0 as they were published, and those by which
-   this program says a PAP label. An object refers to them by id; exports and collections hold their texts. Pure. */
+/* markdefs: marking-definitions that are the same for everybody: those of TLP 2.0 and TLP 1.0 as they were published, and those by
+   which this program says a PAP label. An object refers to them by id; exports and collections hold their texts. Pure. */
 #ifndef NODE_MARKDEFS_H
 #define NODE_MARKDEFS_H
 
@@ -22,8 +22,8 @@ extern const struct markdef markdefs[MARKDEFS_COUNT];
 /* The place of the definition with this id, in any case; MARKDEFS_COUNT: it is none of these. */
 size_t markdefs_find(struct bytes id);
 
-/* The place of the definition by which an object says a label. `old`: a STIX 2.0 object, which says TLP 1.0 where that has the label.
-   MARKDEFS_COUNT for none. */
+/* The place of the definition by which an object says a label. `old`: a STIX 2.0 object, which says TLP 1.0 where that has the
+   label. MARKDEFS_COUNT for none. */
 size_t markdefs_of_tlp(enum tlp tlp, bool old);
 size_t markdefs_of_pap(enum pap pap);
 

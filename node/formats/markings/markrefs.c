@@ -58,8 +58,8 @@ static bool list_says(struct bytes text, size_t at, struct markrefs_label label,
     return memcmp(list, "\"]", 2) == 0;
 }
 
-/* Where it is not known where the list stands: it does at the end of texts that got their label here. No string of JSON has an unescaped
-   quote in it, so this is the object's own. */
+/* Where it is not known where the list stands: it does at the end of texts that got their label here. No string of JSON has an
+   unescaped quote in it, so this is the object's own. */
 static bool ends_labelled(struct bytes text, struct markrefs_label label, struct markrefs_seen *seen) {
     static const char key[] = "," KEY ":";
     size_t tail = list_bytes(label) + 1;
@@ -243,7 +243,10 @@ void markrefs_put_at(struct buf *out, struct bytes text, struct markrefs_label l
         buf_put(out, text);
         return;
     }
-    if (!places || !places->known) places_find(&found, text), places = &found;
+    if (!places || !places->known) {
+        places_find(&found, text);
+        places = &found;
+    }
     /* Objects without the property are of 2.0 when they have `created`: in 2.1 only observables may leave it out. */
     bool old = places->spec_said ? !places->spec_21 : places->created;
     if (places->refs == 0) {
@@ -264,7 +267,8 @@ void markrefs_put(struct buf *out, struct bytes text, struct markrefs_label labe
 
 /* --- without them --- */
 
-/* The references of a list whose first one begins at `at`, but for those to labels. Behind its bracket; 0: it is no list of strings. */
+/* The references of a list whose first one begins at `at`, but for those to labels. Behind its bracket; 0: it is no list of
+   strings. */
 static size_t others_put(struct buf *out, struct bytes text, size_t at, bool *any) {
     while (at < text.size && text.data[at] == '"') {
         size_t end = string_end(text, at);

@@ -1,5 +1,5 @@
-/* markrefs: the label that holds for an object, written into its text: object_marking_refs names TLP and PAP where every STIX tool reads
-   them. The rest of the text stays byte for byte. Pure, and cheap: a text that says its label already is copied as it is. */
+/* markrefs: the label that holds for an object, written into its text: object_marking_refs names TLP and PAP where every STIX tool
+   reads them. The rest of the text stays byte for byte. Pure, and cheap: a text that says its label already is copied as it is. */
 #ifndef NODE_MARKREFS_H
 #define NODE_MARKREFS_H
 
@@ -62,7 +62,8 @@ bool markrefs_labelled(struct bytes text, struct markrefs_label label, const str
 void markrefs_put_at(struct buf *out, struct bytes text, struct markrefs_label label, const struct markrefs_places *places,
                      struct markrefs_seen *seen);
 
-/* For a text under construction: appends ,"object_marking_refs":[...] in the form that markrefs_put knows at once; nothing for no label. */
+/* For a text under construction: appends ,"object_marking_refs":[...] in the form that markrefs_put knows at once; nothing for no
+   label. */
 void markrefs_member(struct buf *out, struct markrefs_label label, bool old);
 
 /* Appends a minified text without its references to TLP and PAP labels, and drops a list that becomes empty. The result is the same

@@ -44,7 +44,10 @@ static enum tlp colour_first(const char *words, const char **rest) {
                    {"red", TLP_RED}};
     for (size_t i = 0; i < sizeof fillers / sizeof *fillers; i++) {
         const char *behind = past(words, fillers[i]);
-        if (behind && *behind) words = behind, i = (size_t)-1;
+        if (behind && *behind) {
+            words = behind;
+            i = (size_t)-1;
+        }
     }
     for (size_t i = 0; i < sizeof colours / sizeof *colours; i++)
         if ((*rest = past(words, colours[i].word))) return colours[i].tlp;
@@ -76,7 +79,8 @@ static enum scheme_said pap_add(enum tlp colour, struct marks *marks) {
 
 /* --- tags --- */
 
-/* Behind "tlp" in words that begin a TLP label, however its parts are joined ("tlpv2 red", "tlpred"); null: they begin another word. */
+/* Behind "tlp" in words that begin a TLP label, however its parts are joined ("tlpv2 red", "tlpred"); null: they begin another
+   word. */
 static const char *tlp_words(const char *words) {
     const char *named = past(words, "traffic light protocol");
     if (named) return named;

@@ -25,8 +25,8 @@ enum scheme_name {
 /* "TLP Marking", "x_tlp", "pap", "classification", "attribute_tag", "label"; in any case, also as camelCase. */
 enum scheme_name scheme_name_of(struct bytes name) MUST_USE;
 
-/* A tag: "tlp:amber", "TLP: white", "tlp_red", "TLPv2:RED", "PAP:GREEN", nato:classification="NR", "NATO RESTRICTED". Texts that the marks
-   then hold are static. `tlp` becomes the stricter. */
+/* A tag: "tlp:amber", "TLP: white", "tlp_red", "TLPv2:RED", "PAP:GREEN", nato:classification="NR", "NATO RESTRICTED". Texts that
+   the marks then hold are static. `tlp` becomes the stricter. */
 enum scheme_said scheme_tag(struct bytes tag, struct marks *marks, enum tlp *tlp) MUST_USE;
 
 /* The value of a column or property with such a name; lists are separated by comma, semicolon or |. Unknown when one of them is. */

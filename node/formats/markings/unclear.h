@@ -13,8 +13,8 @@ struct unclear {
     bool silent; /* the object is only looked at: no answer is told as used */
 };
 
-/* Adds what the marking means, when the operator said it; else the marks say that they are not understood, and the list has it. Views are
-   taken over. `id`: of a marking-definition, or empty. */
+/* Adds what the marking means, when the operator said it; else the marks say that they are not understood, and the list has it.
+   Views are taken over. `id`: of a marking-definition, or empty. */
 void unclear_marking(struct unclear *unclear, struct bytes name, struct bytes id, struct marks *marks, enum tlp *tlp);
 
 /* Adds marks; those that contradict each other are not understood. */

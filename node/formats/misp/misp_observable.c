@@ -6,8 +6,8 @@
 
 #include <string.h>
 
-/* Observables that stand for themselves by these properties, all of which make up their id: hence in the order of canonical JSON. $1 and $2 are the parts of the
-   value as text, #1 is a number, @1 a registry key. */
+/* Observables that stand for themselves by these properties, all of which make up their id: hence in the order of canonical JSON.
+   $1 and $2 are the parts of the value as text, #1 is a number, @1 a registry key. */
 static const struct {
     const char *name, *type, *properties;
 } forms[] = {
@@ -55,8 +55,14 @@ static void properties_put(struct buf *out, const char *form, const struct misp_
             continue;
         }
         struct bytes part = value->parts[at[1] - '1'];
-        if (*at == '@') hive_put(&key, part), part = bytes_of_buf(&key);
-        *at++ == '#' ? buf_put(out, part) : json_out_string(&json, part);
+        if (*at == '@') {
+            hive_put(&key, part);
+            part = bytes_of_buf(&key);
+        }
+        if (*at++ == '#')
+            buf_put(out, part);
+        else
+            json_out_string(&json, part);
         buf_free(&key);
     }
 }
@@ -116,7 +122,10 @@ static struct bytes blanks_escaped(struct bytes text, struct arena *arena) {
     for (size_t i = 0; out && i < text.size; i++) {
         bool blank = text.data[i] == ' ';
         *at++ = blank ? '%' : text.data[i];
-        if (blank) *at++ = '2', *at++ = '0';
+        if (blank) {
+            *at++ = '2';
+            *at++ = '0';
+        }
     }
     return bytes_of(out, (size_t)(at - out));
 }

@@ -13,7 +13,11 @@ enum err observed_init(struct observed *observed, uint64_t seed) {
 
 void observed_free(struct observed *observed) {
     jsontree_free(&observed->tree);
-    free(observed->list), free(observed->objects), free(observed->roots), free(observed->ids), free(observed->texts);
+    free(observed->list);
+    free(observed->objects);
+    free(observed->roots);
+    free(observed->ids);
+    free(observed->texts);
     *observed = (struct observed){0};
 }
 
@@ -68,7 +72,8 @@ static enum err observation_add(struct observed *observed, uint32_t node) {
     }
     struct observation *observation = grown((void **)&observed->list, observed->count, &observed->capacity, sizeof *observation);
     if (observation == NULL) return ERR_MEMORY;
-    *observation = read, observed->count++;
+    *observation = read;
+    observed->count++;
     return OK;
 }
 
@@ -94,7 +99,8 @@ static enum err node_take(struct observed *observed, uint32_t node) {
     if (type.size == 0 || jsontree_string(tree, node, "id").size == 0) return OK;
     uint32_t *root = grown((void **)&observed->roots, observed->root_count, &observed->root_capacity, sizeof *root);
     if (root == NULL) return ERR_MEMORY;
-    *root = node, observed->root_count++;
+    *root = node;
+    observed->root_count++;
     return OK;
 }
 
@@ -164,7 +170,8 @@ enum err observed_end(struct observed *observed) {
     const struct jsontree *tree = &observed->tree;
     size_t texts = 0;
     for (size_t i = 1; i < tree->count; i++) texts += tree->nodes[i].kind == JSONTREE_STRING;
-    observed->id_slots = slots_for(observed->root_count), observed->text_slots = slots_for(texts);
+    observed->id_slots = slots_for(observed->root_count);
+    observed->text_slots = slots_for(texts);
     observed->ids = calloc(observed->id_slots, sizeof *observed->ids);
     observed->texts = calloc(observed->text_slots, sizeof *observed->texts);
     if (observed->ids == NULL || observed->texts == NULL) return ERR_MEMORY;

@@ -1,5 +1,5 @@
-/* observed: observations, as STIX observed-data tells of them, for patterns to be evaluated on. Reads STIX 2.0 (with "objects" inside) and 2.1 (with
-   "object_refs" to others of the same input). */
+/* observed: observations, as STIX observed-data tells of them, for patterns to be evaluated on. Reads STIX 2.0 (with "objects"
+   inside) and 2.1 (with "object_refs" to others of the same input). */
 #ifndef NODE_OBSERVED_H
 #define NODE_OBSERVED_H
 

@@ -44,7 +44,8 @@ static void *grown(struct pattern_match *match, void **list, size_t count, size_
             match->failed = true;
             return NULL;
         }
-        *list = bigger, *capacity = more;
+        *list = bigger;
+        *capacity = more;
     }
     return (uint8_t *)*list + count * size;
 }
@@ -125,9 +126,12 @@ static void unbind(struct pattern_match *match, uint32_t number) {
 static void bind(struct pattern_match *match, uint32_t number, uint32_t observation) {
     struct pattern_binding *binding = &match->bindings[number];
     struct pattern_use *use = &match->uses[observation];
-    binding->observation = observation, binding->before = NONE, binding->after = use->count > 0 ? use->first : NONE;
+    binding->observation = observation;
+    binding->before = NONE;
+    binding->after = use->count > 0 ? use->first : NONE;
     if (binding->after != NONE) match->bindings[binding->after].before = number;
-    use->first = number, use->count++;
+    use->first = number;
+    use->count++;
 }
 
 /* This binding takes an observation that others have, if they find one elsewhere: the shortest chain of such moves. */
@@ -135,7 +139,8 @@ static bool make_room(struct pattern_match *match, uint32_t number) {
     size_t read = 0, count = 1;
     uint32_t *first = grown(match, (void **)&match->queue, match->binding_count, &match->queue_capacity, sizeof *match->queue);
     if (first == NULL) return false;
-    match->queue[0] = number, match->search++;
+    match->queue[0] = number;
+    match->search++;
     for (; read < count && !over(match); read++) {
         const struct pattern_binding mover = match->bindings[match->queue[read]];
         const struct pattern_leaf *leaf = leaf_of(match, mover.part);
@@ -144,11 +149,13 @@ static bool make_room(struct pattern_match *match, uint32_t number) {
             uint32_t observation = match->candidates[at].observation;
             struct pattern_use *use = &match->uses[observation];
             if (use->search == match->search) continue;
-            use->search = match->search, use->from = match->queue[read];
+            use->search = match->search;
+            use->from = match->queue[read];
             if (use->count < match->observed->list[observation].count) {
                 for (uint32_t to = observation; to != NONE;) {
                     uint32_t moving = match->uses[to].from, left = match->bindings[moving].observation;
-                    unbind(match, moving), bind(match, moving, to);
+                    unbind(match, moving);
+                    bind(match, moving, to);
                     to = left;
                 }
                 return true;
@@ -200,13 +207,14 @@ static bool bracket_satisfied(struct pattern_match *match, const struct pattern_
 static uint32_t goal_add(struct pattern_match *match, struct pattern_goal goal, uint32_t part, uint32_t next) {
     struct pattern_goal *added = grown(match, (void **)&match->goals, match->goal_count, &match->goal_capacity, sizeof *added);
     if (added == NULL) return next;
-    goal.part = part, goal.next = next;
+    goal.part = part;
+    goal.next = next;
     *added = goal;
     return (uint32_t)++match->goal_count;
 }
 
-/* Each moment that matters, one after the other: WITHIN begins its window at some observation's last moment, the sides of FOLLOWEDBY are parted by the first
-   moment of one on the left. */
+/* Each moment that matters, one after the other: WITHIN begins its window at some observation's last moment, the sides of
+   FOLLOWEDBY are parted by the first moment of one on the left. */
 static bool some_moment(struct pattern_match *match, const struct pattern_goal *goal, uint32_t rest) {
     const struct pattern_part *parts = match->plan->parts, *part = &parts[goal->part];
     bool within = part->joint == PATTERN_WITHIN;
@@ -336,9 +344,12 @@ enum err pattern_match_run(struct pattern_match *match, const struct pattern_pla
         match->use_count = observed->count;
         if (match->uses == NULL) return ERR_MEMORY;
     }
-    match->plan = plan, match->observed = observed;
+    match->plan = plan;
+    match->observed = observed;
     match->leaf_count = match->candidate_count = match->goal_count = 0;
-    match->found_count = 0, match->depth = 0, match->failed = false;
+    match->found_count = 0;
+    match->depth = 0;
+    match->failed = false;
     *fits = satisfied(match, goal_add(match, all, (uint32_t)plan->part_count - 1, 0));
     if (*fits) found_list(match);
     if (match->failed || match->scratch.failed) return ERR_MEMORY;
@@ -346,8 +357,13 @@ enum err pattern_match_run(struct pattern_match *match, const struct pattern_pla
 }
 
 void pattern_match_free(struct pattern_match *match) {
-    free(match->found), free(match->bindings), free(match->leaves), free(match->candidates), free(match->goals), free(match->uses),
-        free(match->queue);
+    free(match->found);
+    free(match->bindings);
+    free(match->leaves);
+    free(match->candidates);
+    free(match->goals);
+    free(match->uses);
+    free(match->queue);
     buf_free(&match->scratch);
     *match = (struct pattern_match){0};
 }

@@ -1,5 +1,5 @@
-/* pattern_match: does a STIX pattern match these observations, and which of them? As STIX 2.1, 9.4 to 9.7, say; where the OASIS matcher reads the
-   specification differently, deploy/manual/PATTERNS.md says who is followed. */
+/* pattern_match: does a STIX pattern match these observations, and which of them? As STIX 2.1, 9.4 to 9.7, say; where the OASIS
+   matcher reads the specification differently, deploy/manual/PATTERNS.md says who is followed. */
 #ifndef NODE_PATTERN_MATCH_H
 #define NODE_PATTERN_MATCH_H
 
@@ -47,7 +47,8 @@ enum err pattern_match_run(struct pattern_match *match, const struct pattern_pla
                            bool *fits) MUST_USE;
 void pattern_match_free(struct pattern_match *match);
 
-/* pattern_object.c: does one object of an observation fit what stands in brackets (`part`, with all before it that belongs to it)? */
+/* pattern_object.c: does one object of an observation fit what stands in brackets (`part`, with all before it that belongs to
+   it)? */
 bool pattern_object_fits(struct pattern_match *match, uint32_t part, const struct observation *observation,
                          const struct observed_object *object);
 /* False: no object of the whole input can. */

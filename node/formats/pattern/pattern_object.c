@@ -64,7 +64,8 @@ static bool path_fits(const struct walk *walk, uint32_t node, uint32_t at, enum 
     return false;
 }
 
-/* Could it be true anywhere? Asked before objects are looked at one by one: most constants of most patterns are in no observation. */
+/* Could it be true anywhere? Asked before objects are looked at one by one: most constants of most patterns are in no
+   observation. */
 static bool comparison_possible(const struct pattern_match *match, const struct pattern_part *part) {
     const struct pattern_plan *plan = match->plan;
     if (!observed_says(match->observed, part->object)) return false;

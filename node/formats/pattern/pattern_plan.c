@@ -65,7 +65,8 @@ static void constant_add(struct pattern_plan *plan, const struct pattern_compari
 
 static void path_add(struct pattern_plan *plan, struct pattern_part *part, const struct pattern_path *path) {
     part->object = path->object;
-    part->step = (uint32_t)plan->step_count, part->step_count = (uint32_t)path->step_count;
+    part->step = (uint32_t)plan->step_count;
+    part->step_count = (uint32_t)path->step_count;
     if (path->cut) fail(plan, ERR_LIMIT, path->object, "a path with more than 12 steps");
     for (size_t i = 0; i < path->step_count; i++) {
         struct pattern_step *step = grown(plan, (void **)&plan->steps, plan->step_count, &plan->step_capacity, sizeof *step);
@@ -89,7 +90,9 @@ static void on_comparison(void *context, const struct pattern_comparison *compar
     if (comparison->literal != PATTERN_NONE) constant_add(plan, comparison);
     struct pattern_part *part = comparison->relation != PATTERN_IN ? part_add(plan) : NULL;
     if (part == NULL) return;
-    part->compares = true, part->relation = comparison->relation, part->negated = comparison->negated;
+    part->compares = true;
+    part->relation = comparison->relation;
+    part->negated = comparison->negated;
     part->constant_count = comparison->literal != PATTERN_NONE;
     part->constant = (uint32_t)(plan->constant_count - part->constant_count);
     path_add(plan, part, &comparison->path);
@@ -102,7 +105,9 @@ static void on_comparison(void *context, const struct pattern_comparison *compar
 static void set_add(struct pattern_plan *plan, const struct pattern_join *join) {
     struct pattern_part *part = part_add(plan);
     if (part == NULL) return;
-    part->compares = true, part->relation = PATTERN_IN, part->negated = join->comparison->negated;
+    part->compares = true;
+    part->relation = PATTERN_IN;
+    part->negated = join->comparison->negated;
     part->constant_count = (uint32_t)join->count;
     part->constant = (uint32_t)(plan->constant_count - join->count);
     path_add(plan, part, &join->comparison->path);
@@ -137,10 +142,12 @@ static void on_join(void *context, const struct pattern_join *join) {
     if (part == NULL) return;
     bool two = join->joint != PATTERN_OBSERVATION && join->joint < PATTERN_REPEATS;
     part->joint = join->joint;
-    part->first = part[-1].first, part->plain = join->joint == PATTERN_OBSERVATION;
+    part->first = part[-1].first;
+    part->plain = join->joint == PATTERN_OBSERVATION;
     if (two) {
         const struct pattern_part *left = &plan->parts[part->first - 1];
-        part->first = left->first, part->plain = join->joint == PATTERN_ANY && left->plain && part[-1].plain;
+        part->first = left->first;
+        part->plain = join->joint == PATTERN_ANY && left->plain && part[-1].plain;
     }
     qualifier_read(plan, part, join);
 }
@@ -155,7 +162,9 @@ enum err pattern_plan_make(struct pattern_plan *plan, struct bytes text, enum pa
                            struct pattern_fault *fault) {
     struct pattern_fault wrong;
     clear(plan);
-    plan->text = text, plan->fault = fault, plan->err = OK;
+    plan->text = text;
+    plan->fault = fault;
+    plan->err = OK;
     enum err err = pattern_read_joined(text, version, &plan->arena, on_comparison, on_join, plan, &wrong);
     if (err != OK) *fault = wrong;
     return err != OK ? err : plan->err;
@@ -164,6 +173,8 @@ enum err pattern_plan_make(struct pattern_plan *plan, struct bytes text, enum pa
 void pattern_plan_free(struct pattern_plan *plan) {
     clear(plan);
     arena_free(&plan->arena);
-    free(plan->parts), free(plan->steps), free(plan->constants);
+    free(plan->parts);
+    free(plan->steps);
+    free(plan->constants);
     *plan = (struct pattern_plan){0};
 }

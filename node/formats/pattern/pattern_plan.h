@@ -1,5 +1,5 @@
-/* pattern_plan: a STIX pattern made ready to be evaluated: its parts in postfix order, its constants in their native form, its regular
-   expressions compiled. */
+/* pattern_plan: a STIX pattern made ready to be evaluated: its parts in postfix order, its constants in their native form, its
+   regular expressions compiled. */
 #ifndef NODE_PATTERN_PLAN_H
 #define NODE_PATTERN_PLAN_H
 
@@ -50,8 +50,8 @@ struct pattern_plan {
     enum err err;
 };
 
-/* Errors of pattern_read, and ERR_SYNTAX for what the grammar allows and the specification does not: REPEATS 0 TIMES, a set of different types, a regular
-   expression that is none. The text is borrowed as long as the plan is used. */
+/* Errors of pattern_read, and ERR_SYNTAX for what the grammar allows and the specification does not: REPEATS 0 TIMES, a set of
+   different types, a regular expression that is none. The text is borrowed as long as the plan is used. */
 enum err pattern_plan_make(struct pattern_plan *plan, struct bytes text, enum pattern_version version,
                            struct pattern_fault *fault) MUST_USE;
 void pattern_plan_free(struct pattern_plan *plan);

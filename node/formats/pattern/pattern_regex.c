@@ -11,7 +11,8 @@
 struct pattern_regex {
     pcre2_code *text, *binary;
     struct buf
-        narrow; /* the expression for binary values, compiled when the first one comes; `failed`: it has characters that no byte can be */
+        /* the expression for binary values, compiled when the first one comes; `failed`: it has characters that no byte can be */
+        narrow;
     pcre2_match_data *found;
     pcre2_match_context *context;
 };
@@ -99,7 +100,8 @@ void pattern_regex_free(struct pattern_regex *regex) {
     if (regex == NULL) return;
     pcre2_match_context_free(regex->context);
     pcre2_match_data_free(regex->found);
-    pcre2_code_free(regex->text), pcre2_code_free(regex->binary);
+    pcre2_code_free(regex->text);
+    pcre2_code_free(regex->binary);
     buf_free(&regex->narrow);
     free(regex);
 }
@@ -133,16 +135,19 @@ static bool like(struct bytes pattern, struct bytes value, uint64_t *budget) {
         if (*budget == 0) return false;
         --*budget;
         if (p < pattern.size && pattern.data[p] == '%') {
-            back_p = ++p, back_v = v;
+            back_p = ++p;
+            back_v = v;
             continue;
         }
         size_t next_p = p, next_v = v;
         uint32_t seen = character(value, &next_v), wanted = p < pattern.size ? character(pattern, &next_p) : 0;
         if (p < pattern.size && (wanted == '_' || wanted == seen)) {
-            p = next_p, v = next_v;
+            p = next_p;
+            v = next_v;
         } else if (back_p != SIZE_MAX) {
             (void)character(value, &back_v);
-            p = back_p, v = back_v;
+            p = back_p;
+            v = back_v;
         } else {
             return false;
         }
@@ -162,6 +167,8 @@ bool pattern_like(struct bytes pattern, struct bytes value, bool binary, uint64_
     if (binary) value = bytes_of_buf(&wide);
     value = normal(value, &made_value);
     bool fits = !wide.failed && like(pattern, value, budget);
-    buf_free(&wide), free(made_pattern), free(made_value);
+    buf_free(&wide);
+    free(made_pattern);
+    free(made_value);
     return fits;
 }

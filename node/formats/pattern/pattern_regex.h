@@ -7,7 +7,8 @@
 
 struct pattern_regex;
 
-/* A PCRE, as STIX 2.1 asks for (9.6.1): it may match anywhere, and a dot also matches a new line. ERR_SYNTAX with a reason; ERR_MEMORY. */
+/* A PCRE, as STIX 2.1 asks for (9.6.1): it may match anywhere, and a dot also matches a new line. ERR_SYNTAX with a reason;
+   ERR_MEMORY. */
 enum err pattern_regex_new(struct pattern_regex **out, struct bytes expression, char *reason, size_t reason_size) MUST_USE;
 void pattern_regex_free(struct pattern_regex *regex); /* null is fine */
 

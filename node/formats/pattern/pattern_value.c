@@ -35,9 +35,15 @@ bool pattern_decode(struct buf *out, struct bytes text, enum pattern_coding codi
 struct pattern_value pattern_value_of(const struct jsontree_node *node, enum pattern_coding coding, struct buf *scratch) {
     struct pattern_value value = {.kind = PATTERN_IS_OTHER, .text = node->text};
     switch (node->kind) {
-    case JSONTREE_NUMBER: value.kind = PATTERN_IS_NUMBER, value.number = pattern_number(node->text); break;
+    case JSONTREE_NUMBER:
+        value.kind = PATTERN_IS_NUMBER;
+        value.number = pattern_number(node->text);
+        break;
     case JSONTREE_FALSE:
-    case JSONTREE_TRUE: value.kind = PATTERN_IS_BOOL, value.truth = node->kind == JSONTREE_TRUE; break;
+    case JSONTREE_TRUE:
+        value.kind = PATTERN_IS_BOOL;
+        value.truth = node->kind == JSONTREE_TRUE;
+        break;
     case JSONTREE_STRING: {
         size_t start = scratch->size;
         value.kind = PATTERN_IS_STRING;

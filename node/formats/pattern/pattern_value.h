@@ -1,4 +1,5 @@
-/* pattern_value: a JSON value in its native form, and its comparisons with the constants of STIX patterns (STIX 2.1, 9.2 and 9.6). */
+/* pattern_value: a JSON value in its native form, and its comparisons with the constants of STIX patterns (STIX 2.1, 9.2 and
+   9.6). */
 #ifndef NODE_PATTERN_VALUE_H
 #define NODE_PATTERN_VALUE_H
 

@@ -1,6 +1,6 @@
-/* blockable: which of its values does an object ask its readers to block, and from when to when? The object's text decides, for that is what people
-   read; the values indexed beside it (gossip/records/item.h) are its author's word, and this node may have taken some of them away. A value counts
-   when it stands in both. Pure.
+/* blockable: which of its values does an object ask its readers to block, and from when to when? The object's text decides, for
+   that is what people read; the values indexed beside it (gossip/records/item.h) are its author's word, and this node may have
+   taken some of them away. A value counts when it stands in both. Pure.
 
    The caller walks the text (jsonwalk.h) and passes its events on. */
 #ifndef NODE_BLOCKABLE_H
@@ -15,8 +15,10 @@ enum blockable_answer {
     BLOCKABLE_REVOKED,
     BLOCKABLE_BENIGN, /* indicator_types, or a label, says that it stands for something harmless */
     BLOCKABLE_TOLD,   /* MISP's to_ids is off: it is told, and nobody shall be alarmed by it */
-    BLOCKABLE_JOINED, /* values joined by AND or FOLLOWEDBY, negated, or to be seen several times: none of them means anything alone */
-    BLOCKABLE_FORM, /* it names no value, but what values look like (LIKE, MATCHES, ...), or speaks another language than STIX patterns */
+    /* values joined by AND or FOLLOWEDBY, negated, or to be seen several times: none of them means anything alone */
+    BLOCKABLE_JOINED,
+    /* it names no value, but what values look like (LIKE, MATCHES, ...), or speaks another language than STIX patterns */
+    BLOCKABLE_FORM,
     BLOCKABLE_BROKEN /* its pattern is none, or its times are none */
 };
 

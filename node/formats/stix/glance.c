@@ -6,7 +6,8 @@
 
 static uint8_t lower(uint8_t c) { return c >= 'A' && c <= 'Z' ? (uint8_t)(c + ('a' - 'A')) : c; }
 
-/* --- labels that stand as words: "tlp:amber" among tags and in texts, {"x_tlp": "amber"}, "tlp_2_0", a colour alone, or hidden behind escapes --- */
+/* --- labels that stand as words: "tlp:amber" among tags and in texts, {"x_tlp": "amber"}, "tlp_2_0", a colour alone, or hidden
+   behind escapes --- */
 
 /* The same function for processors with wider registers is chosen at the start. */
 #if defined(__x86_64__) && defined(__gnu_linux__) && !defined(__SANITIZE_ADDRESS__)
@@ -15,8 +16,8 @@ static uint8_t lower(uint8_t c) { return c >= 'A' && c <= 'Z' ? (uint8_t)(c + ('
 #define WIDE
 #endif
 
-/* Does "tlp" in any case, a string that begins with a colour, or "\u0" begin in these BLOCK bytes? Without branches, so that the compiler looks at many
-   bytes at once; it may say yes too often. Three more bytes can be read. */
+/* Does "tlp" in any case, a string that begins with a colour, or "\u0" begin in these BLOCK bytes? Without branches, so that the
+   compiler looks at many bytes at once; it may say yes too often. Three more bytes can be read. */
 WIDE static bool words_begin(const uint8_t *at) {
     uint8_t found = 0;
     for (size_t i = 0; i < BLOCK; i++) {
@@ -132,7 +133,8 @@ size_t glance_look(struct glance *glance, struct bytes window, bool last) {
 
 void glance_join(struct glance *glance, const struct glance *other) {
     glance->labels |= other->labels;
-    glance->refers = glance->refers || other->refers, glance->unsure = glance->unsure || other->unsure;
+    glance->refers = glance->refers || other->refers;
+    glance->unsure = glance->unsure || other->unsure;
 }
 
 bool glance_mixed(const struct glance *glance, enum tlp least) {

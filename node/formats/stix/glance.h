@@ -1,6 +1,6 @@
-/* glance: a quick look at a whole JSON input before it is published: may its objects differ in label, and do they refer to each other? Only then
-   has it to be read twice (node/formats/strictest.h). It looks for the few texts that can bring a label or a reference, several times faster than
-   the input can be read, and says "may" where it is not sure. Pure. */
+/* glance: a quick look at a whole JSON input before it is published: may its objects differ in label, and do they refer to each
+   other? Only then has it to be read twice (node/formats/strictest.h). It looks for the few texts that can bring a label or a
+   reference, several times faster than the input can be read, and says "may" where it is not sure. Pure. */
 #ifndef NODE_GLANCE_H
 #define NODE_GLANCE_H
 
@@ -18,7 +18,8 @@ struct glance {
     size_t seen; /* bytes at the begin of the next window that were looked at before */
 };
 
-/* Looks at the next piece of the input and returns how much of it is done: the rest comes again, in front of what follows it. `last`: nothing does. */
+/* Looks at the next piece of the input and returns how much of it is done: the rest comes again, in front of what follows it.
+   `last`: nothing does. */
 size_t glance_look(struct glance *glance, struct bytes window, bool last);
 
 /* Merges in the results of another scan of the same input. */

@@ -80,7 +80,8 @@ static void on_string(void *context, struct bytes value) {
 
 static void on_scalar(void *context, enum jsonwalk_scalar scalar, struct bytes number) {
     struct references *references = context;
-    (void)scalar, (void)number;
+    (void)scalar;
+    (void)number;
     references->next = false;
 }
 
@@ -104,7 +105,8 @@ void references_free(struct references *references) {
 
 enum err references_each(struct references *references, struct bytes text, references_visit *visit, void *context) {
     struct jsonwalk_fault fault;
-    references->visit = visit, references->context = context;
+    references->visit = visit;
+    references->context = context;
     references->depth = references->list_depth = 0;
     references->next = references->creator = false;
     return jsonwalk_run(references->walk, text, references, &fault);

@@ -56,7 +56,8 @@ size_t refers_each(const struct item *item, void (*visit)(void *context, struct 
         struct bytes id = bytes_of(first, (size_t)(quote - first));
         if (!refers_id(id) || everywhere(id) || bytes_equal(id, item->id)) continue;
         if (visit != NULL) visit(context, id);
-        count++, at = quote;
+        count++;
+        at = quote;
     }
     return count;
 }

@@ -11,8 +11,8 @@
 /* Prefix for the UUID of a MISP event. Objects made from the event's attributes refer to this id, although no object has it. */
 #define REFERS_EVENT "x-misp-event--"
 
-/* Ids in the text but for the object's own, each as often as it stands there, and the event. Indicators say nothing else of others, and are not searched.
-   Returns how many were handed to `visit`, which may be null. */
+/* Ids in the text but for the object's own, each as often as it stands there, and the event. Indicators say nothing else of others,
+   and are not searched. Returns how many were handed to `visit`, which may be null. */
 size_t refers_each(const struct item *item, void (*visit)(void *context, struct bytes id), void *context);
 bool refers_to(const struct item *item, struct bytes id);
 /* TYPE--UUID */

@@ -11,8 +11,8 @@
 static const char *const moments[] = {"\"valid_from\"", "\"first_observed\"", "\"last_observed\""};
 #define MOMENTS (sizeof moments / sizeof *moments)
 
-/* Members that the export of MISP events writes for each event, and those that change with any part of one. Texts that were made of an
-   event (misp_put.c) have such keys nowhere else. */
+/* Members that the export of MISP events writes for each event, and those that change with any part of one. Texts that were made of
+   an event (misp_put.c) have such keys nowhere else. */
 static const struct {
     const char *key, *value; /* the value as JSON; null: any */
 } passing[] = {
@@ -139,7 +139,8 @@ static struct bytes key_before(struct bytes text, size_t at) {
     return quote > 0 ? bytes_of(text.data + quote - 1, end - quote + 1) : bytes_of(text.data, 0);
 }
 
-/* Almost all texts that say the same differ in nothing but the moment of their making: `created`, `modified`, and the moments beside. */
+/* Almost all texts that say the same differ in nothing but the moment of their making: `created`, `modified`, and the moments
+   beside. */
 static bool same_but_moments(struct bytes a, struct bytes b) {
     struct bytes created_a = bytes_of(NULL, 0), created_b = created_a;
     if (a.size != b.size) return false;
@@ -149,7 +150,10 @@ static bool same_but_moments(struct bytes a, struct bytes b) {
         if (key.size == 0 || !bytes_equal(key, key_b)) return false;
         size_t from = (size_t)(key.data - a.data) + key.size + 1, end = string_end(a, from);
         if (end != string_end(b, from)) return false;
-        if (created_a.size == 0) created_a = created_of(a), created_b = created_of(b);
+        if (created_a.size == 0) {
+            created_a = created_of(a);
+            created_b = created_of(b);
+        }
         if (!bytes_equal_text(key, "\"modified\"") &&
             !(passes(a, created_a, from - 1 - key.size, from - 1, end) && passes(b, created_b, from - 1 - key.size, from - 1, end)))
             return false;

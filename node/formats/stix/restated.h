@@ -6,7 +6,8 @@
 
 #include "crypto/bytes.h"
 
-/* The text of a new version of what `before` said: it began when that did (`created`, and `valid_from` where that is the moment of its making). */
+/* The text of a new version of what `before` said: it began when that did (`created`, and `valid_from` where that is the moment of
+   its making). */
 void restated_begin(uint8_t *text, size_t size, struct bytes before);
 
 /* Both are minified texts of one id. `converted`: they were made here of another format. Without memory they are not the same. */

@@ -6,7 +6,8 @@
 
 #include "crypto/bytes.h"
 
-/* The UUID of the identity that made the object: of `created_by_ref`, or of the organisation that made the MISP event. Empty: it names none. */
+/* The UUID of the identity that made the object: of `created_by_ref`, or of the organisation that made the MISP event. Empty: it
+   names none. */
 struct bytes said_creator(struct bytes text);
 
 /* The UUID of the MISP event of which the object was an attribute. Empty: of none. */

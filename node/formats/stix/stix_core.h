@@ -36,8 +36,8 @@ struct stix {
 /* stixlabel.c: stores the meaning of a marking-definition of this stream for the objects that refer to it. */
 enum err stixlabel_learn(struct stix *stix) MUST_USE;
 
-/* All that marks the object, put into the item: its TLP label, and its marks encoded. *complete is false when a marking-definition has not
-   come yet. */
+/* All that marks the object, put into the item: its TLP label, and its marks encoded. *complete is false when a marking-definition
+   has not come yet. */
 enum err stixlabel_collect(struct stix *stix, bool *complete) MUST_USE;
 
 /* After that: the object holds others, which its label holds for. */

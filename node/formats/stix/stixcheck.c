@@ -10,7 +10,8 @@
 #define NAME_BYTES_MAX 250
 #define SHAPES         64 /* that are remembered */
 
-/* The standard's types (sections 4 to 7) and what each must have beside what all have. "a|b": one of them; "a&b|c": a and b, or c. */
+/* The standard's types (sections 4 to 7) and what each must have beside what all have. "a|b": one of them; "a&b|c": a and b, or
+   c. */
 static const struct demand {
     const char *type;
     const char *properties[6];
@@ -183,8 +184,8 @@ static const struct demand *demand_of(struct bytes type) {
     return NULL;
 }
 
-/* Nothing that is checked depends on the texts of an object: objects of one type and shape are valid together. Most objects of a bundle have a few
-   shapes. */
+/* Nothing that is checked depends on the texts of an object: objects of one type and shape are valid together. Most objects of a
+   bundle have a few shapes. */
 static uint64_t shape_of(const struct item *item, uint64_t shape) {
     for (size_t i = 0; i < item->type.size; i++) shape = (shape ^ item->type.data[i]) * 0x100000001b3u;
     return shape ^ shape >> 32;
@@ -197,7 +198,9 @@ bool stixcheck_valid(struct stixcheck *check, const struct item *item, uint64_t 
     if (typed && *valid == typed) return true;
     const struct demand *demand = demand_of(item->type);
     check->reason = reason;
-    check->depth = 0, check->fresh = false, check->known = demand != NULL;
+    check->depth = 0;
+    check->fresh = false;
+    check->known = demand != NULL;
     check->property[0] = 0;
     buf_clear(&check->names);
     if (jsonwalk_run(check->walk, item->text, check, &fault) != OK) return true; /* others say so */

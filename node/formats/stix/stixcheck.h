@@ -12,8 +12,8 @@ struct stixcheck;
 struct stixcheck *stixcheck_new(void); /* null without memory */
 void stixcheck_free(struct stixcheck *check);
 
-/* False: a reason that names the property. `shape`: of the text, by jsonwalk_shape; of those that were found valid, it is remembered. 0: not known.
-   Objects of STIX 2.0 and of types that the standard does not know are looked at for their form only. */
+/* False: a reason that names the property. `shape`: of the text, by jsonwalk_shape; of those that were found valid, it is
+   remembered. 0: not known. Objects of STIX 2.0 and of types that the standard does not know are looked at for their form only. */
 bool stixcheck_valid(struct stixcheck *check, const struct item *item, uint64_t shape, char reason[static STIXCHECK_REASON_BYTES]);
 
 #endif

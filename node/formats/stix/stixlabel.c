@@ -51,7 +51,10 @@ static enum err extension_add(struct stix *stix) {
     struct bytes what;
     enum stixmarks_result result = stixmarks_read(stix->reader, stix->object.text, &stix->arena, &marks, &what);
     if (result == STIXMARKS_NO_MEMORY) return ERR_MEMORY;
-    result == STIXMARKS_GOOD ? marks_add(stix, &marks) : unknown_add(stix, what, bytes_of(NULL, 0));
+    if (result == STIXMARKS_GOOD)
+        marks_add(stix, &marks);
+    else
+        unknown_add(stix, what, bytes_of(NULL, 0));
     return OK;
 }
 
@@ -126,11 +129,16 @@ enum err stixlabel_hold(struct stix *stix) {
     if (stix->item.marks.size > 0) {
         /* Gradings, selectors and who hears of sightings are of the holder alone. */
         struct marks marks = stix->marks;
-        marks.grade_count = 0, marks.sightings = 0, marks.selector = bytes_of(NULL, 0);
+        marks.grade_count = 0;
+        marks.sightings = 0;
+        marks.selector = bytes_of(NULL, 0);
         if (!marks_empty(&marks)) err = marks_write(&encoded, &marks);
         label.marks = bytes_of_buf(&encoded);
     }
-    if (stix->unclear.count > 0) label.unsure = stix->unclear.list[0].name, label.unsure_id = stix->unclear.list[0].id;
+    if (stix->unclear.count > 0) {
+        label.unsure = stix->unclear.list[0].name;
+        label.unsure_id = stix->unclear.list[0].id;
+    }
     if (err == OK) err = hold(stix, stix->item.id, &label, stix->item.tlp != TLP_NONE);
     buf_free(&encoded);
     return err;

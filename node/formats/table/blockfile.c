@@ -71,7 +71,8 @@ static enum err value_put(struct blockfile *file, enum observable_kind kind, str
     if (err != OK) return refuse(file, reason);
     if (label.size > 0 && scheme_statement(label, &marks, &source.tlp) == SCHEME_UNKNOWN)
         source.unknown[source.unknown_count++] = label;
-    source.observable = reading.value, source.written = reading.written;
+    source.observable = reading.value;
+    source.written = reading.written;
     return generate_indicator(&file->generate, &source, file->place);
 }
 

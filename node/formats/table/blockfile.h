@@ -1,5 +1,5 @@
-/* blockfile: files that make resolvers, firewalls and sensors block, read back: response policy zones, sets of nftables, and Suricata rules as `comity
-   export` writes them; generated indicators out. Pure. */
+/* blockfile: files that make resolvers, firewalls and sensors block, read back: response policy zones, sets of nftables, and
+   Suricata rules as `comity export` writes them; generated indicators out. Pure. */
 #ifndef NODE_BLOCKFILE_H
 #define NODE_BLOCKFILE_H
 

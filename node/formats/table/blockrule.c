@@ -26,8 +26,10 @@ static struct bytes content_read(struct buf *out, struct bytes text) {
             bytes = !bytes;
         else if (!bytes)
             buf_put_u8(out, text.data[i]);
-        else if (i + 1 < text.size && digit(text.data[i]) >= 0 && digit(text.data[i + 1]) >= 0)
-            buf_put_u8(out, (uint8_t)(digit(text.data[i]) * 16 + digit(text.data[i + 1]))), i++;
+        else if (i + 1 < text.size && digit(text.data[i]) >= 0 && digit(text.data[i + 1]) >= 0) {
+            buf_put_u8(out, (uint8_t)(digit(text.data[i]) * 16 + digit(text.data[i + 1])));
+            i++;
+        }
     }
     return bytes_of(text.data + i, text.size - i);
 }
@@ -68,7 +70,10 @@ static bool url_read(struct buf *out, struct bytes rule) {
          good = host.size > 0 && request.path.size + request.sent.size > 0;
     buf_put_text(out, secure ? "https://" : "http://");
     buf_put(out, host);
-    request.sent.size > 0 ? buf_put(out, bytes_of_buf(&request.sent)) : path_put(out, bytes_of_buf(&request.path));
+    if (request.sent.size > 0)
+        buf_put(out, bytes_of_buf(&request.sent));
+    else
+        path_put(out, bytes_of_buf(&request.path));
     buf_free(&request.host);
     buf_free(&request.header);
     buf_free(&request.path);

@@ -2,8 +2,8 @@
 
 #include <string.h>
 
-/* Folded (fold.h). After the English ones those in German, French, Spanish, Portuguese, Italian, Dutch and Polish, also without their accents where people leave
-   them out. */
+/* Folded (fold.h). After the English ones those in German, French, Spanish, Portuguese, Italian, Dutch and Polish, also without
+   their accents where people leave them out. */
 static const struct {
     enum column_use use;
     unsigned kinds;

@@ -1,5 +1,5 @@
-/* csvmarks: the columns of a table whose name says that they classify ("TLP Marking", "attribute_tag", "classification"), and what a row
-   says in them. Pure. */
+/* csvmarks: the columns of a table whose name says that they classify ("TLP Marking", "attribute_tag", "classification"), and what
+   a row says in them. Pure. */
 #ifndef NODE_CSVMARKS_H
 #define NODE_CSVMARKS_H
 

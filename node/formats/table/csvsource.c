@@ -272,7 +272,9 @@ static struct bytes zeek_url(struct csvsource *reader, struct bytes cell) {
         bool plain = c > ' ' && c < 0x7f && c != '%' && c != '"';
         if (plain) out[size++] = c;
         if (plain) continue;
-        out[size++] = '%', out[size++] = (uint8_t) "0123456789ABCDEF"[c >> 4], out[size++] = (uint8_t) "0123456789ABCDEF"[c & 15];
+        out[size++] = '%';
+        out[size++] = (uint8_t) "0123456789ABCDEF"[c >> 4];
+        out[size++] = (uint8_t) "0123456789ABCDEF"[c & 15];
     }
     return bytes_of(out, size);
 }

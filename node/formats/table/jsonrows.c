@@ -67,7 +67,10 @@ static void value_add(struct record *record, struct bytes value) {
     uint8_t *joined = arena_take(&record->arena, into->size + 1 + value.size);
     if (!joined) return;
     size_t size = into->size;
-    if (size > 0) memcpy(joined, into->data, size), joined[size++] = ',';
+    if (size > 0) {
+        memcpy(joined, into->data, size);
+        joined[size++] = ',';
+    }
     memcpy(joined + size, value.data, value.size);
     *into = bytes_of(joined, size + value.size);
 }
@@ -104,7 +107,9 @@ static struct intake_place place_back(const struct jsonrows *records, const stru
         if (row.line <= here->line) break;
     }
     if (row.line == 0) return place;
-    place.byte_offset = row.place.byte_offset, place.line = row.place.line, place.index = row.place.index;
+    place.byte_offset = row.place.byte_offset;
+    place.line = row.place.line;
+    place.index = row.place.index;
     return place;
 }
 
@@ -161,7 +166,10 @@ static void names_add(struct jsonrows *records) {
         struct bytes key = records->record.keys[i];
         const uint8_t *name = records->names.data;
         size_t at = 0;
-        while (at < records->name_count && !bytes_equal_text(key, (const char *)name)) at++, name = name_next(name);
+        while (at < records->name_count && !bytes_equal_text(key, (const char *)name)) {
+            at++;
+            name = name_next(name);
+        }
         if (at < records->name_count || at == CSV_COLUMNS_MAX || key.size == 0 || memchr(key.data, 0, key.size)) continue;
         buf_put(&records->names, key);
         buf_put_u8(&records->names, 0);
@@ -252,7 +260,10 @@ static enum err on_value(void *context, struct bytes text, const struct intake_p
 }
 
 static enum err on_shell(void *context, struct bytes text, const struct intake_place *place, bool complete, bool *enter) {
-    (void)context, (void)text, (void)place, (void)complete;
+    (void)context;
+    (void)text;
+    (void)place;
+    (void)complete;
     *enter = false;
     return OK;
 }
@@ -269,7 +280,8 @@ struct jsonrows *jsonrows_new(const struct intake_options *options, uint64_t off
     records->options = options;
     records->own = *options;
     records->own.context = records;
-    records->own.accept = on_accept, records->own.refuse = on_refuse;
+    records->own.accept = on_accept;
+    records->own.refuse = on_refuse;
     if (options->unsure) records->own.unsure = on_unsure;
     if (options->answered) records->own.answered = on_answered;
     if (options->note) records->own.note = on_note;

@@ -1,5 +1,6 @@
-/* jsonrows: JSON objects that are the rows of a table, one a line or in one array ({"cidr": "192.0.2.0/24", "rir": "..."}), as feeds publish them beside
-   their CSV; generated indicators out. The keys are the names of the columns: csv.h reads the table that they make. Pure. */
+/* jsonrows: JSON objects that are the rows of a table, one a line or in one array ({"cidr": "192.0.2.0/24", "rir": "..."}), as
+   feeds publish them beside their CSV; generated indicators out. The keys are the names of the columns: csv.h reads the table that
+   they make. Pure. */
 #ifndef NODE_JSONROWS_H
 #define NODE_JSONROWS_H
 

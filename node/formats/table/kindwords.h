@@ -1,5 +1,5 @@
-/* kindwords: which kinds of values a name speaks of, whatever its spelling: the name of a column ("SHA256 Hash", "dst_ip", "C2 Server") or a type
-   beside a value ("IPV4:PORT", "FileHash-SHA256", "hostname"). Pure. */
+/* kindwords: which kinds of values a name speaks of, whatever its spelling: the name of a column ("SHA256 Hash", "dst_ip", "C2
+   Server") or a type beside a value ("IPV4:PORT", "FileHash-SHA256", "hostname"). Pure. */
 #ifndef NODE_KINDWORDS_H
 #define NODE_KINDWORDS_H
 

@@ -1,4 +1,5 @@
-/* repeats: did a value stand in this input before, and with the same details? A node keeps one version of it: the first one. Pure. */
+/* repeats: did a value stand in this input before, and with the same details? A node keeps one version of it: the first one.
+   Pure. */
 #ifndef NODE_REPEATS_H
 #define NODE_REPEATS_H
 

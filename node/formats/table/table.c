@@ -122,27 +122,34 @@ static size_t names_perhaps(const struct csvrow *row) {
     return filled;
 }
 
-/* Finds the row of names above the first values: the one with most known names, else the one that names most columns. Titles and texts may
-   stand around it. */
+/* Finds the row of names above the first values: the one with most known names, else the one that names most columns. Titles and
+   texts may stand around it. */
 static void names_find(struct table *table, struct tablerows *walk, size_t fields, struct tablecells *cells, struct arena *arena) {
     struct csvrow *row = &walk->row;
     unsigned most = 0, known;
     size_t named = 0;
     bool values = false, data = false;
-    table->first_at = walk->next, table->first_line = walk->line;
+    table->first_at = walk->next;
+    table->first_line = walk->line;
     for (size_t rows = 0; rows < NAMES_ROWS && !data && tablerows_next(walk); rows++) {
         data = !names_row(row, cells, &known, &values);
         if (data || row->fault != CSVROW_GOOD || (row->field_count < fields && fields > 1)) continue;
         if (known <= most && (most > 0 || names_perhaps(row) <= named)) continue;
-        most = known, named = names_perhaps(row);
+        most = known;
+        named = names_perhaps(row);
         names_take(table, row, walk->line, arena);
-        table->first_at = walk->next, table->first_line = walk->line + row->lines;
+        table->first_at = walk->next;
+        table->first_line = walk->line + row->lines;
     }
     if (most > 0) return;
     bool commented = names_in_comment(table, walk, fields, cells, arena);
     if (!commented && table->names_line > 0 && data) return; /* names that nobody knows */
-    table->first_at = walk->start, table->first_line = walk->start_line;
-    if (!commented) table->names_line = 0, table->count = fields;
+    table->first_at = walk->start;
+    table->first_line = walk->start_line;
+    if (!commented) {
+        table->names_line = 0;
+        table->count = fields;
+    }
 }
 
 /* --- all of it --- */

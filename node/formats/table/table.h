@@ -1,5 +1,5 @@
-/* table: how a table is laid out: its delimiter, where its names and its first values stand, and what each column holds. Learned from the first rows: names
-   count first, then what the cells look like, and what an operator says before both. Pure. */
+/* table: how a table is laid out: its delimiter, where its names and its first values stand, and what each column holds. Learned
+   from the first rows: names count first, then what the cells look like, and what an operator says before both. Pure. */
 #ifndef NODE_TABLE_H
 #define NODE_TABLE_H
 
@@ -37,7 +37,8 @@ struct table {
     char reason[TABLE_REASON_BYTES];
 };
 
-/* Learns from the text, which is the begin of an input, or all of it (`last`). `choices` may be null. False: `reason` says why it is none. */
+/* Learns from the text, which is the begin of an input, or all of it (`last`). `choices` may be null. False: `reason` says why it
+   is none. */
 bool table_learn(struct table *table, struct bytes text, bool last, const struct column_choices *choices,
                  struct arena *arena) MUST_USE;
 

@@ -97,7 +97,10 @@ void tablecells_add(struct tablecells *cells, const struct table *table, const s
         struct bytes cell = csvrow_field(row, i);
         if (tablecells_empty(cell)) continue;
         cell_add(cells, &cells->columns[i], table->columns[i].column.use, cell);
-        if (table->columns[i].column.use == COLUMN_VALUE) values++, at = i;
+        if (table->columns[i].column.use == COLUMN_VALUE) {
+            values++;
+            at = i;
+        }
     }
     if (values == 1) cells->columns[at].alone++;
 }
@@ -124,7 +127,8 @@ static const char *shown(struct bytes name, size_t index, char out[static SHOWN_
 
 static bool fail_two(struct table *table, size_t a, size_t b, const char *what) {
     char first[SHOWN_BYTES + 16], second[SHOWN_BYTES + 16];
-    shown(table->columns[a].name, a, first), shown(table->columns[b].name, b, second);
+    shown(table->columns[a].name, a, first);
+    shown(table->columns[b].name, b, second);
     table->unclear = true;
     table->fault_line = table->names_line ? table->names_line : table->first_line;
     snprintf(table->reason, sizeof table->reason,
@@ -190,7 +194,8 @@ static void types_settle(struct judging *judging) {
             leave_out(column, NULL);
         } else if (weight > most) {
             if (best != SIZE_MAX) leave_out(&table->columns[best], NULL);
-            best = i, most = weight;
+            best = i;
+            most = weight;
         } else {
             leave_out(column, NULL);
         }
@@ -312,7 +317,10 @@ static bool singles_settle(struct judging *judging) {
     for (size_t i = 0; i < table->count; i++) {
         struct table_column *column = &table->columns[i];
         enum column_use use = column->column.use;
-        if (use == COLUMN_ID && judging->cells->columns[i].ids == 0) leave_out(column, NULL), use = COLUMN_LEFT_OUT;
+        if (use == COLUMN_ID && judging->cells->columns[i].ids == 0) {
+            leave_out(column, NULL);
+            use = COLUMN_LEFT_OUT;
+        }
         if (use == COLUMN_LEFT_OUT || use == COLUMN_VALUE || use == COLUMN_MARKING) continue;
         if (seen[use] == SIZE_MAX) {
             seen[use] = i;

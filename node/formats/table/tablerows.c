@@ -42,7 +42,10 @@ bool tablerows_next(struct tablerows *rows) {
             const uint8_t *newline = memchr(rest.data, '\n', rest.size);
             size_t size = newline ? (size_t)(newline - rest.data) : rest.size;
             struct bytes names = uncommented(bytes_of(rest.data, size));
-            if (names.size > 0) rows->names = names, rows->names_line = rows->line;
+            if (names.size > 0) {
+                rows->names = names;
+                rows->names_line = rows->line;
+            }
             rows->next = rows->at + size + (newline != NULL);
             rows->row.lines = 1;
             continue;

@@ -1,4 +1,5 @@
-/* blanks: a text without the blanks around it, those included that nobody sees: no-break spaces, zero-width ones, a byte order mark. Pure. */
+/* blanks: a text without the blanks around it, those included that nobody sees: no-break spaces, zero-width ones, a byte order
+   mark. Pure. */
 #ifndef NODE_BLANKS_H
 #define NODE_BLANKS_H
 

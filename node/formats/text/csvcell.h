@@ -1,5 +1,5 @@
-/* csvcell: one field of a CSV file (RFC 4180) that people open in a spreadsheet: a text that it would take for a formula gets an apostrophe in front,
-   which spreadsheets take as the mark of a text and csvcell_bare takes away again. Pure. */
+/* csvcell: one field of a CSV file (RFC 4180) that people open in a spreadsheet: a text that it would take for a formula gets an
+   apostrophe in front, which spreadsheets take as the mark of a text and csvcell_bare takes away again. Pure. */
 #ifndef NODE_CSVCELL_H
 #define NODE_CSVCELL_H
 

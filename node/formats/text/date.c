@@ -100,7 +100,10 @@ static enum date_said numbered(struct reader *reader, enum date_order order, str
     *out = (struct day){whole_year(parts[2], digits[2]), parts[1], parts[0]};
     if (separator == '.') return DATE_GOOD;
     if (parts[0] > 12 || parts[1] > 12) *proved = order = parts[0] > 12 ? DATE_DAY_FIRST : DATE_MONTH_FIRST;
-    if (order == DATE_MONTH_FIRST) out->month = parts[0], out->day = parts[1];
+    if (order == DATE_MONTH_FIRST) {
+        out->month = parts[0];
+        out->day = parts[1];
+    }
     return order != DATE_ORDER_UNKNOWN || parts[0] == parts[1] ? DATE_GOOD : DATE_UNCLEAR;
 }
 
@@ -120,7 +123,10 @@ static bool zone(struct reader *reader, long *east) {
     bool minus = take(reader, '-');
     if (!minus && !take(reader, '+')) return !left(reader) && !bracket;
     unsigned digits = number(reader, 4, &hours);
-    if (digits == 4) minutes = hours % 100, hours /= 100;
+    if (digits == 4) {
+        minutes = hours % 100;
+        hours /= 100;
+    }
     if (digits == 2 && take(reader, ':') && number(reader, 2, &minutes) != 2) return false;
     *east = (minus ? -1 : 1) * (long)(hours * 3600 + minutes * 60);
     return (digits == 2 || digits == 4) && hours <= 14 && minutes < 60;
@@ -129,7 +135,8 @@ static bool zone(struct reader *reader, long *east) {
 /* The time behind a day, if there is one; the zone behind it. */
 static bool clock_time(struct reader *reader, struct tm *out, unsigned *ms, long *east) {
     unsigned hour, minute, second = 0, weight = 100;
-    *ms = 0, *east = 0;
+    *ms = 0;
+    *east = 0;
     if (!take(reader, 'T')) blanks(reader);
     if (!left(reader)) return true;
     if (!digit(*reader->at)) return zone(reader, east);
@@ -144,7 +151,9 @@ static bool clock_time(struct reader *reader, struct tm *out, unsigned *ms, long
         reader->at += 2;
         blanks(reader);
     }
-    out->tm_hour = (int)hour, out->tm_min = (int)minute, out->tm_sec = (int)second;
+    out->tm_hour = (int)hour;
+    out->tm_min = (int)minute;
+    out->tm_sec = (int)second;
     return hour < 24 && minute < 60 && second <= 60 && zone(reader, east);
 }
 

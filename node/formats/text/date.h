@@ -1,5 +1,5 @@
-/* date: a moment as people and spreadsheets write it in a table: "2031-01-31", "31.01.2031", "Jan 31, 2031 9:41 PM", "2031-01-31 10:00:00 +02:00",
-   seconds since 1970. Without a zone it is UTC, without a time the day's first moment. Pure. */
+/* date: a moment as people and spreadsheets write it in a table: "2031-01-31", "31.01.2031", "Jan 31, 2031 9:41 PM", "2031-01-31
+   10:00:00 +02:00", seconds since 1970. Without a zone it is UTC, without a time the day's first moment. Pure. */
 #ifndef NODE_DATE_H
 #define NODE_DATE_H
 

@@ -1,5 +1,5 @@
-/* encoding: the text of an input as UTF-8 with line feeds, whatever program saved it: UTF-16 of either order, with or without a byte order mark, and lines
-   that end in a carriage return alone. Pure. */
+/* encoding: the text of an input as UTF-8 with line feeds, whatever program saved it: UTF-16 of either order, with or without a
+   byte order mark, and lines that end in a carriage return alone. Pure. */
 #ifndef NODE_ENCODING_H
 #define NODE_ENCODING_H
 
@@ -26,7 +26,8 @@ void encoding_find_lines(struct encoding *encoding, struct bytes text, bool last
    sequences become U+FFFD. */
 struct bytes encoding_read(struct encoding *encoding, struct bytes piece);
 
-/* Appends text in Windows-1252, as which spreadsheets save where nobody asks for UTF-8. False: it has bytes that mean nothing there. */
+/* Appends text in Windows-1252, as which spreadsheets save where nobody asks for UTF-8. False: it has bytes that mean nothing
+   there. */
 bool encoding_windows(struct buf *out, struct bytes text) MUST_USE;
 
 /* The text as UTF-8: the text itself, or its conversion from Windows-1252 in `room`, which is cleared first. Text in neither

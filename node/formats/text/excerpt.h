@@ -1,4 +1,5 @@
-/* excerpt: the beginning of a text of others, for a reason that people read: whole characters on one line, with "..." where it is cut. Pure. */
+/* excerpt: the beginning of a text of others, for a reason that people read: whole characters on one line, with "..." where it is
+   cut. Pure. */
 #ifndef NODE_EXCERPT_H
 #define NODE_EXCERPT_H
 

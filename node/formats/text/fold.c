@@ -2,7 +2,8 @@
 
 #include <string.h>
 
-/* How many bytes of UTF-8 here are a space, a dash or another mark that parts words; 0: none. U+00A0 to U+00BF, U+2000 to U+206F, U+3000. */
+/* How many bytes of UTF-8 here are a space, a dash or another mark that parts words; 0: none. U+00A0 to U+00BF, U+2000 to U+206F,
+   U+3000. */
 static size_t mark_size(struct bytes text, size_t at) {
     const uint8_t *c = text.data + at;
     if (at + 1 < text.size && c[0] == 0xc2) return 2;

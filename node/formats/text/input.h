@@ -67,8 +67,8 @@ struct intake_options {
                    size_t count);
     /* An answer was used for the object of this source that comes next to `accept` or `unsure`; may be null. */
     void (*answered)(void *context, const struct answer *answer, struct bytes source);
-    /* Can there be objects in the input that refer to others by `object_refs`? Their label holds for those that have none, so that these wait
-       for the end of the input. Asked at the first object without a label; null: there can. */
+    /* Can there be objects in the input that refer to others by `object_refs`? Their label holds for those that have none, so that
+       these wait for the end of the input. Asked at the first object without a label; null: there can. */
     bool (*containers)(void *context);
     /* A remark that refuses nothing (an unknown CSV column); may be null. */
     void (*note)(void *context, const struct intake_place *place, const char *text);
@@ -80,8 +80,8 @@ struct intake_options {
     void (*withdraw)(void *context, const struct intake_place *place, const char *id);
     /* Asked of every MISP event before its attributes are taken; false refuses it, with the reason. Null: all are taken. */
     bool (*misp_judge)(void *context, const struct misp_event *event, char reason[static INTAKE_REASON_BYTES]);
-    /* Has that event the time that it had when it was published? Then a distribution for nobody else is that of a copy, as exports write it, and no
-       decision of its author: nothing is withdrawn because of it. Null: it has not. */
+    /* Has that event the time that it had when it was published? Then a distribution for nobody else is that of a copy, as exports
+       write it, and no decision of its author: nothing is withdrawn because of it. Null: it has not. */
     bool (*misp_repeated)(void *context);
 };
 

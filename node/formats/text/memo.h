@@ -35,7 +35,8 @@ static inline int memo_find(struct memo *memo, struct bytes text) {
 static inline void memo_keep(struct memo *memo, struct bytes text, uint8_t value) {
     if (text.size == 0 || text.size > MEMO_TEXT_BYTES_MAX) return;
     struct memo_place *place = memo_place_of(memo, text);
-    place->size = (uint8_t)text.size, place->value = value;
+    place->size = (uint8_t)text.size;
+    place->value = value;
     memcpy(place->text, text.data, text.size);
 }
 

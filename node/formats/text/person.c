@@ -66,13 +66,19 @@ static uint32_t next(struct bytes *text) {
     const uint8_t *at = text->data;
     uint32_t letter = escaped(*text);
     size_t size = letter ? 6 : 1;
-    if (!letter && at[0] == '\\' && text->size > 1 && (at[1] == 'n' || at[1] == 'r' || at[1] == 't')) letter = ' ', size = 2;
+    if (!letter && at[0] == '\\' && text->size > 1 && (at[1] == 'n' || at[1] == 'r' || at[1] == 't')) {
+        letter = ' ';
+        size = 2;
+    }
     if (!letter) {
         letter = at[0] < 0x80 ? at[0] : ' ';
-        if (at[0] >= 0xc2 && at[0] < 0xe0 && text->size > 1 && (at[1] & 0xc0) == 0x80)
-            letter = (at[0] & 0x1fu) << 6 | (at[1] & 0x3fu), size = 2;
-        else if (at[0] >= 0xe0 && at[0] < 0xf0 && text->size > 2 && (at[1] & 0xc0) == 0x80 && (at[2] & 0xc0) == 0x80)
-            letter = (at[0] & 0x0fu) << 12 | (at[1] & 0x3fu) << 6 | (at[2] & 0x3fu), size = 3;
+        if (at[0] >= 0xc2 && at[0] < 0xe0 && text->size > 1 && (at[1] & 0xc0) == 0x80) {
+            letter = (at[0] & 0x1fu) << 6 | (at[1] & 0x3fu);
+            size = 2;
+        } else if (at[0] >= 0xe0 && at[0] < 0xf0 && text->size > 2 && (at[1] & 0xc0) == 0x80 && (at[2] & 0xc0) == 0x80) {
+            letter = (at[0] & 0x0fu) << 12 | (at[1] & 0x3fu) << 6 | (at[2] & 0x3fu);
+            size = 3;
+        }
     }
     *text = bytes_of(at + size, text->size - size);
     return letter;
@@ -110,7 +116,8 @@ static size_t key_of(char key[static PERSON_KEY_BYTES], const char *word, size_t
             if (ALIKE[i].from[0] != word[at]) continue;
             size_t from = strlen(ALIKE[i].from);
             if (from > size - at || memcmp(word + at, ALIKE[i].from, from) != 0) continue;
-            to = ALIKE[i].to, taken = from;
+            to = ALIKE[i].to;
+            taken = from;
             break;
         }
         for (; *to; to++)

@@ -1,5 +1,5 @@
-/* person: finds a name in a text however it is written: in another order, without accents, transliterated (Latin, Greek, Cyrillic), or with a typing error.
-   It finds too much rather than too little: a person judges what it finds. Pure. */
+/* person: finds a name in a text however it is written: in another order, without accents, transliterated (Latin, Greek, Cyrillic),
+   or with a typing error. It finds too much rather than too little: a person judges what it finds. Pure. */
 #ifndef NODE_PERSON_H
 #define NODE_PERSON_H
 

@@ -6,7 +6,8 @@
 
 #define EXTRACT_SENTENCE_BYTES 400
 
-/* `defanged`: written so that nobody follows it by accident (refang.h). `sentence`: on one line, at most EXTRACT_SENTENCE_BYTES. Views end with the call. */
+/* `defanged`: written so that nobody follows it by accident (refang.h). `sentence`: on one line, at most EXTRACT_SENTENCE_BYTES.
+   Views end with the call. */
 typedef void extract_found(void *context, struct observable value, bool defanged, struct bytes sentence);
 
 /* Reports each value at its first occurrence. A value is any text that could be published as written, except a file name. */

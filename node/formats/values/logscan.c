@@ -96,7 +96,8 @@ static void name_meet(const struct line *line, struct bytes name) {
     if (last.size > 1) meet(line, OBSERVABLE_DOMAIN, bytes_of(lowered, name.size));
 }
 
-/* The name, then each one above it, from the last label on: the hash goes on where the last dot left it. `written`: as the line has it. */
+/* The name, then each one above it, from the last label on: the hash goes on where the last dot left it. `written`: as the line has
+   it. */
 static void name_look(struct line *line, struct bytes name, struct bytes written) {
     const struct valueset *set = line->scan->set;
     uint64_t hash = valueset_begin(set);
@@ -196,7 +197,10 @@ static void email_look(struct line *line, struct bytes text) {
 /* --- words --- */
 
 static struct bytes trim(struct bytes word) {
-    while (word.size > 0 && (classes[*word.data] & (DOT | COLON | AT) || *word.data == '-')) word.data++, word.size--;
+    while (word.size > 0 && (classes[*word.data] & (DOT | COLON | AT) || *word.data == '-')) {
+        word.data++;
+        word.size--;
+    }
     while (word.size > 0 && (classes[word.data[word.size - 1]] & (DOT | COLON | AT) || word.data[word.size - 1] == '-'))
         word.size--;
     return word;
@@ -322,7 +326,10 @@ static bool parts_look(struct line *line, struct bytes host, struct bytes port, 
         if (ipv6) *at++ = '[';
         at = mempcpy(at, host.data, host.size);
         if (ipv6) *at++ = ']';
-        if (port.size > 0) *at++ = ':', at = mempcpy(at, port.data, port.size);
+        if (port.size > 0) {
+            *at++ = ':';
+            at = mempcpy(at, port.data, port.size);
+        }
         memcpy(at, written.data, written.size);
         if (url_has(line, bytes_of(url, size))) return true;
     }

@@ -1,5 +1,6 @@
-/* logscan: finds held values in lines of ordinary logs, whatever their format: names and those below a listed name, addresses and those in a listed
-   network, URLs (also where host and path stand apart, as in Zeek's http.log and Suricata's EVE), e-mail addresses and hashes. Pure. */
+/* logscan: finds held values in lines of ordinary logs, whatever their format: names and those below a listed name, addresses and
+   those in a listed network, URLs (also where host and path stand apart, as in Zeek's http.log and Suricata's EVE), e-mail
+   addresses and hashes. Pure. */
 #ifndef NODE_LOGSCAN_H
 #define NODE_LOGSCAN_H
 
@@ -11,7 +12,8 @@
    one line. */
 typedef void logscan_found(void *context, struct bytes line, struct observable held);
 
-/* Any value of a line, held or not, in normal form. A URL is one where it stands whole; names are told once, without those above them. */
+/* Any value of a line, held or not, in normal form. A URL is one where it stands whole; names are told once, without those above
+   them. */
 typedef void logscan_met(void *context, struct observable value);
 
 struct logscan {

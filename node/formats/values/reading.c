@@ -19,8 +19,8 @@ static enum err refuse(const char **reason, const char *why) {
 
 /* --- names --- */
 
-/* Names that resolve outside the public DNS, or are kept for examples (RFC 6761, RFC 7686, RFC 8375, RFC 9476, and roots of their own), which malware
-   and notes about it use. */
+/* Names that resolve outside the public DNS, or are kept for examples (RFC 6761, RFC 7686, RFC 8375, RFC 9476, and roots of their
+   own), which malware and notes about it use. */
 static bool top_special(const char *top) {
     static const char *const names[] = {"example", "test", "invalid", "localhost", "local",   "internal", "onion", "alt",
                                         "i2p",     "bit",  "bazar",   "coin",      "emc",     "lib",      "eth",   "crypto",
@@ -203,7 +203,9 @@ enum err reading_value(struct reading *out, enum observable_kind kind, enum read
     if (kind != OBSERVABLE_URL) return host_take(out, &look, text);
     struct reading host = {0};
     enum err err = host_take(&host, &look, text);
-    return err == OK && host.value.kind != OBSERVABLE_URL ? url_take(out, &look, text) : (*out = host, err);
+    if (err == OK && host.value.kind != OBSERVABLE_URL) return url_take(out, &look, text);
+    *out = host;
+    return err;
 }
 
 /* --- blanks --- */

@@ -1,5 +1,5 @@
-/* reading: one value as people write it into lists and tables: its kind, its normal form, and what stands beside it. Either all of it is understood,
-   or it is refused with the cause. Pure but for the list of top-level domains that libpsl brings. */
+/* reading: one value as people write it into lists and tables: its kind, its normal form, and what stands beside it. Either all of
+   it is understood, or it is refused with the cause. Pure but for the list of top-level domains that libpsl brings. */
 #ifndef NODE_READING_H
 #define NODE_READING_H
 
@@ -23,13 +23,14 @@ struct reading {
 enum err reading_value(struct reading *out, enum observable_kind kind, enum reading_purpose purpose, struct bytes text,
                        struct arena *arena, const char **reason) MUST_USE;
 
-/* Addresses that are not written as one network: "192.0.2.16 - 192.0.2.31", "192.0.2.16-31", "192.0.2.0 255.255.255.0", "192.0.2.*": the fewest networks
-   that hold just those. Returns how many; 0: `text` is none of these, or *reason says what is wrong with it. */
+/* Addresses that are not written as one network: "192.0.2.16 - 192.0.2.31", "192.0.2.16-31", "192.0.2.0 255.255.255.0",
+   "192.0.2.*": the fewest networks that hold just those. Returns how many; 0: `text` is none of these, or *reason says what is
+   wrong with it. */
 size_t reading_networks(struct observable out[static READING_NETWORKS_MAX], struct bytes text, struct arena *arena,
                         const char **reason);
 
-/* `text` without the blanks around it, of whatever kind (no-break space, zero width space, ...); in its middle they become plain spaces, or go if they
-   have no width. */
+/* `text` without the blanks around it, of whatever kind (no-break space, zero width space, ...); in its middle they become plain
+   spaces, or go if they have no width. */
 struct bytes reading_plain(struct bytes text, struct arena *arena);
 
 #endif

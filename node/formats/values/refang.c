@@ -23,7 +23,8 @@ static bool starts(struct bytes text, const char *start) {
     return true;
 }
 
-/* "hxxp", "h**p", "h[tt]p", "[hxxp", "meow": the scheme's letters decide, whatever stands between them. Returns its size in `out`, 0: none of these. */
+/* "hxxp", "h**p", "h[tt]p", "[hxxp", "meow": the scheme's letters decide, whatever stands between them. Returns its size in `out`,
+   0: none of these. */
 static size_t scheme_of(char out[static 6], struct bytes text) {
     char letters[6] = "";
     size_t count = 0;
@@ -68,7 +69,8 @@ static size_t schemes_mend(uint8_t *text, size_t size) {
             kept = word + scheme_size;
         }
         backslashes = text[i + 1] == '\\';
-        text[kept] = ':', text[kept + 1] = text[kept + 2] = '/';
+        text[kept] = ':';
+        text[kept + 1] = text[kept + 2] = '/';
         kept += 3;
         i += 2;
         if (i + 1 < size && (text[i + 1] == ']' || text[i + 1] == ')')) i++;

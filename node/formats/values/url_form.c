@@ -31,7 +31,10 @@ static bool split(struct parts *out, struct bytes url) {
     if (!mark || !(out->usual_port = usual_port(between(url.data, mark)))) return false;
     const uint8_t *host = mark + 3, *at = host, *port = NULL, *path_end;
     for (; at < end && *at != '/' && *at != '?' && *at != '#'; at++) {
-        if (*at == '@') host = at + 1, port = NULL;
+        if (*at == '@') {
+            host = at + 1;
+            port = NULL;
+        }
         if (*at == ']') port = NULL;
         if (*at == ':') port = at;
     }
@@ -163,7 +166,9 @@ struct bytes url_form(struct bytes url, struct arena *arena) {
     size += dots_resolve(path, path_size);
     if (sound)
         size += escapes_put(out + size, parts.rest);
-    else if (parts.rest.size > 0)
-        memcpy(out + size, parts.rest.data, parts.rest.size), size += parts.rest.size;
+    else if (parts.rest.size > 0) {
+        memcpy(out + size, parts.rest.data, parts.rest.size);
+        size += parts.rest.size;
+    }
     return bytes_equal(bytes_of(out, size), url) ? url : bytes_of(out, size);
 }

@@ -18,7 +18,8 @@ static bool tables_make(struct valueset *set, size_t places) {
     size_t bits = places * 8; /* of places, half may be taken */
     set->places = calloc(places, sizeof *set->places);
     set->bits = calloc(bits / 64, sizeof *set->bits);
-    set->mask = places - 1, set->bit_mask = bits - 1;
+    set->mask = places - 1;
+    set->bit_mask = bits - 1;
     return set->places && set->bits;
 }
 
@@ -30,7 +31,8 @@ bool valueset_init(struct valueset *set, uint64_t seed) {
 }
 
 void valueset_free(struct valueset *set) {
-    free(set->places), free(set->bits);
+    free(set->places);
+    free(set->bits);
     set->places = set->bits = NULL;
 }
 

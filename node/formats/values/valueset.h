@@ -14,7 +14,8 @@ struct valueset {
     uint64_t *places; /* hashes; 0: free */
     size_t mask, count;
     uint64_t *
-        bits; /* sixteen for each place that may be taken: small enough for the processor's cache, and nearly all questions end there */
+        /* sixteen for each place that may be taken: small enough for the processor's cache, and nearly all questions end there */
+        bits;
     size_t bit_mask;
     uint64_t ipv4, ipv6[3]; /* bit n: there are networks of this length */
     bool kinds[OBSERVABLE_KIND_COUNT + 2];
@@ -27,7 +28,8 @@ bool valueset_add(struct valueset *set, struct observable value) MUST_USE;
 /* The same, for logs: also in the form of sought.h. */
 bool valueset_add_sought(struct valueset *set, struct observable value) MUST_USE;
 
-/* A value's hash is taken from its end on, so that a name and all names above it take one pass: begin, each byte from the last to the first, end. */
+/* A value's hash is taken from its end on, so that a name and all names above it take one pass: begin, each byte from the last to
+   the first, end. */
 #define VALUESET_FACTOR 0x9e3779b97f4a7c15ull
 static inline uint64_t valueset_begin(const struct valueset *set) { return set->seed; }
 static inline uint64_t valueset_byte(uint64_t hash, uint8_t byte) { return (hash ^ byte) * VALUESET_FACTOR; }

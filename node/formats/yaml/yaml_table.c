@@ -236,7 +236,12 @@ static void word_write(struct json_out *json, const struct yaml_field *field, ui
         json_out_bool(json, strcmp(field->words[0], "yes") == 0 ? place == 0 : place == 1);
 }
 
-static void text_write(struct json_out *json, const char *text) { text ? json_out_text(json, text) : json_out_null(json); }
+static void text_write(struct json_out *json, const char *text) {
+    if (text)
+        json_out_text(json, text);
+    else
+        json_out_null(json);
+}
 
 static void value_write(struct json_out *json, const struct yaml_field *field, const void *member, bool yaml) {
     const char *text = member;
@@ -258,7 +263,12 @@ static void value_write(struct json_out *json, const struct yaml_field *field, c
         break;
     case YAML_DURATION:
         number = number_of(member, field->size) * (yaml && field->unit ? field->unit : 1);
-        number == 0 ? json_out_null(json) : yaml ? json_out_text(json, duration_text(number).text) : json_out_uint(json, number);
+        if (number == 0)
+            json_out_null(json);
+        else if (yaml)
+            json_out_text(json, duration_text(number).text);
+        else
+            json_out_uint(json, number);
         break;
     case YAML_SECTION:
         json_out_object(json);
@@ -271,9 +281,15 @@ static void value_write(struct json_out *json, const struct yaml_field *field, c
 static void rows_write(struct json_out *json, const struct yaml_field *field, const char *record, bool yaml) {
     size_t count = *(const size_t *)(record + field->count_at);
     bool map = field->each == YAML_MAP;
-    map ? json_out_object(json) : json_out_array(json);
+    if (map)
+        json_out_object(json);
+    else
+        json_out_array(json);
     for (size_t i = 0; i < count; i++) value_write(json, field, record + field->at + i * field->size, yaml);
-    map ? json_out_object_end(json) : json_out_array_end(json);
+    if (map)
+        json_out_object_end(json);
+    else
+        json_out_array_end(json);
 }
 
 static void field_write(struct json_out *json, const struct yaml_field *field, const char *record, bool yaml) {
@@ -316,7 +332,10 @@ static const char *quoted_put(struct buf *out, const char *text) {
         const char *escape = strncmp(text, "\xe2\x80\xa8", 3) == 0   ? "\\u2028"
                              : strncmp(text, "\xe2\x80\xa9", 3) == 0 ? "\\u2029"
                                                                      : NULL;
-        escape ? buf_put_text(out, escape) : buf_put_raw(out, text, 1);
+        if (escape)
+            buf_put_text(out, escape);
+        else
+            buf_put_raw(out, text, 1);
         if (escape) text += 2;
     }
     return end;
@@ -332,8 +351,14 @@ static void lines_put(struct buf *out, const char *json) {
         case ',': buf_put_text(out, depth == 2 ? "\n  " : ", "); break;
         case '{': buf_put_text(out, depth++ == 1 ? "\n  " : "{"); break;
         case '}': buf_put_text(out, --depth == 1 ? "" : "}"); break;
-        case '[': depth += 2, buf_put_text(out, "["); break;
-        case ']': depth -= 2, buf_put_text(out, "]"); break;
+        case '[':
+            depth += 2;
+            buf_put_text(out, "[");
+            break;
+        case ']':
+            depth -= 2;
+            buf_put_text(out, "]");
+            break;
         default: buf_put_u8(out, (uint8_t)*at);
         }
     }

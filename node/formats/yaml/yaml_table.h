@@ -1,5 +1,5 @@
-/* yaml_table: a map in a YAML file as a table of its fields. Reading it strictly, what is said about a mistake, the list of known keys and writing it
-   follow from the table; a new setting is a row.
+/* yaml_table: a map in a YAML file as a table of its fields. Reading it strictly, what is said about a mistake, the list of known
+   keys and writing it follow from the table; a new setting is a row.
 
        struct clause {
            enum tlp label_max;
@@ -64,7 +64,8 @@ struct yaml_field {
     uint32_t said_at;     /* of the bool that tells whether it does; 0: there is none */
     const void *defaults; /* the whole member; null: keep the member's current value */
 
-    /* How it is written, instead of what its kind does; null and YAML_OWN: not at all. `yaml`: as the file has it, else for programs. */
+    /* How it is written, instead of what its kind does; null and YAML_OWN: not at all. `yaml`: as the file has it, else for
+       programs. */
     void (*write)(struct json_out *json, const void *member, bool yaml);
     const char *about; /* a comment above it, in YAML */
     const char *json;  /* its name in JSON, when that is another one; "": it has none */
@@ -82,13 +83,14 @@ struct yaml_table {
 /* Reads a map, in the table's order. Members that the file omits keep their value in the record. A null map sets nothing. On false,
    tree->message describes the error and the record must not be used. */
 bool yaml_table_read(struct yaml_tree *tree, const struct yaml_node *map, const struct yaml_table *table, void *record);
-/* A whole file; readers find the record in tree->context. ERR_SYNTAX or ERR_TOO_BIG with the message filled in; ERR_MEMORY. Views into the file end
-   with this call: `whole` can use them. */
+/* A whole file; readers find the record in tree->context. ERR_SYNTAX or ERR_TOO_BIG with the message filled in; ERR_MEMORY. Views
+   into the file end with this call: `whole` can use them. */
 enum err yaml_table_parse(void *record, const struct yaml_table *table, struct bytes yaml, const char *file_name,
                           char message[static YAML_TREE_ERROR_MAX]) MUST_USE;
 /* The same of one field. */
 bool yaml_field_read(struct yaml_tree *tree, const struct yaml_node *node, const struct yaml_field *field, void *record);
-/* The fields of an object that is open. `yaml`: with the names and words of the file, without what it need not say; else for programs. */
+/* The fields of an object that is open. `yaml`: with the names and words of the file, without what it need not say; else for
+   programs. */
 void yaml_table_write(struct json_out *json, const struct yaml_table *table, const void *record, bool yaml);
 /* A file that reads as the same record again. */
 void yaml_table_print(struct buf *out, const struct yaml_table *table, const void *record);
@@ -109,7 +111,8 @@ void yaml_list_add(char list[static YAML_LIST_BYTES], const char *separator, con
     }                                                                                                                              \
     struct T
 
-/* Behind what is named here, a row may set other members of struct yaml_field: LABEL("label_max", label_max, .needed = "TLP:AMBER"). */
+/* Behind what is named here, a row may set other members of struct yaml_field: LABEL("label_max", label_max, .needed =
+   "TLP:AMBER"). */
 #define VERSION_1                             YAML_ROW("version", YAML_IS_1, .needed = "1", .json = "")
 #define TEXT(key, m, ...)                     YAML_MEMBER(key, m, YAML_TEXT(((record *)0)->m), __VA_ARGS__)
 #define LABEL(key, m, ...)                    YAML_MEMBER(key, m, _Generic(((record *)0)->m, enum tlp : YAML_LABEL), __VA_ARGS__)
@@ -137,7 +140,8 @@ void yaml_list_add(char list[static YAML_LIST_BYTES], const char *separator, con
 #define YAML_TEXT(member) _Generic(member, char * : YAML_CHARS, struct bytes : YAML_BYTES, const char * : YAML_VIEW)
 #define YAML_ROW(key, is, ...)                                                                                                     \
     { .name = key, .kind = is, __VA_ARGS__ }
-#define YAML_MEMBER(key, m, is, ...)         YAML_ROW(key, is, .at = offsetof(record, m), .size = sizeof((record *)0)->m, __VA_ARGS__)
+#define YAML_MEMBER(key, m, is, ...) YAML_ROW(key, is, .at = offsetof(record, m), .size = sizeof((record *)0)->m, __VA_ARGS__)
+
 #define YAML_MEMBERS(key, m, count, is, ...) YAML_ARRAY(key, m, count, 0, is, __VA_ARGS__)
 #define YAML_ARRAY(key, m, count, spare, is, ...)                                                                                  \
     YAML_ROW(key, is, .at = offsetof(record, m), .size = sizeof *((record *)0)->m, .count_at = offsetof(record, count),            \

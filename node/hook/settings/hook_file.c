@@ -174,7 +174,8 @@ static bool hook_read(struct yaml_tree *tree, const struct yaml_node *node, void
 
 /* --- the file --- */
 
-/* Two hooks don't write one file, nor move the position of one subscription; hooks that write files have none: they hold everything. */
+/* Two hooks don't write one file, nor move the position of one subscription; hooks that write files have none: they hold
+   everything. */
 static bool hooks_whole(struct yaml_tree *tree, const struct yaml_node *map, void *record) {
     const struct hook_file *file = record;
     const struct yaml_node *node = yaml_tree_find(map, "hooks")->first;

@@ -41,9 +41,10 @@ static struct bytes unescape(uint8_t *text, size_t size) {
     size_t to = 0;
     for (size_t i = 0; i < size; i++) {
         uint8_t byte;
-        if (text[i] == '%' && i + 2 < size && hex_decode(&byte, 1, bytes_of(text + i + 1, 2)))
-            text[to++] = byte, i += 2;
-        else
+        if (text[i] == '%' && i + 2 < size && hex_decode(&byte, 1, bytes_of(text + i + 1, 2))) {
+            text[to++] = byte;
+            i += 2;
+        } else
             text[to++] = text[i] == '+' ? ' ' : text[i];
     }
     return bytes_of(text, to);

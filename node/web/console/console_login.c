@@ -1,4 +1,5 @@
-/* console_login: passphrases. Argon2id is computed here, one at a time: attempts cost this process 64 MiB and one of its threads at most. */
+/* console_login: passphrases. Argon2id is computed here, one at a time: attempts cost this process 64 MiB and one of its threads at
+   most. */
 #include "node/web/console/console.h"
 
 #include "node/access/users.h"
@@ -70,7 +71,8 @@ static void enter(struct console_ask *ask, const uint8_t *link, struct buf *out)
     struct buf salt = {0}, name = {0}, done = {0};
     if (!salt_ask(ask, link, &salt, &name, out)) return;
     enum err err = key_make(key, console_field(ask, "passphrase"), bytes_of_buf(&salt));
-    buf_free(&salt), buf_free(&name);
+    buf_free(&salt);
+    buf_free(&name);
     if (err != OK) {
         console_refuse(ask, out, MHD_HTTP_SERVICE_UNAVAILABLE, err, "somebody else is logging in at this moment: try again");
         return;
@@ -102,7 +104,8 @@ void console_welcome(struct console_ask *ask, struct buf *out) {
     struct json_out json = json_out_of(out);
     if (!link_read(ask, link, out) || !salt_ask(ask, link, &salt, &name, out)) return;
     json_out_map(&json, KEY("name", bytes_of_buf(&name)));
-    buf_free(&salt), buf_free(&name);
+    buf_free(&salt);
+    buf_free(&name);
 }
 
 static size_t characters(struct bytes text) {

@@ -123,7 +123,8 @@ void console_search(struct console_ask *ask, struct buf *out) {
         if (console_engine(ask, &asked, &done, out)) found_put(objects, first.kind, bytes_of_buf(&done), out);
     }
     answer_score_free(&score);
-    buf_free(&list), buf_free(&done);
+    buf_free(&list);
+    buf_free(&done);
     objects_free(objects);
 }
 

@@ -12,7 +12,8 @@
 static void document(struct console_ask *ask, const struct link_question *question, struct buf *out) {
     struct buf told = {0};
     struct link_question asked = *question;
-    asked.part = link_document, asked.context = &told;
+    asked.part = link_document;
+    asked.context = &told;
     struct json_out json = json_out_of(out);
     if (console_engine(ask, &asked, NULL, out)) {
         struct pack_reader reader = pack_reader_of(bytes_of_buf(&told));
@@ -26,7 +27,8 @@ static void document(struct console_ask *ask, const struct link_question *questi
 static void documents(struct console_ask *ask, const struct link_question *question, struct buf *out) {
     struct buf told = {0};
     struct link_question asked = *question;
-    asked.part = link_document, asked.context = &told;
+    asked.part = link_document;
+    asked.context = &told;
     struct json_out json = json_out_of(out);
     if (console_engine(ask, &asked, NULL, out)) {
         struct pack_reader reader = pack_reader_of(bytes_of_buf(&told));
@@ -84,7 +86,8 @@ void console_mesh(struct console_ask *ask, struct buf *out) {
         buf_put(out, bytes_of_buf(&links));
         buf_put_text(out, "}");
     }
-    buf_free(&peers), buf_free(&links);
+    buf_free(&peers);
+    buf_free(&links);
 }
 
 void console_ledger(struct console_ask *ask, struct buf *out) {

@@ -1,5 +1,5 @@
-/* new_form: linked into a node of its own, to which values that begin with "later-form" are of a kind that released versions cannot open: what a
-   later version does with its first new kind of observables. */
+/* new_form: linked into a node of its own, to which values that begin with "later-form" are of a kind that released versions cannot
+   open: what a later version does with its first new kind of observables. */
 #include "gossip/records/features.h"
 #include "gossip/records/forms.h"
 

@@ -1,5 +1,5 @@
-/* quick_passphrase: linked into a node of its own, in which Argon2id has its lowest cost. The real cost is a second for each key file that is read
-   or written. The real program cannot open key files that this program locked. */
+/* quick_passphrase: linked into a node of its own, in which Argon2id has its lowest cost. The real cost is a second for each key
+   file that is read or written. The real program cannot open key files that this program locked. */
 #include <sodium.h>
 
 /* What the linker makes of calls of crypto_pwhash, and the function itself (ld, --wrap). */
@@ -10,7 +10,8 @@ int __wrap_crypto_pwhash(unsigned char *out, unsigned long long out_size, const 
 
 int __wrap_crypto_pwhash(unsigned char *out, unsigned long long out_size, const char *passphrase, unsigned long long size,
                          const unsigned char *salt, unsigned long long passes, size_t memory, int algorithm) {
-    (void)passes, (void)memory;
+    (void)passes;
+    (void)memory;
     return __real_crypto_pwhash(out, out_size, passphrase, size, salt, crypto_pwhash_OPSLIMIT_MIN, crypto_pwhash_MEMLIMIT_MIN,
                                 algorithm);
 }

@@ -1,10 +1,11 @@
-/* forkserver: a library that is loaded before a program (LD_PRELOAD) and keeps it standing at the door of its main(): for every request a
-   copy of the process is forked, which then runs the program's own main() with the arguments, environment, folder and standard streams
-   of the request. So the stories start thousands of commands and pay once for the dynamic linker and the sanitizers.
+/* forkserver: a library that is loaded before a program (LD_PRELOAD) and keeps it standing at the door of its main(): for every
+   request a copy of the process is forked, which then runs the program's own main() with the arguments, environment, folder and
+   standard streams of the request. So the stories start thousands of commands and pay once for the dynamic linker and the
+   sanitizers.
 
-   COMITY_FORKSERVER is the number of a SOCK_SEQPACKET socket. A request is one message: the number of arguments, then the folder, the
-   arguments and the environment, each ended by a zero byte; three descriptors ride along. Answers: the child's process id, then what
-   waitpid said of its end, both int32_t of the machine. One request at a time; the end of the socket ends the server. */
+   COMITY_FORKSERVER is the number of a SOCK_SEQPACKET socket. A request is one message: the number of arguments, then the folder,
+   the arguments and the environment, each ended by a zero byte; three descriptors ride along. Answers: the child's process id, then
+   what waitpid said of its end, both int32_t of the machine. One request at a time; the end of the socket ends the server. */
 #define _GNU_SOURCE
 #include <dlfcn.h>
 #include <errno.h>

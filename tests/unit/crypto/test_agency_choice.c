@@ -1,4 +1,5 @@
-/* agency_choice: what a partner holds after it has heard two chains of one agency: the keys that a thief may have, and what they are worth. */
+/* agency_choice: what a partner holds after it has heard two chains of one agency: the keys that a thief may have, and what they
+   are worth. */
 #include "crypto/agency_charter.h"
 #include "crypto/agency_choice.h"
 #include "tests/unit/support/fixture_crypto.h"
@@ -34,7 +35,8 @@ static void node_add(struct chain *chain, uint32_t number, uint32_t signer) {
 static void node_renew(struct chain *chain, uint32_t number, uint32_t signer, uint64_t days) {
     struct agency_node node = fixture_node(number);
     struct buf body = {0};
-    node.not_before_ms += days * PREKEY_DAY_MS, node.not_after_ms += days * PREKEY_DAY_MS;
+    node.not_before_ms += days * PREKEY_DAY_MS;
+    node.not_after_ms += days * PREKEY_DAY_MS;
     assert_int_equal(agency_draft_node(&body, &chain->agency, &node, FIXTURE_NOW_MS), OK);
     assert_int_equal(record_add(chain, &body, signer), OK);
 }
@@ -117,7 +119,8 @@ static void assert_same(const struct chain *one, const struct chain *two) {
 
 static void drop(struct chain *chain) { buf_free(&chain->bytes); }
 
-/* ops.key is stolen: behind a charter it renews a node, and neither adds one, nor gives one another CURVE key, nor takes back what one wrote. */
+/* ops.key is stolen: behind a charter it renews a node, and neither adds one, nor gives one another CURVE key, nor takes back what
+   one wrote. */
 static void test_ops_key(void **state) {
     (void)state;
     struct chain chain = agency_new(true);
@@ -165,8 +168,8 @@ static void test_charter(void **state) {
     drop(&chain);
 }
 
-/* The thief was there first, and told one partner of a hidden node, another one of a revocation, the third filled the chain: the rotation
-   counts for all, and for good. */
+/* The thief was there first, and told one partner of a hidden node, another one of a revocation, the third filled the chain: the
+   rotation counts for all, and for good. */
 static void test_rotation_overrules(void **state) {
     (void)state;
     for (int chartered = 0; chartered < 2; chartered++) {
@@ -185,11 +188,13 @@ static void test_rotation_overrules(void **state) {
             assert_int_equal(hear(&partners[i], &late), AGENCY_SAME);
             drop(&partners[i]);
         }
-        drop(&owner), drop(&late);
+        drop(&owner);
+        drop(&late);
     }
 }
 
-/* root.key is stolen, before the rotation and used after it too: its node and its revocation count until the owner rotates, and never again. */
+/* root.key is stolen, before the rotation and used after it too: its node and its revocation count until the owner rotates, and
+   never again. */
 static void test_root_key(void **state) {
     (void)state;
     struct chain owner = agency_new(true), thief = copy_of(&owner), partner = copy_of(&owner);
@@ -204,7 +209,9 @@ static void test_root_key(void **state) {
     assert_same(&partner, &owner);
     assert_true(names(&partner, NODE));
     assert_false(names(&partner, HIDDEN) || names(&partner, SECOND));
-    drop(&owner), drop(&thief), drop(&partner);
+    drop(&owner);
+    drop(&thief);
+    drop(&partner);
 }
 
 /* The newest charter takes the place of the one before; what an ops key signed in front of it is forgotten. */
@@ -227,11 +234,15 @@ static void test_charter_again(void **state) {
     struct chain short_one = agency_new(false);
     assert_int_equal(agency_with_charter(&body, bytes_of_buf(&short_one.bytes), charter), ERR_CHAIN);
     drop(&short_one);
-    buf_free(&body), buf_free(&record);
-    drop(&chain), drop(&before), drop(&next);
+    buf_free(&body);
+    buf_free(&record);
+    drop(&chain);
+    drop(&before);
+    drop(&next);
 }
 
-/* Under one charter all come to hold the same continuation, whichever they heard first, and one that root keys signed before any other. */
+/* Under one charter all come to hold the same continuation, whichever they heard first, and one that root keys signed before any
+   other. */
 static void test_convergence(void **state) {
     (void)state;
     struct chain start = agency_new(true), one = copy_of(&start), two = copy_of(&start), root = copy_of(&start);
@@ -248,7 +259,12 @@ static void test_convergence(void **state) {
     assert_int_equal(hear(&a, &root), AGENCY_OVERRULED);
     assert_same(&a, &root);
     assert_int_equal(hear(&a, &two), AGENCY_SAME);
-    drop(&start), drop(&one), drop(&two), drop(&root), drop(&a), drop(&b);
+    drop(&start);
+    drop(&one);
+    drop(&two);
+    drop(&root);
+    drop(&a);
+    drop(&b);
 }
 
 /* Without a charter the one that came first stays, as with released versions. */
@@ -259,7 +275,8 @@ static void test_parted(void **state) {
     node_add(&two, HIDDEN, OPS);
     assert_int_equal(hear(&one, &two), AGENCY_PARTED);
     assert_true(names(&one, SECOND));
-    drop(&one), drop(&two);
+    drop(&one);
+    drop(&two);
 }
 
 /* The next root key is stolen as well, and both rotate: nobody can tell who is who. */
@@ -270,7 +287,8 @@ static void test_split(void **state) {
     rotate(&thief, ROOT_1, HIDDEN, OPS_NEW);
     assert_int_equal(hear(&owner, &thief), AGENCY_SPLIT);
     assert_int_equal(hear(&thief, &owner), AGENCY_SPLIT);
-    drop(&owner), drop(&thief);
+    drop(&owner);
+    drop(&thief);
 }
 
 /* A released partner passes records on without the charter, and none of them shakes it off. */
@@ -287,7 +305,9 @@ static void test_released(void **state) {
     assert_int_equal(hear(&partner, &relayed), AGENCY_SAME);
     assert_int_equal(hear(&relayed, &owner), AGENCY_GROWS);
     assert_same(&relayed, &owner);
-    drop(&owner), drop(&partner), drop(&relayed);
+    drop(&owner);
+    drop(&partner);
+    drop(&relayed);
 }
 
 /* The auditor's tool, which shares no code with this one, reads the same nodes and cuts out of the chain. */
@@ -341,7 +361,8 @@ static void test_audited(void **state) {
     drop(&owner);
 }
 
-/* A full chain is no end: a new ROOT and its charter behind the other ROOTs make room, and count for those who hold the full one. */
+/* A full chain is no end: a new ROOT and its charter behind the other ROOTs make room, and count for those who hold the full
+   one. */
 static void test_room(void **state) {
     (void)state;
     struct chain owner = agency_new(false), full, shorter = {0};
@@ -368,7 +389,9 @@ static void test_room(void **state) {
     assert_int_equal(hear(&full, &shorter), AGENCY_GROWS);
     assert_int_equal(hear(&full, &owner), AGENCY_SAME);
     buf_free(&body);
-    drop(&owner), drop(&full), drop(&shorter);
+    drop(&owner);
+    drop(&full);
+    drop(&shorter);
 }
 
 int main(void) {

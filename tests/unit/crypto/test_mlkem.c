@@ -32,8 +32,9 @@ static void test_hashes(void **state) {
     assert_hex(out, 16, "7f9c2ba4e88f827d616045507605853e");
 }
 
-/* The vectors of C2SP's CCTV, which come from the reference implementation: 10,000 keys, ciphertexts and rejected ciphertexts, as one hash. The
-   first thousand take a second, and their hash is that of this code when it gave the published one; COMITY_VECTORS=all takes all. */
+/* The vectors of C2SP's CCTV, which come from the reference implementation: 10,000 keys, ciphertexts and rejected ciphertexts, as
+   one hash. The first thousand take a second, and their hash is that of this code when it gave the published one;
+   COMITY_VECTORS=all takes all. */
 static void test_vectors(void **state) {
     (void)state;
     static uint8_t random[32], seed[MLKEM_SEED_BYTES], secret[MLKEM_SECRET_BYTES], public_key[MLKEM_PUBLIC_BYTES];
@@ -66,7 +67,8 @@ static void test_vectors(void **state) {
                    : "df23d235ef494a38b2de2deda2704bb1312dd88ef6987ec4fc6f08fe5963ed7f");
 }
 
-/* A key with a number that is too large is refused, wherever it stands; a ciphertext that was changed anywhere opens to something else. */
+/* A key with a number that is too large is refused, wherever it stands; a ciphertext that was changed anywhere opens to something
+   else. */
 static void test_changed(void **state) {
     (void)state;
     static const uint8_t seed[MLKEM_SEED_BYTES] = {7}, random[32] = {9};
@@ -81,7 +83,8 @@ static void test_changed(void **state) {
     }
     for (size_t at = 0; at + 32 < sizeof public_key; at += 3 * 61) {
         uint8_t before[2] = {public_key[at], public_key[at + 1]};
-        public_key[at] = 0x01, public_key[at + 1] |= 0x0d; /* 3329 */
+        public_key[at] = 0x01;
+        public_key[at + 1] |= 0x0d; /* 3329 */
         public_key[at + 1] &= 0xfd;
         assert_int_equal(mlkem_seal(ciphertext, other, public_key, random), ERR_KEY);
         memcpy(public_key + at, before, sizeof before);

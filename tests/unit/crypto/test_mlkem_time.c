@@ -1,5 +1,5 @@
-/* The time that ML-KEM takes tells nothing of its secrets: valgrind takes the seed for undefined, and reports each branch and each address that
-   depends on it. The program runs itself under valgrind. */
+/* The time that ML-KEM takes tells nothing of its secrets: valgrind takes the seed for undefined, and reports each branch and each
+   address that depends on it. The program runs itself under valgrind. */
 #include <valgrind/memcheck.h>
 
 #define MLKEM_PUBLISHED(data, size) (void)VALGRIND_MAKE_MEM_DEFINED(data, size)

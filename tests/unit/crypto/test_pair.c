@@ -1,4 +1,5 @@
-/* What an author shares with readers by ML-KEM: each finds its own ciphertext, nobody another's, and the epoch opens with the secret alone. */
+/* What an author shares with readers by ML-KEM: each finds its own ciphertext, nobody another's, and the epoch opens with the
+   secret alone. */
 #include "crypto/keyfile.h"
 #include "crypto/pair.h"
 #include "tests/unit/support/fixture_crypto.h"

@@ -129,7 +129,8 @@ static void test_word_ages(void **state) {
     assert_int_equal(clocks.told, 0);
 }
 
-/* What the law wants erased waits for seven days, and goes by the partners' time then; two partners alone cannot bring it forward. */
+/* What the law wants erased waits for seven days, and goes by the partners' time then; two partners alone cannot bring it
+   forward. */
 static void test_law(void **state) {
     static const struct {
         int ours, theirs[4];
@@ -153,8 +154,8 @@ static void test_law(void **state) {
     }
 }
 
-/* Behind which date a recall may come from a clock that is ahead: nobody can tell in the first minute of a clock that is not confirmed; then
-   whoever has the least counts, also against one who is ahead as we are. */
+/* Behind which date a recall may come from a clock that is ahead: nobody can tell in the first minute of a clock that is not
+   confirmed; then whoever has the least counts, also against one who is ahead as we are. */
 static void test_earliest(void **state) {
     static const struct {
         int ours, theirs[4];
@@ -189,7 +190,8 @@ static void test_jump(void **state) {
     assert_true(clocks_erase_ms(&clocks, NOW_MS + DAY_MS, START_MS + 500) == 0);
 }
 
-/* When a node makes the next certificate: `days` of its 90 have passed in truth; our clock is `ahead`; a partner tells the time or not. */
+/* When a node makes the next certificate: `days` of its 90 have passed in truth; our clock is `ahead`; a partner tells the time or
+   not. */
 static void test_renewal(void **state) {
     static const struct {
         int days, ahead;
@@ -211,7 +213,8 @@ static void test_renewal(void **state) {
         assert_true(clocks_date_ms(&clocks, clock_ms) == (cases[i].told ? NOW_MS : 0));
         /* Behind one that was misdated: at once. */
         node.earlier[node.earlier_count++] = (struct agency_term){node.not_before_ms, node.not_after_ms};
-        node.not_before_ms += 300 * DAY_MS, node.not_after_ms += 300 * DAY_MS;
+        node.not_before_ms += 300 * DAY_MS;
+        node.not_after_ms += 300 * DAY_MS;
         if (cases[i].told && cases[i].days < 90) assert_true(clocks_renew_ms(&clocks, &node, clock_ms) == NOW_MS);
     }
 }

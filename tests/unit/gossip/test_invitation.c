@@ -89,7 +89,8 @@ static void test_code_bad(void **state) {
         for (const char *other = "0123456789ABCDEFGHJKMNPQRSTVWXYZ"; *other; other++) {
             if (*other == was) continue;
             *at = *other;
-            tried++, found += read_text(&back, text) != OK;
+            tried++;
+            found += read_text(&back, text) != OK;
         }
         *at = was;
     }

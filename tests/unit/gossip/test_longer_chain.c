@@ -1,5 +1,5 @@
-/* An agency's chain grows while its logs are in use: each node is found by its id afterwards, with the log that it had. Under AddressSanitizer
-   this also shows that nobody looks at the chain before. */
+/* An agency's chain grows while its logs are in use: each node is found by its id afterwards, with the log that it had. Under
+   AddressSanitizer this also shows that nobody looks at the chain before. */
 #include "gossip/core/gossip.h"
 
 #include "tests/unit/support/fixture_gossip.h"
@@ -45,7 +45,8 @@ static void grows(bool own) {
         }
     }
     gossip_close(gossip);
-    buf_free(&ours), buf_free(&theirs);
+    buf_free(&ours);
+    buf_free(&theirs);
 }
 
 static void test_partner(void **state) {

@@ -1,5 +1,6 @@
-/* A record comes out as it went in, in one form only and within its limits; and so does each of the product's (schemas.h), whose fields and bytes stay what
-   tests/golden/schemas.txt says (COMITY_GOLDEN_UPDATE=1 writes it again; the difference is the review). */
+/* A record comes out as it went in, in one form only and within its limits; and so does each of the product's (schemas.h), whose
+   fields and bytes stay what tests/golden/schemas.txt says (COMITY_GOLDEN_UPDATE=1 writes it again; the difference is the
+   review). */
 #include "gossip/codec/schema_table.h"
 #include "tests/unit/support/schema_fixture.h"
 #include "tests/unit/support/schemas.h"
@@ -124,7 +125,8 @@ static void test_behind(void **state) {
     reads_row("90", false, 0);
     reads_row("92a16105", false, 0);
     reads_row("92a1619205a1699206a169", false, 0);
-    schema_describe(&text, row_schema()), schema_describe(&text, nothing_schema());
+    schema_describe(&text, row_schema());
+    schema_describe(&text, nothing_schema());
     assert_true(bytes_equal_text(bytes_of_buf(&text), "[name str, inners [number uint, name name 1-8]...][]"));
     assert_true(nothing_read(&nothing, bytes_of_text("\x90")) && !nothing_read(&nothing, bytes_of_text("\x91\x01")));
     buf_free(&text);
@@ -257,7 +259,11 @@ static const struct schema *schema_at(size_t i) {
     static struct schema free;
     const struct schema *schema = schema_listed(i);
     for (size_t k = 0; k < sizeof ruled / sizeof *ruled; k++)
-        if (strcmp(schema->name, ruled[k]) == 0) free = *schema, free.sound = NULL, schema = &free;
+        if (strcmp(schema->name, ruled[k]) == 0) {
+            free = *schema;
+            free.sound = NULL;
+            schema = &free;
+        }
     return schema;
 }
 

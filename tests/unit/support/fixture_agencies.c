@@ -17,8 +17,14 @@
 
 uint64_t fixture_wall_ms = NOW_MS, fixture_monotonic_ms = 1000;
 
-static uint64_t wall_read(const struct clock *clock) { return (void)clock, fixture_wall_ms; }
-static uint64_t monotonic_read(const struct clock *clock) { return (void)clock, fixture_monotonic_ms * 1000000; }
+static uint64_t wall_read(const struct clock *clock) {
+    (void)clock;
+    return fixture_wall_ms;
+}
+static uint64_t monotonic_read(const struct clock *clock) {
+    (void)clock;
+    return fixture_monotonic_ms * 1000000;
+}
 static const struct clock clock_here = {wall_read, monotonic_read};
 
 struct fixture_agency fixture_agencies[AGENCIES_MAX];
@@ -73,8 +79,11 @@ static void begin(size_t which) {
     struct engine *engine = one->engine = calloc(1, sizeof *engine);
     assert(engine != NULL);
     fixture_engine(engine);
-    engine->store = one->store.store, engine->codec = one->store.codec;
-    engine->modules = &engine_modules, engine->clock = &clock_here, engine->act = act_none;
+    engine->store = one->store.store;
+    engine->codec = one->store.codec;
+    engine->modules = &engine_modules;
+    engine->clock = &clock_here;
+    engine->act = act_none;
     snprintf(engine->settings.dir, sizeof engine->settings.dir, "%s", one->store.dir);
     memcpy(engine->agency_id, agencies[which].id, AGENCY_ID_BYTES);
     memcpy(engine->node_id, agencies[which].nodes[0].id, NODE_ID_BYTES);
@@ -96,7 +105,8 @@ static void end(size_t which) {
     modules_free(engine);
     gossip_close(engine->gossip);
     actions_free(&engine->actions);
-    channel_close(&engine->clients[0].channel), channel_close(&fixture_agencies[which].reader);
+    channel_close(&engine->clients[0].channel);
+    channel_close(&fixture_agencies[which].reader);
     random_wipe(&engine->random);
     free(engine->names);
     fixture_engine_end(engine);
@@ -124,19 +134,22 @@ void fixture_agencies_close(void) {
     }
     for (size_t i = 0; i < fixture_told_count; i++) buf_free(&fixture_told[i].record);
     free(fixture_told);
-    fixture_told = NULL, fixture_told_count = heard = 0;
+    fixture_told = NULL;
+    fixture_told_count = heard = 0;
     buf_free(&answered);
 }
 
 void fixture_agency_restart(size_t which) {
     end(which);
-    fixture_close(&fixture_agencies[which].store), fixture_open(&fixture_agencies[which].store);
+    fixture_close(&fixture_agencies[which].store);
+    fixture_open(&fixture_agencies[which].store);
     begin(which);
 }
 
 /* --- messages --- */
 
-/* u8 version, u8 label, u8 carriage, u8 0, u64 time, u16 count, ids, what let an object go, the item: node/engine/ownlog/statement.c */
+/* u8 version, u8 label, u8 carriage, u8 0, u64 time, u16 count, ids, what let an object go, the item:
+   node/engine/ownlog/statement.c */
 static void record_take(size_t from, const struct buf *record) {
     static struct item item;
     fixture_told = realloc(fixture_told, (fixture_told_count + 1) * sizeof *fixture_told);

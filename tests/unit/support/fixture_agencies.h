@@ -1,5 +1,5 @@
-/* fixture_agencies: agencies of one engine each, that pin each other, without processes and network: what one says to others waits in a list, and a
-   test decides who hears which message, when, and how often. The clocks are the test's. */
+/* fixture_agencies: agencies of one engine each, that pin each other, without processes and network: what one says to others waits
+   in a list, and a test decides who hears which message, when, and how often. The clocks are the test's. */
 #ifndef TESTS_FIXTURE_AGENCIES_H
 #define TESTS_FIXTURE_AGENCIES_H
 

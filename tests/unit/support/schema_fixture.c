@@ -119,7 +119,10 @@ static void list_make(struct schema_fixture *fixture, const struct schema_field 
     struct schema_list list = {.count = (uint32_t)random_below(&fixture->random, LIST_MAX)};
     struct buf out = {0};
     one.many = one.rest = false;
-    if (one.own) one.own = NULL, one.kind = SCHEMA_RECORD;
+    if (one.own) {
+        one.own = NULL;
+        one.kind = SCHEMA_RECORD;
+    }
     one.at = 0;
     for (uint32_t i = 0; i < list.count; i++) {
         struct buf text = {0};

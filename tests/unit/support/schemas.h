@@ -1,5 +1,5 @@
-/* schemas: every record that is a table of its fields (gossip/codec/schema.h). make finds them in the sources (schemas.sh). test_schema.c tests each one,
-   fuzz_schema.c fuzzes it, and tests/golden/schemas.txt holds its fields and bytes. */
+/* schemas: every record that is a table of its fields (gossip/codec/schema.h). make finds them in the sources (schemas.sh).
+   test_schema.c tests each one, fuzz_schema.c fuzzes it, and tests/golden/schemas.txt holds its fields and bytes. */
 #ifndef TESTS_SCHEMAS_H
 #define TESTS_SCHEMAS_H
 

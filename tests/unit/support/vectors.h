@@ -1,5 +1,5 @@
-/* vectors: writes tests/golden/vectors.json, an array of flat objects: each a formula of PROTOCOL.md with all its inputs, or an input that must be
-   refused, with the error. test_vectors.c compares the file. */
+/* vectors: writes tests/golden/vectors.json, an array of flat objects: each a formula of PROTOCOL.md with all its inputs, or an
+   input that must be refused, with the error. test_vectors.c compares the file. */
 #ifndef TESTS_VECTORS_H
 #define TESTS_VECTORS_H
 
@@ -19,6 +19,7 @@ void vector_refused(enum err err);                    /* the input must not pass
 void vector_end(void);
 #define VECTOR_HEX(key, value) vector_hex(key, value, sizeof(value))
 
+void vectors_items(void);      /* 5.3 */
 void vectors_statements(void); /* 5.3, 5.7, 5.8, 5.10 */
 void vectors_proofs(void);     /* 3.9, 4.5, 5.6, 5.9, 5.15 */
 void vectors_links(void);      /* 6.1 to 6.3, 6.7 */

@@ -24,16 +24,20 @@ static enum err record_add(struct buf *chain, struct agency *agency, struct buf 
 }
 
 static void chain_vector(const struct buf *chain, const struct agency *agency) {
-    vector_begin("3.9", "chain with a charter"), vector_bytes("chain", chain), VECTOR_HEX("agency", agency->id);
-    vector_number("records", agency->record_count), VECTOR_HEX("charter", agency->charter),
-        buf_put_text(&vectors, ", \"nodes\": [");
+    vector_begin("3.9", "chain with a charter");
+    vector_bytes("chain", chain);
+    VECTOR_HEX("agency", agency->id);
+    vector_number("records", agency->record_count);
+    VECTOR_HEX("charter", agency->charter);
+    buf_put_text(&vectors, ", \"nodes\": [");
     for (size_t i = 0; i < agency->node_count; i++) {
         char id[2 * NODE_ID_BYTES + 1];
         hex_encode(id, bytes_of(agency->nodes[i].id, NODE_ID_BYTES));
         buf_put_format(&vectors, "%s{\"id\": \"%s\", \"revoked\": %s}", i ? ", " : "", id,
                        agency->nodes[i].revoked ? "true" : "false");
     }
-    buf_put_text(&vectors, "]"), vector_end();
+    buf_put_text(&vectors, "]");
+    vector_end();
 }
 
 /* The charter's body with one byte changed, or signed by another key. */
@@ -45,7 +49,9 @@ static void charter_refused(const struct buf *chain, const struct agency *agency
     assert(err == OK);
     if (at) body.data[at] ^= 1;
     err = record_add(&other, &parsed, &body, signer);
-    vector_begin("3.9", "charter that is refused"), vector_bytes("chain", &other), vector_refused(err);
+    vector_begin("3.9", "charter that is refused");
+    vector_bytes("chain", &other);
+    vector_refused(err);
     buf_free(&other);
 }
 
@@ -54,7 +60,8 @@ static void charters(void) {
     struct buf chain = {0}, body = {0};
     struct agency_node late = fixture_node(NODE_LATE);
     static const uint8_t hash[HASH_BYTES] = {9};
-    fixture_agency(&chain, &agency, AUTHOR), fixture_agency_node(&chain, &agency, AUTHOR, NODE_NEW);
+    fixture_agency(&chain, &agency, AUTHOR);
+    fixture_agency_node(&chain, &agency, AUTHOR, NODE_NEW);
     charter_refused(&chain, &agency, 0, OPS);
     charter_refused(&chain, &agency, 39, ROOT); /* stands behind another record */
     charter_refused(&chain, &agency, 83, ROOT); /* of another generation */
@@ -81,11 +88,14 @@ static void fork_vector(const struct buf *chain, const struct agency *agency, st
     struct fork fork;
     enum err err = fork_read(&fork, one, other);
     if (err == OK) err = fork_verify(&fork, agency->id, agency->nodes[0].sign_public);
-    vector_begin("4.5", err == OK ? "fork" : "fork that is refused"), vector_bytes("chain", chain);
-    vector_hex("first", one.data, one.size), vector_hex("second", other.data, other.size);
-    if (err == OK)
-        vector_number("number", fork.seq), vector_end();
-    else
+    vector_begin("4.5", err == OK ? "fork" : "fork that is refused");
+    vector_bytes("chain", chain);
+    vector_hex("first", one.data, one.size);
+    vector_hex("second", other.data, other.size);
+    if (err == OK) {
+        vector_number("number", fork.seq);
+        vector_end();
+    } else
         vector_refused(err);
 }
 
@@ -125,17 +135,20 @@ static void forks(void) {
 static void recall_vector(uint64_t seq, struct bytes body) {
     struct recall recall;
     enum err err = recall_read(&recall, seq, body);
-    vector_begin("5.6", err == OK ? "RECALL" : "RECALL that is refused"), vector_number("number", seq),
-        vector_hex("body", body.data, body.size);
+    vector_begin("5.6", err == OK ? "RECALL" : "RECALL that is refused");
+    vector_number("number", seq);
+    vector_hex("body", body.data, body.size);
     if (err != OK) {
         vector_refused(err);
         return;
     }
-    vector_number("block", recall.block), vector_number("replacement", recall.replacement),
-        buf_put_text(&vectors, ", \"items\": [");
+    vector_number("block", recall.block);
+    vector_number("replacement", recall.replacement);
+    buf_put_text(&vectors, ", \"items\": [");
     for (uint32_t i = 0, count = 0; i < BLOCK_ITEMS_MAX; i++)
         if (recall_marked(&recall, i)) buf_put_format(&vectors, "%s%u", count++ ? ", " : "", (unsigned)i);
-    buf_put_text(&vectors, "]"), vector_end();
+    buf_put_text(&vectors, "]");
+    vector_end();
 }
 
 static void recalls(void) {
@@ -144,12 +157,14 @@ static void recalls(void) {
     for (size_t i = 0; i < sizeof items / sizeof *items; i++) {
         struct recall recall = {.block = 3, .replacement = i ? 5 : 0};
         for (size_t j = 0; j < 3; j++) recall_mark(&recall, items[i][j]);
-        buf_clear(&body), recall_write(&body, &recall);
+        buf_clear(&body);
+        recall_write(&body, &recall);
         recall_vector(6, bytes_of_buf(&body));
     }
     struct recall recall = {.block = 3, .replacement = 5};
     recall_mark(&recall, 9);
-    buf_clear(&body), recall_write(&body, &recall);
+    buf_clear(&body);
+    recall_write(&body, &recall);
     recall_vector(5, bytes_of_buf(&body)); /* the replacement does not stand in front of it */
     recall_vector(3, bytes_of_buf(&body));
     recall_vector(6, bytes_of(body.data, body.size - 1));
@@ -174,19 +189,24 @@ static void proof_vector(const struct buf *chain, const struct agency *agency, s
     struct proof_facts facts;
     enum err err = proof_decode(&proof, encoded);
     if (err == OK) err = proof_verify(&facts, &proof, agency);
-    vector_begin("5.9", err == OK ? "proof" : "proof that is refused"), vector_bytes("chain", chain),
-        vector_hex("proof", encoded.data, encoded.size);
-    if (err == OK)
-        vector_hex("item", item.data, item.size), VECTOR_HEX("leaf", facts.leaf), vector_end();
-    else
+    vector_begin("5.9", err == OK ? "proof" : "proof that is refused");
+    vector_bytes("chain", chain);
+    vector_hex("proof", encoded.data, encoded.size);
+    if (err == OK) {
+        vector_hex("item", item.data, item.size);
+        VECTOR_HEX("leaf", facts.leaf);
+        vector_end();
+    } else
         vector_refused(err);
 }
 
 static void proofs(void) {
     static struct agency agency, other;
     struct buf chain = {0}, other_chain = {0}, item = {0}, encoded = {0};
-    fixture_agency(&chain, &agency, AUTHOR), fixture_agency(&other_chain, &other, OTHER);
-    fixture_item(&item, 1, 100), fixture_proof(&encoded, &agency, AUTHOR, 7, bytes_of_buf(&item));
+    fixture_agency(&chain, &agency, AUTHOR);
+    fixture_agency(&other_chain, &other, OTHER);
+    fixture_item(&item, 1, 100);
+    fixture_proof(&encoded, &agency, AUTHOR, 7, bytes_of_buf(&item));
     proof_vector(&chain, &agency, bytes_of_buf(&encoded), bytes_of_buf(&item));
     proof_vector(&other_chain, &other, bytes_of_buf(&encoded), bytes_of_buf(&item));
     /* One byte changed each: of the version, the entry, its signature, the salt, the path, the item; and one missing. */
@@ -199,7 +219,10 @@ static void proofs(void) {
     proof_vector(&chain, &agency, bytes_of(encoded.data, encoded.size - 1), bytes_of_buf(&item));
     fixture_agency_revoke(&chain, &agency, AUTHOR, 6); /* the node's log ends in front of the block */
     proof_vector(&chain, &agency, bytes_of_buf(&encoded), bytes_of_buf(&item));
-    buf_free(&chain), buf_free(&other_chain), buf_free(&item), buf_free(&encoded);
+    buf_free(&chain);
+    buf_free(&other_chain);
+    buf_free(&item);
+    buf_free(&encoded);
 }
 
 /* --- 5.15: ML-KEM --- */
@@ -213,32 +236,65 @@ static void pairs(void) {
         secret[EPOCH_SECRET_BYTES], proof[HASH_BYTES];
     size_t bad;
     fixture_random(&random, 95);
-    fixture_seed(seed, 96), fixture_seed(seed + 32, 97), fixture_seed(prekey_secret, 98), fixture_seed(node, 99);
-    fixture_seed(author.agency_id, 71), fixture_seed(reader.agency_id, 72);
-    memcpy(author.node_id, node, NODE_ID_BYTES), memcpy(reader.node_id, node + NODE_ID_BYTES, NODE_ID_BYTES);
-    prekey_public_of_secret(reader.prekey_public, prekey_secret), mlkem_public_of_seed(public_key, seed);
+    fixture_seed(seed, 96);
+    fixture_seed(seed + 32, 97);
+    fixture_seed(prekey_secret, 98);
+    fixture_seed(node, 99);
+    fixture_seed(author.agency_id, 71);
+    fixture_seed(reader.agency_id, 72);
+    memcpy(author.node_id, node, NODE_ID_BYTES);
+    memcpy(reader.node_id, node + NODE_ID_BYTES, NODE_ID_BYTES);
+    prekey_public_of_secret(reader.prekey_public, prekey_secret);
+    mlkem_public_of_seed(public_key, seed);
     struct pair pair = {&reader, public_key};
     enum err err = pair_seal(&body, &author, &pair, 1, &random);
     if (err == OK) err = epoch_seal(&epoch, secret, &author, &reader, 1, &random, &bad);
     const uint8_t *text = err == OK ? pair_find(bytes_of_buf(&body), &author, &reader, prekey_secret) : NULL;
     assert(text);
     mlkem_open(shared, text, seed);
-    vector_begin("5.15", "KEM_TEXTS"), VECTOR_HEX("author_agency", author.agency_id), VECTOR_HEX("author_node", author.node_id);
-    VECTOR_HEX("reader_agency", reader.agency_id), VECTOR_HEX("reader_node", reader.node_id),
-        vector_number("prekey_id", reader.prekey_id);
-    VECTOR_HEX("prekey_secret", prekey_secret), VECTOR_HEX("kem_seed", seed), VECTOR_HEX("kem_public", public_key);
-    vector_bytes("body", &body), vector_hex("ciphertext", text, MLKEM_CIPHERTEXT_BYTES), VECTOR_HEX("shared", shared);
-    VECTOR_HEX("pair_secret", reader.pair_secret), vector_bytes("epoch", &epoch), VECTOR_HEX("result", secret), vector_end();
+    vector_begin("5.15", "KEM_TEXTS");
+    VECTOR_HEX("author_agency", author.agency_id);
+    VECTOR_HEX("author_node", author.node_id);
+    VECTOR_HEX("reader_agency", reader.agency_id);
+    VECTOR_HEX("reader_node", reader.node_id);
+    vector_number("prekey_id", reader.prekey_id);
+    VECTOR_HEX("prekey_secret", prekey_secret);
+    VECTOR_HEX("kem_seed", seed);
+    VECTOR_HEX("kem_public", public_key);
+    vector_bytes("body", &body);
+    vector_hex("ciphertext", text, MLKEM_CIPHERTEXT_BYTES);
+    VECTOR_HEX("shared", shared);
+    VECTOR_HEX("pair_secret", reader.pair_secret);
+    vector_bytes("epoch", &epoch);
+    VECTOR_HEX("result", secret);
+    vector_end();
     fixture_seed(node, 94);
-    vector_begin("5.17", "pre-shared key"), VECTOR_HEX("key", node), VECTOR_HEX("pair_secret", reader.pair_secret);
-    VECTOR_HEX("agency", reader.agency_id), VECTOR_HEX("node", reader.node_id), VECTOR_HEX("other_agency", author.agency_id);
-    pair_mix(&reader, node), pair_proof(proof, node, reader.agency_id, reader.node_id, author.agency_id);
-    VECTOR_HEX("result", reader.pair_secret), VECTOR_HEX("proof", proof), vector_end();
+    vector_begin("5.17", "pre-shared key");
+    VECTOR_HEX("key", node);
+    VECTOR_HEX("pair_secret", reader.pair_secret);
+    VECTOR_HEX("agency", reader.agency_id);
+    VECTOR_HEX("node", reader.node_id);
+    VECTOR_HEX("other_agency", author.agency_id);
+    pair_mix(&reader, node);
+    pair_proof(proof, node, reader.agency_id, reader.node_id, author.agency_id);
+    VECTOR_HEX("result", reader.pair_secret);
+    VECTOR_HEX("proof", proof);
+    vector_end();
     body.data[2]++; /* one ciphertext more than there is */
-    vector_begin("5.15", "KEM_TEXTS that is refused"), vector_bytes("body", &body), vector_refused(pair_check(bytes_of_buf(&body)));
-    vector_begin("5.15", "KEM_TEXTS that is refused"), vector_hex("body", body.data, PAIR_HEAD_BYTES);
+    vector_begin("5.15", "KEM_TEXTS that is refused");
+    vector_bytes("body", &body);
+    vector_refused(pair_check(bytes_of_buf(&body)));
+    vector_begin("5.15", "KEM_TEXTS that is refused");
+    vector_hex("body", body.data, PAIR_HEAD_BYTES);
     vector_refused(pair_check(bytes_of(body.data, PAIR_HEAD_BYTES)));
-    buf_free(&body), buf_free(&epoch);
+    buf_free(&body);
+    buf_free(&epoch);
 }
 
-void vectors_proofs(void) { charters(), forks(), recalls(), proofs(), pairs(); }
+void vectors_proofs(void) {
+    charters();
+    forks();
+    recalls();
+    proofs();
+    pairs();
+}

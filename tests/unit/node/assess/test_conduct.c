@@ -1,4 +1,5 @@
-/* Whose reports count as false: in made-up communities (tests/community/) colluders accuse an honest source of 60 reports, or a source reports 60 falsehoods. */
+/* Whose reports count as false: in made-up communities (tests/community/) colluders accuse an honest source of 60 reports, or a
+   source reports 60 falsehoods. */
 #include "node/assess/conduct.h"
 #include "tests/community/community.h"
 
@@ -38,17 +39,21 @@ static unsigned judged_false(const struct community_parameters *parameters, uint
     return found;
 }
 
-/* Whether colluders hide among honest words or only lie, many or few speak: they bring no honest source into the quarantine, where a quarter of its reports
-   and at least 20 have to be false. */
+/* Whether colluders hide among honest words or only lie, many or few speak: they bring no honest source into the quarantine, where
+   a quarter of its reports and at least 20 have to be false. */
 static void test_framed(void **state) {
     static const uint32_t colluders[] = {3, 5, 10};
     (void)state;
     for (size_t i = 0; i < sizeof colluders / sizeof *colluders; i++)
         for (unsigned variant = 0; variant < 8; variant++) {
             struct community_parameters parameters = community_usual;
-            parameters.seed = 100 * i + variant, parameters.targets = TARGETS, parameters.burst = BURST_FRAMED;
+            parameters.seed = 100 * i + variant;
+            parameters.targets = TARGETS;
+            parameters.burst = BURST_FRAMED;
             parameters.colluders = colluders[i];
-            parameters.disguise = variant & 1, parameters.votes = variant & 2 ? 6 : 3, parameters.members = variant & 4 ? 80 : 40;
+            parameters.disguise = variant & 1;
+            parameters.votes = variant & 2 ? 6 : 3;
+            parameters.members = variant & 4 ? 80 : 40;
             unsigned found = judged_false(&parameters, UINT32_MAX);
             if (found >= TARGETS / 4) fail_msg("%u colluders, variant %u: %u reports count as false", colluders[i], variant, found);
         }
@@ -59,7 +64,9 @@ static void test_false(void **state) {
     (void)state;
     for (uint64_t seed = 1; seed <= 5; seed++) {
         struct community_parameters parameters = community_usual;
-        parameters.seed = seed, parameters.targets = TARGETS, parameters.burst = BURST_FALSE;
+        parameters.seed = seed;
+        parameters.targets = TARGETS;
+        parameters.burst = BURST_FALSE;
         assert_in_range(judged_false(&parameters, UINT32_MAX), TARGETS * 2 / 3, TARGETS);
         parameters.votes = 1; /* hardly anybody speaks */
         assert_in_range(judged_false(&parameters, UINT32_MAX), 0, TARGETS / 5);

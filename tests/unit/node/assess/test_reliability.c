@@ -1,4 +1,5 @@
-/* What a source's word weighs: made-up votes in which it is known who errs, copies and colludes. `make evaluate` compares with other methods. */
+/* What a source's word weighs: made-up votes in which it is known who errs, copies and colludes. `make evaluate` compares with
+   other methods. */
 #include "node/assess/reliability.h"
 
 #include "crypto/random.h"
@@ -30,10 +31,16 @@ static void votes_make(struct votes *votes, bool colludes) {
         bool target = colludes && claim >= CLAIMS - TARGETS, yes[SOURCES], speaks[SOURCES];
         votes->truth[claim] = random_below(&random, 3) > 0;
         for (uint32_t source = 0; source < SOURCES; source++) {
-            speaks[source] = random_below(&random, 3) == 0, yes[source] = votes->truth[claim] != (random_below(&random, 10) == 0);
-            if (target && source < BLOC) speaks[source] = true, yes[source] = !votes->truth[claim];
+            speaks[source] = random_below(&random, 3) == 0;
+            yes[source] = votes->truth[claim] != (random_below(&random, 10) == 0);
+            if (target && source < BLOC) {
+                speaks[source] = true;
+                yes[source] = !votes->truth[claim];
+            }
         }
-        speaks[BLOC] = speaks[BLOC + 1], yes[BLOC] = yes[BLOC + 1], speaks[SOURCES - 1] = false;
+        speaks[BLOC] = speaks[BLOC + 1];
+        yes[BLOC] = yes[BLOC + 1];
+        speaks[SOURCES - 1] = false;
         for (uint32_t source = 0; source < SOURCES; source++)
             if (speaks[source]) votes->list[votes->count++] = (struct reliability_vote){claim, source, yes[source]};
     }

@@ -33,7 +33,9 @@ static void test_unseen(void **state) {
     for (size_t i = 0; i < sizeof unseen / sizeof *unseen; i++) {
         struct buf out = {0};
         size_t size = 1 + utf8(text + 1, unseen[i]);
-        text[0] = 'a', text[size] = 'b', text[size + 1] = 0;
+        text[0] = 'a';
+        text[size] = 'b';
+        text[size + 1] = 0;
         log_escape(safe, sizeof safe, bytes_of_text(text));
         assert_memory_equal(safe, "a\\x", 3);
         assert_int_equal(strlen(safe), 2 + 4 * (size - 1));

@@ -1,5 +1,5 @@
-/* Questions over a connection to the engine: each answer finds its question, what was given up is dropped, and an outer process whose connection says
-   what it may not cannot ask any more. */
+/* Questions over a connection to the engine: each answer finds its question, what was given up is dropped, and an outer process
+   whose connection says what it may not cannot ask any more. */
 #include "node/control/bodies.h"
 #include "node/client/link_pool.h"
 

@@ -1,4 +1,5 @@
-/* misp_losses: what is gone from a MISP event or a feed is told, once; what may as well be a broken export is not; all across restarts. */
+/* misp_losses: what is gone from a MISP event or a feed is told, once; what may as well be a broken export is not; all across
+   restarts. */
 #include "node/base/folder.h"
 #include "node/cmd/publish/misp_losses.h"
 
@@ -21,7 +22,10 @@ struct test {
 
 static void on_gone(void *context, const char *id) {
     struct test *test = context;
-    if (strncmp(id, "indicator--", 11) == 0) buf_put_text(&test->gone, " "), buf_put_text(&test->gone, id + 11 + 32);
+    if (strncmp(id, "indicator--", 11) == 0) {
+        buf_put_text(&test->gone, " ");
+        buf_put_text(&test->gone, id + 11 + 32);
+    }
 }
 
 /* "0012": the last digits tell events and attributes apart. */

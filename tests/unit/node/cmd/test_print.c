@@ -27,7 +27,8 @@ static void rows_put(struct buf *out) {
     document_put_uint(out, "count", 12);
 }
 
-/* Columns stand below each other, whatever their letters; one that nobody fills is left out, and a control sequence does nothing. */
+/* Columns stand below each other, whatever their letters; one that nobody fills is left out, and a control sequence does
+   nothing. */
 static void test_table(void **state) {
     static const char columns[] = "name, until: until_ms 10, why: reason, count";
     struct buf document = {0}, out = {0};
@@ -44,7 +45,8 @@ static void test_table(void **state) {
     assert_string_equal(strtok(NULL, "\n"), "b     -           12");
     assert_memory_equal(strtok(NULL, "\n"), "title       a", 13);
     assert_null(strtok(NULL, "\n"));
-    buf_free(&document), buf_free(&out);
+    buf_free(&document);
+    buf_free(&out);
 }
 
 static void node_put(struct buf *out, const char *agency, const char *node, const char *state) {
@@ -74,7 +76,8 @@ static void test_peers(void **state) {
     assert_non_null(strstr((const char *)out.data, "police  bbbbbbbb  not linked  it has not pinned this agency\n"));
     assert_non_null(strstr((const char *)out.data, "refused 1 connection of nodes that are not pinned here"));
     assert_non_null(strstr((const char *)out.data, "comity trust add"));
-    buf_free(&document), buf_free(&out);
+    buf_free(&document);
+    buf_free(&out);
 }
 
 int main(void) {

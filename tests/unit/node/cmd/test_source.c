@@ -1,4 +1,5 @@
-/* An input is read twice and says the same: a file from where it stood, a pipe through a file that nobody else can read, and bytes in memory. */
+/* An input is read twice and says the same: a file from where it stood, a pipe through a file that nobody else can read, and bytes
+   in memory. */
 #include "node/cmd/publish/source.h"
 
 #include <errno.h>

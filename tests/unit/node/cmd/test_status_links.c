@@ -49,7 +49,8 @@ static void test_lines(void **state) {
     document_put_uint(&document, "outbox", 0);
     out = said(bytes_of_buf(&document));
     assert_string_equal((const char *)out.data, "");
-    buf_free(&out), buf_free(&document);
+    buf_free(&out);
+    buf_free(&document);
 }
 
 /* On the page they stand first, and "All is well." only when there are none. */
@@ -71,7 +72,8 @@ static void test_page(void **state) {
                    *verdict = strstr(text, outbox ? "WRONG\n  * 1 objects wait" : "All is well.\n\n");
         assert_true(verdict && verdict < strstr(text, "\nlinks "));
         assert_true(!strstr(text, "All is well") == (outbox > 0));
-        buf_free(&document), buf_free(&out);
+        buf_free(&document);
+        buf_free(&out);
     }
 }
 

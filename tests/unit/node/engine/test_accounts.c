@@ -1,4 +1,5 @@
-/* People at the console: their file, how often they may try a passphrase, and the sessions from which the engine learns who asks. */
+/* People at the console: their file, how often they may try a passphrase, and the sessions from which the engine learns who
+   asks. */
 #include "node/access/login_limits.h"
 #include "node/base/dir.h"
 #include "node/engine/policy/accounts.h"
@@ -20,8 +21,14 @@
 #define HOUR   (60 * MINUTE)
 
 static uint64_t now_ms = 1800000000000u;
-static uint64_t wall_ms(const struct clock *clock) { return (void)clock, now_ms; }
-static uint64_t monotonic_ns(const struct clock *clock) { return (void)clock, now_ms * 1000000; }
+static uint64_t wall_ms(const struct clock *clock) {
+    (void)clock;
+    return now_ms;
+}
+static uint64_t monotonic_ns(const struct clock *clock) {
+    (void)clock;
+    return now_ms * 1000000;
+}
 static const struct clock told = {wall_ms, monotonic_ns};
 
 static struct user person(const char *name, enum user_role role, const char *scope) {
@@ -40,8 +47,11 @@ static void file_comes_back(void **state) {
     uint8_t secret[USERS_SECRET_BYTES] = {7};
     size_t line;
     (void)state;
-    anna.keyed = true, user_key_hash(anna.key, secret);
-    zoe.linked = true, zoe.link_ends_ms = 99, user_link_hash(zoe.link, secret);
+    anna.keyed = true;
+    user_key_hash(anna.key, secret);
+    zoe.linked = true;
+    zoe.link_ends_ms = 99;
+    user_link_hash(zoe.link, secret);
     assert_int_equal(users_add(&users, &zoe), OK);
     assert_int_equal(users_add(&users, &anna), OK);
     assert_int_equal(users_add(&users, &anna), ERR_EXISTS);
@@ -129,7 +139,8 @@ static int setup(void **state) {
     fixture_client(&client);
     if (!engine || !mkdtemp(dir)) return -1;
     fixture_setup(&fixture, 0); /* sessions are kept in the store */
-    engine->clock = &told, engine->store = fixture.store;
+    engine->clock = &told;
+    engine->store = fixture.store;
     random_init_kernel(&engine->random);
     snprintf(engine->settings.dir, sizeof engine->settings.dir, "%s", dir);
     return accounts_load(engine) == OK ? 0 : -1;
@@ -177,7 +188,8 @@ static void sessions(void **state) {
     first[0] ^= 1;
     /* What an operator changes holds at once. */
     struct user *held = users_of_name(accounts_users(engine), bytes_of_text("anna"));
-    held->role = USER_READER, held->label_max = TLP_CLEAR;
+    held->role = USER_READER;
+    held->label_max = TLP_CLEAR;
     assert_int_equal(asks(first)->role, BY_READER);
     assert_int_equal(principal->labels, 1u << TLP_CLEAR);
     /* One lasts by being used, though not for ever; the other ends by itself. */

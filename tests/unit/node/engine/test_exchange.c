@@ -1,5 +1,5 @@
-/* What agencies settle by signed messages, between engines that hear each other late, twice, in any order, or not at all: states only go forward,
-   nobody speaks for another, and both sides end alike. */
+/* What agencies settle by signed messages, between engines that hear each other late, twice, in any order, or not at all: states
+   only go forward, nobody speaks for another, and both sides end alike. */
 #include "tests/unit/support/fixture_agencies.h"
 
 #include "gossip/statements/permit.h"
@@ -40,7 +40,12 @@ static int teardown(void **state) {
 
 /* --- questions --- */
 
-static void text_put(struct buf *out, const char *text) { text ? pack_write_str(out, bytes_of_text(text)) : pack_write_nil(out); }
+static void text_put(struct buf *out, const char *text) {
+    if (text)
+        pack_write_str(out, bytes_of_text(text));
+    else
+        pack_write_nil(out);
+}
 
 static enum err asked(size_t which, enum frame_type type, struct buf *body, struct bytes *answer) {
     enum err err = fixture_ask(which, type, body, answer);
@@ -82,10 +87,14 @@ static const char *request_send(size_t from, const char *to, uint64_t in_ms) {
     pack_write_array(&body, 10);
     pack_write_uint(&body, 1);
     text_put(&body, to);
-    pack_write_uint(&body, 2), pack_write_uint(&body, INQUIRY_URGENT);
+    pack_write_uint(&body, 2);
+    pack_write_uint(&body, INQUIRY_URGENT);
     pack_write_uint(&body, fixture_wall_ms + in_ms);
     pack_write_uint(&body, INQUIRY_ABOUT_VALUE);
-    text_put(&body, "198.51.100.7"), text_put(&body, "Art. 4"), text_put(&body, "case 7"), text_put(&body, "Whose is it?");
+    text_put(&body, "198.51.100.7");
+    text_put(&body, "Art. 4");
+    text_put(&body, "case 7");
+    text_put(&body, "Whose is it?");
     assert_int_equal(asked(from, FRAME_ASK_REQUEST, &body, &answer), OK);
     assert_true(bytes_equal_text(document_string(answer, "state"), "draft"));
     snprintf(id, sizeof id, "%.*s", (int)document_string(answer, "id").size, (const char *)document_string(answer, "id").data);
@@ -128,7 +137,8 @@ static void a_request_goes_its_way(void **state) {
     assert_int_equal(request_tell(A, id, INQUIRY_ANSWERED, ""), OK);
     assert_int_equal(request_tell(A, id, INQUIRY_REFUSED, "no"), ERR_DENIED);
     fixture_hear_all();
-    fixture_agency_restart(A), fixture_agency_restart(B);
+    fixture_agency_restart(A);
+    fixture_agency_restart(B);
     assert_string_equal(states(A, FRAME_ASK_REQUEST), "answered");
     assert_string_equal(states(B, FRAME_ASK_REQUEST), "answered");
 }
@@ -219,8 +229,8 @@ static unsigned state_of(const char *name) {
     return 0;
 }
 
-/* All that was said is heard by any of the three in any order, some of it often: no state comes back, nothing follows an end but the other side's, and at
-   last the two sides agree. */
+/* All that was said is heard by any of the three in any order, some of it often: no state comes back, nothing follows an end but
+   the other side's, and at last the two sides agree. */
 static void any_order(void **state) {
     (void)state;
     for (unsigned seed = 1; seed <= 8; seed++) {
@@ -274,7 +284,8 @@ static void asked_for(size_t at, size_t from, size_t author, size_t reader) {
 static void granted(size_t at, size_t from, size_t to, size_t reader) {
     struct permit grant = {.object_id = bytes_of_text("indicator--1"), .leaf = {9, 9}, .until_ms = NOW_MS + DAY_MS, .codes = 5};
     struct buf text = {0};
-    memcpy(grant.grantee, fixture_id_of(to), AGENCY_ID_BYTES), memcpy(grant.reader, fixture_id_of(reader), AGENCY_ID_BYTES);
+    memcpy(grant.grantee, fixture_id_of(to), AGENCY_ID_BYTES);
+    memcpy(grant.reader, fixture_id_of(reader), AGENCY_ID_BYTES);
     assert_int_equal(permit_grant_write(&text, &grant), OK);
     fixture_hear_text(at, from, PERMIT_GRANT_TYPE, bytes_of_buf(&text));
     buf_free(&text);
@@ -298,7 +309,8 @@ static enum err refused(size_t which, unsigned verb, const char *asker, struct b
     struct buf body = {0};
     pack_write_array(&body, 5);
     pack_write_uint(&body, verb);
-    text_put(&body, "indicator--1"), text_put(&body, asker);
+    text_put(&body, "indicator--1");
+    text_put(&body, asker);
     pack_write_array(&body, 0);
     text_put(&body, "not now");
     return asked(which, FRAME_ASK_PERMISSION, &body, answer);
@@ -307,7 +319,8 @@ static enum err refused(size_t which, unsigned verb, const char *asker, struct b
 static void a_permission_goes_its_way(void **state) {
     struct bytes answer;
     (void)state;
-    asked_for(A, B, A, C), asked_for(B, B, A, C);
+    asked_for(A, B, A, C);
+    asked_for(B, B, A, C);
     assert_string_equal(states(A, FRAME_ASK_PERMISSION), "asked");
     assert_string_equal(states(B, FRAME_ASK_PERMISSION), "asked");
     assert_int_equal(refused(A, 3, NULL, &answer), OK);
@@ -316,9 +329,11 @@ static void a_permission_goes_its_way(void **state) {
     assert_string_equal(states(A, FRAME_ASK_PERMISSION), "denied");
     assert_string_equal(states(B, FRAME_ASK_PERMISSION), "denied");
     assert_int_equal(refused(A, 3, NULL, &answer), ERR_NOT_FOUND);
-    asked_for(A, B, A, C), asked_for(B, B, A, C); /* a denied one may be asked for again */
+    asked_for(A, B, A, C);
+    asked_for(B, B, A, C); /* a denied one may be asked for again */
     assert_string_equal(states(A, FRAME_ASK_PERMISSION), "asked");
-    granted(A, A, B, C), granted(B, A, B, C);
+    granted(A, A, B, C);
+    granted(B, A, B, C);
     assert_string_equal(states(A, FRAME_ASK_PERMISSION), "granted");
     assert_string_equal(states(B, FRAME_ASK_PERMISSION), "granted");
     assert_int_equal(permissions_of(B, A, C), 1);
@@ -336,9 +351,11 @@ static void a_permission_is_withdrawn(void **state) {
     struct bytes answer;
     (void)state;
     assert_int_equal(refused(A, 5, NULL, &answer), ERR_NOT_FOUND);
-    asked_for(A, B, A, C), asked_for(B, B, A, C);
+    asked_for(A, B, A, C);
+    asked_for(B, B, A, C);
     assert_int_equal(refused(A, 5, NULL, &answer), ERR_NOT_FOUND); /* nothing was granted */
-    granted(A, A, B, C), granted(B, A, B, C);
+    granted(A, A, B, C);
+    granted(B, A, B, C);
     assert_int_equal(refused(A, 5, "b", &answer), OK);
     assert_string_equal(states(A, FRAME_ASK_PERMISSION), "withdrawal-sent");
     assert_int_equal(permissions_of(B, A, C), 1);
@@ -346,8 +363,13 @@ static void a_permission_is_withdrawn(void **state) {
     assert_int_equal(permissions_of(B, A, C), 0);
     assert_string_equal(states(A, FRAME_ASK_PERMISSION), "withdrawn");
     assert_string_equal(states(B, FRAME_ASK_PERMISSION), "withdrawn");
-    for (size_t i = fixture_told_count; i-- > 0;) fixture_hear(A, i), fixture_hear(B, i), fixture_hear(C, i);
-    granted(A, A, B, C), granted(B, A, B, C);
+    for (size_t i = fixture_told_count; i-- > 0;) {
+        fixture_hear(A, i);
+        fixture_hear(B, i);
+        fixture_hear(C, i);
+    }
+    granted(A, A, B, C);
+    granted(B, A, B, C);
     assert_string_equal(states(A, FRAME_ASK_PERMISSION), "withdrawn");
     assert_string_equal(states(B, FRAME_ASK_PERMISSION), "withdrawn");
     assert_string_equal(states(C, FRAME_ASK_PERMISSION), "");
@@ -363,10 +385,12 @@ static void nobody_permits_for_another(void **state) {
     assert_string_equal(states(B, FRAME_ASK_PERMISSION), "");
     assert_string_equal(states(C, FRAME_ASK_PERMISSION), "");
     asked_for(B, B, A, C);
-    denied(B, C, C), granted(B, C, B, C); /* C permits what is A's: a matter of its own, of no object of A */
+    denied(B, C, C);
+    granted(B, C, B, C); /* C permits what is A's: a matter of its own, of no object of A */
     assert_string_equal(states(B, FRAME_ASK_PERMISSION), "asked granted");
     assert_int_equal(permissions_of(B, A, C), 0);
-    asked_for(A, B, A, C), asked_for(A, C, A, B);
+    asked_for(A, B, A, C);
+    asked_for(A, C, A, B);
     assert_int_equal(refused(A, 3, NULL, &answer), ERR_DENIED); /* two asked: whom? */
     assert_int_equal(refused(A, 3, "nobody", &answer), ERR_DENIED);
     assert_int_equal(refused(A, 3, "c", &answer), OK);
@@ -419,21 +443,26 @@ static const char *totals(size_t which) {
     }
     assert_int_equal(pack_done(&reader), OK);
     snprintf(text, sizeof text, "%.*s", (int)words.size - 1, (const char *)words.data);
-    buf_free(&out), buf_free(&words);
+    buf_free(&out);
+    buf_free(&words);
     return text;
 }
 
 static void counts_only_grow(void **state) {
     (void)state;
-    sighted(A, B, A, SIGHTING_SEEN, 4, 10), sighted(A, B, A, SIGHTING_SEEN, 3, 20), sighted(A, B, A, SIGHTING_SEEN, 4, 30);
+    sighted(A, B, A, SIGHTING_SEEN, 4, 10);
+    sighted(A, B, A, SIGHTING_SEEN, 3, 20);
+    sighted(A, B, A, SIGHTING_SEEN, 4, 30);
     sighted(A, C, A, SIGHTING_FALSE_POSITIVE, 1, 5);
-    sighted(A, B, A, SIGHTING_OPINION, OPINION_AGREE, 20), sighted(A, B, A, SIGHTING_OPINION, OPINION_DISAGREE, 10);
+    sighted(A, B, A, SIGHTING_OPINION, OPINION_AGREE, 20);
+    sighted(A, B, A, SIGHTING_OPINION, OPINION_DISAGREE, 10);
     assert_string_equal(totals(A), "4 1 0 2 | b 4 0 0 4 | c 0 1 0 0");
     sighted(C, B, A, SIGHTING_SEEN, 9, 1); /* to A, not to C */
     told_on(C, B, A, B, 9);                /* B is not the author */
     told_on(C, A, A, C, 9);                /* C knows itself what it said */
     assert_string_equal(totals(C), "0 0 0 0");
-    told_on(C, A, A, B, 4), told_on(C, A, A, B, 2);
+    told_on(C, A, A, B, 4);
+    told_on(C, A, A, B, 2);
     assert_string_equal(totals(C), "4 0 0 1 | b 4 0 0 0");
     fixture_agency_restart(A);
     assert_string_equal(totals(A), "4 1 0 2 | b 4 0 0 4 | c 0 1 0 0");
@@ -457,7 +486,12 @@ static enum err agreement_does(size_t which, const char *verb, struct bytes what
     bool propose = strcmp(verb, "propose") == 0;
     pack_write_array(&body, what.size ? 2 : 1);
     text_put(&body, verb);
-    if (what.size) propose ? pack_write_bin(&body, what) : pack_write_str(&body, what);
+    if (what.size) {
+        if (propose)
+            pack_write_bin(&body, what);
+        else
+            pack_write_str(&body, what);
+    }
     return asked(which, FRAME_ASK_AGREEMENT, &body, answer);
 }
 
@@ -502,9 +536,13 @@ static void an_agreement_goes_its_way(void **state) {
     assert_int_equal(agreements_facts(fixture_agencies[A].engine, 0, fixture_id_of(C), &facts), 0);
     fixture_wall_ms += 1000;
     assert_int_equal(agreement_does(B, "terminate", bytes_of_text(id), &answer), OK);
-    for (size_t i = fixture_told_count; i-- > 0;) fixture_hear(A, i), fixture_hear(B, i); /* an end is for good */
+    for (size_t i = fixture_told_count; i-- > 0;) {
+        fixture_hear(A, i);
+        fixture_hear(B, i);
+    } /* an end is for good */
     assert_string_equal(treaty_state(A, id), "ended");
-    fixture_agency_restart(A), fixture_agency_restart(B);
+    fixture_agency_restart(A);
+    fixture_agency_restart(B);
     assert_string_equal(treaty_state(A, id), "ended");
     assert_string_equal(treaty_state(B, id), "ended");
     assert_int_equal(agreement_does(A, "show", bytes_of_text("00000000"), &answer), ERR_NOT_FOUND);
@@ -532,7 +570,8 @@ static void a_flood(void **state) {
     assert_int_equal(document_number(listed(A, FRAME_ASK_REQUEST), "count"), RECORDS_EACH_MAX + 1);
     fixture_wall_ms += 32 * DAY_MS; /* nobody waits for them any more */
     struct buf text = {0};
-    inquiry.asked_ms = fixture_wall_ms, inquiry.deadline_ms = fixture_wall_ms + DAY_MS;
+    inquiry.asked_ms = fixture_wall_ms;
+    inquiry.deadline_ms = fixture_wall_ms + DAY_MS;
     put_be32(inquiry.id, RECORDS_EACH_MAX + 9);
     assert_int_equal(inquiry_write(&text, &inquiry), OK);
     fixture_hear_text(A, C, INQUIRY_TYPE, bytes_of_buf(&text));
@@ -543,7 +582,8 @@ static void a_flood(void **state) {
 
 /* --- bytes --- */
 
-/* One story of each kind: what every store keeps, what is said, and what clients read, as the released version wrote it; requests have marks besides. */
+/* One story of each kind: what every store keeps, what is said, and what clients read, as the released version wrote it; requests
+   have marks besides. */
 static void bytes_of_the_release(void **state) {
     static const char *const kept[] = {"secret/permission/", "secret/sighting/", "secret/inquiry/", "secret/agreement/"};
     struct buf all = {0};
@@ -556,24 +596,34 @@ static void bytes_of_the_release(void **state) {
     fixture_wall_ms += 1000;
     assert_int_equal(request_tell(A, id, INQUIRY_ANSWERED, "see there"), OK);
     request_send(A, "c", DAY_MS);
-    asked_for(A, B, A, C), asked_for(B, B, A, C), asked_for(A, C, A, B);
-    granted(A, A, B, C), granted(B, A, B, C);
+    asked_for(A, B, A, C);
+    asked_for(B, B, A, C);
+    asked_for(A, C, A, B);
+    granted(A, A, B, C);
+    granted(B, A, B, C);
     assert_int_equal(refused(A, 3, "c", &answer), OK);
     buf_put(&all, answer);
-    sighted(A, B, A, SIGHTING_SEEN, 4, 10), sighted(A, C, A, SIGHTING_OPINION, OPINION_AGREE, 20), told_on(C, A, A, B, 4);
+    sighted(A, B, A, SIGHTING_SEEN, 4, 10);
+    sighted(A, C, A, SIGHTING_OPINION, OPINION_AGREE, 20);
+    told_on(C, A, A, B, 4);
     fixture_hear_all();
-    treaty_propose(A, B), treaty_propose(B, C);
+    treaty_propose(A, B);
+    treaty_propose(B, C);
     fixture_hear_all();
     for (size_t i = 0; i < 3; i++) {
         assert_int_equal(agreement_does(i, "list", bytes_of(NULL, 0), &answer), OK);
         buf_put(&all, answer);
         for (size_t k = 0; k < sizeof kept / sizeof *kept; k++) fixture_rows(&all, i, kept[k]);
-        buf_put(&all, listed(i, FRAME_ASK_REQUEST)), buf_put(&all, listed(i, FRAME_ASK_PERMISSION));
+        buf_put(&all, listed(i, FRAME_ASK_REQUEST));
+        buf_put(&all, listed(i, FRAME_ASK_PERMISSION));
     }
     for (size_t i = 0; i < fixture_told_count; i++) {
         static struct item item;
         assert_int_equal(item_decode(&item, fixture_told[i].item), OK);
-        buf_put(&all, fixture_told[i].to), buf_put(&all, item.type), buf_put(&all, item.text), buf_put_u8(&all, (uint8_t)item.tlp);
+        buf_put(&all, fixture_told[i].to);
+        buf_put(&all, item.type);
+        buf_put(&all, item.text);
+        buf_put_u8(&all, (uint8_t)item.tlp);
     }
     hash_of(hash, "test", bytes_of_buf(&all), bytes_of(NULL, 0));
     hex_encode(hex, bytes_of(hash, HASH_BYTES));

@@ -1,4 +1,5 @@
-/* What is over leaves by no exit from that moment on, and is erased by the next sweep, also when the clock was set back in between. */
+/* What is over leaves by no exit from that moment on, and is erased by the next sweep, also when the clock was set back in
+   between. */
 #include "node/engine/runtime/runtime.h"
 #include "node/base/clock.h"
 #include "node/engine/blocking/egress.h"
@@ -36,17 +37,22 @@ static void settle(void) {
     while (store_completed(engine.store, &ticket) == OK) withdraw_stored(&engine, ticket);
 }
 
-static void time_pass(uint64_t ms) { wall_ms += ms, monotonic_ms += ms; }
+static void time_pass(uint64_t ms) {
+    wall_ms += ms;
+    monotonic_ms += ms;
+}
 
 static int setup(void **state) {
     (void)state;
     static struct agency agency;
     struct gossip_options options = {.seed = {1}};
     struct buf chain = {0};
-    wall_ms = BEGIN, monotonic_ms = DAY_MS;
+    wall_ms = BEGIN;
+    monotonic_ms = DAY_MS;
     fixture_setup(&fixture, 0);
     fixture_engine(&engine);
-    engine.store = fixture.store, engine.clock = &test_clock;
+    engine.store = fixture.store;
+    engine.clock = &test_clock;
     policy_settings_default(&engine.policy);
     fixture_agency(&chain, &agency, 100);
     options.own_chain = bytes_of_buf(&chain);
@@ -99,7 +105,8 @@ static uint64_t page_put(const uint8_t *agency_id, const struct item *first, con
     assert_int_equal(store_batch_page(batch, &head, bytes_of_buf(&packed)), OK);
     if (first->valid_until_ms != 0) store_batch_due_page(batch, first->valid_until_ms, cursor);
     fixture_commit(&fixture, batch);
-    buf_free(&plain), buf_free(&packed);
+    buf_free(&plain);
+    buf_free(&packed);
     return cursor;
 }
 
@@ -202,7 +209,8 @@ static void test_sweeps_after_the_clock_was_set_back(void **state) {
 static void test_sweeps_each_object_of_a_page(void **state) {
     (void)state;
     clock_settles();
-    item = object(1, TLP_GREEN, wall_ms + HOUR_MS), next_item = object(2, TLP_GREEN, wall_ms + 5 * HOUR_MS);
+    item = object(1, TLP_GREEN, wall_ms + HOUR_MS);
+    next_item = object(2, TLP_GREEN, wall_ms + 5 * HOUR_MS);
     uint64_t first = page_put(others, &item, &next_item);
     time_pass(HOUR_MS);
     sweep();

@@ -1,6 +1,7 @@
-/* Introducers at random, one of them dishonest: the policy file pins whom two of three partners vouch for. The dishonest one alone brings nobody in
-   and removes nobody, whatever it says: agencies that do not exist, pinned ones with other keys, itself, damaged cards, and the same again.
-   Whom two honest ones introduce is pinned. COMITY_SEEDS=20000 tries so many; a failure names its seed, COMITY_SEED=N repeats it. */
+/* Introducers at random, one of them dishonest: the policy file pins whom two of three partners vouch for. The dishonest one alone
+   brings nobody in and removes nobody, whatever it says: agencies that do not exist, pinned ones with other keys, itself, damaged
+   cards, and the same again. Whom two honest ones introduce is pinned. COMITY_SEEDS=20000 tries so many; a failure names its seed,
+   COMITY_SEED=N repeats it. */
 #include "gossip/statements/introduction.h"
 #include "node/engine/trust/introductions.h"
 #include "node/identity/trust_files.h"

@@ -120,11 +120,14 @@ static void order_and_parts(void **state) {
                 unsigned number = (unsigned)strtoul(strchr(row->matter.id, '-') + 1, NULL, 10);
                 assert_true(row->place >= place && !met[number]);
                 assert_true(row->matter.urgent == (rows < 6) && (row->matter.urgent || row->due == (rows < 6 + MANY / 3 - 2)));
-                place = row->place, met[number] = true, rows++;
+                place = row->place;
+                met[number] = true;
+                rows++;
                 snprintf(last, sizeof last, "%s", row->matter.id);
             }
             more = part.more;
-            question.after_place = place, question.after_id = last;
+            question.after_place = place;
+            question.after_id = last;
             matters_free(&part);
         }
         assert_int_equal(rows, MANY);
@@ -202,8 +205,11 @@ static void acknowledged(void **state) {
     (void)state;
     module_is(two);
     assert_string_equal(listed(), "!trust-happened: , !trust-stays: , ");
-    acknowledge("trust-stays"), acknowledge("trust-happened"), acknowledge("trust-gone");
-    fixture_close(&fixture), fixture_open(&fixture);
+    acknowledge("trust-stays");
+    acknowledge("trust-happened");
+    acknowledge("trust-gone");
+    fixture_close(&fixture);
+    fixture_open(&fixture);
     engine->store = fixture.store;
     struct matters matters = collected(&login, 10);
     assert_true(matters.count == 1 && matters.open == 1 && matters.acknowledged == 1 && matters.urgent == 0);
@@ -241,7 +247,8 @@ static void permission_add(struct records *records, bool ours, enum permission_s
                                  .permit.object_id = bytes_of_text(object)};
     struct buf value = {0};
     struct store_batch *batch = store_batch_new(fixture.store);
-    memcpy(row.head.other, partner, AGENCY_ID_BYTES), memcpy(row.permit.reader, third, AGENCY_ID_BYTES);
+    memcpy(row.head.other, partner, AGENCY_ID_BYTES);
+    memcpy(row.permit.reader, third, AGENCY_ID_BYTES);
     assert_int_equal(permission_row_write(&value, &row), OK);
     assert_int_equal(records_add(records, batch, partner, bytes_of_buf(&value)), OK);
     buf_free(&value);
@@ -266,7 +273,8 @@ static void request_add(struct records *records, bool of_us, enum inquiry_state 
     pack_write_bin(&value, bytes_of(NULL, 0));
     pack_write_bin(&value, bytes_of_buf(&text));
     assert_int_equal(records_add(records, batch, partner, bytes_of_buf(&value)), OK);
-    buf_free(&text), buf_free(&value);
+    buf_free(&text);
+    buf_free(&value);
     fixture_commit(&fixture, batch);
 }
 
@@ -299,7 +307,8 @@ static void exchange(void **state) {
                         "!request-3: comity request answer ab000000000000000000000000000000 FILE, request-5: comity request "
                         "list, request-1: comity request answer ab000000000000000000000000000000 FILE, permission-3: comity "
                         "permission grant indicator--3, permission-4: comity permission list, ");
-    records_free(permissions), records_free(inquiries);
+    records_free(permissions);
+    records_free(inquiries);
     gossip_close(gossip);
     genesis_free(&genesis);
 }
@@ -336,9 +345,11 @@ static void agreement_add(struct agreement_known *known, uint8_t id, uint64_t un
     *known =
         (struct agreement_known){.id = {id}, .agreement = {.title = bytes_of_text("A treaty"), .party_count = 2, .from_ms = 1}};
     memcpy(known->introducer, partner, AGENCY_ID_BYTES);
-    memcpy(known->agreement.parties[0], partner, AGENCY_ID_BYTES), memcpy(known->agreement.parties[1], own, AGENCY_ID_BYTES);
+    memcpy(known->agreement.parties[0], partner, AGENCY_ID_BYTES);
+    memcpy(known->agreement.parties[1], own, AGENCY_ID_BYTES);
     known->agreement.until_ms = until_ms;
-    known->state.signed_ms[0] = signed_there, known->state.signed_ms[1] = signed_here;
+    known->state.signed_ms[0] = signed_there;
+    known->state.signed_ms[1] = signed_here;
     agreements_of(engine)->list[agreements_of(engine)->count++] = known;
 }
 
@@ -376,28 +387,35 @@ static void groups(void **state) {
     struct buf bytes = {0};
     (void)state;
     module_is(group_matters);
-    first.admin_count = 2, first.threshold = 2;
-    memcpy(first.admins[0], partner, AGENCY_ID_BYTES), memcpy(first.admins[1], own, AGENCY_ID_BYTES);
-    memcpy(first.originator, partner, AGENCY_ID_BYTES), memcpy(first.lead, partner, AGENCY_ID_BYTES);
+    first.admin_count = 2;
+    first.threshold = 2;
+    memcpy(first.admins[0], partner, AGENCY_ID_BYTES);
+    memcpy(first.admins[1], own, AGENCY_ID_BYTES);
+    memcpy(first.originator, partner, AGENCY_ID_BYTES);
+    memcpy(first.lead, partner, AGENCY_ID_BYTES);
     assert_true(roster_add(&first, partner) == OK && roster_add(&first, own) == OK);
     assert_int_equal(roster_encode(&bytes, &first), OK);
     known = (struct group_known){.group = calloc(1, sizeof *known.group)};
     assert_int_equal(group_open(known.group, bytes_of_buf(&bytes)), OK);
     groups_of(engine)->list[groups_of(engine)->count++] = &known;
     assert_string_equal(listed(), "signature-00000000: comity group join nightfall, ");
-    buf_put_raw(&known.agreed, own, AGENCY_ID_BYTES), buf_put_u64(&known.agreed, now_ms);
+    buf_put_raw(&known.agreed, own, AGENCY_ID_BYTES);
+    buf_put_u64(&known.agreed, now_ms);
     assert_string_equal(listed(), "");
     struct name_of_agency name = {.name = "third.example"};
     memcpy(name.agency_id, third, AGENCY_ID_BYTES);
-    engine->names = &name, engine->name_count = 1;
+    engine->names = &name;
+    engine->name_count = 1;
     group_next_by(known.group, partner, third, now_ms + 1);
     assert_non_null(strstr(listed(), ": comity group add nightfall third.example, "));
     group_next_by(known.group, own, third, now_ms + 1); /* the same change: it is in force */
     assert_string_equal(listed(), "");
     group_next_by(known.group, own, NULL, now_ms + 2); /* now the partner's turn */
     assert_string_equal(listed(), "");
-    group_free(known.group), free(known.group);
-    buf_free(&bytes), buf_free(&known.agreed);
+    group_free(known.group);
+    free(known.group);
+    buf_free(&bytes);
+    buf_free(&known.agreed);
 }
 
 /* --- the quarantine --- */
@@ -411,7 +429,8 @@ static void quarantined(void **state) {
     struct quarantine_source source = {.entries = entries, .count = 4}, *sources[] = {&source};
     (void)state;
     module_is(quarantine_matters);
-    quarantine_of(engine)->sources = sources, quarantine_of(engine)->count = 1;
+    quarantine_of(engine)->sources = sources;
+    quarantine_of(engine)->count = 1;
     assert_string_equal(listed(), "held-4: comity held release 4, held-1: comity held release 1, ");
     assert_int_equal(quarantine_sums(engine).entries, 2);
 }

@@ -1,4 +1,5 @@
-/* A module needs only its own declarations and a row: the row gives it state in each engine and connection, and wakes the loop for it. */
+/* A module needs only its own declarations and a row: the row gives it state in each engine and connection, and wakes the loop for
+   it. */
 #include "node/engine/runtime/runtime.h"
 
 #include <setjmp.h>
@@ -66,7 +67,8 @@ static void states_are_separate(void **state) {
     visit_of(&one->clients[0])->count = 3;
     assert_int_equal(visit_of(&one->clients[1])->count, 0);
     for (size_t i = 0; i < 2; i++) modules_client_end(&modules, &one->clients[i]);
-    engine_drop(one), engine_drop(two);
+    engine_drop(one);
+    engine_drop(two);
 }
 
 static void the_earliest_module_wakes_the_loop(void **state) {
@@ -74,7 +76,8 @@ static void the_earliest_module_wakes_the_loop(void **state) {
     struct engine *engine = engine_make();
     timer_of(engine)->due_ms = other_timer_of(engine)->due_ms = UINT64_MAX;
     assert_int_equal(modules_due_ms(engine), UINT64_MAX);
-    timer_of(engine)->due_ms = 500, other_timer_of(engine)->due_ms = 900;
+    timer_of(engine)->due_ms = 500;
+    other_timer_of(engine)->due_ms = 900;
     assert_int_equal(modules_due_ms(engine), 500);
     other_timer_of(engine)->due_ms = 200;
     assert_int_equal(modules_due_ms(engine), 200);

@@ -1,4 +1,5 @@
-/* Which version of an object counts is the same as versions_superseded says, and an object with many versions costs in proportion to them. */
+/* Which version of an object counts is the same as versions_superseded says, and an object with many versions costs in proportion
+   to them. */
 #include "node/engine/objects/newest.h"
 #include "node/engine/objects/versions.h"
 
@@ -69,7 +70,9 @@ static void page_put(uint8_t author, const uint64_t *modified_ms, size_t count) 
     head.agency_id[0] = author;
     assert_int_equal(store_batch_page(batch, &head, bytes_of_buf(&packed)), OK);
     fixture_commit(&fixture, batch);
-    buf_free(&plain), buf_free(&packed), buf_free(&encoded);
+    buf_free(&plain);
+    buf_free(&packed);
+    buf_free(&encoded);
 }
 
 /* How many versions count; each is compared with the slow answer when there are few. */

@@ -18,8 +18,14 @@
 #define DAY_MS (24 * 3600 * 1000ull)
 
 static uint64_t day; /* since the node was made */
-static uint64_t wall_ms(const struct clock *clock) { return (void)clock, FIXTURE_NOW_MS + day * DAY_MS; }
-static uint64_t monotonic_ns(const struct clock *clock) { return (void)clock, (1 + day) * DAY_MS * 1000000; }
+static uint64_t wall_ms(const struct clock *clock) {
+    (void)clock;
+    return FIXTURE_NOW_MS + day * DAY_MS;
+}
+static uint64_t monotonic_ns(const struct clock *clock) {
+    (void)clock;
+    return (1 + day) * DAY_MS * 1000000;
+}
 
 static void certificates(void **state) {
     static const struct clock clock = {wall_ms, monotonic_ns};
@@ -45,7 +51,9 @@ static void certificates(void **state) {
     memcpy(options.node_id, genesis.agency.nodes[0].id, NODE_ID_BYTES);
     memcpy(engine->node_id, options.node_id, NODE_ID_BYTES);
     assert_int_equal(gossip_open(&engine->gossip, &options), OK);
-    engine->store = fixture.store, engine->modules = &modules, engine->clock = &clock;
+    engine->store = fixture.store;
+    engine->modules = &modules;
+    engine->clock = &clock;
     engine->settings.web_ends_ms = FIXTURE_NOW_MS + 30 * DAY_MS;
     principal_of_login(&login, 1000);
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {

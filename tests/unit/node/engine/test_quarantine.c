@@ -88,7 +88,8 @@ static void object_make(struct object *object, const uint8_t *agency_id, uint64_
     object->head = (struct page_head){.cursor = ++cursors, .item_count = 1, .arrived_ms = NOW_MS + day * VOLUME_DAY_MS};
     memcpy(object->head.agency_id, agency_id, AGENCY_ID_BYTES);
     snprintf(object->value, sizeof object->value, "%s", value);
-    object->item.type = bytes_of_text("indicator"), object->item.id = bytes_of_text("indicator--1");
+    object->item.type = bytes_of_text("indicator");
+    object->item.id = bytes_of_text("indicator--1");
     object->item.modified_ms = object->head.arrived_ms;
     object->item.observables[object->item.observable_count++] =
         (struct observable){OBSERVABLE_DOMAIN, bytes_of_text(object->value)};
@@ -154,7 +155,9 @@ static void test_flagged(void **state) {
     assert_int_equal(decide(1, QUARANTINE_REFUSE), ERR_EXISTS);
     assert_int_equal(decide(7, QUARANTINE_REFUSE), ERR_NOT_FOUND);
     /* The last object takes the entry along; no number is given twice. */
-    leave(&flagged), leave(&mixed), leave(&again);
+    leave(&flagged);
+    leave(&mixed);
+    leave(&again);
     assert_int_equal(quarantine_of(&engine)->sources[0]->count, 0);
     restart();
     arrive(&again, partner, 3, "popular-2.example", NULL);
@@ -219,7 +222,8 @@ static void test_jump(void **state) {
     assert_int_equal(quarantine_of(&engine)->sources[0]->count, 0);
 }
 
-/* What a source published since its first false report waits, over a restart, as long as nobody decides; then what came by then stays as was decided. */
+/* What a source published since its first false report waits, over a restart, as long as nobody decides; then what came by then
+   stays as was decided. */
 static void test_errors(void **state) {
     static struct object before, first, second, later, others;
     const struct quarantine_errors found = {.agency_id = partner,

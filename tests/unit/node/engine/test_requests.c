@@ -1,5 +1,5 @@
-/* The control socket's requests: each role may ask what stands here and nothing else; bodies are what their rows say; and whoever asks for somebody
-   sees no more than that one may. */
+/* The control socket's requests: each role may ask what stands here and nothing else; bodies are what their rows say; and whoever
+   asks for somebody sees no more than that one may. */
 #include "node/base/dir.h"
 #include "node/control/requests_objects.h"
 #include "node/client/link.h"

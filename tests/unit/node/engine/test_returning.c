@@ -1,5 +1,5 @@
-/* What was recalled does not come back by itself: not restamped, not from a list, not after a restart; but on purpose, and when it says something
-   else. */
+/* What was recalled does not come back by itself: not restamped, not from a list, not after a restart; but on purpose, and when it
+   says something else. */
 #include "node/engine/runtime/runtime.h"
 #include "tests/unit/support/store_fixture.h"
 #include "tests/unit/support/fixture_engine.h"

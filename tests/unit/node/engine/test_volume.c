@@ -1,5 +1,5 @@
-/* When does a partner publish more than it ever did? Made-up years of partners that are as they should be, one that is not, and the real
-   lists and events of ../shared/data as if each day had brought one of them. */
+/* When does a partner publish more than it ever did? Made-up years of partners that are as they should be, one that is not, and the
+   real lists and events of ../shared/data as if each day had brought one of them. */
 #include "node/engine/blocking/volume.h"
 #include "crypto/random.h"
 
@@ -62,7 +62,10 @@ static size_t alarms_most(const struct replay *replay) {
 typedef uint32_t partner_day(uint32_t day, struct random *random);
 
 static uint32_t about(struct random *random, uint32_t usual) { return usual / 2 + (uint32_t)random_below(random, usual + 1); }
-static uint32_t steady(uint32_t day, struct random *random) { return (void)day, about(random, 10); }
+static uint32_t steady(uint32_t day, struct random *random) {
+    (void)day;
+    return about(random, 10);
+}
 static uint32_t weekly(uint32_t day, struct random *random) { return day % 7 < 5 ? about(random, day % 7 ? 40 : 120) : 0; }
 static uint32_t monthly(uint32_t day, struct random *random) { return day % 30 == 12 ? about(random, 5000) : about(random, 10); }
 static uint32_t growing(uint32_t day, struct random *random) { return about(random, 5 + day * day / 100); }

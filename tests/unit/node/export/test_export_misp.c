@@ -75,7 +75,10 @@ static uint64_t time_of(const char *text) {
 
 static size_t times_in(const char *text, const char *part) {
     size_t count = 0;
-    while ((text = strstr(text, part))) text += strlen(part), count++;
+    while ((text = strstr(text, part))) {
+        text += strlen(part);
+        count++;
+    }
     return count;
 }
 

@@ -63,7 +63,8 @@ static void test_longest(void **state) {
     static struct export_url url;
     char text[ITEM_VALUE_BYTES_MAX + 1] = "http://a";
     memset(text + 8, 0xc3, sizeof text - 9);
-    text[8] = '?', text[sizeof text - 1] = 0;
+    text[8] = '?';
+    text[sizeof text - 1] = 0;
     assert_int_equal(export_url_read(&url, bytes_of_text(text)), EXPORT_FITS);
     assert_int_equal(url.sent_size, 2 + 3 * (ITEM_VALUE_BYTES_MAX - 9));
     assert_int_equal(url.decoded_size, 2 + ITEM_VALUE_BYTES_MAX - 9);

@@ -33,7 +33,8 @@ static const struct {
 #define VALUE_COUNT (sizeof values / sizeof *values)
 
 static enum err sink_open(void *context, const char *name) {
-    (void)context, (void)name;
+    (void)context;
+    (void)name;
     return OK;
 }
 static enum err sink_write(void *context, struct bytes text) {

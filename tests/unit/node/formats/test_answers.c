@@ -1,4 +1,5 @@
-/* What the operator said that markings mean: found by name, id or column, kept in a file, and used by the intake instead of a refusal. */
+/* What the operator said that markings mean: found by name, id or column, kept in a file, and used by the intake instead of a
+   refusal. */
 #include "node/formats/markings/answers_file.h"
 #include "tests/unit/support/fixture_intake.h"
 
@@ -82,7 +83,8 @@ static char told[512]; /* "NAME/ID-ENDS/SOURCE" of each that is not understood; 
 
 static void on_unsure(void *context, const struct intake_place *place, struct bytes id, const struct intake_unsure *unsure,
                       size_t count) {
-    (void)context, (void)place;
+    (void)context;
+    (void)place;
     assert_true(id.size > 0 && count > 0);
     for (size_t i = 0; i < count; i++) {
         size_t size = strlen(told);
@@ -125,7 +127,9 @@ static void test_intake(void **state) {
     };
     struct taking taking;
     taking_init(&taking);
-    taking.options.unsure = on_unsure, taking.options.answered = on_answered, taking.options.source = b("daily");
+    taking.options.unsure = on_unsure;
+    taking.options.answered = on_answered;
+    taking.options.source = b("daily");
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         struct answers answers = {0};
         size_t definitions = rows[i].input[0] == '[';

@@ -17,8 +17,10 @@ static struct marks marks_full(void) {
     assert_int_equal(marks_names_add(&marks.levels[1].releasable_to, bytes_of_text("FR")), OK);
     assert_int_equal(marks_names_add(&marks.purposes, bytes_of_text("investigation")), OK);
     assert_int_equal(marks_names_add(&marks.purposes, bytes_of_text("trial")), OK);
-    marks.pap = PAP_AMBER, marks.personal = marks.police = true;
-    marks.legal_basis = bytes_of_text("order 7"), marks.case_ref = bytes_of_text("K-12");
+    marks.pap = PAP_AMBER;
+    marks.personal = marks.police = true;
+    marks.legal_basis = bytes_of_text("order 7");
+    marks.case_ref = bytes_of_text("K-12");
     marks.retain_until_ms = 2085436800000;
     marks.grades[marks.grade_count++] = (struct marks_grade){bytes_of_text("europol-4x4"), bytes_of_text("A"), bytes_of_text("1")};
     marks.grades[marks.grade_count++] =
@@ -32,7 +34,8 @@ static void same(const struct marks *a, const struct marks *b) {
     assert_int_equal(marks_write(&two, b), OK);
     assert_int_equal(one.size, two.size);
     assert_memory_equal(one.data, two.data, one.size);
-    buf_free(&one), buf_free(&two);
+    buf_free(&one);
+    buf_free(&two);
 }
 
 static void test_line(void **state) {

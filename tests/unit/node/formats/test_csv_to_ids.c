@@ -1,4 +1,5 @@
-/* A table may say of a value that nobody is to be alarmed by it (MISP's to_ids): it is told as an observation, and blocks nowhere. */
+/* A table may say of a value that nobody is to be alarmed by it (MISP's to_ids): it is told as an observation, and blocks
+   nowhere. */
 #include "tests/unit/support/fixture_intake.h"
 
 #include <setjmp.h>

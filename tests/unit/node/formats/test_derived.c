@@ -1,4 +1,5 @@
-/* An object that tells of one which the same input marks more strictly is found out, whatever their order; an input of one label is not read twice. */
+/* An object that tells of one which the same input marks more strictly is found out, whatever their order; an input of one label is
+   not read twice. */
 #include "gossip/codec/pack.h"
 #include "node/formats/derived.h"
 
@@ -65,7 +66,9 @@ static enum err on_accept(void *context, const struct item *item, const struct i
 }
 
 static void on_refuse(void *context, const struct intake_place *place, const char *id, const char *reason) {
-    (void)context, (void)place, (void)id;
+    (void)context;
+    (void)place;
+    (void)id;
     fail_msg("%s", reason);
 }
 

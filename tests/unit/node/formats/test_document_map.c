@@ -28,7 +28,9 @@ static void each_type(void **state) {
     assert_string_equal((const char *)text.data,
                         "{\"text\":\"a \\\"b\\\"\",\"bytes\":\"c\",\"yes\":true,\"size\":4,\"id\":\"abcd0001\",\"none\":null,"
                         "\"start\":\"1970-01-01T00:00:01.000Z\",\"rows\":[{\"n\":1},{\"n\":300}],\"list\":[5,6]}");
-    buf_free(&rows.values), buf_free(&out), buf_free(&text);
+    buf_free(&rows.values);
+    buf_free(&out);
+    buf_free(&text);
 }
 
 int main(void) {

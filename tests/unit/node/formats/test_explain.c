@@ -59,7 +59,8 @@ static void test_messages(void **state) {
             bytes.data[at] = was;
         }
     }
-    globfree(&found), buf_free(&bytes);
+    globfree(&found);
+    buf_free(&bytes);
 }
 
 /* A card is read to its last record; of a damaged one the first wrong field is named. */
@@ -87,7 +88,9 @@ static void test_card(void **state) {
         card.data[cases[i].at] ^= 0x40;
     }
     for (size_t size = 0; size < card.size; size++) assert_non_null(problem_of("card", bytes_of(card.data, size)));
-    buf_free(&chain), buf_free(&entry), buf_free(&card);
+    buf_free(&chain);
+    buf_free(&entry);
+    buf_free(&card);
 }
 
 static int lines_free(void **state) {

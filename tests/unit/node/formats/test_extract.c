@@ -59,7 +59,8 @@ static void test_long(void **state) {
     buf_put_u8(&out, 0);
     assert_non_null(strstr((const char *)out.data, "\u00e4 here[.]com \u20ac"));
     assert_true(pack_utf8_valid(bytes_of(out.data, out.size - 1)));
-    buf_free(&text), buf_free(&out);
+    buf_free(&text);
+    buf_free(&out);
 }
 
 static void test_html(void **state) {

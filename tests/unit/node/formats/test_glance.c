@@ -23,7 +23,8 @@ static struct glance looked(const char *text, size_t before, size_t piece) {
     for (bool last = false; !last;) {
         size_t more = size - at < piece - have ? size - at : piece - have;
         memcpy(window + have, all + at, more);
-        at += more, have += more;
+        at += more;
+        have += more;
         last = at == size;
         size_t done = glance_look(&glance, bytes_of(window, have), last);
         assert_true(done <= have && (last || done > 0));

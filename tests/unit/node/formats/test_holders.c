@@ -1,4 +1,5 @@
-/* The label of a report, grouping or the like holds for the objects in it that have none of their own, in whatever order they come. */
+/* The label of a report, grouping or the like holds for the objects in it that have none of their own, in whatever order they
+   come. */
 #include "node/formats/markings/holders.h"
 #include "node/formats/stix/setaside.h"
 #include "tests/unit/support/fixture_intake.h"
@@ -39,7 +40,8 @@ static void say(const char *format, ...) {
 
 static enum err on_accept(void *context, const struct item *item, const struct intake_place *place) {
     struct marks marks;
-    (void)context, (void)place;
+    (void)context;
+    (void)place;
     if (bytes_equal_text(item->type, "marking-definition")) return OK;
     assert_int_equal(marks_decode(&marks, item->marks), OK);
     say("%s%.*s %c=%s%s%s%s", found[0] ? ", " : "", (int)item->type.size, (const char *)item->type.data,
@@ -49,7 +51,9 @@ static enum err on_accept(void *context, const struct item *item, const struct i
 }
 
 static void on_refuse(void *context, const struct intake_place *place, const char *id, const char *reason) {
-    (void)context, (void)place, (void)id;
+    (void)context;
+    (void)place;
+    (void)id;
     say("%srefused: %.24s", found[0] ? ", " : "", reason);
 }
 
@@ -106,7 +110,8 @@ static void test_limits(void **state) {
     struct holders_label label = {.tlp = TLP_AMBER}, out;
     uint64_t *refs = calloc(HOLDERS_REFS_MAX, sizeof *refs);
     assert_non_null(refs);
-    refs[0] = holders_key(bytes_of_text("a")), refs[1] = holders_key(bytes_of_text("b"));
+    refs[0] = holders_key(bytes_of_text("a"));
+    refs[1] = holders_key(bytes_of_text("b"));
     assert_int_equal(holders_add(&holders, bytes_of_text("x"), refs, 2, &label, true), OK);
     assert_int_equal(holders_settle(&holders), OK);
     assert_true(holders_find(&holders, bytes_of_text("b"), &out) && out.tlp == TLP_AMBER && !holders.full);
@@ -125,7 +130,8 @@ static enum err on_aside(void *context, struct bytes text, const struct intake_p
     struct seen *seen = context;
     assert_int_equal(place->index, seen->count);
     assert_int_equal(text.data[0], (uint8_t)seen->count);
-    seen->count++, seen->bytes += text.size;
+    seen->count++;
+    seen->bytes += text.size;
     return OK;
 }
 

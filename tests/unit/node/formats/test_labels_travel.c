@@ -1,6 +1,6 @@
 #define _GNU_SOURCE /* memmem */
-/* An object that leaves by any exit and is published again has no lower label than it had, TLP and PAP: random objects, stored by this
-   version or by one that wrote no labels into texts, through every export, and back through the front door. */
+/* An object that leaves by any exit and is published again has no lower label than it had, TLP and PAP: random objects, stored by
+   this version or by one that wrote no labels into texts, through every export, and back through the front door. */
 #include "node/export/export.h"
 #include "node/formats/json/json_out.h"
 #include "node/formats/markings/markrefs.h"
@@ -61,7 +61,8 @@ static enum err hold(void *context, const struct item *item, const struct intake
 }
 
 static void refused(void *context, const struct intake_place *place, const char *id, const char *reason) {
-    (void)context, (void)place;
+    (void)context;
+    (void)place;
     fail_msg("%s: %s", id ? id : "an object", reason);
 }
 
@@ -123,7 +124,8 @@ static void hold_all(struct holding *holding) {
 /* --- the exits --- */
 
 static enum err sink_open(void *context, const char *name) {
-    (void)context, (void)name;
+    (void)context;
+    (void)name;
     return OK;
 }
 

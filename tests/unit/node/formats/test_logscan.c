@@ -130,9 +130,11 @@ static void test_random(void **state) {
             buf_put_text(&line, marks[(unsigned)rand() % (sizeof marks / sizeof *marks)]);
             if (i % 2 == 0) buf_put_format(&wanted, "%s ", text);
         }
-        buf_put_u8(&line, 0), buf_put_u8(&wanted, 0);
+        buf_put_u8(&line, 0);
+        buf_put_u8(&wanted, 0);
         expect(&set, (const char *)line.data, (const char *)wanted.data);
-        buf_free(&line), buf_free(&wanted);
+        buf_free(&line);
+        buf_free(&wanted);
     }
     valueset_free(&set);
 }
@@ -143,7 +145,11 @@ static void on_met(void *context, struct observable value) {
     buf_put_u8(text, ' ');
 }
 
-static void on_held(void *context, struct bytes line, struct observable held) { (void)context, (void)line, (void)held; }
+static void on_held(void *context, struct bytes line, struct observable held) {
+    (void)context;
+    (void)line;
+    (void)held;
+}
 
 /* Whatever is a value is met, held or not; files and versions are none. */
 static void test_met(void **state) {

@@ -57,7 +57,9 @@ static void on_string(void *context, struct bytes value) {
 }
 
 static void on_scalar(void *context, enum jsonwalk_scalar scalar, struct bytes number) {
-    (void)context, (void)scalar, (void)number;
+    (void)context;
+    (void)scalar;
+    (void)number;
 }
 
 static struct markrefs_places places_of(const char *text) {

@@ -1,4 +1,5 @@
-/* What MISP and PyMISP write beside whole events: an event without its wrapping, an answer to a search for attributes, bad UUIDs. */
+/* What MISP and PyMISP write beside whole events: an event without its wrapping, an answer to a search for attributes, bad
+   UUIDs. */
 #include "tests/unit/support/fixture_intake.h"
 
 #include <setjmp.h>
@@ -36,7 +37,8 @@ static void test_bare_event(void **state) {
     taking_free(&taking);
 }
 
-/* An attribute with a label of its own is taken, with what its event restricts; one without may be under a stricter label of its event. */
+/* An attribute with a label of its own is taken, with what its event restricts; one without may be under a stricter label of its
+   event. */
 static void test_search(void **state) {
     (void)state;
     static const char input[] =

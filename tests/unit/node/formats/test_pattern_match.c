@@ -245,7 +245,8 @@ static void test_hostile(void **state) {
     for (unsigned i = 0; i < 5000; i++) buf_put_text(&pattern, i ? " AND ([x:n != 'b'] FOLLOWEDBY [x:n != 'c'])" : "[x:n != 'b']");
     buf_put_u8(&pattern, 0);
     assert_int_not_equal(verdict((const char *)pattern.data, &observed), 1);
-    buf_free(&scene_text), buf_free(&pattern);
+    buf_free(&scene_text);
+    buf_free(&pattern);
     done(&observed);
 }
 
@@ -262,8 +263,9 @@ static struct bytes between(struct bytes line, const char *from, const char *con
 
 static bool contains(struct bytes text, const char *part) { return memmem(text.data, text.size, part, strlen(part)) != NULL; }
 
-/* deploy/manual/PATTERNS.md lists these differences. A text that is no timestamp, compared with one: the matcher stops with an error, the specification says that
-   they are not equal (9.6.1). Two qualifiers of one kind: the matcher of 2.1 takes what 9.5.1 forbids. */
+/* deploy/manual/PATTERNS.md lists these differences. A text that is no timestamp, compared with one: the matcher stops with an
+   error, the specification says that they are not equal (9.6.1). Two qualifiers of one kind: the matcher of 2.1 takes what 9.5.1
+   forbids. */
 static bool in_dispute(struct bytes pattern, bool error) {
     return error ? contains(pattern, "t'") && (contains(pattern, "test:string") || contains(pattern, "event:bad_ts"))
                  : contains(pattern, "TIMES REPEATS");

@@ -64,7 +64,9 @@ static void test_any_bytes(void **state) {
     struct person person;
     (void)state;
     for (size_t i = 0; i < 256; i++) text[i] = (uint8_t)i;
-    text[256] = '\\', text[257] = 'u', text[258] = 0xe0;
+    text[256] = '\\';
+    text[257] = 'u';
+    text[258] = 0xe0;
     assert_true(person_parse(&person, bytes_of_text("Vries")));
     for (size_t size = 0; size <= sizeof text; size++) assert_false(person_in(&person, bytes_of(text, size)));
 }

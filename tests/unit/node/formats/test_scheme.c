@@ -1,4 +1,5 @@
-/* How people and tools spell classifications: each spelling is its level, an unknown value of a scheme is told, free text is left alone. */
+/* How people and tools spell classifications: each spelling is its level, an unknown value of a scheme is told, free text is left
+   alone. */
 #include "node/formats/text/fold.h"
 #include "node/formats/markings/scheme.h"
 

@@ -11,10 +11,18 @@
 
 #define NEW "\"spec_version\":\"2.1\",\"created\":\"2026-01-01T00:00:00Z\""
 
-static void on_bracket(void *context, bool object) { (void)context, (void)object; }
-static void on_text(void *context, struct bytes text) { (void)context, (void)text; }
+static void on_bracket(void *context, bool object) {
+    (void)context;
+    (void)object;
+}
+static void on_text(void *context, struct bytes text) {
+    (void)context;
+    (void)text;
+}
 static void on_scalar(void *context, enum jsonwalk_scalar scalar, struct bytes number) {
-    (void)context, (void)scalar, (void)number;
+    (void)context;
+    (void)scalar;
+    (void)number;
 }
 
 static uint64_t shape_of(struct jsonwalk *walk, struct bytes text) {

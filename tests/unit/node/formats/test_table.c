@@ -1,4 +1,5 @@
-/* Tables as people and feeds lay them out: which columns count, what a bad cell costs, and what is said where a table could mean two things. */
+/* Tables as people and feeds lay them out: which columns count, what a bad cell costs, and what is said where a table could mean
+   two things. */
 #include "node/formats/table/column.h"
 #include "tests/unit/support/fixture_intake.h"
 

@@ -1,5 +1,6 @@
-/* A table says the same however it is saved: in any order of columns, under any of their names, with any delimiter, line end and encoding, with titles,
-   comments and empty rows, and in pieces of any size. The seed of a failure is printed; COMITY_SEED replays it. */
+/* A table says the same however it is saved: in any order of columns, under any of their names, with any delimiter, line end and
+   encoding, with titles, comments and empty rows, and in pieces of any size. The seed of a failure is printed; COMITY_SEED replays
+   it. */
 #include "tests/unit/support/fixture_intake.h"
 
 #include <setjmp.h>
@@ -15,7 +16,9 @@
 
 static uint64_t state_now;
 static unsigned random_below(unsigned limit) { /* xorshift64*, as small as it needs to be */
-    state_now ^= state_now >> 12, state_now ^= state_now << 25, state_now ^= state_now >> 27;
+    state_now ^= state_now >> 12;
+    state_now ^= state_now << 25;
+    state_now ^= state_now >> 27;
     return (unsigned)((state_now * 2685821657736338717ull) >> 33) % limit;
 }
 #define PICK(list) ((list)[random_below(sizeof(list) / sizeof *(list))])
@@ -111,7 +114,8 @@ static void table_put(struct buf *out, const struct row *rows, size_t count) {
     for (size_t i = FIELD_COUNT; i > 1; i--) {
         size_t at = random_below((unsigned)i);
         enum field kept = order[at];
-        order[at] = order[i - 1], order[i - 1] = kept;
+        order[at] = order[i - 1];
+        order[i - 1] = kept;
     }
     if (random_below(3) == 0) buf_put_text(out, "\xef\xbb\xbf");
     if (random_below(3) == 0) buf_put_format(out, "Report of the week%s%s", form.line_end, form.line_end);

@@ -1,6 +1,7 @@
-/* Stolen keys at random: a thief of ops or root keys signs whatever it likes, before, during and after the owner's rotation, and tells every partner
-   another story. No partner ever counts a node of a thief of ops keys, or loses what a rightful node wrote; and once the owner has rotated,
-   all partners hold the owner's chain. COMITY_SEEDS=20000 tries so many; a failure names its seed, COMITY_SEED=N repeats it. */
+/* Stolen keys at random: a thief of ops or root keys signs whatever it likes, before, during and after the owner's rotation, and
+   tells every partner another story. No partner ever counts a node of a thief of ops keys, or loses what a rightful node wrote; and
+   once the owner has rotated, all partners hold the owner's chain. COMITY_SEEDS=20000 tries so many; a failure names its seed,
+   COMITY_SEED=N repeats it. */
 #include "crypto/agency_charter.h"
 #include "crypto/agency_choice.h"
 #include "node/identity/rotation.h"
@@ -57,7 +58,8 @@ static bool node_put(struct buf *chain, uint32_t number, uint32_t curve, uint64_
     struct buf body = {0};
     state_of(&agency, chain);
     memcpy(node.curve_public, fixture_node(curve).curve_public, CURVE_KEY_BYTES);
-    node.not_before_ms += day * PREKEY_DAY_MS, node.not_after_ms += day * PREKEY_DAY_MS;
+    node.not_before_ms += day * PREKEY_DAY_MS;
+    node.not_after_ms += day * PREKEY_DAY_MS;
     enum err err = agency_draft_node(&body, &agency, &node, FIXTURE_NOW_MS + day * PREKEY_DAY_MS);
     return record_put(chain, &body, err, signer);
 }
@@ -130,7 +132,9 @@ static void charter_forge(struct theft *theft, struct buf *chain, uint32_t signe
     if (record.size > 0 && agency_with_charter(&joined, bytes_of_buf(chain), bytes_of(record.data + 2, record.size - 2)) == OK &&
         agency_parse(&agency, bytes_of_buf(&joined), NULL) == OK)
         copy(chain, &joined);
-    buf_free(&body), buf_free(&record), buf_free(&joined);
+    buf_free(&body);
+    buf_free(&record);
+    buf_free(&joined);
 }
 
 /* New root keys, which the agency's last ROOT did not promise. */

@@ -61,7 +61,8 @@ static void relay_run(int listening, int orders, unsigned target_port) {
             for (int way = 0; way < 2 && open; way++)
                 if (fds[way + 1].revents) open = piece_relay(ends[1 - way], ends[way], &damage[way]);
         }
-        close(ends[0]), close(ends[1]);
+        close(ends[0]);
+        close(ends[1]);
     }
 }
 
@@ -80,7 +81,8 @@ static void relay_start(struct relay *relay, const char *endpoint) {
         close(orders[1]);
         relay_run(listening, orders[0], (unsigned)strtoul(strrchr(endpoint, ':') + 1, NULL, 10));
     }
-    close(listening), close(orders[0]);
+    close(listening);
+    close(orders[0]);
     relay->orders = orders[1];
 }
 
@@ -103,8 +105,8 @@ static uint64_t link_through(struct relay *relay, struct net_node *listener, str
     return inbound;
 }
 
-/* One wrong bit, whichever way it goes: both sides hear within seconds that the link has ended, no process dies, and a new link carries
-   messages. */
+/* One wrong bit, whichever way it goes: both sides hear within seconds that the link has ended, no process dies, and a new link
+   carries messages. */
 static void test_wrong_bit(void **state) {
     struct net_node listener, dialler;
     struct relay relay;

@@ -188,7 +188,9 @@ static void compared(void **state) {
     assert_string_equal((const char *)out.data, "a.test c.test 2001:db8::9 ");
     assert_false(lists_compare(after, wide, on_difference, &out));
     assert_false(lists_compare(NULL, after, on_difference, &out));
-    lists_free(before), lists_free(after), lists_free(wide);
+    lists_free(before);
+    lists_free(after);
+    lists_free(wide);
     buf_free(&out);
 }
 

@@ -1,4 +1,5 @@
-/* warninglists: MISP's lists match as MISP says, the public suffix list gives the names above suffixes, and partners count for a while. */
+/* warninglists: MISP's lists match as MISP says, the public suffix list gives the names above suffixes, and partners count for a
+   while. */
 #include "node/formats/values/observable.h"
 #include "node/neverblock/misplist.h"
 #include "node/neverblock/partners.h"

@@ -1,4 +1,5 @@
-/* Files of observed values: what was met is found, what was not hardly ever, files join, and damage shows. COUNT=10000000 prints what a day of so many costs. */
+/* Files of observed values: what was met is found, what was not hardly ever, files join, and damage shows. COUNT=10000000 prints
+   what a day of so many costs. */
 #include "crypto/random.h"
 #include "node/formats/values/fingerprint.h"
 #include "node/formats/values/observable.h"

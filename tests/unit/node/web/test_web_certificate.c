@@ -1,4 +1,5 @@
-/* web_certificate: the server's certificate is short, names the node, is renewed in time, and holds for clients that keep what they were given. */
+/* web_certificate: the server's certificate is short, names the node, is renewed in time, and holds for clients that keep what they
+   were given. */
 #include "node/web/web_certificate.h"
 
 #include <gnutls/x509.h>
