@@ -7,7 +7,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#define TOP_BYTES_MAX 63
+#define NAME_BYTES_MAX 253
 
 static bool has(struct bytes text, char c) { return text.size > 0 && memchr(text.data, c, text.size) != NULL; }
 static bool digit(uint8_t c) { return c >= '0' && c <= '9'; }
@@ -32,17 +32,21 @@ static bool top_special(const char *top) {
     return false;
 }
 
-/* Is there such a top-level domain? `name` is in normal form. */
+/* Does the name end in a public suffix? Some top-level domains, such as za, are listed only with a second label (co.za). `name` is in
+   normal form. */
 static bool top_known(struct bytes name) {
-    char top[TOP_BYTES_MAX + 1];
-    const uint8_t *dot = memrchr(name.data, '.', name.size);
-    size_t size = dot ? (size_t)(name.data + name.size - dot - 1) : name.size;
-    if (size > TOP_BYTES_MAX) return false;
-    memcpy(top, name.data + name.size - size, size);
-    top[size] = 0;
+    char text[NAME_BYTES_MAX + 1];
+    if (name.size > NAME_BYTES_MAX) return false;
+    memcpy(text, name.data, name.size);
+    text[name.size] = 0;
+    const char *dot = strrchr(text, '.'), *top = dot ? dot + 1 : text;
     if (strcmp(top, "com") == 0 || strcmp(top, "net") == 0 || strcmp(top, "org") == 0) return true; /* most are */
     const psl_ctx_t *known = psl_builtin();
-    return !known || psl_is_public_suffix2(known, top, PSL_TYPE_ICANN | PSL_TYPE_NO_STAR_RULE) || top_special(top);
+    if (!known || top_special(top)) return true;
+    for (size_t i = name.size; i-- > 0;)
+        if ((i == 0 || text[i - 1] == '.') && psl_is_public_suffix2(known, text + i, PSL_TYPE_ICANN | PSL_TYPE_NO_STAR_RULE))
+            return true;
+    return false;
 }
 
 /* --- hashes, ports --- */
