@@ -14,6 +14,7 @@ struct csv {
     const struct intake_options *options;
     struct buf window; /* unread input: the start of the table until its layout is learned, then the start of a row */
     bool learned;
+    bool named;    /* see csv_names_first */
     bool skipping; /* the rest of a line that is too long */
     struct table table;
     struct csvrow row;
@@ -35,6 +36,8 @@ struct csv *csv_new(const struct intake_options *options, uint64_t offset_first)
     generate_init(&csv->generate, options);
     return csv;
 }
+
+void csv_names_first(struct csv *csv) { csv->named = true; }
 
 void csv_free(struct csv *csv) {
     if (csv == NULL) return;
@@ -243,7 +246,7 @@ static void columns_note(struct csv *csv) {
 static void learn(struct csv *csv, bool last) {
     struct bytes text = bytes_of_buf(&csv->window);
     csv->learned = true;
-    if (!table_learn(&csv->table, text, last, csv->options->columns, &csv->names)) {
+    if (!table_learn(&csv->table, (struct table_sample){text, last, csv->named}, csv->options->columns, &csv->names)) {
         csv->place.line = csv->table.fault_line;
         refuse(csv, csv->table.reason);
         csv->error = ERR_SYNTAX;

@@ -10,6 +10,8 @@ struct csv;
 /* `options` is borrowed for the table's life; `offset_first` as in json_new. Null without memory. */
 struct csv *csv_new(const struct intake_options *options, uint64_t offset_first);
 void csv_free(struct csv *csv);
+/* Before the first byte is fed: commas part the fields, and the first row names them, whatever it looks like. */
+void csv_names_first(struct csv *csv);
 
 /* As intake_feed and intake_finish: bad rows are refused by themselves, and a table without a column for values ends it (ERR_SYNTAX). */
 enum err csv_feed(struct csv *csv, struct bytes chunk) MUST_USE;

@@ -161,15 +161,32 @@ static void cell_put(struct buf *out, struct bytes text) {
 
 static const uint8_t *name_next(const uint8_t *name) { return name + strlen((const char *)name) + 1; }
 
+/* The column of this key; name_count: it has none. */
+static size_t name_find(const struct jsonrows *records, struct bytes key) {
+    const uint8_t *name = records->names.data;
+    size_t at = 0;
+    while (at < records->name_count && !bytes_equal_text(key, (const char *)name)) {
+        at++;
+        name = name_next(name);
+    }
+    return at;
+}
+
+/* Does the record say something that matters, such as its TLP, under a key that the first records did not have? */
+static bool key_late(const struct jsonrows *records) {
+    const struct record *record = &records->record;
+    for (size_t i = 0; i < record->count; i++) {
+        if (record->values[i].size == 0 || name_find(records, record->keys[i]) < records->name_count) continue;
+        enum column_use use = column_of_name(record->keys[i]).use;
+        if (use != COLUMN_LEFT_OUT && use != COLUMN_DESCRIPTION && use != COLUMN_TYPE && use != COLUMN_ID) return true;
+    }
+    return false;
+}
+
 static void names_add(struct jsonrows *records) {
     for (size_t i = 0; i < records->record.count; i++) {
         struct bytes key = records->record.keys[i];
-        const uint8_t *name = records->names.data;
-        size_t at = 0;
-        while (at < records->name_count && !bytes_equal_text(key, (const char *)name)) {
-            at++;
-            name = name_next(name);
-        }
+        size_t at = name_find(records, key);
         if (at < records->name_count || at == CSV_COLUMNS_MAX || key.size == 0 || memchr(key.data, 0, key.size)) continue;
         buf_put(&records->names, key);
         buf_put_u8(&records->names, 0);
@@ -209,6 +226,8 @@ static enum err record_take(struct jsonrows *records, struct bytes text, const s
     const char *reason = err != OK                ? fault.reason
                          : records->record.nested ? "the object holds others: it is no row of a table, and neither STIX nor MISP"
                          : records->record.full   ? "the object has more than 256 members"
+                         : key_late(records)      ? "the object has a key that matters and that no object of the first 64 KB has: "
+                                                    "move it to the top, or publish it from a file of its own"
                                                   : NULL;
     if (!reason) return row_feed(records, place);
     records->options->refuse(records->options->context, place, NULL, reason);
@@ -291,6 +310,7 @@ struct jsonrows *jsonrows_new(const struct intake_options *options, uint64_t off
     records->json = json_new(&handlers, CSV_ROW_BYTES_MAX, offset_first);
     records->walk = jsonwalk_new(&events);
     records->csv = csv_new(&records->own, 0);
+    if (records->csv) csv_names_first(records->csv);
     if (records->json && records->walk && records->csv) return records;
     jsonrows_free(records);
     return NULL;

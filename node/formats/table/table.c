@@ -1,5 +1,6 @@
 #include "node/formats/table/table.h"
 
+#include "node/formats/text/fold.h"
 #include "node/formats/values/observable.h"
 #include "node/formats/table/tablecells.h"
 #include "node/formats/table/tablerows.h"
@@ -32,18 +33,63 @@ struct split {
     bool named;     /* a row of names holds one for values */
 };
 
-/* The cells are names of columns, and at least one of them says what it holds. `known`: how many do. */
-static bool names_row(const struct csvrow *row, struct tablecells *cells, unsigned *known, bool *values) {
+/* A field's name in IntelMQ or the Elastic Common Schema, which may also be a valid domain: "source.network", "host.name". */
+static bool field_path(struct bytes cell) {
+    static const char words[] =
+        "source destination client server host domain url file threat indicator event network name id email "
+        "feed malware extra classification user process dns question data info link type";
+    char folded[64];
+    if (!fold(folded, sizeof folded, cell, false)) return false;
+    for (char *rest, *word = strtok_r(folded, " ", &rest); word; word = strtok_r(NULL, " ", &rest))
+        if (!fold_find(words, word)) return false;
+    return true;
+}
+
+/* Does this cell name its column, judging by the cell below it? */
+static bool names_cell_below(struct bytes cell, struct bytes below, struct tablecells *cells) {
+    const struct column column = column_of_name(cell);
+    const enum observable_kind kind = tablecells_kind(cells, cell), kind_below = tablecells_kind(cells, below);
+    if (column.use == COLUMN_VALUE)
+        return kind != kind_below && (kind == OBSERVABLE_TEXT || field_path(cell)) &&
+               (kinds_accepted(column.kinds) & KINDS_OF(kind_below)) != 0;
+    bool says_more = column.use != COLUMN_LEFT_OUT && column.use != COLUMN_DESCRIPTION;
+    return says_more && kind == OBSERVABLE_TEXT && below.size > 0 && column_of_name(below).use != column.use;
+}
+
+/* Is the walk's row a header, although some of its cells could be domains? It is if all of those are names of fields, or if the next
+   row has what one of its cells announces. */
+static bool names_despite_domains(const struct tablerows *walk, struct tablecells *cells) {
+    const struct csvrow *row = &walk->row;
+    struct tablerows below;
+    bool paths = row->field_count > 1, announced = false;
+    tablerows_begin(&below, walk->text, walk->last, row->delimiter);
+    tablerows_from(&below, walk->next, walk->line);
+    bool followed = tablerows_next(&below) && below.row.fault == CSVROW_GOOD && below.row.field_count == row->field_count;
+    for (size_t i = 0; followed && i < row->field_count; i++) {
+        struct bytes cell = csvrow_field(row, i);
+        paths = paths && (tablecells_kind(cells, cell) == OBSERVABLE_TEXT || field_path(cell));
+        announced = announced || names_cell_below(cell, csvrow_field(&below.row, i), cells);
+    }
+    tablerows_end(&below);
+    return followed && (paths || announced);
+}
+
+/* May the cells be names of columns? `known`: how many say what their column holds. `walk` stands at the row; null: no row follows. */
+static bool names_row(const struct csvrow *row, const struct tablerows *walk, struct tablecells *cells, unsigned *known,
+                      bool *values) {
+    bool domains = false;
     *known = 0;
     for (size_t i = 0; i < row->field_count; i++) {
         struct bytes cell = csvrow_field(row, i);
         if (cell.size == 0) continue;
-        if (tablecells_kind(cells, cell) != OBSERVABLE_TEXT) return false;
+        enum observable_kind kind = tablecells_kind(cells, cell);
+        if (kind != OBSERVABLE_TEXT && (kind != OBSERVABLE_DOMAIN || memchr(cell.data, '[', cell.size))) return false;
+        domains = domains || (kind == OBSERVABLE_DOMAIN && (walk || !field_path(cell)));
         struct column column = column_of_name(cell);
         *known += column.use != COLUMN_LEFT_OUT;
         *values = *values || column.use == COLUMN_VALUE;
     }
-    return true;
+    return !domains || (walk && names_despite_domains(walk, cells));
 }
 
 static struct split split_by(struct bytes text, bool last, char delimiter, struct tablecells *cells) {
@@ -56,7 +102,8 @@ static struct split split_by(struct bytes text, bool last, char delimiter, struc
         bool values = false;
         counts[fields]++;
         rows++;
-        if (fields > 1 && rows <= NAMES_ROWS && !split.named) split.named = names_row(&walk.row, cells, &known, &values) && values;
+        if (fields > 1 && rows <= NAMES_ROWS && !split.named)
+            split.named = names_row(&walk.row, &walk, cells, &known, &values) && values;
     }
     tablerows_end(&walk);
     for (size_t i = 2; i <= CSV_COLUMNS_MAX; i++)
@@ -101,8 +148,8 @@ static bool names_in_comment(struct table *table, const struct tablerows *walk, 
     if (walk->names.size == 0) return false;
     csvrow_init(&row, table->delimiter);
     (void)csvrow_read(&row, walk->names, true);
-    if (row.fault == CSVROW_GOOD && csvrow_decode(&row) && row.field_count == fields && names_row(&row, cells, &known, &values) &&
-        known > 0) {
+    if (row.fault == CSVROW_GOOD && csvrow_decode(&row) && row.field_count == fields &&
+        names_row(&row, NULL, cells, &known, &values) && known > 0) {
         names_take(table, &row, walk->names_line, arena);
         taken = true;
     }
@@ -132,7 +179,7 @@ static void names_find(struct table *table, struct tablerows *walk, size_t field
     table->first_at = walk->next;
     table->first_line = walk->line;
     for (size_t rows = 0; rows < NAMES_ROWS && !data && tablerows_next(walk); rows++) {
-        data = !names_row(row, cells, &known, &values);
+        data = !names_row(row, most > 0 ? NULL : walk, cells, &known, &values);
         if (data || row->fault != CSVROW_GOOD || (row->field_count < fields && fields > 1)) continue;
         if (known <= most && (most > 0 || names_perhaps(row) <= named)) continue;
         most = known;
@@ -160,18 +207,32 @@ static bool fail(struct table *table, uint64_t line, const char *reason) {
     return false;
 }
 
-bool table_learn(struct table *table, struct bytes text, bool last, const struct column_choices *choices, struct arena *arena) {
+/* Begins the walk, and finds the delimiter and the names. */
+static void layout_find(struct table *table, struct tablerows *walk, struct table_sample sample, struct tablecells *cells,
+                        struct arena *arena) {
+    if (sample.named) {
+        table->delimiter = ',';
+        tablerows_begin(walk, sample.text, sample.last, table->delimiter);
+        if (tablerows_next(walk) && walk->row.fault == CSVROW_GOOD) names_take(table, &walk->row, walk->line, arena);
+        table->first_at = walk->next;
+        table->first_line = walk->line + walk->row.lines;
+        return;
+    }
+    size_t skipped = separator_line(sample.text, &table->delimiter);
+    struct bytes rest = bytes_of(sample.text.data + skipped, sample.text.size - skipped);
+    struct split split = skipped > 0 ? split_by(rest, sample.last, table->delimiter, cells) : split_find(rest, sample.last, cells);
+    table->delimiter = split.delimiter;
+    tablerows_begin(walk, sample.text, sample.last, split.delimiter);
+    tablerows_from(walk, skipped, skipped > 0 ? 2 : 1);
+    names_find(table, walk, split.fields, cells, arena);
+}
+
+bool table_learn(struct table *table, struct table_sample sample, const struct column_choices *choices, struct arena *arena) {
     struct tablerows walk;
     struct tablecells *cells = tablecells_new();
     memset(table, 0, sizeof *table);
     if (!cells) return fail(table, 1, "out of memory");
-    size_t skipped = separator_line(text, &table->delimiter);
-    struct bytes rest = bytes_of(text.data + skipped, text.size - skipped);
-    struct split split = skipped > 0 ? split_by(rest, last, table->delimiter, cells) : split_find(rest, last, cells);
-    table->delimiter = split.delimiter;
-    tablerows_begin(&walk, text, last, split.delimiter);
-    tablerows_from(&walk, skipped, skipped > 0 ? 2 : 1);
-    names_find(table, &walk, split.fields, cells, arena);
+    layout_find(table, &walk, sample, cells, arena);
     tablerows_from(&walk, table->first_at, table->first_line);
     for (size_t i = 0; i < table->count; i++) table->columns[i].column = column_of_name(table->columns[i].name);
     for (size_t i = 0; i < SAMPLE_ROWS && tablerows_next(&walk); i++) tablecells_add(cells, table, &walk.row);
@@ -186,7 +247,7 @@ bool table_likely(struct bytes text, bool last) {
     struct arena arena = {0};
     bool likely = false;
     if (!table) return false;
-    bool learned = table_learn(table, text, last, NULL, &arena);
+    bool learned = table_learn(table, (struct table_sample){text, last, false}, NULL, &arena);
     /* Unclear ones, too: the table's reader says why. */
     if (table->count > 1) likely = learned ? tablecells_tells(table) : table->unclear;
     arena_free(&arena);

@@ -37,9 +37,15 @@ struct table {
     char reason[TABLE_REASON_BYTES];
 };
 
-/* Learns from the text, which is the begin of an input, or all of it (`last`). `choices` may be null. False: `reason` says why it
-   is none. */
-bool table_learn(struct table *table, struct bytes text, bool last, const struct column_choices *choices,
+/* The beginning of an input. */
+struct table_sample {
+    struct bytes text;
+    bool last;  /* it is the whole input */
+    bool named; /* commas part the fields, and the first row is known to name them */
+};
+
+/* `choices` may be null. False: `reason` says why the sample is no table. */
+bool table_learn(struct table *table, struct table_sample sample, const struct column_choices *choices,
                  struct arena *arena) MUST_USE;
 
 /* Is this a table, and no list of values that has a delimiter in it here and there? */

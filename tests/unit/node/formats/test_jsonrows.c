@@ -76,8 +76,25 @@ static void test_stix(void **state) {
     assert_int_equal(taking.item_count, 1);
 }
 
+/* A key is a name even if it could be a domain. A marking under a key that first appears late is not lost. */
+static void test_keys_are_names(void **state) {
+    (void)state;
+    struct buf input = {0};
+    taking_run_text(&taking, "{\"vendor.cloud\":\"x\",\"ip\":\"203.0.113.4\",\"tlp\":\"red\"}\n");
+    assert_int_equal(taking.item_count, 1);
+    assert_string_equal(taking.items[0].observables, "ipv4:203.0.113.4");
+    assert_int_equal(taking.items[0].tlp, TLP_RED);
+    for (unsigned i = 0; i < 3000; i++) buf_put_format(&input, "{\"domain\":\"early-%u.example\"}\n", i);
+    buf_put_text(&input, "{\"domain\":\"late.example\",\"tlp\":\"red\"}\n");
+    taking_run(&taking, bytes_of_buf(&input), input.size);
+    assert_int_equal(taking.item_count, 3000);
+    assert_int_equal(taking.refusal_count, 1);
+    assert_int_equal(taking.refusals[0].place.line, 3001);
+    buf_free(&input);
+}
+
 int main(void) {
-    const struct CMUnitTest tests[] = {cmocka_unit_test(test_lines), cmocka_unit_test(test_array), cmocka_unit_test(test_many),
-                                       cmocka_unit_test(test_stix)};
+    const struct CMUnitTest tests[] = {cmocka_unit_test(test_keys_are_names), cmocka_unit_test(test_lines),
+                                       cmocka_unit_test(test_array), cmocka_unit_test(test_many), cmocka_unit_test(test_stix)};
     return cmocka_run_group_tests_name("jsonrows", tests, setup, teardown);
 }

@@ -256,11 +256,29 @@ static void test_unclear(void **state) {
     taking.options.columns = NULL;
 }
 
+/* A header stays a header when a name could be a domain, and a first row of values stays one. */
+static void test_names_like_domains(void **state) {
+    (void)state;
+    static const struct layout layouts[] = {
+        {"source.ip,source.network\n203.0.113.4,203.0.113.0/24\n", "2 ipv4:203.0.113.4; "},
+        {"ip;vendor.cloud\n203.0.113.4;x\n", "2 ipv4:203.0.113.4; "},
+        {"host.name,event.id\none.example,7\n", "2 domain:one.example; "},
+        {"# ip,event.id\n203.0.113.4,7\n", "2 ipv4:203.0.113.4; "},
+        {"one.example,C2\n203.0.113.4,C2\n", "1 domain:one.example; 2 ipv4:203.0.113.4; "},
+        {"one.example,TLP:RED\ntwo.example,TLP:GREEN\n", "1 domain:one.example; 2 domain:two.example; "},
+        {"domain,my-host.example\nip,203.0.113.4\n", "1 domain:my-host.example; 2 ipv4:203.0.113.4; "},
+    };
+    layouts_check(layouts, sizeof layouts / sizeof *layouts);
+    taking_run_text(&taking, "domain,vendor.cloud,tlp\none.example,x,amber\n");
+    assert_int_equal(taking.item_count, 1);
+    assert_int_equal(taking.items[0].tlp, TLP_AMBER);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(test_names),          cmocka_unit_test(test_languages), cmocka_unit_test(test_labels_anywhere),
-        cmocka_unit_test(test_words_in_cells), cmocka_unit_test(test_places),    cmocka_unit_test(test_bad_cells),
-        cmocka_unit_test(test_end_unread),     cmocka_unit_test(test_unclear),
+        cmocka_unit_test(test_names_like_domains), cmocka_unit_test(test_names),          cmocka_unit_test(test_languages),
+        cmocka_unit_test(test_labels_anywhere),    cmocka_unit_test(test_words_in_cells), cmocka_unit_test(test_places),
+        cmocka_unit_test(test_bad_cells),          cmocka_unit_test(test_end_unread),     cmocka_unit_test(test_unclear),
     };
     return cmocka_run_group_tests_name("table", tests, setup, teardown);
 }
