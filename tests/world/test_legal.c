@@ -207,6 +207,9 @@ static void test_search_names(void **unused) {
     assert_non_null(strstr(said, "not searched: "));
     assert_non_null(strstr(said, "2 objects and 1 request found"));
     assert_int_equal(world_ask(world, B, "search 'Juliane Müller'"), 1);
+    assert_int_equal(world_ask(world, B, "search rented"), 1); /* a word of a description is no value and no person */
+    assert_int_equal(world_ask(world, B, "search known"), 1);  /* nor is one of a request */
+    world_must(world, B, "search rented --texts");
     /* An address has an index: texts are read when that is asked for. */
     assert_non_null(strstr(world_must(world, B, "search shop.example"),
                            "URLs at this host, and other texts of objects and alerts (--texts reads them)"));

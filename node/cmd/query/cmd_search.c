@@ -72,6 +72,8 @@ static enum outcome texts_one(struct search *search, const char *value, uint64_t
     texts->read_objects = command_has(invocation, "texts") || search_texts_wanted(value);
     enum outcome outcome = search_texts_run(texts);
     if (outcome != OUTCOME_SUCCESS) return outcome;
+    const bool mentioned = texts->found + texts->requests > 0;
+    const bool found = count > 0 || texts->persons > 0 || (mentioned && command_has(invocation, "texts"));
     count += texts->found;
     if (!invocation->json) {
         buf_put(&search->out, bytes_of_buf(&texts->words));
@@ -79,10 +81,10 @@ static enum outcome texts_one(struct search *search, const char *value, uint64_t
         if (texts->requests > 0)
             buf_put_format(&search->out, "%s%" PRIu64 " request%s", count > 0 ? " and " : "", texts->requests,
                            texts->requests == 1 ? "" : "s");
-        buf_put_text(&search->out, " found\n");
+        buf_put_text(&search->out, mentioned && !found ? " found, only by a word in the text (exit 0 with --texts)\n" : " found\n");
         command_print_buf(&search->out);
     }
-    return count + texts->requests > 0 ? OUTCOME_SUCCESS : OUTCOME_NOT_FOUND;
+    return found ? OUTCOME_SUCCESS : OUTCOME_NOT_FOUND;
 }
 
 /* A listed name stands for those below it, as `comity match`, zones and rules take it: whoever asks for one of these hears of it. */
@@ -233,6 +235,8 @@ const struct command cmd_search = {
         "blocked, and a score from 0 to 100. The score itself blocks nothing. An address is also found inside stored networks.\n"
         "Defanged forms (hxxp, [.]) are understood. In the texts of objects, alerts and requests, a name is also found in another\n"
         "word order, transliterated, without accents or with one typing error.\n"
+        "Exit 0 means that an object has the value, or that a person was found: a full name in any text, or one word in the name\n"
+        "of an identity, threat actor or account. Other matches in texts are shown, and give exit 0 only with --texts.\n"
         "The last lines say which data was searched and which was not. --json prints one object per line.",
     .arguments_max = 1,
     .prints_json = true,

@@ -8,6 +8,7 @@
 #include "node/formats/text/person.h"
 #include "node/formats/stix/refers.h"
 #include "node/formats/json/document_put.h"
+#include "node/formats/json/jsontree.h"
 
 #define SHOWN_MAX 1000 /* of more the words are too common */
 
@@ -31,18 +32,39 @@ static bool shown_before(const struct search_texts *search, uint64_t cursor) {
     return false;
 }
 
+/* Several words that may be a first and a last name. One word in a text is no person. */
+static bool full_name(const struct person_wanted *wanted) { return wanted->named && wanted->person.count > 1; }
+
+/* Does the object stand for a person or account that has the wanted name? */
+static bool called_so(const struct person_wanted *wanted, const struct item *item) {
+    static const char *const keys[] = {"name", "display_name"};
+    struct jsontree tree;
+    struct jsonwalk_fault fault;
+    uint32_t root;
+    bool called = false;
+    bool person = bytes_equal_text(item->type, "identity") || bytes_equal_text(item->type, "threat-actor") ||
+                  bytes_equal_text(item->type, "user-account");
+    if (!person || jsontree_init(&tree) != OK) return false;
+    if (jsontree_add(&tree, item->text, &root, &fault) == OK)
+        for (size_t i = 0; i < sizeof keys / sizeof *keys; i++)
+            called |= person_told(wanted, jsontree_string(&tree, root, keys[i]));
+    jsontree_free(&tree);
+    return called;
+}
+
 static enum err object_take(void *context, const struct answer *answer) {
     struct search_texts *search = context;
     if (shown_before(search, answer->cursor)) return OK;
     search->more |= search->found >= SHOWN_MAX;
     if (search->found >= SHOWN_MAX) return OK;
+    struct person_wanted wanted;
+    person_wanted_of(&wanted, bytes_of_text(search->value));
     search->found++;
+    search->persons += full_name(&wanted) || called_so(&wanted, &answer->item);
     buf_put_u64(&search->shown, answer->cursor);
     if (search->client->invocation->json) {
         answer_json(&search->out, answer);
     } else {
-        struct person_wanted wanted;
-        person_wanted_of(&wanted, bytes_of_text(search->value));
         print_text(&search->out, "it says", person_excerpt(&wanted, answer->item.text));
         answer_block(&search->out, answer);
     }
@@ -90,6 +112,7 @@ static enum outcome requests_ask(struct search_texts *search) {
     enum outcome outcome = client_document(search->client, QUESTION(REQUEST, ask_number, VERB_REQUEST_LIST), &document);
     if (outcome == OUTCOME_SUCCESS) (void)document_each(bytes_of_buf(&document), "requests", request_take, &asking);
     search->requests = asking.count;
+    if (full_name(&asking.wanted)) search->persons += asking.count;
     if (asking.count > 0 && !search->client->invocation->json) {
         pack_write_map(&found, 1);
         document_put_list(&found, "requests", asking.count, bytes_of_buf(&asking.rows));

@@ -12,6 +12,7 @@ struct search_texts {
     bool read_objects;     /* their texts, too */
     struct buf shown;      /* cursors of objects that were shown, 8 bytes each: those of the index come first */
     uint64_t read, found;  /* texts; objects that only their texts led to */
+    uint64_t persons;      /* of `found` and `requests`: those that tell of a person of this name */
     uint64_t requests;     /* that tell of the value */
     bool more;             /* there are more than are shown */
     struct buf out, words; /* words: a readable list of the data that was searched */
