@@ -30,7 +30,7 @@ static enum outcome whole(const struct invocation *invocation, const char *path)
 /* The card of the backup, or a newer one of the same agency: records that were made since must not be contradicted. */
 static enum outcome card_find(const struct invocation *invocation, const struct invocation *there, struct adding *adding) {
     const char *path = command_value(invocation, "card");
-    struct card_file old;
+    struct card_file old = {0};
     enum outcome outcome = setup_own_card(there, path ? &old : &adding->card);
     if (!path) return outcome;
     enum err err = outcome == OUTCOME_SUCCESS ? card_file_read(&adding->card, path) : OK;
@@ -38,13 +38,11 @@ static enum outcome card_find(const struct invocation *invocation, const struct 
         outcome = setup_unreadable(invocation, path, err);
     else if (err != OK)
         outcome = command_fail(invocation, OUTCOME_REFUSED, "%s: %s", path, err_text(err));
-    if (outcome == OUTCOME_SUCCESS) {
-        struct bytes before = old.card.chain, now = adding->card.card.chain;
-        if (now.size < before.size || memcmp(now.data, before.data, before.size) != 0)
-            outcome = command_fail(
-                invocation, OUTCOME_REFUSED,
-                "%s: this card does not continue the chain of the backup's card: give the newest card of this agency", path);
-    }
+    enum trust_change change;
+    if (outcome == OUTCOME_SUCCESS && trust_compare(&change, &old.card, &adding->card.card) != OK)
+        outcome = command_fail(
+            invocation, OUTCOME_REFUSED,
+            "%s: this card does not continue the chain of the backup's card: give the newest card of this agency", path);
     card_file_free(&old);
     return outcome;
 }

@@ -4,7 +4,7 @@
 #include "node/identity/genesis.h"
 #include "node/identity/newnode.h"
 #include "node/identity/offer.h"
-#include "node/cmd/agency/ownchain.h"
+#include "node/identity/trust_files.h"
 #include "node/identity/request.h"
 
 #include <setjmp.h>
