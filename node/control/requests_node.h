@@ -24,6 +24,8 @@ REQUEST(93, ASK_ENTRY_ID, "entry id", TABLE(ask_entry), BY_LOGIN, 0, own_entry_a
 REQUEST(88, ASK_TRUST_RELOAD, "trust", TABLE(ask_trust), BY_LOGIN, 0, trust_reload_ask)
 /* ANSWER_CARD [chain bin], DONE []. The chain as this node knows it may be longer than the one in DIR/trust. */
 REQUEST(126, ASK_CARD, "card", TABLE(ask_name), BY_LOGIN, 0, trust_card_ask)
+/* ANSWER_CARD [bin], DONE []. For each node of that agency with a known prekey: the node's id and the body of its newest PREKEY. */
+REQUEST(190, ASK_PREKEYS, "prekeys", TABLE(ask_name), BY_LOGIN, 0, trust_prekeys_ask)
 /* Unless noted: document {code, ends, open, listening, problem, name, card, accepted, agreed, used} on the invitation
    (gossip/statements/invitation.h) and its guest. */
 VERBS(134, ASK_INVITE)

@@ -11,6 +11,7 @@
 #include "node/cmd/agency/ownchain.h"
 #include "node/identity/passphrase.h"
 #include "node/cmd/cli/setup.h"
+#include "node/cmd/partners/card_known.h"
 #include "node/cmd/partners/trust_accept.h"
 #include "node/cmd/partners/trust_psk.h"
 #include "node/identity/trust_origin.h"
@@ -239,13 +240,15 @@ struct listing {
     bool as_json;
     uint64_t now_ms;
     size_t count;
+    size_t stale; /* cards that are shown as they were pinned */
 };
 
-static void list_json(struct listing *listing, const char *name, enum err error, const struct card_file *file) {
+static void list_json(struct listing *listing, const char *name, enum err error, const struct card *card, bool current) {
     struct json_out *json = &listing->json;
     json_out_object(json);
     json_out_keys(json, KEY("name", name), error == OK ? KEY_NIL("error") : KEY("error", err_text(error)));
-    if (error == OK) card_json(json, &file->card, listing->now_ms);
+    if (error == OK) card_json(json, card, listing->now_ms);
+    json_out_keys(json, KEY("current", current));
     char why[LINKS_WHY_BYTES];
     enum links_state state = links_of(&listing->links, bytes_of_text(name), why);
     json_out_keys(json, state == LINKS_UNKNOWN ? KEY_NIL("linked") : KEY("linked", (bool)(state == LINKS_OPEN)),
@@ -257,26 +260,29 @@ static void list_json(struct listing *listing, const char *name, enum err error,
     json_out_object_end(json);
 }
 
-static void list_text(struct listing *listing, const char *name, enum err error, const struct card_file *file) {
+static void list_text(struct listing *listing, const char *name, enum err error, const struct card *card, bool current) {
     char fingerprint[AGENCY_FINGERPRINT_CHARS + 1], safe[AGENCY_ENDPOINT_BYTES_MAX * 4 + 1];
     struct buf *out = &listing->out;
     if (error != OK) {
         buf_put_format(out, "%-20s the pinned card cannot be used: %s\n", name, err_text(error));
         return;
     }
-    const struct agency *agency = &file->card.agency;
+    const struct agency *agency = &card->agency;
     agency_fingerprint(fingerprint, agency->id);
     log_escape(safe, sizeof safe, bytes_of_text(agency->name));
     buf_put_format(out, "%-20s %s  %s\n", name, fingerprint, safe);
     for (size_t i = 0; i < agency->node_count; i++) {
         const struct agency_node *node = &agency->nodes[i];
-        const char *problem = card_node_problem(&file->card, node, listing->now_ms);
+        const char *problem = card_node_problem(card, node, listing->now_ms);
         buf_put_format(out, "%-20s node %02x%02x%02x%02x", "", node->id[0], node->id[1], node->id[2], node->id[3]);
         for (size_t j = 0; j < node->endpoint_count; j++) {
             log_escape(safe, sizeof safe, bytes_of_text(node->endpoints[j].text));
             buf_put_format(out, " %s", safe);
         }
-        buf_put_format(out, "%s%s%s\n", node->endpoint_count ? "" : " (dials out only)", problem ? ", not usable: " : "",
+        buf_put_format(out, "%s%s%s\n", node->endpoint_count ? "" : " (dials out only)",
+                       !problem  ? ""
+                       : current ? ", not usable: "
+                                 : ", by the pinned card: ",
                        problem ? problem : "");
     }
     struct trust_origin origin;
@@ -292,7 +298,12 @@ static void list_text(struct listing *listing, const char *name, enum err error,
 static bool list_visit(void *context, const char *name, enum err error, const struct card_file *file) {
     struct listing *listing = context;
     listing->count++;
-    (listing->as_json ? list_json : list_text)(listing, name, error, file);
+    struct card_known known = {0};
+    bool current = error == OK && card_known_ask(&known, listing->dir, name);
+    const struct card *pinned = error == OK ? &file->card : NULL;
+    listing->stale += pinned && !current;
+    (listing->as_json ? list_json : list_text)(listing, name, error, current ? &known.card : pinned, current);
+    card_known_free(&known);
     return true;
 }
 
@@ -311,6 +322,9 @@ static enum outcome list(const struct invocation *invocation) {
         json_out_line(&listing.json);
     } else if (err == OK && listing.count == 0) {
         buf_put_text(&listing.out, "No agency is pinned: comity trust add FILE --as NAME\n");
+    } else if (listing.stale > 0) {
+        buf_put_text(&listing.out,
+                     "These cards are shown as they were pinned. Newer certificates and revocations show while the node runs.\n");
     }
     if (err == OK)
         command_print_buf(&listing.out);

@@ -150,3 +150,20 @@ enum err trust_card_ask(struct engine *engine, struct client *client, const stru
     if (chain.size > 0) return server_bytes(client, FRAME_ANSWER_CARD, frame->tag, chain);
     return server_refuse(client, ERR_NOT_FOUND, "the running node has no such agency pinned");
 }
+
+enum err trust_prekeys_ask(struct engine *engine, struct client *client, const struct frame *frame) {
+    const struct bytes name = ((const struct ask_name *)frame->record)->name;
+    const struct agency *agency = NULL;
+    uint8_t rows[AGENCY_NODES_MAX][NODE_ID_BYTES + PREKEY_BODY_BYTES];
+    size_t count = 0;
+    for (size_t i = 0; i < engine->name_count; i++)
+        if (bytes_equal_text(name, engine->names[i].name)) agency = engine_agency(engine, engine->names[i].agency_id);
+    if (!agency) return server_refuse(client, ERR_NOT_FOUND, "the running node has no such agency pinned");
+    for (size_t i = 0; i < agency->node_count; i++) {
+        const struct prekey *newest = gossip_prekey(engine->gossip, agency->nodes[i].id);
+        if (!newest) continue;
+        memcpy(rows[count], agency->nodes[i].id, NODE_ID_BYTES);
+        prekey_write(rows[count++] + NODE_ID_BYTES, newest);
+    }
+    return server_bytes(client, FRAME_ANSWER_CARD, frame->tag, bytes_of(rows, count * sizeof *rows));
+}
