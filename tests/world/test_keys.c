@@ -1,4 +1,4 @@
-#include "tests/world/world.h"
+#include "tests/world/parts.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -168,8 +168,76 @@ static void an_old_disk(void **state) {
     world_close(world);
 }
 
+/* Each change of the agency's chain after a backup leaves the backup usable with the newest card; another agency's card does not. */
+static void a_backup_with_the_newest_card(void **state) {
+    static const char *const changes[] = {"node renew", "root rotate --new-ops", "root charter"};
+    struct world *world = *state = world_open(2, 35);
+    char backup[600], card[600], key[600], dir[620];
+    (void)snprintf(backup, sizeof backup, "%s/../backup", world_dir(world, A));
+    (void)snprintf(key, sizeof key, "%s", own_key(world, "root.key"));
+    world_run(world, MINUTE);
+    world_must(world, A, "backup %s", backup);
+    for (size_t i = 0; i < sizeof changes / sizeof *changes; i++) {
+        world_must(world, A, "%s", changes[i]);
+        world_run(world, MINUTE);
+        (void)snprintf(card, sizeof card, "%s", world_file(world, "newest.card", world_must(world, A, "card")));
+        (void)snprintf(dir, sizeof dir, "%s-%zu", backup, i);
+        size_t node = world_add(world, dir);
+        world_refused(world, node, "does not continue", "restore %s --card %s/../b.card --key %s", backup, world_dir(world, A),
+                      key);
+        world_must(world, node, "restore %s --card %s --key %s --listen tcp://192.0.2.9:7000 --advertise tcp://192.0.2.9:7000",
+                   backup, card, key);
+    }
+    world_close(world);
+}
+
+static void hundred_days(struct world *world) {
+    for (int i = 0; i < 10; i++) {
+        world_sleep(world, 10 * DAY);
+        world_run(world, 2 * MINUTE);
+    }
+}
+
+/* The pinned card has expired after a hundred days, but the partner has renewed its certificate and prekeys over the mesh. */
+static void the_trust_list_is_current(void **state) {
+    struct world *world = *state = world_open(2, 36);
+    hundred_days(world);
+    const char *list = world_must(world, A, "trust list --json");
+    assert_non_null(strstr(list, "\"current\":true"));
+    assert_null(strstr(list, "\"usable\":false"));
+    assert_null(strstr(world_must(world, A, "matter list --json"), "certificate-"));
+    world_stop(world, A);
+    assert_non_null(strstr(world_must(world, A, "trust list --json"), "\"current\":false"));
+    world_close(world);
+}
+
+/* A node names a sibling that is down, and says so when it cannot renew certificates. */
+static void a_sibling_in_trouble(void **state) {
+    struct world *world = *state = world_open(2, 37);
+    size_t second = world_join(world, "--from %s", world_dir(world, A));
+    world_start(world, second);
+    world_run(world, MINUTE);
+    assert_null(strstr(world_must(world, A, "matter list --json"), "problem-silent-"));
+    world_stop(world, second);
+    world_stop(world, A);
+    assert_int_equal(remove(own_key(world, "ops.key")), 0);
+    world_start(world, A);
+    world_sleep(world, 16 * DAY);
+    assert_non_null(strstr(world_must(world, A, "matter list --json"), "problem-silent-"));
+    assert_null(strstr(world_said(world), "certificate-"));
+    world_sleep(world, 46 * DAY);
+    assert_non_null(strstr(world_must(world, A, "matter list --json"), "\"certificate-node\""));
+    assert_non_null(strstr(world_said(world), "\"certificate-node-"));
+    world_close(world);
+}
+
 int main(void) {
-    const struct CMUnitTest tests[] = {world_test(a_stolen_ops_key), world_test(a_stolen_node), world_test(a_revocation_by_mistake),
-                                       world_test(an_old_disk)};
+    const struct CMUnitTest tests[] = {world_test(a_stolen_ops_key),
+                                       world_test(a_stolen_node),
+                                       world_test(a_revocation_by_mistake),
+                                       world_test(an_old_disk),
+                                       world_test(a_backup_with_the_newest_card),
+                                       world_test(the_trust_list_is_current),
+                                       world_test(a_sibling_in_trouble)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

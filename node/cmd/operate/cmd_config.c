@@ -5,7 +5,12 @@
 #include "node/formats/json/document_map.h"
 #include "node/formats/json/json_out.h"
 #include "node/cmd/cli/setup.h"
+#include "node/base/clock.h"
+#include "node/base/moment.h"
+#include "node/web/web.h"
+#include "node/web/web_identity.h"
 
+#include <stdio.h>
 #include <string.h>
 
 static void config_json(struct json_out *json, const struct config *config) {
@@ -18,15 +23,40 @@ static bool loopback(const char *host_port) {
     return strncmp(host_port, "127.", 4) == 0 || strncmp(host_port, "[::1]:", 6) == 0 || strncmp(host_port, "localhost:", 10) == 0;
 }
 
+#define WARNING_BYTES (CONFIG_TEXT_MAX + 160)
+#define SOON_MS       (14 * 24 * 3600 * 1000ull)
+
+/* What is wrong with the operator's own web certificate; "": nothing. The node renews one that it made itself. */
+static void certificate_warning(char out[static WARNING_BYTES], const struct config *config) {
+    const char *path = config->web_certificate;
+    struct buf file = {0};
+    char moment[MOMENT_TEXT_BYTES];
+    out[0] = 0;
+    if (!config->web_listen[0] || !path[0]) return;
+    enum err err = dir_read_path(&file, path, WEB_PEM_BYTES_MAX);
+    uint64_t now_ms = clock_wall_ms(), ends_ms = err == OK ? 1000 * web_identity_ends_s(bytes_of_buf(&file)) : 0;
+    buf_free(&file);
+    moment_text(moment, ends_ms);
+    if (ends_ms == 0)
+        snprintf(out, WARNING_BYTES, "web.certificate (%s) could not be checked: %s", path,
+                 err == OK ? "it is no certificate in PEM form" : err_text(err));
+    else if (ends_ms <= now_ms + SOON_MS)
+        snprintf(out, WARNING_BYTES, "web.certificate (%s) %s on %.10s, and tools refuse an expired one: replace it", path,
+                 ends_ms <= now_ms ? "ended" : "ends", moment);
+}
+
 static enum outcome run(const struct invocation *invocation) {
     struct config config;
     struct buf out = {0};
     enum outcome outcome = setup_config(invocation, &config);
     if (outcome != OUTCOME_SUCCESS) return outcome;
+    char warning[WARNING_BYTES];
+    certificate_warning(warning, &config);
     if (invocation->json) {
         struct json_out json = json_out_of(&out);
         json_out_object(&json);
         config_json(&json, &config);
+        json_out_keys(&json, warning[0] ? KEY("web_certificate_problem", warning) : KEY_NIL("web_certificate_problem"));
         json_out_object_end(&json);
         buf_put_text(&out, "\n");
     } else {
@@ -35,6 +65,7 @@ static enum outcome run(const struct invocation *invocation) {
         if (config.web_metrics[0] && !loopback(config.web_metrics))
             buf_put_format(&out, "Beware: web.metrics (%s) is not on the loopback, and has neither TLS nor a password.\n",
                            config.web_metrics);
+        if (warning[0]) buf_put_format(&out, "Beware: %s.\n", warning);
         if (!config.listen[0]) buf_put_text(&out, "The node only dials out: listen is empty.\n");
     }
     command_print_buf(&out);

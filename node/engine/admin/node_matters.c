@@ -1,5 +1,6 @@
 #include "node/engine/admin/node_matters.h"
 
+#include "node/engine/admin/certificate_matters.h"
 #include "node/engine/admin/second_person.h"
 #include "node/engine/publish/forked.h"
 #include "node/engine/recall/orders.h"
@@ -17,20 +18,6 @@
 #include <string.h>
 
 static void tell(const struct matter_visitor *visitor, const struct matter *matter) { visitor->visit(visitor->context, matter); }
-
-/* --- certificates --- */
-
-/* `what`: the consequence of the certificate's expiry. */
-static void certificate(const struct matter_visitor *visitor, const char *which, uint64_t ends_ms, const char *what,
-                        const char *command) {
-    struct matter matter = {.tlp = TLP_AMBER_STRICT, .deadline_ms = ends_ms};
-    if (ends_ms == 0 || ends_ms > visitor->now_ms + CERTIFICATE_ENDS_MS) return;
-    uint64_t days = ends_ms > visitor->now_ms ? (ends_ms - visitor->now_ms) / NEWNODE_DAY_MS : 0;
-    matter_id(&matter, MATTER_CERTIFICATE, "%s", which);
-    matter_cause(&matter, "the %s certificate ends in %llu days, and %s", which, (unsigned long long)days, what);
-    matter_command(&matter, "%s", command);
-    tell(visitor, &matter);
-}
 
 /* --- clocks --- */
 
@@ -116,11 +103,7 @@ static void disk(const struct engine *engine, const struct matter_visitor *visit
 }
 
 void node_matters(struct engine *engine, const struct matter_visitor *visitor) {
-    const struct agency_node *self = agency_node_find(gossip_agency(engine->gossip, 0), engine->node_id);
-    certificate(visitor, "node", self && !self->revoked ? agency_node_term(self, visitor->now_ms).not_after_ms : 0,
-                "partners close their links to this node then", "comity node renew");
-    certificate(visitor, "web", engine->settings.web_ends_ms,
-                "tools stop trusting this node then: put a new one in its place, and start the node again", "comity check-config");
+    certificate_matters(engine, visitor);
     clocks(engine, visitor);
     splits(engine, visitor);
     forks(engine, visitor);

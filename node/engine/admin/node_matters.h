@@ -4,8 +4,6 @@
 
 #include "node/control/matter.h"
 
-#define CERTIFICATE_ENDS_MS (14ull * 24 * 3600 * 1000) /* a certificate becomes a matter this long before it expires */
-
 struct engine;
 
 /* This node's certificates, clocks, and problems that do not go away with time. */

@@ -34,7 +34,10 @@ static void certificates(void **state) {
     static const struct {
         uint64_t day;
         const char *ids[2]; /* in their order */
-    } rows[] = {{15, {NULL, NULL}}, {17, {"certificate-web", NULL}}, {80, {"certificate-web", "certificate-node"}}};
+    } rows[] = {{15, {NULL, NULL}},
+                {17, {"certificate-web", NULL}},
+                {60, {"certificate-web", NULL}},
+                {62, {"certificate-web", "certificate-node"}}};
     struct fixture fixture;
     struct genesis genesis;
     struct random random;
