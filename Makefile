@@ -264,6 +264,14 @@ $(FUZZ_B)/all.a: $(patsubst %.c,$(FUZZ_B)/%.o,$(CRYPTO_SOURCES) $(GOSSIP_SOURCES
 $(FUZZ_B)/fuzz_%: $(FUZZ_B)/tests/fuzz/fuzz_%.o $(FUZZ_B)/all.a
 	$(Q)clang $(FUZZ_FLAGS) -fsanitize=fuzzer $^ $(LIBS_NODE) $(LIBS_GOSSIP) $(LIBS_CRYPTO) -o $@
 
+# All targets in one program, which `make check` runs on the inputs in tests/fuzz/corpus/.
+$(B)/tests/fuzz/fuzz_%.o: ALL_CFLAGS += -DLLVMFuzzerTestOneInput=$(basename $(@F))
+$(B)/tests/fuzz/fuzz_schema.o: $(SCHEMAS_FOUND)
+$(B)/tests/fuzz/replay.o: ALL_CFLAGS += '-DTARGETS=$(patsubst tests/fuzz/%.c,X(%),$(FUZZ_SOURCES))'
+$(B)/tests/fuzz/replay.o: $(FUZZ_SOURCES)
+$(B)/tests/fuzz/replay: $(call objects,tests/fuzz/replay.c $(FUZZ_SOURCES)) $(ARCHIVES)
+	$(Q)$(CC) $(ALL_LDFLAGS) $^ $(LIBS_NODE) $(LIBS_GOSSIP) $(LIBS_CRYPTO) -o $@
+
 fuzz-build: $(addprefix $(FUZZ_B)/,$(TARGETS))
 fuzz:
 	@$(MAKE) --no-print-directory fuzz-build

@@ -3,7 +3,7 @@
 
 Usage: tests/run.py [--build DIR] [--jobs N] [--suite NAME[,NAME]] [--list | --programs DIR] [FILTER...]
 Each test runs on the build that tests/builds.py gives it; with --build, all run on that one. --programs lists what make has to build in DIR for them.
-Suites: tidy (tests/rules/tidy.sh, tests/rules/lint.sh), unit, world and sim (binaries below DIR/tests), e2e (tests/e2e/test_*.py). A FILTER is a part of a test's name.
+Suites: tidy (tests/rules/tidy.sh, tests/rules/lint.sh), unit, world, sim and fuzz (binaries below DIR/tests), e2e (tests/e2e/test_*.py). A FILTER is a part of a test's name.
 Each test is a process that prints TAP (cmocka does with CMOCKA_MESSAGE_OUTPUT=TAP). Its output is kept below tests/log of its build and shown
 only when it fails. JOBS sets how many processors to fill (default 2): as many tests that compute run at once, or three times as many
 stories, which mostly wait, and up to six times as many while processors are idle. COMITY_TEST_SECONDS is the longest time of one process.
@@ -33,7 +33,7 @@ LONG = {"test_hook_files", "test_hostile", "test_groups", "test_versions", "test
 
 
 # The longest time of one process, in seconds.
-SECONDS = {"tidy": 1200, "unit": 600, "world": 600, "sim": 900, "e2e": 1800}
+SECONDS = {"tidy": 1200, "unit": 600, "world": 600, "sim": 900, "fuzz": 600, "e2e": 1800}
 
 
 class Test:
@@ -68,7 +68,7 @@ class Test:
 
 def discover():
     """Suite and name of every test, by the sources: a program that was not built is a failed test."""
-    yield from [("tidy", "tidy"), ("tidy", "lint"), ("sim", "sim"), ("sim", "simfast"), ("sim", "scale")]
+    yield from [("tidy", "tidy"), ("tidy", "lint"), ("sim", "sim"), ("sim", "simfast"), ("sim", "scale"), ("fuzz", "replay")]
     for suite, ending in (("unit", ".c"), ("world", ".c"), ("e2e", ".py")):
         folder = os.path.join(ROOT, "tests", suite)
         for path in sorted(glob.glob("**/test_*" + ending, root_dir=folder, recursive=True)):
@@ -158,7 +158,7 @@ def run(test):
 def order(test):
     """The longest first, so that none is left alone at the end; unit tests, which are short, last."""
     if test.suite != "e2e":
-        return ["sim", "tidy", "world", "unit"].index(test.suite), os.path.basename(test.name) not in LONG
+        return ["sim", "tidy", "world", "unit", "fuzz"].index(test.suite), os.path.basename(test.name) not in LONG
     return os.path.basename(test.name) not in LONG, -os.path.getsize(test.words[-1])
 
 
@@ -242,7 +242,7 @@ def main():
     parser = argparse.ArgumentParser(add_help=True, usage=__doc__)
     parser.add_argument("--build")
     parser.add_argument("--jobs", type=int, default=int(os.environ.get("JOBS", "2")))
-    parser.add_argument("--suite", default="tidy,unit,world,sim,e2e")
+    parser.add_argument("--suite", default="tidy,unit,world,sim,fuzz,e2e")
     parser.add_argument("--list", action="store_true")
     parser.add_argument("--programs")
     parser.add_argument("filters", nargs="*")

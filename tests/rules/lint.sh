@@ -52,7 +52,7 @@ tidy='flags=$1 checks=$2; shift 2; clang-tidy --quiet --config-file=tests/rules/
 # COMITY_LINT_STEPS=225000, takes about seven times as long.
 paths="-Xclang -analyzer-config -Xclang max-nodes=${COMITY_LINT_STEPS:-10000}"
 lint "clang-tidy" clang-tidy "$(added '*.c' | grep -v '^tests/')" sh -c "$tidy" tidy "$flags $paths" ""
-lint "clang-tidy, tests" clang-tidy "$(added 'tests/*.c')" sh -c "$tidy" tidy "$flags" "-clang-analyzer-*"
+lint "clang-tidy, tests" clang-tidy "$(added 'tests/*.c')" sh -c "$tidy" tidy "$flags -DTARGETS=X(fuzz_any)" "-clang-analyzer-*"
 lint "shellcheck" shellcheck "$(added '*.sh' '.ci/*')" shellcheck
 lint "pyflakes" pyflakes3 "$(added '*.py')" pyflakes3
 lint "mypy" mypy "$annotated" mypy --python-executable /usr/bin/python3 --no-error-summary --cache-dir /dev/null

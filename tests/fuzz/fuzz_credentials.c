@@ -1,0 +1,47 @@
+/* The file of console users, a reference to a key in a token, and an invitation's code: what is read can be written and read again. */
+#include "gossip/statements/invitation.h"
+#include "node/access/users.h"
+#include "node/identity/keyref.h"
+
+#include <assert.h>
+#include <stdlib.h>
+#include <string.h>
+
+static void users_try(struct bytes text) {
+    struct users users = {0}, again = {0};
+    struct buf written = {0};
+    size_t line;
+    if (users_parse(&users, text, &line) == OK) {
+        users_write(&written, &users);
+        assert(users_parse(&again, bytes_of_buf(&written), &line) == OK && again.count == users.count);
+    }
+    users_free(&users);
+    users_free(&again);
+    buf_free(&written);
+}
+
+static void keyref_try(struct bytes text) {
+    struct keyref keyref, again;
+    struct buf written = {0};
+    if (keyref_read(&keyref, text) != OK) return;
+    assert(keyref_write(&written, &keyref) == OK && keyref_read(&again, bytes_of_buf(&written)) == OK);
+    assert(strcmp(keyref.url, again.url) == 0);
+    buf_free(&written);
+}
+
+static void code_try(struct bytes text) {
+    struct invitation_code code, again;
+    char problem[INVITATION_PROBLEM_BYTES], written[INVITATION_CODE_BYTES];
+    if (invitation_code_read(&code, text, problem) != OK) return;
+    invitation_code_write(written, &code);
+    assert(invitation_code_read(&again, bytes_of_text(written), problem) == OK);
+    assert(again.port == code.port && memcmp(again.secret, code.secret, sizeof code.secret) == 0);
+}
+
+int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
+int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
+    users_try(bytes_of(data, size));
+    keyref_try(bytes_of(data, size));
+    code_try(bytes_of(data, size));
+    return 0;
+}
