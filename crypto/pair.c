@@ -97,6 +97,10 @@ void pair_open(struct epoch_reader *reader, const struct epoch_author *author,
     sodium_memzero(shared, sizeof shared);
 }
 
+void pair_own(struct epoch_reader *reader, const uint8_t kem_seed[static MLKEM_SEED_BYTES]) {
+    hash_derive(reader->pair_secret, kem_seed, "comity-pair-own", bytes_of(kem_seed + 32, 32));
+}
+
 void pair_mix(struct epoch_reader *reader, const uint8_t preshared[static PRESHARED_BYTES]) {
     uint8_t mixed[HASH_BYTES];
     hash_derive(mixed, preshared, "comity-preshared", bytes_of(reader->pair_secret, sizeof reader->pair_secret));

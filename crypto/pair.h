@@ -29,6 +29,8 @@ const uint8_t *pair_find(struct bytes body, const struct epoch_author *author, c
 /* The secret of a ciphertext, into reader->pair_secret. */
 void pair_open(struct epoch_reader *reader, const struct epoch_author *author,
                const uint8_t ciphertext[static MLKEM_CIPHERTEXT_BYTES], const uint8_t kem_seed[static MLKEM_SEED_BYTES]);
+/* The secret of a node with itself, into reader->pair_secret. It is derived from the prekey's ML-KEM seed and needs no ciphertext. */
+void pair_own(struct epoch_reader *reader, const uint8_t kem_seed[static MLKEM_SEED_BYTES]);
 /* Where the two agencies hold a pre-shared key besides: the secret of both, in place of the pair's. PROTOCOL.md 5.17 */
 void pair_mix(struct epoch_reader *reader, const uint8_t preshared[static PRESHARED_BYTES]);
 /* By which a node of one agency shows another one, `to`, that it holds the key. */

@@ -71,7 +71,7 @@ enum frame_type {
     FRAME_KEY_REFUSED = 54,    /* body: u16 enum err */
     FRAME_KEY_FILE = 55,       /* body: a sealed key file to be written (after FORGET) */
     FRAME_KEY_RENEWED = 56,    /* body: 32-byte public ops key, 64-byte signature of the draft */
-    FRAME_KEY_KEM_KEY = 57,    /* body: prekey id 4, public ML-KEM key */
+    FRAME_KEY_KEM_KEY = 57,    /* body: prekey id 4, public ML-KEM key, the secret for this node's own slot 32 */
     FRAME_KEY_PAIRED = 58,     /* body: author node 16; where there is one for this node, prekey id 4 and ciphertext */
     /* key -> net, once */
     FRAME_KEY_CURVE = 60, /* body: 32-byte public, 32-byte secret CURVE key */

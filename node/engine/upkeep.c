@@ -14,6 +14,7 @@
 #include "node/engine/ingest/reader.h"
 #include "node/engine/trust/trust.h"
 #include "node/engine/ownlog/pairs.h"
+#include "node/engine/ownlog/preshared.h"
 #include "node/engine/ownlog/prekeys.h"
 #include "node/engine/upkeep.h"
 #include "node/engine/ownlog/publisher.h"
@@ -130,6 +131,7 @@ static enum err core_open(struct engine *engine, const struct card *own) {
     random_bytes(&engine->random, options.seed, sizeof options.seed);
     enum err err = gossip_open(&engine->gossip, &options);
     if (err == OK) err = pairs_load(engine); /* before any epoch is looked at */
+    if (err == OK) err = preshared_load(engine);
     if (err != OK) return err;
     trust_load_all(engine);
     err = store_meta_each(engine->store, "chain/", chain_take, engine);

@@ -148,6 +148,10 @@ static enum err prekey_open(uint8_t *secret, const struct keyd *keyd, const stru
     enum err err = ERR_NOT_READER;
     reader_of(&reader, keyd, prekey);
     bool paired = keyfile_kem_seed(kem_seed, prekey) == OK;
+    if (paired && memcmp(asked->author.node_id, keyd->node_id, NODE_ID_BYTES) == 0) {
+        pair_own(&reader, kem_seed);
+        err = slot_open(secret, asked, &reader, prekey);
+    }
     for (size_t i = asked->texts.size / PAIR_GIVEN_BYTES; paired && i-- > 0 && err == ERR_NOT_READER;) {
         const uint8_t *text = asked->texts.data + i * PAIR_GIVEN_BYTES;
         if (get_be32(text) != reader.prekey_id) continue;
@@ -214,15 +218,22 @@ static enum err on_pair(struct keyd *keyd, const struct frame *frame) {
 
 static enum err on_kem(struct keyd *keyd, const struct frame *frame) {
     struct cursor cursor = cursor_of(frame->body);
-    uint8_t seed[MLKEM_SEED_BYTES], body[4 + MLKEM_PUBLIC_BYTES];
+    struct epoch_reader self;
+    uint8_t seed[MLKEM_SEED_BYTES], body[4 + MLKEM_PUBLIC_BYTES + sizeof self.pair_secret];
     const uint32_t id = cursor_u32(&cursor);
     const struct keyfile *keys = &keyd->secrets->keys;
     for (size_t i = 0; cursor_done(&cursor) && i < keys->prekey_count; i++) {
         if (keys->prekeys[i].public_half.id != id || keyfile_kem_seed(seed, &keys->prekeys[i]) != OK) continue;
         put_be32(body, id);
         mlkem_public_of_seed(body + 4, seed);
+        pair_own(&self, seed);
+        memcpy(body + 4 + MLKEM_PUBLIC_BYTES, self.pair_secret, sizeof self.pair_secret);
+        enum err err = answer(keyd, FRAME_KEY_KEM_KEY, frame->tag, bytes_of(body, sizeof body));
         secret_wipe(seed, sizeof seed);
-        return answer(keyd, FRAME_KEY_KEM_KEY, frame->tag, bytes_of(body, sizeof body));
+        secret_wipe(&self, sizeof self);
+        secret_wipe(body, sizeof body);
+        channel_wipe(&keyd->child.peers[ROLE_ENGINE]);
+        return err;
     }
     return refuse(keyd, frame->tag, ERR_NOT_FOUND);
 }

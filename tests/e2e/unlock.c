@@ -19,6 +19,7 @@
 #include "node/formats/values/observable.h"
 #include "node/store/pages.h"
 #include "node/store/rocks.h"
+#include "node/identity/agency_secret.h"
 #include "node/identity/trust_files.h"
 #include "node/store/keyring.h"
 
@@ -36,6 +37,7 @@
 struct unlock {
     const char *dir;
     struct keyfile keys;
+    uint8_t agency_secret[PRESHARED_BYTES]; /* zeros: the directory has none */
     struct agency_node self;
     uint8_t agency_id[AGENCY_ID_BYTES];
     struct rocks rocks;
@@ -150,6 +152,10 @@ static void keys_open(struct unlock *unlock) {
     snprintf(path, sizeof path, "%s/%s", unlock->dir, DIR_NODE_KEY);
     struct buf sealed = file_read(path);
     if (keyfile_open(&unlock->keys, bytes_of_buf(&sealed), bytes_of(NULL, 0)) != OK) die("the key file cannot be opened");
+    buf_clear(&sealed);
+    if (dir_read(&sealed, unlock->dir, AGENCY_SECRET_FILE, PRESHARED_FILE_BYTES_MAX) == OK &&
+        !preshared_file_read(unlock->agency_secret, bytes_of_buf(&sealed)))
+        die("the agency's secret cannot be read");
     buf_free(&sealed);
     snprintf(path, sizeof path, "%s/%s", unlock->dir, DIR_CARD);
     if (card_file_read(&own, path) != OK) die("the card cannot be read");
@@ -245,12 +251,25 @@ static bool value_of(struct unlock *unlock, enum rocks_family family, const uint
     return true;
 }
 
+/* Opens the slot without the agency's secret, or with it. */
+static bool slot_unlock(const struct unlock *unlock, const struct epoch_author *author, const struct epoch_reader *reader,
+                        const struct keyfile_prekey *prekey, const struct entry *epoch, uint8_t *secret) {
+    struct epoch_reader mixed = *reader;
+    pair_mix(&mixed, unlock->agency_secret);
+    return epoch_open(secret, epoch->body, author, reader, prekey->secret) == OK ||
+           epoch_open(secret, epoch->body, author, &mixed, prekey->secret) == OK;
+}
+
 /* With what the author shared by ML-KEM in front of the epoch, if anything. */
 static bool paired_unlock(struct unlock *unlock, const struct epoch_author *author, struct epoch_reader *reader,
                           const struct keyfile_prekey *prekey, const struct entry *epoch, uint8_t *secret) {
     uint8_t kem_seed[MLKEM_SEED_BYTES];
     struct buf raw = {0};
     bool opened = false;
+    if (keyfile_kem_seed(kem_seed, prekey) == OK) {
+        pair_own(reader, kem_seed);
+        opened = slot_unlock(unlock, author, reader, prekey, epoch, secret);
+    }
     for (uint64_t seq = epoch->seq; keyfile_kem_seed(kem_seed, prekey) == OK && --seq > 0 && !opened;) {
         struct entry entry;
         if (!value_of(unlock, ROCKS_ENTRIES, author->node_id, seq, &raw) ||
@@ -259,7 +278,7 @@ static bool paired_unlock(struct unlock *unlock, const struct epoch_author *auth
         const uint8_t *text = pair_find(entry.body, author, reader, prekey->secret);
         if (!text) continue;
         pair_open(reader, author, text, kem_seed);
-        opened = epoch_open(secret, epoch->body, author, reader, prekey->secret) == OK;
+        opened = slot_unlock(unlock, author, reader, prekey, epoch, secret);
     }
     memset(reader->pair_secret, 0, sizeof reader->pair_secret);
     buf_free(&raw);
@@ -281,7 +300,7 @@ static bool epoch_unlock(struct unlock *unlock, const uint8_t *node_id, uint64_t
             const struct keyfile_prekey *prekey = &unlock->keys.prekeys[i];
             reader.prekey_id = prekey->public_half.id;
             memcpy(reader.prekey_public, prekey->public_half.public_key, PREKEY_PUBLIC_BYTES);
-            opened = epoch_open(secret, entry.body, &author, &reader, prekey->secret) == OK ||
+            opened = slot_unlock(unlock, &author, &reader, prekey, &entry, secret) ||
                      paired_unlock(unlock, &author, &reader, prekey, &entry, secret);
         }
     }

@@ -65,7 +65,7 @@ MUTANTS = [
     # an agency's chain, and thieves of its keys
     ("test_introducers", "one introducer is enough", "newcomer.listed >= rule->accept", "newcomer.listed >= 1"),
     ("test_introducers", "a word counts as often as it is said", "    if (at == rows->count) at = SIZE_MAX;\n    exchange_kept(", "    at = SIZE_MAX;\n    exchange_kept("),
-    ("world/test_preshared", "nodes are sealed to with a key that they do not hold", "    if (told && preshared_same(engine, told, key)) pair_mix(", "    if (key) pair_mix("),
+    ("world/test_preshared", "nodes are sealed to with a key that they do not hold", "    return told && preshared_same(engine, told, key);\n}\n\nvoid", "    return told || key;\n}\n\nvoid"),
     ("world/test_preshared", "a former key opens nothing any more", "    for (size_t i = 0; key && i <= PRESHARED_FORMER; i++) {", "    for (size_t i = 0; key && i < 1; i++) {"),
     ("test_thefts", "an ops key adds a node", "    return known != NULL && memcmp(known->curve_public, body->node.curve_public, CURVE_KEY_BYTES) == 0;",
      "    return known == NULL || memcmp(known->curve_public, body->node.curve_public, CURVE_KEY_BYTES) == 0;"),

@@ -6,6 +6,7 @@
 #include "node/engine/policy/policy_file.h"
 #include "node/base/dir.h"
 #include "node/engine/sharing/common_records.h"
+#include "node/identity/agency_secret.h"
 
 #include <sys/stat.h>
 
@@ -26,6 +27,20 @@ static enum err files_bring(const char *dir, const char *from, const char **name
         buf_free(&file);
         if (err == ERR_NOT_FOUND) err = OK;
     }
+    return err;
+}
+
+/* The first node has no secret yet if it has never run this version. */
+static enum err secret_bring(const char *dir, const char *from, const char **name) {
+    struct random random;
+    uint8_t key[PRESHARED_BYTES];
+    *name = AGENCY_SECRET_FILE;
+    random_init_kernel(&random);
+    random_bytes(&random, key, sizeof key);
+    enum err err = agency_secret_get(key, from);
+    if (err == OK) err = agency_secret_replace(dir, key);
+    secret_wipe(key, sizeof key);
+    random_wipe(&random);
     return err;
 }
 
@@ -63,6 +78,7 @@ enum outcome node_rules_bring(const struct invocation *invocation, const char *f
     uint32_t count = 0;
     const char *name = "";
     enum err err = from ? files_bring(invocation->dir, from, &name) : OK;
+    if (err == OK && from) err = secret_bring(invocation->dir, from, &name);
     if (err != OK)
         return command_fail(invocation, command_outcome(err), "copying %s/%s to %s: %s", from, name, invocation->dir,
                             err_text(err));
@@ -81,7 +97,8 @@ enum outcome node_rules_bring(const struct invocation *invocation, const char *f
 
 void node_rules_told(const struct invocation *invocation, const char *from, bool complete) {
     if (!from)
-        command_fail(invocation, OUTCOME_SUCCESS, "copy the first node's " DIR_POLICY " to %s before the new one runs",
+        command_fail(invocation, OUTCOME_SUCCESS,
+                     "copy the first node's " DIR_POLICY " and " AGENCY_SECRET_FILE " to %s before the new one runs",
                      invocation->dir);
     if (!from)
         command_fail(

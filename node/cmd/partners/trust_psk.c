@@ -10,25 +10,17 @@
 #include "node/cmd/cli/setup.h"
 #include "node/control/requests_node.h"
 #include "node/formats/json/document.h"
+#include "node/identity/agency_secret.h"
 
-#include <sodium.h>
 #include <string.h>
 #include <unistd.h>
 
-#define FILE_BYTES_MAX 1024
-#define TEXT_BYTES     sodium_base64_ENCODED_LEN(PRESHARED_BYTES, sodium_base64_VARIANT_ORIGINAL)
-
-/* --- the file: 32 bytes in base64, as `wg genpsk` and `openssl rand -base64 32` make them --- */
+/* --- the file --- */
 
 static enum outcome key_read(const struct invocation *invocation, const char *path, uint8_t key[static PRESHARED_BYTES]) {
     struct buf file = {0};
-    size_t size = 0;
-    enum err err = dir_read_given(&file, path, FILE_BYTES_MAX);
-    struct bytes text = bytes_of_buf(&file);
-    if (text.size >= 3 && memcmp(text.data, "\xef\xbb\xbf", 3) == 0) text = bytes_of(text.data + 3, text.size - 3);
-    bool good = err == OK && sodium_base642bin(key, PRESHARED_BYTES, (const char *)text.data, text.size, " \t\r\n", &size, NULL,
-                                               sodium_base64_VARIANT_ORIGINAL) == 0;
-    good = good && size == PRESHARED_BYTES && !sodium_is_zero(key, PRESHARED_BYTES);
+    enum err err = dir_read_given(&file, path, PRESHARED_FILE_BYTES_MAX);
+    const bool good = err == OK && preshared_file_read(key, bytes_of_buf(&file));
     if (file.size > 0) secret_wipe(file.data, file.size);
     buf_free(&file);
     if (good) return OUTCOME_SUCCESS;
@@ -38,12 +30,9 @@ static enum outcome key_read(const struct invocation *invocation, const char *pa
 }
 
 static void key_write(struct private_file *file, const uint8_t key[static PRESHARED_BYTES]) {
-    char text[TEXT_BYTES];
     struct buf line = {0};
-    sodium_bin2base64(text, sizeof text, key, PRESHARED_BYTES, sodium_base64_VARIANT_ORIGINAL);
-    buf_put_format(&line, "%s\n", text);
+    preshared_file_write(&line, key);
     private_file_write(file, &line);
-    secret_wipe(text, sizeof text);
     buf_free(&line);
 }
 

@@ -16,6 +16,7 @@
 #define SECRET_BYTES (4 + 32 + NODE_ID_BYTES)
 #define TEXTS        "pair/"
 #define ASKED        "pair-asked/"
+#define OWN_ROW      0 /* this node's secret with itself: never stored, because the key process derives it from the prekey */
 #define KEY_BYTES    96
 #define TEXT_BYTES   (8 + PAIR_GIVEN_BYTES)
 #define TEXTS_GIVEN  8             /* an author's newest ciphertexts that are passed to the key process with an epoch */
@@ -147,7 +148,7 @@ size_t pairs_count(const struct engine *engine) {
     for (size_t i = 0; i < pairs_of(engine)->count; i++) {
         const struct pair_row *row = &pairs_of(engine)->rows[i];
         const struct prekey *prekey = gossip_prekey(engine->gossip, row->node_id);
-        count += prekey && row->prekey_id == prekey->id;
+        count += prekey && row->prekey_id == prekey->id && memcmp(row->node_id, engine->node_id, NODE_ID_BYTES) != 0;
     }
     return count;
 }
@@ -191,12 +192,11 @@ bool pairs_look(struct engine *engine, uint64_t now_ms) {
         pairs->forget_ms = now_ms + FORGET_EVERY;
         texts_forget(engine, now_ms);
     }
-    if (!newest || newest->id == pairs->without || newest->id == pairs->told) return true;
-    if (key_told(engine, newest->id)) {
-        pairs->told = newest->id;
-        return true;
-    }
-    if (pairs->asked || gossip_own_ready(engine->gossip) != GOSSIP_OWN_READY) return false;
+    if (!newest || newest->id == pairs->without) return true;
+    if (newest->id != pairs->told && key_told(engine, newest->id)) pairs->told = newest->id;
+    const bool own_secret = pairs->rows[OWN_ROW].prekey_id == newest->id;
+    if (own_secret && newest->id == pairs->told) return true;
+    if (pairs->asked || (own_secret && gossip_own_ready(engine->gossip) != GOSSIP_OWN_READY)) return false;
     put_be32(body, newest->id);
     pairs->asked = true;
     engine_to_key(engine, FRAME_KEY_KEM, key_tag(KEY_TAG_KEM, newest->id), bytes_of(body, sizeof body));
@@ -205,10 +205,15 @@ bool pairs_look(struct engine *engine, uint64_t now_ms) {
 
 void pairs_key(struct engine *engine, uint32_t prekey_id, struct bytes body) {
     struct pairs *pairs = pairs_of(engine);
+    struct pair_row *own = &pairs->rows[OWN_ROW];
     pairs->asked = false;
-    if (body.size != 4 + MLKEM_PUBLIC_BYTES)
+    if (body.size != 4 + MLKEM_PUBLIC_BYTES + sizeof own->secret) {
         pairs->without = prekey_id;
-    else if (publisher_entry(engine, ENTRY_KEM_KEY, body) == OK)
+        return;
+    }
+    own->prekey_id = prekey_id;
+    memcpy(own->secret, body.data + 4 + MLKEM_PUBLIC_BYTES, sizeof own->secret);
+    if (pairs->told != prekey_id && publisher_entry(engine, ENTRY_KEM_KEY, bytes_of(body.data, 4 + MLKEM_PUBLIC_BYTES)) == OK)
         pairs->told = prekey_id;
 }
 
@@ -301,6 +306,9 @@ void pairs_key_restarted(struct engine *engine) {
 enum err pairs_load(struct engine *engine) {
     pairs_of(engine)->rows = secret_new(PAIRS_MAX * sizeof *pairs_of(engine)->rows);
     if (!pairs_of(engine)->rows) return ERR_MEMORY;
+    pairs_of(engine)->rows[OWN_ROW] = (struct pair_row){.prekey_id = UINT32_MAX};
+    memcpy(pairs_of(engine)->rows[OWN_ROW].node_id, engine->node_id, NODE_ID_BYTES);
+    pairs_of(engine)->count = OWN_ROW + 1;
     enum err err = store_meta_each(engine->store, SECRETS, row_load, engine);
     if (err == OK) err = store_meta_each(engine->store, KEYS, key_load, engine);
     if (err == OK) pairs_key_restarted(engine);

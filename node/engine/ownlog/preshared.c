@@ -2,6 +2,7 @@
 
 #include "crypto/secret.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/identity/agency_secret.h"
 
 #include <sodium.h>
 #include <stdio.h>
@@ -10,8 +11,13 @@
 
 #define KEYS       "secret/preshared/"
 #define TOLD       "secret/preshared-told/"
-#define NAME_BYTES 16 /* bytes of an agency's id in the keys of its rows */
+#define NAME_BYTES 16                  /* bytes of an agency's id in the keys of its rows */
+#define KEYS_MAX   (PRESHARED_MAX + 1) /* with the agency's secret */
 #define KEYS_ALL   (PRESHARED_BYTES * (1 + PRESHARED_FORMER))
+
+static bool is_own(const struct engine *engine, const uint8_t *agency_id) {
+    return memcmp(agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0;
+}
 
 static struct preshared_key *key_find(const struct engine *engine, const uint8_t *agency_id) {
     for (size_t i = 0; i < preshared_of(engine)->count; i++)
@@ -62,7 +68,7 @@ static enum err say(struct engine *engine, struct store_batch *batch, const uint
                                         .schema = preshared_word_schema(),
                                         .record = &word,
                                         .agencies = agency_id,
-                                        .agency_count = 1,
+                                        .agency_count = !is_own(engine, agency_id),
                                         .tlp = TLP_AMBER,
                                         .carriage = CARRIAGE_RELAY};
     return statement_publish(engine, batch, &statement);
@@ -71,7 +77,7 @@ static enum err say(struct engine *engine, struct store_batch *batch, const uint
 void preshared_take(struct engine *engine, struct store_batch *batch, const struct statement_seen *seen) {
     struct preshared_word word;
     char name[STORE_META_KEY_BYTES_MAX + 1], hex[2 * NODE_ID_BYTES + 1];
-    if (memcmp(seen->agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0) return;
+    if (memcmp(seen->node_id, engine->node_id, NODE_ID_BYTES) == 0) return;
     if (!preshared_word_read(&word, seen->item->text) || (word.proof.size != 0 && word.proof.size != HASH_BYTES)) {
         engine->counters.blocks_bad++;
         return;
@@ -91,10 +97,17 @@ void preshared_take(struct engine *engine, struct store_batch *batch, const stru
 
 /* --- sealing --- */
 
+bool preshared_held(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES],
+                    const uint8_t node_id[static NODE_ID_BYTES]) {
+    const uint8_t *key = preshared_with(engine, agency_id);
+    if (!key) return false;
+    if (memcmp(node_id, engine->node_id, NODE_ID_BYTES) == 0) return true;
+    const struct preshared_told *told = preshared_told_by(engine, node_id);
+    return told && preshared_same(engine, told, key);
+}
+
 void preshared_mix(const struct engine *engine, struct epoch_reader *reader) {
-    const uint8_t *key = preshared_with(engine, reader->agency_id);
-    const struct preshared_told *told = key ? preshared_told_by(engine, reader->node_id) : NULL;
-    if (told && preshared_same(engine, told, key)) pair_mix(reader, key);
+    if (preshared_held(engine, reader->agency_id, reader->node_id)) pair_mix(reader, preshared_with(engine, reader->agency_id));
 }
 
 void preshared_give(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES], struct buf *out) {
@@ -120,27 +133,36 @@ static void key_keep(struct store_batch *batch, const struct preshared_key *key)
     secret_wipe(value, sizeof value);
 }
 
-enum err preshared_set(struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES], struct bytes wanted) {
-    struct preshared *preshared = preshared_of(engine);
-    struct preshared_key *key = key_find(engine, agency_id), before;
-    if (!key && wanted.size == 0) return ERR_NOT_FOUND;
-    if (!key && preshared->count == PRESHARED_MAX) return ERR_FULL;
-    struct store_batch *batch = store_batch_new(engine->store);
-    if (!batch) return ERR_MEMORY;
-    if (!key) {
-        key = &preshared->keys[preshared->count++];
-        *key = (struct preshared_key){0};
-        memcpy(key->agency_id, agency_id, AGENCY_ID_BYTES);
-    }
-    before = *key;
-    /* Setting the same key again does not push out a former key. */
+static struct preshared_key *key_add(struct preshared *preshared, const uint8_t *agency_id) {
+    struct preshared_key *key = &preshared->keys[preshared->count++];
+    *key = (struct preshared_key){0};
+    memcpy(key->agency_id, agency_id, AGENCY_ID_BYTES);
+    return key;
+}
+
+/* Setting the same key again does not push out a former key. */
+static void key_replace(struct preshared_key *key, struct bytes wanted) {
     const bool same = wanted.size > 0 && sodium_memcmp(key->keys[0], wanted.data, PRESHARED_BYTES) == 0;
     if (!same && !sodium_is_zero(key->keys[0], PRESHARED_BYTES)) memmove(key->keys[1], key->keys[0], KEYS_ALL - PRESHARED_BYTES);
     memset(key->keys[0], 0, PRESHARED_BYTES);
     if (wanted.size > 0) memcpy(key->keys[0], wanted.data, PRESHARED_BYTES);
+}
+
+enum err preshared_set(struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES], struct bytes wanted) {
+    struct preshared *preshared = preshared_of(engine);
+    struct preshared_key *key = key_find(engine, agency_id), before;
+    if (!key && wanted.size == 0) return ERR_NOT_FOUND;
+    if (is_own(engine, agency_id) && wanted.size == 0) return ERR_DENIED;
+    if (!key && preshared->count == KEYS_MAX) return ERR_FULL;
+    struct store_batch *batch = store_batch_new(engine->store);
+    if (!batch) return ERR_MEMORY;
+    if (!key) key = key_add(preshared, agency_id);
+    before = *key;
+    key_replace(key, wanted);
     memcpy(key->told_as, engine->node_id, NODE_ID_BYTES);
     key_keep(batch, key);
     enum err err = say(engine, batch, agency_id, true);
+    if (err == OK && is_own(engine, agency_id)) err = agency_secret_replace(engine->settings.dir, key->keys[0]);
     if (err == OK)
         store_commit(engine->store, batch, 0);
     else {
@@ -151,13 +173,19 @@ enum err preshared_set(struct engine *engine, const uint8_t agency_id[static AGE
     return err;
 }
 
+/* Does the agency have a node that an announcement would reach, besides this one? */
+static bool has_listener(const struct engine *engine, const uint8_t *agency_id) {
+    const struct agency *agency = engine_agency(engine, agency_id);
+    return agency && (!is_own(engine, agency_id) || agency->node_count > 1);
+}
+
 void preshared_work(struct engine *engine) {
     struct preshared *preshared = preshared_of(engine);
     if (!preshared->due) return;
     preshared->due = false;
     for (size_t i = 0; i < preshared->count; i++) {
         struct preshared_key *key = &preshared->keys[i];
-        if (memcmp(key->told_as, engine->node_id, NODE_ID_BYTES) == 0 || !engine_agency(engine, key->agency_id)) continue;
+        if (memcmp(key->told_as, engine->node_id, NODE_ID_BYTES) == 0 || !has_listener(engine, key->agency_id)) continue;
         struct store_batch *batch = store_batch_new(engine->store);
         if (!batch) return; /* retried at the next start */
         memcpy(key->told_as, engine->node_id, NODE_ID_BYTES);
@@ -174,7 +202,7 @@ void preshared_work(struct engine *engine) {
 static bool key_load(void *context, const char *name, struct bytes value) {
     struct preshared *preshared = preshared_of(context);
     (void)name;
-    if (preshared->count == PRESHARED_MAX) return false;
+    if (preshared->count == KEYS_MAX) return false;
     if (value.size == sizeof *preshared->keys) memcpy(&preshared->keys[preshared->count++], value.data, value.size);
     return true;
 }
@@ -190,12 +218,40 @@ static bool told_load(void *context, const char *name, struct bytes value) {
     return true;
 }
 
+/* The file decides which secret is in use, because it outlives the store. The row adds the former secrets. */
+static enum err agency_secret_load(struct engine *engine) {
+    struct preshared_key *key = key_find(engine, engine->agency_id);
+    uint8_t secret[PRESHARED_BYTES];
+    if (key)
+        memcpy(secret, key->keys[0], sizeof secret);
+    else if (preshared_of(engine)->count < KEYS_MAX)
+        random_bytes(&engine->random, secret, sizeof secret);
+    else
+        return ERR_FULL;
+    enum err err = agency_secret_get(secret, engine->settings.dir);
+    if (err != OK)
+        engine_notice(engine, AGENCY_SECRET_FILE " cannot be used (%s): copy it from a backup or another node, or remove it",
+                      err_text(err));
+    const bool changed = !key || sodium_memcmp(key->keys[0], secret, sizeof secret) != 0;
+    struct store_batch *batch = changed ? store_batch_new(engine->store) : NULL;
+    if (batch) {
+        if (!key) key = key_add(preshared_of(engine), engine->agency_id);
+        key_replace(key, bytes_of(secret, sizeof secret));
+        memset(key->told_as, 0, sizeof key->told_as);
+        key_keep(batch, key);
+        store_commit(engine->store, batch, 0);
+    }
+    secret_wipe(secret, sizeof secret);
+    return changed && !batch ? ERR_MEMORY : OK;
+}
+
 enum err preshared_load(struct engine *engine) {
     struct preshared *preshared = preshared_of(engine);
-    preshared->keys = secret_new(PRESHARED_MAX * sizeof *preshared->keys);
+    preshared->keys = secret_new(KEYS_MAX * sizeof *preshared->keys);
     if (!preshared->keys) return ERR_MEMORY;
     preshared->due = true;
     enum err err = store_meta_each(engine->store, KEYS, key_load, engine);
+    if (err == OK) err = agency_secret_load(engine);
     return err == OK ? store_meta_each(engine->store, TOLD, told_load, engine) : err;
 }
 

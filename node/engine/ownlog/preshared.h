@@ -1,6 +1,6 @@
 /* preshared: a key that two agencies exchanged out of band is mixed into the sealing of epochs between their nodes, in addition to
    X25519 and ML-KEM. Each node tells the other agency that it holds the key. Only then is the key used to seal to that node.
-   PROTOCOL.md 5.17
+   The key with the node's own agency is the agency's secret (node/identity/agency_secret.h). PROTOCOL.md 5.17
 
    Meta keys:
      "secret/preshared/AGENCY" (16 bytes of a partner's id): the partner's id (32 bytes), this node's id (16), the key in use (32;
@@ -46,6 +46,9 @@ void preshared_free(struct engine *engine);
 void preshared_work(struct engine *engine);
 statement_handler preshared_take;
 
+/* Does that node hold the key that is in use with its agency? True for this node itself. */
+bool preshared_held(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES],
+                    const uint8_t node_id[static NODE_ID_BYTES]);
 /* Mixes the pre-shared key into a reader's secret, if the reader's node holds the same key. */
 void preshared_mix(const struct engine *engine, struct epoch_reader *reader);
 /* Appends a count (1 byte) and the keys for this author's agency, in the format of FRAME_KEY_OPEN. */
@@ -54,7 +57,7 @@ void preshared_give(const struct engine *engine, const uint8_t agency_id[static 
 /* The key in use with this agency; null: there is none. */
 const uint8_t *preshared_with(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]);
 /* Replaces the key in use; an empty `wanted` leaves none in use. ERR_NOT_FOUND: `wanted` is empty and the agency had no key.
-   ERR_FULL, ERR_MEMORY, and the errors of statement_publish. */
+   ERR_DENIED: the agency's secret cannot be removed. ERR_FULL, ERR_MEMORY, and the errors of statement_publish. */
 enum err preshared_set(struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES], struct bytes wanted) MUST_USE;
 /* Returns the node's last announcement; null: it sent none. */
 struct preshared_told *preshared_told_by(const struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES]);

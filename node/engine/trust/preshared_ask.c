@@ -26,6 +26,7 @@ void preshared_matters(struct engine *engine, const struct matter_visitor *visit
         for (size_t k = 0; k < i; k++)
             first = first && !(memcmp(preshared->told[k].agency_id, told->agency_id, AGENCY_ID_BYTES) == 0 &&
                                differs(engine, &preshared->told[k]));
+        if (memcmp(told->agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0) continue;
         if (!first || !engine_agency(engine, told->agency_id) || !differs(engine, told)) continue;
         struct matter matter = {.tlp = TLP_AMBER_STRICT, .once = true};
         agency_fingerprint(fingerprint, told->agency_id);
@@ -53,7 +54,7 @@ enum err preshared_ask_list(struct engine *engine, struct client *client, const 
             nodes++;
             holding += told && preshared_same(engine, told, key);
         }
-        if (!key) continue;
+        if (!key || agency == gossip_agency(engine->gossip, 0)) continue;
         document_row(&rows, KEY("agency", engine_agency_name(engine, agency->id)), KEY("nodes", nodes), KEY("holding", holding));
     }
     reply(client, frame, KEY("preshared", &rows));
@@ -64,12 +65,14 @@ enum err preshared_ask_list(struct engine *engine, struct client *client, const 
 enum err preshared_ask_set(struct engine *engine, struct client *client, const struct frame *frame) {
     const struct ask_preshared *ask = frame->record;
     uint8_t id[AGENCY_ID_BYTES];
-    if (!engine_agency_of_name(engine, ask->agency, id) || memcmp(id, engine->agency_id, AGENCY_ID_BYTES) == 0)
+    if (!engine_agency_of_name(engine, ask->agency, id))
         return server_refuse(client, ERR_NOT_FOUND, "%.*s is not pinned here", (int)ask->agency.size,
                              (const char *)ask->agency.data);
     enum err err = ask->key.size == 0 || ask->key.size == PRESHARED_BYTES ? preshared_set(engine, id, ask->key) : ERR_RANGE;
     store_wait(engine->store); /* the file with the key may be deleted now */
     if (err == OK) return server_counts(client, frame->tag, NULL, 0);
     if (err == ERR_NOT_FOUND) return server_refuse(client, err, "there is no pre-shared key with this partner");
+    if (err == ERR_DENIED && ask->key.size == 0)
+        return server_refuse(client, err, "this agency's own secret cannot be removed; --create replaces it");
     return server_refuse(client, err, "the key was not taken: %s", err_text(err));
 }
