@@ -9,6 +9,7 @@
 #include "node/engine/ownlog/announced.h"
 #include "node/engine/ownlog/owed.h"
 #include "node/engine/recall/narrow.h"
+#include "node/store/keys.h"
 
 #include <stdlib.h>
 #include <stdio.h>
@@ -93,11 +94,11 @@ static void entries_store(struct engine *engine, const struct action *action) {
 
 /* Stores a chain that grew, or a rival chain that contradicts it. */
 static void chain(struct engine *engine, const struct action *action) {
-    char name[6 + 2 * CHAIN_NAME_BYTES + 1];
-    snprintf(name, sizeof name, "%s", action->kind == ACTION_SPLIT ? "rival/" : "chain/");
+    char name[STORE_META_KEY_BYTES_MAX + 1];
+    snprintf(name, sizeof name, "%s", action->kind == ACTION_SPLIT ? META_RIVAL_CHAIN : META_CHAIN);
     struct store_batch *batch = store_batch_new(engine->store);
     if (!batch) return;
-    hex_encode(name + 6, bytes_of(action->chain.agency_id, CHAIN_NAME_BYTES));
+    hex_encode(name + strlen(name), bytes_of(action->chain.agency_id, CHAIN_NAME_BYTES));
     store_batch_meta(batch, name, action->chain.chain);
     store_commit(engine->store, batch, 0);
     if (action->kind != ACTION_CHAIN) return;
@@ -112,11 +113,11 @@ static void chain(struct engine *engine, const struct action *action) {
 
 /* A fork proof is kept permanently, and is loaded with the log at every start. */
 static void fork_keep(struct engine *engine, const struct action *action) {
-    char name[5 + 2 * NODE_ID_BYTES + 1] = "fork/";
+    char name[STORE_META_KEY_BYTES_MAX + 1] = META_FORK;
     if (action->fork.own) publisher_stop(engine);
     struct store_batch *batch = action->fork.proof.size > 0 ? store_batch_new(engine->store) : NULL;
     if (!batch) return;
-    hex_encode(name + 5, bytes_of(action->fork.node_id, NODE_ID_BYTES));
+    hex_encode(name + strlen(name), bytes_of(action->fork.node_id, NODE_ID_BYTES));
     store_batch_meta(batch, name, action->fork.proof);
     store_commit(engine->store, batch, 0);
 }

@@ -21,6 +21,7 @@
 #include "node/engine/query/subscriptions.h"
 #include "node/engine/query/watch.h"
 #include "node/engine/recall/tombstones.h"
+#include "node/store/keys.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -40,7 +41,7 @@ static bool chain_take(void *context, const char *key, struct bytes value) {
     struct engine *engine = context;
     struct event event = {.kind = EVENT_TRUST};
     uint8_t id[CHAIN_NAME_BYTES];
-    if (!hex_decode(id, sizeof id, bytes_of_text(key + strlen("chain/")))) return true;
+    if (!hex_decode(id, sizeof id, bytes_of_text(key + strlen(META_CHAIN)))) return true;
     /* Load only the chains of agencies that are still pinned. */
     for (size_t i = 0; i < gossip_agency_count(engine->gossip); i++) {
         if (memcmp(gossip_agency(engine->gossip, i)->id, id, sizeof id) != 0) continue;
@@ -58,7 +59,7 @@ static bool chain_take(void *context, const char *key, struct bytes value) {
 static bool audience_take(void *context, const char *key, struct bytes value) {
     struct engine *engine = context;
     struct event event = {.kind = EVENT_AUDIENCE};
-    event.audience.epoch_seq = strtoull(key + strlen("secret/audience/"), NULL, 16);
+    event.audience.epoch_seq = strtoull(key + strlen(META_AUDIENCE), NULL, 16);
     event.audience.readers = value;
     engine_must_step(engine, &event);
     return true;
@@ -74,7 +75,7 @@ static enum err genesis_take(struct engine *engine, const struct card *own) {
         if (!batch) return ERR_MEMORY;
         store_batch_entry(batch, entry, true);
         hex_encode(hex, bytes_of(engine->node_id, NODE_ID_BYTES));
-        snprintf(name, sizeof name, "prekey/%s", hex);
+        snprintf(name, sizeof name, META_PREKEY "%s", hex);
         store_batch_meta(batch, name, entry->body);
         store_commit(engine->store, batch, 0);
         store_wait(engine->store);
@@ -101,19 +102,19 @@ static bool position_unmarked(const struct engine *engine) {
 /* A directory with a new key has a new log. The readers stored for the old log's epochs do not apply to the new log. */
 static enum err own_node_check(struct engine *engine) {
     struct buf before = {0};
-    enum err err = store_meta(engine->store, "own-node", &before);
+    enum err err = store_meta(engine->store, META_OWN_NODE, &before);
     if (err == OK && bytes_equal(bytes_of_buf(&before), bytes_of(engine->node_id, NODE_ID_BYTES)) && !position_unmarked(engine))
         goto out;
     bool another = err == OK && !bytes_equal(bytes_of_buf(&before), bytes_of(engine->node_id, NODE_ID_BYTES));
     if (another && before.size == NODE_ID_BYTES) err = forked_keep(engine, before.data);
     if (another && err != OK) goto out;
-    if (another) err = store_meta_each(engine->store, "secret/audience/", audience_drop, engine->store);
+    if (another) err = store_meta_each(engine->store, META_AUDIENCE, audience_drop, engine->store);
     if (err != OK && err != ERR_NOT_FOUND) goto out;
     struct store_batch *batch = store_batch_new(engine->store);
     err = batch ? OK : ERR_MEMORY;
     if (err != OK) goto out;
     if (another || position_unmarked(engine)) tombstones_anew(engine, batch);
-    store_batch_meta(batch, "own-node", bytes_of(engine->node_id, NODE_ID_BYTES));
+    store_batch_meta(batch, META_OWN_NODE, bytes_of(engine->node_id, NODE_ID_BYTES));
     store_commit(engine->store, batch, 0);
     store_wait(engine->store);
 out:
@@ -134,15 +135,15 @@ static enum err core_open(struct engine *engine, const struct card *own) {
     if (err == OK) err = preshared_load(engine);
     if (err != OK) return err;
     trust_load_all(engine);
-    err = store_meta_each(engine->store, "chain/", chain_take, engine);
-    if (err == OK) err = store_meta_each(engine->store, "rival/", chain_take, engine);
+    err = store_meta_each(engine->store, META_CHAIN, chain_take, engine);
+    if (err == OK) err = store_meta_each(engine->store, META_RIVAL_CHAIN, chain_take, engine);
     buf_clear(&engine->scratch_entry);
     if (err == OK && store_entry(engine->store, engine->node_id, 1, &engine->scratch_entry, &known) == ERR_NOT_FOUND)
         err = genesis_take(engine, own);
     if (err == OK) err = logs_load_all(engine);
     if (err == OK) own_card_complete(engine);
     if (err == OK) err = own_node_check(engine);
-    if (err == OK) err = store_meta_each(engine->store, "secret/audience/", audience_take, engine);
+    if (err == OK) err = store_meta_each(engine->store, META_AUDIENCE, audience_take, engine);
     return err;
 }
 

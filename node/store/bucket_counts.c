@@ -1,5 +1,7 @@
 #include "node/store/bucket_counts.h"
 
+#include "node/store/keys.h"
+
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -7,12 +9,12 @@
 #define NAME_BYTES 32
 
 static struct bytes name_of(char out[static NAME_BYTES], uint32_t number) {
-    snprintf(out, NAME_BYTES, BUCKET_COUNTS_NAME "%lu", (unsigned long)number);
+    snprintf(out, NAME_BYTES, META_BUCKET_PAGES "%lu", (unsigned long)number);
     return bytes_of_text(out);
 }
 
 enum err bucket_counts_load(struct bucket_counts *counts, struct rocks *rocks) {
-    struct bytes prefix = bytes_of_text(BUCKET_COUNTS_NAME), key, value;
+    struct bytes prefix = bytes_of_text(META_BUCKET_PAGES), key, value;
     struct rocks_range range;
     *counts = (struct bucket_counts){0};
     rocks_range_begin(&range, rocks, ROCKS_META, prefix, prefix);

@@ -5,8 +5,7 @@
 
 #include "node/store/rocks.h"
 
-#define BUCKET_COUNTS_MAX  512 /* ten years ahead need 122; a bucket that does not fit keeps its key */
-#define BUCKET_COUNTS_NAME "store/bucket/"
+#define BUCKET_COUNTS_MAX 512 /* ten years ahead need 122; a bucket that does not fit keeps its key */
 
 struct bucket_count {
     uint32_t number;

@@ -1,6 +1,7 @@
 #include "node/store/buckets.h"
 
 #include "crypto/secret.h"
+#include "node/store/keys.h"
 
 #include <sodium.h>
 #include <stdio.h>
@@ -55,7 +56,7 @@ uint32_t buckets_number(uint64_t expires_ms, uint64_t arrived_ms) {
 }
 
 static struct bytes name_of(char out[static NAME_BYTES], uint32_t number) {
-    snprintf(out, NAME_BYTES, BUCKETS_NAME "%lu", (unsigned long)number);
+    snprintf(out, NAME_BYTES, META_BUCKET_KEY "%lu", (unsigned long)number);
     return bytes_of_text(out);
 }
 

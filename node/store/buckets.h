@@ -7,7 +7,6 @@
 
 #define BUCKETS_KEY_BYTES 32
 #define BUCKETS_HELD_MAX  256 /* keys in memory at once; others are read again */
-#define BUCKETS_NAME      "secret/bucket/"
 
 /* Buckets whose key a batch carries, because none that carried it was durable yet. */
 #define BUCKETS_CARRIED_MAX 8

@@ -1,12 +1,13 @@
 #include "node/store/index_file.h"
 
+#include "node/store/keys.h"
+
 #include <stdio.h>
 #include <string.h>
 #include <unistd.h>
 
 #define FILE_NAME       "terms.ingest"
 #define FILE_PATH_BYTES 4200
-#define MARK_KEY        "store/mark"
 #define MARK_BYTES      40
 
 static void file_path(char out[static FILE_PATH_BYTES], const char *path) { snprintf(out, FILE_PATH_BYTES, "%s/" FILE_NAME, path); }
@@ -69,8 +70,8 @@ enum err index_mark_write(struct rocks *rocks, const struct index_mark *mark, bo
     put_be64(record + 8, mark->lengths.ipv4);
     for (size_t i = 0; i < 3; i++) put_be64(record + 16 + 8 * i, mark->lengths.ipv6[i]);
     char *error = NULL;
-    rocksdb_put_cf(rocks->db, rocks->write, rocks->families[ROCKS_META], MARK_KEY, sizeof MARK_KEY - 1, (const char *)record,
-                   sizeof record, &error);
+    rocksdb_put_cf(rocks->db, rocks->write, rocks->families[ROCKS_META], META_INDEX_MARK, sizeof META_INDEX_MARK - 1,
+                   (const char *)record, sizeof record, &error);
     if (error == NULL && sync) rocksdb_flush_wal(rocks->db, 1, &error);
     return rocks_err(error, why);
 }
@@ -79,7 +80,7 @@ enum err index_mark_read(struct rocks *rocks, struct index_mark *out) {
     memset(out, 0, sizeof *out);
     rocksdb_pinnableslice_t *slice;
     struct bytes value;
-    enum err error = rocks_get(rocks, ROCKS_META, bytes_of_text(MARK_KEY), &slice, &value);
+    enum err error = rocks_get(rocks, ROCKS_META, bytes_of_text(META_INDEX_MARK), &slice, &value);
     if (error == ERR_NOT_FOUND) return OK;
     if (error != OK) return error;
     struct cursor cursor = cursor_of(value);

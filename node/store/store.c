@@ -5,6 +5,7 @@
 #include "node/formats/stix/refers.h"
 #include "node/formats/values/sought.h"
 #include "node/store/waltail.h"
+#include "node/store/keys.h"
 
 #include <dirent.h>
 #include <errno.h>
@@ -21,8 +22,6 @@
 
 #define CACHE_BYTES_MIN (8ULL * 1024 * 1024)
 #define LOCK_NAME       "store.lock"
-#define KEY_IDENTITY    "store/identity"
-#define KEY_COUNTS      "store/counts"
 #define FORMAT          2
 #define IDENTITY_BYTES  (1 + 16 + KEYRING_CHECK_BYTES) /* format, instance, check */
 #define COUNTS_BYTES    48
@@ -69,7 +68,7 @@ enum err store_totals_put(struct store *store, rocksdb_writebatch_t *batch) {
     const uint64_t values[] = {totals->cursor_next, totals->items,         totals->pages,
                                totals->payloads,    totals->payload_bytes, totals->entries};
     for (size_t i = 0; i < sizeof values / sizeof *values; i++) put_be64(record + 8 * i, values[i]);
-    rocksdb_writebatch_put_cf(batch, store->rocks.families[ROCKS_META], KEY_COUNTS, sizeof KEY_COUNTS - 1, (const char *)record,
+    rocksdb_writebatch_put_cf(batch, store->rocks.families[ROCKS_META], META_COUNTS, sizeof META_COUNTS - 1, (const char *)record,
                               sizeof record);
     return OK;
 }
@@ -81,7 +80,7 @@ static enum err totals_read(struct store *store) {
     uint64_t end;
     enum err error = pages_end(store->pages, &end);
     if (error != OK) return error;
-    error = rocks_get(&store->rocks, ROCKS_META, bytes_of_text(KEY_COUNTS), &slice, &value);
+    error = rocks_get(&store->rocks, ROCKS_META, bytes_of_text(META_COUNTS), &slice, &value);
     if (error == ERR_NOT_FOUND && end == 0) return OK;
     if (error != OK) return error == ERR_NOT_FOUND ? ERR_CORRUPT : error;
     struct cursor cursor = cursor_of(value);
@@ -111,7 +110,7 @@ static enum err identity_make(struct store *store, const uint8_t *store_key, cha
     memcpy(record + 1, store->instance, sizeof store->instance);
     memcpy(record + 17, store->vault->check, KEYRING_CHECK_BYTES);
     char *error = NULL;
-    rocksdb_put_cf(store->rocks.db, store->rocks.write, store->rocks.families[ROCKS_META], KEY_IDENTITY, sizeof KEY_IDENTITY - 1,
+    rocksdb_put_cf(store->rocks.db, store->rocks.write, store->rocks.families[ROCKS_META], META_IDENTITY, sizeof META_IDENTITY - 1,
                    (const char *)record, sizeof record, &error);
     if (error == NULL) rocksdb_flush_wal(store->rocks.db, 1, &error);
     return rocks_err(error, why);
@@ -121,7 +120,7 @@ static enum err identity_make(struct store *store, const uint8_t *store_key, cha
 static enum err identity_open(struct store *store, const uint8_t *store_key, char *why) {
     rocksdb_pinnableslice_t *slice;
     struct bytes value;
-    enum err error = rocks_get(&store->rocks, ROCKS_META, bytes_of_text(KEY_IDENTITY), &slice, &value);
+    enum err error = rocks_get(&store->rocks, ROCKS_META, bytes_of_text(META_IDENTITY), &slice, &value);
     if (error == ERR_NOT_FOUND) {
         if (family_empty(store, ROCKS_ENTRIES) && family_empty(store, ROCKS_PAGES)) return identity_make(store, store_key, why);
         snprintf(why, ROCKS_WHY_BYTES, "the store's identity record is missing");

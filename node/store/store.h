@@ -2,12 +2,8 @@
 
    The type is opaque because it owns a committer thread, which syncs batches in groups.
 
-   Column families: entries (node id 16, seq 8 -> u8 flags, entry bytes, tag 8), payloads (node id, seq -> bytes, tag 8), places
-   (node id, seq -> u32 payload size, key 32), pages (last cursor 8 -> head in clear, packed frame sealed under its bucket's key),
-   index (keyed hash 8, cursor 8 -> nothing), blocks (node id, seq -> first cursor 8, items 4), due (time, kind, subject ->
-   nothing), meta (text key -> bytes; keys beginning "store/", "secret/bucket/", "ledger/", "ledger-end/" and "secret/ledger/" are
-   the store's own). Each payload is encrypted with its own key, which is stored in places. That family is small and soon rewritten,
-   so a payload is gone when its key is.
+   keys.h lists what is kept under which key. Each payload is encrypted with its own key, which is stored in the column family
+   "places". That family is small and soon rewritten, so a payload is gone when its key is.
 
    A cursor numbers an item in arrival order and only grows; a page holds the items of one frame, with consecutive cursors.
 
@@ -71,7 +67,7 @@ void store_batch_payload(struct store_batch *batch, const uint8_t node_id[static
 void store_batch_payload_delete(struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq);
 /* Every entry and payload of a log from `seq` on that was committed: nothing of that log may be under way (store_wait). Pages stay. */
 enum err store_batch_truncate(struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq) MUST_USE;
-/* Keys have 1 to STORE_META_KEY_BYTES_MAX bytes. Values are sealed when the key starts with "secret/". */
+/* Keys come from keys.h and have 1 to STORE_META_KEY_BYTES_MAX bytes. Values are sealed when the key starts with META_SEALED. */
 void store_batch_meta(struct store_batch *batch, const char *key, struct bytes value);
 void store_batch_meta_delete(struct store_batch *batch, const char *key);
 

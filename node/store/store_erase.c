@@ -4,6 +4,7 @@
 
 #include "crypto/layout.h"
 #include "crypto/secret.h"
+#include "node/store/keys.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -127,7 +128,7 @@ void store_batch_buckets_end(struct store_batch *batch, uint64_t now_ms) {
     uint32_t number;
     while (bucket_counts_over(&store->bucket_counts, &store->rocks, batch->commit.batch, bucket_first(now_ms), &number)) {
         char name[STORE_META_KEY_BYTES_MAX];
-        snprintf(name, sizeof name, BUCKETS_NAME "%lu", (unsigned long)number);
+        snprintf(name, sizeof name, META_BUCKET_KEY "%lu", (unsigned long)number);
         store_batch_erase_meta(batch, name);
         pages_bucket_end(store->pages, number);
     }

@@ -3,17 +3,15 @@
 #include "node/store/store_private.h"
 
 #include "crypto/secret.h"
+#include "node/store/keys.h"
 
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#define ROW_PREFIX     "ledger/"
-#define DETAILS_PREFIX "secret/ledger/"
-#define END_PREFIX     "ledger-end/"
-#define NAME_BYTES     40
-#define WALK_ROWS      1024 /* between two beginnings: behind damage a walk goes on with the next run */
+#define NAME_BYTES 40
+#define WALK_ROWS  1024 /* between two beginnings: behind damage a walk goes on with the next run */
 
 static struct bytes name_of(char out[static NAME_BYTES], const char *prefix, uint64_t number) {
     snprintf(out, NAME_BYTES, "%s%016" PRIx64, prefix, number);
@@ -67,8 +65,9 @@ static void row_put(struct store_batch *batch, const struct store_disclosure_row
     buf_put_raw(&plain, waiting->salt, sizeof waiting->salt);
     buf_put(&plain, bytes_of_buf(&waiting->details));
     if (plain.failed) store_batch_failed(batch, buf_result(&plain));
-    store_batch_put(batch, ROCKS_META, name_of(name, ROW_PREFIX, row.number), bytes_of(bytes, sizeof bytes), bytes_of(NULL, 0));
-    (void)name_of(name, DETAILS_PREFIX, row.number);
+    store_batch_put(batch, ROCKS_META, name_of(name, META_LEDGER_ROW, row.number), bytes_of(bytes, sizeof bytes),
+                    bytes_of(NULL, 0));
+    (void)name_of(name, META_LEDGER_DETAILS, row.number);
     store_batch_meta(batch, name, bytes_of_buf(&plain));
     if (plain.data != NULL) secret_wipe(plain.data, plain.capacity);
     buf_free(&plain);
@@ -81,7 +80,7 @@ void store_ledger_commit(struct store_batch *batch) {
 
 void store_batch_disclosure_erase(struct store_batch *batch, uint64_t number) {
     char name[NAME_BYTES];
-    (void)name_of(name, DETAILS_PREFIX, number);
+    (void)name_of(name, META_LEDGER_DETAILS, number);
     store_batch_erase_meta(batch, name);
 }
 
@@ -97,7 +96,7 @@ void store_batch_disclosure_unsalt(struct store_batch *batch, uint64_t number) {
         buf_put_raw(&plain, zeros, sizeof zeros);
         buf_put(&plain, bytes_of_buf(&record.details));
         error = buf_result(&plain);
-        (void)name_of(name, DETAILS_PREFIX, number);
+        (void)name_of(name, META_LEDGER_DETAILS, number);
         if (error == OK) store_batch_meta(batch, name, bytes_of_buf(&plain));
     }
     if (error != OK) store_batch_failed(batch, error);
@@ -108,7 +107,7 @@ void store_batch_disclosure_head(struct store_batch *batch, const struct disclos
     uint8_t bytes[DISCLOSURE_HEAD_BYTES];
     char name[NAME_BYTES];
     disclosure_head_write(bytes, head);
-    (void)name_of(name, END_PREFIX, head->number);
+    (void)name_of(name, META_LEDGER_END, head->number);
     store_batch_meta(batch, name, bytes_of(bytes, sizeof bytes));
 }
 
@@ -120,11 +119,11 @@ enum err store_ledger_open(struct store *store) {
         rocksdb_create_iterator_cf(store->rocks.db, store->rocks.read, store->rocks.families[ROCKS_META]);
     char last[NAME_BYTES];
     char *said = NULL;
-    size_t key_size = 0, size = 0, prefix = sizeof ROW_PREFIX - 1;
-    struct bytes name = name_of(last, ROW_PREFIX, UINT64_MAX);
+    size_t key_size = 0, size = 0, prefix = sizeof META_LEDGER_ROW - 1;
+    struct bytes name = name_of(last, META_LEDGER_ROW, UINT64_MAX);
     rocksdb_iter_seek_for_prev(iterator, last, name.size);
     const char *key = rocksdb_iter_valid(iterator) ? rocksdb_iter_key(iterator, &key_size) : NULL;
-    if (key != NULL && key_size == name.size && memcmp(key, ROW_PREFIX, prefix) == 0) {
+    if (key != NULL && key_size == name.size && memcmp(key, META_LEDGER_ROW, prefix) == 0) {
         const char *row = rocksdb_iter_value(iterator, &size);
         char digits[17] = "";
         memcpy(digits, key + prefix, 16);
@@ -163,11 +162,11 @@ enum err store_disclosure(struct store *store, uint64_t number, struct disclosur
     char name[NAME_BYTES];
     struct buf value = {0};
     buf_clear(&out->details);
-    (void)name_of(name, ROW_PREFIX, number);
+    (void)name_of(name, META_LEDGER_ROW, number);
     enum err error = state_of(store_meta(store, name, &value), &out->row_state);
     if (error == OK && out->row_state == DISCLOSURE_GOOD) row_take(out, bytes_of_buf(&value));
     buf_clear(&value);
-    (void)name_of(name, DETAILS_PREFIX, number);
+    (void)name_of(name, META_LEDGER_DETAILS, number);
     if (error == OK) error = state_of(store_meta(store, name, &value), &out->details_state);
     if (error == OK && out->details_state == DISCLOSURE_GOOD) details_split(out, bytes_of_buf(&value));
     if (value.data != NULL) secret_wipe(value.data, value.capacity);
@@ -223,8 +222,8 @@ enum err store_disclosures(struct store *store, uint64_t from, uint64_t until, s
     bool going = true;
     while (going && error == OK && from <= until) {
         uint64_t end = until - from >= WALK_ROWS ? from + WALK_ROWS : until + 1;
-        side_begin(store, &sides[0], ROW_PREFIX, from);
-        side_begin(store, &sides[1], DETAILS_PREFIX, from);
+        side_begin(store, &sides[0], META_LEDGER_ROW, from);
+        side_begin(store, &sides[1], META_LEDGER_DETAILS, from);
         for (; going && error == OK && from < end; from++) {
             error = side_read(store, sides, from, &record);
             if (error == OK) going = visit(context, from, &record);
@@ -249,7 +248,7 @@ struct heads_walk {
 static bool head_visit(void *context, const char *key, struct bytes value) {
     const struct heads_walk *walk = context;
     struct disclosure_head head;
-    uint64_t number = strtoull(key + sizeof END_PREFIX - 1, NULL, 16);
+    uint64_t number = strtoull(key + sizeof META_LEDGER_END - 1, NULL, 16);
     if (number < walk->from) return true;
     if (disclosure_head_read(&head, value) != OK || head.number != number) head.number = 0;
     return walk->visit(walk->context, &head);
@@ -258,7 +257,7 @@ static bool head_visit(void *context, const char *key, struct bytes value) {
 enum err store_disclosure_heads(struct store *store, uint64_t number, store_visit_head *visit, void *context) {
     struct heads_walk walk = {visit, context, number};
     const struct disclosure_head damaged = {0};
-    enum err error = store_meta_each(store, END_PREFIX, head_visit, &walk);
+    enum err error = store_meta_each(store, META_LEDGER_END, head_visit, &walk);
     /* The heads after the damage cannot be reached; the rows may still be intact. */
     if (error == ERR_CORRUPT) (void)visit(context, &damaged);
     return error == ERR_CORRUPT ? OK : error;

@@ -12,8 +12,7 @@
 #define STORE_RECORD_KEY_BYTES 24 /* node id, seq: of entries, payloads and places */
 #define STORE_PLACE_BYTES      36 /* payload size 4, the key that it is locked with 32 */
 #define STORE_DUE_KEY_BYTES    33 /* time 8, kind 1, node 16, number 8 */
-#define STORE_SECRET_PREFIX    "secret/"
-#define STORE_ENTRY_VERIFIED   1 /* flag in front of an entry's bytes */
+#define STORE_ENTRY_VERIFIED   1  /* flag in front of an entry's bytes */
 
 /* The record "store/counts" in meta: the totals after the commit that writes it and all earlier commits. */
 struct store_totals {

@@ -2,6 +2,7 @@
 #include "node/store/store_private.h"
 
 #include "crypto/secret.h"
+#include "node/store/keys.h"
 
 #include <sodium.h>
 #include <stdlib.h>
@@ -186,8 +187,8 @@ enum err store_payloads(struct store *store, const uint8_t node_id[static NODE_I
 }
 
 static bool is_secret(struct bytes key) {
-    size_t size = sizeof STORE_SECRET_PREFIX - 1;
-    return key.size >= size && memcmp(key.data, STORE_SECRET_PREFIX, size) == 0;
+    size_t size = sizeof META_SEALED - 1;
+    return key.size >= size && memcmp(key.data, META_SEALED, size) == 0;
 }
 
 static enum err meta_open(const struct store *store, struct bytes key, struct bytes value, struct buf *out) {

@@ -2,6 +2,7 @@
 #include "node/store/store_private.h"
 
 #include "crypto/secret.h"
+#include "node/store/keys.h"
 
 #include <assert.h>
 #include <stdlib.h>
@@ -142,7 +143,7 @@ static bool meta_key_good(struct store_batch *batch, struct bytes key) {
 void store_batch_meta(struct store_batch *batch, const char *key, struct bytes value) {
     struct bytes name = bytes_of_text(key);
     if (!meta_key_good(batch, name)) return;
-    if (strncmp(key, STORE_SECRET_PREFIX, sizeof STORE_SECRET_PREFIX - 1) != 0) {
+    if (strncmp(key, META_SEALED, sizeof META_SEALED - 1) != 0) {
         store_batch_put(batch, ROCKS_META, name, value, bytes_of(NULL, 0));
         return;
     }

@@ -22,6 +22,7 @@
 #include "node/identity/agency_secret.h"
 #include "node/identity/trust_files.h"
 #include "node/store/keyring.h"
+#include "node/store/keys.h"
 
 #include <dirent.h>
 #include <sodium.h>
@@ -120,7 +121,7 @@ static void store_path(char out[static 4096], const struct unlock *unlock) { snp
 
 static void buckets_read(struct unlock *unlock) {
     struct rocks_range range;
-    struct bytes key, value, prefix = bytes_of_text(BUCKETS_NAME);
+    struct bytes key, value, prefix = bytes_of_text(META_BUCKET_KEY);
     rocks_range_begin(&range, &unlock->rocks, ROCKS_META, prefix, prefix);
     while (rocks_range_next(&range, &key, &value) && unlock->bucket_count < BUCKETS_MAX) {
         struct buf plain = {0};

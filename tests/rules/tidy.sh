@@ -91,6 +91,10 @@ else
     skip "folders use folders below them only" "not built"
 fi
 
+# --- the store's keys stand in one table -------------------------------------------------------------------------------------
+files 'node/engine/*.[ch]' 'node/store/*.[ch]' | xargs /usr/bin/python3 -B tests/rules/store_keys.py >"$found" 2>&1
+verdict "keys of the store stand in node/store/keys.h only"
+
 # --- planted bugs (make mutants, policy-mutants, engine-mutants) ------------------------------------------------------------
 for script in tests/mutants/sim_mutants.py tests/mutants/policy_mutants.py tests/mutants/engine_mutants.py; do
     /usr/bin/python3 -B "$script" --texts 2>&1 | sed "s,\$,   ($script: give it the text that stands there now),"

@@ -7,6 +7,7 @@
 #include "node/engine/ownlog/announced.h"
 #include "node/engine/ownlog/prekeys.h"
 #include "node/engine/ownlog/epochs.h"
+#include "node/store/keys.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -119,14 +120,14 @@ static void test_recalled_stays_closed(void **state) {
     world_run(world, MINUTE);
     world_publish(world, A, "wrong.example", "amber", "b");
     world_run(world, MINUTE);
-    assert_int_equal(store_meta_each(store, EPOCHS_OURS_PREFIX "/", secret_find, &held), OK);
+    assert_int_equal(store_meta_each(store, META_EPOCH, secret_find, &held), OK);
     assert_true(held.found);
     world_must(world, A, "recall %s --reason 'a mistake'", world_id(world, A, "wrong.example"));
     days(world, 9);
     for (int i = 0; i < 20 && held.found; i++) {
         held.found = false;
         world_run(world, MINUTE);
-        assert_int_equal(store_meta_each(store, EPOCHS_OURS_PREFIX "/", secret_same, &held), OK);
+        assert_int_equal(store_meta_each(store, META_EPOCH, secret_same, &held), OK);
     }
     assert_false(held.found);
     world_close(world);

@@ -11,6 +11,7 @@
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/ledger/ledger.h"
 #include "node/engine/recall/recalls.h"
+#include "node/store/keys.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -20,7 +21,6 @@
 #define RECEIPTS_MAX    200 /* per recall */
 #define ROWS_LOOKED_MAX 512 /* ledger rows read in one step */
 #define ROWS_MAX        100
-#define RECALLED_PREFIX "secret/recalled/"
 
 /* --- groups --- */
 
@@ -105,7 +105,7 @@ static void receipt_put(void *context, uint64_t block, const uint8_t *node_id, c
 static void recalls_put(struct engine *engine, struct buf *out) {
     struct recalls_found *found = calloc(1, sizeof *found);
     pack_write_str(out, bytes_of_text("recalls"));
-    if (found && store_meta_each(engine->store, RECALLED_PREFIX, recalled_take, found) != OK) found->count = 0;
+    if (found && store_meta_each(engine->store, META_RECALLED, recalled_take, found) != OK) found->count = 0;
     pack_write_array(out, (uint32_t)(found ? found->count : 0));
     for (size_t i = 0; found && i < found->count; i++) {
         const struct recalled_block *recalled = &found->rows[i];

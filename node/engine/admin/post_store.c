@@ -5,6 +5,7 @@
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/ledger/ledger.h"
+#include "node/store/keys.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -18,13 +19,12 @@ struct kept_post {
 SCHEMA_FOR(kept_post);
 LAYOUT(kept_post, U64(asked_ms), BIN8(who), REST(document));
 
-#define PREFIX    "secret/post/"
-#define KEY_BYTES (sizeof PREFIX + UUID_CHARS)
+#define KEY_BYTES (sizeof META_POST_STATUS + UUID_CHARS)
 /* Limit on the erased subjects kept for posts in progress. Beyond it, those posts report no individual objects. */
 #define ERASED_BYTES_MAX (1024 * 1024)
 #define AHEAD_MS         (24ull * 3600 * 1000) /* documents expire even if the clock was set back */
 
-static void key_of(char out[static KEY_BYTES], const char *id) { snprintf(out, KEY_BYTES, PREFIX "%s", id); }
+static void key_of(char out[static KEY_BYTES], const char *id) { snprintf(out, KEY_BYTES, META_POST_STATUS "%s", id); }
 
 static struct post_store_row *row_of(struct post_store *kept, const char *id) {
     for (size_t i = 0; i < kept->count; i++)
@@ -51,7 +51,7 @@ static struct post_store_row *row_place(struct post_store *kept, const char *id,
 
 static bool row_load(void *context, const char *key, struct bytes value) {
     struct post_store *kept = context;
-    const char *id = key + sizeof PREFIX - 1;
+    const char *id = key + sizeof META_POST_STATUS - 1;
     struct kept_post post;
     if (!kept_post_read(&post, value) || !uuid_valid(bytes_of_text(id))) return true;
     struct post_store_row *row = row_place(kept, id, value.size);
@@ -59,7 +59,9 @@ static bool row_load(void *context, const char *key, struct bytes value) {
     return row != NULL;
 }
 
-enum err post_store_load(struct engine *engine) { return store_meta_each(engine->store, PREFIX, row_load, post_store_of(engine)); }
+enum err post_store_load(struct engine *engine) {
+    return store_meta_each(engine->store, META_POST_STATUS, row_load, post_store_of(engine));
+}
 
 void post_store_free(struct engine *engine) {
     free(post_store_of(engine)->rows);
@@ -165,7 +167,7 @@ enum err post_store_erase(struct engine *engine, struct store_batch *batch, cons
         }
         if (err == ERR_NOT_FOUND) err = OK;
     }
-    store_batch_erase_between(batch, PREFIX, PREFIX "~"); /* also covers documents that have already expired */
+    store_batch_erase_between(batch, META_POST_STATUS, META_POST_STATUS "~"); /* also covers documents that have already expired */
     buf_free(&value), buf_free(&changed);
     return err;
 }

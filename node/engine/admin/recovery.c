@@ -6,13 +6,13 @@
 #include "node/engine/publish/outbox.h"
 #include "node/engine/ingest/lost_epochs.h"
 #include "node/engine/recall/recalls.h"
+#include "node/store/keys.h"
 
 #include <stdio.h>
 #include <string.h>
 #include <unistd.h>
 
 /* "replay/NODE": the head, in the backup, of the log of each other node of this agency, including the lost node. */
-#define END_PREFIX     "replay/"
 #define MARK_BYTES_MAX 4096
 #define PLACED_MAX     4096 /* blocks after the backup that replace an older block */
 
@@ -24,7 +24,7 @@
 static void end_name(char out[static STORE_META_KEY_BYTES_MAX + 1], const uint8_t *node_id) {
     char hex[2 * NODE_ID_BYTES + 1];
     hex_encode(hex, bytes_of(node_id, NODE_ID_BYTES));
-    snprintf(out, STORE_META_KEY_BYTES_MAX + 1, END_PREFIX "%s", hex);
+    snprintf(out, STORE_META_KEY_BYTES_MAX + 1, META_REPLAY "%s", hex);
 }
 
 /* Runs before any peer's message arrives. Heads recorded by an earlier start are kept. */

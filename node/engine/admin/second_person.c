@@ -8,11 +8,11 @@
 #include "node/base/moment.h"
 #include "gossip/statements/agreement.h"
 #include "node/engine/ledger/ledger.h"
+#include "node/store/keys.h"
 
 #include <stdio.h>
 #include <string.h>
 
-#define PREFIX     "secret/act/"
 #define WAITING_MS (WAITING_ACT_DAYS * 24ull * 3600 * 1000)
 #define ID_PREFIX  "signature-act-"
 
@@ -59,13 +59,13 @@ static enum err act_keep(struct engine *engine, const struct waiting_act *act, c
     struct buf value = {0};
     struct counting counting = {.batch = store_batch_new(engine->store), .now_ms = act->at_ms};
     if (!counting.batch) return ERR_MEMORY;
-    enum err err = store_meta_each(engine->store, PREFIX, count_one, &counting);
+    enum err err = store_meta_each(engine->store, META_PENDING_ACT, count_one, &counting);
     if (err == OK && counting.count >= WAITING_ACTS_MAX) err = ERR_FULL;
     if (err == OK) err = waiting_act_write(&value, act);
     if (err == OK) {
         random_bytes(&engine->random, random, sizeof random);
         hex_encode(number, bytes_of(random, sizeof random));
-        snprintf(key, sizeof key, PREFIX "%s", number);
+        snprintf(key, sizeof key, META_PENDING_ACT "%s", number);
         store_batch_meta(counting.batch, key, bytes_of_buf(&value));
         store_commit(engine->store, counting.batch, 0);
         store_wait(engine->store);
@@ -183,7 +183,7 @@ enum err second_person_confirms(struct engine *engine, struct client *client, co
     const bool refuses = bytes_equal_text(ask->verb, "refuse"), looks = bytes_equal_text(ask->verb, "act");
     const size_t begin = strlen(ID_PREFIX);
     const bool named = id.size == begin + 16 && memcmp(id.data, ID_PREFIX, begin) == 0;
-    snprintf(key, sizeof key, PREFIX "%.*s", named ? 16 : 0, named ? (const char *)id.data + begin : "");
+    snprintf(key, sizeof key, META_PENDING_ACT "%.*s", named ? 16 : 0, named ? (const char *)id.data + begin : "");
     bool found = named && store_meta(engine->store, key, kept) == OK && waiting_act_read(out, bytes_of_buf(kept));
     if (!found || over(out, engine_wall_ms(engine)))
         return server_refuse(client, ERR_NOT_FOUND,
@@ -242,7 +242,7 @@ static bool matter_tell(void *context, const char *key, struct bytes value) {
     }
     matter.since_ms = act.at_ms;
     matter.deadline_ms = act.at_ms + WAITING_MS;
-    matter_id(&matter, MATTER_SIGNATURE, "act-%s", key + strlen(PREFIX));
+    matter_id(&matter, MATTER_SIGNATURE, "act-%s", key + strlen(META_PENDING_ACT));
     matter_cause(&matter, "%s asks for \"%s%s%s\", which needs a second person", act.by, act.name, act.about[0] ? " " : "",
                  act.about);
     matter_command(&matter, "comity matter confirm %s", matter.id);
@@ -252,6 +252,6 @@ static bool matter_tell(void *context, const char *key, struct bytes value) {
 
 void second_person_matters(struct engine *engine, const struct matter_visitor *visitor) {
     struct matter_visitor copy = *visitor;
-    enum err err = store_meta_each(engine->store, PREFIX, matter_tell, &copy);
+    enum err err = store_meta_each(engine->store, META_PENDING_ACT, matter_tell, &copy);
     if (err != OK) log_debug("acts that wait for a second person cannot be read: %s", err_text(err));
 }

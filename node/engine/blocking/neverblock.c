@@ -9,13 +9,13 @@
 #include "node/neverblock/shipped.h"
 #include "node/base/dir.h"
 #include "node/engine/recall/recalls.h"
+#include "node/store/keys.h"
 
 #include <stdio.h>
 #include <sys/stat.h>
 
 #define EVERY_MS     1000
 #define KEEP_MS      (24ull * 3600 * 1000) /* interval at which partners' last-seen times are written to disk */
-#define PARTNERS_KEY "neverblock-partners"
 #define WHY_MAX      16
 #define LOOK_UPS_MAX 256 /* index look-ups to check whether a change affects any stored value */
 
@@ -208,7 +208,7 @@ static void partners_keep(struct engine *engine, uint64_t now_ms) {
     struct store_batch *batch = store_batch_new(engine->store);
     partners_write(&value, &neverblock_of(engine)->partners);
     if (batch && !value.failed) {
-        store_batch_meta(batch, PARTNERS_KEY, bytes_of_buf(&value));
+        store_batch_meta(batch, META_PARTNER_ADDRESSES, bytes_of_buf(&value));
         store_commit(engine->store, batch, 0);
         neverblock_of(engine)->kept_ms = now_ms;
     } else if (batch) {
@@ -242,7 +242,8 @@ static void open_kept(struct engine *engine) {
     struct neverblock *neverblock = neverblock_of(engine);
     struct buf kept = {0};
     struct lists *told;
-    if (store_meta(engine->store, PARTNERS_KEY, &kept) == OK && partners_read(&neverblock->partners, bytes_of_buf(&kept)) != OK)
+    if (store_meta(engine->store, META_PARTNER_ADDRESSES, &kept) == OK &&
+        partners_read(&neverblock->partners, bytes_of_buf(&kept)) != OK)
         engine_notice(engine, "the partner addresses stored for the never-block list are damaged: the current addresses are used");
     buf_free(&kept);
     enum err err = file_read(&told, engine, NEVERBLOCK_TOLD);

@@ -4,17 +4,15 @@
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/blocking/neverblock.h"
 #include "node/engine/recall/recalls.h"
+#include "node/store/keys.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#define ENTRY_PREFIX  "secret/~held/"
-#define VOLUME_PREFIX "held-volume/"
-#define NUMBER_KEY    "held-number"
-#define KEY_BYTES     STORE_META_KEY_BYTES_MAX
-#define EVERY_MS      5000 /* interval between writes of volumes */
-#define TURN_VOLUMES  64   /* volumes written per turn */
+#define KEY_BYTES    STORE_META_KEY_BYTES_MAX
+#define EVERY_MS     5000 /* interval between writes of volumes */
+#define TURN_VOLUMES 64   /* volumes written per turn */
 
 static uint32_t day_of(uint64_t ms) { return (uint32_t)(ms / VOLUME_DAY_MS); }
 
@@ -54,7 +52,7 @@ static bool always(const struct quarantine_source *source, enum quarantine_reaso
 /* --- entries --- */
 
 static void key_of(char out[static KEY_BYTES], const struct quarantine_entry *entry) {
-    snprintf(out, KEY_BYTES, ENTRY_PREFIX "%08x", entry->number);
+    snprintf(out, KEY_BYTES, META_QUARANTINE "%08x", entry->number);
 }
 
 void quarantine_put(struct store_batch *batch, const struct quarantine_entry *entry) {
@@ -265,7 +263,7 @@ void quarantine_stored(struct engine *engine, struct store_batch *batch) {
     uint8_t number[4];
     if (!all->changed) return;
     put_be32(number, all->number);
-    store_batch_meta(batch, NUMBER_KEY, bytes_of(number, sizeof number)); /* no number is used twice */
+    store_batch_meta(batch, META_QUARANTINE_LAST, bytes_of(number, sizeof number)); /* no number is used twice */
     for (size_t i = 0; i < all->count; i++) {
         struct quarantine_source *source = all->sources[i];
         for (size_t j = 0; source->changed && j < source->count; j++) {
@@ -421,7 +419,7 @@ void quarantine_volume_put(struct store_batch *batch, struct quarantine_source *
     char key[KEY_BYTES], hex[2 * CHAIN_NAME_BYTES + 1];
     struct buf value = {0};
     hex_encode(hex, bytes_of(source->agency_id, CHAIN_NAME_BYTES));
-    snprintf(key, sizeof key, VOLUME_PREFIX "%s", hex);
+    snprintf(key, sizeof key, META_VOLUME "%s", hex);
     buf_put_raw(&value, source->agency_id, AGENCY_ID_BYTES);
     volume_write(&value, &source->volume);
     store_batch_meta(batch, key, bytes_of_buf(&value));
@@ -446,10 +444,10 @@ static enum err entry_load(void *context, const char *key, struct bytes value) {
 }
 
 enum err quarantine_load(struct engine *engine) {
-    enum err err = meta_load(engine->store, VOLUME_PREFIX, volume_load, engine);
-    if (err == OK) err = meta_load(engine->store, ENTRY_PREFIX, entry_load, engine);
+    enum err err = meta_load(engine->store, META_VOLUME, volume_load, engine);
+    if (err == OK) err = meta_load(engine->store, META_QUARANTINE, entry_load, engine);
     buf_clear(&engine->scratch);
-    if (err == OK && store_meta(engine->store, NUMBER_KEY, &engine->scratch) == OK && engine->scratch.size == 4)
+    if (err == OK && store_meta(engine->store, META_QUARANTINE_LAST, &engine->scratch) == OK && engine->scratch.size == 4)
         quarantine_of(engine)->number = get_be32(engine->scratch.data);
     if (err == OK) err = quarantine_walk_load(engine);
     return err == OK ? quarantine_terms(engine) : err;

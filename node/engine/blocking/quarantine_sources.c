@@ -4,10 +4,10 @@
 #include "node/engine/blocking/quarantine.h"
 #include "node/engine/objects/object.h"
 #include "node/engine/recall/recalls.h"
+#include "node/store/keys.h"
 
 #include <string.h>
 
-#define TERMS_KEY       "held-sources"
 #define HITS_MAX        256  /* objects examined per value */
 #define SURVEY_ITEMS    64   /* items per turn */
 #define SURVEY_EVERY_MS 20   /* pause between turns, so that other work comes first */
@@ -44,7 +44,7 @@ static void terms_put(struct buf *out, const struct policy_settings *policy) {
 
 enum err quarantine_terms(struct engine *engine) {
     struct buf told = {0}, now = {0};
-    enum err err = store_meta(engine->store, TERMS_KEY, &told);
+    enum err err = store_meta(engine->store, META_QUARANTINE_TERMS, &told);
     if (err == ERR_NOT_FOUND) err = OK;
     terms_put(&now, &engine->policy);
     if (now.failed) err = ERR_MEMORY;
@@ -52,7 +52,7 @@ enum err quarantine_terms(struct engine *engine) {
         struct store_batch *batch = store_batch_new(engine->store);
         err = batch ? OK : ERR_MEMORY;
         if (batch) {
-            store_batch_meta(batch, TERMS_KEY, bytes_of_buf(&now));
+            store_batch_meta(batch, META_QUARANTINE_TERMS, bytes_of_buf(&now));
             store_commit(engine->store, batch, 0);
         }
         quarantine_of(engine)->fence = true;

@@ -9,10 +9,9 @@
 #include "node/engine/blocking/quarantine.h"
 #include "node/engine/blocking/neverblock.h"
 #include "node/engine/recall/recalls.h"
+#include "node/store/keys.h"
 
-#define SEEDED_KEY "held-seeded"
-#define LISTS_KEY  "held-lists"
-#define EVERY_MS   20
+#define EVERY_MS 20
 
 static void begin(struct engine *engine, bool volumes, bool flags) {
     struct quarantine_walk *walk = &quarantine_of(engine)->walk;
@@ -33,7 +32,7 @@ static void lists_look(struct engine *engine) {
     walk->stamp = neverblock_of(engine)->stamp;
     memset(walk->lists, 0, sizeof walk->lists);
     if (lists_flags(lists)) hash_of(walk->lists, "comity-held-lists", lists_compact(lists), bytes_of(NULL, 0));
-    enum err err = store_meta(engine->store, LISTS_KEY, &counted);
+    enum err err = store_meta(engine->store, META_QUARANTINE_LISTS, &counted);
     static const uint8_t none[HASH_BYTES];
     struct bytes before = err == OK ? bytes_of_buf(&counted) : bytes_of(none, HASH_BYTES);
     if (!bytes_equal(before, bytes_of(walk->lists, HASH_BYTES))) begin(engine, false, true);
@@ -42,7 +41,7 @@ static void lists_look(struct engine *engine) {
 
 enum err quarantine_walk_load(struct engine *engine) {
     struct buf value = {0};
-    enum err err = store_meta(engine->store, SEEDED_KEY, &value);
+    enum err err = store_meta(engine->store, META_VOLUME_SEEDED, &value);
     if (err == ERR_NOT_FOUND) begin(engine, true, false);
     buf_free(&value);
     return err == ERR_NOT_FOUND ? OK : err;
@@ -73,10 +72,10 @@ static void done(struct engine *engine) {
     if (!batch) return;
     for (size_t i = 0; i < quarantine_of(engine)->count; i++)
         if (quarantine_of(engine)->sources[i]->counted) quarantine_volume_put(batch, quarantine_of(engine)->sources[i]);
-    if (walk->volumes) store_batch_meta(batch, SEEDED_KEY, bytes_of_text("1"));
+    if (walk->volumes) store_batch_meta(batch, META_VOLUME_SEEDED, bytes_of_text("1"));
     if (walk->flags) {
         quarantine_flags_end(engine, batch);
-        store_batch_meta(batch, LISTS_KEY, bytes_of(walk->lists, HASH_BYTES));
+        store_batch_meta(batch, META_QUARANTINE_LISTS, bytes_of(walk->lists, HASH_BYTES));
     }
     quarantine_stored(engine, batch);
     store_commit(engine->store, batch, 0);

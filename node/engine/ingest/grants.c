@@ -7,13 +7,12 @@
 #include "node/engine/ownlog/prekeys.h"
 #include "gossip/core/author.h"
 #include "node/engine/recall/recalls.h"
+#include "node/store/keys.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#define OWED        "grant/"
-#define GRANTED     "secret/granted/"
 #define LATE_MS     (5 * PREKEY_DAY_MS) /* a prekey is deleted after seven days */
 #define SOON_MS     10000               /* time for the rest of a log to arrive */
 #define AGAIN_MS    60000
@@ -33,7 +32,7 @@ static void name_of(char out[static STORE_META_KEY_BYTES_MAX + 1], const char *p
 void grants_owe(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES], uint64_t since_ms) {
     char name[STORE_META_KEY_BYTES_MAX + 1];
     uint64_t held_ms;
-    name_of(name, OWED, node_id);
+    name_of(name, META_GRANT_OWED, node_id);
     bool earlier = meta_numbers(engine->store, name, &held_ms, 1) == OK && held_ms <= since_ms;
     if (!earlier) meta_numbers_put(batch, name, &since_ms, 1);
     grants_of(engine)->due_ms = engine_monotonic_ms(engine) + SOON_MS;
@@ -46,7 +45,7 @@ void grants_prekey(struct engine *engine, struct store_batch *batch, const struc
     if (prekey_read(&prekey, entry->body) != OK || memcmp(entry->node_id, engine->node_id, NODE_ID_BYTES) == 0) return;
     if (engine_wall_ms(engine) < prekey.created_ms + LATE_MS) return;
     /* The previously known prekey: epochs from before its creation arrived in time. */
-    name_of(name, "prekey/", entry->node_id);
+    name_of(name, META_PREKEY, entry->node_id);
     if (store_meta(engine->store, name, &held) != OK || prekey_read(&before, bytes_of_buf(&held)) != OK) before.created_ms = 0;
     buf_free(&held);
     if (before.created_ms < prekey.created_ms) grants_owe(engine, batch, entry->node_id, before.created_ms);
@@ -94,7 +93,7 @@ void giving_put(struct giving *giving, uint64_t epoch, const uint8_t secret[stat
 
 void giving_epochs(struct giving *giving, const uint8_t author[static NODE_ID_BYTES], store_visit_meta *visit, void *context) {
     char name[STORE_META_KEY_BYTES_MAX + 1];
-    name_of(name, EPOCHS_OURS_PREFIX "/", author);
+    name_of(name, META_EPOCH, author);
     enum err err = store_meta_each(giving->engine->store, name, visit, context);
     if (giving->err == OK) giving->err = err;
     giving_send(giving);
@@ -116,7 +115,7 @@ bool giving_end(struct giving *giving, const char *row) {
 static bool reads(struct engine *engine, uint64_t epoch, const uint8_t *node_id) {
     char name[STORE_META_KEY_BYTES_MAX + 1];
     struct buf readers = {0};
-    snprintf(name, sizeof name, "secret/audience/%016llx", (unsigned long long)epoch);
+    snprintf(name, sizeof name, META_AUDIENCE "%016llx", (unsigned long long)epoch);
     bool found = false;
     if (store_meta(engine->store, name, &readers) == OK)
         for (size_t at = 0; at + NODE_ID_BYTES <= readers.size; at += NODE_ID_BYTES)
@@ -153,7 +152,7 @@ static bool owed_one(void *context, const char *key, struct bytes value) {
     struct engine *engine = context;
     uint8_t node_id[NODE_ID_BYTES];
     struct owing owing = {.giving = {.engine = engine, .node_id = node_id}, .since_ms = value.size == 8 ? get_be64(value.data) : 0};
-    if (!hex_decode(node_id, sizeof node_id, bytes_of_text(key + strlen(OWED))) ||
+    if (!hex_decode(node_id, sizeof node_id, bytes_of_text(key + strlen(META_GRANT_OWED))) ||
         !(owing.giving.batch = store_batch_new(engine->store)))
         return true;
     giving_epochs(&owing.giving, engine->node_id, own_epoch, &owing);
@@ -186,7 +185,7 @@ void grants_pinned(struct engine *engine, const uint8_t agency_id[static AGENCY_
 void grants_keep(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES], uint64_t epoch,
                  const uint8_t secret[static EPOCH_SECRET_BYTES]) {
     char node[STORE_META_KEY_BYTES_MAX + 1], name[STORE_META_KEY_BYTES_MAX + 18];
-    name_of(node, GRANTED, node_id);
+    name_of(node, META_GRANTED, node_id);
     snprintf(name, sizeof name, "%s/%016llx", node, (unsigned long long)epoch);
     store_batch_meta(batch, name, bytes_of(secret, EPOCH_SECRET_BYTES));
     grants_of(engine)->taken_ms = 1;
@@ -243,7 +242,7 @@ static bool block_again(void *context, uint64_t seq, bool verified, struct bytes
 
 /* OK: the secret is no longer needed. ERR_BUSY: there is more to read. ERR_NOT_FOUND: retry later. */
 static enum err granted_take(struct engine *engine, const struct granted *granted) {
-    const char *hex = granted->name + strlen(GRANTED);
+    const char *hex = granted->name + strlen(META_GRANTED);
     uint8_t node_id[NODE_ID_BYTES];
     struct buf bytes = {0};
     struct entry entry;
@@ -266,7 +265,7 @@ static void granted_work(struct engine *engine, uint64_t now_ms) {
     struct grants *grants = grants_of(engine);
     struct granted granted = {.engine = engine, .row = grants->row};
     store_wait(engine->store);
-    if (store_meta_each(engine->store, GRANTED, granted_pick, &granted) != OK || granted.seen == 0) {
+    if (store_meta_each(engine->store, META_GRANTED, granted_pick, &granted) != OK || granted.seen == 0) {
         grants->taken_ms = 0;
         grants->row[0] = 0;
         return;
@@ -289,7 +288,7 @@ void grants_work(struct engine *engine) {
     if (grants->due_ms != 0 && now_ms >= grants->due_ms) {
         grants->due_ms = 0;
         store_wait(engine->store);
-        if (store_meta_each(engine->store, OWED, owed_one, engine) != OK) grants->due_ms = now_ms + AGAIN_MS;
+        if (store_meta_each(engine->store, META_GRANT_OWED, owed_one, engine) != OK) grants->due_ms = now_ms + AGAIN_MS;
     }
     if (grants->taken_ms != 0 && now_ms >= grants->taken_ms && !recalls_of(engine)->writing) granted_work(engine, now_ms);
 }
@@ -302,6 +301,6 @@ static bool any(void *context, const char *key, struct bytes value) {
 }
 
 enum err grants_load(struct engine *engine) {
-    enum err err = store_meta_each(engine->store, OWED, any, &grants_of(engine)->due_ms);
-    return err == OK ? store_meta_each(engine->store, GRANTED, any, &grants_of(engine)->taken_ms) : err;
+    enum err err = store_meta_each(engine->store, META_GRANT_OWED, any, &grants_of(engine)->due_ms);
+    return err == OK ? store_meta_each(engine->store, META_GRANTED, any, &grants_of(engine)->taken_ms) : err;
 }

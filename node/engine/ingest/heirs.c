@@ -4,12 +4,12 @@
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/ingest/grants.h"
 #include "node/engine/ingest/reader.h"
+#include "node/store/keys.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#define PREFIX    "heir/"
 #define ROW_BYTES (8 + NODE_ID_BYTES)
 #define MARK      "heir "
 
@@ -79,7 +79,7 @@ void heirs_take(struct engine *engine, struct store_batch *batch, const struct s
         return;
     }
     hex_encode(hex, bytes_of(seen->node_id, NODE_ID_BYTES));
-    snprintf(name, sizeof name, PREFIX "%s", hex);
+    snprintf(name, sizeof name, META_HEIR "%s", hex);
     put_be64(row, heir.since_ms);
     memcpy(row + 8, heir.lost, NODE_ID_BYTES);
     store_batch_meta(batch, name, bytes_of(row, sizeof row));
@@ -109,7 +109,7 @@ static bool audience_grow(void *context, const char *key, struct bytes readers) 
     buf_put(&grown, readers);
     buf_put_raw(&grown, inheriting->node_id, NODE_ID_BYTES);
     store_batch_meta(inheriting->batch, key, bytes_of_buf(&grown));
-    event.audience.epoch_seq = strtoull(key + strlen("secret/audience/"), NULL, 16);
+    event.audience.epoch_seq = strtoull(key + strlen(META_AUDIENCE), NULL, 16);
     event.audience.readers = bytes_of_buf(&grown);
     engine_must_step(inheriting->engine, &event);
     buf_free(&grown);
@@ -119,13 +119,14 @@ static bool audience_grow(void *context, const char *key, struct bytes readers) 
 static bool heir_serve(void *context, const char *key, struct bytes row) {
     struct engine *engine = context;
     struct inheriting inheriting = {.engine = engine};
-    if (row.size != ROW_BYTES || !hex_decode(inheriting.node_id, NODE_ID_BYTES, bytes_of_text(key + strlen(PREFIX)))) return true;
+    if (row.size != ROW_BYTES || !hex_decode(inheriting.node_id, NODE_ID_BYTES, bytes_of_text(key + strlen(META_HEIR))))
+        return true;
     if (gossip_node_waits(engine->gossip, inheriting.node_id))
         return true; /* trust_changed retries when an operator has confirmed the node */
     inheriting.lost = row.data + 8;
     inheriting.batch = store_batch_new(engine->store);
     if (!inheriting.batch) return false;
-    if (store_meta_each(engine->store, "secret/audience/", audience_grow, &inheriting) != OK) {
+    if (store_meta_each(engine->store, META_AUDIENCE, audience_grow, &inheriting) != OK) {
         store_batch_free(inheriting.batch);
         return false;
     }
@@ -139,7 +140,7 @@ void heirs_work(struct engine *engine) {
     if (!grants_of(engine)->heirs) return;
     grants_of(engine)->heirs = false;
     store_wait(engine->store);
-    if (store_meta_each(engine->store, PREFIX, heir_serve, engine) != OK)
+    if (store_meta_each(engine->store, META_HEIR, heir_serve, engine) != OK)
         engine_event(engine, LOG_STORE_DAMAGED, NULL, "the list of successors of lost nodes cannot be read");
 }
 

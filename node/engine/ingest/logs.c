@@ -3,6 +3,7 @@
 #include "node/engine/ingest/reader.h"
 #include "node/engine/ownlog/announced.h"
 #include "node/engine/recall/recalls.h"
+#include "node/store/keys.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -32,7 +33,7 @@ static bool log_take(void *context, const uint8_t node_id[static NODE_ID_BYTES],
         return true;
     }
     hex_encode(hex, bytes_of(node_id, NODE_ID_BYTES));
-    snprintf(name, sizeof name, "prekey/%s", hex);
+    snprintf(name, sizeof name, META_PREKEY "%s", hex);
     if (store_meta(engine->store, name, &prekey) != OK) buf_clear(&prekey);
     event.log.node_id = node_id;
     event.log.seq = seq_last;
@@ -60,7 +61,7 @@ static bool ours_take(void *context, const char *key, struct bytes value) {
     struct engine *engine = context;
     struct event event = {.kind = EVENT_EPOCH};
     uint8_t node_id[NODE_ID_BYTES];
-    const char *hex = key + strlen(EPOCHS_OURS_PREFIX "/");
+    const char *hex = key + strlen(META_EPOCH);
     if (!epochs_row_ours(value)) return true;
     if (strlen(hex) != 2 * NODE_ID_BYTES + 1 + 16 || !hex_decode(node_id, sizeof node_id, bytes_of(hex, 2 * NODE_ID_BYTES)))
         return true;
@@ -76,8 +77,8 @@ enum err logs_load_all(struct engine *engine) {
     if (err == OK) err = recalls_load(engine);
     if (err == OK) engine->counters.blocks_bad = unread_load(engine, NULL);
     if (err == OK) err = announced_load(engine);
-    if (err == OK) err = store_meta_each(engine->store, "fork/", fork_take, engine);
-    if (err == OK) err = store_meta_each(engine->store, EPOCHS_OURS_PREFIX "/", ours_take, engine);
+    if (err == OK) err = store_meta_each(engine->store, META_FORK, fork_take, engine);
+    if (err == OK) err = store_meta_each(engine->store, META_EPOCH, ours_take, engine);
     return err;
 }
 
@@ -127,13 +128,13 @@ static void log_take_again(struct engine *engine, const struct gossip_log_view *
     hex_encode(hex, bytes_of(view->node_id, NODE_ID_BYTES));
     if (end > 0) {
         (void)log_take(engine, view->node_id, 1, end);
-        snprintf(name, sizeof name, EPOCHS_OURS_PREFIX "/%s", hex);
+        snprintf(name, sizeof name, META_EPOCH "%s", hex);
         err = store_meta_each(engine->store, name, ours_take, engine);
         if (err == OK) err = recalls_load_again(engine, view->node_id);
         if (err == OK) (void)unread_load(engine, view->node_id);
     }
     /* The proof of a fork is kept even if the entries are gone. */
-    snprintf(name, sizeof name, "fork/%s", hex);
+    snprintf(name, sizeof name, META_FORK "%s", hex);
     if (err == OK) err = store_meta_each(engine->store, name, fork_take, engine);
     if (err != OK)
         engine_event(engine, LOG_STORE_DAMAGED, NULL, "the epochs and recalls of a stored log cannot be read: %s", err_text(err));

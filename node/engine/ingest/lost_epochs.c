@@ -7,13 +7,12 @@
 #include "node/engine/ownlog/announced.h"
 #include "node/engine/ownlog/publisher.h"
 #include "node/engine/ownlog/epochs.h"
+#include "node/store/keys.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#define MARK      "lost-epochs"
-#define ASKED     "lost-ask/"
 #define SOON_MS   60000 /* other nodes of this agency send their own epochs' secrets unasked (heirs.h) */
 #define ANSWER_MS 20000
 #define GATHER_MS 5000                      /* repeated requests within this time get one reply */
@@ -51,7 +50,7 @@ static void logs_look(struct engine *engine, struct buf *logs, uint64_t *last) {
         struct losing losing = {.engine = engine, .node_id = own->nodes[i].id};
         char name[STORE_META_KEY_BYTES_MAX + 1], hex[2 * NODE_ID_BYTES + 1];
         hex_encode(hex, bytes_of(losing.node_id, NODE_ID_BYTES));
-        snprintf(name, sizeof name, EPOCHS_OURS_PREFIX "/%s/", hex);
+        snprintf(name, sizeof name, META_EPOCH "%s/", hex);
         if (memcmp(losing.node_id, engine->node_id, NODE_ID_BYTES) == 0) continue;
         if (store_meta_each(engine->store, name, epoch_look, &losing) != OK || losing.first == 0) continue;
         buf_put_raw(logs, losing.node_id, NODE_ID_BYTES);
@@ -115,7 +114,7 @@ void lost_epochs_begin(struct engine *engine) {
     struct store_batch *batch = store_batch_new(engine->store);
     const uint64_t now_ms = engine_wall_ms(engine);
     if (!batch) return;
-    meta_numbers_put(batch, MARK, &now_ms, 1);
+    meta_numbers_put(batch, META_LOST_EPOCHS, &now_ms, 1);
     store_commit(engine->store, batch, 0);
     grants_of(engine)->lost.since_ms = now_ms;
     grants_of(engine)->lost.due_ms = engine_monotonic_ms(engine) + SOON_MS;
@@ -153,7 +152,7 @@ void lost_epochs_asked(struct engine *engine, struct store_batch *batch, const s
     char name[STORE_META_KEY_BYTES_MAX + 1], hex[2 * NODE_ID_BYTES + 1];
     if (!lost_ask_read(&ask, seen->item->text)) return;
     hex_encode(hex, bytes_of(seen->node_id, NODE_ID_BYTES));
-    snprintf(name, sizeof name, ASKED "%s", hex);
+    snprintf(name, sizeof name, META_LOST_EPOCHS_ASK "%s", hex);
     store_batch_meta(batch, name, seen->item->text);
     if (grants_of(engine)->lost.asked_ms == 0) grants_of(engine)->lost.asked_ms = engine_monotonic_ms(engine) + GATHER_MS;
 }
@@ -177,7 +176,8 @@ static bool ask_serve(void *context, const char *key, struct bytes text) {
     uint8_t node_id[NODE_ID_BYTES];
     struct lost_ask ask;
     struct giving_back back = {.giving = {.engine = engine, .node_id = node_id}};
-    if (!hex_decode(node_id, sizeof node_id, bytes_of_text(key + strlen(ASKED))) || !lost_ask_read(&ask, text)) return true;
+    if (!hex_decode(node_id, sizeof node_id, bytes_of_text(key + strlen(META_LOST_EPOCHS_ASK))) || !lost_ask_read(&ask, text))
+        return true;
     back.giving.batch = store_batch_new(engine->store);
     if (!back.giving.batch) return false;
     for (size_t at = 0; at < ask.logs.size; at += LOST_LOG_BYTES) {
@@ -214,7 +214,7 @@ void lost_epochs_work(struct engine *engine) {
     if (lost->asked_ms != 0 && now_ms >= lost->asked_ms) {
         lost->asked_ms = 0;
         store_wait(engine->store);
-        if (store_meta_each(engine->store, ASKED, ask_serve, engine) != OK)
+        if (store_meta_each(engine->store, META_LOST_EPOCHS_ASK, ask_serve, engine) != OK)
             engine_event(engine, LOG_STORE_DAMAGED, NULL, "the requests for epochs of a lost node cannot be read");
     }
     if (lost->since_ms == 0 && !engine->replaying && now_ms >= lost->alone_ms) {
@@ -228,7 +228,7 @@ void lost_epochs_work(struct engine *engine) {
 
 enum err lost_epochs_load(struct engine *engine) {
     struct lost_epochs *lost = &grants_of(engine)->lost;
-    enum err err = meta_numbers(engine->store, MARK, &lost->since_ms, 1);
+    enum err err = meta_numbers(engine->store, META_LOST_EPOCHS, &lost->since_ms, 1);
     lost->asked_ms = 1;
     if (err == OK && engine_wall_ms(engine) < lost->since_ms + WANTED_MS) lost->due_ms = engine_monotonic_ms(engine) + SOON_MS;
     return err == ERR_NOT_FOUND ? OK : err;

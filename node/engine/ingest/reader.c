@@ -11,6 +11,7 @@
 #include "node/engine/recall/lost_recall.h"
 #include "node/engine/ownlog/publisher.h"
 #include "node/engine/recall/recalls.h"
+#include "node/store/keys.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -40,7 +41,7 @@ void reader_entries(struct engine *engine, struct store_batch *batch, struct byt
         if (entry.type == ENTRY_EPOCH) epochs_arrived(engine, &entry);
         if (entry.type == ENTRY_PREKEY) {
             hex_encode(hex, bytes_of(entry.node_id, NODE_ID_BYTES));
-            snprintf(name, sizeof name, "prekey/%s", hex);
+            snprintf(name, sizeof name, META_PREKEY "%s", hex);
             store_batch_meta(batch, name, entry.body);
             grants_prekey(engine, batch, &entry);
         }
@@ -150,7 +151,7 @@ void reader_count_load(struct engine *engine) {
     if (store_newest(engine->store, &cursor, &added_us) == OK && added_us > 0) engine->added_next_us = added_us + 1;
     engine->labels_from = store_cursor_next(engine->store);
     buf_clear(&engine->scratch);
-    if (store_meta(engine->store, BLOCKS_READ_KEY, &engine->scratch) == OK && engine->scratch.size == 8)
+    if (store_meta(engine->store, META_BLOCKS_READ, &engine->scratch) == OK && engine->scratch.size == 8)
         engine->counters.blocks_read = get_be64(engine->scratch.data);
 }
 

@@ -2,12 +2,11 @@
 
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/ingest/reader.h"
+#include "node/store/keys.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-
-#define PREFIX "unread/"
 
 void unread_free(struct unread *unread) {
     free(unread->blocks);
@@ -29,7 +28,7 @@ bool unread_keep(struct unread *unread, struct store_batch *batch, const uint8_t
     uint8_t value[8];
     memcpy(block.node_id, node_id, NODE_ID_BYTES);
     hex_encode(hex, bytes_of(node_id, NODE_ID_BYTES));
-    snprintf(name, sizeof name, PREFIX "%s/%016llx", hex, (unsigned long long)seq);
+    snprintf(name, sizeof name, META_UNREAD "%s/%016llx", hex, (unsigned long long)seq);
     put_be64(value, expires_ms);
     store_batch_meta(batch, name, bytes_of(value, sizeof value));
     return add(unread, &block);
@@ -60,7 +59,7 @@ struct loading {
 static bool row_load(void *context, const char *key, struct bytes value) {
     struct loading *loading = context;
     struct unread_block block = {0};
-    const char *hex = key + strlen(PREFIX);
+    const char *hex = key + strlen(META_UNREAD);
     if (strlen(hex) != 2 * NODE_ID_BYTES + 1 + 16 || value.size != 8 ||
         !hex_decode(block.node_id, sizeof block.node_id, bytes_of(hex, 2 * NODE_ID_BYTES)))
         return true;
@@ -78,14 +77,14 @@ static bool row_load(void *context, const char *key, struct bytes value) {
 
 size_t unread_load(struct engine *engine, const uint8_t *node_id) {
     struct loading loading = {.engine = engine, .over = store_batch_new(engine->store), .now_ms = engine_wall_ms(engine)};
-    char prefix[64] = PREFIX, hex[2 * NODE_ID_BYTES + 1];
+    char prefix[64] = META_UNREAD, hex[2 * NODE_ID_BYTES + 1];
     if (!loading.over) {
         engine_fail(engine, 5, "out of memory while the store is read");
         return 0;
     }
     if (node_id) {
         hex_encode(hex, bytes_of(node_id, NODE_ID_BYTES));
-        snprintf(prefix, sizeof prefix, PREFIX "%s", hex);
+        snprintf(prefix, sizeof prefix, META_UNREAD "%s", hex);
     }
     if (store_meta_each(engine->store, prefix, row_load, &loading) != OK)
         engine_event(engine, LOG_STORE_DAMAGED, NULL, "the list of unreadable blocks cannot be loaded");

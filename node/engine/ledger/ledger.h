@@ -131,7 +131,6 @@ void ledger_left(struct engine *engine, struct client *client);
 /* --- ledger_witness.c --- */
 void ledger_witness_load(struct engine *engine);
 bool ledger_witness_due(const struct engine *engine);
-#define LEDGER_WITNESS_KEY "ledger-witness" /* the last announcement to partners: time in ms 8, row 8 */
 
 /* --- ledger.c --- */
 /* Writes the ledger's first row if it is empty, and a row for the node's start. Call once the store is open and the core knows the

@@ -1,6 +1,7 @@
 #include "node/engine/runtime/records.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/ledger/ledger.h"
+#include "node/store/keys.h"
 
 /* Decides when a signed end of the ledger is next announced to partners (node/engine/ownlog/witness.c). */
 
@@ -9,7 +10,7 @@
 void ledger_witness_load(struct engine *engine) {
     struct ledger *ledger = ledger_of(engine);
     uint64_t last[2];
-    if (meta_numbers(engine->store, LEDGER_WITNESS_KEY, last, 2) == OK) {
+    if (meta_numbers(engine->store, META_LEDGER_WITNESS, last, 2) == OK) {
         ledger->witness_ms = last[0];
         ledger->witness_number = last[1];
     }

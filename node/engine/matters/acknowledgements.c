@@ -2,19 +2,18 @@
 
 #include "gossip/codec/schema_table.h"
 #include "node/engine/runtime/records.h"
+#include "node/store/keys.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-
-#define PREFIX "secret/matter/"
 
 static void key_of(char out[static STORE_META_KEY_BYTES_MAX + 1], const char *id) {
     uint8_t hash[HASH_BYTES];
     char hex[17];
     hash_of(hash, "comity-matter", bytes_of_text(id), bytes_of(NULL, 0));
     hex_encode(hex, bytes_of(hash, 8));
-    snprintf(out, STORE_META_KEY_BYTES_MAX + 1, PREFIX "%s", hex);
+    snprintf(out, STORE_META_KEY_BYTES_MAX + 1, META_MATTER "%s", hex);
 }
 
 SCHEMA(acknowledgement, IS(1), CHARS(id), CHARS(by), UINT(at_ms), CHARS(note));
@@ -36,7 +35,7 @@ static int compare(const void *a, const void *b) {
 }
 
 enum err acknowledgements_read(struct acknowledgements *out, struct store *store) {
-    enum err err = meta_load(store, PREFIX, row_read, out);
+    enum err err = meta_load(store, META_MATTER, row_read, out);
     if (out->count > 1) qsort(out->list, out->count, sizeof *out->list, compare);
     return err;
 }

@@ -8,19 +8,16 @@
 #include "node/control/requests_ledger.h"
 #include "node/engine/admin/erase.h"
 #include "node/engine/recall/recalls.h"
+#include "node/store/keys.h"
 
 #include <stdlib.h>
 #include <string.h>
 
-#define PREFIX      "secret/erasure/"
-#define BEHIND      "secret/erasure0" /* the first key after all erasure keys */
-#define SAID        "secret/say/"     /* the questions themselves, with the value: node/engine/ownlog/say.h */
-#define SAID_BEHIND "secret/say0"
-#define LATE_MS     (10ull * 60000) /* after this time a matter names the nodes that have not erased */
-#define LAST_MS     (10ull * 60000) /* after this time, data that was in transit has arrived: one more search runs */
-#define BACK_MS     5000            /* interval between searches while this node catches up */
-#define WAIT_MS     100             /* interval between checks that the erasure is on disk */
-#define AGAIN_MS    60000           /* retry delay if some data about the value could not be removed */
+#define LATE_MS  (10ull * 60000) /* after this time a matter names the nodes that have not erased */
+#define LAST_MS  (10ull * 60000) /* after this time, data that was in transit has arrived: one more search runs */
+#define BACK_MS  5000            /* interval between searches while this node catches up */
+#define WAIT_MS  100             /* interval between checks that the erasure is on disk */
+#define AGAIN_MS 60000           /* retry delay if some data about the value could not be removed */
 
 SCHEMA(erasure, IS(1), FIXED(id), FIXED(node_id), UINT(since_ms), STR(by, 0, PRINCIPAL_TEXT_BYTES),
        STR(value, 0, ITEM_VALUE_BYTES_MAX), STR(reason, 0, ITEM_VALUE_BYTES_MAX), BIN(left, 0, AGENCY_NODES_MAX *NODE_ID_BYTES));
@@ -43,7 +40,7 @@ struct erasures {
 enum err erasures_load(struct engine *engine, struct erasures **out) {
     struct erasures *erasures = *out = calloc(1, sizeof *erasures);
     if (erasures) erasures->engine = engine;
-    return erasures ? records_load(&erasures->records, engine->store, PREFIX, engine->agency_id) : ERR_MEMORY;
+    return erasures ? records_load(&erasures->records, engine->store, META_ERASURE, engine->agency_id) : ERR_MEMORY;
 }
 
 static void look_end(struct erasures *erasures) {
@@ -103,7 +100,7 @@ void erasure_done(struct engine *engine, struct store_batch *batch, struct erasu
     erasure.left = bytes_of_buf(&left);
     if (left.size == 0) {
         records_drop(&erasures->records, batch, at);
-        store_batch_erase_between(batch, SAID, SAID_BEHIND);
+        store_batch_erase_between(batch, META_LINK_STATEMENT, META_LINK_STATEMENT "~");
     } else if (left.failed || records_keep(&erasures->records, batch, at, erasure_schema(), &erasure, NULL) != OK) {
         engine_notice(engine, "out of memory for an erasure");
     }
@@ -179,7 +176,7 @@ static void finish(struct engine *engine, struct erasures *erasures, size_t at, 
     erasure->left = bytes_of(engine->node_id, NODE_ID_BYTES);
     if (err == OK && last) {
         records_drop(&erasures->records, batch, at);
-        store_batch_erase_between(batch, PREFIX, BEHIND);
+        store_batch_erase_between(batch, META_ERASURE, META_ERASURE "~");
     } else if (err == OK) {
         err = records_keep(&erasures->records, batch, at, erasure_schema(), erasure, NULL);
     }

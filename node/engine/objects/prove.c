@@ -3,6 +3,7 @@
 #include "gossip/records/fork.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/objects/recall_rows.h"
+#include "node/store/keys.h"
 
 #include <sodium.h>
 #include <stdio.h>
@@ -10,13 +11,12 @@
 
 /* Sealed in meta, under the block whose pages hold the items: number of the proving block 8, salt key 32, its item count 2, leaf of
    its first item 32 (a replacement's notice, which no page holds). */
-#define LEAF_PREFIX       "secret/leaf/"
 #define LEAF_RECORD_BYTES (8 + HASH_BYTES + 2 + HASH_BYTES)
 
 static void leaf_name(char out[static STORE_META_KEY_BYTES_MAX + 1], const uint8_t *node_id, uint64_t seq) {
     char hex[2 * NODE_ID_BYTES + 1];
     hex_encode(hex, bytes_of(node_id, NODE_ID_BYTES));
-    snprintf(out, STORE_META_KEY_BYTES_MAX + 1, LEAF_PREFIX "%s/%016llx", hex, (unsigned long long)seq);
+    snprintf(out, STORE_META_KEY_BYTES_MAX + 1, META_LEAF_KEY "%s/%016llx", hex, (unsigned long long)seq);
 }
 
 static void record_put(struct store_batch *batch, const struct page_head *head, uint64_t holder, const struct block *block) {

@@ -3,6 +3,7 @@
 #include "gossip/codec/schema_table.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/policy/groups.h"
+#include "node/store/keys.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -13,7 +14,7 @@ LAYOUT_OF(recall_row, recall_row, IS8(1), U8(state), U8(reader, 0, OURS_UNKNOWN)
 void recall_meta_name(char out[static RECALL_META_BYTES], const char *prefix, const uint8_t *node_id, uint64_t block) {
     char hex[2 * NODE_ID_BYTES + 1];
     hex_encode(hex, bytes_of(node_id, NODE_ID_BYTES));
-    snprintf(out, RECALL_META_BYTES, "%s/%s/%016llx", prefix, hex, (unsigned long long)block);
+    snprintf(out, RECALL_META_BYTES, "%s%s/%016llx", prefix, hex, (unsigned long long)block);
 }
 
 enum err recall_row_read(struct recall_row *out, struct bytes value) {
@@ -26,7 +27,7 @@ enum err recall_row_get(struct engine *engine, const uint8_t node_id[static NODE
                         struct recall_row *out) {
     struct buf value = {0};
     char name[RECALL_META_BYTES];
-    recall_meta_name(name, "recall", node_id, block);
+    recall_meta_name(name, META_RECALL, node_id, block);
     enum err err = store_meta(engine->store, name, &value);
     if (err == OK) err = recall_row_read(out, bytes_of_buf(&value));
     buf_free(&value);
@@ -39,7 +40,7 @@ void recall_row_put(struct store_batch *batch, const uint8_t node_id[static NODE
     char name[RECALL_META_BYTES];
     schema_write(&value, recall_row_schema(), row);
     recall_write(&value, &row->recall);
-    recall_meta_name(name, "recall", node_id, block);
+    recall_meta_name(name, META_RECALL, node_id, block);
     if (!value.failed) store_batch_meta(batch, name, bytes_of_buf(&value));
     buf_free(&value);
 }
@@ -54,7 +55,7 @@ enum err recall_block_readers(struct engine *engine, uint64_t block, struct buf 
     if (err == OK) err = entry_parse(&entry, bytes_of_buf(&engine->scratch_entry));
     if (err == OK) err = entry.type == ENTRY_BLOCK ? block_body_read(&body, entry.body) : ERR_NOT_FOUND;
     if (err != OK) return err;
-    snprintf(name, sizeof name, "secret/audience/%016llx", (unsigned long long)body.epoch_seq);
+    snprintf(name, sizeof name, META_AUDIENCE "%016llx", (unsigned long long)body.epoch_seq);
     return store_meta(engine->store, name, out);
 }
 
@@ -64,7 +65,7 @@ bool recall_place_find(struct engine *engine, const uint8_t node_id[static NODE_
     char name[RECALL_META_BYTES];
     *out = (struct recall_place){.holder = block, .own = true};
     if (store_block(engine->store, node_id, block, &out->cursor, &out->items)) return true;
-    recall_meta_name(name, "alias", node_id, block);
+    recall_meta_name(name, META_ALIAS, node_id, block);
     if (store_meta(engine->store, name, &value) == OK) {
         struct cursor cursor = cursor_of(bytes_of_buf(&value));
         out->own = false;

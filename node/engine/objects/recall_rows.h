@@ -30,7 +30,7 @@ enum err recall_row_get(struct engine *engine, const uint8_t node_id[static NODE
                         struct recall_row *out) MUST_USE;
 void recall_row_put(struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES], uint64_t block,
                     const struct recall_row *row);
-/* "PREFIX/NODE/BLOCK": the meta key for data that belongs to a block. */
+/* The meta key for data that belongs to a block: `prefix` (node/store/keys.h), then NODE/BLOCK. */
 void recall_meta_name(char out[static RECALL_META_BYTES], const char *prefix, const uint8_t *node_id, uint64_t block);
 /* The concatenated ids of the nodes that an own block was sealed to. ERR_NOT_FOUND, and the store's errors. */
 enum err recall_block_readers(struct engine *engine, uint64_t block, struct buf *out) MUST_USE;

@@ -5,6 +5,7 @@
 #include "node/control/metrics.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/recall/recalls.h"
+#include "node/store/keys.h"
 
 #include <dirent.h>
 #include <sodium.h>
@@ -12,11 +13,6 @@
 #include <stdlib.h>
 #include <sys/stat.h>
 #include <unistd.h>
-
-#define SETTINGS_KEY "secret/observed/settings"
-#define DAY_PREFIX   "secret/observed/day/"
-#define SEEN_PREFIX  "secret/observed/seen/"
-#define AT_KEY       "observed-at"
 
 SCHEMA(retro_settings, IS(1), STR(purpose, 0, OBSERVED_PURPOSE_BYTES), UINT(days, 0, OBSERVED_DAYS_MAX), UINT(since_ms));
 
@@ -47,7 +43,7 @@ static struct retro_day *day_add(struct retro *retro, uint32_t day, const uint8_
 }
 
 static void day_name(char out[static STORE_META_KEY_BYTES_MAX], uint32_t day) {
-    snprintf(out, STORE_META_KEY_BYTES_MAX, DAY_PREFIX "%05u", (unsigned)day);
+    snprintf(out, STORE_META_KEY_BYTES_MAX, META_OBSERVED_DAY "%05u", (unsigned)day);
 }
 
 struct retro_day *retro_day_open(struct engine *engine, uint32_t day) {
@@ -96,7 +92,7 @@ void retro_day_end(struct engine *engine, struct store_batch *batch, size_t inde
 /* --- startup: load the keys from the store, then open the files with them --- */
 
 static bool key_read(void *context, const char *key, struct bytes value) {
-    uint32_t day = (uint32_t)strtoul(key + strlen(DAY_PREFIX), NULL, 10);
+    uint32_t day = (uint32_t)strtoul(key + strlen(META_OBSERVED_DAY), NULL, 10);
     return value.size != OBSERVED_KEY_BYTES || day_add(context, day, value.data) != NULL;
 }
 
@@ -177,22 +173,22 @@ enum err retro_load(struct engine *engine) {
     retro_set(engine, retro);
     retro->seen.each_max = OBSERVED_SEEN_MAX / 4;
     retro->seen.max = OBSERVED_SEEN_MAX;
-    enum err err = store_meta(engine->store, SETTINGS_KEY, &value);
+    enum err err = store_meta(engine->store, META_OBSERVED_SETTINGS, &value);
     if (err == OK && schema_read(&settings, retro_settings_schema(), bytes_of_buf(&value)) == OK) {
         snprintf(retro->purpose, sizeof retro->purpose, "%.*s", (int)settings.purpose.size, (const char *)settings.purpose.data);
         retro->window = settings.days;
         retro->since_ms = settings.since_ms;
     }
     buf_clear(&value);
-    if (err == OK || err == ERR_NOT_FOUND) err = store_meta_each(engine->store, DAY_PREFIX, key_read, retro);
-    if (err == OK) err = records_load(&retro->seen, engine->store, SEEN_PREFIX, engine->agency_id);
+    if (err == OK || err == ERR_NOT_FOUND) err = store_meta_each(engine->store, META_OBSERVED_DAY, key_read, retro);
+    if (err == OK) err = records_load(&retro->seen, engine->store, META_OBSERVED_SEEN, engine->agency_id);
     if (err == OK) err = retro_places_load(engine);
     for (size_t i = 0; i < retro->seen.count; i++) {
         struct retro_seen seen;
         if (schema_read(&seen, retro_seen_schema(), records_at(&retro->seen, i)) == OK)
             retro->seen.rows[i].mark = store_id_mark(engine->store, seen.object_id);
     }
-    if (err == OK && meta_numbers(engine->store, AT_KEY, &retro->at, 1) == OK) retro->noted_at = retro->at;
+    if (err == OK && meta_numbers(engine->store, META_OBSERVED_AT, &retro->at, 1) == OK) retro->noted_at = retro->at;
     retro->late[0] = retro->late[1] = retro->at;
     buf_free(&value);
     snprintf(path, sizeof path, "%s/" OBSERVED_DIR, engine->settings.dir);

@@ -12,15 +12,15 @@
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/blocking/neverblock.h"
 #include "node/engine/ledger/ledger.h"
+#include "node/store/keys.h"
 
 #include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <sys/stat.h>
 
-#define SETTINGS_KEY "secret/observed/settings"
-#define OFF          "this node remembers nothing of logs; turn it on with `comity observed start --purpose TEXT`"
-#define TELL_MAX     64 /* objects about one value */
+#define OFF      "this node remembers nothing of logs; turn it on with `comity observed start --purpose TEXT`"
+#define TELL_MAX 64 /* objects about one value */
 
 static void settings_set(struct engine *engine, const struct client *client, const char *act, struct bytes purpose, uint64_t days) {
     struct retro *retro = retro_of(engine);
@@ -34,7 +34,7 @@ static void settings_set(struct engine *engine, const struct client *client, con
     } else {
         snprintf(about, sizeof about, "%.*s%s%llu days", (int)purpose.size, (const char *)purpose.data, purpose.size ? "; " : "",
                  (unsigned long long)days);
-        store_batch_meta(batch, SETTINGS_KEY, bytes_of_buf(&row));
+        store_batch_meta(batch, META_OBSERVED_SETTINGS, bytes_of_buf(&row));
         ledger_act(engine, batch, client, act, about);
         store_commit(engine->store, batch, 0);
         if (retro->window == 0) retro->at = retro->late[0] = retro->late[1] = last_cursor(engine);

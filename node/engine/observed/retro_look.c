@@ -9,12 +9,12 @@
 #include "node/formats/values/observable.h"
 #include "node/engine/blocking/neverblock.h"
 #include "node/engine/ledger/ledger.h"
+#include "node/store/keys.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <time.h>
 
-#define AT_KEY   "observed-at"
 #define TURN_MS  3    /* duration of one turn */
 #define PAUSE_MS 5    /* pause between two turns */
 #define NOTE_MS  5000 /* interval at which the progress is stored */
@@ -176,7 +176,7 @@ static void note(struct looking *looking, uint64_t now_ms) {
     bool due = retro->at != retro->noted_at && now_ms >= retro->note_due_ms;
     if (due && !looking->batch) looking->batch = store_batch_new(engine->store);
     if (!looking->batch) return;
-    meta_numbers_put(looking->batch, AT_KEY, &retro->at, 1);
+    meta_numbers_put(looking->batch, META_OBSERVED_AT, &retro->at, 1);
     store_commit(engine->store, looking->batch, 0);
     retro->noted_at = retro->at;
     retro->note_due_ms = now_ms + NOTE_MS;

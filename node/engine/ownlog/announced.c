@@ -2,12 +2,11 @@
 
 #include "gossip/records/forms.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/store/keys.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-
-#define PREFIX "announced/"
 
 void announced_free(struct engine *engine) {
     free(announced_of(engine)->nodes);
@@ -51,7 +50,7 @@ static void keep(struct engine *engine, const uint8_t *node_id, uint32_t feature
     struct store_batch *batch = store_batch_new(engine->store);
     if (!batch) return; /* the node announces them again on the next link */
     hex_encode(hex, bytes_of(node_id, NODE_ID_BYTES));
-    snprintf(name, sizeof name, PREFIX "%s", hex);
+    snprintf(name, sizeof name, META_FEATURES "%s", hex);
     put_be32(value, features);
     store_batch_meta(batch, name, bytes_of(value, sizeof value));
     store_commit(engine->store, batch, 0);
@@ -69,13 +68,13 @@ void announced_heard(struct engine *engine, const uint8_t node_id[static NODE_ID
 
 static bool row_load(void *context, const char *key, struct bytes value) {
     uint8_t node_id[NODE_ID_BYTES];
-    const char *hex = key + strlen(PREFIX);
+    const char *hex = key + strlen(META_FEATURES);
     if (value.size == 4 && strlen(hex) == 2 * NODE_ID_BYTES && hex_decode(node_id, sizeof node_id, bytes_of_text(hex)))
         (void)put(context, node_id, get_be32(value.data));
     return true;
 }
 
-enum err announced_load(struct engine *engine) { return store_meta_each(engine->store, PREFIX, row_load, engine); }
+enum err announced_load(struct engine *engine) { return store_meta_each(engine->store, META_FEATURES, row_load, engine); }
 
 /* --- publishing --- */
 

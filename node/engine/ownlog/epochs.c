@@ -4,6 +4,7 @@
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/ownlog/pairs.h"
 #include "node/engine/ownlog/preshared.h"
+#include "node/store/keys.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -132,7 +133,7 @@ static void epoch_want(struct engine *engine, const struct entry *entry) {
 static void log_prefix(char out[static 64], const uint8_t *node_id) {
     char hex[2 * NODE_ID_BYTES + 1];
     hex_encode(hex, bytes_of(node_id, NODE_ID_BYTES));
-    snprintf(out, 64, EPOCHS_OURS_PREFIX "/%s", hex);
+    snprintf(out, 64, META_EPOCH "%s", hex);
 }
 
 static void verdict_name(char out[static 96], const uint8_t *node_id, uint64_t seq) {

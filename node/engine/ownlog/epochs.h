@@ -1,5 +1,5 @@
 /* epochs: tracks which EPOCH entries are sealed to this node, and the secrets that open their blocks. The key process is asked once
-   per epoch. Its answer is stored in meta under EPOCHS_OURS_PREFIX, so that after a restart the node knows which `direct` payloads
+   per epoch. Its answer is stored in meta under META_EPOCH, so that after a restart the node knows which `direct` payloads
    it wants and which recalls need its receipts. The secret is stored with the answer, sealed with the store's key, because the
    prekey that opened it is deleted within days (prekeys.h). The secret is deleted when no block that it opens is stored or can
    still arrive (epochs_sweep). PROTOCOL.md 5.1 */
@@ -13,8 +13,7 @@
 #include "node/engine/runtime/state.h"
 
 #define EPOCHS_HELD         512
-#define EPOCHS_PENDING_EACH 32            /* per agency, waiting for the key process; so one agency cannot fill the table */
-#define EPOCHS_OURS_PREFIX  "secret/ours" /* followed by the author's node and the epoch; value: "0", or "1" and the secret */
+#define EPOCHS_PENDING_EACH 32 /* per agency, waiting for the key process; so one agency cannot fill the table */
 
 struct engine;
 struct store_batch;

@@ -2,6 +2,7 @@
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/ownlog/publisher.h"
 #include "node/engine/ownlog/epochs.h"
+#include "node/store/keys.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -74,7 +75,7 @@ bool epochs_needed(struct engine *engine, const uint8_t node_id[static NODE_ID_B
 }
 
 static void row_look(struct engine *engine, const struct row *row, uint64_t now_ms) {
-    const char *hex = row->name + strlen(EPOCHS_OURS_PREFIX "/");
+    const char *hex = row->name + strlen(META_EPOCH);
     struct buf bytes = {0};
     struct entry entry;
     uint8_t node_id[NODE_ID_BYTES];
@@ -96,7 +97,7 @@ static void row_look(struct engine *engine, const struct row *row, uint64_t now_
 
 void epochs_sweep(struct engine *engine, uint64_t now_ms) {
     struct rows rows = {.after = epochs_of(engine)->swept};
-    if (store_meta_each(engine->store, EPOCHS_OURS_PREFIX "/", row_visit, &rows) != OK) return;
+    if (store_meta_each(engine->store, META_EPOCH, row_visit, &rows) != OK) return;
     for (size_t i = 0; i < rows.count; i++) row_look(engine, &rows.list[i], now_ms);
     snprintf(epochs_of(engine)->swept, sizeof epochs_of(engine)->swept, "%s", rows.count == EACH ? rows.list[EACH - 1].name : "");
 }

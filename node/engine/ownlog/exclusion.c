@@ -1,10 +1,12 @@
 #include "node/engine/ownlog/exclusion.h"
 
+#include "node/store/keys.h"
+
 #include <stdio.h>
 #include <string.h>
 
 static void name_of(char out[static STORE_META_KEY_BYTES_MAX + 1], uint64_t block) {
-    snprintf(out, STORE_META_KEY_BYTES_MAX + 1, "secret/withheld/%016llx", (unsigned long long)block);
+    snprintf(out, STORE_META_KEY_BYTES_MAX + 1, META_WITHHELD "%016llx", (unsigned long long)block);
 }
 
 bool exclusion_copy(struct bytes word) { return word.size > 0 && word.data[0] == EXCLUSION_COPY; }

@@ -2,12 +2,12 @@
 
 #include "gossip/codec/schema_table.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/store/keys.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#define PREFIX       "secret/owed/"
 #define NAME_ID      16 /* bytes of an agency's id in a row's key */
 #define HEAD_BYTES   (1 + 1 + 4 + AGENCY_ID_BYTES)
 #define NOTES_LOOKED 64 /* recent notes that are searched for a run to extend */
@@ -18,7 +18,7 @@ const uint8_t OWED_COPIES[AGENCY_ID_BYTES] = {1};
 void owed_prefix(char out[static STORE_META_KEY_BYTES_MAX + 1], const uint8_t agency_id[static AGENCY_ID_BYTES]) {
     char hex[2 * NAME_ID + 1];
     hex_encode(hex, bytes_of(agency_id, NAME_ID));
-    snprintf(out, STORE_META_KEY_BYTES_MAX + 1, PREFIX "%s/", hex);
+    snprintf(out, STORE_META_KEY_BYTES_MAX + 1, META_OWED "%s/", hex);
 }
 
 static void name_of(char out[static STORE_META_KEY_BYTES_MAX + 1], const uint8_t *agency_id, uint64_t number) {
@@ -184,7 +184,7 @@ static bool row_load(void *context, const char *key, struct bytes value) {
 enum err owed_load(struct engine *engine) {
     owed_of(engine)->next = 1;
     if (!list_make(engine, OWED_COPIES)) return ERR_MEMORY;
-    return store_meta_each(engine->store, PREFIX, row_load, engine);
+    return store_meta_each(engine->store, META_OWED, row_load, engine);
 }
 
 void owed_free(struct engine *engine) {

@@ -6,16 +6,13 @@
 #include "node/engine/ownlog/preshared.h"
 #include "node/engine/ownlog/publisher.h"
 #include "node/engine/policy/facts.h"
+#include "node/store/keys.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#define KEYS         "kem/"
-#define SECRETS      "secret/pair/"
 #define SECRET_BYTES (4 + 32 + NODE_ID_BYTES)
-#define TEXTS        "pair/"
-#define ASKED        "pair-asked/"
 #define OWN_ROW      0 /* this node's secret with itself: never stored, because the key process derives it from the prekey */
 #define KEY_BYTES    96
 #define TEXT_BYTES   (8 + PAIR_GIVEN_BYTES)
@@ -56,7 +53,7 @@ static bool row_load(void *context, const char *key, struct bytes value) {
     struct engine *engine = context;
     uint8_t node_id[NODE_ID_BYTES];
     bool good = value.size == SECRET_BYTES && memcmp(value.data + 4 + 32, engine->node_id, NODE_ID_BYTES) == 0 &&
-                hex_decode(node_id, sizeof node_id, bytes_of_text(key + strlen(SECRETS)));
+                hex_decode(node_id, sizeof node_id, bytes_of_text(key + strlen(META_PAIR_SECRET)));
     struct pair_row *row = good ? row_get(pairs_of(engine), node_id) : NULL;
     if (!row) return true;
     row->prekey_id = get_be32(value.data);
@@ -81,7 +78,7 @@ static void key_note(struct engine *engine, const uint8_t *node_id, uint32_t pre
 
 static bool key_load(void *context, const char *key, struct bytes value) {
     uint8_t node_id[NODE_ID_BYTES];
-    if (value.size == 4 + MLKEM_PUBLIC_BYTES && hex_decode(node_id, sizeof node_id, bytes_of_text(key + strlen(KEYS))))
+    if (value.size == 4 + MLKEM_PUBLIC_BYTES && hex_decode(node_id, sizeof node_id, bytes_of_text(key + strlen(META_KEM_KEY))))
         key_note(context, node_id, get_be32(value.data));
     return true;
 }
@@ -89,7 +86,7 @@ static bool key_load(void *context, const char *key, struct bytes value) {
 /* Reads the ML-KEM key that a node published for this prekey. */
 static bool kem_key(struct engine *engine, const struct epoch_reader *reader, struct buf *out) {
     char key[KEY_BYTES];
-    key_of(key, KEYS, reader->node_id);
+    key_of(key, META_KEM_KEY, reader->node_id);
     buf_clear(out);
     return store_meta(engine->store, key, out) == OK && out->size == 4 + MLKEM_PUBLIC_BYTES &&
            get_be32(out->data) == reader->prekey_id;
@@ -133,7 +130,7 @@ void pairs_keep(const struct engine *engine, struct store_batch *batch, struct b
         uint8_t value[SECRET_BYTES];
         char key[KEY_BYTES];
         memcpy(&row, kept.data + at, sizeof row);
-        key_of(key, SECRETS, row.node_id);
+        key_of(key, META_PAIR_SECRET, row.node_id);
         put_be32(value, row.prekey_id);
         memcpy(value + 4, row.secret, sizeof row.secret);
         memcpy(value + 4 + 32, engine->node_id, NODE_ID_BYTES);
@@ -169,7 +166,7 @@ static bool text_forget(void *context, const char *key, struct bytes value) {
 static void texts_forget(struct engine *engine, uint64_t now_ms) {
     struct forgetting forgetting = {store_batch_new(engine->store), now_ms > FORGET_MS ? now_ms - FORGET_MS : 0};
     if (!forgetting.batch) return;
-    if (store_meta_each(engine->store, TEXTS, text_forget, &forgetting) == OK && store_batch_bytes(forgetting.batch) > 0)
+    if (store_meta_each(engine->store, META_PAIR_TEXT, text_forget, &forgetting) == OK && store_batch_bytes(forgetting.batch) > 0)
         store_commit(engine->store, forgetting.batch, 0);
     else
         store_batch_free(forgetting.batch);
@@ -231,11 +228,11 @@ static void text_ask(struct engine *engine, const struct entry *entry) {
 void pairs_entry(struct engine *engine, struct store_batch *batch, const struct entry *entry) {
     char key[KEY_BYTES];
     if (entry->type == ENTRY_KEM_KEY && entry->body.size == 4 + MLKEM_PUBLIC_BYTES) {
-        key_of(key, KEYS, entry->node_id);
+        key_of(key, META_KEM_KEY, entry->node_id);
         store_batch_meta(batch, key, entry->body);
         key_note(engine, entry->node_id, get_be32(entry->body.data));
     } else if (entry->type == ENTRY_KEM_TEXTS && pair_check(entry->body) == OK) {
-        entry_key(key, ASKED, entry->node_id, entry->seq);
+        entry_key(key, META_PAIR_ASKED, entry->node_id, entry->seq);
         store_batch_meta(batch, key, bytes_of(NULL, 0));
         text_ask(engine, entry);
     }
@@ -246,10 +243,10 @@ void pairs_found(struct engine *engine, uint64_t seq, struct bytes body) {
     uint8_t value[TEXT_BYTES];
     struct store_batch *batch = body.size >= NODE_ID_BYTES ? store_batch_new(engine->store) : NULL;
     if (!batch) return;
-    entry_key(key, ASKED, body.data, seq);
+    entry_key(key, META_PAIR_ASKED, body.data, seq);
     store_batch_meta_delete(batch, key);
     if (body.size == NODE_ID_BYTES + PAIR_GIVEN_BYTES) {
-        entry_key(key, TEXTS, body.data, seq);
+        entry_key(key, META_PAIR_TEXT, body.data, seq);
         put_be64(value, engine_wall_ms(engine));
         memcpy(value + 8, body.data + NODE_ID_BYTES, PAIR_GIVEN_BYTES);
         store_batch_meta(batch, key, bytes_of(value, sizeof value));
@@ -272,7 +269,7 @@ static bool text_give(void *context, const char *key, struct bytes value) {
 void pairs_give(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], struct buf *out) {
     struct buf texts = {0};
     char prefix[KEY_BYTES];
-    key_of(prefix, TEXTS, node_id);
+    key_of(prefix, META_PAIR_TEXT, node_id);
     if (store_meta_each(engine->store, prefix, text_give, &texts) != OK) buf_clear(&texts);
     buf_put_u8(out, (uint8_t)(texts.size / PAIR_GIVEN_BYTES));
     buf_put(out, bytes_of_buf(&texts));
@@ -285,7 +282,7 @@ static bool asked_again(void *context, const char *key, struct bytes value) {
     struct entry entry;
     uint8_t node_id[NODE_ID_BYTES];
     bool verified;
-    const char *name = key + strlen(ASKED);
+    const char *name = key + strlen(META_PAIR_ASKED);
     (void)value;
     bool known =
         strlen(name) == 2 * NODE_ID_BYTES + 1 + 16 && hex_decode(node_id, sizeof node_id, bytes_of(name, 2 * NODE_ID_BYTES));
@@ -299,7 +296,7 @@ static bool asked_again(void *context, const char *key, struct bytes value) {
 
 void pairs_key_restarted(struct engine *engine) {
     pairs_of(engine)->asked = false;
-    if (store_meta_each(engine->store, ASKED, asked_again, engine) != OK)
+    if (store_meta_each(engine->store, META_PAIR_ASKED, asked_again, engine) != OK)
         engine_event(engine, LOG_STORE_DAMAGED, NULL, "the list of pending ML-KEM ciphertexts cannot be read");
 }
 
@@ -309,8 +306,8 @@ enum err pairs_load(struct engine *engine) {
     pairs_of(engine)->rows[OWN_ROW] = (struct pair_row){.prekey_id = UINT32_MAX};
     memcpy(pairs_of(engine)->rows[OWN_ROW].node_id, engine->node_id, NODE_ID_BYTES);
     pairs_of(engine)->count = OWN_ROW + 1;
-    enum err err = store_meta_each(engine->store, SECRETS, row_load, engine);
-    if (err == OK) err = store_meta_each(engine->store, KEYS, key_load, engine);
+    enum err err = store_meta_each(engine->store, META_PAIR_SECRET, row_load, engine);
+    if (err == OK) err = store_meta_each(engine->store, META_KEM_KEY, key_load, engine);
     if (err == OK) pairs_key_restarted(engine);
     return err;
 }

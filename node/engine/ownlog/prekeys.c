@@ -5,10 +5,10 @@
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/ownlog/pairs.h"
 #include "node/engine/policy/facts.h"
+#include "node/store/keys.h"
 
 #include <string.h>
 
-#define KEY        "prekey-time"
 #define WEEK_MS    (7 * PREKEY_DAY_MS)
 #define SAVE_MS    (10ull * 60000)
 #define STILL_MS   (25ull * 3600 * 1000)
@@ -59,7 +59,7 @@ static void save(struct engine *engine) {
         buf_put_u32(&value, prekeys->noted[i].id);
         buf_put_u64(&value, prekeys->noted[i].at_ms);
     }
-    if (!value.failed) store_batch_meta(batch, KEY, bytes_of_buf(&value));
+    if (!value.failed) store_batch_meta(batch, META_PREKEY_TIME, bytes_of_buf(&value));
     store_commit(engine->store, batch, 0);
     buf_free(&value);
     prekeys->kept_ms = prekeys->together_ms;
@@ -93,7 +93,7 @@ uint32_t prekeys_minute(struct engine *engine, uint64_t monotonic_ms, bool toget
 enum err prekeys_load(struct engine *engine) {
     struct prekeys *prekeys = prekeys_of(engine);
     struct buf value = {0};
-    enum err err = store_meta(engine->store, KEY, &value);
+    enum err err = store_meta(engine->store, META_PREKEY_TIME, &value);
     struct cursor cursor = cursor_of(bytes_of_buf(&value));
     if (err == OK) prekeys->together_ms = prekeys->kept_ms = cursor_u64(&cursor);
     while (err == OK && cursor.left >= 12 && prekeys->count < PREKEYS_NOTED) {

@@ -3,14 +3,13 @@
 #include "crypto/secret.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/identity/agency_secret.h"
+#include "node/store/keys.h"
 
 #include <sodium.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#define KEYS       "secret/preshared/"
-#define TOLD       "secret/preshared-told/"
 #define NAME_BYTES 16                  /* bytes of an agency's id in the keys of its rows */
 #define KEYS_MAX   (PRESHARED_MAX + 1) /* with the agency's secret */
 #define KEYS_ALL   (PRESHARED_BYTES * (1 + PRESHARED_FORMER))
@@ -88,7 +87,7 @@ void preshared_take(struct engine *engine, struct store_batch *batch, const stru
     memset(told->proof, 0, sizeof told->proof);
     if (word.proof.size > 0) memcpy(told->proof, word.proof.data, sizeof told->proof);
     hex_encode(hex, bytes_of(seen->node_id, NODE_ID_BYTES));
-    snprintf(name, sizeof name, TOLD "%s", hex);
+    snprintf(name, sizeof name, META_PRESHARED_PROOF "%s", hex);
     store_batch_meta(batch, name, bytes_of(told->agency_id, sizeof told->agency_id + sizeof told->proof));
     if (word.asks && say(engine, batch, seen->agency_id, false) != OK)
         engine_notice(engine, "%s could not be told whether this node holds the pre-shared key",
@@ -127,7 +126,7 @@ static void key_keep(struct store_batch *batch, const struct preshared_key *key)
     uint8_t value[sizeof *key];
     char name[STORE_META_KEY_BYTES_MAX + 1], hex[2 * NAME_BYTES + 1];
     hex_encode(hex, bytes_of(key->agency_id, NAME_BYTES));
-    snprintf(name, sizeof name, KEYS "%s", hex);
+    snprintf(name, sizeof name, META_PRESHARED "%s", hex);
     memcpy(value, key, sizeof value);
     store_batch_meta(batch, name, bytes_of(value, sizeof value));
     secret_wipe(value, sizeof value);
@@ -209,7 +208,8 @@ static bool key_load(void *context, const char *name, struct bytes value) {
 
 static bool told_load(void *context, const char *name, struct bytes value) {
     uint8_t node_id[NODE_ID_BYTES];
-    if (value.size != AGENCY_ID_BYTES + HASH_BYTES || !hex_decode(node_id, sizeof node_id, bytes_of_text(name + strlen(TOLD))))
+    if (value.size != AGENCY_ID_BYTES + HASH_BYTES ||
+        !hex_decode(node_id, sizeof node_id, bytes_of_text(name + strlen(META_PRESHARED_PROOF))))
         return true;
     struct preshared_told *told = told_get(context, node_id);
     if (!told) return false;
@@ -250,9 +250,9 @@ enum err preshared_load(struct engine *engine) {
     preshared->keys = secret_new(KEYS_MAX * sizeof *preshared->keys);
     if (!preshared->keys) return ERR_MEMORY;
     preshared->due = true;
-    enum err err = store_meta_each(engine->store, KEYS, key_load, engine);
+    enum err err = store_meta_each(engine->store, META_PRESHARED, key_load, engine);
     if (err == OK) err = agency_secret_load(engine);
-    return err == OK ? store_meta_each(engine->store, TOLD, told_load, engine) : err;
+    return err == OK ? store_meta_each(engine->store, META_PRESHARED_PROOF, told_load, engine) : err;
 }
 
 void preshared_free(struct engine *engine) {

@@ -5,6 +5,7 @@
 #include "node/engine/ownlog/publisher.h"
 #include "node/engine/ownlog/epochs.h"
 #include "node/engine/policy/lifetime.h"
+#include "node/store/keys.h"
 
 #include <sodium.h>
 #include <stdio.h>
@@ -440,7 +441,7 @@ const struct draft *publisher_store_entries(struct engine *engine, const struct 
     if (draft->type == ENTRY_BLOCK) exclusion_keep(draft->batch, draft->seq, bytes_of_buf(&draft->withheld));
     if (draft->type == ENTRY_PREKEY) {
         hex_encode(hex, bytes_of(engine->node_id, NODE_ID_BYTES));
-        snprintf(name, sizeof name, "prekey/%s", hex);
+        snprintf(name, sizeof name, META_PREKEY "%s", hex);
         store_batch_meta(draft->batch, name, entry.body);
     }
     if (draft->type == ENTRY_KEM_KEY) pairs_entry(engine, draft->batch, &entry);
@@ -449,7 +450,7 @@ const struct draft *publisher_store_entries(struct engine *engine, const struct 
         secret_wipe(draft->readers.data, draft->readers.size);
     }
     if (draft->type == ENTRY_EPOCH) {
-        snprintf(name, sizeof name, "secret/audience/%016llx", (unsigned long long)entry.seq);
+        snprintf(name, sizeof name, META_AUDIENCE "%016llx", (unsigned long long)entry.seq);
         store_batch_meta(draft->batch, name, bytes_of_buf(&draft->readers));
         const struct author_epoch *epoch = author_epoch_of(publisher->author, entry.seq);
         if (epoch) epochs_own(engine, draft->batch, entry.seq, epoch->secret);

@@ -1,6 +1,7 @@
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/stix/restated.h"
 #include "node/engine/ownlog/owed.h"
+#include "node/store/keys.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -38,7 +39,7 @@ static size_t readers_of(struct engine *engine, uint64_t block) {
     struct block_readers *readers = &publisher->readers[place];
     readers->block = 0;
     if (epoch_find(engine, block, &readers->epoch) != OK) return SIZE_MAX;
-    snprintf(name, sizeof name, "secret/audience/%016llx", (unsigned long long)readers->epoch);
+    snprintf(name, sizeof name, META_AUDIENCE "%016llx", (unsigned long long)readers->epoch);
     buf_clear(&readers->node_ids);
     if (store_meta(engine->store, name, &readers->node_ids) != OK) return SIZE_MAX;
     readers->block = block;

@@ -4,12 +4,12 @@
 #include "node/engine/ownlog/announced.h"
 #include "node/engine/ownlog/statement.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/store/keys.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#define PREFIX      "secret/say/"
 #define TICKET      (1ull << 59) /* no other ticket has this bit alone */
 #define WINDOW      64           /* statements in flight to one node */
 #define WAITING_MAX 100000       /* for one node */
@@ -21,7 +21,7 @@
 static void name_of(char out[static STORE_META_KEY_BYTES_MAX + 1], const uint8_t *node_id, uint64_t number) {
     char hex[2 * NODE_ID_BYTES + 1];
     hex_encode(hex, bytes_of(node_id, NODE_ID_BYTES));
-    snprintf(out, STORE_META_KEY_BYTES_MAX + 1, PREFIX "%s/%016llx", hex, (unsigned long long)number);
+    snprintf(out, STORE_META_KEY_BYTES_MAX + 1, META_LINK_STATEMENT "%s/%016llx", hex, (unsigned long long)number);
 }
 
 static struct say_queue *queue_find(const struct says *says, const uint8_t *node_id) {
@@ -311,7 +311,7 @@ void say_stored(struct engine *engine, uint64_t ticket) {
 static bool queue_load(void *context, const char *key, struct bytes value) {
     struct says *says = context;
     uint8_t node_id[NODE_ID_BYTES];
-    const char *hex = key + strlen(PREFIX);
+    const char *hex = key + strlen(META_LINK_STATEMENT);
     (void)value;
     if (strlen(hex) != 2 * NODE_ID_BYTES + 17 || !hex_decode(node_id, sizeof node_id, bytes_of(hex, 2 * NODE_ID_BYTES)))
         return true;
@@ -328,7 +328,7 @@ enum err say_load(struct engine *engine) {
     if (says_of(engine)) says_of(engine)->sessions = secret_new(SAY_SESSIONS_MAX * sizeof *says_of(engine)->sessions);
     if (!says_of(engine) || !says_of(engine)->sessions) return ERR_MEMORY;
     memset(says_of(engine)->sessions, 0, SAY_SESSIONS_MAX * sizeof *says_of(engine)->sessions);
-    return store_meta_each(engine->store, PREFIX, queue_load, says_of(engine));
+    return store_meta_each(engine->store, META_LINK_STATEMENT, queue_load, says_of(engine));
 }
 
 void say_free(struct engine *engine) {

@@ -6,6 +6,8 @@
 #include "node/formats/text/uuid.h"
 #include "node/engine/ownlog/statement.h"
 
+#include "node/store/keys.h"
+
 #include <assert.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -15,7 +17,6 @@
    their block is durable. After a crash in between, they are processed again with the same ids, and the index recognises them. A
    statement that cannot be sealed now is skipped and retried later, so that it does not delay the others. */
 
-#define PREFIX           "secret/statement/"
 #define LOOKS_MAX        64 /* records read in one pass */
 #define AGAIN_MS         60000
 #define RECORD_BYTES_MAX 4096 /* size limit for the struct of any statement */
@@ -43,7 +44,9 @@ bool statement_take_said(struct engine *engine, struct store_batch *batch, const
 
 /* --- queueing --- */
 
-static void record_name(char out[static 40], uint64_t number) { snprintf(out, 40, PREFIX "%016llx", (unsigned long long)number); }
+static void record_name(char out[static 40], uint64_t number) {
+    snprintf(out, 40, META_STATEMENT "%016llx", (unsigned long long)number);
+}
 
 enum err statement_item(struct engine *engine, struct buf *out, const struct statement *statement) {
     static struct item item;
@@ -127,7 +130,7 @@ enum err statement_publish(struct engine *engine, struct store_batch *batch, con
 
 static bool record_count(void *context, const char *key, struct bytes value) {
     struct statements *waiting = context;
-    uint64_t number = strtoull(key + strlen(PREFIX), NULL, 16);
+    uint64_t number = strtoull(key + strlen(META_STATEMENT), NULL, 16);
     if (waiting->first == waiting->next) waiting->first = number;
     waiting->next = number + 1;
     waiting->bytes += value.size;
@@ -137,7 +140,7 @@ static bool record_count(void *context, const char *key, struct bytes value) {
 enum err statement_load(struct engine *engine) {
     struct statements *waiting = statements_of(engine);
     waiting->first = waiting->next = 1;
-    enum err err = store_meta_each(engine->store, PREFIX, record_count, waiting);
+    enum err err = store_meta_each(engine->store, META_STATEMENT, record_count, waiting);
     waiting->at = waiting->first;
     return err;
 }

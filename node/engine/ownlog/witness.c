@@ -2,6 +2,7 @@
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/runtime/records.h"
 #include "node/engine/ownlog/publisher.h"
+#include "node/store/keys.h"
 
 /* Partners as witnesses: this node publishes a signed end of the ledger in its log, at most once an hour. If someone restores
    yesterday's store to hide today's requests, the partners send that entry back. */
@@ -20,6 +21,6 @@ void witness_work(struct engine *engine) {
     }
     ledger->witness_ms = engine_wall_ms(engine);
     ledger->witness_number = ledger->head.number;
-    meta_numbers_put(batch, LEDGER_WITNESS_KEY, (uint64_t[]){ledger->witness_ms, ledger->witness_number}, 2);
+    meta_numbers_put(batch, META_LEDGER_WITNESS, (uint64_t[]){ledger->witness_ms, ledger->witness_number}, 2);
     store_commit(engine->store, batch, 0);
 }

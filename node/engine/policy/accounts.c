@@ -5,13 +5,13 @@
 #include "node/base/dir.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/ledger/ledger.h"
+#include "node/store/keys.h"
 
 #include <sodium.h>
 #include <stdio.h>
 #include <stdlib.h>
 
 #define LOOK_MS (15ull * 60 * 1000)
-#define PREFIX  "secret/session/" /* PLACE */
 
 SCHEMA(session, IS(1), UINT(number), FIXED(hash), FIXED(key), CHARS(user), CHARS(address), UINT(began_ms), UINT(asked_ms));
 
@@ -46,7 +46,7 @@ static void session_keep(struct engine *engine, struct session *session) {
     struct store_batch *batch = store_batch_new(engine->store);
     char key[STORE_META_KEY_BYTES_MAX + 1];
     struct buf row = {0};
-    snprintf(key, sizeof key, PREFIX "%03zx", (size_t)(session - accounts_of(engine)->sessions));
+    snprintf(key, sizeof key, META_SESSION "%03zx", (size_t)(session - accounts_of(engine)->sessions));
     session->kept_ms = session->asked_ms;
     if (batch && session->number == 0)
         store_batch_meta_delete(batch, key);
@@ -61,7 +61,7 @@ static void session_keep(struct engine *engine, struct session *session) {
 
 static bool session_take(void *context, const char *key, struct bytes value) {
     struct accounts *accounts = context;
-    size_t place = strtoul(key + sizeof PREFIX - 1, NULL, 16);
+    size_t place = strtoul(key + sizeof META_SESSION - 1, NULL, 16);
     if (place >= ACCOUNTS_SESSIONS_MAX) return true;
     struct session *session = &accounts->sessions[place];
     if (schema_read(session, session_schema(), value) != OK) *session = (struct session){0};
@@ -86,7 +86,7 @@ enum err accounts_load(struct engine *engine) {
     accounts_set(engine, calloc(1, sizeof *accounts_of(engine)));
     if (!accounts_of(engine)) return ERR_MEMORY;
     file_read(engine);
-    enum err err = store_meta_each(engine->store, PREFIX, session_take, accounts_of(engine));
+    enum err err = store_meta_each(engine->store, META_SESSION, session_take, accounts_of(engine));
     if (err == OK) sessions_look(engine);
     return err;
 }

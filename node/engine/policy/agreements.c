@@ -5,6 +5,7 @@
 #include "node/engine/policy/lapsed.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/runtime/records.h"
+#include "node/store/keys.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -67,7 +68,7 @@ static enum err keep(struct store_batch *batch, const struct agreement_known *kn
     char key[STORE_META_KEY_BYTES_MAX + 1];
     struct buf value = {0};
     enum err err = agreement_kept_write(&value, known);
-    meta_name_of(key, AGREEMENTS_PREFIX, known->id);
+    meta_name_of(key, META_AGREEMENT, known->id);
     if (err == OK) store_batch_meta(batch, key, bytes_of_buf(&value));
     buf_free(&value);
     return err;
@@ -91,7 +92,7 @@ static enum err load_one(void *context, const char *key, struct bytes value) {
 }
 
 /* An unreadable agreement stops the start: ignoring it would allow sharing that it forbids. */
-enum err agreements_load(struct engine *engine) { return meta_load(engine->store, AGREEMENTS_PREFIX, load_one, engine); }
+enum err agreements_load(struct engine *engine) { return meta_load(engine->store, META_AGREEMENT, load_one, engine); }
 
 /* --- statements of the parties --- */
 

@@ -11,9 +11,8 @@
 #include "node/engine/runtime/state.h"
 
 #define AGREEMENTS_TYPE        "comity-agreement"
-#define AGREEMENTS_PREFIX      "secret/agreement/" /* then 16 bytes of the id, in hexadecimal */
-#define AGREEMENTS_OF_ONE_MAX  64                  /* agreements introduced by one other agency */
-#define AGREEMENTS_OF_PAIR_MAX 8                   /* in force between two agencies; further ones are ignored */
+#define AGREEMENTS_OF_ONE_MAX  64 /* agreements introduced by one other agency */
+#define AGREEMENTS_OF_PAIR_MAX 8  /* in force between two agencies; further ones are ignored */
 
 struct client;
 

@@ -5,6 +5,7 @@
 #include "node/access/tokens.h"
 #include "node/engine/policy/groups.h"
 #include "node/formats/filter/filter.h"
+#include "node/store/keys.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -61,7 +62,7 @@ static struct group_meaning *row_add(struct group_names *names, uint64_t mark) {
 /* With a null group, the name is reserved for the next group that has it. */
 static void bind(struct engine *engine, uint64_t mark, const struct group_known *known) {
     struct group_names *names = &groups_of(engine)->names;
-    char key[sizeof GROUP_NAMES_PREFIX + MARK_DIGITS];
+    char key[sizeof META_GROUP_NAME + MARK_DIGITS];
     struct group_meaning *row = row_find(names, mark);
     if (!row) row = row_add(names, mark);
     struct store_batch *batch = row ? store_batch_new(engine->store) : NULL;
@@ -70,14 +71,14 @@ static void bind(struct engine *engine, uint64_t mark, const struct group_known 
         return;
     }
     if (known) memcpy(row->id, known->id, HASH_BYTES);
-    snprintf(key, sizeof key, GROUP_NAMES_PREFIX "%016llx", (unsigned long long)mark);
+    snprintf(key, sizeof key, META_GROUP_NAME "%016llx", (unsigned long long)mark);
     store_batch_meta(batch, key, bytes_of(row->id, HASH_BYTES));
     store_commit(engine->store, batch, 0);
 }
 
 static bool row_load(void *context, const char *key, struct bytes value) {
     struct engine *engine = context;
-    uint64_t mark = strtoull(key + sizeof GROUP_NAMES_PREFIX - 1, NULL, 16);
+    uint64_t mark = strtoull(key + sizeof META_GROUP_NAME - 1, NULL, 16);
     struct group_meaning *row = value.size == HASH_BYTES ? row_add(&groups_of(engine)->names, mark) : NULL;
     if (row) memcpy(row->id, value.data, HASH_BYTES);
     return true;
@@ -163,7 +164,7 @@ void group_names_filter(struct engine *engine, group_owner owner, const struct f
 }
 
 enum err group_names_load(struct engine *engine) {
-    enum err err = store_meta_each(engine->store, GROUP_NAMES_PREFIX, row_load, engine);
+    enum err err = store_meta_each(engine->store, META_GROUP_NAME, row_load, engine);
     if (err != OK) return err;
     tokens_settle(engine, true);
     return OK;

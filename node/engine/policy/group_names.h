@@ -10,8 +10,7 @@
 #include <stdbool.h>
 #include <stddef.h>
 
-#define GROUP_NAMES_PREFIX "secret/group-name/"
-#define GROUP_NAMES_MAX    65536 /* at this limit, a newly used name matches no group */
+#define GROUP_NAMES_MAX 65536 /* at this limit, a newly used name matches no group */
 
 struct engine;
 struct filter;

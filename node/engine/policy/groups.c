@@ -3,11 +3,11 @@
 #include "gossip/codec/schema_table.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/runtime/records.h"
+#include "node/store/keys.h"
 
 #include <stdlib.h>
 #include <string.h>
 
-#define MORE_PREFIX  "secret/group-more/"
 #define AGREED_BYTES (AGENCY_ID_BYTES + 8)
 #define KEY_ID_BYTES 16
 
@@ -138,7 +138,7 @@ static enum err more_keep(struct store_batch *batch, const struct group_known *k
                                     .case_ref = bytes_of_text(known->case_ref),
                                     .linked_ms = known->linked_ms};
     if (err == OK) err = group_more_write(&value, &more);
-    meta_name_of(key, MORE_PREFIX, known->id);
+    meta_name_of(key, META_GROUP_MORE, known->id);
     if (err == OK) store_batch_meta(batch, key, bytes_of_buf(&value));
     buf_free(&saved);
     buf_free(&value);
@@ -169,7 +169,7 @@ enum err group_keep(struct store_batch *batch, const struct group_known *known) 
     memcpy(row.introducer, known->introducer, AGENCY_ID_BYTES);
     memcpy(row.told, known->told, HASH_BYTES);
     if (err == OK) err = group_row_write(&value, &row);
-    meta_name_of(key, GROUPS_PREFIX, known->id);
+    meta_name_of(key, META_GROUP, known->id);
     if (err == OK) store_batch_meta(batch, key, bytes_of_buf(&value));
     buf_free(&value);
     buf_free(&part);
@@ -220,7 +220,8 @@ static enum err more_load(void *context, const char *key, struct bytes value) {
     const struct engine *engine = context;
     struct group_more more;
     uint8_t id[KEY_ID_BYTES];
-    if (!hex_decode(id, sizeof id, bytes_of_text(key + strlen(MORE_PREFIX))) || !group_more_read(&more, value)) return ERR_FORMAT;
+    if (!hex_decode(id, sizeof id, bytes_of_text(key + strlen(META_GROUP_MORE))) || !group_more_read(&more, value))
+        return ERR_FORMAT;
     for (size_t i = 0; i < groups_of(engine)->count; i++) {
         struct group_known *known = groups_of(engine)->list[i];
         if (memcmp(known->id, id, sizeof id) != 0) continue;
@@ -237,6 +238,6 @@ static enum err more_load(void *context, const char *key, struct bytes value) {
 
 /* An unreadable roster stops the start: ignoring it would admit agencies that it excludes. */
 enum err groups_load(struct engine *engine) {
-    enum err err = meta_load(engine->store, GROUPS_PREFIX, known_load, engine);
-    return err == OK ? meta_load(engine->store, MORE_PREFIX, more_load, engine) : err;
+    enum err err = meta_load(engine->store, META_GROUP, known_load, engine);
+    return err == OK ? meta_load(engine->store, META_GROUP_MORE, more_load, engine) : err;
 }

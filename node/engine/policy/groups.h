@@ -15,8 +15,7 @@
 #include "node/engine/runtime/state.h"
 
 #define GROUPS_TYPE       "comity-group"
-#define GROUPS_PREFIX     "secret/group/" /* then 16 bytes of the id, in hexadecimal */
-#define GROUPS_OF_ONE_MAX 64              /* groups introduced by one other agency */
+#define GROUPS_OF_ONE_MAX 64 /* groups introduced by one other agency */
 
 #define GROUPS_NEWCOMERS_MAX LIMIT_GROUP_MEMBERS /* newcomers to one group who are waiting for its history */
 

@@ -2,8 +2,7 @@
 
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/runtime/records.h"
-
-#define SINCE_KEY "agreements-lapse-since" /* time, 8 bytes */
+#include "node/store/keys.h"
 
 static bool signed_by_all(const struct agreement_known *known) {
     for (size_t i = 0; i < known->agreement.party_count; i++)
@@ -34,7 +33,7 @@ bool lapsed_is(const struct engine *engine, const struct agreement_known *known,
 
 enum err lapsed_load(struct engine *engine) {
     uint64_t now_ms = engine_wall_ms(engine);
-    enum err err = meta_numbers(engine->store, SINCE_KEY, &agreements_of(engine)->lapse_since_ms, 1);
+    enum err err = meta_numbers(engine->store, META_LAPSE_SINCE, &agreements_of(engine)->lapse_since_ms, 1);
     if (err != ERR_NOT_FOUND) return err;
     agreements_of(engine)->lapse_since_ms = now_ms;
     for (size_t i = 0; i < agreements_of(engine)->count; i++) {
@@ -47,7 +46,7 @@ enum err lapsed_load(struct engine *engine) {
     }
     struct store_batch *batch = store_batch_new(engine->store);
     if (!batch) return ERR_MEMORY;
-    meta_numbers_put(batch, SINCE_KEY, &now_ms, 1);
+    meta_numbers_put(batch, META_LAPSE_SINCE, &now_ms, 1);
     store_commit(engine->store, batch, 0);
     return OK;
 }

@@ -9,23 +9,23 @@
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/policy/lifetime.h"
 #include "node/engine/recall/returning.h"
+#include "node/store/keys.h"
 
 #include <stdio.h>
 #include <string.h>
 
-#define PREFIX           "secret/forked/"
 #define RECORD_BYTES_MAX (1u << 20) /* keeps each outbox record small */
 
 /* --- at the first start with a new key --- */
 
 /* The first sequence number at which the old log has two entries; 0: no fork is known. */
 static uint64_t fork_seq(struct engine *engine, const uint8_t *old_node) {
-    char name[5 + 2 * NODE_ID_BYTES + 1] = "fork/";
+    char name[STORE_META_KEY_BYTES_MAX + 1] = META_FORK;
     struct buf proof = {0};
     struct message message;
     struct fork fork;
     uint64_t seq = 0;
-    hex_encode(name + 5, bytes_of(old_node, NODE_ID_BYTES));
+    hex_encode(name + strlen(name), bytes_of(old_node, NODE_ID_BYTES));
     if (store_meta(engine->store, name, &proof) == OK && wire_decode(&message, bytes_of_buf(&proof)) == OK &&
         message.kind == MESSAGE_FORK && fork_read(&fork, message.fork.runs[0], message.fork.runs[1]) == OK)
         seq = fork.seq;
@@ -46,10 +46,10 @@ static void block_keep(struct engine *engine, struct store_batch *batch, const u
     char name[STORE_META_KEY_BYTES_MAX + 1];
     struct buf readers = {0}, value = {0};
     struct forked_row row;
-    snprintf(name, sizeof name, "secret/audience/%016llx", (unsigned long long)body->epoch_seq);
+    snprintf(name, sizeof name, META_AUDIENCE "%016llx", (unsigned long long)body->epoch_seq);
     if (store_block(engine->store, old_node, seq, &row.cursor, &row.items) && store_meta(engine->store, name, &readers) == OK) {
         row.readers = bytes_of_buf(&readers);
-        snprintf(name, sizeof name, PREFIX "%016llx", (unsigned long long)seq);
+        snprintf(name, sizeof name, META_FORKED "%016llx", (unsigned long long)seq);
         if (forked_row_write(&value, &row) == OK) store_batch_meta(batch, name, bytes_of_buf(&value));
     }
     buf_free(&readers);
@@ -149,7 +149,7 @@ static bool row_count(void *context, const char *key, struct bytes value) {
 
 uint64_t forked_count(const struct engine *engine) {
     uint64_t count = 0;
-    return store_meta_each(engine->store, PREFIX, row_count, &count) == OK ? count : 0;
+    return store_meta_each(engine->store, META_FORKED, row_count, &count) == OK ? count : 0;
 }
 
 enum err forked_ask(struct engine *engine, struct client *client, const struct frame *frame) {
@@ -161,7 +161,7 @@ enum err forked_ask(struct engine *engine, struct client *client, const struct f
     work.publication.named = true;
     work.done = publish ? store_batch_new(engine->store) : NULL;
     if (publish && !work.done) work.err = ERR_MEMORY;
-    enum err err = work.err == OK ? store_meta_each(engine->store, PREFIX, row_work, &work) : work.err;
+    enum err err = work.err == OK ? store_meta_each(engine->store, META_FORKED, row_work, &work) : work.err;
     record_put(&work);
     if (err == OK) err = work.err;
     /* The outbox records reach the disk first. After an interruption all objects are published again, and recognised as known. */

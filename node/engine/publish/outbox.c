@@ -5,6 +5,8 @@
 #include "node/engine/ownlog/recipients.h"
 #include "node/engine/publish/outbox.h"
 
+#include "node/store/keys.h"
+
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -14,7 +16,6 @@
    become blocks in order once the log may be written, and a record is deleted when its blocks are durable. After a crash in
    between, its objects are published again, and the index recognises them. */
 
-#define PREFIX       "secret/outbox/"
 #define VERSION      2            /* version 1 had no exclusion list */
 #define NAMED        1            /* the recipients were named */
 #define EVERYBODY    2            /* all pinned agencies, none excluded; earlier versions wrote 0 */
@@ -22,7 +23,9 @@
 #define TICKET       (1ull << 63) /* no ticket of the core has this bit */
 #define CHECKED_SIZE (64u * 1024) /* a smaller object always fits into a block */
 
-static void record_name(char out[static 40], uint64_t number) { snprintf(out, 40, PREFIX "%016llx", (unsigned long long)number); }
+static void record_name(char out[static 40], uint64_t number) {
+    snprintf(out, 40, META_OUTBOX "%016llx", (unsigned long long)number);
+}
 
 struct outbox_record {
     uint8_t version, recipients; /* NAMED, EVERYBODY */
@@ -57,7 +60,7 @@ static uint64_t items_count(struct bytes items) {
 static bool record_count(void *context, const char *key, struct bytes value) {
     struct outbox *outbox = context;
     struct outbox_record record;
-    uint64_t number = strtoull(key + strlen(PREFIX), NULL, 16);
+    uint64_t number = strtoull(key + strlen(META_OUTBOX), NULL, 16);
     if (outbox->first == outbox->next) outbox->first = number;
     outbox->next = number + 1;
     outbox->bytes += value.size;
@@ -67,7 +70,7 @@ static bool record_count(void *context, const char *key, struct bytes value) {
 
 enum err outbox_load(struct engine *engine) {
     outbox_of(engine)->first = outbox_of(engine)->next = 1;
-    enum err err = store_meta_each(engine->store, PREFIX, record_count, outbox_of(engine));
+    enum err err = store_meta_each(engine->store, META_OUTBOX, record_count, outbox_of(engine));
     return err == OK ? owed_load(engine) : err;
 }
 
@@ -320,7 +323,7 @@ enum err outbox_erase(struct engine *engine, struct store_batch *batch, const st
         outbox->bytes -= bytes < outbox->bytes ? bytes : outbox->bytes;
         *dropped += count;
     }
-    if (*dropped > 0) store_batch_erase_between(batch, PREFIX, PREFIX "~");
+    if (*dropped > 0) store_batch_erase_between(batch, META_OUTBOX, META_OUTBOX "~");
     buf_free(&value), buf_free(&kept);
     return err;
 }

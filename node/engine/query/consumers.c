@@ -4,13 +4,13 @@
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/recall/tombstones.h"
 #include "node/engine/query/subscriptions.h"
+#include "node/store/keys.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#define PREFIX    "secret/~consumer/"
-#define KEY_BYTES (sizeof PREFIX + 2 * CONSUMERS_HASH_BYTES)
+#define KEY_BYTES (sizeof META_CONSUMER + 2 * CONSUMERS_HASH_BYTES)
 #define ROW_BYTES (CONSUMERS_HASH_BYTES + 8)
 
 /* --- identity and terms --- */
@@ -87,8 +87,8 @@ bool consumers_agree(const struct consumers *all, const struct consumer_stand *s
 }
 
 static void meta_key(char out[static KEY_BYTES], const struct consumer_stand *stand) {
-    memcpy(out, PREFIX, sizeof PREFIX);
-    hex_encode(out + sizeof PREFIX - 1, bytes_of(stand->key, sizeof stand->key));
+    memcpy(out, META_CONSUMER, sizeof META_CONSUMER);
+    hex_encode(out + sizeof META_CONSUMER - 1, bytes_of(stand->key, sizeof stand->key));
 }
 
 /* Drops the row that changed longest ago. */
@@ -147,7 +147,7 @@ enum err consumers_fence(struct engine *engine, struct store_batch *batch, const
 static enum err one_load(void *context, const char *key, struct bytes value) {
     struct consumers *all = context;
     struct consumer_row row = {0};
-    const char *hex = key + sizeof PREFIX - 1;
+    const char *hex = key + sizeof META_CONSUMER - 1;
     bool good = value.size == ROW_BYTES && hex_decode(row.stand.key, sizeof row.stand.key, bytes_of_text(hex));
     enum err err = good ? grow(all) : ERR_CORRUPT;
     if (err != OK) return err;
@@ -157,7 +157,7 @@ static enum err one_load(void *context, const char *key, struct bytes value) {
     return OK;
 }
 
-enum err consumers_load(struct engine *engine) { return meta_load(engine->store, PREFIX, one_load, consumers_of(engine)); }
+enum err consumers_load(struct engine *engine) { return meta_load(engine->store, META_CONSUMER, one_load, consumers_of(engine)); }
 
 void consumers_free(struct engine *engine) {
     free(consumers_of(engine)->rows);

@@ -3,6 +3,7 @@
 #include "gossip/codec/schema_table.h"
 #include "node/engine/runtime/records.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/store/keys.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -106,7 +107,7 @@ void subscription_put(struct store_batch *batch, const struct subscription *subs
     char key[KEY_BYTES];
     for (size_t i = 0; i < sizeof values / sizeof *values; i++) put_be64(place + 8 * i, values[i]);
     place[PLACE_BYTES - 1] = subscription->told;
-    key_of(key, SUBSCRIPTION_PLACE_PREFIX, subscription->number);
+    key_of(key, META_SUBSCRIPTION_AT, subscription->number);
     store_batch_meta(batch, key, bytes_of(place, sizeof place));
 }
 
@@ -115,7 +116,7 @@ enum err subscription_put_all(struct store_batch *batch, const struct subscripti
     char key[KEY_BYTES];
     const struct kept_subscription kept = {bytes_of_text(subscription->name), bytes_of_text(subscription->filter),
                                            subscription->tlp_max, subscription->exit, subscription->created_ms};
-    key_of(key, SUBSCRIPTION_PREFIX, subscription->number);
+    key_of(key, META_SUBSCRIPTION, subscription->number);
     enum err err = kept_subscription_write(&value, &kept);
     if (err == OK) store_batch_meta(batch, key, bytes_of_buf(&value));
     buf_free(&value);
@@ -128,9 +129,9 @@ void subscription_remove(struct engine *engine, struct store_batch *batch, struc
     char key[KEY_BYTES];
     bool found;
     size_t at = place_of(all, bytes_of_text(subscription->name), &found);
-    key_of(key, SUBSCRIPTION_PREFIX, subscription->number);
+    key_of(key, META_SUBSCRIPTION, subscription->number);
     store_batch_erase_meta(batch, key); /* a filter may name a value */
-    key_of(key, SUBSCRIPTION_PLACE_PREFIX, subscription->number);
+    key_of(key, META_SUBSCRIPTION_AT, subscription->number);
     store_batch_meta_delete(batch, key);
     one_free(subscription);
     memmove(&all->list[at], &all->list[at + 1], (all->count - at - 1) * sizeof *all->list);
@@ -143,7 +144,7 @@ static enum err place_load(struct engine *engine, struct subscription *into) {
                                 &counts->looked,  &counts->matched, &counts->refused, &counts->delivered};
     struct buf place = {0};
     char key[KEY_BYTES];
-    key_of(key, SUBSCRIPTION_PLACE_PREFIX, into->number);
+    key_of(key, META_SUBSCRIPTION_AT, into->number);
     enum err err = store_meta(engine->store, key, &place);
     if (err == OK && place.size != PLACE_BYTES && place.size != PLACE_BYTES_OLD) err = ERR_CORRUPT;
     for (size_t i = 0; err == OK && i < sizeof values / sizeof *values; i++) *values[i] = get_be64(place.data + 8 * i);
@@ -157,7 +158,7 @@ static enum err one_load(void *context, const char *key, struct bytes value) {
     if (!kept_subscription_read(&kept, value) || !fields_name_valid(kept.name)) return ERR_CORRUPT;
     struct subscription *made = subscription_new(kept.name, kept.filter);
     if (!made) return ERR_MEMORY;
-    made->number = strtoull(key + strlen(SUBSCRIPTION_PREFIX), NULL, 16);
+    made->number = strtoull(key + strlen(META_SUBSCRIPTION), NULL, 16);
     made->tlp_max = kept.tlp_max;
     made->exit = kept.exit;
     made->created_ms = kept.created_ms;
@@ -169,7 +170,7 @@ static enum err one_load(void *context, const char *key, struct bytes value) {
 
 enum err subscriptions_load(struct engine *engine) {
     subscriptions_of(engine)->next = 1;
-    return meta_load(engine->store, SUBSCRIPTION_PREFIX, one_load, engine);
+    return meta_load(engine->store, META_SUBSCRIPTION, one_load, engine);
 }
 
 uint64_t subscriptions_heard(const struct engine *engine) {

@@ -13,9 +13,7 @@
 #include "node/engine/runtime/answer.h"
 #include "node/engine/runtime/state.h"
 
-#define SUBSCRIPTIONS_MAX         50000
-#define SUBSCRIPTION_PREFIX       "secret/subscription/"
-#define SUBSCRIPTION_PLACE_PREFIX "subscription/"
+#define SUBSCRIPTIONS_MAX 50000
 
 struct engine;
 struct client;

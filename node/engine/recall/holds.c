@@ -5,6 +5,7 @@
 #include "node/engine/objects/prove.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/recall/recalls.h"
+#include "node/store/keys.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -64,14 +65,14 @@ enum err evidence_copy_make(struct engine *engine, uint64_t cursor, struct buf *
     return err;
 }
 
-static void copy_name(char out[static STORE_META_KEY_BYTES_MAX + 1], const char *what, uint64_t number, uint64_t cursor) {
-    snprintf(out, STORE_META_KEY_BYTES_MAX + 1, "secret/%s/%016" PRIx64 "/%016" PRIx64, what, number, cursor);
+static void copy_name(char out[static STORE_META_KEY_BYTES_MAX + 1], const char *prefix, uint64_t number, uint64_t cursor) {
+    snprintf(out, STORE_META_KEY_BYTES_MAX + 1, "%s%016" PRIx64 "/%016" PRIx64, prefix, number, cursor);
 }
 
 static enum err copy_keep(struct engine *engine, struct store_batch *batch, uint64_t number, uint64_t cursor) {
     char name[STORE_META_KEY_BYTES_MAX + 1];
     struct buf value = {0};
-    copy_name(name, "evidence", number, cursor);
+    copy_name(name, META_HOLD_COPY, number, cursor);
     if (store_meta(engine->store, name, &value) == OK) {
         buf_free(&value);
         return OK;
@@ -93,7 +94,7 @@ static void marks_set(struct engine *engine) {
 }
 
 enum err holds_load(struct engine *engine) {
-    enum err err = records_load(holds(engine), engine->store, "secret/hold/", engine->agency_id);
+    enum err err = records_load(holds(engine), engine->store, META_HOLD, engine->agency_id);
     marks_set(engine);
     return err;
 }
@@ -169,7 +170,7 @@ static void leaving_find(struct engine *engine, const struct recall_place *place
 static void kept_name(char out[static STORE_META_KEY_BYTES_MAX + 1], const uint8_t *node_id, uint64_t holder) {
     char hex[2 * NODE_ID_BYTES + 1];
     hex_encode(hex, bytes_of(node_id, NODE_ID_BYTES));
-    snprintf(out, STORE_META_KEY_BYTES_MAX + 1, "kept/%s/%016" PRIx64 "/", hex, holder);
+    snprintf(out, STORE_META_KEY_BYTES_MAX + 1, META_HOLD_OF_ITEM "%s/%016" PRIx64 "/", hex, holder);
 }
 
 void holds_keep(struct engine *engine, struct store_batch *batch, const struct recall_place *place, const struct recall *marked,
@@ -188,7 +189,7 @@ void holds_keep(struct engine *engine, struct store_batch *batch, const struct r
         if (err != OK) engine_fail(engine, 5, "evidence cannot be kept: %s", err_text(err));
         put_be64(gone + 1, engine_wall_ms(engine));
         put_be64(number, leaving.number);
-        copy_name(name, "gone", leaving.number, leaving.cursor);
+        copy_name(name, META_HOLD_REMOVAL, leaving.number, leaving.cursor);
         store_batch_meta(batch, name, bytes_of(gone, sizeof gone));
         kept_name(name, head.node_id, place->holder);
         snprintf(name + strlen(name), sizeof name - strlen(name), "%04x", (unsigned)leaving.index);
@@ -232,7 +233,7 @@ void holds_recalled(struct engine *engine, struct store_batch *batch, const uint
     kept_name(name, node_id, holder);
     if (store_meta_each(engine->store, name, kept_before, &numbers) != OK)
         engine_notice(engine, "the list of items kept as evidence cannot be read");
-    recall_meta_name(name, "held", node_id, block);
+    recall_meta_name(name, META_HOLDS_OF_BLOCK, node_id, block);
     if (numbers.list.size > 0) store_batch_meta(batch, name, bytes_of_buf(&numbers.list));
     buf_free(&numbers.list);
 }
@@ -241,7 +242,7 @@ bool holds_have(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTE
     char name[STORE_META_KEY_BYTES_MAX + 1];
     struct buf value = {0};
     if (holds(engine)->count == 0) return false;
-    recall_meta_name(name, "held", node_id, block);
+    recall_meta_name(name, META_HOLDS_OF_BLOCK, node_id, block);
     bool held = store_meta(engine->store, name, &value) == OK;
     buf_free(&value);
     return held;
@@ -279,7 +280,7 @@ static void block_erase(const struct lifting *lifting, const uint8_t *node_id, u
 
 static bool held_drop(void *context, const char *key, struct bytes value) {
     const struct lifting *lifting = context;
-    const char *hex = key + strlen("held/");
+    const char *hex = key + strlen(META_HOLDS_OF_BLOCK);
     uint8_t node_id[NODE_ID_BYTES];
     struct buf left = {0};
     for (size_t at = 0; at + 8 <= value.size; at += 8)
@@ -301,12 +302,12 @@ enum err hold_lift(struct engine *engine, struct store_batch *batch, struct byte
     const size_t at = hold_index(engine, id, &hold);
     if (at == SIZE_MAX) return ERR_NOT_FOUND;
     lifting.number = holds(engine)->rows[at].number;
-    snprintf(prefix, sizeof prefix, "secret/evidence/%016" PRIx64 "/", lifting.number);
+    snprintf(prefix, sizeof prefix, META_HOLD_COPY "%016" PRIx64 "/", lifting.number);
     enum err err = store_meta_each(engine->store, prefix, copy_drop, &lifting);
-    snprintf(prefix, sizeof prefix, "secret/gone/%016" PRIx64 "/", lifting.number);
+    snprintf(prefix, sizeof prefix, META_HOLD_REMOVAL "%016" PRIx64 "/", lifting.number);
     if (err == OK) err = store_meta_each(engine->store, prefix, copy_drop, &lifting);
-    if (err == OK) err = store_meta_each(engine->store, "kept/", kept_drop, &lifting);
-    if (err == OK) err = store_meta_each(engine->store, "held/", held_drop, &lifting);
+    if (err == OK) err = store_meta_each(engine->store, META_HOLD_OF_ITEM, kept_drop, &lifting);
+    if (err == OK) err = store_meta_each(engine->store, META_HOLDS_OF_BLOCK, held_drop, &lifting);
     if (err == OK) records_drop(holds(engine), batch, at);
     return err;
 }
@@ -327,7 +328,7 @@ static bool copy_told(void *context, const char *key, struct bytes value) {
     struct buf gone = {0};
     char name[STORE_META_KEY_BYTES_MAX + 1];
     if (!evidence_copy_read(&copy, value)) return true;
-    copy_name(name, "gone", copies->number, cursor);
+    copy_name(name, META_HOLD_REMOVAL, copies->number, cursor);
     const bool left = store_meta(copies->engine->store, name, &gone) == OK && gone.size == 9;
     copies->visit(copies->context, cursor, &copy, left ? get_be64(gone.data + 1) : 0,
                   left ? (enum tombstone_cause)gone.data[0] : TOMBSTONE_RECALL);
@@ -338,6 +339,6 @@ static bool copy_told(void *context, const char *key, struct bytes value) {
 enum err hold_copies(struct engine *engine, uint64_t number, hold_copy_visit *visit, void *context) {
     struct copies copies = {engine, number, visit, context};
     char prefix[64];
-    snprintf(prefix, sizeof prefix, "secret/evidence/%016" PRIx64 "/", number);
+    snprintf(prefix, sizeof prefix, META_HOLD_COPY "%016" PRIx64 "/", number);
     return store_meta_each(engine->store, prefix, copy_told, &copies);
 }

@@ -4,13 +4,12 @@
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/ownlog/announced.h"
 #include "node/engine/recall/recalls.h"
+#include "node/store/keys.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#define WAITING    "lost/"
-#define RECALLED   "lost-recalled/"
 #define MARK_BIT   (1ull << 63)
 #define NOTE_BYTES (NODE_ID_BYTES + 8 + 4 + 8) /* node, block, index of the item in it, mark of the object's id */
 #define BLOCK_KEY  (NODE_ID_BYTES + 8)
@@ -45,7 +44,7 @@ uint64_t lost_recall_mark(const struct engine *engine, const uint8_t node_id[sta
 bool lost_recall_block(struct engine *engine, uint64_t mark, uint8_t node_id[static NODE_ID_BYTES], uint64_t *block) {
     char name[STORE_META_KEY_BYTES_MAX + 1];
     struct buf value = {0};
-    snprintf(name, sizeof name, RECALLED "%016llx", (unsigned long long)mark);
+    snprintf(name, sizeof name, META_LOST_RECALLED "%016llx", (unsigned long long)mark);
     bool known = (mark & MARK_BIT) != 0 && store_meta(engine->store, name, &value) == OK && value.size == BLOCK_KEY;
     if (known) {
         memcpy(node_id, value.data, NODE_ID_BYTES);
@@ -88,7 +87,7 @@ static void waiting_put(struct engine *engine, struct store_batch *batch, const 
     struct buf value = {0};
     char name[STORE_META_KEY_BYTES_MAX + 1], hex[2 * NODE_ID_BYTES + 1];
     hex_encode(hex, bytes_of(lost->node_id, NODE_ID_BYTES));
-    snprintf(name, sizeof name, WAITING "%s/%016llx/%08x", hex, (unsigned long long)block,
+    snprintf(name, sizeof name, META_LOST_RECALL "%s/%016llx/%08x", hex, (unsigned long long)block,
              (unsigned)(store_id_mark(engine->store, text) & UINT32_MAX));
     buf_put_raw(&value, by, NODE_ID_BYTES);
     buf_put(&value, text);
@@ -115,7 +114,7 @@ static enum err block_make(struct engine *engine, struct store_batch *batch, con
     if (err == OK) waiting_put(engine, batch, engine->node_id, 0, &lost, recall->block, bytes_of_buf(&text));
     buf_put_raw(&key, node_id, NODE_ID_BYTES);
     buf_put_u64(&key, recall->block);
-    snprintf(name, sizeof name, RECALLED "%016llx", (unsigned long long)lost_recall_mark(engine, node_id, recall->block));
+    snprintf(name, sizeof name, META_LOST_RECALLED "%016llx", (unsigned long long)lost_recall_mark(engine, node_id, recall->block));
     if (err == OK) err = buf_result(&key);
     if (err == OK) store_batch_meta(batch, name, bytes_of_buf(&key));
     buf_free(&body);
@@ -128,7 +127,7 @@ static enum err block_make(struct engine *engine, struct store_batch *batch, con
 static void object_keep(struct engine *engine, struct store_batch *batch, const uint8_t *note, uint64_t block,
                         struct bytes object) {
     char name[STORE_META_KEY_BYTES_MAX + 1];
-    snprintf(name, sizeof name, "secret/recalled/%016llx/%016llx", (unsigned long long)get_be64(note + NOTE_BYTES - 8),
+    snprintf(name, sizeof name, META_RECALLED "%016llx/%016llx", (unsigned long long)get_be64(note + NOTE_BYTES - 8),
              (unsigned long long)lost_recall_mark(engine, note, block));
     store_batch_meta(batch, name, object);
 }
@@ -251,7 +250,7 @@ void lost_recall_work(struct engine *engine) {
     if (!recalls->lost_due || recalls->writing || !store_terms_ready(engine->store)) return;
     engine_settle(engine); /* makes the pages of a block that has just arrived visible */
     buf_clear(&recalls->lost_blocks);
-    if (store_meta_each(engine->store, WAITING, row_look, &looking) != OK)
+    if (store_meta_each(engine->store, META_LOST_RECALL, row_look, &looking) != OK)
         engine_event(engine, LOG_STORE_DAMAGED, NULL, "the recalls of lost nodes' objects cannot be read");
     if (looking.batch) {
         withdraw_commit(engine, looking.batch);

@@ -3,16 +3,16 @@
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/stix/restated.h"
 #include "node/engine/ownlog/owed.h"
+#include "node/store/keys.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#define PREFIX "secret/narrowed/"
 #define REASON "a newer version is for fewer readers"
 
 static void name_of(char out[static STORE_META_KEY_BYTES_MAX + 1], uint64_t block) {
-    snprintf(out, STORE_META_KEY_BYTES_MAX + 1, PREFIX "%016llx", (unsigned long long)block);
+    snprintf(out, STORE_META_KEY_BYTES_MAX + 1, META_NARROWED "%016llx", (unsigned long long)block);
 }
 
 /* --- finding the narrowed versions --- */
@@ -34,7 +34,7 @@ static bool epoch_left_out(struct engine *engine, const struct publication *publ
     struct buf readers = {0};
     char name[STORE_META_KEY_BYTES_MAX + 1];
     bool left_out = false;
-    snprintf(name, sizeof name, "secret/audience/%016llx", (unsigned long long)epoch);
+    snprintf(name, sizeof name, META_AUDIENCE "%016llx", (unsigned long long)epoch);
     if (store_meta(engine->store, name, &readers) != OK) buf_clear(&readers);
     for (size_t at = 0; at + NODE_ID_BYTES <= readers.size && !left_out; at += NODE_ID_BYTES)
         left_out = leaves_out(engine, publication, readers.data + at);
@@ -130,7 +130,9 @@ static bool count_one(void *context, const char *key, struct bytes value) {
     return true;
 }
 
-enum err narrow_load(struct engine *engine) { return store_meta_each(engine->store, PREFIX, count_one, narrowing_of(engine)); }
+enum err narrow_load(struct engine *engine) {
+    return store_meta_each(engine->store, META_NARROWED, count_one, narrowing_of(engine));
+}
 
 void narrow_free(struct engine *engine) { recall_task_free(&narrowing_of(engine)->task); }
 
@@ -138,7 +140,7 @@ static bool task_begin(void *context, const char *key, struct bytes value) {
     struct engine *engine = context;
     struct narrowing *narrowing = narrowing_of(engine);
     struct recall_task *task = &narrowing->task;
-    uint64_t block = strtoull(key + sizeof PREFIX - 1, NULL, 16);
+    uint64_t block = strtoull(key + sizeof META_NARROWED - 1, NULL, 16);
     if (block <= narrowing->block) return true; /* the block is done, and its record is being deleted */
     *task = (struct recall_task){.active = true, .cause = RECALL_BY_AUTHOR};
     struct buf noted = {0};
@@ -177,7 +179,7 @@ void narrow_pump(struct engine *engine) {
     struct narrowing *narrowing = narrowing_of(engine);
     if (narrowing->blocks == 0 || publisher_barred(engine)) return;
     if (!narrowing->task.active) {
-        enum err err = store_meta_each(engine->store, PREFIX, task_begin, engine);
+        enum err err = store_meta_each(engine->store, META_NARROWED, task_begin, engine);
         if (err != OK)
             engine_event(engine, LOG_STORE_DAMAGED, NULL, "the list of older versions to recall cannot be read: %s", err_text(err));
         if (err != OK) narrowing->blocks = 0;

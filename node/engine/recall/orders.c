@@ -3,12 +3,12 @@
 #include "gossip/codec/schema_table.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/recall/recalls.h"
+#include "node/store/keys.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#define PREFIX    "secret/order/"
 #define LATE_MS   (10ull * 60 * 1000) /* a node that has not carried out an order by then is reported */
 #define IN_ONE_GO 64
 
@@ -65,7 +65,7 @@ static enum err keep(struct engine *engine, struct store_batch *batch, size_t at
 
 enum err orders_load(struct engine *engine) {
     recalls_of(engine)->orders_due = true;
-    return records_load(orders(engine), engine->store, PREFIX, engine->agency_id);
+    return records_load(orders(engine), engine->store, META_RECALL_ORDER, engine->agency_id);
 }
 
 bool orders_wanted(const struct engine *engine) {

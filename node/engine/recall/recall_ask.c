@@ -12,6 +12,7 @@
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/ownlog/publisher.h"
 #include "node/engine/recall/narrow.h"
+#include "node/store/keys.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -294,7 +295,7 @@ enum err recall_status_ask(struct engine *engine, struct client *client, const s
     struct status status = {.engine = engine};
     struct buf body = {0};
     char prefix[64];
-    snprintf(prefix, sizeof prefix, "secret/recalled/%016llx/", (unsigned long long)store_id_mark(engine->store, id));
+    snprintf(prefix, sizeof prefix, META_RECALLED "%016llx/", (unsigned long long)store_id_mark(engine->store, id));
     enum err err = store_meta_each(engine->store, prefix, recalled_visit, &status);
     bool ordered = err == OK && orders_missing(engine, id, node_put, &status);
     if (err == OK && status.blocks == 0 && !ordered) {

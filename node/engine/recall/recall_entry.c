@@ -2,6 +2,7 @@
 #include "node/engine/recall/notices.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/recall/recalls.h"
+#include "node/store/keys.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -121,7 +122,7 @@ static void meant_note(struct engine *engine, struct store_batch *batch, const s
     char name[RECALL_META_BYTES];
     uint64_t earliest_ms = clock_earliest_ms(engine), came_ms = head->arrived_ms < earliest_ms ? head->arrived_ms : earliest_ms;
     if (notice->cause == RECALL_BY_EXPIRY || ahead_ms(engine, head->node_id, head->seq, came_ms, 1) == 0) return;
-    recall_meta_name(name, "meant", head->node_id, notice->block);
+    recall_meta_name(name, META_RECALL_MEANT, head->node_id, notice->block);
     store_batch_meta(batch, name, bytes_of("", 1));
     for (size_t i = 0; i < recalls->count; i++) recalls->waiting[i].look_ms = recalls->waiting[i].pause_ms = 0;
 }
@@ -137,7 +138,7 @@ bool recall_waits(struct engine *engine, struct recall_waiting *waiting) {
         waiting->pause_ms = waiting->pause_ms ? 2 * waiting->pause_ms : AHEAD_FIRST_MS;
         if (waiting->pause_ms > AHEAD_LAST_MS) waiting->pause_ms = AHEAD_LAST_MS;
         waiting->look_ms = monotonic_ms + waiting->pause_ms;
-        recall_meta_name(name, "meant", waiting->node_id, waiting->block);
+        recall_meta_name(name, META_RECALL_MEANT, waiting->node_id, waiting->block);
         bool meant = store_meta(engine->store, name, &value) == OK;
         buf_free(&value);
         if (meant || recall_row_get(engine, waiting->node_id, waiting->block, &row) != OK) return false;
@@ -156,7 +157,7 @@ bool recall_waits(struct engine *engine, struct recall_waiting *waiting) {
 static bool row_tell(struct engine *engine, const char *key, struct bytes value, struct recall_row *row,
                      uint8_t node_id[static NODE_ID_BYTES], uint64_t *dated_ms) {
     struct event event = {.kind = EVENT_RECALL};
-    const char *hex = key + strlen("recall/");
+    const char *hex = key + strlen(META_RECALL);
     if (strlen(hex) != 2 * NODE_ID_BYTES + 17 || !hex_decode(node_id, NODE_ID_BYTES, bytes_of(hex, 2 * NODE_ID_BYTES)))
         return false;
     if (recall_row_read(row, value) != OK) {
@@ -202,13 +203,13 @@ static bool row_load_again(void *context, const char *key, struct bytes value) {
 
 enum err recalls_load_again(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES]) {
     char prefix[RECALL_META_BYTES];
-    recall_meta_name(prefix, "recall", node_id, 0);
-    prefix[strlen("recall/") + 2 * NODE_ID_BYTES + 1] = 0;
+    recall_meta_name(prefix, META_RECALL, node_id, 0);
+    prefix[strlen(META_RECALL) + 2 * NODE_ID_BYTES + 1] = 0;
     return store_meta_each(engine->store, prefix, row_load_again, engine);
 }
 
 enum err recalls_load(struct engine *engine) {
-    enum err err = store_meta_each(engine->store, "recall/", row_load, engine);
+    enum err err = store_meta_each(engine->store, META_RECALL, row_load, engine);
     if (err == OK) err = holds_load(engine);
     if (err == OK) err = notices_load(engine);
     return err == OK ? returning_load(engine) : err;
@@ -242,8 +243,8 @@ static bool row_drop(void *context, const char *key, struct bytes value) {
 void recall_truncate(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq) {
     struct dropping dropping = {batch, seq};
     char prefix[RECALL_META_BYTES];
-    recall_meta_name(prefix, "recall", node_id, 0);
-    prefix[strlen("recall/") + 2 * NODE_ID_BYTES + 1] = 0;
+    recall_meta_name(prefix, META_RECALL, node_id, 0);
+    prefix[strlen(META_RECALL) + 2 * NODE_ID_BYTES + 1] = 0;
     if (store_meta_each(engine->store, prefix, row_drop, &dropping) != OK)
         engine_event(engine, LOG_STORE_DAMAGED, NULL, "the list of recalled blocks cannot be read");
 }
@@ -260,7 +261,7 @@ static void alias_put(struct engine *engine, struct store_batch *batch, const ui
     for (uint32_t i = 0; i < items; i++)
         if (!recall_marked(gone, i) && recall_place_of(place, i, &held)) buf_put_u16(&value, (uint16_t)held);
     if (value.failed) engine_fail(engine, 5, "out of memory for a recall");
-    recall_meta_name(name, "alias", node_id, seq);
+    recall_meta_name(name, META_ALIAS, node_id, seq);
     store_batch_meta(batch, name, bytes_of_buf(&value));
     buf_free(&value);
 }
@@ -325,7 +326,7 @@ bool recall_alias(struct engine *engine, struct store_batch *batch, const struct
     *holder = place.holder;
     alias_put(engine, batch, head->node_id, head->seq, &place, &gone);
     if (memcmp(head->node_id, engine->node_id, NODE_ID_BYTES) == 0) {
-        snprintf(name, sizeof name, "recall-now/%016llx", (unsigned long long)place.holder);
+        snprintf(name, sizeof name, META_RECALL_CARRIER "%016llx", (unsigned long long)place.holder);
         meta_numbers_put(batch, name, &head->seq, 1);
     }
     return true;

@@ -8,6 +8,7 @@
 #include "node/engine/policy/groups.h"
 #include "node/engine/ownlog/publisher.h"
 #include "node/engine/recall/recalls.h"
+#include "node/store/keys.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -27,7 +28,7 @@ void recall_task_free(struct recall_task *task) {
 /* Finds the block of this log that now carries the holder's items, and their positions in it. */
 static bool today(struct engine *engine, uint64_t holder, uint64_t *block, struct recall_place *place) {
     char name[40];
-    snprintf(name, sizeof name, "recall-now/%016llx", (unsigned long long)holder);
+    snprintf(name, sizeof name, META_RECALL_CARRIER "%016llx", (unsigned long long)holder);
     if (meta_numbers(engine->store, name, block, 1) != OK) *block = holder;
     return recall_place_find(engine, engine->node_id, *block, place) && place->holder == holder;
 }
@@ -146,7 +147,7 @@ static void audience_again(struct making *making, struct audience *audience) {
     struct buf readers = {0};
     char name[64];
     size_t left_out = 0;
-    snprintf(name, sizeof name, "secret/audience/%016llx", (unsigned long long)making->body.epoch_seq);
+    snprintf(name, sizeof name, META_AUDIENCE "%016llx", (unsigned long long)making->body.epoch_seq);
     if (store_meta(engine->store, name, &readers) != OK) buf_clear(&readers);
     for (size_t index = 0; index < gossip_agency_count(engine->gossip); index++) {
         const struct agency *agency = gossip_agency(engine->gossip, index);
@@ -322,7 +323,7 @@ static void ids_keep(struct making *making) {
         &value, &(struct recalled_object){engine_wall_ms(engine), making->task->cause, bytes_of_buf(&making->task->reason)});
     for (uint32_t i = 0; batch && i < making->id_count; i++) {
         struct bytes id = pack_read_str(&walk);
-        snprintf(name, sizeof name, "secret/recalled/%016llx/%016llx", (unsigned long long)store_id_mark(engine->store, id),
+        snprintf(name, sizeof name, META_RECALLED "%016llx/%016llx", (unsigned long long)store_id_mark(engine->store, id),
                  (unsigned long long)making->block);
         store_batch_meta(batch, name, bytes_of_buf(&value));
         if (spread) order(making, batch, id, get_be64(making->versions.data + 8 * (size_t)i));

@@ -3,6 +3,7 @@
 #include "gossip/codec/schema_table.h"
 #include "node/engine/recall/lost_recall.h"
 #include "node/engine/recall/recalls.h"
+#include "node/store/keys.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -16,14 +17,14 @@ static const char *const suffixes[] = {[RECALL_WITHDRAWN] = "/w", [RECALL_ERASED
 static void receipt_name(char out[static 72], uint64_t block, const uint8_t *node_id, enum recall_state state) {
     char hex[2 * NODE_ID_BYTES + 1];
     hex_encode(hex, bytes_of(node_id, NODE_ID_BYTES));
-    snprintf(out, 72, "receipt/%016llx/%s%s", (unsigned long long)block, hex, suffixes[state]);
+    snprintf(out, 72, META_RECEIPT "%016llx/%s%s", (unsigned long long)block, hex, suffixes[state]);
 }
 
 static void relayed_receipt_name(char out[static 72], uint64_t block, const uint8_t *node_id, uint32_t index,
                                  enum recall_state state) {
     char hex[2 * NODE_ID_BYTES + 1];
     hex_encode(hex, bytes_of(node_id, NODE_ID_BYTES));
-    snprintf(out, 72, "third/%016llx/%s/%04x%s", (unsigned long long)block, hex, index, suffixes[state]);
+    snprintf(out, 72, META_RELAYED_RECEIPT "%016llx/%s/%04x%s", (unsigned long long)block, hex, index, suffixes[state]);
 }
 
 LAYOUT_WITH(receipt, 5, NULL, IS8(1), U8(state, 0, RECALL_KEPT), U64(count), U64(withdrawn_ms), U64(erased_ms), FIXED(via));
@@ -125,7 +126,7 @@ void recall_readers(struct engine *engine, uint64_t block, recall_reader *visit,
     buf_free(&readers);
 }
 
-#define THIRD_READER_CHARS (sizeof "third/" - 1 + 17)                       /* characters before the reader's id in a key */
+#define THIRD_READER_CHARS (sizeof META_RELAYED_RECEIPT - 1 + 17)           /* characters before the reader's id in a key */
 #define THIRD_NAME_CHARS   (THIRD_READER_CHARS + 2 * NODE_ID_BYTES + 1 + 4) /* key length without the state suffix */
 
 /* The receipts for one reader and object have consecutive keys. */
@@ -159,7 +160,7 @@ static bool relayed_receipt_join(void *context, const char *key, struct bytes va
 void recall_thirds(struct engine *engine, uint64_t block, recall_reader *visit, void *context) {
     struct thirds thirds = {.block = block, .visit = visit, .context = context};
     char prefix[64];
-    snprintf(prefix, sizeof prefix, "third/%016llx/", (unsigned long long)block);
+    snprintf(prefix, sizeof prefix, META_RELAYED_RECEIPT "%016llx/", (unsigned long long)block);
     if (store_meta_each(engine->store, prefix, relayed_receipt_join, &thirds) != OK)
         engine_notice(engine, "the relayed receipts cannot be read");
     relayed_receipt_visit(&thirds);

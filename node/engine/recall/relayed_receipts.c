@@ -2,6 +2,7 @@
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/ownlog/publisher.h"
 #include "node/engine/recall/recalls.h"
+#include "node/store/keys.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -17,7 +18,7 @@
 static void name_of(char out[static STORE_META_KEY_BYTES_MAX + 1], const uint8_t *node_id, uint64_t block) {
     char hex[2 * NODE_ID_BYTES + 1];
     hex_encode(hex, bytes_of(node_id, NODE_ID_BYTES));
-    snprintf(out, STORE_META_KEY_BYTES_MAX + 1, "secret/third/%s/%016llx", hex, (unsigned long long)block);
+    snprintf(out, STORE_META_KEY_BYTES_MAX + 1, META_RECEIPT_OWED "%s/%016llx", hex, (unsigned long long)block);
 }
 
 static void row_add(struct buf *rows, struct bytes encoded) {

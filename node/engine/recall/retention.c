@@ -1,6 +1,7 @@
 #include "node/base/clock.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/recall/recalls.h"
+#include "node/store/keys.h"
 
 #include <string.h>
 
@@ -8,7 +9,6 @@
    their arrival. The due row of a page says when to check the page. If the limits have changed since the last start, every page of
    another agency gets a due row. */
 
-#define META_KEY    "retention"
 #define BATCH_PAGES 4096
 
 static bool foreign(const struct engine *engine, const struct page_head *head) {
@@ -71,7 +71,7 @@ static uint64_t shortest_ms(const struct policy_settings *policy) {
 /* True if the limits are the same as at the last start. If none are stored, there were no limits. */
 static bool maxima_kept(struct engine *engine, struct bytes maxima) {
     struct buf before = {0};
-    bool told = store_meta(engine->store, META_KEY, &before) == OK;
+    bool told = store_meta(engine->store, META_RETENTION, &before) == OK;
     bool same = told ? bytes_equal(bytes_of_buf(&before), maxima) : shortest_ms(&engine->policy) == 0;
     buf_free(&before);
     return same;
@@ -98,7 +98,7 @@ enum err retention_load(struct engine *engine) {
         batch = store_batch_new(engine->store);
     }
     if (!batch) return ERR_MEMORY;
-    store_batch_meta(batch, META_KEY, bytes_of(maxima, sizeof maxima));
+    store_batch_meta(batch, META_RETENTION, bytes_of(maxima, sizeof maxima));
     store_commit(engine->store, batch, 0);
     return OK;
 }

@@ -4,14 +4,12 @@
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/stix/restated.h"
 #include "node/engine/recall/recalls.h"
+#include "node/store/keys.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#define PREFIX       "secret/returning/"
-#define LOOKED_KEY   "returning"
-#define OLD_PREFIX   "secret/recalled/" /* rows of every recall: recall_make.c */
 #define CAPACITY_MIN 64
 #define VALUE_BYTES  16
 
@@ -72,7 +70,7 @@ static void keep(struct engine *engine, struct store_batch *batch, const struct 
     uint8_t value[VALUE_BYTES];
     put_be64(value, row->modified_ms);
     put_be64(value + 8, row->said);
-    snprintf(key, sizeof key, PREFIX "%016llx", (unsigned long long)row->mark);
+    snprintf(key, sizeof key, META_RECALLED_VERSION "%016llx", (unsigned long long)row->mark);
     store_batch_meta(batch, key, bytes_of(value, row->barred ? sizeof value : 0));
     if (row_put(&recalls_of(engine)->returning, row) != OK)
         engine_fail(engine, 5, "out of memory for the list of recalled objects");
@@ -135,7 +133,8 @@ void returning_lift(struct engine *engine, struct bytes id) {
 
 static bool row_load(void *context, const char *key, struct bytes value) {
     struct engine *engine = context;
-    struct returning_row row = {.mark = strtoull(key + strlen(PREFIX), NULL, 16), .barred = value.size == VALUE_BYTES};
+    struct returning_row row = {.mark = strtoull(key + strlen(META_RECALLED_VERSION), NULL, 16),
+                                .barred = value.size == VALUE_BYTES};
     if (row.barred) {
         row.modified_ms = get_be64(value.data);
         row.said = get_be64(value.data + 8);
@@ -158,20 +157,20 @@ static bool old_take(void *context, const char *key, struct bytes value) {
     if (!recalled_object_read(&recalled, value) || recalled.cause == RECALL_BY_EXPIRY) return true;
     if (recalled.reason.size > 10 && memcmp(recalled.reason.data, "the group ", 10) == 0) return true;
     struct returning_row row = {
-        .mark = strtoull(key + strlen(OLD_PREFIX), NULL, 16), .modified_ms = recalled.time_ms, .barred = true};
+        .mark = strtoull(key + strlen(META_RECALLED), NULL, 16), .modified_ms = recalled.time_ms, .barred = true};
     if (row.mark != 0) keep(looking->engine, looking->batch, &row);
     return !looking->engine->stopping;
 }
 
 static enum err old_look(struct engine *engine) {
     struct buf looked = {0};
-    enum err err = store_meta(engine->store, LOOKED_KEY, &looked);
+    enum err err = store_meta(engine->store, META_RECALLED_IMPORTED, &looked);
     buf_free(&looked);
     if (err != ERR_NOT_FOUND) return err;
     struct looking looking = {engine, store_batch_new(engine->store)};
     if (!looking.batch) return ERR_MEMORY;
-    err = store_meta_each(engine->store, OLD_PREFIX, old_take, &looking);
-    store_batch_meta(looking.batch, LOOKED_KEY, bytes_of_text("1"));
+    err = store_meta_each(engine->store, META_RECALLED, old_take, &looking);
+    store_batch_meta(looking.batch, META_RECALLED_IMPORTED, bytes_of_text("1"));
     if (err == OK)
         store_commit(engine->store, looking.batch, 0);
     else
@@ -180,6 +179,6 @@ static enum err old_look(struct engine *engine) {
 }
 
 enum err returning_load(struct engine *engine) {
-    enum err err = store_meta_each(engine->store, PREFIX, row_load, engine);
+    enum err err = store_meta_each(engine->store, META_RECALLED_VERSION, row_load, engine);
     return err == OK ? old_look(engine) : err;
 }

@@ -4,6 +4,7 @@
    hidden, until root keys decide. */
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/recall/recalls.h"
+#include "node/store/keys.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -14,9 +15,8 @@
 #define HEADS_MAX 1024 /* page heads checked in one pass */
 #define PAGES_MAX 64   /* pages opened in one pass */
 #define KEY_BYTES 48
-#define CUT       "gone-cut/" /* value: the number of the last valid entry (8 bytes) */
-/* For a suspended node. Value: the same number, and the date in ms from which later entries are hidden (8 bytes). */
-#define DOUBT    "gone-doubt/"
+/* META_REVOKED_CUT holds the number of the last valid entry (8 bytes). META_SUSPENDED_CUT holds the same number, and the date in ms from which later entries are hidden (8 bytes). */
+
 #define DOUBT_MS (7 * 24ull * 3600 * 1000)
 
 static void key_of(char out[static KEY_BYTES], const char *prefix, const uint8_t *node_id) {
@@ -58,9 +58,9 @@ static enum err cut_load(void *context, const char *key, struct bytes value) {
 }
 
 enum err revocation_load(struct engine *engine) {
-    enum err err = meta_load(engine->store, DOUBT, cut_load, node_cuts_of(engine));
+    enum err err = meta_load(engine->store, META_SUSPENDED_CUT, cut_load, node_cuts_of(engine));
     /* If a node has both keys, CUT wins: root keys have decided since. */
-    return err == OK ? meta_load(engine->store, CUT, cut_load, node_cuts_of(engine)) : err;
+    return err == OK ? meta_load(engine->store, META_REVOKED_CUT, cut_load, node_cuts_of(engine)) : err;
 }
 
 /* --- reporting --- */
@@ -69,7 +69,7 @@ enum err revocation_load(struct engine *engine) {
 static uint64_t cut_told(struct engine *engine, const uint8_t *node_id) {
     char key[KEY_BYTES];
     uint64_t cut;
-    key_of(key, CUT, node_id);
+    key_of(key, META_REVOKED_CUT, node_id);
     return meta_numbers(engine->store, key, &cut, 1) == OK ? cut : UINT64_MAX;
 }
 
@@ -174,9 +174,9 @@ static void cuts_lift(struct engine *engine) {
             node = agency_node_find(gossip_agency(engine->gossip, k), cuts->list[i].node_id);
         struct store_batch *batch = node && !node->revoked ? store_batch_new(engine->store) : NULL;
         if (!batch) continue;
-        key_of(key, CUT, cuts->list[i].node_id);
+        key_of(key, META_REVOKED_CUT, cuts->list[i].node_id);
         store_batch_meta_delete(batch, key);
-        key_of(key, DOUBT, cuts->list[i].node_id);
+        key_of(key, META_SUSPENDED_CUT, cuts->list[i].node_id);
         store_batch_meta_delete(batch, key);
         store_commit(engine->store, batch, 0);
         cuts->list[i--] = cuts->list[--cuts->count];
@@ -189,7 +189,7 @@ static void cut_go_on(struct engine *engine) {
     if (!batch) return;
     if (walk(engine, cut, batch)) {
         char key[KEY_BYTES];
-        key_of(key, cut->since_ms > 0 ? DOUBT : CUT, cut->node_id);
+        key_of(key, cut->since_ms > 0 ? META_SUSPENDED_CUT : META_REVOKED_CUT, cut->node_id);
         meta_numbers_put(batch, key, (uint64_t[]){cut->after, cut->since_ms}, cut->since_ms > 0 ? 2 : 1);
         if (cut_keep(node_cuts_of(engine), cut->node_id, cut->after, cut->since_ms) != OK)
             engine_fail(engine, 5, "out of memory for a revocation");

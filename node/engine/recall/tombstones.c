@@ -10,15 +10,13 @@
 #include "node/engine/ownlog/owed.h"
 #include "node/engine/policy/groups.h"
 #include "node/engine/recall/recalls.h"
+#include "node/store/keys.h"
 
 #include <assert.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#define PREFIX     "secret/~gone/"
-#define ENDS_KEY   "gone"
-#define FENCES_KEY "gone-fences"
 #define KEY_BYTES  40
 #define TICK_ROWS  16384       /* approximate number of rows deleted in one tick */
 #define ROWS_BYTES (32 * 1024) /* size of a chunk of rows */
@@ -60,22 +58,22 @@ enum err tombstone_row_read(struct tombstone_row *out, struct bytes value) {
 }
 
 static void key_of(char out[static KEY_BYTES], uint64_t number) {
-    snprintf(out, KEY_BYTES, PREFIX "%016llx", (unsigned long long)number);
+    snprintf(out, KEY_BYTES, META_TOMBSTONES "%016llx", (unsigned long long)number);
 }
 
 /* --- first and last --- */
 
 static void ends_put(struct store_batch *batch, uint64_t first, uint64_t last) {
-    meta_numbers_put(batch, ENDS_KEY, (uint64_t[]){first, last}, 2);
+    meta_numbers_put(batch, META_TOMBSTONE_RANGE, (uint64_t[]){first, last}, 2);
 }
 
 enum err tombstones_load(struct engine *engine) {
     struct tombstones *gone = tombstones_of(engine);
     struct buf value = {0};
     uint64_t ends[2] = {1, 0};
-    enum err err = meta_numbers(engine->store, ENDS_KEY, ends, 2);
+    enum err err = meta_numbers(engine->store, META_TOMBSTONE_RANGE, ends, 2);
     *gone = (struct tombstones){.first = ends[0], .last = ends[1], .next = ends[1] + 1};
-    if (err == OK || err == ERR_NOT_FOUND) err = store_meta(engine->store, FENCES_KEY, &value);
+    if (err == OK || err == ERR_NOT_FOUND) err = store_meta(engine->store, META_FENCES, &value);
     if (err == OK && (value.size % 8 != 0 || value.size > sizeof gone->fences)) err = ERR_CORRUPT;
     for (size_t i = 0; err == OK && i < value.size / 8; i++) gone->fences[i] = get_be64(value.data + 8 * i);
     buf_free(&value);
@@ -231,7 +229,7 @@ void tombstones_fence(struct engine *engine, struct store_batch *batch, unsigned
     uint64_t number = tombstones_number(gone);
     for (int exit = 0; exit < POLICY_EXIT_END; exit++)
         if ((exits >> exit) & 1) gone->fences[exit] = number;
-    meta_numbers_put(batch, FENCES_KEY, gone->fences, POLICY_EXIT_END);
+    meta_numbers_put(batch, META_FENCES, gone->fences, POLICY_EXIT_END);
 }
 
 bool tombstones_fenced(const struct tombstones *gone, enum policy_exit exit, uint64_t at) {
@@ -248,7 +246,7 @@ struct walk {
     enum err err;
 };
 
-static uint64_t number_of(const char *key) { return strtoull(key + sizeof PREFIX - 1, NULL, 16); }
+static uint64_t number_of(const char *key) { return strtoull(key + sizeof META_TOMBSTONES - 1, NULL, 16); }
 
 /* Counts the rows in a chunk; 0: the chunk is truncated. */
 static uint64_t rows_count(struct bytes value) {
@@ -282,7 +280,7 @@ enum err tombstones_each(struct engine *engine, uint64_t after, tombstone_visit 
     char key[KEY_BYTES];
     if (after >= tombstones_of(engine)->last) return OK;
     key_of(key, after + 1);
-    enum err err = store_meta_from(engine->store, PREFIX, key, rows_visit, &walk);
+    enum err err = store_meta_from(engine->store, META_TOMBSTONES, key, rows_visit, &walk);
     return err == OK ? walk.err : err;
 }
 
@@ -335,7 +333,7 @@ void tombstones_tick(struct engine *engine, uint64_t now_ms, uint64_t heard) {
     pruning.heard = heard;
     pruning.batch = store_batch_new(engine->store);
     if (!pruning.batch) return;
-    enum err err = store_meta_each(engine->store, PREFIX, rows_prune, &pruning);
+    enum err err = store_meta_each(engine->store, META_TOMBSTONES, rows_prune, &pruning);
     bool good = err == OK && pruning.err == OK;
     if (pruning.rows < TICK_ROWS) gone->prune_due_ms = now_ms + TOMBSTONE_DAY_MS; /* else continue in a minute */
     if (!good || pruning.rows == 0) {

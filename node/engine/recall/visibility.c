@@ -4,13 +4,12 @@
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/policy/groups.h"
 #include "node/engine/recall/recalls.h"
+#include "node/store/keys.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#define TERMS_KEY   "gone-terms"
-#define AWAITED_KEY "gone-awaited"
 #define EVERY_MS    1000
 #define PAGES_MAX   4096 /* pages checked for objects of a removed member; if there are more, assume that some exist */
 #define TEXT_BYTES  200
@@ -225,7 +224,7 @@ void visibility_await(struct engine *engine, struct store_batch *batch, const ui
     if (awaited->failed)
         engine_fail(engine, 5, "out of memory for the list of awaited agencies and groups");
     else
-        store_batch_meta(batch, AWAITED_KEY, bytes_of_buf(awaited));
+        store_batch_meta(batch, META_AWAITED, bytes_of_buf(awaited));
 }
 
 void visibility_arrived(struct engine *engine, struct store_batch *batch, struct bytes marks) {
@@ -243,7 +242,7 @@ static bool awaited_take(struct engine *engine, struct store_batch *batch, const
     if (at == SIZE_MAX) return awaited->size == (size_t)AWAITED_MAX * HASH_BYTES;
     memmove(awaited->data + at, awaited->data + at + HASH_BYTES, awaited->size - at - HASH_BYTES);
     awaited->size -= HASH_BYTES;
-    store_batch_meta(batch, AWAITED_KEY, bytes_of_buf(awaited));
+    store_batch_meta(batch, META_AWAITED, bytes_of_buf(awaited));
     return true;
 }
 
@@ -293,7 +292,7 @@ static void tell(struct engine *engine, struct present *present) {
     struct store_batch *batch = store_batch_new(engine->store);
     if (!batch) return;
     unsigned exits = told.size > 0 ? changed(engine, batch, told, &present->terms) : 0; /* no terms yet: no consumers */
-    store_batch_meta(batch, TERMS_KEY, bytes_of_buf(&present->written));
+    store_batch_meta(batch, META_VISIBILITY, bytes_of_buf(&present->written));
     buf_free(&gone->terms);
     gone->terms = present->written;
     present->written = (struct buf){0};
@@ -313,7 +312,7 @@ static void tell(struct engine *engine, struct present *present) {
 
 enum err visibility_load(struct engine *engine) {
     struct buf *awaited = &tombstones_of(engine)->awaited;
-    enum err err = store_meta(engine->store, AWAITED_KEY, awaited);
+    enum err err = store_meta(engine->store, META_AWAITED, awaited);
     if (err == OK && (awaited->size % HASH_BYTES != 0 || awaited->size > (size_t)AWAITED_MAX * HASH_BYTES)) err = ERR_CORRUPT;
     return err == ERR_NOT_FOUND ? OK : err;
 }
@@ -322,7 +321,7 @@ enum err visibility_load(struct engine *engine) {
 static bool told_read(struct engine *engine) {
     struct tombstones *gone = tombstones_of(engine);
     if (gone->terms_read) return true;
-    enum err err = store_meta(engine->store, TERMS_KEY, &gone->terms);
+    enum err err = store_meta(engine->store, META_VISIBILITY, &gone->terms);
     gone->terms_read = err == OK || err == ERR_NOT_FOUND;
     if (!gone->terms_read) engine_fail(engine, 5, "the stored visibility settings cannot be read: %s", err_text(err));
     return gone->terms_read;

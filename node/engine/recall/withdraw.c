@@ -5,6 +5,7 @@
 #include "node/engine/ownlog/announced.h"
 #include "node/engine/ownlog/publisher.h"
 #include "node/engine/recall/recalls.h"
+#include "node/store/keys.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -70,7 +71,7 @@ size_t withdraw_items(struct engine *engine, struct store_batch *batch, const st
         if (page.plain.size > 0 && page_marked(marked, &page.head)) page_change(&change, &page);
     buf_free(&change.copy), buf_free(&change.plain);
     /* An item may once have waited in the outbox, sealed with the store's key. */
-    if (change.removed > 0) store_batch_erase_between(batch, "secret/", "secret/~");
+    if (change.removed > 0) store_batch_erase_between(batch, META_SEALED, META_SEALED_END);
     return change.removed;
 }
 

@@ -1,9 +1,10 @@
 #include "node/engine/runtime/runtime.h"
+#include "node/store/keys.h"
 
 /* Counted in the same batch, so that status never disagrees with the pages. */
 void blocks_read_change(struct engine *engine, struct store_batch *batch, int change) {
     uint8_t count[8];
     if (change > 0 || engine->counters.blocks_read > 0) engine->counters.blocks_read += (uint64_t)(int64_t)change;
     put_be64(count, engine->counters.blocks_read);
-    store_batch_meta(batch, BLOCKS_READ_KEY, bytes_of(count, sizeof count));
+    store_batch_meta(batch, META_BLOCKS_READ, bytes_of(count, sizeof count));
 }

@@ -1,12 +1,12 @@
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/json/document_put.h"
+#include "node/store/keys.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 /* 1 + 8 + 8 + 8 bytes: how the clock was last confirmed, the wall time and monotonic time of that, and the time waited since. */
-#define META_KEY  "clock-check"
 #define LOOK_MS   1000
 #define KEEP_MS   600000
 #define MINUTE_MS 60000ull
@@ -54,7 +54,7 @@ static void reason_write(struct clock_check *check) {
 
 static void last_load(struct engine *engine, struct clock_check *check, struct clocks *clocks) {
     struct buf value = {0};
-    if (store_meta(engine->store, META_KEY, &value) == OK && value.size == sizeof check->kept)
+    if (store_meta(engine->store, META_CLOCK_CHECK, &value) == OK && value.size == sizeof check->kept)
         memcpy(check->kept, value.data, sizeof check->kept);
     buf_free(&value);
     if (check->kept[0] != KEPT_NOT)
@@ -74,7 +74,7 @@ static void last_keep(struct engine *engine, struct clock_check *check, uint64_t
         put_be64(check->kept + 9, monotonic_ms);
     }
     put_be64(check->kept + 17, check->clocks.waited_ms);
-    store_batch_meta(batch, META_KEY, bytes_of(check->kept, sizeof check->kept));
+    store_batch_meta(batch, META_CLOCK_CHECK, bytes_of(check->kept, sizeof check->kept));
     store_commit(engine->store, batch, 0);
     check->kept_ms = monotonic_ms;
 }

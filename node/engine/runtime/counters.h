@@ -32,7 +32,6 @@ struct counters {
     uint64_t restarted_ms;         /* monotonic: when the last restart was reported; 0: none */
 };
 
-#define BLOCKS_READ_KEY "blocks-read"
 struct engine;
 struct store_batch;
 /* Changes the count of stored payloads that were read. */

@@ -11,6 +11,7 @@
 #include "node/engine/sharing/reply.h"
 #include "node/engine/sharing/sharing_matters.h"
 #include "node/engine/sharing/topic.h"
+#include "node/store/keys.h"
 
 #include <string.h>
 
@@ -49,7 +50,7 @@ static const struct topic_message messages[] = {{ALERT_RECEIPT_TYPE, alert_recei
                                                 {0}};
 
 const struct topic topic_alerts = {
-    .prefix = "secret/alert-receipt/",
+    .prefix = META_ALERT_RECEIPT,
     .records = alert_rows_of,
     .row = alert_row_schema,
     .keys = keys,
@@ -133,7 +134,7 @@ enum err alerts_load(struct engine *engine) {
     struct records *noted = noted_alert_rows_of(engine);
     noted->each_max = ALERT_EACH_MAX;
     noted->max = RECORDS_MAX;
-    return records_load(noted, engine->store, "secret/alert/", engine->agency_id);
+    return records_load(noted, engine->store, META_ALERT, engine->agency_id);
 }
 
 static bool may_go(const void *context, struct bytes value) {

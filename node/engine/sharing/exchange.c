@@ -9,13 +9,14 @@
 #include "node/formats/values/stixid.h"
 #include "node/engine/objects/sighting_row.h"
 #include "node/engine/policy/permission_row.h"
+#include "node/store/keys.h"
 
 #include <string.h>
 
 enum err exchange_load(struct engine *engine) {
     exchanges_of(engine)->withdrawing = exchanges_of(engine)->telling = true; /* unknown until checked */
     exchanges_of(engine)->access_changed = exchanges_of(engine)->access_waits = true;
-    enum err err = records_load(share_rows_of(engine), engine->store, "secret/share/", engine->agency_id);
+    enum err err = records_load(share_rows_of(engine), engine->store, META_SHARE, engine->agency_id);
     if (err == OK) err = alerts_load(engine);
     if (err == OK) err = lapsed_load(engine);
     return err == OK ? topic_load(engine) : err;

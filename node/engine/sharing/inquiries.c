@@ -7,6 +7,7 @@
 #include "node/formats/markings/conditions.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/sharing/exchange.h"
+#include "node/store/keys.h"
 
 #include <string.h>
 
@@ -142,7 +143,7 @@ static void put(const struct engine *engine, struct buf *out, const void *from) 
 }
 
 const struct topic topic_inquiries = {
-    .prefix = "secret/inquiry/",
+    .prefix = META_INQUIRY,
     .records = inquiry_rows_of,
     .row = inquiry_row_schema,
     .keys = keys,

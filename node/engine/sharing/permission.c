@@ -5,6 +5,7 @@
 #include "node/engine/sharing/topic.h"
 #include "node/engine/sharing/reply.h"
 #include "node/engine/sharing/exchange.h"
+#include "node/store/keys.h"
 
 #include <string.h>
 
@@ -94,7 +95,7 @@ static const struct topic_message messages[] = {
 };
 
 const struct topic topic_permissions = {
-    .prefix = "secret/permission/",
+    .prefix = META_PERMISSION,
     .records = permission_rows_of,
     .row = permission_row_schema,
     .keys = keys,

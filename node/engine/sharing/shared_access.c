@@ -7,6 +7,7 @@
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/sharing/exchange.h"
 #include "node/engine/sharing/topic.h"
+#include "node/store/keys.h"
 
 #define ROWS_MAX   131072 /* more than all subscriptions, tokens and clients, including removed ones */
 #define KEY_BYTES  512
@@ -97,7 +98,7 @@ static const struct topic_key keys[] = {TOPIC_KEY(access_line, key), TOPIC_KEY(a
 static const struct topic_message messages[] = {{0}};
 
 const struct topic topic_access = {
-    .prefix = "secret/access/",
+    .prefix = META_ACCESS,
     .records = access_rows_of,
     .max = ROWS_MAX,
     .row = access_line_schema,

@@ -4,6 +4,7 @@
 #include "node/engine/policy/agreements.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/sharing/exchange.h"
+#include "node/store/keys.h"
 
 SCHEMA(pin, IS(1), FIXED(agency_id), UINT(generation), BOOL(pinned), STR(name, 0, TRUST_NAME_BYTES_MAX), BIN(card), UINT(records),
        BOOL(due));
@@ -42,7 +43,7 @@ static const struct topic_key keys[] = {TOPIC_KEY(pin, agency_id), {0}};
 static const struct topic_message messages[] = {{0}};
 
 const struct topic topic_pins = {
-    .prefix = "secret/pinned/",
+    .prefix = META_PIN,
     .records = pin_rows_of,
     .row = pin_schema,
     .keys = keys,

@@ -10,12 +10,12 @@
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/sharing/shared_access.h"
 #include "node/engine/policy/agreements.h"
+#include "node/store/keys.h"
 
 #include <string.h>
 
 #define FILE_BYTES (36 * 1024) /* a longer file is not shared */
 #define BEFORE_MAX 16
-#define HERE_KEY   "secret/policy-here"
 
 struct told_policy {
     size_t count;
@@ -41,7 +41,7 @@ static bool replaces(const struct told_policy *told, const uint8_t hash[static H
 static void here_put(struct engine *engine, const uint8_t hash[static HASH_BYTES]) {
     struct store_batch *batch = store_batch_new(engine->store);
     if (!batch) return;
-    store_batch_meta(batch, HERE_KEY, bytes_of(hash, HASH_BYTES));
+    store_batch_meta(batch, META_POLICY_HASH, bytes_of(hash, HASH_BYTES));
     store_commit(engine->store, batch, 0);
 }
 
@@ -89,7 +89,7 @@ static void tell(struct engine *engine, struct bytes file) {
     struct buf before = {0}, text = {0};
     struct access_line line;
     struct told_policy told = {0};
-    bool first = store_meta(engine->store, HERE_KEY, &before) != OK || before.size != HASH_BYTES;
+    bool first = store_meta(engine->store, META_POLICY_HASH, &before) != OK || before.size != HASH_BYTES;
     file_hash(here, file);
     if (first || memcmp(before.data, here, HASH_BYTES) != 0) {
         bool said = access_said(engine, ACCESS_POLICY, bytes_of_text(DIR_POLICY), &line) && told_read(&told, line.text);

@@ -2,13 +2,13 @@
 
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/sharing/common_records.h"
+#include "node/store/keys.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 
-#define PREFIX   "secret/shown/"
 #define KEEP_MS  5000 /* time between writes of one row; an older cursor is safe and only repeats more objects */
-#define KEY_SIZE (sizeof PREFIX + 16)
+#define KEY_SIZE (sizeof META_SHOWN + 16)
 
 struct shown_row {
     uint64_t key, cursor;
@@ -25,11 +25,13 @@ static struct shown_row *row_of(struct shown *shown, uint64_t key) {
     return NULL;
 }
 
-static void name_of(char out[static KEY_SIZE], uint64_t key) { snprintf(out, KEY_SIZE, PREFIX "%016llx", (unsigned long long)key); }
+static void name_of(char out[static KEY_SIZE], uint64_t key) {
+    snprintf(out, KEY_SIZE, META_SHOWN "%016llx", (unsigned long long)key);
+}
 
 static bool row_load(void *context, const char *name, struct bytes value) {
     struct shown *shown = context;
-    uint64_t key = strtoull(name + sizeof PREFIX - 1, NULL, 16);
+    uint64_t key = strtoull(name + sizeof META_SHOWN - 1, NULL, 16);
     if (value.size == 16 && shown->count < SHOWN_MAX)
         shown->rows[shown->count++] =
             (struct shown_row){.key = key, .cursor = get_be64(value.data), .used_ms = get_be64(value.data + 8)};
@@ -38,7 +40,7 @@ static bool row_load(void *context, const char *name, struct bytes value) {
 
 enum err shown_load(struct engine *engine, struct shown **out) {
     *out = calloc(1, sizeof **out);
-    return *out ? store_meta_each(engine->store, PREFIX, row_load, *out) : ERR_MEMORY;
+    return *out ? store_meta_each(engine->store, META_SHOWN, row_load, *out) : ERR_MEMORY;
 }
 
 void shown_free(struct shown *shown) { free(shown); }

@@ -11,6 +11,7 @@
 #include "node/engine/sharing/sighting_word.h"
 #include "node/engine/sharing/topic.h"
 #include "node/formats/text/uuid.h"
+#include "node/store/keys.h"
 
 #include <string.h>
 
@@ -66,7 +67,7 @@ static const struct topic_message messages[] = {{SIGHTING_TYPE, sighting_schema,
 
 /* The limits are high because readers that block the values they receive report many sightings. */
 const struct topic topic_sightings = {
-    .prefix = "secret/sighting/",
+    .prefix = META_SIGHTING,
     .records = sighting_rows_of,
     .each_max = 16384,
     .max = 65536,

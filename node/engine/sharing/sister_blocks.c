@@ -5,11 +5,11 @@
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/sharing/common_records.h"
 #include "node/engine/policy/groups.h"
+#include "node/store/keys.h"
 
 #include <stdio.h>
 #include <string.h>
 
-#define PREFIX  "secret/sister/"
 #define KEPT_MS (75ull * 24 * 3600 * 1000) /* as long as a payload */
 
 struct waiting_block {
@@ -50,13 +50,13 @@ void sister_blocks_each(struct engine *engine, const struct copy_visitor *visito
         if (waiting_block_write(&value, &waiting) == OK) tell(visitor, bytes_of_buf(&value), &waiting);
         buf_free(&value);
     }
-    (void)!store_meta_each(engine->store, PREFIX, held_tell, (void *)(uintptr_t)visitor);
+    (void)!store_meta_each(engine->store, META_SISTER_BLOCK, held_tell, (void *)(uintptr_t)visitor);
 }
 
 static void name_of(char out[static STORE_META_KEY_BYTES_MAX + 1], const struct waiting_block *waiting) {
     char hex[2 * NODE_ID_BYTES + 1];
     hex_encode(hex, bytes_of(waiting->node_id, NODE_ID_BYTES));
-    snprintf(out, STORE_META_KEY_BYTES_MAX + 1, PREFIX "%s/%016llx", hex, (unsigned long long)waiting->seq);
+    snprintf(out, STORE_META_KEY_BYTES_MAX + 1, META_SISTER_BLOCK "%s/%016llx", hex, (unsigned long long)waiting->seq);
 }
 
 enum err sister_block_take(struct engine *engine, struct store_batch *batch, struct bytes value) {
@@ -87,7 +87,7 @@ static enum err block_load(void *context, const char *key, struct bytes value) {
 enum err sister_blocks_load(struct engine *engine) {
     struct loading loading = {engine, store_batch_new(engine->store)};
     if (!loading.batch) return ERR_MEMORY;
-    enum err err = meta_load(engine->store, PREFIX, block_load, &loading);
+    enum err err = meta_load(engine->store, META_SISTER_BLOCK, block_load, &loading);
     store_commit(engine->store, loading.batch, 0);
     return err;
 }

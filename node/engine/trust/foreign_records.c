@@ -5,11 +5,10 @@
 #include "crypto/agency_record.h"
 #include "gossip/codec/schema_table.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/store/keys.h"
 
 #include <stdio.h>
 #include <string.h>
-
-#define META_KEY "own-records"
 
 /* --- the effect of a record --- */
 
@@ -134,7 +133,7 @@ static void keep(struct engine *engine) {
         engine_fail(engine, 5, "out of memory");
         store_batch_free(batch);
     } else {
-        store_batch_meta(batch, META_KEY, bytes_of_buf(&value));
+        store_batch_meta(batch, META_OWN_RECORDS, bytes_of_buf(&value));
         store_commit(engine->store, batch, 0);
         store_wait(engine->store);
     }
@@ -186,7 +185,7 @@ static void follow(struct engine *engine) {
 enum err foreign_records_load(struct engine *engine) {
     struct foreign_records *records = foreign_records_of(engine);
     struct buf value = {0};
-    enum err err = store_meta(engine->store, META_KEY, &value);
+    enum err err = store_meta(engine->store, META_OWN_RECORDS, &value);
     if (err == OK) err = kept_read(records, bytes_of_buf(&value));
     buf_free(&value);
     if (err == ERR_NOT_FOUND) { /* first start of this version: the existing records count as accounted for */

@@ -11,6 +11,7 @@
 #include "node/engine/ownlog/announced.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/sharing/exchange.h"
+#include "node/store/keys.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -93,7 +94,7 @@ enum err introductions_load(struct engine *engine) {
     introductions->rows.each_max = INTRODUCTIONS_EACH_MAX;
     introductions->rows.max = INTRODUCTIONS_MAX;
     introductions->due = true;
-    enum err err = records_load(&introductions->rows, engine->store, "secret/introduction/", engine->agency_id);
+    enum err err = records_load(&introductions->rows, engine->store, META_INTRODUCTION, engine->agency_id);
     struct introduction_row row;
     for (size_t i = 0; i < introductions->rows.count; i++)
         if (row_at(engine, i, &row)) introductions->rows.rows[i].mark = mark_of(row.agency_id);

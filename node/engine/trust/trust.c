@@ -5,6 +5,7 @@
 #include "node/net/address_kind.h"
 #include "node/engine/trust/trust.h"
 #include "node/engine/runtime/request_answers.h"
+#include "node/store/keys.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -72,9 +73,9 @@ static void chains_forget(struct engine *engine, const uint8_t agency_id[static 
     struct store_batch *batch = store_batch_new(engine->store);
     if (!batch) return;
     hex_encode(hex, bytes_of(agency_id, CHAIN_NAME_BYTES));
-    snprintf(name, sizeof name, "chain/%s", hex);
+    snprintf(name, sizeof name, META_CHAIN "%s", hex);
     store_batch_meta_delete(batch, name);
-    snprintf(name, sizeof name, "rival/%s", hex);
+    snprintf(name, sizeof name, META_RIVAL_CHAIN "%s", hex);
     store_batch_meta_delete(batch, name);
     store_commit(engine->store, batch, 0);
 }

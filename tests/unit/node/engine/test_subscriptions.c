@@ -1,6 +1,7 @@
 /* Where a subscription stands, over restarts: as it was written, and as earlier versions wrote it. */
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/query/subscriptions.h"
+#include "node/store/keys.h"
 #include "tests/unit/support/store_fixture.h"
 #include "tests/unit/support/fixture_engine.h"
 
@@ -12,7 +13,7 @@
 #include <cmocka.h>
 
 #define NAME     "feed"
-#define PLACE_OF SUBSCRIPTION_PLACE_PREFIX "0000000000000001"
+#define PLACE_OF META_SUBSCRIPTION_AT "0000000000000001"
 
 static struct fixture fixture;
 static struct engine *engine;

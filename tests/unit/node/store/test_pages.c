@@ -1,5 +1,6 @@
 /* Pages and their keys: what is sealed opens, at its place and unaltered only; bucket keys live as long as a batch that brings them. */
 #include "node/store/pages.h"
+#include "node/store/keys.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -217,11 +218,11 @@ static void test_key_gone(void **state) {
     put_page(s, 4, 4, ARRIVED_MS + 90 * DAY_MS);
     char name[64], *error = NULL;
     uint32_t number = buckets_number(ARRIVED_MS, ARRIVED_MS);
-    snprintf(name, sizeof name, BUCKETS_NAME "%u", number + 3);
+    snprintf(name, sizeof name, META_BUCKET_KEY "%u", number + 3);
     rocksdb_pinnableslice_t *slice;
     struct bytes other;
     assert_int_equal(rocks_get(&s->rocks, ROCKS_META, bytes_of_text(name), &slice, &other), OK);
-    snprintf(name, sizeof name, BUCKETS_NAME "%u", number);
+    snprintf(name, sizeof name, META_BUCKET_KEY "%u", number);
     raw_put(s, ROCKS_META, bytes_of_text(name), other);
     rocksdb_pinnableslice_destroy(slice);
     close_pages(s);
