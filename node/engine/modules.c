@@ -59,7 +59,6 @@ static const struct module list[] = {
     {.name = "withdraw",
      STATE(recalls),
      .work = withdraw_pump,
-     .due_ms = withdraw_due_ms,
      .stored = withdraw_stored,
      .free = recalls_free,
      CLIENT(recall_task),

@@ -173,6 +173,5 @@ void quarantine_survey(struct engine *engine, uint64_t now_ms) {
     bool more = survey->at + 1 < end;
     if (!more && !survey->whole) survey_end(engine, now_ms);
     survey->due_ms = now_ms + (more ? SURVEY_EVERY_MS : 1000);
-    if (recalls_of(engine)->due_ms > survey->due_ms)
-        recalls_of(engine)->due_ms = survey->due_ms; /* time at which the loop must run again */
+    engine_wake_at(engine, survey->due_ms);
 }

@@ -96,6 +96,5 @@ void quarantine_walk_pump(struct engine *engine, uint64_t now_ms) {
     walk->at = page.head.cursor + page.head.item_count - 1;
     if (err == OK && memcmp(page.head.agency_id, engine->agency_id, AGENCY_ID_BYTES) != 0) page_count(engine, &page);
     walk->due_ms = now_ms + EVERY_MS;
-    /* Time at which the loop must run again. */
-    if (recalls_of(engine)->due_ms > walk->due_ms) recalls_of(engine)->due_ms = walk->due_ms;
+    engine_wake_at(engine, walk->due_ms);
 }

@@ -18,10 +18,6 @@ SCHEMA(retro_settings, IS(1), STR(purpose, 0, OBSERVED_PURPOSE_BYTES), UINT(days
 
 uint32_t retro_today(const struct engine *engine) { return (uint32_t)(engine_wall_ms(engine) / OBSERVED_DAY_MS); }
 
-void retro_again(struct engine *engine, uint64_t monotonic_ms) {
-    if (recalls_of(engine)->due_ms > monotonic_ms) recalls_of(engine)->due_ms = monotonic_ms;
-}
-
 /* --- days --- */
 
 struct retro_day *retro_day_find(struct retro *retro, uint32_t day) {

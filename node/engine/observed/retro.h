@@ -150,8 +150,6 @@ struct retro_day *retro_day_open(struct engine *engine, uint32_t day);
 void retro_sweep(struct engine *engine);                                            /* deletes data outside the window */
 void retro_day_end(struct engine *engine, struct store_batch *batch, size_t index); /* deletes the key and the files */
 void retro_path(const struct engine *engine, char out[static 1100], uint32_t day, uint32_t from, uint32_t to);
-/* Makes the loop run again at this time. */
-void retro_again(struct engine *engine, uint64_t monotonic_ms);
 
 /* retro_write.c: the thread */
 void retro_write_work(struct engine *engine);

@@ -194,7 +194,7 @@ void retro_look_work(struct engine *engine) {
         retro->late_ms = now_ms;
     }
     if (now_ms < retro->look_due_ms) {
-        retro_again(engine, retro->look_due_ms);
+        engine_wake_at(engine, retro->look_due_ms);
         return;
     }
     while (more) {
@@ -213,7 +213,7 @@ void retro_look_work(struct engine *engine) {
     note(&looking, now_ms);
     if (!more) {
         retro->look_due_ms = now_ms + TURN_MS + PAUSE_MS;
-        retro_again(engine, retro->look_due_ms);
+        engine_wake_at(engine, retro->look_due_ms);
     }
 }
 

@@ -168,7 +168,7 @@ void retro_write_work(struct engine *engine) {
         size_t count = joined(day, over);
         if (count > 0) join_start(engine, day, count, over);
     }
-    if (retro->job.started || retro->waiting_count > 0) retro_again(engine, now_ms + LOOK_MS);
+    if (retro->job.started || retro->waiting_count > 0) engine_wake_at(engine, now_ms + LOOK_MS);
 }
 
 void retro_write_end(struct engine *engine) {

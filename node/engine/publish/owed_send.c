@@ -353,5 +353,5 @@ void owed_pump(struct engine *engine) {
     if (ready && (owed->sending.active || session_begin(engine)) && outbox_durable(engine, &owed->sending.publication) &&
         go_on(engine))
         due_ms = 0;
-    if (recalls_of(engine)->due_ms > due_ms) recalls_of(engine)->due_ms = due_ms;
+    engine_wake_at(engine, due_ms);
 }

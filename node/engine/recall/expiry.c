@@ -142,7 +142,7 @@ void expiry_pump(struct engine *engine) {
             recalls->sweep_due_ms = engine_monotonic_ms(engine) + 50;
     }
     /* If a commit is in progress, its completion wakes the loop. */
-    if (!recalls->writing && recalls->due_ms > recalls->sweep_due_ms) recalls->due_ms = recalls->sweep_due_ms;
+    if (!recalls->writing) engine_wake_at(engine, recalls->sweep_due_ms);
     if (!task->active) return;
     recall_task_go_on(engine, task);
     if (recall_task_done(engine, task)) recall_task_free(task);

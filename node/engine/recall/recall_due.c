@@ -112,7 +112,7 @@ void recall_due_pump(struct engine *engine) {
         }
         recalls->due_count = kept;
     }
-    if (recalls->due_ms > recalls->due_next_ms) recalls->due_ms = recalls->due_next_ms;
+    engine_wake_at(engine, recalls->due_next_ms);
 }
 
 struct recall_dues recall_due_count(const struct engine *engine) {

@@ -128,7 +128,6 @@ static void meant_note(struct engine *engine, struct store_batch *batch, const s
 }
 
 bool recall_waits(struct engine *engine, struct recall_waiting *waiting) {
-    struct recalls *recalls = recalls_of(engine);
     uint64_t monotonic_ms = engine_monotonic_ms(engine);
     struct recall_row row;
     struct buf value = {0};
@@ -146,7 +145,7 @@ bool recall_waits(struct engine *engine, struct recall_waiting *waiting) {
         bool told = row.recall.replacement != 0 && recall_reads(engine, waiting->node_id, row.recall.replacement) != OURS_NO;
         if (!told && recall_reads(engine, waiting->node_id, waiting->block) == OURS_YES) return false;
     }
-    if (recalls->due_ms > waiting->look_ms) recalls->due_ms = waiting->look_ms;
+    engine_wake_at(engine, waiting->look_ms);
     return true;
 }
 

@@ -107,7 +107,6 @@ struct recalls {
     uint64_t ticket, tickets;
     uint64_t round_due_ms;     /* 0: nothing to erase */
     uint64_t expired_until_ms; /* everything that was due before this time has been checked */
-    uint64_t due_ms;           /* when the event loop must call again; UINT64_MAX: at the next event */
     uint64_t sweep_due_ms;     /* time of the next expiry sweep */
     uint64_t items_expired;
     /* The last RECALL entry made here. The next recall waits until it is stored, because both may change the same pages. */
@@ -171,8 +170,7 @@ size_t withdraw_items(struct engine *engine, struct store_batch *batch, const st
 /* Erases the payload and subtracts it from the counters. */
 void withdraw_payload(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq);
 void withdraw_stored(struct engine *engine, uint64_t ticket); /* a commit has completed */
-uint64_t withdraw_due_ms(const struct engine *engine);
-void withdraw_pump(struct engine *engine); /* continues all pending withdrawals and erasures */
+void withdraw_pump(struct engine *engine);                    /* continues all pending withdrawals and erasures */
 /* Do the pages still contain anything that this node recalled? */
 bool withdraw_waits(const struct engine *engine);
 /* Erases the block's payload, which could bring the marked items back, and never accepts it again, as if the author had recalled

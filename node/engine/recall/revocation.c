@@ -214,5 +214,5 @@ void revocation_pump(struct engine *engine) {
     if (!gone->cut.active) return;
     if (!recalls_of(engine)->writing) cut_go_on(engine);
     uint64_t due = gone->cut.active ? now + SOON_MS : gone->cuts_due_ms;
-    if (recalls_of(engine)->due_ms > due) recalls_of(engine)->due_ms = due;
+    engine_wake_at(engine, due);
 }

@@ -337,5 +337,5 @@ void visibility_pump(struct engine *engine) {
             tell(engine, &present);
         present_free(&present);
     }
-    if (recalls_of(engine)->due_ms > gone->terms_due_ms) recalls_of(engine)->due_ms = gone->terms_due_ms;
+    engine_wake_at(engine, gone->terms_due_ms);
 }

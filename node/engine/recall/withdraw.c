@@ -350,7 +350,7 @@ static void round_again(struct engine *engine) {
                      "128 MiB and the size of the store's largest part. "
                      "The node tries again every minute");
     }
-    if (recalls->due_ms > recalls->round_due_ms) recalls->due_ms = recalls->round_due_ms;
+    engine_wake_at(engine, recalls->round_due_ms);
 }
 
 static void round_finish(struct engine *engine) {
@@ -386,7 +386,7 @@ static void round_begin(struct engine *engine) {
     uint64_t now = engine_monotonic_ms(engine);
     if (recalls->writing || store_erasing(engine->store)) return;
     if (recalls->round_due_ms > now) {
-        if (recalls->due_ms > recalls->round_due_ms) recalls->due_ms = recalls->round_due_ms;
+        engine_wake_at(engine, recalls->round_due_ms);
         return;
     }
     /* If this node held none of the recalled items, there is nothing to rewrite. */
@@ -466,7 +466,7 @@ static void trace(struct engine *engine, struct recall_waiting *waiting) {
     /* The block's pages cannot be read yet. */
     if (waiting->came && (found ? newest < place.cursor : store_pending(engine->store) > 0)) {
         const uint64_t soon_ms = engine_monotonic_ms(engine) + SOON_MS;
-        if (recalls_of(engine)->due_ms > soon_ms) recalls_of(engine)->due_ms = soon_ms;
+        engine_wake_at(engine, soon_ms);
         return;
     }
     waiting->traced = true, waiting->came = false;
@@ -482,11 +482,8 @@ static void trace(struct engine *engine, struct recall_waiting *waiting) {
     withdraw_commit(engine, batch);
 }
 
-uint64_t withdraw_due_ms(const struct engine *engine) { return recalls_of(engine)->due_ms; }
-
 void withdraw_pump(struct engine *engine) {
     struct recalls *recalls = recalls_of(engine);
-    recalls->due_ms = UINT64_MAX;
     for (size_t i = 0; i < recalls->count && !recalls->writing && !engine->stopping; i++) {
         struct recall_waiting *waiting = &recalls->waiting[i];
         if (waiting->withdrawn || waiting->ticket != 0) continue;
@@ -495,7 +492,7 @@ void withdraw_pump(struct engine *engine) {
             continue;
         }
         if (!store_terms_ready(engine->store)) {
-            recalls->due_ms = engine_monotonic_ms(engine) + SOON_MS;
+            engine_wake_at(engine, engine_monotonic_ms(engine) + SOON_MS);
             break;
         }
         withdraw(engine, waiting);

@@ -70,12 +70,13 @@ void modules_client_left(struct engine *engine, struct client *client) {
 }
 
 void modules_work(struct engine *engine) {
+    engine->wake_ms = UINT64_MAX;
     for (const struct module *module = first(engine); module->name; module++)
         if (module->work && !engine->stopping) module->work(engine);
 }
 
 uint64_t modules_due_ms(const struct engine *engine) {
-    uint64_t earliest_ms = UINT64_MAX;
+    uint64_t earliest_ms = engine->wake_ms;
     for (const struct module *module = first(engine); module->name; module++) {
         if (module->busy && module->busy(engine)) return 0;
         const uint64_t due_ms = module->due_ms ? module->due_ms(engine) : UINT64_MAX;

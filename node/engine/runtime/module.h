@@ -37,7 +37,8 @@ struct module {
     enum err (*load)(struct engine *engine);    /* at start-up: the store is open, the core knows its logs */
     void (*free)(struct engine *engine);        /* called even if load was not */
     void (*work)(struct engine *engine);        /* once a round of the loop: a bounded piece of work, if there is any */
-    /* The monotonic time at which the loop has to run a round at the latest; UINT64_MAX: any time. Asked before each wait. */
+    /* The monotonic time at which the loop has to run a round at the latest; UINT64_MAX: any time. Asked before each wait.
+       `work` may call engine_wake_at instead. */
     uint64_t (*due_ms)(const struct engine *engine);
     bool (*busy)(const struct engine *engine);              /* true: work remains, so the loop does not wait at all */
     void (*stored)(struct engine *engine, uint64_t ticket); /* this commit is durable */

@@ -118,6 +118,7 @@ struct engine {
     struct bytes heard; /* the partner's message that the core is processing: for notices about it */
     struct net_counts net_counts;
     uint64_t started_ms, started_monotonic_ms;
+    uint64_t wake_ms; /* the earliest time given to engine_wake_at in this round */
     uint64_t upkeep_due_ms, upkeep_minute_ms;
     bool prekey_asked;
     bool signing_away;          /* the token with this node's signing key was pulled out */
@@ -137,6 +138,12 @@ static_assert(offsetof(struct engine, states) == 0, "state.h finds the states th
 static inline uint64_t engine_wall_ms(const struct engine *engine) { return clock_wall_ms_of(engine->clock); }
 static inline uint64_t engine_monotonic_ns(const struct engine *engine) { return clock_monotonic_ns_of(engine->clock); }
 static inline uint64_t engine_monotonic_ms(const struct engine *engine) { return engine_monotonic_ns(engine) / 1000000u; }
+
+/* For a module's `work`: the loop runs its next round at this monotonic time at the latest. The request lasts for one round, so a
+   module that is still waiting repeats it each time. */
+static inline void engine_wake_at(struct engine *engine, uint64_t monotonic_ms) {
+    if (monotonic_ms < engine->wake_ms) engine->wake_ms = monotonic_ms;
+}
 
 /* The number of the newest item; 0 when there is none. */
 static inline uint64_t last_cursor(const struct engine *engine) {

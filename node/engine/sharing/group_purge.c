@@ -192,5 +192,5 @@ void groups_pump(struct engine *engine) {
     busy = group_history_pump(engine) || busy;
     busy = group_pass_pump(engine) || busy;
     uint64_t due_ms = busy ? monotonic_ms + 50 : groups->look_due_ms;
-    if (groups->count > 0 && recalls_of(engine)->due_ms > due_ms) recalls_of(engine)->due_ms = due_ms;
+    if (groups->count > 0) engine_wake_at(engine, due_ms);
 }

@@ -118,6 +118,5 @@ void sightings_pump(struct engine *engine) {
         }
         exchanges->tell_due_ms = now_ms + TELL_EVERY_MS;
     }
-    if (exchanges->telling && recalls_of(engine)->due_ms > exchanges->tell_due_ms)
-        recalls_of(engine)->due_ms = exchanges->tell_due_ms;
+    if (exchanges->telling) engine_wake_at(engine, exchanges->tell_due_ms);
 }

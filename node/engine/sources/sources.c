@@ -359,8 +359,8 @@ void sources_work(struct engine *engine) {
     if (now_ms >= sources->due_ms) sources->due_ms = turn(engine, sources, now_ms);
     if (sources->due_ms == UINT64_MAX)
         sources->due_ms = now_ms;
-    else if (recalls_of(engine)->due_ms > sources->due_ms)
-        recalls_of(engine)->due_ms = sources->due_ms;
+    else
+        engine_wake_at(engine, sources->due_ms);
 }
 
 /* Lists the other sources that count as one voice with this source. */

@@ -10,6 +10,7 @@
 
 struct timer {
     uint64_t due_ms;
+    uint64_t wake_ms; /* 0: `work` asks for nothing */
     bool busy;
 };
 MODULE_STATE(timer);
@@ -27,11 +28,23 @@ static uint64_t timer_due_ms(const struct engine *engine) { return timer_of(engi
 static uint64_t other_due_ms(const struct engine *engine) { return other_timer_of(engine)->due_ms; }
 static bool other_busy(const struct engine *engine) { return other_timer_of(engine)->busy; }
 
+static void timer_work(struct engine *engine) {
+    if (timer_of(engine)->wake_ms) engine_wake_at(engine, timer_of(engine)->wake_ms);
+}
+
+static void other_work(struct engine *engine) {
+    if (other_timer_of(engine)->wake_ms) engine_wake_at(engine, other_timer_of(engine)->wake_ms);
+}
+
 static const struct module list[] = {
-    {.name = "timer", .state = {&timer_slot, sizeof(struct timer)}, .due_ms = timer_due_ms},
+    {.name = "timer", .state = {&timer_slot, sizeof(struct timer)}, .work = timer_work, .due_ms = timer_due_ms},
     {.name = "without state"},
     {.name = "cache", .state = {&cache_slot, 0}, .client = {&visit_slot, sizeof(struct visit)}},
-    {.name = "other timer", .state = {&other_timer_slot, sizeof(struct timer)}, .due_ms = other_due_ms, .busy = other_busy},
+    {.name = "other timer",
+     .state = {&other_timer_slot, sizeof(struct timer)},
+     .work = other_work,
+     .due_ms = other_due_ms,
+     .busy = other_busy},
     {0},
 };
 static const struct modules modules = {list, NULL};
@@ -75,6 +88,7 @@ static void the_earliest_module_wakes_the_loop(void **state) {
     (void)state;
     struct engine *engine = engine_make();
     timer_of(engine)->due_ms = other_timer_of(engine)->due_ms = UINT64_MAX;
+    modules_work(engine);
     assert_int_equal(modules_due_ms(engine), UINT64_MAX);
     timer_of(engine)->due_ms = 500;
     other_timer_of(engine)->due_ms = 900;
@@ -86,7 +100,22 @@ static void the_earliest_module_wakes_the_loop(void **state) {
     engine_drop(engine);
 }
 
+static void a_request_to_wake_lasts_one_round_whichever_module_makes_it(void **state) {
+    (void)state;
+    struct engine *engine = engine_make();
+    timer_of(engine)->due_ms = other_timer_of(engine)->due_ms = UINT64_MAX;
+    const uint64_t rounds[][3] = {{300, 700, 300}, {700, 400, 400}, {0, 900, 900}, {0, 0, UINT64_MAX}};
+    for (size_t i = 0; i < sizeof rounds / sizeof *rounds; i++) {
+        timer_of(engine)->wake_ms = rounds[i][0];
+        other_timer_of(engine)->wake_ms = rounds[i][1];
+        modules_work(engine);
+        assert_int_equal(modules_due_ms(engine), rounds[i][2]);
+    }
+    engine_drop(engine);
+}
+
 int main(void) {
-    const struct CMUnitTest tests[] = {cmocka_unit_test(states_are_separate), cmocka_unit_test(the_earliest_module_wakes_the_loop)};
+    const struct CMUnitTest tests[] = {cmocka_unit_test(states_are_separate), cmocka_unit_test(the_earliest_module_wakes_the_loop),
+                                       cmocka_unit_test(a_request_to_wake_lasts_one_round_whichever_module_makes_it)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
