@@ -192,7 +192,7 @@ static bool document_put(struct engine *engine, const char *id, struct bytes val
     if (!batch) return false;
     key_of(key, id);
     store_batch_meta(batch, key, value);
-    store_commit(engine->store, batch, LEDGER_TICKET | ticket);
+    store_commit(engine->store, batch, ticket_of(TICKET_LEDGER, ticket));
     return true;
 }
 
@@ -226,10 +226,10 @@ enum err post_store_put(struct engine *engine, struct client *client, const stru
 }
 
 void post_store_stored(struct engine *engine, uint64_t ticket) {
-    if (ticket >> 61 != 1) return;
+    if (ticket_owner(ticket) != TICKET_LEDGER) return;
     for (size_t i = 0; i < CONTROL_CLIENTS_MAX; i++) {
         struct client *client = &engine->clients[i];
-        if (!client->used || post_waiting_of(client)->ticket == 0 || post_waiting_of(client)->ticket > (ticket & ~LEDGER_TICKET))
+        if (!client->used || post_waiting_of(client)->ticket == 0 || post_waiting_of(client)->ticket > ticket_number(ticket))
             continue;
         server_counts(client, client->tag, NULL, 0);
         post_waiting_of(client)->ticket = 0;

@@ -168,7 +168,8 @@ void ledger_signed(struct engine *engine, const uint8_t *signature) {
     memcpy(ledger->head.signature, signature, SIGN_BYTES);
     ledger->signed_number = ledger->head.number;
     store_batch_disclosure_head(batch, &ledger->head);
-    store_commit(engine->store, batch, LEDGER_TICKET | (ledger->head_ticket = ++ledger->tickets));
+    ledger->head_ticket = ++ledger->tickets;
+    store_commit(engine->store, batch, ticket_of(TICKET_LEDGER, ledger->head_ticket));
 }
 
 void ledger_key_restarted(struct engine *engine) {
@@ -182,8 +183,8 @@ uint64_t ledger_due_ms(const struct engine *engine) {
 
 void ledger_stored(struct engine *engine, uint64_t ticket) {
     struct ledger *ledger = ledger_of(engine);
-    if (ticket >> 61 != 1) return;
-    ledger->tickets_durable = ticket & ~LEDGER_TICKET;
+    if (ticket_owner(ticket) != TICKET_LEDGER) return;
+    ledger->tickets_durable = ticket_number(ticket);
     ledger_ask_signed(engine, OK);
     for (size_t i = 0; i < CONTROL_CLIENTS_MAX; i++)
         if (engine->clients[i].used) ledger_access_turn(engine, &engine->clients[i]);

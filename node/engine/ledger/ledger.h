@@ -14,12 +14,11 @@
 
 #define LEDGER_RULES_MAX   8 /* rules recorded for one block; its labels are always complete */
 #define LEDGER_RULE_BYTES  64
-#define LEDGER_ASKED_MAX   1024         /* commitments in one row; more queries at once make more rows */
-#define LEDGER_AHEAD_MAX   4096         /* bulk queries that may be answered before their rows are synced */
-#define LEDGER_SIGN_ROWS   1000         /* the end is signed at least once in this many rows, */
-#define LEDGER_SIGN_MS     3600000      /* at least once an hour when there are new rows, and at every export */
-#define LEDGER_TICKET      (1ull << 61) /* marks commits that are waited for; no other ticket has this bit alone */
-#define LEDGER_RUN_ROWS    256          /* rows sent to a client in one run */
+#define LEDGER_ASKED_MAX   1024    /* commitments in one row; more queries at once make more rows */
+#define LEDGER_AHEAD_MAX   4096    /* bulk queries that may be answered before their rows are synced */
+#define LEDGER_SIGN_ROWS   1000    /* the end is signed at least once in this many rows, */
+#define LEDGER_SIGN_MS     3600000 /* at least once an hour when there are new rows, and at every export */
+#define LEDGER_RUN_ROWS    256     /* rows sent to a client in one run */
 #define LEDGER_COMMAND_MAX 96
 
 struct engine;

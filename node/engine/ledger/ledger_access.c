@@ -57,7 +57,7 @@ static void row_write(struct engine *engine, struct client *client) {
     look->ticket = ++ledger_of(engine)->tickets;
     if (alone || look->ahead > LEDGER_AHEAD_MAX) look->hold = look->ticket;
     const struct ledger_asker asker = {client->pid, client->uid, client->principal};
-    ledger_access_put(engine, look, &asker, LEDGER_TICKET | look->ticket);
+    ledger_access_put(engine, look, &asker, ticket_of(TICKET_LEDGER, look->ticket));
     buf_clear(&look->asked);
     look->command[0] = 0;
     look->questions = 0, look->shown = 0;

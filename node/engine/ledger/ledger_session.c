@@ -15,7 +15,7 @@ static void row_write(struct engine *engine, const struct ledger_session *sessio
     snprintf(command, sizeof command, "%s %s%s", policy_exit_name(session->exit), session->who, ended ? " ended" : "");
     memcpy(look.command, command, sizeof command);
     random_bytes(&engine->random, look.salt, sizeof look.salt);
-    ledger_access_put(engine, &look, &session->asker, ticket ? LEDGER_TICKET | ticket : 0);
+    ledger_access_put(engine, &look, &session->asker, ticket ? ticket_of(TICKET_LEDGER, ticket) : 0);
 }
 
 static void session_end(struct engine *engine, struct ledger_session *session) {

@@ -10,9 +10,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define TICKET      (1ull << 59) /* no other ticket has this bit alone */
-#define WINDOW      64           /* statements in flight to one node */
-#define WAITING_MAX 100000       /* for one node */
+#define WINDOW      64     /* statements in flight to one node */
+#define WAITING_MAX 100000 /* for one node */
 #define ANSWER_MS   30000
 #define DIAL_MS     15000 /* between dials of a node with queued statements; doubles up to 32 times this value */
 #define DIALS_MAX   5
@@ -244,7 +243,7 @@ static void item_take(struct engine *engine, const uint8_t *node_id, uint64_t nu
         .agency_id = log.agency_id, .node_id = node_id, .arrived_ms = engine_wall_ms(engine), .item = &item};
     if (item_decode(&item, encoded) != OK || !statement_take_said(engine, batch, &seen)) engine->counters.statements_unknown++;
     struct say_heard *heard = &says->heard[says->heard_count++];
-    *heard = (struct say_heard){.ticket = TICKET | ++says->tickets, .number = number};
+    *heard = (struct say_heard){.ticket = ticket_of(TICKET_SAY, ++says->tickets), .number = number};
     memcpy(heard->node_id, node_id, NODE_ID_BYTES);
     store_commit(engine->store, batch, heard->ticket);
 }
@@ -292,7 +291,7 @@ void say_answered(struct engine *engine, uint64_t which, const struct frame *fra
 
 void say_stored(struct engine *engine, uint64_t ticket) {
     struct says *says = says_of(engine);
-    if (ticket >> 59 != 1) return;
+    if (ticket_owner(ticket) != TICKET_SAY) return;
     size_t kept = 0, count = says->heard_count;
     for (size_t i = 0; i < count; i++) {
         struct say_heard heard = says->heard[i];

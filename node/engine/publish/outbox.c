@@ -20,7 +20,6 @@
 #define NAMED        1            /* the recipients were named */
 #define EVERYBODY    2            /* all pinned agencies, none excluded; earlier versions wrote 0 */
 #define BYTES_MAX    (256u << 20) /* of all records */
-#define TICKET       (1ull << 63) /* no ticket of the core has this bit */
 #define CHECKED_SIZE (64u * 1024) /* a smaller object always fits into a block */
 
 static void record_name(char out[static 40], uint64_t number) {
@@ -144,7 +143,7 @@ enum err outbox_put(struct engine *engine, struct publication *publication) {
 
 void outbox_commit(struct engine *engine, struct publication *publication, struct store_batch *batch) {
     publication->box_ticket = ++outbox_of(engine)->tickets;
-    store_commit(engine->store, batch, TICKET | publication->box_ticket);
+    store_commit(engine->store, batch, ticket_of(TICKET_OUTBOX, publication->box_ticket));
 }
 
 bool outbox_durable(const struct engine *engine, const struct publication *publication) {
@@ -152,7 +151,7 @@ bool outbox_durable(const struct engine *engine, const struct publication *publi
 }
 
 void outbox_stored(struct engine *engine, uint64_t ticket) {
-    if (ticket & TICKET) outbox_of(engine)->tickets_durable = ticket & ~TICKET;
+    if (ticket_owner(ticket) == TICKET_OUTBOX) outbox_of(engine)->tickets_durable = ticket_number(ticket);
 }
 
 /* --- out --- */

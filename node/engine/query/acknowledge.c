@@ -62,13 +62,13 @@ enum err acknowledge_ask(struct engine *engine, struct client *client, const str
     subscription_put(batch, subscription);
     subscription_claimed(engine, subscription);
     server_later(client, frame->tag, NULL);
-    fetch_client_of(client)->taken_ticket = FETCH_TICKET | ++subscriptions_of(engine)->tickets;
+    fetch_client_of(client)->taken_ticket = ticket_of(TICKET_FETCH, ++subscriptions_of(engine)->tickets);
     store_commit(engine->store, batch, fetch_client_of(client)->taken_ticket);
     return OK;
 }
 
 void acknowledge_stored(struct engine *engine, uint64_t ticket) {
-    if ((ticket & FETCH_TICKET) == 0) return;
+    if (ticket_owner(ticket) != TICKET_FETCH) return;
     for (size_t i = 0; i < CONTROL_CLIENTS_MAX; i++) {
         struct client *client = &engine->clients[i];
         if (!client->used || fetch_client_of(client)->taken_ticket != ticket) continue;

@@ -11,7 +11,6 @@
 #include "node/access/tokens.h"
 #include "node/engine/runtime/state.h"
 
-#define FETCH_TICKET        (1ull << 60) /* marks commits that move a position; no other ticket has this bit alone */
 #define FETCH_LIMIT_DEFAULT 1000
 #define FETCH_LIMIT_MAX     100000
 #define FETCH_TEST_ITEMS    200000 /* a filter test scans this many of the newest items */

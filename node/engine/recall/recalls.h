@@ -34,12 +34,11 @@
 #include "node/engine/ownlog/statement.h"
 #include "node/engine/runtime/state.h"
 
-#define RECALL_TICKET    (1ull << 62) /* no ticket of the core or the outbox has this bit alone */
-#define RECALL_IDS_MAX   4096         /* objects in one request */
-#define RECALL_ROUND_MS  500          /* delay from the first removal to the erase round */
-#define RECALL_AGAIN_MS  60000        /* delay before a retry of an erase round that could not rewrite all files */
-#define RECALLS_LEFT_MAX 64           /* tasks whose clients disconnected */
-#define EXPIRY_PAGES_MAX 128          /* pages checked in one pass */
+#define RECALL_IDS_MAX   4096  /* objects in one request */
+#define RECALL_ROUND_MS  500   /* delay from the first removal to the erase round */
+#define RECALL_AGAIN_MS  60000 /* delay before a retry of an erase round that could not rewrite all files */
+#define RECALLS_LEFT_MAX 64    /* tasks whose clients disconnected */
+#define EXPIRY_PAGES_MAX 128   /* pages checked in one pass */
 
 struct engine;
 struct client;

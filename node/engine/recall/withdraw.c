@@ -79,7 +79,7 @@ void withdraw_commit(struct engine *engine, struct store_batch *batch) {
     struct recalls *recalls = recalls_of(engine);
     tombstones_seal(engine, batch);
     recalls->writing = true;
-    recalls->ticket = RECALL_TICKET | ++recalls->tickets;
+    recalls->ticket = ticket_of(TICKET_RECALL, ++recalls->tickets);
     store_commit(engine->store, batch, recalls->ticket);
 }
 

@@ -15,6 +15,7 @@
 #include "node/engine/runtime/room.h"
 #include "node/engine/runtime/settings.h"
 #include "node/engine/runtime/counters.h"
+#include "node/engine/runtime/ticket.h"
 #include "node/identity/trust_files.h"
 #include "node/base/clock.h"
 #include "node/base/log_event.h"

@@ -51,7 +51,7 @@ static void synced(void) {
     uint64_t ticket;
     store_wait(engine->store);
     while (store_completed(engine->store, &ticket) == OK)
-        if (ticket >> 61 == 1) ledger_of(engine)->tickets_durable = ticket & ~LEDGER_TICKET;
+        if (ticket_owner(ticket) == TICKET_LEDGER) ledger_of(engine)->tickets_durable = ticket_number(ticket);
 }
 
 static bool tells(uint64_t number, const char *command) {
