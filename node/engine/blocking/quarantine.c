@@ -247,15 +247,16 @@ void quarantine_flags_end(struct engine *engine, struct store_batch *batch) {
 
 /* --- arrival and removal of objects --- */
 
-void quarantine_arrived(struct engine *engine, struct store_batch *batch, const struct page_head *page, uint64_t cursor,
-                        const struct item *item) {
-    const struct quarantine_object object = {.head = page, .author = page->agency_id, .cursor = cursor, .item = item};
+void quarantine_arrived(struct engine *engine, struct store_batch *batch, const struct arrived *arrived) {
+    const struct page_head *page = arrived->head;
+    const struct item *item = arrived->item;
+    const struct quarantine_object object = {.head = page, .author = page->agency_id, .cursor = arrived->cursor, .item = item};
     if (memcmp(page->agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0) return;
     if (item->observable_count > 0 && !statement_is(item->type)) {
         jump_note(engine, batch, &object);
         quarantine_errors_arrived(engine, &object);
     }
-    quarantine_flags(engine, page, cursor, item);
+    quarantine_flags(engine, page, arrived->cursor, item);
 }
 
 void quarantine_stored(struct engine *engine, struct store_batch *batch) {

@@ -103,8 +103,7 @@ void quarantine_free(struct engine *engine);              /* before the store is
 void quarantine_pump(struct engine *engine);
 
 /* Called for each item of a page that is being stored with this batch. */
-void quarantine_arrived(struct engine *engine, struct store_batch *batch, const struct page_head *page, uint64_t cursor,
-                        const struct item *item);
+void quarantine_arrived(struct engine *engine, struct store_batch *batch, const struct arrived *arrived);
 /* Called after quarantine_arrived was called for all items of the page. */
 void quarantine_stored(struct engine *engine, struct store_batch *batch);
 /* Called for an object that is being removed with this batch. */

@@ -1,9 +1,6 @@
 #include "node/engine/ingest/grants.h"
-#include "node/engine/ingest/tallies.h"
 #include "node/engine/runtime/runtime.h"
-#include "node/engine/sharing/sharing_matters.h"
 #include "node/engine/objects/prove.h"
-#include "node/engine/blocking/quarantine.h"
 #include "node/engine/ingest/reader.h"
 #include "node/engine/objects/versions.h"
 #include "node/engine/ownlog/pairs.h"
@@ -53,13 +50,11 @@ void reader_entries(struct engine *engine, struct store_batch *batch, struct byt
 
 /* --- pages --- */
 
-/* Returns the earliest time at which one of the items expires; 0: none expires. */
+/* Indexes a page's items and announces them to the modules. Returns the earliest time at which one expires; 0: none expires. */
 static uint64_t frame_terms(struct engine *engine, struct store_batch *batch, const struct page_head *page, struct bytes plain) {
     static struct item item; /* 24 KiB; one thread */
     struct bytes encoded;
     struct cursor walk = cursor_of(plain);
-    struct statement_seen seen = {
-        .agency_id = page->agency_id, .node_id = page->node_id, .seq = page->seq, .arrived_ms = page->arrived_ms, .item = &item};
     uint64_t first_ms = 0;
     labelmap_note(&engine->labels, page->cursor, TLP_NONE); /* makes room */
     for (uint32_t i = 0; block_frame_next(&walk, &encoded); i++) {
@@ -68,20 +63,14 @@ static uint64_t frame_terms(struct engine *engine, struct store_batch *batch, co
             continue;
         }
         engine->counters.observables_unknown += item.observables_unknown;
-        versions_ahead(engine, item.id);
+        versions_ahead(engine, item.id); /* only a prefetch */
         store_batch_terms(batch, page->cursor + i, &item);
         labelmap_note(&engine->labels, page->cursor + i, item.tlp);
-        versions_note(engine, &item);
-        tallies_note(engine, page, i, &item);
-        seen.index = page->item_first + i;
-        if (statement_is(item.type)) statement_take(engine, batch, &seen);
-        groups_arrived(engine, batch, page->cursor + i, &item);
-        quarantine_arrived(engine, batch, page, page->cursor + i, &item);
-        alert_arrived(engine, batch, page, page->cursor + i, &item);
+        modules_arrived(engine, batch, &(struct arrived){page, page->cursor + i, &item});
         uint64_t end_ms = lifetime_end_here_ms(engine, page, &item);
         if (end_ms != 0 && (first_ms == 0 || end_ms < first_ms)) first_ms = end_ms;
     }
-    quarantine_stored(engine, batch);
+    modules_page_arrived(engine, batch);
     return first_ms;
 }
 

@@ -223,8 +223,9 @@ static void item_note(struct engine *engine, const struct page_head *head, uint6
     tallies->runs[tallies->run_count++] = (struct run){cursor, tally};
 }
 
-void tallies_note(struct engine *engine, const struct page_head *head, uint32_t index, const struct item *item) {
-    if (tallies_of(engine)) item_note(engine, head, head->cursor + index, item, true);
+void tallies_arrived(struct engine *engine, struct store_batch *batch, const struct arrived *object) {
+    (void)batch;
+    if (tallies_of(engine)) item_note(engine, object->head, object->cursor, object->item, true);
 }
 
 void tallies_withdrawn(struct engine *engine, struct store_batch *batch, const struct withdrawn *object) {

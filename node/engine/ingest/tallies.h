@@ -8,6 +8,7 @@
 #include "gossip/records/item.h"
 #include "node/store/store.h"
 #include "node/engine/runtime/state.h"
+#include "node/engine/runtime/module.h"
 
 #define TALLIES_HOURS    336
 #define TALLIES_ROWS_MAX (1u << 18) /* beyond this, further authors are counted as one */
@@ -21,7 +22,7 @@ struct withdrawn;
 enum err tallies_load(struct engine *engine) MUST_USE;
 void tallies_free(struct engine *engine);
 /* Call when an item is being stored at this index of the page. */
-void tallies_note(struct engine *engine, const struct page_head *head, uint32_t index, const struct item *item);
+void tallies_arrived(struct engine *engine, struct store_batch *batch, const struct arrived *object);
 void tallies_withdrawn(struct engine *engine, struct store_batch *batch, const struct withdrawn *object);
 void tallies_work(struct engine *engine);
 bool tallies_busy(const struct engine *engine); /* true: work remains that can be done without waiting */

@@ -17,7 +17,7 @@
 #define EARLY_ITEMS  100000 /* with more items, the first query would wait noticeably */
 
 /* A re-shared object is indexed under the id of the object inside. */
-void versions_note(struct engine *engine, const struct item *item) {
+static void versions_note(struct engine *engine, const struct item *item) {
     static struct item original;
     struct share_facts facts;
     bool passed_on = bytes_equal_text(item->type, SHARE_TYPE) && share_read(&facts, &original, item->text) == OK;
@@ -25,6 +25,11 @@ void versions_note(struct engine *engine, const struct item *item) {
     if (!engine->ids.once) return;
     if (passed_on) idset_note(&engine->ids, store_id_mark(engine->store, original.id));
     idset_note(&engine->ids, store_id_mark(engine->store, item->id));
+}
+
+void versions_arrived(struct engine *engine, struct store_batch *batch, const struct arrived *object) {
+    (void)batch;
+    versions_note(engine, object->item);
 }
 
 void versions_begin(struct engine *engine) {

@@ -5,6 +5,7 @@
 
 #include "gossip/records/item.h"
 #include "node/store/store.h"
+#include "node/engine/runtime/module.h"
 
 struct engine;
 struct object_view;
@@ -19,8 +20,8 @@ bool versions_busy(const struct engine *engine);
 bool versions_single(struct engine *engine, const struct item *item);
 /* Is it known that no item has this id? */
 bool versions_none(const struct engine *engine, struct bytes id);
-void versions_ahead(const struct engine *engine, struct bytes id);  /* prefetches memory for one of the two calls above */
-void versions_note(struct engine *engine, const struct item *item); /* call when an item is being stored */
+void versions_ahead(const struct engine *engine, struct bytes id); /* prefetches memory for one of the two calls above */
+void versions_arrived(struct engine *engine, struct store_batch *batch, const struct arrived *object);
 /* Returns CONTROL_VERSION_ bits and PAGE_RECORD_COPIED. The views of `item` must point into the caller's memory, not into a page,
    because other pages are read. */
 unsigned versions_of(struct engine *engine, uint64_t cursor, const struct page_head *head, const struct item *item);

@@ -35,6 +35,18 @@ void statement_take(struct engine *engine, struct store_batch *batch, const stru
         engine->counters.statements_unknown++;
 }
 
+void statement_arrived(struct engine *engine, struct store_batch *batch, const struct arrived *object) {
+    const struct page_head *page = object->head;
+    if (!statement_is(object->item->type)) return;
+    const struct statement_seen seen = {.agency_id = page->agency_id,
+                                        .node_id = page->node_id,
+                                        .seq = page->seq,
+                                        .index = page->item_first + (uint32_t)(object->cursor - page->cursor),
+                                        .arrived_ms = page->arrived_ms,
+                                        .item = object->item};
+    statement_take(engine, batch, &seen);
+}
+
 bool statement_take_said(struct engine *engine, struct store_batch *batch, const struct statement_seen *seen) {
     const struct message_type *message = message_type(engine, seen->item->type);
     if (!message || !message->over_link) return false;

@@ -62,7 +62,9 @@ enum err statement_item(struct engine *engine, struct buf *out, const struct sta
 
 /* Passes the statement to the handler of its type. A type without a handler (from a later version) is stored and ignored. */
 void statement_take(struct engine *engine, struct store_batch *batch, const struct statement_seen *seen);
-/* The same for a statement that arrived over a link. It may arrive twice, and has no position in a log. Types that depend on their
+void statement_arrived(struct engine *engine, struct store_batch *batch,
+                       const struct arrived *object); /* calls it for statements */
+/* Like statement_take, for a statement that arrived over a link. It may arrive twice, and has no position in a log. Types that depend on their
    author's signature are not allowed over a link. */
 bool statement_take_said(struct engine *engine, struct store_batch *batch, const struct statement_seen *seen);
 

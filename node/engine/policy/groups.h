@@ -131,7 +131,7 @@ void group_changed(struct engine *engine, struct store_batch *batch, struct grou
 /* group_purge.c: continues the work for ended groups, whether the end was announced or its time has come. */
 void groups_pump(struct engine *engine);
 /* Call while a received item is being stored. An item of an ended group is removed again. */
-void groups_arrived(struct engine *engine, struct store_batch *batch, uint64_t cursor, const struct item *item);
+void groups_arrived(struct engine *engine, struct store_batch *batch, const struct arrived *object);
 
 /* group_history.c: a group's earlier objects, for newcomers */
 void group_history_add(struct group_known *known, const uint8_t agency_id[static AGENCY_ID_BYTES]);

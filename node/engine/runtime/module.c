@@ -90,6 +90,16 @@ void modules_stored(struct engine *engine, uint64_t ticket) {
         if (module->stored) module->stored(engine, ticket);
 }
 
+void modules_arrived(struct engine *engine, struct store_batch *batch, const struct arrived *object) {
+    for (const struct module *module = first(engine); module->name; module++)
+        if (module->arrived) module->arrived(engine, batch, object);
+}
+
+void modules_page_arrived(struct engine *engine, struct store_batch *batch) {
+    for (const struct module *module = first(engine); module->name; module++)
+        if (module->page_arrived) module->page_arrived(engine, batch);
+}
+
 void modules_withdrawn(struct engine *engine, struct store_batch *batch, const struct withdrawn *object) {
     for (const struct module *module = first(engine); module->name; module++)
         if (module->withdrawn) module->withdrawn(engine, batch, object);

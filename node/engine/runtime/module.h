@@ -16,6 +16,13 @@ struct recall;
 struct statement_seen;
 struct store_batch;
 
+/* An object or statement that this batch adds to the pages, whether it was published here or came from the mesh. */
+struct arrived {
+    const struct page_head *head;
+    uint64_t cursor;
+    const struct item *item;
+};
+
 /* An object that this batch removes from the pages. `author` is the object's author, even if another agency passed it on. */
 struct withdrawn {
     const struct page_head *head;
@@ -42,6 +49,9 @@ struct module {
     uint64_t (*due_ms)(const struct engine *engine);
     bool (*busy)(const struct engine *engine);              /* true: work remains, so the loop does not wait at all */
     void (*stored)(struct engine *engine, uint64_t ticket); /* this commit is durable */
+    /* Called for each item of a new page, then `page_arrived` once. The rules of statement_handler, below, apply to both. */
+    void (*arrived)(struct engine *engine, struct store_batch *batch, const struct arrived *object);
+    void (*page_arrived)(struct engine *engine, struct store_batch *batch);
     void (*withdrawn)(struct engine *engine, struct store_batch *batch, const struct withdrawn *object);
     /* A recall of objects in a block of node `node_id` was carried out. */
     void (*recalled)(struct engine *engine, struct store_batch *batch, const uint8_t *node_id, const struct recall *recall);
@@ -84,6 +94,8 @@ void modules_client_left(struct engine *engine, struct client *client);
 void modules_work(struct engine *engine);             /* skips the rest once the engine is stopping */
 uint64_t modules_due_ms(const struct engine *engine); /* the earliest due time; 0 if a module is busy */
 void modules_stored(struct engine *engine, uint64_t ticket);
+void modules_arrived(struct engine *engine, struct store_batch *batch, const struct arrived *object);
+void modules_page_arrived(struct engine *engine, struct store_batch *batch);
 void modules_withdrawn(struct engine *engine, struct store_batch *batch, const struct withdrawn *object);
 void modules_recalled(struct engine *engine, struct store_batch *batch, const uint8_t *node_id, const struct recall *recall);
 void modules_epoch_known(struct engine *engine, const struct epoch *epoch);

@@ -162,11 +162,12 @@ static bool task_for_us(const struct engine *engine, const struct item *item) {
            memmem(item->text.data, item->text.size, "\"action_at\":\"", strlen("\"action_at\":\""));
 }
 
-void alert_arrived(struct engine *engine, struct store_batch *batch, const struct page_head *page, uint64_t cursor,
-                   const struct item *item) {
+void alert_arrived(struct engine *engine, struct store_batch *batch, const struct arrived *object) {
+    const struct page_head *page = object->head;
+    const struct item *item = object->item;
     const bool alert = bytes_equal_text(item->type, ALERT_TYPE);
     if ((!alert && !task_for_us(engine, item)) || memcmp(page->agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0) return;
-    const struct alert_noted noted = {cursor, urgent(item->text)};
+    const struct alert_noted noted = {object->cursor, urgent(item->text)};
     const struct records_cause cause = {page->agency_id, may_go, NULL};
     exchange_kept(engine, page->agency_id,
                   records_keep(noted_alert_rows_of(engine), batch, SIZE_MAX, alert_noted_schema(), &noted, &cause));

@@ -149,7 +149,8 @@ static void late(struct engine *engine, struct store_batch *batch, struct group_
     if (group_keep(batch, known) != OK) engine_fail(engine, 5, "out of memory for a group");
 }
 
-void groups_arrived(struct engine *engine, struct store_batch *batch, uint64_t cursor, const struct item *item) {
+void groups_arrived(struct engine *engine, struct store_batch *batch, const struct arrived *object) {
+    const struct item *item = object->item;
     static struct item original;
     static struct share_facts facts;
     static struct marks marks;
@@ -159,7 +160,7 @@ void groups_arrived(struct engine *engine, struct store_batch *batch, uint64_t c
     if (bytes_equal_text(item->type, SHARE_TYPE) && share_read(&facts, &original, item->text) == OK) encoded = original.marks;
     if (encoded.size == 0 || marks_decode(&marks, encoded) != OK || marks.group.size == 0) return;
     struct group_known *known = groups_find(engine, marks.group.data);
-    if (known && known->over) late(engine, batch, known, cursor);
+    if (known && known->over) late(engine, batch, known, object->cursor);
 }
 
 static void over(struct engine *engine, struct group_known *known) {

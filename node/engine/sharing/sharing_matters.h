@@ -3,6 +3,7 @@
 #define NODE_SHARING_MATTERS_H
 
 #include "node/control/matter.h"
+#include "node/engine/runtime/module.h"
 
 #define AGREEMENT_ENDS_MS (30ull * 24 * 3600 * 1000) /* an agreement becomes a matter this long before it ends */
 
@@ -13,9 +14,7 @@ struct store_batch;
 
 enum err alerts_load(struct engine *engine) MUST_USE; /* once the store is open */
 /* Called for an item of a page that this batch stores: records the item if it is an alert. */
-void alert_arrived(struct engine *engine, struct store_batch *batch, const struct page_head *page, uint64_t cursor,
-                   const struct item *item);
-struct withdrawn;
+void alert_arrived(struct engine *engine, struct store_batch *batch, const struct arrived *object);
 void alert_withdrawn(struct engine *engine, struct store_batch *batch, const struct withdrawn *object);
 /* Stored alerts from partners that nobody has seen. */
 void alert_matters(struct engine *engine, const struct matter_visitor *visitor);

@@ -324,12 +324,12 @@ static void alerts(void **state) {
     for (uint64_t cursor = 1; cursor <= 50; cursor++) {
         struct store_batch *batch = store_batch_new(fixture.store);
         memcpy(page.agency_id, cursor % 10 ? partner : cursor == 50 ? own : third, AGENCY_ID_BYTES);
-        alert_arrived(engine, batch, &page, cursor, &item);
+        alert_arrived(engine, batch, &(struct arrived){&page, cursor, &item});
         fixture_commit(&fixture, batch);
     }
     item.type = bytes_of_text("indicator");
     struct store_batch *batch = store_batch_new(fixture.store);
-    alert_arrived(engine, batch, &page, 51, &item);
+    alert_arrived(engine, batch, &(struct arrived){&page, 51, &item});
     fixture_commit(&fixture, batch);
     for (int again = 0; again < 2; again++) {
         assert_int_equal(noted_alert_rows_of(engine)->count, 16 + 4);

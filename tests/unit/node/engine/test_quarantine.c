@@ -103,7 +103,7 @@ static void object_make(struct object *object, const uint8_t *agency_id, uint64_
 static void arrive(struct object *object, const uint8_t *agency_id, uint64_t day, const char *value, const char *second) {
     struct store_batch *batch = store_batch_new(fixture.store);
     object_make(object, agency_id, day, value, second);
-    quarantine_arrived(&engine, batch, &object->head, object->head.cursor, &object->item);
+    quarantine_arrived(&engine, batch, &(struct arrived){&object->head, object->head.cursor, &object->item});
     quarantine_stored(&engine, batch);
     fixture_commit(&fixture, batch);
 }
