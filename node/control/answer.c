@@ -110,7 +110,7 @@ SCHEMA_NAMED(told_counted, told_object, SCHEMA_ARRAY, 8, NULL, TOLD_OBJECT, RECO
              UINT(voice));
 
 static enum err item_judge(struct answer_reader *reader, struct bytes encoded) {
-    static struct marks marks; /* large; one thread */
+    struct marks marks;
     struct answer *answer = &reader->answer;
     if (item_decode(&answer->item, encoded) != OK || marks_decode(&marks, answer->item.marks) != OK) return ERR_FORMAT;
     answer->sightings_to = marks.sightings;
@@ -199,7 +199,7 @@ static void sightings_json(struct json_out *json, const struct answer *answer) {
 
 /* Readers see the conditions before the content. */
 static void put_conditions_json(struct json_out *json, const struct answer *answer) {
-    static struct marks marks; /* large; one thread */
+    struct marks marks;
     if (answer->item.marks.size == 0 || marks_decode(&marks, answer->item.marks) != OK) return;
     json_out_key(json, "conditions");
     json_out_object(json);
@@ -247,7 +247,7 @@ static void put_all(struct buf *out, const struct answer *answer) {
 }
 
 void answer_conditions(struct buf *out, const struct answer *answer) {
-    static struct marks marks; /* large; one thread */
+    struct marks marks;
     char safe[4 * CONDITIONS_BYTES + 16];
     struct buf line = {0};
     if (answer->item.marks.size == 0 || marks_decode(&marks, answer->item.marks) != OK) return;
@@ -295,7 +295,7 @@ static void put_sightings(struct buf *out, const struct answer *answer) {
 static void put_condition(void *context, const char *name, struct bytes text) { put_safe(context, name, text); }
 
 void answer_block(struct buf *out, const struct answer *answer) {
-    static struct marks marks; /* large; one thread */
+    struct marks marks;
     const struct item *item = &answer->item;
     char moment[MOMENT_TEXT_BYTES];
     put_safe(out, "author", answer->author);

@@ -114,7 +114,7 @@ static void item_counted(struct engine *engine, struct client *client, const str
 /* Refuses an item that the token's owner may not publish, even if the web process let it through. */
 static bool item_barred(const struct engine *engine, const struct client *client, struct bytes encoded,
                         struct item_verdict *verdict) {
-    static struct item item;
+    struct item item;
     if (client->principal.role == BY_LOGIN || item_decode(&item, encoded) != OK) return false;
     const char *why = principal_sends(engine, client, false, NULL, 0, item.tlp);
     if (why) *verdict = (struct item_verdict){.err = ERR_DENIED, .rule = "token", .reason = why};

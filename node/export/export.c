@@ -153,7 +153,7 @@ void export_conditions_add(struct export_conditions *conditions, struct bytes li
 }
 
 void export_conditions_line(struct buf *out, struct bytes encoded) {
-    static struct marks marks; /* large */
+    struct marks marks;
     if (encoded.size == 0 || marks_decode(&marks, encoded) != OK) return;
     marks.pap = PAP_NONE;
     conditions_line(out, &marks);

@@ -60,7 +60,7 @@ static void condition_add(void *context, const char *name, struct bytes text) {
 }
 
 void misp_tags(struct json_out *json, const struct item *item, enum tlp tlp, const struct misp_own_tags *own) {
-    static struct marks marks; /* large */
+    struct marks marks;
     struct buf conditions = {0};
     struct tagging tagging = {.json = json_out_of(&conditions), .own = own};
     const struct markrefs_label label = markrefs_label_of(item, tlp);

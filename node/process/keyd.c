@@ -288,7 +288,7 @@ static enum err on_forget(struct keyd *keyd, const struct frame *frame) {
 
 /* With the ops key nothing is signed but a new certificate of a node that the agency has and did not revoke. */
 static bool renewal_allowed(const struct keyd *keyd, struct bytes draft, struct bytes chain) {
-    static struct agency agency; /* 40 KiB; one thread */
+    struct agency agency;
     struct agency_body body;
     struct cursor cursor = cursor_of(draft);
     uint8_t id[NODE_ID_BYTES];

@@ -287,7 +287,7 @@ static void on_reference(void *context, struct bytes id) {
 
 bool store_terms_of(const struct store *store, const struct item *item, uint64_t cursor, struct index_lengths *lengths,
                     struct term **terms, size_t *count, size_t *capacity) {
-    static struct item original; /* one thread */
+    struct item original;
     struct share_facts facts;
     /* A re-shared object is indexed as the original object. */
     if (bytes_equal_text(item->type, SHARE_TYPE) && share_read(&facts, &original, item->text) == OK) item = &original;

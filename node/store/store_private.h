@@ -52,7 +52,7 @@ struct store {
     struct store_chain chain;    /* of all that was committed */
     struct store_totals totals;  /* of all that was committed; cursor_next also of what is only batched */
     struct store_batch *batches; /* those made and not completed or freed */
-    struct item *item;           /* room to decode into: too large for a stack */
+    struct item *item;           /* room to decode into */
     struct buf scratch;
     struct term *terms;
     size_t terms_capacity;

@@ -95,6 +95,10 @@ fi
 files 'node/engine/*.[ch]' 'node/store/*.[ch]' | xargs /usr/bin/python3 -B tests/rules/store_keys.py >"$found" 2>&1
 verdict "keys of the store stand in node/store/keys.h only"
 
+files 'node/*.c' | xargs grep -nE '^ +static struct (item|object_view|marks|share_facts|recall_place) ' /dev/null |
+    sed 's/$/   (shared by all threads and nested calls: leave out "static", the stack has room)/' >"$found"
+verdict "decoded objects are not static"
+
 # --- planted bugs (make mutants, policy-mutants, engine-mutants) ------------------------------------------------------------
 for script in tests/mutants/sim_mutants.py tests/mutants/policy_mutants.py tests/mutants/engine_mutants.py; do
     /usr/bin/python3 -B "$script" --texts 2>&1 | sed "s,\$,   ($script: give it the text that stands there now),"

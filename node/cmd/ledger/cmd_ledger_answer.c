@@ -131,8 +131,8 @@ static void readers_put(struct letter *letter, const struct held *held, const ch
 }
 
 static void object_put(struct letter *letter, const struct held *held, unsigned number) {
-    static struct item item;
-    static struct marks marks;
+    struct item item;
+    struct marks marks;
     struct buf purposes = {0};
     if (item_decode(&item, bytes_of_buf(&held->encoded)) != OK || marks_decode(&marks, item.marks) != OK) return;
     letter->reason = reason_of(letter, held, &item, &marks);

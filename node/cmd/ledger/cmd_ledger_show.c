@@ -135,8 +135,8 @@ static void object_text(struct showing *showing, const struct left_object *objec
 }
 
 static enum err object_take(struct showing *showing, struct bytes body) {
-    static struct item item, original;
-    static struct share_facts facts; /* large; one thread */
+    struct item item, original;
+    struct share_facts facts;
     static const char *const names[] = {"name"};
     struct object_texts texts = {.names = names, .count = 1};
     struct told_held told;

@@ -28,7 +28,7 @@ static void rows_json(struct json_out *json, const struct subject *subject, cons
 
 /* Why personal data is held, and for how long. */
 static void marks_json(struct json_out *json, struct bytes encoded) {
-    static struct marks marks;
+    struct marks marks;
     if (marks_decode(&marks, encoded) != OK) return;
     json_out_key(json, "purposes");
     json_out_array(json);
@@ -38,7 +38,7 @@ static void marks_json(struct json_out *json, struct bytes encoded) {
 }
 
 static void held_json(struct json_out *json, const struct held *held) {
-    static struct item item;
+    struct item item;
     if (item_decode(&item, bytes_of_buf(&held->encoded)) != OK) return;
     json_out_object(json);
     json_out_keys(json, KEY("cursor", held->cursor), KEY("author", held->author), KEY_HEX("node", held->node_id, NODE_ID_BYTES),
@@ -107,7 +107,7 @@ static void nodes_text(struct buf *out, const struct agency_nodes *nodes) {
 }
 
 static void answer_put_text(struct buf *out, const struct subject *subject) {
-    static struct item item;
+    struct item item;
     char moment[MOMENT_TEXT_BYTES], place[SUBJECT_PLACE_BYTES];
     if (subject->held_count > 0)
         buf_put_format(out, "held: %zu\n", subject->held_count);

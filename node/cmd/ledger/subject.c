@@ -30,13 +30,13 @@ static bool candidates_guess(struct subject *subject) {
 }
 
 static bool personal_is(struct bytes encoded) {
-    static struct item item;
-    static struct marks marks;
+    struct item item;
+    struct marks marks;
     return item_decode(&item, encoded) == OK && marks_decode(&marks, item.marks) == OK && (marks.personal || marks.police);
 }
 
 static bool named_is(struct bytes encoded, struct bytes value) {
-    static struct item item;
+    struct item item;
     struct buf scratch = {0};
     bool named = item_decode(&item, encoded) == OK && person_said(ledger_words(&item, &scratch), value);
     buf_free(&scratch);
@@ -122,7 +122,7 @@ struct keeping {
 };
 
 static enum err kept_take(void *context, const struct frame *frame) {
-    static struct item item;
+    struct item item;
     struct keeping *keeping = context;
     struct subject *subject = keeping->subject;
     struct proof proof;
@@ -148,7 +148,7 @@ static enum err kept_take(void *context, const struct frame *frame) {
 }
 
 static void hold_note(void *context, struct bytes row) {
-    static struct item item;
+    struct item item;
     struct keeping *keeping = context;
     for (size_t i = 0; i < keeping->subject->held_count; i++) {
         struct held *held = &keeping->subject->held[i];
@@ -229,7 +229,7 @@ static void found_line(struct subject *subject, struct buf *out, const struct di
 
 /* Notes the readers of a disclosure with each object that it carried: it names the block, or has the object's id as a mark. */
 static void readers_note(struct subject *subject, const struct disclosure_record *record) {
-    static struct item item;
+    struct item item;
     struct bytes details = bytes_of_buf(&record->details), node = ledger_details_bin(details, "node");
     struct pack_reader to;
     const uint64_t seq = ledger_details_uint(details, "seq");
@@ -277,7 +277,7 @@ static bool row_visit(void *context, uint64_t number, const struct disclosure_re
 
 /* The same version of the same object may stand in other blocks there. */
 static bool version_known(const struct subject *subject, uint64_t mark) {
-    static struct item item;
+    struct item item;
     for (size_t i = 0; i < subject->held_count; i++)
         if (item_decode(&item, bytes_of_buf(&subject->held[i].encoded)) == OK && question_version_mark(&item) == mark) return true;
     return false;
@@ -290,7 +290,7 @@ static bool indexed(const struct subject *subject, const struct item *item) {
 }
 
 static enum err elsewhere_held(struct subject *subject, const struct frame *frame) {
-    static struct item item;
+    struct item item;
     struct told_held told;
     if (!told_held_read(&told, frame->body) || item_decode(&item, told.encoded) != OK) return ERR_FORMAT;
     if (version_known(subject, question_version_mark(&item))) return OK;
@@ -322,7 +322,7 @@ static enum err elsewhere_take(void *context, const struct frame *frame) {
 }
 
 enum outcome subject_nodes(struct subject *subject) {
-    static struct item item;
+    struct item item;
     struct buf known = {0};
     for (size_t i = 0; i < subject->held_count && i < QUESTION_KNOWN_MAX; i++)
         if (item_decode(&item, bytes_of_buf(&subject->held[i].encoded)) == OK) buf_put_u64(&known, question_version_mark(&item));

@@ -48,7 +48,7 @@ static enum outcome unknown_name(const struct invocation *invocation, struct byt
 
 /* --to as the engine takes it: one expression. Unknown and malformed names are refused before anything is sent. */
 static enum outcome names_pack(const struct invocation *invocation, const char *text, struct buf *out) {
-    static struct setexpr expression; /* large; one thread */
+    struct setexpr expression;
     const char *what;
     size_t at;
     if (setexpr_parse(&expression, bytes_of_text(text), &at, &what) != OK)

@@ -106,7 +106,7 @@ static void item_add(struct erasing *erasing, const struct page_head *head, uint
 
 /* Finds items whose text contains the value, including requests for information and their answers. */
 static void named_find(struct erasing *erasing) {
-    static struct item item;
+    struct item item;
     struct pack_reader cursors = pack_reader_of(erasing->asked.cursors.values);
     struct buf words = {0};
     for (uint32_t i = 0; i < erasing->asked.cursors.count && erasing->err == OK; i++) {
@@ -121,7 +121,7 @@ static void named_find(struct erasing *erasing) {
 
 static void held_find(struct erasing *erasing, struct observable asked) {
     static uint64_t cursors[HITS_MAX];
-    static struct item item;
+    struct item item;
     struct store *store = erasing->engine->store;
     size_t hits = ledger_asked_find(store, asked, cursors, HITS_MAX);
     if (store_find_result(store) != OK) erasing->err = store_find_result(store);
@@ -144,8 +144,8 @@ static int target_compare(const void *a, const void *b) {
 }
 
 static void others_erase(struct erasing *erasing) {
-    static struct recall_place place;
-    static struct recall marked;
+    struct recall_place place;
+    struct recall marked;
     if (erasing->target_count > 1) qsort(erasing->targets, erasing->target_count, sizeof *erasing->targets, target_compare);
     for (size_t at = 0; at < erasing->target_count;) {
         const struct target *target = &erasing->targets[at];

@@ -80,7 +80,7 @@ static bool behind_visit(void *context, uint64_t seq, bool verified, struct byte
 }
 
 static bool recalled_behind(struct engine *engine, const uint8_t *node_id, uint64_t end) {
-    static struct behind behind;
+    struct behind behind;
     behind = (struct behind){.end = end};
     return store_entries(engine->store, node_id, end + 1, behind_visit, &behind) != OK || behind.recalled;
 }

@@ -141,7 +141,7 @@ static const char *party_name(const struct engine *engine, const struct agreemen
 
 /* Describes a proposed agreement: its parties, and each clause in one sentence. */
 static void agreement_words(const struct engine *engine, struct buf *out, struct bytes encoded) {
-    static struct agreement agreement; /* large; one thread */
+    struct agreement agreement;
     if (agreement_decode(&agreement, encoded) != OK) return;
     buf_put(out, agreement.title);
     for (size_t i = 0; i < agreement.party_count; i++)

@@ -49,7 +49,7 @@ bool egress_decide(const struct policy_facts *facts, const struct policy_object 
 }
 
 bool egress_allowed(struct engine *engine, const struct policy_facts *facts, const struct egress *leaving) {
-    static struct marks marks; /* large */
+    struct marks marks;
     struct policy_object object;
     if (statement_is(leaving->item->type) || !policy_object_of(&object, &marks, leaving->item)) return false;
     if (leaving->scope && !scope_takes(leaving->scope, marks.group)) return false;
@@ -66,7 +66,7 @@ bool egress_allowed(struct engine *engine, const struct policy_facts *facts, con
 
 struct bytes egress_item(struct engine *engine, enum policy_exit exit, const struct egress *leaving, struct bytes encoded,
                          struct stops *stops) {
-    static struct item left; /* large; one thread */
+    struct item left;
     static struct buf out;
     const struct quarantine_object held = {leaving->head, leaving->author, leaving->cursor, leaving->item};
     if (exit != POLICY_BLOCKING) return encoded;

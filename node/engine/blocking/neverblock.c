@@ -47,7 +47,7 @@ static struct lists_verdict item_judge(const struct engine *engine, struct obser
 /* Only one item in thousands has a stopped value, and only such an item is encoded again. */
 struct bytes neverblock_item(struct engine *engine, enum policy_exit exit, const struct item *item, struct bytes encoded,
                              struct stops *stops) {
-    static struct item left; /* large; one thread */
+    struct item left;
     struct buf *out = &neverblock_of(engine)->encoded;
     size_t at = 0;
     if (exit != POLICY_BLOCKING) return encoded;

@@ -213,8 +213,8 @@ static void flagged_note(struct engine *engine, const struct quarantine_object *
 }
 
 void quarantine_flags(struct engine *engine, const struct page_head *head, uint64_t cursor, const struct item *item) {
-    static struct share_facts facts;
-    static struct item original;
+    struct share_facts facts;
+    struct item original;
     struct quarantine_object object = {.head = head, .author = head->agency_id, .cursor = cursor, .item = item};
     if (!lists_flags(neverblock_of(engine)->lists)) return;
     if (bytes_equal_text(item->type, SHARE_TYPE)) {
@@ -436,7 +436,7 @@ static enum err volume_load(void *context, const char *key, struct bytes value) 
 }
 
 static enum err entry_load(void *context, const char *key, struct bytes value) {
-    static struct quarantine_entry entry;
+    struct quarantine_entry entry;
     (void)key;
     enum err err = quarantine_row_read(&entry, value);
     if (err != OK) return err;

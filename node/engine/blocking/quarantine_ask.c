@@ -72,7 +72,7 @@ static void example_put(struct examples *examples, const struct item *item) {
 
 /* Takes the first objects of a range as examples. */
 static void examples_range(struct engine *engine, const struct quarantine_entry *entry, struct examples *examples) {
-    static struct item item;
+    struct item item;
     uint64_t next = entry->first;
     struct page page;
     for (size_t pages = 0; pages < PAGES_MAX && next <= entry->last; pages++) {
@@ -92,7 +92,7 @@ static void examples_range(struct engine *engine, const struct quarantine_entry 
 }
 
 static void examples_value(struct engine *engine, const struct quarantine_entry *entry, struct examples *examples) {
-    static struct object_view view;
+    struct object_view view;
     uint64_t cursors[HITS_MAX];
     const struct observable value = {.kind = (enum observable_kind)entry->kind,
                                      .value = bytes_of(entry->value, entry->value_bytes)};
@@ -104,7 +104,7 @@ static void examples_value(struct engine *engine, const struct quarantine_entry 
 
 /* Takes the objects at both ends as examples, because objects in between may be from another agency. */
 static void examples_ends(struct engine *engine, const struct quarantine_entry *entry, struct examples *examples) {
-    static struct object_view view;
+    struct object_view view;
     if (object_view_at(engine, &view, entry->first) == OK) example_put(examples, &view.item);
     if (entry->last != entry->first && object_view_at(engine, &view, entry->last) == OK) example_put(examples, &view.item);
 }
@@ -160,7 +160,7 @@ static enum err list(struct engine *engine, struct client *client, const struct 
 
 static enum err decide(struct engine *engine, struct client *client, const struct frame *frame, uint64_t number,
                        enum quarantine_decision decision) {
-    static struct quarantine_entry entry;
+    struct quarantine_entry entry;
     struct buf body = {0};
     enum err err = number > UINT32_MAX ? ERR_NOT_FOUND : quarantine_decide(engine, client, (uint32_t)number, decision, &entry);
     if (err == ERR_NOT_FOUND)

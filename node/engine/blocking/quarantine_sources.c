@@ -69,7 +69,7 @@ static bool item_has(const struct item *item, struct observable value) {
 }
 
 bool quarantine_confirmed(struct engine *engine, const uint8_t author[static AGENCY_ID_BYTES], struct observable value) {
-    static struct object_view other;
+    struct object_view other;
     uint8_t seen[POLICY_SOURCES_MAX + 1][AGENCY_ID_BYTES];
     uint64_t cursors[HITS_MAX];
     size_t count = 1;
@@ -154,7 +154,7 @@ static void survey_end(struct engine *engine, uint64_t now_ms) {
 
 void quarantine_survey(struct engine *engine, uint64_t now_ms) {
     struct quarantine_survey *survey = &quarantine_of(engine)->survey;
-    static struct object_view view;
+    struct object_view view;
     if (quarantine_min_sources(engine) < 2 || now_ms < survey->due_ms || engine->replaying) return;
     if (survey->whole && survey->stale && now_ms >= survey->again_ms) {
         *survey = (struct quarantine_survey){.began_ms = now_ms};

@@ -59,7 +59,7 @@ static void item_count(struct engine *engine, const struct page_head *head, uint
 }
 
 static void page_count(struct engine *engine, const struct page *page) {
-    static struct item item;
+    struct item item;
     struct cursor in = cursor_of(page->plain);
     struct bytes encoded;
     for (uint64_t cursor = page->head.cursor; block_frame_next(&in, &encoded); cursor++)

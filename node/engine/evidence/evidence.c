@@ -121,14 +121,14 @@ static void version_answer(struct exporting *exporting, const struct evidence_co
 /* --- export --- */
 
 static bool may_be_shown(struct engine *engine, const struct object_view *view) {
-    static struct policy_facts facts;
+    struct policy_facts facts;
     policy_context_fill(&facts, engine, POLICY_LOCAL, NULL);
     const struct egress leaving = egress_of(view, NULL);
     return egress_allowed(engine, &facts, &leaving);
 }
 
 static enum err live_answer(struct exporting *exporting, struct bytes id) {
-    static struct object_view view;
+    struct object_view view;
     struct engine *engine = exporting->engine;
     uint64_t *cursors = NULL;
     size_t count = 0;

@@ -28,7 +28,7 @@ struct showing {
 
 /* An object is no longer a concern if its newest version mentions something else. */
 static bool newest(struct engine *engine, const struct concern *concern) {
-    static struct object_view view;
+    struct object_view view;
     const struct item item = {.id = bytes_of_text(concern->id)};
     const uint8_t *author = tallies_author(engine, concern->tally.author);
     if (!author || versions_single(engine, &item)) return true;

@@ -52,7 +52,7 @@ void reader_entries(struct engine *engine, struct store_batch *batch, struct byt
 
 /* Indexes a page's items and announces them to the modules. Returns the earliest time at which one expires; 0: none expires. */
 static uint64_t frame_terms(struct engine *engine, struct store_batch *batch, const struct page_head *page, struct bytes plain) {
-    static struct item item; /* 24 KiB; one thread */
+    struct item item;
     struct bytes encoded;
     struct cursor walk = cursor_of(plain);
     uint64_t first_ms = 0;

@@ -156,8 +156,8 @@ static void row_take(struct tallies *tallies, const struct tally *tally) {
 
 /* Finds the item's group, and whether its marks hide it from the console. */
 static void marks_read_of(struct engine *engine, const struct egress *egress, struct tally *out) {
-    static struct marks marks;
-    static struct policy_facts facts;
+    struct marks marks;
+    struct policy_facts facts;
     struct tallies *tallies = tallies_of(engine);
     const struct item *item = egress->item;
     if (item->marks.size == 0) return;
@@ -200,8 +200,8 @@ static void runs_count(struct engine *engine) {
 }
 
 static void item_note(struct engine *engine, const struct page_head *head, uint64_t cursor, const struct item *item, bool sums) {
-    static struct item original;
-    static struct share_facts facts;
+    struct item original;
+    struct share_facts facts;
     struct tallies *tallies = tallies_of(engine);
     const uint8_t *author = head->agency_id;
     if (bytes_equal_text(item->type, SHARE_TYPE)) {
@@ -288,7 +288,7 @@ bool tallies_busy(const struct engine *engine) {
 
 /* Skips damaged data. Returns the number of items scanned. */
 static uint32_t page_count(struct engine *engine) {
-    static struct item item;
+    struct item item;
     struct tallies *tallies = tallies_of(engine);
     struct page page;
     struct bytes encoded;

@@ -155,7 +155,7 @@ bool ledger_asked_tells(const struct item *item, struct observable asked) {
 }
 
 static bool held_answer(struct engine *engine, struct client *client, uint64_t tag, uint64_t cursor, struct observable asked) {
-    static struct item item;
+    struct item item;
     struct page_head head;
     struct bytes encoded;
     if (store_item(engine->store, cursor, &head, &item, &encoded) != OK || !ledger_asked_tells(&item, asked)) return false;

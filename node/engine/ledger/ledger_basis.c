@@ -16,7 +16,7 @@ static void text_add(char *list, size_t count, size_t each, struct bytes text) {
 }
 
 void ledger_basis_add(struct ledger_basis *cause, const struct item *item, const char *rule) {
-    static struct marks marks;
+    struct marks marks;
     if (rule) text_add(cause->rules[0], LEDGER_RULES_MAX, LEDGER_RULE_BYTES, bytes_of_text(rule));
     if (!item) return;
     cause->labels |= 1u << item->tlp;

@@ -33,8 +33,8 @@ static void inquiry_words(struct buf *out, const struct item *item) {
 }
 
 struct bytes ledger_words(const struct item *item, struct buf *scratch) {
-    static struct share_facts facts; /* large; one thread */
-    static struct item original;
+    struct share_facts facts;
+    struct item original;
     if (bytes_equal_text(item->type, SHARE_TYPE))
         return share_read(&facts, &original, item->text) == OK ? original.text : bytes_of(NULL, 0);
     if (!statement_is(item->type)) return item->text;
@@ -64,7 +64,7 @@ bool ledger_scan_asked(struct bytes *question, const struct schema_list *values)
 }
 
 enum err ledger_scan_turn(struct engine *engine, struct bytes question, struct ledger_scan *scan) {
-    static struct item item;
+    struct item item;
     struct person_wanted wanted;
     if (question.size <= LEDGER_SCAN_HEAD_BYTES || question.size > LEDGER_SCAN_HEAD_BYTES + ITEM_VALUE_BYTES_MAX) return ERR_FORMAT;
     uint64_t cursor = get_be64(question.data);

@@ -28,8 +28,8 @@ static void mark_put(struct marking *marking, uint8_t kind, struct bytes value) 
 }
 
 static void item_mark(struct marking *marking, struct bytes encoded) {
-    static struct item item; /* large; one thread */
-    static struct marks marks;
+    struct item item;
+    struct marks marks;
     struct inquiry inquiry;
     if (item_decode(&item, encoded) != OK || item.marks.size == 0 || marks_decode(&marks, item.marks) != OK) return;
     if (!marks.personal && !marks.police) return;

@@ -110,7 +110,7 @@ void erasure_done(struct engine *engine, struct store_batch *batch, struct erasu
 /* --- carried out here --- */
 
 static void found(void *context, const struct subject_look *look, const struct frame *frame) {
-    static struct item item;
+    struct item item;
     struct erasures *erasures = context;
     struct told_ledger_row told;
     struct told_held held;

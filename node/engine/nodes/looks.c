@@ -64,7 +64,7 @@ static void frame_put(struct looks *looks, enum frame_type type, struct bytes bo
 }
 
 static bool known_there(const struct look *look, struct bytes encoded) {
-    static struct item item;
+    struct item item;
     const uint64_t mark = item_decode(&item, encoded) == OK ? question_version_mark(&item) : 0;
     for (size_t at = 0; at < look->known.size; at += 8)
         if (get_be64(look->known.data + at) == mark) return true;

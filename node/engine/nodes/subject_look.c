@@ -150,7 +150,7 @@ struct keeping {
 /* Checks objects that were removed from the pages and are kept for a court. */
 static void kept_visit(void *context, uint64_t cursor, const struct evidence_copy *copy, uint64_t gone_ms,
                        enum tombstone_cause cause) {
-    static struct item item;
+    struct item item;
     const struct keeping *keeping = context;
     struct subject_look *look = keeping->look;
     struct told_held told = {.cursor = cursor, .arrived_ms = copy->received_ms, .encoded = copy->item};

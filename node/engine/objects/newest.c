@@ -17,7 +17,7 @@ static struct newest *place_of(struct query_newest *newest, uint64_t mark, const
 }
 
 static bool later(const struct newest *than, const struct object_view *other) {
-    static struct object_view known;
+    struct object_view known;
     static const uint8_t somebody[AGENCY_ID_BYTES];
     known.item.modified_ms = than->modified_ms;
     known.cursor = than->cursor;
@@ -36,7 +36,7 @@ void query_newest_begin(struct query_newest *newest) {
 }
 
 bool query_newest_other(struct query_newest *newest, struct engine *engine, const struct object_view *view) {
-    static struct object_view other;
+    struct object_view other;
     static uint64_t cursors[HITS_MAX];
     uint8_t id[ITEM_ID_BYTES_MAX];
     if (versions_single(engine, &view->item)) return false;

@@ -10,7 +10,7 @@
 
 /* Replaces a share with the object inside, if the object's author is pinned here and allowed this route. */
 static enum err unwrap(struct engine *engine, struct object_view *out, const char **why) {
-    static struct item original, scratch;
+    struct item original, scratch;
     struct entry held;
     bool verified;
     enum err err = share_read(&out->facts, &original, out->item.text);
@@ -75,7 +75,7 @@ bool object_view_superseded(const struct object_view *view, const struct object_
 }
 
 enum err object_view_newest(struct engine *engine, struct object_view *out, struct bytes id, const uint8_t *author) {
-    static struct object_view other;
+    struct object_view other;
     uint64_t cursors[HITS_MAX], best = 0;
     uint8_t best_author[AGENCY_ID_BYTES];
     size_t count = store_find_id(engine->store, id, cursors, HITS_MAX);

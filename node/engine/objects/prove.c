@@ -128,7 +128,7 @@ static enum err leaves_read(struct making *making, const struct recall_place *pl
 
 /* Finds the item's location, and the leaves of the block that proves it. */
 static enum err block_read(struct making *making, uint64_t cursor) {
-    static struct recall_place place;
+    struct recall_place place;
     struct page page;
     enum err err = store_page_at(making->engine->store, cursor, &page);
     if (err != OK) return err;

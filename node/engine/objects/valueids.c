@@ -60,7 +60,7 @@ static enum err put(struct valueids *ids, uint64_t hash, uint64_t cursor) {
 
 /* For a share, the values of the object inside are added. */
 static enum err item_put(struct valueids *ids, const struct item *item, uint64_t cursor) {
-    static struct item original;
+    struct item original;
     struct share_facts facts;
     char id[SCOID_BYTES_MAX];
     enum err err = OK;
@@ -72,7 +72,7 @@ static enum err item_put(struct valueids *ids, const struct item *item, uint64_t
 }
 
 static enum err page_put(struct valueids *ids, const struct page *page) {
-    static struct item item;
+    struct item item;
     struct cursor walk = cursor_of(page->plain);
     struct bytes encoded;
     enum err err = OK;

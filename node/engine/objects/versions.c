@@ -18,7 +18,7 @@
 
 /* A re-shared object is indexed under the id of the object inside. */
 static void versions_note(struct engine *engine, const struct item *item) {
-    static struct item original;
+    struct item original;
     struct share_facts facts;
     bool passed_on = bytes_equal_text(item->type, SHARE_TYPE) && share_read(&facts, &original, item->text) == OK;
     heldlabels_note(heldlabels_of(engine), passed_on ? &original : item);
@@ -59,7 +59,7 @@ bool versions_busy(const struct engine *engine) {
 }
 
 static uint64_t page_note(struct engine *engine, const struct page *page) {
-    static struct item item;
+    struct item item;
     struct cursor walk = cursor_of(page->plain);
     struct bytes encoded;
     for (uint64_t cursor = page->head.cursor; block_frame_next(&walk, &encoded); cursor++) {
@@ -104,7 +104,7 @@ bool versions_none(const struct engine *engine, struct bytes id) {
 }
 
 unsigned versions_of(struct engine *engine, uint64_t cursor, const struct page_head *head, const struct item *item) {
-    static struct item other;
+    struct item other;
     static uint64_t cursors[VERSIONS_MAX];
     unsigned versions = CONTROL_VERSION_LAST | CONTROL_VERSION_FIRST, copied = 0;
     size_t count = versions_single(engine, item) ? 1 : store_find_id(engine->store, item->id, cursors, VERSIONS_MAX);
@@ -124,7 +124,7 @@ unsigned versions_of(struct engine *engine, uint64_t cursor, const struct page_h
 
 /* Is there a later version of this object by the same agency? (One cursor under the id means: only this one.) */
 bool versions_superseded(struct engine *engine, const struct object_view *view) {
-    static struct object_view other;
+    struct object_view other;
     static uint64_t cursors[VERSIONS_MAX];
     uint8_t id_copy[ITEM_ID_BYTES_MAX], author[AGENCY_ID_BYTES];
     if (versions_single(engine, &view->item)) return false;

@@ -185,7 +185,7 @@ static bool may_tell(struct engine *engine, const struct object_view *view) {
 /* `count` log lines contained this value. The authors of its indicators receive the approximate count: DONE [objects uint]. */
 enum err retro_ask_tell(struct engine *engine, struct client *client, const struct frame *frame) {
     const struct ask_observed_tell *ask = frame->record;
-    static struct object_view view;
+    struct object_view view;
     uint64_t cursors[TELL_MAX], told = 0;
     const struct observable value = ask->value;
     const uint64_t count = ask->count;

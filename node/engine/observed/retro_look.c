@@ -98,7 +98,7 @@ static void seen_add(struct looking *looking, const struct object_view *view, st
                      const struct retro_sum *sum) {
     struct engine *engine = looking->engine;
     struct records *rows = &retro_of(engine)->seen;
-    static struct marks marks;
+    struct marks marks;
     struct buf text = {0}, row = {0};
     char about[ITEM_ID_BYTES_MAX + 1];
     if (!looking->batch && !(looking->batch = store_batch_new(engine->store))) return;
@@ -154,7 +154,7 @@ static void indicator_look(struct looking *looking, const struct object_view *vi
 
 /* False: the time of this turn is over. */
 static bool page_look(struct looking *looking, const struct page_head *head, uint64_t end_ms) {
-    static struct object_view view;
+    struct object_view view;
     struct engine *engine = looking->engine;
     struct retro *retro = retro_of(engine);
     struct cursor walk = cursor_of(bytes_of_buf(&retro->page));

@@ -265,7 +265,7 @@ enum err publisher_block_put(struct engine *engine, struct publication *publicat
 
 enum err publisher_put(struct engine *engine, struct publication *publication, struct bytes encoded, enum carriage carriage,
                        uint64_t before) {
-    static struct item item;
+    struct item item;
     enum err err = item_decode(&item, encoded);
     if (err == OK) err = publisher_block_put(engine, publication, carriage, &item, encoded);
     if (err == OK) ledger_basis_add(&publication->builders[carriage].cause, NULL, "recall");
@@ -275,7 +275,7 @@ enum err publisher_put(struct engine *engine, struct publication *publication, s
 
 enum err publisher_statement(struct engine *engine, struct publication *publication, struct bytes encoded, enum carriage carriage,
                              const struct ledger_basis *cause) {
-    static struct item item;
+    struct item item;
     enum err err = publisher_room(engine, 2);
     if (err != OK || item_decode(&item, encoded) != OK || publisher_known(engine, publication, &item, 0)) return err;
     err = publisher_block_put(engine, publication, carriage, &item, encoded);

@@ -58,7 +58,7 @@ static bool same_version(struct engine *engine, const struct item *held, const s
 /* Compares marks, ignoring the selector: once the whole object has the label of its strictest part, that part is no longer
    stricter. */
 static bool same_marks(struct bytes a, struct bytes b) {
-    static struct marks marks_a, marks_b;
+    struct marks marks_a, marks_b;
     struct buf plain_a = {0}, plain_b = {0};
     if (bytes_equal(a, b)) return true;
     if (marks_decode(&marks_a, a) != OK || marks_decode(&marks_b, b) != OK) return false;
@@ -88,7 +88,7 @@ void publisher_find(struct engine *engine, const struct item *item) {
 
 /* Finds this node's next item with the same content, from the newest to the oldest. `left` starts at hit_count. */
 static bool same_next(struct engine *engine, const struct item *item, unsigned flags, size_t *left) {
-    static struct item held;
+    struct item held;
     struct publisher *publisher = publisher_of(engine);
     while (*left > 0) {
         struct page_head head;

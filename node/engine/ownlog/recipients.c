@@ -185,7 +185,7 @@ static enum err readers_add(struct resolving *resolving, const struct setexpr_se
 /* Builds the exclusion list for the publication's group. To cover future members, the expressions are evaluated again as if every
    agency were a member. False: out of memory. */
 static bool withheld_find(struct resolving *resolving, const struct bytes *expressions, size_t count) {
-    static struct setexpr expression;
+    struct setexpr expression;
     struct buf *word = &resolving->publication->withheld;
     const struct engine *engine = resolving->engine;
     struct setexpr_set all = {0}, set;
@@ -210,8 +210,8 @@ static bool withheld_find(struct resolving *resolving, const struct bytes *expre
 
 enum err recipients_resolve(struct engine *engine, struct publication *publication, const struct bytes *expressions, size_t count,
                             struct buf *rows, char problem[static RECIPIENTS_PROBLEM_MAX]) {
-    static struct setexpr expression; /* large; one thread */
-    static struct resolving resolving;
+    struct setexpr expression;
+    struct resolving resolving;
     struct setexpr_set all = {0}, set;
     bool limits = false;
     resolving = (struct resolving){.engine = engine, .publication = publication, .problem = problem};

@@ -233,7 +233,7 @@ void say_confirmed(struct engine *engine, const struct action *action) {
 /* --- receiving --- */
 
 static void item_take(struct engine *engine, const uint8_t *node_id, uint64_t number, struct bytes encoded) {
-    static struct item item;
+    struct item item;
     struct says *says = says_of(engine);
     struct gossip_log_view log;
     if (says->heard_count == SAY_HEARD_MAX || !gossip_log_find(engine->gossip, node_id, &log)) return;

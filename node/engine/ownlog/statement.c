@@ -61,7 +61,7 @@ static void record_name(char out[static 40], uint64_t number) {
 }
 
 enum err statement_item(struct engine *engine, struct buf *out, const struct statement *statement) {
-    static struct item item;
+    struct item item;
     char id[ITEM_TYPE_BYTES_MAX + 2 + UUID_CHARS + 1], text[UUID_CHARS + 1];
     uint8_t uuid[UUID_BYTES];
     random_bytes(&engine->random, uuid, sizeof uuid);

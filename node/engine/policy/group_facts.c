@@ -56,8 +56,8 @@ static struct bytes case_of(const struct engine *engine, const uint8_t *group_id
 }
 
 struct bytes groups_mark(const struct engine *engine, const uint8_t *group_id, struct bytes encoded, struct buf *scratch) {
-    static struct item item; /* large; one thread */
-    static struct marks marks;
+    struct item item;
+    struct marks marks;
     struct buf map = {0};
     buf_clear(scratch);
     if (!group_id || item_decode(&item, encoded) != OK || marks_decode(&marks, item.marks) != OK) return encoded;

@@ -7,7 +7,7 @@
 #include <string.h>
 
 uint64_t lifetime_end_ms(const struct item *item) {
-    static struct marks marks;
+    struct marks marks;
     uint64_t end_ms = item->valid_until_ms;
     if (item->marks.size == 0 || marks_decode(&marks, item->marks) != OK || marks.retain_until_ms == 0) return end_ms;
     return end_ms == 0 || marks.retain_until_ms < end_ms ? marks.retain_until_ms : end_ms;

@@ -250,7 +250,7 @@ const char *principal_sends(const struct engine *engine, const struct client *cl
 }
 
 bool principal_sees(const struct principal *principal, const struct item *item) {
-    static struct marks marks;
+    struct marks marks;
     struct bytes group = {0};
     if (principal->role == BY_LOGIN) return true;
     if (item->marks.size > 0) {

@@ -116,7 +116,7 @@ static void readers_set(struct work *work, struct bytes readers) {
 }
 
 static bool row_work(void *context, const char *key, struct bytes value) {
-    static struct item item;
+    struct item item;
     struct work *work = context;
     struct forked_row row;
     struct bytes encoded;

@@ -55,7 +55,7 @@ static void judge(struct engine *engine, struct publication *publication, struct
 
 void items_lint(struct engine *engine, struct publication *publication, struct bytes encoded, unsigned flags,
                 struct item_verdict *verdict) {
-    static struct item item;
+    struct item item;
     enum err err = item_decode(&item, encoded);
     if (err != OK || statement_is(item.type)) {
         refuse(verdict, err == OK ? ERR_DENIED : err, "item.form", "the client sent an item that is not well formed");
@@ -70,7 +70,7 @@ void items_lint(struct engine *engine, struct publication *publication, struct b
 
 void items_judge(struct engine *engine, struct publication *publication, struct bytes encoded, unsigned flags,
                  struct item_verdict *verdict) {
-    static struct item item;
+    struct item item;
     enum carriage carriage;
     judge(engine, publication, encoded, flags, &item, &carriage, verdict);
 }
@@ -99,7 +99,7 @@ static enum err item_put(struct engine *engine, struct publication *publication,
 
 /* For a new version of an object generated from a value: keeps the start time of the previous version. */
 static void version_begin(struct engine *engine, struct buf *out, struct item *item, struct bytes encoded) {
-    static struct item before;
+    struct item before;
     struct page_head head;
     struct bytes held;
     if (store_item(engine->store, publisher_of(engine)->before, &head, &before, &held) != OK) return;
@@ -117,7 +117,7 @@ static void owing_note(struct publication *publication) {
 
 enum err items_publish(struct engine *engine, struct publication *publication, struct bytes encoded, unsigned flags,
                        struct item_verdict *verdict) {
-    static struct item item;
+    struct item item;
     enum carriage carriage = CARRIAGE_RELAY;
     enum err err = publisher_room(engine, 2);
     if (err != OK) return err;
@@ -140,7 +140,7 @@ enum err items_publish(struct engine *engine, struct publication *publication, s
 }
 
 enum err items_copy(struct engine *engine, struct publication *publication, struct bytes encoded, struct item_verdict *verdict) {
-    static struct item item;
+    struct item item;
     enum err err = publisher_room(engine, 2);
     if (err == OK) err = item_decode(&item, encoded);
     if (err != OK) return err;

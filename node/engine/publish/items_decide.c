@@ -58,8 +58,8 @@ static void decide_each(struct engine *engine, struct publication *publication, 
 }
 
 const struct verdict *items_decide(struct engine *engine, struct publication *publication, const struct item *item) {
-    static struct marks marks;
-    static struct policy_facts facts;
+    struct marks marks;
+    struct policy_facts facts;
     static struct verdict unreadable;
     struct decision *decision = &publication->decision;
     uint64_t now_ms = engine_wall_ms(engine);

@@ -32,7 +32,7 @@ bool origin_catalogue(const struct engine *engine, const struct item *item) {
 
 /* Did this agency publish that identity, under its own name? */
 static bool identity_published(struct engine *engine, struct bytes uuid) {
-    static struct object_view view;
+    struct object_view view;
     char id[sizeof "identity--" + UUID_CHARS];
     uint64_t cursors[HITS_MAX];
     snprintf(id, sizeof id, "identity--%.*s", (int)uuid.size, uuid.size > 0 ? (const char *)uuid.data : "");
@@ -99,7 +99,7 @@ static void text_add(struct engine *engine, const struct publication *publicatio
 
 static void texts_find(struct engine *engine, const struct publication *publication, const struct item *item, struct bytes id,
                        const uint64_t *cursors, size_t count, struct texts *texts) {
-    static struct object_view view;
+    struct object_view view;
     for (size_t i = 0; i < count; i++)
         if (object_view_at(engine, &view, cursors[i]) == OK && bytes_equal(view.item.id, id))
             text_add(engine, publication, item, &view, true, texts);
@@ -120,7 +120,7 @@ static void texts_of_attribute(struct engine *engine, const struct publication *
 /* `comity export misp` gives an object that was not an attribute a UUID derived from its id and value. Finds it by the value. */
 static void texts_exported(struct engine *engine, const struct publication *publication, const struct item *item,
                            struct texts *texts) {
-    static struct object_view view;
+    struct object_view view;
     uint64_t cursors[HITS_MAX];
     struct bytes uuid = stixid_uuid(item->id);
     for (size_t i = 0; i < item->observable_count && i < VALUES_MAX; i++) {
@@ -135,7 +135,7 @@ static void texts_exported(struct engine *engine, const struct publication *publ
 /* Finds the object that an exported row's value came from, if it still contains the value. */
 static void texts_of_row(struct engine *engine, const struct publication *publication, const struct item *item,
                          struct texts *texts) {
-    static struct object_view view;
+    struct object_view view;
     uint64_t cursors[HITS_MAX];
     struct pack_reader reader = pack_reader_of(publication->references);
     struct reference reference;

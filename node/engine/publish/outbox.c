@@ -277,7 +277,7 @@ void outbox_drain(struct engine *engine) {
 /* Appends the record's items that contain none of these observables after its head. Returns the number of dropped items. */
 static uint64_t items_keep(struct buf *out, struct bytes items, const struct observable *asked, size_t asked_count,
                            struct buf *ids) {
-    static struct item item;
+    struct item item;
     struct cursor cursor = cursor_of(items);
     uint64_t dropped = 0;
     struct items_row row;

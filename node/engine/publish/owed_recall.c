@@ -44,8 +44,8 @@ static size_t staying(struct span *out, const struct recall_place *place, const 
 
 void owed_recalled(struct engine *engine, struct store_batch *batch, const struct entry *entry) {
     static struct span runs[BLOCK_ITEMS_MAX];
-    static struct recall_place place;
-    static struct recall recall;
+    struct recall_place place;
+    struct recall recall;
     struct page_head head;
     struct buf readers = {0};
     struct bytes none = {0};

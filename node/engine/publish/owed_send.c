@@ -205,7 +205,7 @@ static enum err readers_choose(struct engine *engine) {
 /* --- objects --- */
 
 static enum err item_send(struct engine *engine, struct bytes encoded) {
-    static struct item item;
+    struct item item;
     struct owed_sending *sending = &owed_of(engine)->sending;
     struct item_verdict verdict;
     if (item_decode(&item, encoded) != OK || statement_is(item.type) || lifetime_over(&item, engine_wall_ms(engine))) return OK;
@@ -264,7 +264,7 @@ static enum err row_walk(struct engine *engine) {
 
 /* A recall finds an object's copies by its id, but misses those that were not on disk yet. Recalls those copies. */
 static void copies_recall(struct engine *engine, uint64_t from, uint64_t until) {
-    static struct item item;
+    struct item item;
     struct recalls *recalls = recalls_of(engine);
     struct recall_task task = {.active = true, .cause = RECALL_BY_AUTHOR};
     for (uint64_t cursor = from; cursor < until; cursor++) {

@@ -26,7 +26,7 @@ bool sender_take(struct sender *out, const struct ask_publish *asked) {
 }
 
 bool sender_reads(struct engine *engine, const struct sender *sender, const struct object_view *view) {
-    static struct policy_facts facts;
+    struct policy_facts facts;
     const struct egress leaving = egress_of(view, sender->exit == POLICY_LOCAL ? NULL : &sender->scope);
     if ((sender->labels >> view->item.tlp & 1) == 0) return false;
     policy_context_fill(&facts, engine, sender->exit, NULL);

@@ -66,7 +66,7 @@ static bool counts(const struct look *look, const struct object_view *view, stru
 }
 
 static bool value_found(const struct look *look, struct observable value, struct strict *out) {
-    static struct object_view view;
+    struct object_view view;
     static uint64_t cursors[HITS_MAX];
     struct engine *engine = look->engine;
     size_t count = store_find_value(engine->store, value, cursors, HITS_MAX);
@@ -87,7 +87,7 @@ static bool value_held(const struct look *look, struct observable value, struct 
 }
 
 static bool object_held(const struct look *look, struct bytes id, struct strict *out) {
-    static struct object_view view;
+    struct object_view view;
     static uint64_t cursors[HITS_MAX];
     size_t count = store_find_id(look->engine->store, id, cursors, HITS_MAX);
     for (size_t i = count; i-- > 0;)
@@ -144,7 +144,7 @@ static const char *value_judge(const struct look *look, struct observable value)
 
 /* An observable's id reveals its value, whether or not its object is stored. */
 static const char *valueid_judge(const struct look *look, struct bytes id, bool *busy) {
-    static struct object_view view;
+    struct object_view view;
     static uint8_t copy[ITEM_VALUE_BYTES_MAX];
     uint64_t cursor;
     char made[SCOID_BYTES_MAX];

@@ -35,7 +35,7 @@ static void item_tell(struct disclosing *disclosing, const struct page_head *hea
    pages of its own, and begins with a notice, which is not an object. */
 static uint64_t block_tell(struct disclosing *disclosing, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq,
                            uint64_t count) {
-    static struct recall_place place;
+    struct recall_place place;
     static bool carried[BLOCK_ITEMS_MAX]; /* items of the holder */
     uint32_t held;
     struct page page;

@@ -104,7 +104,7 @@ static unsigned asserted_of(const struct fetch_state *take, const struct tombsto
 }
 
 static void tombstone_put(struct engine *engine, struct client *client, const struct tombstone_row *row, unsigned held) {
-    static struct item item;
+    struct item item;
     struct buf encoded = {0}, text = {0};
     fetch_cause_write(&text, tombstone_cause_name(row->cause));
     item = (struct item){.type = bytes_of_text(row->type), .id = bytes_of_text(row->id), .modified_ms = row->time_ms};
@@ -168,7 +168,7 @@ static enum taking judge(struct engine *engine, struct fetch_state *take, const 
    version. */
 static void newer_tell(struct engine *engine, struct client *client, const struct policy_facts *facts,
                        const struct object_view *newest) {
-    static struct object_view other;
+    struct object_view other;
     uint64_t cursors[HITS_MAX];
     struct fetch_state *take = &fetch_client_of(client)->take;
     struct tombstone_row row = {.time_ms = newest->item.modified_ms, .cause = TOMBSTONE_NEWER, .tlp = newest->item.tlp};
@@ -218,7 +218,7 @@ static void object_put(struct engine *engine, struct client *client, const struc
 /* False: the reply is full, and the item has to be scanned again. */
 static bool item_take(struct engine *engine, struct client *client, const struct policy_facts *facts, const struct page_head *head,
                       uint64_t cursor, struct bytes encoded) {
-    static struct object_view view;
+    struct object_view view;
     struct fetch_state *take = &fetch_client_of(client)->take;
     const char *why;
     bool single;
@@ -345,7 +345,7 @@ static void place_find(struct engine *engine, struct fetch_state *take, struct s
 }
 
 static void keep_begin(struct engine *engine, struct fetch_state *take, const struct subscription *subscription) {
-    static struct policy_facts facts;
+    struct policy_facts facts;
     policy_context_fill(&facts, engine, take->exit, NULL);
     take->terms = fetch_terms(engine, take, subscription);
     take->until_ms = fetch_until(&take->selection, &facts);
@@ -400,7 +400,7 @@ static void tombstone_go_on(struct engine *engine, struct client *client, uint64
 }
 
 void fetch_pump(struct engine *engine, struct client *client) {
-    static struct policy_facts facts; /* of the exit: the same for all objects of a turn */
+    struct policy_facts facts; /* of the exit: the same for all objects of a turn */
     struct fetch_state *take = &fetch_client_of(client)->take;
     uint64_t turn = take->looked + TURN_ITEMS;
     bool more = true;

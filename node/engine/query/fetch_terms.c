@@ -39,7 +39,7 @@ static void groups_put(const struct engine *engine, struct buf *out, const struc
 }
 
 uint64_t fetch_terms(struct engine *engine, const struct fetch_state *take, const struct subscription *subscription) {
-    static struct policy_facts facts;
+    struct policy_facts facts;
     struct buf text = {0};
     uint8_t rest[HASH_BYTES], hash[HASH_BYTES];
     policy_context_fill(&facts, engine, take->exit, NULL);
@@ -73,7 +73,7 @@ uint64_t fetch_until(const struct selection *selection, const struct policy_fact
 
 /* An object that expires by valid_until or retain_until is removed and reported as withdrawn. */
 void fetch_until_object(uint64_t *until_ms, const struct item *item, uint64_t now_ms) {
-    static struct marks marks; /* large; one thread */
+    struct marks marks;
     if (item->marks.size == 0 || marks_decode(&marks, item->marks) != OK) return;
     earlier(until_ms, marks.iep.start_ms, now_ms);
     earlier(until_ms, marks.iep.end_ms, now_ms);

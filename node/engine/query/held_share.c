@@ -56,7 +56,7 @@ static uint32_t entry_due(const struct engine *engine, enum quarantine_decision 
 }
 
 void held_share(struct engine *engine) {
-    static struct quarantine_entry entry;
+    struct quarantine_entry entry;
     enum quarantine_decision decision;
     quarantine_of(engine)->decided = decided_here;
     for (uint32_t number; (number = entry_due(engine, &decision)) != 0;)

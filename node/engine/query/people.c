@@ -52,7 +52,7 @@ static void object_answer(const struct looking *looking, const struct object_vie
 /* Sends the object at `cursor` if it matches the request and is the newest version. */
 static void hit_take(struct looking *looking, uint64_t cursor, const struct observable *asked, struct bytes id,
                      struct query_newest *newest) {
-    static struct object_view view;
+    struct object_view view;
     if (object_view_at(looking->engine, &view, cursor) != OK) return;
     if (asked ? !query_item_has(&view.item, *asked) : !bytes_equal(view.item.id, id)) return;
     if (!people_see(looking->engine, looking->client, looking->facts, &view)) return;
@@ -72,7 +72,7 @@ static bool met(uint64_t *cursors, size_t *count, uint64_t cursor) {
 }
 
 static void values_look(struct looking *looking, const struct observable *values, size_t count) {
-    static struct query_newest newest;
+    struct query_newest newest;
     static uint64_t cursors[HITS_MAX], before[HITS_MAX];
     size_t before_count = 0;
     query_newest_begin(&newest);
@@ -171,7 +171,7 @@ static enum err page_before(struct engine *engine, uint64_t before, struct page 
 
 /* Scans the page's items from last to first. False: the requested number of objects is reached, or memory ran out. */
 static bool page_walk(struct walking *walking, const struct page *page) {
-    static struct object_view view;
+    struct object_view view;
     struct engine *engine = walking->looking->engine;
     const struct page_head head = page->head;
     struct bytes *items = calloc(head.item_count, sizeof *items);

@@ -94,8 +94,8 @@ bool query_item_has(const struct item *item, struct observable asked) {
 /* Sends the object at `cursor` if it matches the request and is the newest version; returns whether it did. */
 static bool hit_answer(struct engine *engine, struct client *client, uint64_t tag, uint64_t cursor, const struct observable *asked,
                        struct bytes asked_id, const uint8_t *from, struct query_newest *newest) {
-    static struct object_view view;
-    static struct policy_facts facts;
+    struct object_view view;
+    struct policy_facts facts;
     if (object_view_at(engine, &view, cursor) != OK) return false;
     if (asked && !query_item_has(&view.item, *asked)) return false;
     if (!asked && !bytes_equal(view.item.id, asked_id)) return false;
@@ -113,7 +113,7 @@ enum err query_search(struct engine *engine, struct client *client, const struct
     const struct ask_values *ask = frame->record;
     struct observable values[LEDGER_MEANINGS_MAX];
     uint64_t cursors[QUERY_HITS_MAX], answered[QUERY_HITS_MAX], answered_count = 0;
-    static struct query_newest newest;
+    struct query_newest newest;
     struct bytes question;
     size_t candidates;
     if (ledger_scan_asked(&question, &ask->values)) return query_texts(engine, client, frame, question);
@@ -140,7 +140,7 @@ enum err query_search(struct engine *engine, struct client *client, const struct
 enum err query_get(struct engine *engine, struct client *client, const struct frame *frame) {
     uint64_t cursors[QUERY_HITS_MAX], count = 0;
     uint8_t from[AGENCY_ID_BYTES];
-    static struct query_newest newest;
+    struct query_newest newest;
     const struct ask_get *ask = frame->record;
     if (ask->author.data && !engine_agency_of_name(engine, ask->author, from))
         return server_refuse(client, ERR_NOT_FOUND, "no agency is pinned under that name; `comity trust list` shows who is");
@@ -229,7 +229,7 @@ static bool feed_takes(struct engine *engine, struct feed_state *feed, const str
 }
 
 static bool feed_page(struct engine *engine, struct client *client, const struct policy_facts *facts, const struct page *page) {
-    static struct object_view view;
+    struct object_view view;
     struct feed_state *feed = &query_client_of(client)->feed;
     const char *why;
     /* Looking up other versions may evict the page from the cache. */
@@ -262,7 +262,7 @@ static bool feed_waits(struct engine *engine, const struct feed_state *feed) {
 
 void query_feed_pump(struct engine *engine, struct client *client) {
     struct feed_state *feed = &query_client_of(client)->feed;
-    static struct policy_facts facts;
+    struct policy_facts facts;
     struct page page;
     bool more = true;
     uint64_t turn = feed->after + FEED_TURN_ITEMS;

@@ -103,7 +103,7 @@ static bool item_take(struct engine *engine, struct client *client, const struct
 
 /* Processes the items of a stored page that come after `after`. False: more objects remain than fit. */
 static bool page_take(struct engine *engine, struct client *client, const struct policy_facts *facts, const struct page *stored) {
-    static struct item item;
+    struct item item;
     struct page_state *page = &query_client_of(client)->page;
     struct page_head head = stored->head;
     bool retracted = revocation_hides(engine, head.node_id, head.seq);
@@ -133,7 +133,7 @@ struct tombstone_walk {
 
 /* Writes a withdrawal as an object with the same type and id, whose text names the MISP event that the object belonged to. */
 static void tombstone_put(struct engine *engine, struct client *client, const struct tombstone_row *row) {
-    static struct item item;
+    struct item item;
     struct buf text = {0}, encoded = {0};
     struct json_out json = json_out_of(&text);
     char event[UUID_CHARS + 1];
@@ -218,7 +218,7 @@ static uint64_t next_cursor(struct page_state *page) {
 
 /* If the request names ids, only the items with these ids are examined. */
 static bool hit_take(struct engine *engine, struct client *client, const struct policy_facts *facts, uint64_t cursor) {
-    static struct item item;
+    struct item item;
     struct buf *copy = &query_client_of(client)->page.copy;
     struct page_head head;
     struct bytes encoded;
@@ -237,7 +237,7 @@ static bool hit_take(struct engine *engine, struct client *client, const struct 
 
 /* Continues the reply for one turn; other requests run between turns. */
 void query_page_pump(struct engine *engine, struct client *client) {
-    static struct policy_facts facts; /* of the exit: the same for all objects of a turn */
+    struct policy_facts facts; /* of the exit: the same for all objects of a turn */
     struct page_state *page = &query_client_of(client)->page;
     uint64_t turn = page->looked + TURN_ITEMS;
     bool fits = true;

@@ -42,7 +42,7 @@ static bool filters_take(const struct selection *selection, const struct filter_
 
 /* The group to which the item was published; null: no group that is known here. */
 static const struct group_known *group_of(const struct engine *engine, const struct item *item) {
-    static struct marks marks;
+    struct marks marks;
     bool marked = item->marks.size > 0 && marks_decode(&marks, item->marks) == OK && marks.group.size == HASH_BYTES;
     return marked ? groups_find(engine, marks.group.data) : NULL;
 }
@@ -69,7 +69,7 @@ static unsigned on_score(void *context, struct observable value) { return value_
 bool selection_matches(struct engine *engine, const struct selection *selection, const struct object_view *view,
                        const struct policy_facts *facts, const struct scope *scope) {
     static struct buf copy; /* copy of the item: its page may be evicted from the cache before the last test */
-    static struct item item;
+    struct item item;
     if (!selection->own && !selection->asked) return true;
     struct value_reader reader = {engine, facts, scope, selection->labels};
     struct filter_subject subject = {.item = &view->item,
@@ -92,7 +92,7 @@ bool selection_matches(struct engine *engine, const struct selection *selection,
 
 bool selection_may_match(struct engine *engine, const struct selection *selection, const struct tombstone_row *row,
                          uint64_t now_ms) {
-    static struct item item;
+    struct item item;
     /* An agency that is no longer pinned had a name while it was pinned. */
     bool stranger = !engine_agency(engine, row->author);
     item = (struct item){.type = bytes_of_text(row->type), .id = bytes_of_text(row->id), .tlp = row->tlp};

@@ -16,8 +16,8 @@ static void cursor_note(void *context, const struct page_head *head, uint64_t cu
 /* Messages between nodes are not objects. Older versions are skipped: a newer version may contain other words. */
 static bool object_answer(struct engine *engine, struct client *client, uint64_t tag, uint64_t cursor,
                           struct query_newest *newest) {
-    static struct object_view view;
-    static struct policy_facts facts;
+    struct object_view view;
+    struct policy_facts facts;
     if (object_view_at(engine, &view, cursor) != OK || statement_is(view.item.type)) return false;
     policy_context_fill(&facts, engine, POLICY_LOCAL, NULL);
     const struct egress leaving = egress_of(&view, NULL);
@@ -31,7 +31,7 @@ static bool object_answer(struct engine *engine, struct client *client, uint64_t
 }
 
 enum err query_texts(struct engine *engine, struct client *client, const struct frame *frame, struct bytes question) {
-    static struct query_newest newest;
+    struct query_newest newest;
     struct buf cursors = {0};
     struct ledger_scan scan = {.take = cursor_note, .context = &cursors};
     enum err err = ledger_scan_turn(engine, question, &scan);

@@ -15,7 +15,7 @@ static bool may_read(const struct value_reader *reader, const struct object_view
 }
 
 unsigned value_score(const struct value_reader *reader, struct observable value) {
-    static struct object_view view;
+    struct object_view view;
     static struct answer_reader answers; /* both for the life of the process */
     static struct answer_score sum;
     static struct buf body;

@@ -20,7 +20,7 @@ static void item_put(struct buf *out, const struct item *item) {
 }
 
 static void page_put(const struct page *page, uint64_t after, bool all, struct buf *out) {
-    static struct item item;
+    struct item item;
     struct cursor walk = cursor_of(page->plain);
     struct bytes encoded;
     for (uint64_t cursor = page->head.cursor; block_frame_next(&walk, &encoded); cursor++) {

@@ -88,7 +88,7 @@ static void held_put(struct engine *engine, const struct quarantine_verdict *hel
 /* Has this node published this version of its own object to the agency? "yes", "no", or "waits": it will as soon as it can seal to
    the agency (owed.h). "": another node published the object, or the target is an exit. */
 static const char *sent_state(struct engine *engine, const struct target *target, struct bytes id, const struct object_view *view) {
-    static struct item item;
+    struct item item;
     const uint64_t modified_ms = view->item.modified_ms;
     uint64_t cursors[WHY_HITS_MAX];
     struct buf nodes = {0};
@@ -110,18 +110,18 @@ static const char *sent_state(struct engine *engine, const struct target *target
     return reader ? "yes" : waits ? "waits" : "no";
 }
 
-/* Makes a decision and returns its inputs. `object` and `facts` point into static memory. */
+/* Makes a decision and returns its inputs. `object` points to `marks`. */
 static enum policy_exit decide(struct engine *engine, const struct target *target, const struct object_view *view,
-                               struct policy_object *object, struct policy_facts *facts, struct verdict *verdict) {
-    static struct marks marks;
-    if (!policy_object_of(object, &marks, &view->item)) object->tlp = TLP_NONE;
+                               struct policy_object *object, struct marks *marks, struct policy_facts *facts,
+                               struct verdict *verdict) {
+    if (!policy_object_of(object, marks, &view->item)) object->tlp = TLP_NONE;
     object->foreign = memcmp(view->author, engine->agency_id, AGENCY_ID_BYTES) != 0;
-    object->author_removed = groups_shut_out(engine, marks.group, view->author, view->head.arrived_ms);
+    object->author_removed = groups_shut_out(engine, marks->group, view->author, view->head.arrived_ms);
     enum policy_exit exit = target->exit ? target->exit : object->foreign ? POLICY_RESHARE : POLICY_PUBLISH;
     policy_context_fill(facts, engine, exit, target->exit ? NULL : target->agency_id);
     if (object->foreign) policy_context_author(facts, engine, view->author);
     const struct permit *grant = view->via && view->facts.permitted ? &view->facts.grant : NULL;
-    const struct policy_facts *reading = target->exit ? reading_facts(engine, facts, &marks, view->author, grant) : facts;
+    const struct policy_facts *reading = target->exit ? reading_facts(engine, facts, marks, view->author, grant) : facts;
     policy_decide(verdict, object, &reading->reader, &reading->context);
     return exit;
 }
@@ -129,10 +129,11 @@ static enum policy_exit decide(struct engine *engine, const struct target *targe
 static void decision_put(struct engine *engine, struct buf *out, const struct target *target, const struct object_view *view,
                          const struct quarantine_verdict *held, const char *sent) {
     const struct item *item = &view->item;
-    static struct policy_facts facts;
+    struct policy_facts facts;
     struct verdict verdict;
     struct policy_object object;
-    enum policy_exit exit = decide(engine, target, view, &object, &facts, &verdict);
+    struct marks marks;
+    enum policy_exit exit = decide(engine, target, view, &object, &marks, &facts, &verdict);
     held_put(engine, held, &verdict);
     struct buf stopped = {0};
     uint32_t stopped_count = neverblock_why(engine, exit, item, &stopped, &verdict);
@@ -147,8 +148,9 @@ static void decision_put(struct engine *engine, struct buf *out, const struct ta
 
 /* Writes the policy's decision for each pinned agency; exits are not evaluated. */
 static void readers_put(struct engine *engine, struct buf *out, const struct object_view *view) {
-    static struct policy_facts facts;
+    struct policy_facts facts;
     struct policy_object object;
+    struct marks marks;
     struct verdict verdict;
     pack_write_map(out, 3);
     document_keys(out, KEY("author", engine_agency_name(engine, view->author)), KEY("label", tlp_name(view->item.tlp)));
@@ -160,7 +162,7 @@ static void readers_put(struct engine *engine, struct buf *out, const struct obj
         if (author)
             verdict = (struct verdict){.allow = true, .rule = "author", .reason = "it wrote the object"};
         else
-            decide(engine, &target, view, &object, &facts, &verdict);
+            decide(engine, &target, view, &object, &marks, &facts, &verdict);
         document_map(out, KEY("agency", engine->names[i].name), KEY("allow", verdict.allow), KEY("reason", verdict.reason),
                      KEY("rule", verdict.rule));
     }
@@ -170,9 +172,9 @@ static void readers_put(struct engine *engine, struct buf *out, const struct obj
    decisions. Null target: the decisions for all agencies. */
 static uint32_t decisions_put(struct engine *engine, const struct client *client, struct buf *out, const struct target *target,
                               struct bytes id) {
-    static struct policy_facts own;
-    static struct object_view view;
-    static struct query_newest newest;
+    struct policy_facts own;
+    struct object_view view;
+    struct query_newest newest;
     uint64_t cursors[WHY_HITS_MAX];
     uint32_t count = 0;
     policy_context_fill(&own, engine, people_exit(client), NULL);

@@ -18,14 +18,14 @@ static bool has_value(const struct item *item, struct observable asked) {
 }
 
 static bool grouped(const struct item *item) {
-    static struct marks marks;
+    struct marks marks;
     return item->marks.size > 0 && (marks_decode(&marks, item->marks) != OK || marks.group.size > 0);
 }
 
 /* The exits of the object at `cursor`, if it matches and has another author. `asked` null: match by id. */
 static unsigned exits_at(struct engine *engine, uint64_t cursor, const struct item *gone, const struct observable *asked,
                          const uint8_t *author) {
-    static struct object_view other;
+    struct object_view other;
     if (object_view_at(engine, &other, cursor) != OK || memcmp(other.author, author, AGENCY_ID_BYTES) == 0) return 0;
     if (asked ? !has_value(&other.item, *asked) : !bytes_equal(other.item.id, gone->id)) return 0;
     if (statement_is(other.item.type) || other.item.tlp > gone->tlp || grouped(&other.item)) return 0;

@@ -32,7 +32,7 @@ static void own_recall(struct engine *engine, const struct page_head *head, uint
 /* Older versions of an expired object expire too: they must not become visible again. */
 static void versions_end(struct engine *engine, struct store_batch *batch, uint64_t cursor, const struct page_head *head,
                          const struct item *item, uint64_t now_ms) {
-    static struct item other;
+    struct item other;
     static uint64_t cursors[VERSIONS_MAX];
     struct page_head other_head;
     struct bytes encoded;
@@ -53,7 +53,7 @@ struct over {
 /* Marks the expired items of a page, or just the item `only`. Returns the time at which the next item expires. */
 static uint64_t page_marks(struct engine *engine, struct store_batch *batch, const struct page *page, uint64_t only,
                            uint64_t now_ms, struct over *out) {
-    static struct item item;
+    struct item item;
     struct bytes encoded;
     uint64_t next = 0;
     /* Reading other versions may evict the page from the cache. */
@@ -76,7 +76,7 @@ static uint64_t page_marks(struct engine *engine, struct store_batch *batch, con
    page. */
 static bool page_expire(struct engine *engine, struct store_batch *batch, struct touched *touched, uint64_t cursor, bool only,
                         uint64_t now_ms) {
-    static struct recall_place place;
+    struct recall_place place;
     struct page page;
     struct over over = {0};
     const struct recall *marked = &over.marked;
@@ -102,7 +102,7 @@ static bool page_expire(struct engine *engine, struct store_batch *batch, struct
 
 static void sweep(struct engine *engine, uint64_t now_ms) {
     static struct store_due due[EXPIRY_PAGES_MAX];
-    static struct touched touched;
+    struct touched touched;
     struct recalls *recalls = recalls_of(engine);
     if (recalls->expired_until_ms > now_ms) recalls->expired_until_ms = 0;
     size_t count = store_due(engine->store, recalls->expired_until_ms, now_ms, due, EXPIRY_PAGES_MAX);

@@ -22,8 +22,8 @@ static struct records *holds(const struct engine *engine) { return (struct recor
 
 /* Fills the copy from a share, which contains the object's proof. */
 static enum err passed_on_copy(struct evidence_copy *copy, const struct item *item) {
-    static struct share_facts facts;
-    static struct item original;
+    struct share_facts facts;
+    struct item original;
     struct share share;
     enum err err = share_read(&facts, &original, item->text);
     if (err == OK) err = share_decode(&share, item->text);
@@ -36,7 +36,7 @@ static enum err passed_on_copy(struct evidence_copy *copy, const struct item *it
 }
 
 enum err evidence_copy_make(struct engine *engine, uint64_t cursor, struct buf *out) {
-    static struct item item;
+    struct item item;
     struct evidence_copy copy = {0};
     struct proof_facts facts;
     struct page_head head;
@@ -115,14 +115,14 @@ bool hold_find(const struct engine *engine, struct bytes id, struct hold *out, u
 
 /* Returns the object's id; for a share, the id of the object inside. */
 static struct bytes id_of(const struct item *item) {
-    static struct share_facts facts;
-    static struct item original;
+    struct share_facts facts;
+    struct item original;
     if (!bytes_equal_text(item->type, SHARE_TYPE)) return item->id;
     return share_read(&facts, &original, item->text) == OK ? original.id : bytes_of(NULL, 0);
 }
 
 enum err hold_set(struct engine *engine, struct store_batch *batch, const struct hold *hold) {
-    static struct item item;
+    struct item item;
     struct hold known;
     uint64_t *cursors = NULL;
     size_t count = 0;
@@ -152,7 +152,7 @@ struct leaving {
 
 /* Collects the marked items that are on hold. */
 static void leaving_find(struct engine *engine, const struct recall_place *place, const struct recall *marked, struct buf *out) {
-    static struct item item;
+    struct item item;
     struct page page;
     for (uint64_t cursor = place->cursor; !engine->stopping && recall_page_next(engine, place, &cursor, &page);) {
         struct cursor walk = cursor_of(page.plain);

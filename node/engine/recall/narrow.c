@@ -62,7 +62,7 @@ static bool block_left_out(struct engine *engine, const struct publication *publ
 
 void narrow_note(struct engine *engine, const struct publication *publication, const struct item *item, unsigned flags,
                  struct buf *out) {
-    static struct item held;
+    struct item held;
     const uint64_t *cursors = publisher_of(engine)->hits;
     /* An object generated from a list of values is dated when the list was read. The same list for another partner is not a newer
        version. */
@@ -83,7 +83,7 @@ void narrow_note(struct engine *engine, const struct publication *publication, c
 /* Keeps the older version from being republished with its file. The hash of the text is cleared, because a later version may send
    the same text to other readers. */
 static void bar(struct engine *engine, struct buf *noted, uint64_t cursor) {
-    static struct item item;
+    struct item item;
     struct page_head head;
     struct bytes encoded;
     if (store_item(engine->store, cursor, &head, &item, &encoded) != OK) return;
@@ -94,7 +94,7 @@ static void bar(struct engine *engine, struct buf *noted, uint64_t cursor) {
 /* Adds the copies of the older version that were being sent to an agency (node/engine/ownlog/owed.h) when the newer version was
    published. Readers of the newer version keep that version. */
 static void copies_add(struct engine *engine, struct recall_task *task, uint64_t cursor) {
-    static struct item item, other;
+    struct item item, other;
     struct page_head head;
     struct bytes encoded;
     uint64_t *cursors = NULL;

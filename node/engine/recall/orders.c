@@ -133,7 +133,7 @@ enum err order_take(struct engine *engine, struct store_batch *batch, struct byt
 
 /* Adds this node's copies of the object, up to the version that the order names, to the task. */
 static enum err copies_add(struct engine *engine, const struct order *order, struct recall_task *task, struct buf *noted) {
-    static struct item item;
+    struct item item;
     uint64_t *cursors;
     size_t count;
     enum err err = store_find_id_all(engine->store, order->object_id, &cursors, &count);

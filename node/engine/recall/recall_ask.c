@@ -50,7 +50,7 @@ static void noting_free(struct noting *noting) {
 /* Adds the requested versions of the object that nodes of this agency published. */
 static enum err object_add(struct engine *engine, struct client *client, struct bytes id, const struct ask_recall *asked,
                            struct noting *noting) {
-    static struct item item;
+    struct item item;
     uint64_t *cursors;
     size_t count;
     uint8_t agency_id[AGENCY_ID_BYTES];
@@ -168,7 +168,7 @@ void recall_ask_pump(struct engine *engine) {
 
 /* A token may recall only versions that it is allowed to see. A version that is not stored is no reason to refuse. */
 static bool permitted(struct engine *engine, const struct principal *principal, const struct ask_recall *asked) {
-    static struct item item;
+    struct item item;
     struct pack_reader reader = pack_reader_of(asked->cursors.values);
     struct page_head head;
     struct bytes encoded;

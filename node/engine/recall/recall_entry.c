@@ -267,7 +267,7 @@ static void alias_put(struct engine *engine, struct store_batch *batch, const ui
 
 void recall_alias_ahead(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES],
                         const struct recall_place *place, const struct recall *recall) {
-    static struct recall_place known;
+    struct recall_place known;
     if (recall->replacement == 0 || recall_place_find(engine, node_id, recall->replacement, &known)) return;
     alias_put(engine, batch, node_id, recall->replacement, place, recall);
 }
@@ -294,13 +294,13 @@ void recall_came(struct engine *engine, const struct page_head *head) {
 
 /* Reads the notice that begins a replacement; false: the item is not such a notice. */
 static bool notice_of(struct recall_notice *out, uint64_t seq, struct bytes first) {
-    static struct item item;
+    struct item item;
     return item_decode(&item, first) == OK && bytes_equal_text(item.type, RECALL_NOTICE_TYPE) &&
            recall_notice_read(out, item.text) && out->block < seq;
 }
 
 bool recall_early(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq, struct bytes first) {
-    static struct recall_place place;
+    struct recall_place place;
     struct recall_notice notice;
     return withdrawing(engine, node_id) && notice_of(&notice, seq, first) &&
            !recall_place_find(engine, node_id, notice.block, &place);
@@ -308,7 +308,7 @@ bool recall_early(struct engine *engine, const uint8_t node_id[static NODE_ID_BY
 
 bool recall_alias(struct engine *engine, struct store_batch *batch, const struct page_head *head, struct bytes first,
                   uint64_t *holder) {
-    static struct recall_place place;
+    struct recall_place place;
     struct recall_notice notice;
     struct recall gone = {0};
     char name[RECALL_META_BYTES];

@@ -34,7 +34,7 @@ static bool today(struct engine *engine, uint64_t holder, uint64_t *block, struc
 }
 
 enum err recall_task_add(struct engine *engine, struct recall_task *task, uint64_t cursor) {
-    static struct item item;
+    struct item item;
     struct page_head head;
     struct bytes encoded;
     enum err err = store_item(engine->store, cursor, &head, &item, &encoded);
@@ -93,10 +93,10 @@ static enum err body_read(struct making *making) {
 /* A replacement can reach readers that never got the block, so the policy is checked again for each reader, with the current
    facts. */
 static bool item_may_go(struct making *making, struct policy_facts *facts, const uint8_t *agency_id, struct bytes encoded) {
-    static struct item item, inside;
-    static struct marks marks;
-    static struct share_facts share;
-    static struct verdict verdict;
+    struct item item, inside;
+    struct marks marks;
+    struct share_facts share;
+    struct verdict verdict;
     const struct group_known *known;
     if (item_decode(&item, encoded) != OK) return false;
     if (!statement_is(item.type)) {
@@ -114,7 +114,7 @@ static bool item_may_go(struct making *making, struct policy_facts *facts, const
 }
 
 static bool all_may_go(struct making *making, const uint8_t *agency_id) {
-    static struct policy_facts facts;
+    struct policy_facts facts;
     struct cursor asked = cursor_of(bytes_of_buf(&making->asked));
     policy_context_fill(&facts, making->engine, POLICY_PUBLISH, agency_id);
     while (asked.left > 0) {
@@ -172,7 +172,7 @@ static void audience_again(struct making *making, struct audience *audience) {
 
 /* Decides whether one item of a page remains. Items that are already removed, an earlier notice and expired items do not remain. */
 static void item_sort(struct making *making, uint32_t index, struct bytes encoded, uint64_t now_ms) {
-    static struct item item;
+    struct item item;
     if (item_decode(&item, encoded) != OK || bytes_equal_text(item.type, RECALL_NOTICE_TYPE)) return;
     if (recall_marked(&making->recall, index)) {
         pack_write_str(&making->ids, item.id);
@@ -292,7 +292,7 @@ static enum err rest_put(struct making *making, struct publication *publication,
 /* Orders the other nodes of this agency to recall their copies too: up to the recalled version, or all versions if the recalled one
    is this node's newest. */
 static void order(struct making *making, struct store_batch *batch, struct bytes id, uint64_t modified_ms) {
-    static struct item item;
+    struct item item;
     struct engine *engine = making->engine;
     uint64_t *cursors, newest_ms = modified_ms, own_ms = modified_ms;
     size_t count;

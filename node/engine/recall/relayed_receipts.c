@@ -22,8 +22,8 @@ static void name_of(char out[static STORE_META_KEY_BYTES_MAX + 1], const uint8_t
 }
 
 static void row_add(struct buf *rows, struct bytes encoded) {
-    static struct item item, original;
-    static struct share_facts facts;
+    struct item item, original;
+    struct share_facts facts;
     if (item_decode(&item, encoded) != OK || !bytes_equal_text(item.type, SHARE_TYPE)) return;
     if (share_read(&facts, &original, item.text) != OK) return;
     buf_put_raw(rows, facts.object.entry.agency_id, AGENCY_ID_BYTES);

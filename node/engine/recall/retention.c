@@ -19,8 +19,8 @@ static bool foreign(const struct engine *engine, const struct page_head *head) {
 
 void retention_alias(struct engine *engine, struct store_batch *batch, const struct page_head *head, uint64_t holder,
                      const struct block *block) {
-    static struct recall_place place;
-    static struct item item;
+    struct recall_place place;
+    struct item item;
     struct page_head first;
     uint64_t arrived_ms = 0, end_ms = 0;
     struct bytes encoded;
@@ -42,7 +42,7 @@ void retention_alias(struct engine *engine, struct store_batch *batch, const str
 
 void retention_payload(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq,
                        uint64_t now_ms) {
-    static struct recall_place place;
+    struct recall_place place;
     struct entry entry;
     struct block_body body;
     struct recall notice = {0};

@@ -132,7 +132,7 @@ static bool cut_find(void *context, const struct agency_node *node) {
 }
 
 static void page_note(struct engine *engine, struct store_batch *batch, const struct page *page) {
-    static struct item item;
+    struct item item;
     static struct buf copy; /* the policy decision may read other pages */
     const struct page_head head = page->head;
     struct bytes encoded;

@@ -115,8 +115,8 @@ void tombstones_free(struct engine *engine) {
 /* Returns the exits that showed this object. Decides as if the object had not expired and its group had not ended. */
 static unsigned exits_ask(struct engine *engine, const struct item *item, const uint8_t *author, const struct permit *grant) {
     const bool foreign = memcmp(author, engine->agency_id, AGENCY_ID_BYTES) != 0;
-    static struct marks marks;
-    static struct policy_facts facts;
+    struct marks marks;
+    struct policy_facts facts;
     struct verdict verdict;
     unsigned exits = 0;
     if (marks_decode(&marks, item->marks) != OK) return 0;
@@ -137,7 +137,7 @@ static unsigned exits_ask(struct engine *engine, const struct item *item, const 
 /* Thousands of objects that expire together have the same markings, so the last decision is cached. */
 unsigned tombstones_exits(struct engine *engine, const struct page_head *head, const struct item *item, const uint8_t *author,
                           const struct permit *grant) {
-    static struct marks marks;
+    struct marks marks;
     struct tombstones *gone = tombstones_of(engine);
     bool foreign = memcmp(author, engine->agency_id, AGENCY_ID_BYTES) != 0;
     if (marks_decode(&marks, item->marks) != OK || groups_shut_out(engine, marks.group, author, head->arrived_ms)) return 0;
@@ -167,15 +167,15 @@ static void rows_put(struct engine *engine, struct store_batch *batch) {
 }
 
 static void group_put(struct tombstone_row *row, const struct item *item) {
-    static struct marks marks;
+    struct marks marks;
     row->grouped = item->marks.size > 0 && marks_decode(&marks, item->marks) == OK && marks.group.size == HASH_BYTES;
     if (row->grouped) memcpy(row->group, marks.group.data, HASH_BYTES);
 }
 
 void tombstones_note(struct engine *engine, struct store_batch *batch, const struct page_head *head, uint64_t cursor,
                      const struct item *item, enum tombstone_cause cause) {
-    static struct share_facts facts;
-    static struct item original;
+    struct share_facts facts;
+    struct item original;
     struct tombstone_row row = {.cursor = cursor, .time_ms = engine_wall_ms(engine), .cause = cause};
     struct buf *rows = &tombstones_of(engine)->rows;
     const uint8_t *author = head->agency_id;
@@ -285,7 +285,7 @@ enum err tombstones_each(struct engine *engine, uint64_t after, tombstone_visit 
 }
 
 bool tombstones_for_good(struct engine *engine, const struct tombstone_row *row) {
-    static struct object_view other;
+    struct object_view other;
     uint64_t cursors[HITS_MAX];
     size_t count = store_find_id(engine->store, bytes_of_text(row->id), cursors, HITS_MAX);
     for (size_t i = 0; i < count; i++) {

@@ -228,7 +228,7 @@ void visibility_await(struct engine *engine, struct store_batch *batch, const ui
 }
 
 void visibility_arrived(struct engine *engine, struct store_batch *batch, struct bytes marks) {
-    static struct marks read;
+    struct marks read;
     if (marks.size < HASH_BYTES || marks_decode(&read, marks) != OK || read.group.size != HASH_BYTES) return;
     const struct group_known *known = groups_find(engine, read.group.data);
     if (!known || group_standing(engine, known, engine->agency_id) == ROSTER_NEVER)

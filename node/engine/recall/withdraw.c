@@ -29,7 +29,7 @@ struct change {
 
 /* Rewrites the page with its marked items empty. */
 static void page_change(struct change *change, const struct page *page) {
-    static struct item item;
+    struct item item;
     struct bytes encoded;
     size_t removed = 0, left = 0;
     buf_clear(&change->copy);
@@ -214,7 +214,7 @@ bool withdraw_today(struct engine *engine, const uint8_t node_id[static NODE_ID_
 
 bool withdraw_for(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES],
                   const uint8_t agency_id[static AGENCY_ID_BYTES], const struct recall *recall, enum recall_cause cause) {
-    static struct recall_place place;
+    struct recall_place place;
     const uint64_t block = recall->block, now_ms = engine_wall_ms(engine);
     struct event event = {.kind = EVENT_RECALL, .recall = {.node_id = node_id, .block = block, .by = block + 1}};
     struct recall_waiting waiting = {.block = block};
@@ -276,7 +276,7 @@ static void payloads_before(struct engine *engine, struct store_batch *batch, co
 }
 
 static void withdraw(struct engine *engine, struct recall_waiting *waiting) {
-    static struct recall_place place;
+    struct recall_place place;
     struct recall marked;
     struct recall_row row;
     uint64_t cursor;
@@ -437,7 +437,7 @@ static bool taken_back(struct engine *engine, const struct recall_waiting *waiti
    version of such an object, the older version is removed too, with the payload that contains it. */
 static void older_versions_out(struct engine *engine, struct store_batch *batch, const struct recall_waiting *waiting,
                                const struct recall_place *place, struct recall_row row) {
-    static struct item item;
+    struct item item;
     struct recall marked, gone = {0};
     struct page page;
     marks_of(place, &row.recall, false, &marked);
@@ -458,7 +458,7 @@ static void older_versions_out(struct engine *engine, struct store_batch *batch,
 /* A recall waits for its date, but the recall of its replacement may not have to wait. So the positions of the replacement's items
    are recorded now. */
 static void trace(struct engine *engine, struct recall_waiting *waiting) {
-    static struct recall_place place;
+    struct recall_place place;
     struct recall_row row;
     const bool found = recall_place_find(engine, waiting->node_id, waiting->block, &place);
     uint64_t newest = 0, added_us;

@@ -93,7 +93,7 @@ void alert_withdrawn(struct engine *engine, struct store_batch *batch, const str
 
 /* Records that a person has seen the alert. Answers {alert, author, seen_ms}. */
 enum err alert_seen(struct engine *engine, struct client *client, const struct frame *frame) {
-    static struct object_view view;
+    struct object_view view;
     const struct bytes id = ((const struct ask_numbered *)frame->record)->id;
     struct alert_row row = {.receipt = {.id = id}}, held = {0};
     enum err err = exchange_object(engine, client, id, bytes_of(NULL, 0), &view);
@@ -179,7 +179,7 @@ void alert_arrived(struct engine *engine, struct store_batch *batch, const struc
 /* The matter omits the alert's text: `comity get` reads it, with a policy check. */
 static void alert_tell(const struct engine *engine, const struct matter_visitor *visitor, const struct object_view *view,
                        bool presses) {
-    static struct marks marks;
+    struct marks marks;
     struct matter matter = {.tlp = view->item.tlp, .urgent = presses, .once = true, .since_ms = view->head.arrived_ms};
     struct bytes id = view->item.id;
     if (view->item.marks.size > 0 && marks_decode(&marks, view->item.marks) != OK) return;
@@ -202,7 +202,7 @@ static void alert_tell(const struct engine *engine, const struct matter_visitor 
 }
 
 void alert_matters(struct engine *engine, const struct matter_visitor *visitor) {
-    static struct object_view view;
+    struct object_view view;
     const struct records *records = noted_alert_rows_of(engine);
     struct alert_noted noted;
     for (size_t i = records->count > ALERT_READ_MAX ? records->count - ALERT_READ_MAX : 0; i < records->count; i++)

@@ -50,8 +50,8 @@ static bool audience_open(struct engine *engine, const struct group_known *known
 }
 
 static bool belongs(const struct group_known *known, struct bytes encoded) {
-    static struct item item;
-    static struct marks marks;
+    struct item item;
+    struct marks marks;
     return encoded.size > 0 && item_decode(&item, encoded) == OK && item.marks.size > 0 && marks_decode(&marks, item.marks) == OK &&
            bytes_equal(marks.group, bytes_of(known->id, HASH_BYTES));
 }

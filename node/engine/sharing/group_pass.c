@@ -55,7 +55,7 @@ static size_t readers_find(struct passing *passing, const struct object_view *vi
 
 /* Passes on one object of the group. ERR_FULL: retry later. */
 static enum err object_pass(struct passing *passing, uint64_t cursor) {
-    static struct object_view view; /* large; one thread */
+    struct object_view view;
     static uint8_t readers[LIMIT_GROUP_MEMBERS][AGENCY_ID_BYTES];
     struct engine *engine = passing->engine;
     struct sharing *sharing = &passing->sharing;

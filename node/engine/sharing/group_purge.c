@@ -17,8 +17,8 @@
 
 /* Decodes the marks of the item or, for a share, of the object inside it. */
 static bool object_of(struct bytes encoded, struct item *item, struct marks *marks) {
-    static struct item original;
-    static struct share_facts facts;
+    struct item original;
+    struct share_facts facts;
     if (encoded.size == 0 || item_decode(item, encoded) != OK) return false;
     if (bytes_equal_text(item->type, SHARE_TYPE)) {
         if (share_read(&facts, &original, item->text) != OK) return false;
@@ -28,8 +28,8 @@ static bool object_of(struct bytes encoded, struct item *item, struct marks *mar
 }
 
 bool group_page_marks(const struct page *page, const uint8_t group_id[static HASH_BYTES], struct recall *marked) {
-    static struct item item;
-    static struct marks marks;
+    struct item item;
+    struct marks marks;
     struct cursor walk = cursor_of(page->plain);
     struct bytes encoded;
     bool any = false;
@@ -57,8 +57,8 @@ static void block_marks(struct engine *engine, const struct recall_place *place,
 /* Purges another author's block in one step: the items, their proofs, and the payload, which the node's prekeys can open for up to
    75 days. A later recall by the author has the same effect. */
 static void block_purge(struct engine *engine, struct store_batch *batch, struct group_known *known, const struct page_head *head) {
-    static struct recall_place place;
-    static struct recall marked;
+    struct recall_place place;
+    struct recall marked;
     if (!recall_place_find(engine, head->node_id, head->seq, &place)) return;
     block_marks(engine, &place, known->id, &marked);
     if (marked.map_bytes == 0) return;
@@ -151,9 +151,9 @@ static void late(struct engine *engine, struct store_batch *batch, struct group_
 
 void groups_arrived(struct engine *engine, struct store_batch *batch, const struct arrived *object) {
     const struct item *item = object->item;
-    static struct item original;
-    static struct share_facts facts;
-    static struct marks marks;
+    struct item original;
+    struct share_facts facts;
+    struct marks marks;
     struct bytes encoded = item->marks;
     visibility_arrived(engine, batch, item->marks);
     if (groups_of(engine)->over == 0) return;

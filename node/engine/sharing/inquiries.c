@@ -125,7 +125,7 @@ static void put(const struct engine *engine, struct buf *out, const void *from) 
     bool answered = row->head.state == INQUIRY_ANSWERED || row->head.state == INQUIRY_PARTLY_ANSWERED;
     bool late = answered && row->head.at_ms > due_ms;
     struct buf conditions = {0};
-    static struct marks marks; /* large; one thread */
+    struct marks marks;
     const bool marked = row->marks.size > 0 && marks_decode(&marks, row->marks) == OK;
     if (marked) conditions_line(&conditions, &marks);
     document_map(

@@ -56,7 +56,7 @@ static bool reads_kind(struct engine *engine, const struct inquiry *inquiry) {
 }
 
 static enum err send(struct engine *engine, struct client *client, const struct frame *frame, struct inquiry_row *row) {
-    static struct marks marks; /* large; one thread */
+    struct marks marks;
     const struct inquiry *inquiry = &row->inquiry;
     /* After `kept_until_ms` nobody waits for an answer, and the request is no longer needed. */
     struct topic_said said = {.type = INQUIRY_TYPE,
@@ -143,7 +143,7 @@ void inquiry_withdrawn(struct engine *engine, struct store_batch *batch, const s
    request's marks, and the text is recalled with the request. A message without free text reveals nothing new to the other side. */
 
 enum err inquiry_say(struct engine *engine, struct store_batch *batch, size_t index, const char *type, struct inquiry_news *news) {
-    static struct marks marks; /* large; one thread */
+    struct marks marks;
     const bool words = news->reason.size > 0;
     struct topic_said said = {.type = type, .message = news, .uuid = news->id, .over_link = !words, .marks = words ? &marks : NULL};
     struct inquiry_row row;

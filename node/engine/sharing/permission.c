@@ -109,7 +109,7 @@ const struct topic topic_permissions = {
 
 enum err permission_proof(struct engine *engine, struct buf *out, const uint8_t leaf[static HASH_BYTES],
                           const uint8_t author[static AGENCY_ID_BYTES], const uint8_t reader[static AGENCY_ID_BYTES]) {
-    static struct item item;
+    struct item item;
     struct permission_row wanted = {0}, row;
     struct proof_facts facts;
     uint64_t cursors[4];

@@ -54,7 +54,7 @@ static enum err finish(struct asking *asking, enum err err, const char *why) {
 }
 
 enum err permission_ask(struct engine *engine, struct client *client, const struct frame *frame) {
-    static struct object_view view;
+    struct object_view view;
     const struct ask_permission *ask = frame->record;
     struct permit permit = {.object_id = ask->object, .reason = ask->reason};
     struct asking asking;
@@ -118,7 +118,7 @@ static enum err grantee_find(struct asking *asking, enum permission_state from) 
 /* Selects the grantee's version of the object: the version that it asked about for this reader, or else the newest that it
    received. */
 static enum err version_find(const struct asking *asking, struct permit *grant, enum tlp *tlp) {
-    static struct item item;
+    struct item item;
     struct engine *engine = asking->engine;
     const struct agency *grantee = engine_agency(engine, grant->grantee);
     uint64_t cursors[256];

@@ -51,12 +51,12 @@ static bool passed(const struct engine *engine, const struct proof_facts *facts,
 /* --- receiving --- */
 
 static void own_take(struct engine *engine, struct store_batch *batch, const struct statement_seen *seen) {
-    static struct item original;
+    struct item original;
     struct share_facts facts;
     struct share share;
     struct proof proof;
     struct proof_facts permission;
-    static struct item grant_item;
+    struct item grant_item;
     struct permit grant;
     struct share_row row = {0};
     if (share_read(&facts, &original, seen->item->text) != OK || share_decode(&share, seen->item->text) != OK) return;
@@ -80,7 +80,7 @@ static void own_take(struct engine *engine, struct store_batch *batch, const str
 }
 
 void reshare_take(struct engine *engine, struct store_batch *batch, const struct statement_seen *seen) {
-    static struct item original, scratch;
+    struct item original, scratch;
     struct share_facts facts;
     const char *why = "it is not well formed";
     if (memcmp(seen->agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0) {
@@ -126,7 +126,7 @@ void reshare_recalled(struct engine *engine, struct store_batch *batch, const ui
 
 /* Adds this node's share item to the task. The index lists a share under the id of the object inside it. */
 static enum err carrier_add(struct engine *engine, struct recall_task *task, const struct share_row *row) {
-    static struct item item;
+    struct item item;
     uint64_t *cursors;
     size_t count;
     enum err err = store_find_id_all(engine->store, row->object_id, &cursors, &count);
@@ -192,7 +192,7 @@ void reshare_pump(struct engine *engine) {
 
 enum err reshare_object_proof(struct engine *engine, const struct object_view *view, struct buf *out, struct proof_facts *facts,
                               uint32_t *index) {
-    static struct item wrapper;
+    struct item wrapper;
     struct share share;
     struct proof proof;
     struct page_head head;
@@ -234,7 +234,7 @@ void sharing_free(struct sharing *sharing) {
 
 bool sharing_allowed(struct sharing *sharing, struct engine *engine, const uint8_t reader[static AGENCY_ID_BYTES],
                      const struct policy_permission *permission) {
-    static struct policy_facts facts;
+    struct policy_facts facts;
     policy_context_fill(&facts, engine, POLICY_RESHARE, reader);
     policy_context_author(&facts, engine, sharing->author);
     facts.context.permissions = permission;
@@ -329,8 +329,8 @@ static enum err share_all(struct sharing *sharing, struct engine *engine, struct
 }
 
 enum err reshare_ask(struct engine *engine, struct client *client, const struct frame *frame) {
-    static struct object_view view; /* large; one thread */
-    static struct sharing sharing;
+    struct object_view view;
+    struct sharing sharing;
     const struct ask_share *ask = frame->record;
     struct proof_facts facts;
     uint32_t index;

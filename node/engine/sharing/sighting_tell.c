@@ -19,7 +19,7 @@
 
 /* Appends the ids of the nodes to which this node published any version of the object. */
 static void nodes_find(struct engine *engine, struct bytes id, struct buf *out) {
-    static struct item item; /* large; one thread */
+    struct item item;
     uint64_t *cursors;
     size_t count;
     if (store_find_id_all(engine->store, id, &cursors, &count) != OK) count = 0;
@@ -35,8 +35,8 @@ static void nodes_find(struct engine *engine, struct bytes id, struct buf *out) 
 
 /* Does the policy allow the agency to have the object now? */
 static bool may_have(struct engine *engine, const struct item *item, const struct marks *marks, const uint8_t *agency_id) {
-    static struct policy_facts facts;
-    static struct verdict verdict;
+    struct policy_facts facts;
+    struct verdict verdict;
     const struct policy_object object = {
         .tlp = item->tlp, .valid_until_ms = item->valid_until_ms, .id = item->id, .type = item->type, .marks = marks};
     policy_context_fill(&facts, engine, POLICY_PUBLISH, agency_id);
@@ -52,8 +52,8 @@ static bool object_find(struct engine *engine, struct bytes id, struct object_vi
 }
 
 static enum err row_tell(struct engine *engine, struct store_batch *batch, const struct sighting_told *row) {
-    static struct object_view view;
-    static struct marks marks;
+    struct object_view view;
+    struct marks marks;
     struct buf nodes = {0}, readers = {0};
     uint8_t uuid[INQUIRY_ID_BYTES];
     bool reads = memcmp(row->agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0; /* is the reporting agency a reader? */

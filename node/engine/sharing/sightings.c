@@ -182,7 +182,7 @@ void sighting_uuid(uint8_t out[static INQUIRY_ID_BYTES], const struct sighting *
 /* Stores the new total or opinion and sends it to the author, in one batch. */
 enum err sighting_count(struct engine *engine, const struct object_view *view, enum sighting_kind kind, uint64_t count,
                         uint64_t *total) {
-    static struct marks marks; /* large; one thread */
+    struct marks marks;
     struct buf id = {0};
     buf_put(&id, view->item.id); /* a copy, because the view's item is read again meanwhile */
     struct sighting_told row = {.sighting = {.object_id = bytes_of_buf(&id), .kind = kind}}, held;
@@ -258,8 +258,8 @@ void sighting_withdrawn(struct engine *engine, struct store_batch *batch, const 
 /* --- local clients --- */
 
 enum err sighting_ask(struct engine *engine, struct client *client, const struct frame *frame) {
-    static struct object_view view; /* large; one thread */
-    static struct marks marks;
+    struct object_view view;
+    struct marks marks;
     const struct ask_sighting *ask = frame->record;
     const bool opinion = ask->kind == SIGHTING_OPINION;
     uint64_t total;

@@ -12,8 +12,8 @@ static struct verdict verdict;
 static uint8_t reader[AGENCY_ID_BYTES];
 
 static bool allowed(struct engine *engine, const struct topic_said *said, struct ledger_basis *cause) {
-    static struct policy_facts facts;
-    static struct marks marks;
+    struct policy_facts facts;
+    struct marks marks;
     const struct item item = {.type = bytes_of_text(said->type), .tlp = said->tlp, .marks = bytes_of_buf(&said->encoded)};
     struct policy_object object;
     if (!policy_object_of(&object, &marks, &item)) object.tlp = TLP_NONE; /* no rule allows TLP_NONE */

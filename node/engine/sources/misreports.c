@@ -138,7 +138,7 @@ static void doubt_count(void *context, const uint8_t *agency_id, bool yes) {
 
 /* Collects the votes of all agencies that report the value, and of their readers. */
 static void value_hear(struct hearing *hearing, struct observable value) {
-    static struct object_view other;
+    struct object_view other;
     uint64_t cursors[HITS_MAX];
     size_t count = store_find_value(hearing->engine->store, value, cursors, HITS_MAX);
     for (size_t i = 0; i < count; i++) {

@@ -173,7 +173,7 @@ static void walk_begin(struct engine *engine, struct sources *sources, uint64_t 
 
 /* False: the time of this turn is over. */
 static bool page_hear(struct engine *engine, struct sources *sources, const struct page_head *head, uint64_t end_ms) {
-    static struct object_view view;
+    struct object_view view;
     struct cursor walk = cursor_of(bytes_of_buf(&sources->page));
     struct bytes encoded;
     const char *why;

@@ -93,7 +93,7 @@ static struct foreign_record *find(struct foreign_records *records, uint32_t ind
 /* Walks the chain once: describes each foreign record, and drops the records signed by ops keys that are no longer valid. */
 static void review(struct engine *engine) {
     static struct walk walk; /* large; one thread */
-    static struct agency_body body;
+    struct agency_body body;
     struct foreign_records *records = foreign_records_of(engine);
     struct bytes chain = gossip_agency_chain(engine->gossip, 0);
     size_t kept = 0;
@@ -157,7 +157,7 @@ void foreign_records_free(struct engine *engine) { buf_free(&foreign_records_of(
 
 /* The number of the first record that `chain` does not share with `before`. */
 static uint32_t parted_at(struct bytes before, struct bytes chain) {
-    static struct agency_body body;
+    struct agency_body body;
     uint32_t common = agency_common(before, chain);
     for (struct cursor at = cursor_of(chain); at.left > 0;) {
         struct bytes bytes = cursor_take(&at, cursor_u16(&at));
