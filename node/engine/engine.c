@@ -77,7 +77,7 @@ static void on_store(struct engine *engine) {
     if (err == OK || err == ERR_NOT_FOUND || engine->stopping) return;
     log_event(LOG_STORE_FAILED, LOG_FIELDS(LOG_TEXT("why", err_text(err))), "a write to the store failed: %s",
               err == ERR_FULL ? "the disk is full" : store_why(engine->store));
-    engine_fail(engine, 5, "the store failed (%s): %s", err_text(err), store_why(engine->store));
+    engine_fail(engine, "the store failed (%s): %s", err_text(err), store_why(engine->store));
 }
 
 /* --- the loop --- */
@@ -194,17 +194,18 @@ static bool policy_load(struct engine *engine, char why[static 256]) {
 
 int engine_prepare(struct engine *engine, char why[static 256]) {
     snprintf(why, 256, "its settings are not understood");
-    if (!engine_settings_read(&engine->settings, bytes_of(engine->child.settings, engine->child.settings_bytes))) return 5;
+    if (!engine_settings_read(&engine->settings, bytes_of(engine->child.settings, engine->child.settings_bytes)))
+        return PROC_EXIT_INTERNAL;
     proc_child_settings_free(&engine->child);
     log_open("engine", engine->settings.log_level);
-    if (!policy_load(engine, why)) return 3;
+    if (!policy_load(engine, why)) return PROC_EXIT_REFUSED;
     random_init_kernel(&engine->random);
     engine->codec = block_codec_new();
     engine->names = calloc(TRUST_FILES_MAX + 1, sizeof *engine->names);
     snprintf(why, 256, "out of memory");
-    if (!engine->codec || !engine->names || modules_prepare(engine) != OK) return 5;
+    if (!engine->codec || !engine->names || modules_prepare(engine) != OK) return PROC_EXIT_INTERNAL;
     snprintf(why, 256, "the control socket cannot be bound in its directory (is the path too long?)");
-    if (server_init(engine) != OK) return 5;
+    if (server_init(engine) != OK) return PROC_EXIT_INTERNAL;
     engine->landlock_abi = sandbox_landlock_abi();
     return 0;
 }
@@ -213,7 +214,7 @@ int engine_open(struct engine *engine, char why[static 256]) {
     engine->started_ms = engine_wall_ms(engine);
     engine->started_monotonic_ms = engine_monotonic_ms(engine);
     enum err err = upkeep_open(engine, why);
-    if (err != OK) return err == ERR_BUSY || err == ERR_KEY ? 3 : 5;
+    if (err != OK) return err == ERR_BUSY || err == ERR_KEY ? PROC_EXIT_REFUSED : PROC_EXIT_INTERNAL;
     publisher_key_restarted(engine); /* sends the end of this node's log to the key process */
     if (proc_child_ready(&engine->child) != OK) engine->stopping = true;
     serve(engine, &engine->child.parent, engine_on_parent, true, false);
@@ -264,18 +265,19 @@ int engine_free(struct engine *engine) {
 
 static int start(struct engine *engine, char why[static 256]) {
     const char *what = "libsodium";
-    if (selftest_run(&what) != OK) return snprintf(why, 256, "the cryptographic self-test '%s' failed", what), 5;
-    if (policy_selftest(&what) != OK) return snprintf(why, 256, "the self-test of the policy failed at '%s'", what), 5;
+    if (selftest_run(&what) != OK) return snprintf(why, 256, "the cryptographic self-test '%s' failed", what), PROC_EXIT_INTERNAL;
+    if (policy_selftest(&what) != OK)
+        return snprintf(why, 256, "the self-test of the policy failed at '%s'", what), PROC_EXIT_INTERNAL;
     int code = engine_prepare(engine, why);
     if (code != 0) return code;
-    if (sandbox_enter(ROLE_ENGINE, engine->settings.dir, why) != OK) return 5;
+    if (sandbox_enter(ROLE_ENGINE, engine->settings.dir, why) != OK) return PROC_EXIT_INTERNAL;
     return engine_open(engine, why);
 }
 
 int engine_main(int parent_fd) {
     char why[256] = "";
     struct engine *engine = engine_new(parent_fd, NULL);
-    if (!engine) return 1;
+    if (!engine) return PROC_EXIT_FAILED;
     int code = start(engine, why);
     if (code != 0) {
         engine->stopping = true;

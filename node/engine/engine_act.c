@@ -41,7 +41,7 @@ static void own_payload_store(struct engine *engine, const struct action *action
     struct draft *draft = publisher_store_payload(engine, action, &head);
     if (!draft) return;
     uint64_t first = store_cursor_next(engine->store);
-    if (reader_pages(engine, draft->batch, &head, draft->block) != OK) engine_fail(engine, 5, "an own block cannot be read back");
+    if (reader_pages(engine, draft->batch, &head, draft->block) != OK) engine_fail(engine, "an own block cannot be read back");
     owed_block(engine, draft->batch, draft, first ? first : 1, store_cursor_next(engine->store));
 }
 
@@ -76,7 +76,7 @@ static void entries_store(struct engine *engine, const struct action *action) {
     struct store_batch *batch = store_batch_new(engine->store);
     struct bytes rest = action->store_entries.entries;
     if (!batch) {
-        engine_fail(engine, 5, "out of memory while storing entries");
+        engine_fail(engine, "out of memory while storing entries");
         return;
     }
     while (rest.size > 0) {

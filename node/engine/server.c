@@ -62,7 +62,7 @@ static struct client *client_new(struct engine *engine, int fd, uint32_t uid, ui
         if (modules_client_new(engine->modules, client) != OK) {
             modules_client_end(engine->modules, client);
             *client = (struct client){0};
-            engine_fail(engine, 5, "out of memory for a local client");
+            engine_fail(engine, "out of memory for a local client");
             break;
         }
         channel_init(&client->channel, fd);

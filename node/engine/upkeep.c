@@ -202,7 +202,7 @@ out:
 
 void upkeep_key_file(struct engine *engine, struct bytes file) {
     enum err err = dir_write(engine->settings.dir, DIR_NODE_KEY, file, 0600);
-    if (err != OK) engine_fail(engine, 5, "the key file could not be rewritten: %s", err_text(err));
+    if (err != OK) engine_fail(engine, "the key file could not be rewritten: %s", err_text(err));
 }
 
 /* The private key is on disk before the public key is published. */

@@ -228,15 +228,15 @@ static int loop(struct hooks *hooks) {
                                {.fd = hooks->wake_fd, .events = POLLIN}};
         poll(fds, 3, due || hooks->leave_ms > 0 ? REPORT_MS : LOOK_MS);
         if (fds[0].revents != 0 && !parent_read(hooks)) return 0;
-        if ((fds[1].revents & POLLOUT) != 0 && channel_flush(watch) != OK) return 1;
+        if ((fds[1].revents & POLLOUT) != 0 && channel_flush(watch) != OK) return PROC_EXIT_FAILED;
         if ((fds[1].revents & ~POLLOUT) != 0) link_pool_hear(&hooks->links, watch_take, hooks);
-        if (atomic_load(&hooks->links.broken)) return 1;
+        if (atomic_load(&hooks->links.broken)) return PROC_EXIT_FAILED;
         if (left(hooks)) return 0;
         if (report_due(hooks)) due = true;
         uint64_t now_ms = clock_monotonic_ms();
         if (due && now_ms - told_ms >= REPORT_MS) {
             due = false, told_ms = now_ms;
-            if (!report_send(hooks)) return 1;
+            if (!report_send(hooks)) return PROC_EXIT_FAILED;
         }
         if (now_ms - looked_ms < LOOK_MS) continue;
         looked_ms = now_ms;
@@ -274,13 +274,13 @@ static void end(struct hooks *hooks) {
 int hook_main(int parent_fd) {
     struct hooks *hooks = calloc(1, sizeof *hooks);
     char why[256] = "";
-    int code = 5;
+    int code = PROC_EXIT_INTERNAL;
     if (!hooks) return code;
     hooks->launcher_fd = hooks->wake_fd = hooks->stop_fd = -1;
     link_pool_init(&hooks->links, HOOK_ENGINE_MS, LOG_EVENT_NONE);
     if (proc_child_start(&hooks->child, ROLE_HOOK, parent_fd) != OK) {
         free(hooks);
-        return 1;
+        return PROC_EXIT_FAILED;
     }
     if (!start(hooks, why))
         code = proc_child_fatal(&hooks->child, code, "the hook process cannot start: %s", why);

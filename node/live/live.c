@@ -16,15 +16,12 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define ENGINE_MS    30000
-#define COUNTS_MS    1000
-#define IDLE_MS      1000
-#define SESSIONS_MS  250 /* how soon a clock of a session is looked at */
-#define SENDING_MS   4   /* while something is not acknowledged by a kernel */
-#define EXIT_BAD     1
-#define EXIT_LISTEN  3
-#define EXIT_SANDBOX 5
-#define POLL_MAX     (LIVE_LINKS + 6)
+#define ENGINE_MS   30000
+#define COUNTS_MS   1000
+#define IDLE_MS     1000
+#define SESSIONS_MS 250 /* how soon a clock of a session is looked at */
+#define SENDING_MS  4   /* while something is not acknowledged by a kernel */
+#define POLL_MAX    (LIVE_LINKS + 6)
 
 static const struct curve_limits limits = {
     .message_bytes_max = LIVE_ASK_BYTES_MAX,
@@ -194,26 +191,26 @@ static bool settings_take(struct live *live) {
 static int start(struct live *live, char why[static 256]) {
     const char *what = "libsodium";
     snprintf(why, 256, "its settings are not understood");
-    if (!settings_take(live)) return EXIT_BAD;
+    if (!settings_take(live)) return PROC_EXIT_FAILED;
     log_open("live", live->settings.log_level);
-    if (selftest_run(&what) != OK) return snprintf(why, 256, "the cryptographic self-test '%s' failed", what), EXIT_BAD;
+    if (selftest_run(&what) != OK) return snprintf(why, 256, "the cryptographic self-test '%s' failed", what), PROC_EXIT_FAILED;
     snprintf(why, 256, "the engine does not answer at the control socket");
-    if (link_pool_open(&live->links, &live->child) != OK) return EXIT_BAD;
+    if (link_pool_open(&live->links, &live->child) != OK) return PROC_EXIT_FAILED;
     live->facts = web_facts_new();
     live->item = calloc(1, sizeof *live->item);
-    if (!live->facts || !live->item) return snprintf(why, 256, "out of memory"), EXIT_BAD;
-    if (sandbox_enter(ROLE_LIVE, NULL, why) != OK) return EXIT_SANDBOX;
-    if (!watch_begin(live)) return EXIT_BAD;
+    if (!live->facts || !live->item) return snprintf(why, 256, "out of memory"), PROC_EXIT_FAILED;
+    if (sandbox_enter(ROLE_LIVE, NULL, why) != OK) return PROC_EXIT_INTERNAL;
+    if (!watch_begin(live)) return PROC_EXIT_FAILED;
     curve_socket_setup();
     live->zsys_open = true;
     if (live->settings.listen[0]) {
-        if (curve_listener_open(&live->door, &limits, live->keys, live->settings.listen, why) != OK) return EXIT_LISTEN;
+        if (curve_listener_open(&live->door, &limits, live->keys, live->settings.listen, why) != OK) return PROC_EXIT_REFUSED;
         char key[CURVE_KEY_CHARS + 1];
         curve_key_text(key, live->keys);
         log_info("listening on %s, public key %s", live->door.bound, key);
         live_sessions_review(live, clock_monotonic_ms());
     }
-    return live_pub_open(live, why) == OK ? 0 : EXIT_LISTEN;
+    return live_pub_open(live, why) == OK ? 0 : PROC_EXIT_REFUSED;
 }
 
 static void end(struct live *live) {
@@ -234,20 +231,20 @@ static void end(struct live *live) {
 int live_main(int parent_fd) {
     struct live *live = calloc(1, sizeof *live);
     char why[256] = "";
-    if (!live) return EXIT_BAD;
+    if (!live) return PROC_EXIT_FAILED;
     live->pub.socket.fd = -1;
     link_pool_init(&live->links, 0, LOG_LIVE_LOST);
     curve_listener_init(&live->door, live_connection_ended, live);
     if (proc_child_start(&live->child, ROLE_LIVE, parent_fd) != OK) {
         end(live);
-        return EXIT_BAD;
+        return PROC_EXIT_FAILED;
     }
     int code = start(live, why);
     if (code != 0)
         code = proc_child_fatal(&live->child, code, "the live process cannot start: %s", why);
     else if (proc_child_ready(&live->child) == OK)
         while (!live->stop && !live->links.broken) news_wait(live, turn(live));
-    if (code == 0 && live->links.broken && !live->stop) code = EXIT_BAD;
+    if (code == 0 && live->links.broken && !live->stop) code = PROC_EXIT_FAILED;
     end(live);
     return code;
 }

@@ -13,13 +13,10 @@
 #include <string.h>
 #include <unistd.h>
 
-#define KEY_WAIT_MS  120000 /* the key process derives its key from a passphrase first */
-#define COUNTS_MS    1000
-#define IDLE_MS      1000
-#define EXIT_BAD     1
-#define EXIT_SANDBOX 6
-#define EXIT_NETWORK 5
-#define POLL_MAX     (8 + 2 * NET_LINKS_TABLE_MAX)
+#define KEY_WAIT_MS 120000 /* the key process derives its key from a passphrase first */
+#define COUNTS_MS   1000
+#define IDLE_MS     1000
+#define POLL_MAX    (8 + 2 * NET_LINKS_TABLE_MAX)
 
 /* --- the engine's side --- */
 
@@ -250,19 +247,19 @@ static enum err key_wait(struct net *net) {
 static int net_start(struct net *net) {
     char why[256];
     if (!net_settings_read(&net->settings, bytes_of(net->child.settings, net->child.settings_bytes))) {
-        return proc_child_fatal(&net->child, EXIT_BAD, "its settings are damaged");
+        return proc_child_fatal(&net->child, PROC_EXIT_FAILED, "its settings are damaged");
     }
     proc_child_settings_free(&net->child);
     log_open("net", net->settings.log_level);
-    if (sandbox_enter(ROLE_NET, NULL, why) != OK) return proc_child_fatal(&net->child, EXIT_SANDBOX, "sandbox: %s", why);
+    if (sandbox_enter(ROLE_NET, NULL, why) != OK) return proc_child_fatal(&net->child, PROC_EXIT_NET_SANDBOX, "sandbox: %s", why);
     enum err error = key_wait(net);
-    if (error != OK) return proc_child_fatal(&net->child, EXIT_BAD, "no key from the key process: %s", err_text(error));
+    if (error != OK) return proc_child_fatal(&net->child, PROC_EXIT_FAILED, "no key from the key process: %s", err_text(error));
     if (net->stop) return 0;
     curve_socket_setup();
     net->zsys_open = true;
     if (net->settings.listen[0] != '\0' &&
         curve_listener_open(&net->door, &net_limits, net->curve, net->settings.listen, why) != OK) {
-        return proc_child_fatal(&net->child, EXIT_NETWORK, "%s", why);
+        return proc_child_fatal(&net->child, PROC_EXIT_INTERNAL, "%s", why);
     }
     if (net->door.bound[0] != '\0') log_info("listening on %s", net->door.bound);
     if (channel_send(&net->child.parent, FRAME_READY, 0, bytes_of_text(net->door.bound)) != OK) net->stop = true;
@@ -293,7 +290,7 @@ static void connection_ended(void *context, int fd) {
 int net_main(int parent_fd) {
     log_open("net", LOG_LEVEL_INFO);
     struct net *net = calloc(1, sizeof *net);
-    if (net == NULL) return EXIT_BAD;
+    if (net == NULL) return PROC_EXIT_FAILED;
     net->number_next = 2;
     net->invite.router.fd = net->invite.monitor.fd = net->invite.connection = -1;
     curve_listener_init(&net->door, connection_ended, net);

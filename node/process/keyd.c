@@ -502,8 +502,10 @@ int keyd_open(struct keyd *keyd) {
     enum err err = secrets_load(keyd, &file);
     buf_free(&file);
     proc_child_settings_free(&keyd->child);
-    if (err != OK && keyd->why[0]) return proc_child_fatal(&keyd->child, 3, "%s", keyd->why);
-    if (err != OK) return proc_child_fatal(&keyd->child, err == ERR_PASSPHRASE ? 3 : 5, "the key file node.key: %s", err_text(err));
+    if (err != OK && keyd->why[0]) return proc_child_fatal(&keyd->child, PROC_EXIT_REFUSED, "%s", keyd->why);
+    if (err != OK)
+        return proc_child_fatal(&keyd->child, err == ERR_PASSPHRASE ? PROC_EXIT_REFUSED : PROC_EXIT_INTERNAL,
+                                "the key file node.key: %s", err_text(err));
     random_init_kernel(&keyd->random);
     keyd->started_ms = clock_monotonic_ns_of(keyd->clock) / 1000000u;
     agency_node_id(keyd->node_id, keyd->secrets->keys.agency_id, keyd->sign_public);
@@ -534,14 +536,14 @@ int key_main(int parent_fd) {
     const char *what = "libsodium";
     char why[256] = "";
     struct keyd *keyd = keyd_new(parent_fd, NULL);
-    if (!keyd) return 1;
+    if (!keyd) return PROC_EXIT_FAILED;
     int code = 0;
     if (selftest_run(&what) != OK)
-        code = proc_child_fatal(&keyd->child, 5, "the cryptographic self-test '%s' failed", what);
+        code = proc_child_fatal(&keyd->child, PROC_EXIT_INTERNAL, "the cryptographic self-test '%s' failed", what);
     else
         code = keyd_open(keyd);
     if (code == 0 && sandbox_enter(ROLE_KEY, NULL, why) != OK)
-        code = proc_child_fatal(&keyd->child, 5, "the key process cannot enter its sandbox: %s", why);
+        code = proc_child_fatal(&keyd->child, PROC_EXIT_INTERNAL, "the key process cannot enter its sandbox: %s", why);
     if (code == 0 && keyd_begin(keyd) == OK)
         while (!keyd->stopping) (void)keyd_round(keyd, -1);
     keyd_free(keyd);

@@ -273,7 +273,7 @@ static void fatal_take(struct parent *parent, int role, struct bytes body) {
     /* The engine cannot go on when the key process has ended: then that one's last words are here, and are the reason. */
     if (role == ROLE_ENGINE && !parent->stopping && parent->children[ROLE_KEY].channel.fd >= 0) child_read(parent, ROLE_KEY);
     const bool first = !parent->stopping;
-    int exit_code = body.size > 0 && body.data[0] >= 1 && body.data[0] <= 125 ? body.data[0] : 1;
+    int exit_code = body.size > 0 && body.data[0] >= 1 && body.data[0] <= 125 ? body.data[0] : PROC_EXIT_FAILED;
     log_escape(text, sizeof text, body.size > 1 ? bytes_of(body.data + 1, body.size - 1) : bytes_of(NULL, 0));
     if (role_outer(role) && parent->proven[role]) {
         log_warn("%s: %s", role_name(role), text);
@@ -554,7 +554,7 @@ int proc_run(const struct proc_options *options) {
     for (int role = ROLE_NET; role <= ROLE_LAST; role++) parent.children[role].channel.fd = -1;
     if (parent.signal_fd < 0) {
         log_fatal("signalfd: %s", strerror(errno));
-        parent.exit_code = 1;
+        parent.exit_code = PROC_EXIT_FAILED;
     } else {
         for (int role = ROLE_NET; role <= ROLE_LAST; role++)
             if (wanted(&parent, role)) parent.children[role].restart_ms = 1;

@@ -19,9 +19,17 @@
 #define PROC_FAILURES_MAX 5 /* of engine and key within PROC_FAILURES_MS: give up */
 #define PROC_FAILURES_MS  60000
 #define PROC_STOP_MS      4000 /* then SIGKILL */
-#define PROC_EXIT_CRASHES 70   /* exit code when giving up */
 #define PROC_WHY_BYTES    1100
 #define PROC_LEAVE_MS     15000 /* for programs of hooks to end, before a hook process with older settings is ended */
+
+/* Exit codes of the node's processes, which `comity run` passes on. 3 and 5 mean the same as for commands (enum outcome). */
+enum proc_exit {
+    PROC_EXIT_FAILED = 1,      /* the process could not talk to the others, or got damaged settings */
+    PROC_EXIT_REFUSED = 3,     /* an operator has to correct something: a passphrase, the policy file, an address in use */
+    PROC_EXIT_INTERNAL = 5,    /* memory, the disk, a self-test or a sandbox failed; or the mesh's port cannot be bound */
+    PROC_EXIT_NET_SANDBOX = 6, /* the network process could not enter its sandbox */
+    PROC_EXIT_CRASHES = 70     /* the parent gave up after PROC_FAILURES_MAX deaths */
+};
 
 /* The network process and the outer ones read foreign bytes through libraries that they can abort, so their deaths never end the node once
    they were ready: they come back after a pause that doubles, up to a last one, and is short again after a steady life. */

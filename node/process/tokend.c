@@ -14,11 +14,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define START_MS     60000 /* of a token in a network */
-#define LOOK_MS      1000  /* is it still there, or again? */
-#define WAITING_MAX  1024
-#define PIN_BYTES    1024
-#define EXIT_REFUSED 3
+#define START_MS    60000 /* of a token in a network */
+#define LOOK_MS     1000  /* is it still there, or again? */
+#define WAITING_MAX 1024
+#define PIN_BYTES   1024
 
 LAYOUT(tokend_options, U8(log_level), FLAG(patient), BIN16(pin, 0, PIN_BYTES), REST(file));
 
@@ -167,7 +166,7 @@ static enum err settings_take(struct holder *holder) {
 
 static enum err start(struct holder *holder) {
     char problem[PKCS11_PROBLEM_MAX] = "", why[256];
-    uint8_t body[1 + PKCS11_PROBLEM_MAX] = {EXIT_REFUSED};
+    uint8_t body[1 + PKCS11_PROBLEM_MAX] = {PROC_EXIT_REFUSED};
     enum err err = settings_take(holder);
     if (err == OK && sandbox_enter(ROLE_TOKEN, NULL, why) != OK) {
         snprintf(problem, sizeof problem, "the sandbox: %s", why);
@@ -185,7 +184,7 @@ static enum err start(struct holder *holder) {
 
 int tokend_main(int parent_fd) {
     struct holder *holder = sodium_init() < 0 ? NULL : calloc(1, sizeof *holder);
-    if (!holder) return 1;
+    if (!holder) return PROC_EXIT_FAILED;
     channel_init(&holder->parent, parent_fd);
     enum err err = start(holder);
     while (err == OK) {
@@ -199,7 +198,7 @@ int tokend_main(int parent_fd) {
     secret_free(holder->pin);
     channel_close(&holder->parent);
     free(holder);
-    return err == ERR_CLOSED ? 0 : EXIT_REFUSED;
+    return err == ERR_CLOSED ? 0 : PROC_EXIT_REFUSED;
 }
 
 /* --- the key process's side --- */

@@ -133,7 +133,7 @@ enum err accounts_ask_remove(struct engine *engine, struct client *client, const
     users_remove(accounts_users(engine), bytes_of_text(before.name));
     err = save(engine, client);
     if (err != OK) {
-        if (users_add(accounts_users(engine), &before) != OK) engine_fail(engine, 5, "out of memory for users");
+        if (users_add(accounts_users(engine), &before) != OK) engine_fail(engine, "out of memory for users");
         return err;
     }
     uint64_t ended = accounts_sessions_end(engine, before.name, 0);

@@ -218,7 +218,7 @@ enum err post_store_put(struct engine *engine, struct client *client, const stru
         post_waiting_of(client)->ticket = ++ledger_of(engine)->tickets;
         server_later(client, frame->tag, NULL);
         if (!document_put(engine, id, bytes_of_buf(&value), post_waiting_of(client)->ticket))
-            engine_fail(engine, 5, "out of memory for the status of a post");
+            engine_fail(engine, "out of memory for the status of a post");
     }
     buf_free(&final);
     buf_free(&value);

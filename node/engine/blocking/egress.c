@@ -73,6 +73,6 @@ struct bytes egress_item(struct engine *engine, enum policy_exit exit, const str
     if (quarantine_item(engine, &held, &left) == 0) return neverblock_item(engine, exit, leaving->item, encoded, stops);
     buf_clear(&out);
     const enum err err = item_encode(&out, &left);
-    if (err != OK) engine_fail(engine, 5, "an object without its quarantined values cannot be written: %s", err_text(err));
+    if (err != OK) engine_fail(engine, "an object without its quarantined values cannot be written: %s", err_text(err));
     return neverblock_item(engine, exit, &left, bytes_of_buf(&out), stops);
 }

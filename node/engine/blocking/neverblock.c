@@ -62,7 +62,7 @@ struct bytes neverblock_item(struct engine *engine, enum policy_exit exit, const
     }
     buf_clear(out);
     const enum err err = item_encode(out, &left);
-    if (err != OK) engine_fail(engine, 5, "an object without its never-block values cannot be written: %s", err_text(err));
+    if (err != OK) engine_fail(engine, "an object without its never-block values cannot be written: %s", err_text(err));
     return bytes_of_buf(out);
 }
 
@@ -232,7 +232,7 @@ static void partners_look(struct engine *engine) {
     }
     partners_expire(&neverblock->partners, now_ms, on_gone, engine);
     bool keep = neverblock->partners.changed || (neverblock->partners.count > 0 && now_ms - neverblock->kept_ms > KEEP_MS);
-    if (partners_finish(&neverblock->partners) != OK) engine_fail(engine, 5, "out of memory for the addresses of partners");
+    if (partners_finish(&neverblock->partners) != OK) engine_fail(engine, "out of memory for the addresses of partners");
     if (keep) partners_keep(engine, now_ms);
 }
 
@@ -254,7 +254,7 @@ static void open_kept(struct engine *engine) {
 
 void neverblock_fresh(struct engine *engine) {
     if (!neverblock_of(engine)->opened) open_kept(engine);
-    if (refresh(engine) != OK) engine_fail(engine, 5, "out of memory for the never-block list");
+    if (refresh(engine) != OK) engine_fail(engine, "out of memory for the never-block list");
     partners_look(engine);
 }
 

@@ -93,7 +93,7 @@ struct quarantine_entry *quarantine_entry_new(struct engine *engine, struct quar
                                     .last = cursor};
     memcpy(made.agency_id, source->agency_id, AGENCY_ID_BYTES);
     struct quarantine_entry *entry = entry_add(source, &made);
-    if (!entry) engine_fail(engine, 5, "out of memory for a quarantine entry");
+    if (!entry) engine_fail(engine, "out of memory for a quarantine entry");
     return entry;
 }
 
@@ -135,7 +135,7 @@ static void jump_note(struct engine *engine, struct store_batch *batch, const st
                                      .values = (uint32_t)object->item->observable_count,
                                      .cursor = object->cursor};
     if (!source) {
-        engine_fail(engine, 5, "out of memory for a partner's daily volume");
+        engine_fail(engine, "out of memory for a partner's daily volume");
         return;
     }
     struct volume_verdict verdict = volume_add(&source->volume, &seen);

@@ -156,7 +156,7 @@ void logs_truncate(struct engine *engine, const uint8_t node_id[static NODE_ID_B
     store_wait(engine->store);
     struct store_batch *batch = store_batch_new(engine->store);
     if (!batch || store_batch_truncate(batch, node_id, seq) != OK) {
-        engine_fail(engine, 5, "a branch of a log that does not count could not be dropped");
+        engine_fail(engine, "a branch of a log that does not count could not be dropped");
         if (batch) store_batch_free(batch);
         return;
     }

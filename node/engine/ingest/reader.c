@@ -160,7 +160,7 @@ static void payload_store(struct engine *engine, uint64_t ticket, const uint8_t 
     }
     struct store_batch *batch = store_batch_new(engine->store);
     if (!batch) {
-        engine_fail(engine, 5, "out of memory while storing a payload");
+        engine_fail(engine, "out of memory while storing a payload");
         return;
     }
     uint64_t bad = engine->counters.blocks_bad;
@@ -189,7 +189,7 @@ static void payload_store(struct engine *engine, uint64_t ticket, const uint8_t 
     }
     if (engine->counters.blocks_bad != bad) {
         if (!unread_keep(&reader_of(engine)->unread, batch, node_id, seq, body->expires_ms))
-            engine_fail(engine, 5, "out of memory while storing a payload");
+            engine_fail(engine, "out of memory while storing a payload");
         refuse(engine, 0);
     }
     store_batch_payload(batch, node_id, seq, payload);
@@ -222,7 +222,7 @@ static bool hold(struct engine *engine, const struct action *action, const struc
     memcpy(held->agency_id, epoch->agency_id, AGENCY_ID_BYTES);
     memcpy(held->node_id, action->store_payload.node_id, NODE_ID_BYTES);
     buf_put(&held->payload, payload);
-    if (held->payload.failed) engine_fail(engine, 5, "out of memory while a payload waits for its epoch");
+    if (held->payload.failed) engine_fail(engine, "out of memory while a payload waits for its epoch");
     return true;
 }
 

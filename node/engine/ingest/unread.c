@@ -79,7 +79,7 @@ size_t unread_load(struct engine *engine, const uint8_t *node_id) {
     struct loading loading = {.engine = engine, .over = store_batch_new(engine->store), .now_ms = engine_wall_ms(engine)};
     char prefix[64] = META_UNREAD, hex[2 * NODE_ID_BYTES + 1];
     if (!loading.over) {
-        engine_fail(engine, 5, "out of memory while the store is read");
+        engine_fail(engine, "out of memory while the store is read");
         return 0;
     }
     if (node_id) {

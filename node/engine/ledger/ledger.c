@@ -19,7 +19,7 @@ static void key_put(struct buf *out, const char *key) { pack_write_str(out, byte
 void ledger_row_put(struct engine *engine, struct store_batch *batch, enum disclosure_kind kind, struct buf *details,
                     const uint8_t salt[static DISCLOSURE_SALT_BYTES]) {
     if (details->failed)
-        engine_fail(engine, 5, "out of memory for a row of the ledger");
+        engine_fail(engine, "out of memory for a row of the ledger");
     else
         store_batch_disclosure(batch, kind, engine_wall_ms(engine), salt, bytes_of_buf(details));
     buf_free(details);
@@ -53,7 +53,7 @@ void ledger_act(struct engine *engine, struct store_batch *batch, const struct c
     struct store_batch *own = batch ? NULL : store_batch_new(engine->store);
     struct buf details = {0};
     if (!batch && !own) {
-        engine_fail(engine, 5, "out of memory for a row of the ledger");
+        engine_fail(engine, "out of memory for a row of the ledger");
         return;
     }
     pack_write_map(&details, client ? 5 : 4);

@@ -21,7 +21,7 @@ void ledger_access_asked(struct engine *engine, struct client *client, uint8_t k
     uint8_t asked[DISCLOSURE_ASKED_BYTES];
     disclosure_asked(asked, ledger_client_of(client)->look.salt, kind, value);
     buf_put_raw(&ledger_client_of(client)->look.asked, asked, sizeof asked);
-    if (ledger_client_of(client)->look.asked.failed) engine_fail(engine, 5, "out of memory for a row of the ledger");
+    if (ledger_client_of(client)->look.asked.failed) engine_fail(engine, "out of memory for a row of the ledger");
 }
 
 static void details_put(struct buf *out, const struct ledger_access *look, const struct ledger_asker *asker) {
@@ -41,7 +41,7 @@ void ledger_access_put(struct engine *engine, const struct ledger_access *look, 
     struct store_batch *batch = store_batch_new(engine->store);
     if (batch) details_put(&details, look, asker);
     if (!batch || details.failed) {
-        engine_fail(engine, 5, "out of memory for a row of the ledger");
+        engine_fail(engine, "out of memory for a row of the ledger");
         store_batch_free(batch);
     } else {
         store_batch_disclosure(batch, DISCLOSURE_LOOK, engine_wall_ms(engine), look->salt, bytes_of_buf(&details));

@@ -29,7 +29,7 @@ static void settings_set(struct engine *engine, const struct client *client, con
     struct buf row = {0};
     char about[OBSERVED_PURPOSE_BYTES + 32];
     if (!batch || retro_settings_write(&row, &settings) != OK) {
-        engine_fail(engine, 5, "out of memory for the settings of `comity observed`");
+        engine_fail(engine, "out of memory for the settings of `comity observed`");
         store_batch_free(batch);
     } else {
         snprintf(about, sizeof about, "%.*s%s%llu days", (int)purpose.size, (const char *)purpose.data, purpose.size ? "; " : "",

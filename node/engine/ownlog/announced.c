@@ -33,7 +33,7 @@ static bool put(struct engine *engine, const uint8_t *node_id, uint32_t features
     if (!node) {
         struct announced_node *grown = array_room(announced->nodes, announced->count, &announced->capacity, sizeof *grown);
         if (!grown) {
-            engine_fail(engine, 5, "out of memory for partners' features");
+            engine_fail(engine, "out of memory for partners' features");
             return false;
         }
         announced->nodes = grown;

@@ -114,7 +114,7 @@ static void postpone(struct engine *engine, const struct entry *entry) {
     }
     struct postponed *grown = array_room(epochs->postponed, epochs->postponed_count, &epochs->postponed_capacity, sizeof *grown);
     if (!grown) {
-        engine_fail(engine, 5, "out of memory while an epoch waits");
+        engine_fail(engine, "out of memory while an epoch waits");
         return;
     }
     epochs->postponed = grown;
@@ -310,7 +310,7 @@ static void known(struct engine *engine, const struct epoch *epoch) {
     event.epoch.node_id = node_id;
     event.epoch.seq = epoch->seq;
     event.epoch.readable = true;
-    if (engine_step(engine, &event) != OK) engine_fail(engine, 5, "the core refused an epoch");
+    if (engine_step(engine, &event) != OK) engine_fail(engine, "the core refused an epoch");
 }
 
 void epochs_opened(struct engine *engine, uint64_t which, const uint8_t *secret, enum err why) {

@@ -93,7 +93,7 @@ static void row_keep(struct engine *engine, struct store_batch *batch, const str
     }
     name_of(name, list->agency_id, number);
     store_batch_meta(batch, name, bytes_of_buf(&row));
-    if (row.failed) engine_fail(engine, 5, "out of memory for the objects owed to an agency");
+    if (row.failed) engine_fail(engine, "out of memory for the objects owed to an agency");
     buf_free(&row);
 }
 
@@ -120,7 +120,7 @@ void owed_add(struct engine *engine, struct store_batch *batch, const uint8_t ag
     if (count == 0) return;
     for (size_t i = 0; i < count && held; i++) held = spans_add(&list->spans, runs[i].from, runs[i].until) == OK;
     if (!held) {
-        engine_fail(engine, 5, "out of memory for the objects owed to an agency");
+        engine_fail(engine, "out of memory for the objects owed to an agency");
         return;
     }
     if (word.size == 0 && row_grow(list, flags, runs, count)) {
@@ -150,8 +150,7 @@ void owed_left(struct engine *engine, struct store_batch *batch, uint64_t number
     }
     while (owed.runs.left > 0) {
         uint64_t from = cursor_u64(&owed.runs), until = cursor_u64(&owed.runs);
-        if (spans_remove(&list->spans, from, until) != OK)
-            engine_fail(engine, 5, "out of memory for the objects owed to an agency");
+        if (spans_remove(&list->spans, from, until) != OK) engine_fail(engine, "out of memory for the objects owed to an agency");
     }
     if (list->rows > 0) list->rows--;
     name_of(name, owed.agency_id, number);
@@ -177,7 +176,7 @@ static bool row_load(void *context, const char *key, struct bytes value) {
     if (held)
         list->rows++;
     else
-        engine_fail(engine, 5, "out of memory for the objects owed to agencies");
+        engine_fail(engine, "out of memory for the objects owed to agencies");
     return held;
 }
 

@@ -66,7 +66,7 @@ static void key_note(struct engine *engine, const uint8_t *node_id, uint32_t pre
     while (at < kem_keys_of(engine)->count && memcmp(kem_keys_of(engine)->list[at].node_id, node_id, NODE_ID_BYTES) != 0) at++;
     struct pair_key *grown = array_room(kem_keys_of(engine)->list, at, &kem_keys_of(engine)->capacity, sizeof *grown);
     if (!grown) {
-        engine_fail(engine, 5, "out of memory for partners' ML-KEM keys");
+        engine_fail(engine, "out of memory for partners' ML-KEM keys");
         return;
     }
     kem_keys_of(engine)->list = grown;

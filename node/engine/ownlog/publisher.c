@@ -186,7 +186,7 @@ static enum err block_draft(struct engine *engine, struct publication *publicati
             buf_put(&draft->away, bytes_of_buf(&publication->away));
             draft->named = publication->named, draft->everybody = publication->everybody, draft->copy = publication->copy;
             if (draft->withheld.failed || draft->narrowed.failed || draft->moved.failed || draft->away.failed)
-                engine_fail(engine, 5, "out of memory for a block");
+                engine_fail(engine, "out of memory for a block");
             publication->last_seq = draft->seq;
             buf_clear(&builder->recent);
             builder->block = NULL;
@@ -303,7 +303,7 @@ static void joined_commit(struct engine *engine, struct store_batch *batch) {
     struct publisher *publisher = publisher_of(engine);
     for (size_t i = 0; i < publisher->joined_count; i++) {
         if (i > 0 && !(batch = store_batch_new(engine->store))) {
-            engine_fail(engine, 5, "out of memory for own entries");
+            engine_fail(engine, "out of memory for own entries");
             break;
         }
         store_commit(engine->store, batch, publisher->joined_tickets[i]); /* the first commit carries all the data */
@@ -330,7 +330,7 @@ static void give(struct engine *engine, size_t index, size_t count) {
     if (err == ERR_FORK)
         publisher_stop(engine);
     else
-        engine_fail(engine, 5, "the own entry %llu cannot be published: %s", (unsigned long long)(draft ? draft->seq : 0),
+        engine_fail(engine, "the own entry %llu cannot be published: %s", (unsigned long long)(draft ? draft->seq : 0),
                     err_text(err));
 }
 
@@ -340,7 +340,7 @@ void publisher_signed(struct engine *engine, uint64_t seq, const uint8_t *signat
         struct draft *draft = draft_at(publisher, i);
         if (draft->seq != seq || draft->given || draft->waits) continue;
         if (!signature) {
-            engine_fail(engine, 5, "the key process refused to sign entry %llu of the own log", (unsigned long long)seq);
+            engine_fail(engine, "the key process refused to sign entry %llu of the own log", (unsigned long long)seq);
             return;
         }
         buf_put_raw(&draft->entry, signature, SIGN_BYTES);
@@ -414,7 +414,7 @@ static struct draft *draft_find(struct publisher *publisher, uint64_t seq) {
 struct draft *publisher_store_payload(struct engine *engine, const struct action *action, struct page_head *out) {
     struct draft *draft = draft_find(publisher_of(engine), action->store_payload.seq);
     if (!draft || !draft->batch) {
-        engine_fail(engine, 5, "internal error: no draft for own payload");
+        engine_fail(engine, "internal error: no draft for own payload");
         return NULL;
     }
     struct page_head head = {.seq = draft->seq, .arrived_ms = engine_wall_ms(engine), .expires_ms = draft->body.expires_ms};
@@ -433,7 +433,7 @@ const struct draft *publisher_store_entries(struct engine *engine, const struct 
     if (entry_parse(&entry, action->store_entries.entries) != OK) return NULL;
     struct draft *draft = draft_find(publisher, entry.seq);
     if (!draft || !draft->batch) {
-        engine_fail(engine, 5, "internal error: no draft for own entry");
+        engine_fail(engine, "internal error: no draft for own entry");
         return NULL;
     }
     store_batch_entry(draft->batch, &entry, true);
@@ -467,7 +467,7 @@ static void audience_tell(struct engine *engine, const struct draft *draft) {
     struct event event = {.kind = EVENT_AUDIENCE};
     event.audience.epoch_seq = draft->seq;
     event.audience.readers = bytes_of_buf(&draft->readers);
-    if (engine_step(engine, &event) != OK) engine_fail(engine, 5, "out of memory for an audience");
+    if (engine_step(engine, &event) != OK) engine_fail(engine, "out of memory for an audience");
 }
 
 bool publisher_stored(struct engine *engine, uint64_t ticket, enum entry_type *type) {

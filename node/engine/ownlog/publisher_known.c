@@ -106,7 +106,7 @@ static bool same_next(struct engine *engine, const struct item *item, unsigned f
         }
         buf_put_u64(&publisher->same, cursor);
         buf_put_u64(&publisher->same, head.seq);
-        if (publisher->same.failed) engine_fail(engine, 5, "out of memory for previously published items");
+        if (publisher->same.failed) engine_fail(engine, "out of memory for previously published items");
         return !publisher->same.failed;
     }
     return false;
@@ -168,7 +168,7 @@ static bool all_have(struct engine *engine, struct publication *publication) {
     }
     for (size_t at = 0; at < away->size; at += AGENCY_ID_BYTES)
         if (!away_has(engine, away->data + at)) lacks_add(engine, publication, away->data + at);
-    if (publication->lacks.failed) engine_fail(engine, 5, "out of memory for a publication");
+    if (publication->lacks.failed) engine_fail(engine, "out of memory for a publication");
     return publication->lacks.size == 0 && !publication->unmarked;
 }
 

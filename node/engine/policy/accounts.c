@@ -55,7 +55,7 @@ static void session_keep(struct engine *engine, struct session *session) {
     if (batch && !row.failed)
         store_commit(engine->store, batch, 0);
     else
-        engine_fail(engine, 5, "out of memory for sessions of the console");
+        engine_fail(engine, "out of memory for sessions of the console");
     buf_free(&row);
 }
 

@@ -25,7 +25,7 @@ struct principals {
 
 static struct principals *known(struct engine *engine) {
     if (!principals_of(engine)) principals_set(engine, calloc(1, sizeof *principals_of(engine)));
-    if (!principals_of(engine)) engine_fail(engine, 5, "out of memory for tokens");
+    if (!principals_of(engine)) engine_fail(engine, "out of memory for tokens");
     return principals_of(engine);
 }
 

@@ -232,7 +232,7 @@ static bool record_open(struct engine *engine) {
                                                .group_set = record.group_set};
     memcpy(outbox->publication.group_id, record.group_id, HASH_BYTES);
     buf_put(&outbox->publication.withheld, record.withheld);
-    if (outbox->publication.withheld.failed) engine_fail(engine, 5, "out of memory for the outbox");
+    if (outbox->publication.withheld.failed) engine_fail(engine, "out of memory for the outbox");
     outbox->items_left = cursor_of(record.items);
     outbox->record_items = items_count(record.items);
     outbox->open = true;
@@ -333,7 +333,7 @@ uint64_t outbox_drop(struct engine *engine) {
     uint64_t items = outbox->items;
     char name[40];
     if (!batch) {
-        engine_fail(engine, 5, "out of memory for the outbox");
+        engine_fail(engine, "out of memory for the outbox");
         return 0;
     }
     outbox_again(engine);

@@ -25,7 +25,7 @@ static uint64_t everybody_add(struct engine *engine, struct store_batch *batch, 
     struct buf runs = {0}; /* a copy: the lists may move */
     uint64_t total = list ? list->spans.total : 0;
     if (list) buf_put_raw(&runs, list->spans.list, list->spans.count * sizeof(struct span));
-    if (runs.failed) engine_fail(engine, 5, "out of memory for the list of objects owed to an agency");
+    if (runs.failed) engine_fail(engine, "out of memory for the list of objects owed to an agency");
     size_t count = runs.size / sizeof(struct span);
     for (size_t at = 0; at < count; at += ROW_RUNS_MAX)
         owed_add(engine, batch, agency_id, OWED_NAMED, none, (const struct span *)(const void *)runs.data + at,

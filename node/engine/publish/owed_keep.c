@@ -24,7 +24,7 @@ static void notes_take(struct engine *engine, struct store_batch *batch, struct 
     bool set = memcmp(agency_id, OWED_EVERYBODY, AGENCY_ID_BYTES) == 0;
     struct bytes word = set ? bytes_of(NULL, 0) : bytes_of_buf(&publication->withheld);
     if (runs.failed)
-        engine_fail(engine, 5, "out of memory for the list of objects owed to an agency");
+        engine_fail(engine, "out of memory for the list of objects owed to an agency");
     else
         owed_add(engine, batch, agency_id, !set && publication->named ? OWED_NAMED : 0, word,
                  (const struct span *)(void *)runs.data, runs.size / sizeof(struct span));

@@ -97,7 +97,7 @@ static bool part_begin(struct engine *engine, unsigned flags, struct bytes word)
     buf_put_raw(&publication->agencies, sending->agency_id, AGENCY_ID_BYTES);
     buf_put(&publication->withheld, word);
     if (publication->agencies.failed || publication->withheld.failed)
-        engine_fail(engine, 5, "out of memory for the list of objects owed to an agency");
+        engine_fail(engine, "out of memory for the list of objects owed to an agency");
     sending->last = publisher_of(engine)->count > 0 ? publisher_of(engine)->head : publisher_of(engine)->durable;
     sending->taken = 0;
     sending->flushing = false;

@@ -53,7 +53,7 @@ enum err acknowledge_ask(struct engine *engine, struct client *client, const str
         return server_refuse(client, ERR_RANGE, "this position is beyond the newest object or withdrawal");
     struct store_batch *batch = store_batch_new(engine->store);
     if (!batch) {
-        engine_fail(engine, 5, "out of memory for a position");
+        engine_fail(engine, "out of memory for a position");
         return OK;
     }
     acknowledge_move(engine, subscription, taken->at);

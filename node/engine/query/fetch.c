@@ -88,7 +88,7 @@ static void record_put(struct engine *engine, struct client *client, const uint8
     page_record_write(&take->out, &record);
     take->count++;
     take->bytes += record.encoded.size;
-    if (take->out.failed) engine_fail(engine, 5, "out of memory for an answer");
+    if (take->out.failed) engine_fail(engine, "out of memory for an answer");
 }
 
 static bool full(const struct fetch_state *take) {
@@ -112,7 +112,7 @@ static void tombstone_put(struct engine *engine, struct client *client, const st
     item.text = bytes_of_buf(&text);
     const enum err err = text.failed ? ERR_MEMORY : item_encode(&encoded, &item);
     if (err != OK)
-        engine_fail(engine, 5, "the withdrawal of %s (row %" PRIu64 ") cannot be sent: %s", row->id, row->number, err_text(err));
+        engine_fail(engine, "the withdrawal of %s (row %" PRIu64 ") cannot be sent: %s", row->id, row->number, err_text(err));
     else
         record_put(engine, client, row->author,
                    (struct page_record){.cursor = row->cursor,
@@ -300,7 +300,7 @@ static bool terms_stand(struct engine *engine, struct fetch_state *take) {
     if (err == OK)
         withdraw_commit(engine, batch);
     else
-        engine_fail(engine, 5, "out of memory for the terms of a consumer");
+        engine_fail(engine, "out of memory for the terms of a consumer");
     return false;
 }
 
@@ -319,7 +319,7 @@ static bool reaches(const struct engine *engine, const struct fetch_state *take)
 static void place_keep(struct engine *engine, const struct subscription *subscription) {
     struct store_batch *batch = store_batch_new(engine->store);
     if (!batch) {
-        engine_fail(engine, 5, "out of memory for a position");
+        engine_fail(engine, "out of memory for a position");
         return;
     }
     subscription_put(batch, subscription);

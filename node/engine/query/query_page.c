@@ -150,7 +150,7 @@ static void tombstone_put(struct engine *engine, struct client *client, const st
     item.text = bytes_of_buf(&text);
     const enum err err = text.failed ? ERR_MEMORY : item_encode(&encoded, &item);
     if (err != OK)
-        engine_fail(engine, 5, "the withdrawal of %s (row %" PRIu64 ") cannot be sent: %s", row->id, row->number, err_text(err));
+        engine_fail(engine, "the withdrawal of %s (row %" PRIu64 ") cannot be sent: %s", row->id, row->number, err_text(err));
     const struct page_record record = {.cursor = row->number,
                                        .added_us = row->time_ms * 1000,
                                        .tlp = row->tlp,

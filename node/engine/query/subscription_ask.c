@@ -61,7 +61,7 @@ static void commit(struct engine *engine, struct store_batch *batch, enum err er
     if (err == OK && batch)
         store_commit(engine->store, batch, 0);
     else
-        engine_fail(engine, 5, "out of memory for a subscription");
+        engine_fail(engine, "out of memory for a subscription");
 }
 
 /* Handles an earlier subscription with the same name. Its consumers may hold objects that the new subscription does not show, and

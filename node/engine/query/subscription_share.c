@@ -38,7 +38,7 @@ static void place_write(struct engine *engine, const struct subscription *subscr
     if (err == OK && all) err = subscription_put_all(batch, subscription);
     if (err == OK && !all) subscription_put(batch, subscription);
     if (batch) store_commit(engine->store, batch, 0);
-    if (err != OK) engine_fail(engine, 5, "out of memory for a subscription");
+    if (err != OK) engine_fail(engine, "out of memory for a subscription");
 }
 
 /* The consumer received its objects from another node, so no position of this node is valid. */

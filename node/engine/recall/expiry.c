@@ -26,7 +26,7 @@ static void own_recall(struct engine *engine, const struct page_head *head, uint
     task->cause = RECALL_BY_EXPIRY;
     task->active = true;
     enum err err = recall_task_add(engine, task, head->cursor + index);
-    if (err == ERR_MEMORY) engine_fail(engine, 5, "out of memory while objects expire");
+    if (err == ERR_MEMORY) engine_fail(engine, "out of memory while objects expire");
 }
 
 /* Older versions of an expired object expire too: they must not become visible again. */

@@ -186,7 +186,7 @@ void holds_keep(struct engine *engine, struct store_batch *batch, const struct r
         uint8_t gone[9] = {(uint8_t)cause}, number[8];
         memcpy(&leaving, keeping->data + at, sizeof leaving);
         enum err err = copy_keep(engine, batch, leaving.number, leaving.cursor);
-        if (err != OK) engine_fail(engine, 5, "evidence cannot be kept: %s", err_text(err));
+        if (err != OK) engine_fail(engine, "evidence cannot be kept: %s", err_text(err));
         put_be64(gone + 1, engine_wall_ms(engine));
         put_be64(number, leaving.number);
         copy_name(name, META_HOLD_REMOVAL, leaving.number, leaving.cursor);
@@ -195,7 +195,7 @@ void holds_keep(struct engine *engine, struct store_batch *batch, const struct r
         snprintf(name + strlen(name), sizeof name - strlen(name), "%04x", (unsigned)leaving.index);
         store_batch_meta(batch, name, bytes_of(number, sizeof number));
     }
-    if (keeping->failed) engine_fail(engine, 5, "out of memory for evidence");
+    if (keeping->failed) engine_fail(engine, "out of memory for evidence");
 }
 
 /* --- recalled blocks: the state that is reported to their authors --- */

@@ -93,7 +93,7 @@ static void waiting_put(struct engine *engine, struct store_batch *batch, const 
     buf_put(&value, text);
     buf_put_u64(&value, seq);
     if (value.failed)
-        engine_fail(engine, 5, "out of memory for a recall");
+        engine_fail(engine, "out of memory for a recall");
     else
         store_batch_meta(batch, name, bytes_of_buf(&value));
     buf_free(&value);
@@ -179,7 +179,7 @@ static void wait_for(struct engine *engine, const uint8_t *node_id, uint64_t blo
     struct buf *blocks = &recalls_of(engine)->lost_blocks;
     buf_put_raw(blocks, node_id, NODE_ID_BYTES);
     buf_put_u64(blocks, block);
-    if (blocks->failed) engine_fail(engine, 5, "out of memory for a recall");
+    if (blocks->failed) engine_fail(engine, "out of memory for a recall");
 }
 
 void lost_recall_came(struct engine *engine, const struct page_head *head) {

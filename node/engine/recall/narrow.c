@@ -75,7 +75,7 @@ void narrow_note(struct engine *engine, const struct publication *publication, c
         if ((flags & CONTROL_ITEM_CONVERTED) && restated_same(held.text, item->text, true)) continue;
         if (block_left_out(engine, publication, head.seq)) buf_put_u64(out, cursors[i]);
     }
-    if (out->failed) engine_fail(engine, 5, "out of memory for a publication");
+    if (out->failed) engine_fail(engine, "out of memory for a publication");
 }
 
 /* --- recalling them --- */
@@ -150,7 +150,7 @@ static bool task_begin(void *context, const char *key, struct bytes value) {
         task->objects += err == OK;
         if (err == OK) bar(engine, &noted, get_be64(value.data + at));
         if (err == OK) copies_add(engine, task, get_be64(value.data + at));
-        if (err == ERR_MEMORY) engine_fail(engine, 5, "out of memory for a recall");
+        if (err == ERR_MEMORY) engine_fail(engine, "out of memory for a recall");
     }
     returning_keep(engine, &noted);
     narrowing->block = block;

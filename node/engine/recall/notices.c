@@ -51,7 +51,7 @@ static void keep(struct engine *engine, struct store_batch *batch, const struct 
     struct object_notice held;
     const size_t at = find(engine, notice->id, &held);
     if (records_keep(notices(engine), batch, at, object_notice_schema(), notice, &cause) == ERR_MEMORY)
-        engine_fail(engine, 5, "out of memory for the notice of a recall");
+        engine_fail(engine, "out of memory for the notice of a recall");
 }
 
 void notices_take(struct engine *engine, struct store_batch *batch, const struct page_head *head,

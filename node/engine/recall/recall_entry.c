@@ -20,7 +20,7 @@ static struct recall_waiting *waiting_new(struct engine *engine) {
     struct recalls *recalls = recalls_of(engine);
     struct recall_waiting *grown = array_room(recalls->waiting, recalls->count, &recalls->capacity, sizeof *grown);
     if (!grown) {
-        engine_fail(engine, 5, "out of memory for a recall");
+        engine_fail(engine, "out of memory for a recall");
         return NULL;
     }
     recalls->waiting = grown;
@@ -259,7 +259,7 @@ static void alias_put(struct engine *engine, struct store_batch *batch, const ui
     buf_put_u64(&value, place->holder);
     for (uint32_t i = 0; i < items; i++)
         if (!recall_marked(gone, i) && recall_place_of(place, i, &held)) buf_put_u16(&value, (uint16_t)held);
-    if (value.failed) engine_fail(engine, 5, "out of memory for a recall");
+    if (value.failed) engine_fail(engine, "out of memory for a recall");
     recall_meta_name(name, META_ALIAS, node_id, seq);
     store_batch_meta(batch, name, bytes_of_buf(&value));
     buf_free(&value);

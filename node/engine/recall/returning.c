@@ -72,8 +72,7 @@ static void keep(struct engine *engine, struct store_batch *batch, const struct 
     put_be64(value + 8, row->said);
     snprintf(key, sizeof key, META_RECALLED_VERSION "%016llx", (unsigned long long)row->mark);
     store_batch_meta(batch, key, bytes_of(value, row->barred ? sizeof value : 0));
-    if (row_put(&recalls_of(engine)->returning, row) != OK)
-        engine_fail(engine, 5, "out of memory for the list of recalled objects");
+    if (row_put(&recalls_of(engine)->returning, row) != OK) engine_fail(engine, "out of memory for the list of recalled objects");
 }
 
 void returning_note(const struct engine *engine, struct buf *items, const struct item *item) {
@@ -85,7 +84,7 @@ void returning_note(const struct engine *engine, struct buf *items, const struct
 void returning_bar(struct engine *engine, struct store_batch *batch, const struct buf *items) {
     const struct returning *returning = &recalls_of(engine)->returning;
     struct cursor walk = cursor_of(bytes_of_buf(items));
-    if (items->failed) engine_fail(engine, 5, "out of memory for the list of recalled objects");
+    if (items->failed) engine_fail(engine, "out of memory for the list of recalled objects");
     while (walk.left > 0) {
         struct returning_row row = {.mark = cursor_u64(&walk), .barred = true};
         row.modified_ms = cursor_u64(&walk);
@@ -102,7 +101,7 @@ void returning_keep(struct engine *engine, struct buf *items) {
         returning_bar(engine, batch, items);
         store_commit(engine->store, batch, 0);
     } else {
-        engine_fail(engine, 5, "out of memory for the list of recalled objects");
+        engine_fail(engine, "out of memory for the list of recalled objects");
     }
     buf_free(items);
 }
@@ -122,7 +121,7 @@ void returning_lift(struct engine *engine, struct bytes id) {
     if (returning->count == 0 || !place_of(returning, row.mark)->barred) return;
     struct store_batch *batch = store_batch_new(engine->store);
     if (!batch) {
-        engine_fail(engine, 5, "out of memory for the list of recalled objects");
+        engine_fail(engine, "out of memory for the list of recalled objects");
         return;
     }
     keep(engine, batch, &row);
@@ -140,7 +139,7 @@ static bool row_load(void *context, const char *key, struct bytes value) {
         row.said = get_be64(value.data + 8);
     }
     if (row.mark != 0 && row_put(&recalls_of(engine)->returning, &row) != OK)
-        engine_fail(engine, 5, "out of memory for the list of recalled objects");
+        engine_fail(engine, "out of memory for the list of recalled objects");
     return !engine->stopping;
 }
 

@@ -192,7 +192,7 @@ static void cut_go_on(struct engine *engine) {
         key_of(key, cut->since_ms > 0 ? META_SUSPENDED_CUT : META_REVOKED_CUT, cut->node_id);
         meta_numbers_put(batch, key, (uint64_t[]){cut->after, cut->since_ms}, cut->since_ms > 0 ? 2 : 1);
         if (cut_keep(node_cuts_of(engine), cut->node_id, cut->after, cut->since_ms) != OK)
-            engine_fail(engine, 5, "out of memory for a revocation");
+            engine_fail(engine, "out of memory for a revocation");
         cut->active = false;
     }
     if (store_batch_bytes(batch) > 0 || tombstones_of(engine)->next > tombstones_of(engine)->last + 1)

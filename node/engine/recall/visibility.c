@@ -222,7 +222,7 @@ void visibility_await(struct engine *engine, struct store_batch *batch, const ui
     if (awaited->size == (size_t)AWAITED_MAX * HASH_BYTES || awaited_at(awaited, id) != SIZE_MAX) return;
     buf_put_raw(awaited, id, HASH_BYTES);
     if (awaited->failed)
-        engine_fail(engine, 5, "out of memory for the list of awaited agencies and groups");
+        engine_fail(engine, "out of memory for the list of awaited agencies and groups");
     else
         store_batch_meta(batch, META_AWAITED, bytes_of_buf(awaited));
 }
@@ -323,7 +323,7 @@ static bool told_read(struct engine *engine) {
     if (gone->terms_read) return true;
     enum err err = store_meta(engine->store, META_VISIBILITY, &gone->terms);
     gone->terms_read = err == OK || err == ERR_NOT_FOUND;
-    if (!gone->terms_read) engine_fail(engine, 5, "the stored visibility settings cannot be read: %s", err_text(err));
+    if (!gone->terms_read) engine_fail(engine, "the stored visibility settings cannot be read: %s", err_text(err));
     return gone->terms_read;
 }
 

@@ -52,7 +52,7 @@ static void page_change(struct change *change, const struct page *page) {
     enum err err = change->copy.failed || change->plain.failed
                        ? ERR_MEMORY
                        : store_batch_page_change(change->batch, &page->head, plain, removed);
-    if (err != OK) engine_fail(change->engine, 5, "a page cannot be changed: %s", err_text(err));
+    if (err != OK) engine_fail(change->engine, "a page cannot be changed: %s", err_text(err));
     change->removed += removed;
 }
 
@@ -158,7 +158,7 @@ void withdraw_payload(struct engine *engine, struct store_batch *batch, const ui
     event.dropped.bytes = store_payload_bytes(engine->store, node_id, seq);
     store_batch_payload_erase(batch, node_id, seq);
     if (own || recall_reads(engine, node_id, seq) == OURS_YES) blocks_read_change(engine, batch, -1);
-    if (!own && engine_step(engine, &event) != OK) engine_fail(engine, 5, "out of memory");
+    if (!own && engine_step(engine, &event) != OK) engine_fail(engine, "out of memory");
 }
 
 /* Converts the marked items that `recall` did not recall to indexes in the replacement. */
@@ -180,7 +180,7 @@ void withdraw_bar(struct engine *engine, struct store_batch *batch, const uint8_
         event.recall.node_id = node_id;
         event.recall.block = block;
         event.recall.by = block + 1;
-        if (!recalled && engine_step(engine, &event) != OK) engine_fail(engine, 5, "out of memory");
+        if (!recalled && engine_step(engine, &event) != OK) engine_fail(engine, "out of memory");
         if (!recalled) {
             uint64_t now_ms = engine_wall_ms(engine);
             row = (struct recall_row){.state = RECALL_WITHDRAWN, .by = block + 1, .noted_ms = now_ms, .withdrawn_ms = now_ms};
@@ -289,7 +289,7 @@ static void withdraw(struct engine *engine, struct recall_waiting *waiting) {
     engine_must_step(engine, &event);
     struct store_batch *batch = store_batch_new(engine->store);
     if (!batch) {
-        engine_fail(engine, 5, "out of memory for a recall");
+        engine_fail(engine, "out of memory for a recall");
         return;
     }
     withdraw_payload(engine, batch, copy.node_id, copy.block);
@@ -473,7 +473,7 @@ static void trace(struct engine *engine, struct recall_waiting *waiting) {
     if (!found || recall_row_get(engine, waiting->node_id, waiting->block, &row) != OK || row.recall.replacement == 0) return;
     struct store_batch *batch = store_batch_new(engine->store);
     if (!batch) {
-        engine_fail(engine, 5, "out of memory for a recall");
+        engine_fail(engine, "out of memory for a recall");
         return;
     }
     recall_alias_ahead(engine, batch, waiting->node_id, &place, &row.recall);

@@ -6,14 +6,14 @@
 
 /* The engine's messages to its operator. */
 
-void engine_fail(struct engine *engine, int exit_code, const char *format, ...) {
+void engine_fail(struct engine *engine, const char *format, ...) {
     char text[512];
     va_list arguments;
     if (engine->stopping) return; /* only the first reason is reported */
     va_start(arguments, format);
     vsnprintf(text, sizeof text, format, arguments);
     va_end(arguments);
-    engine->exit_code = proc_child_fatal(&engine->child, exit_code, "%s", text);
+    engine->exit_code = proc_child_fatal(&engine->child, PROC_EXIT_INTERNAL, "%s", text);
     engine->stopping = true;
 }
 

@@ -153,7 +153,8 @@ static inline uint64_t last_cursor(const struct engine *engine) {
 }
 
 /* notice.c */
-void engine_fail(struct engine *engine, int exit_code, const char *format, ...) __attribute__((format(printf, 3, 4)));
+/* Ends the node with PROC_EXIT_INTERNAL after this round. The caller still returns normally. */
+void engine_fail(struct engine *engine, const char *format, ...) __attribute__((format(printf, 2, 3)));
 /* Writes to the log and to the notice list that status shows. A repeated message is limited to a few times a minute. */
 void engine_notice(struct engine *engine, const char *format, ...) __attribute__((format(printf, 2, 3)));
 /* Like engine_notice, with an event id; `fields` may be null. */

@@ -15,13 +15,13 @@ enum err engine_step(struct engine *engine, struct event *event) {
 }
 
 void engine_must_step(struct engine *engine, struct event *event) {
-    if (engine_step(engine, event) != OK) engine_fail(engine, 5, "out of memory in the gossip core");
+    if (engine_step(engine, event) != OK) engine_fail(engine, "out of memory in the gossip core");
 }
 
 void engine_follow_up(struct engine *engine, const struct follow_up *follow_up) {
     struct follow_up *grown = array_room(engine->follow_ups, engine->follow_up_count, &engine->follow_up_capacity, sizeof *grown);
     if (!grown) {
-        engine_fail(engine, 5, "out of memory");
+        engine_fail(engine, "out of memory");
         return;
     }
     engine->follow_ups = grown;
@@ -49,7 +49,7 @@ void engine_sign(struct engine *engine, uint64_t tag, const struct sign_subject 
     if (schema_write(&body, key_sign_schema(), subject) == OK)
         engine_to_key(engine, FRAME_KEY_SIGN, tag, bytes_of_buf(&body));
     else
-        engine_fail(engine, 5, "out of memory for a signature");
+        engine_fail(engine, "out of memory for a signature");
     buf_free(&body);
 }
 

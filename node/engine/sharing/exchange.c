@@ -41,7 +41,7 @@ void exchange_free(struct engine *engine) {
 void exchange_kept(struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES], enum err err) {
     if (err == OK) return;
     if (err != ERR_FULL) {
-        engine_fail(engine, 5, "out of memory for another agency's statement");
+        engine_fail(engine, "out of memory for another agency's statement");
         return;
     }
     exchanges_of(engine)->full++;

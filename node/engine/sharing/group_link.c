@@ -73,7 +73,7 @@ void group_link_take(struct engine *engine, struct store_batch *batch, const str
     if (!known || link.at_ms <= known->linked_ms) return;
     if (!group_admin(known, seen->agency_id)) return;
     link_set(known, &link);
-    if (group_keep(batch, known) != OK) engine_fail(engine, 5, "out of memory for a group");
+    if (group_keep(batch, known) != OK) engine_fail(engine, "out of memory for a group");
 }
 
 /* An operation that continues after its agreement is over has no basis. */

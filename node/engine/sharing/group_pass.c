@@ -111,7 +111,7 @@ static void walk(struct passing *passing) {
     }
     if (known->pass_cursor == before) return;
     enum err kept = group_keep(passing->batch, known);
-    if (kept != OK) engine_fail(engine, 5, "a group cannot be stored: %s", err_text(kept));
+    if (kept != OK) engine_fail(engine, "a group cannot be stored: %s", err_text(kept));
     store_commit(engine->store, passing->batch, 0);
     passing->batch = NULL;
 }

@@ -79,7 +79,7 @@ static void page_purge(struct engine *engine, struct store_batch *batch, struct 
     uint32_t index = page->head.item_first, count = page->head.item_count;
     for (uint32_t i = 0; i < count; i++)
         if (recall_marked(marked, index + i) && recall_task_add(engine, &group_errands_of(engine)->purge, first + i) == ERR_MEMORY)
-            engine_fail(engine, 5, "out of memory while a group is taken back");
+            engine_fail(engine, "out of memory while a group is taken back");
 }
 
 /* True when all pages have been visited. */
@@ -146,7 +146,7 @@ static void late(struct engine *engine, struct store_batch *batch, struct group_
         known->purge_from = cursor;
     else if (known->purge_late == 0)
         known->purge_late = cursor;
-    if (group_keep(batch, known) != OK) engine_fail(engine, 5, "out of memory for a group");
+    if (group_keep(batch, known) != OK) engine_fail(engine, "out of memory for a group");
 }
 
 void groups_arrived(struct engine *engine, struct store_batch *batch, const struct arrived *object) {

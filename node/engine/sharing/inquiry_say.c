@@ -221,7 +221,7 @@ static void words_find(struct engine *engine, const uint8_t *id) {
         if (store_find_id_all(engine->store, bytes_of_text(name), &cursors, &count) != OK) count = 0;
         for (size_t i = 0; i < count; i++)
             if (recall_task_add(engine, &exchanges_of(engine)->words, cursors[i]) == ERR_MEMORY)
-                engine_fail(engine, 5, "out of memory for a recall");
+                engine_fail(engine, "out of memory for a recall");
         free(cursors);
     }
 }

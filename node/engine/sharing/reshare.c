@@ -170,7 +170,7 @@ static bool tombstone_begin(struct engine *engine) {
         if (!share_row_read(&row, records_at(records, i)) || !row.gone) continue;
         enum err err = carrier_add(engine, &exchanges->withdrawn, &row);
         buf_put_u64(&exchanges->withdrawn_rows, records->rows[i].number);
-        if (err == ERR_MEMORY || exchanges->withdrawn_rows.failed) engine_fail(engine, 5, "out of memory for a recall");
+        if (err == ERR_MEMORY || exchanges->withdrawn_rows.failed) engine_fail(engine, "out of memory for a recall");
     }
     if (exchanges->withdrawn_rows.size == 0) return false;
     exchanges->withdrawn.cause = RECALL_BY_AUTHOR;

@@ -99,7 +99,7 @@ static bool rows_tell(struct engine *engine, struct store_batch *batch) {
         row.tell = false;
         if (err == OK) err = topic_keep(engine, batch, &topic_sightings, i, row.agency_id, &row);
         if (err != OK) {
-            engine_fail(engine, 5, "a sighting cannot be forwarded: %s", err_text(err));
+            engine_fail(engine, "a sighting cannot be forwarded: %s", err_text(err));
             return false;
         }
     }

@@ -130,7 +130,7 @@ static void keep(struct engine *engine) {
     for (size_t i = 0; i < records->count; i++) foreign_record_write(&list, &records->list[i]);
     const struct foreign_kept kept = {records->accounted, {(uint32_t)records->count, bytes_of_buf(&list)}};
     if (!batch || list.failed || foreign_kept_write(&value, &kept) != OK) {
-        engine_fail(engine, 5, "out of memory");
+        engine_fail(engine, "out of memory");
         store_batch_free(batch);
     } else {
         store_batch_meta(batch, META_OWN_RECORDS, bytes_of_buf(&value));

@@ -110,7 +110,7 @@ enum err own_chain_take(struct engine *engine, struct bytes chain, struct bytes 
     event.trust.chain = chain;
     event.trust.prekeys = prekeys;
     err = engine_step(engine, &event);
-    if (err == ERR_MEMORY) engine_fail(engine, 5, "out of memory in the gossip core");
+    if (err == ERR_MEMORY) engine_fail(engine, "out of memory in the gossip core");
     /* ERR_CHAIN: another chain takes precedence. */
     if (err == OK && !agency_contains(gossip_agency_chain(engine->gossip, 0), chain)) err = ERR_CHAIN;
     if (err != OK) return err;

@@ -140,22 +140,23 @@ static bool settings_take(struct web *web) {
 static int start(struct web *web, char why[static 256]) {
     const char *what = "libsodium";
     snprintf(why, 256, "its settings are not understood");
-    if (!settings_take(web)) return 5;
+    if (!settings_take(web)) return PROC_EXIT_INTERNAL;
     log_open("web", web->settings.log_level);
-    if (selftest_run(&what) != OK) return snprintf(why, 256, "the cryptographic self-test '%s' failed", what), 5;
+    if (selftest_run(&what) != OK) return snprintf(why, 256, "the cryptographic self-test '%s' failed", what), PROC_EXIT_INTERNAL;
     pthread_rwlock_init(&web->tokens_lock, NULL);
     pthread_mutex_init(&web->clients_lock, NULL);
     web->started_ms = clock_monotonic_ms();
-    if (!listeners_open(web, why)) return 3;
+    if (!listeners_open(web, why)) return PROC_EXIT_REFUSED;
     snprintf(why, 256, "the engine does not answer at the control socket");
-    if (link_pool_open(&web->links, &web->child) != OK) return 5;
-    if (web->metrics_listener >= 0 && web_figures_open(web) != OK) return 5;
+    if (link_pool_open(&web->links, &web->child) != OK) return PROC_EXIT_INTERNAL;
+    if (web->metrics_listener >= 0 && web_figures_open(web) != OK) return PROC_EXIT_INTERNAL;
     suffixes_open();
-    if (sandbox_enter(ROLE_WEB, NULL, why) != OK) return 5;
-    if (!serves(web)) return web_health_start(web, why) ? 0 : 3;
-    if (!watch_begin(web)) return 5;
-    if (web_publisher_start(web) != OK || web_feeds_start(web) != OK) return snprintf(why, 256, "out of memory"), 5;
-    return web_http_start(web, why) && web_health_start(web, why) ? 0 : 3;
+    if (sandbox_enter(ROLE_WEB, NULL, why) != OK) return PROC_EXIT_INTERNAL;
+    if (!serves(web)) return web_health_start(web, why) ? 0 : PROC_EXIT_REFUSED;
+    if (!watch_begin(web)) return PROC_EXIT_INTERNAL;
+    if (web_publisher_start(web) != OK || web_feeds_start(web) != OK)
+        return snprintf(why, 256, "out of memory"), PROC_EXIT_INTERNAL;
+    return web_http_start(web, why) && web_health_start(web, why) ? 0 : PROC_EXIT_REFUSED;
 }
 
 static bool parent_read(struct web *web) {
@@ -182,7 +183,7 @@ static int loop(struct web *web) {
         }
         if (fds[0].revents != 0 && !parent_read(web)) return 0;
         if (fds[1].revents != 0) link_pool_hear(&web->links, watch_take, web);
-        if (atomic_load(&web->links.broken)) return 1;
+        if (atomic_load(&web->links.broken)) return PROC_EXIT_FAILED;
     }
 }
 
@@ -205,12 +206,12 @@ static void end(struct web *web) {
 int web_main(int parent_fd) {
     struct web *web = calloc(1, sizeof *web);
     char why[256] = "";
-    if (!web) return 5;
+    if (!web) return PROC_EXIT_INTERNAL;
     link_pool_init(&web->links, WEB_ENGINE_MS, LOG_WEB_LOST);
     web->listener = web->metrics_listener = -1;
     if (proc_child_start(&web->child, ROLE_WEB, parent_fd) != OK) {
         free(web);
-        return 1;
+        return PROC_EXIT_FAILED;
     }
     int code = start(web, why);
     if (code != 0)
