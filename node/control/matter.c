@@ -18,6 +18,13 @@ enum matter_kind matter_kind_of(struct bytes word) {
     return MATTER_NONE;
 }
 
+uint64_t matter_count(const struct matter_visitor *visitor, struct matter *matter, struct secrecy source, uint64_t count) {
+    if (source.tlp == TLP_NONE) source = secrecy_unknown();
+    if (count == 0 || !matter_sees(visitor, source)) return 0;
+    secrecy_join(&matter->source, source);
+    return count;
+}
+
 /* --- texts --- */
 
 static void text_put(char *out, size_t size, const char *format, va_list arguments) __attribute__((format(printf, 3, 0)));

@@ -5,7 +5,7 @@
 #define NODE_MATTER_H
 
 #include "crypto/agency.h"
-#include "gossip/records/label.h"
+#include "node/control/secrecy.h"
 
 #define MATTER_ID_BYTES      48
 #define MATTER_CAUSE_BYTES   360
@@ -40,8 +40,7 @@ struct matter {
     enum matter_kind kind;
     char id[MATTER_ID_BYTES];           /* "request-17": stable while the matter is open, also across restarts */
     uint8_t agency_id[AGENCY_ID_BYTES]; /* the partner concerned; zeros: none */
-    uint8_t group_id[HASH_BYTES];       /* shown only to users who may see this group's objects; zeros: no group */
-    enum tlp tlp;                       /* shown only to users who may see this label */
+    struct secrecy source;              /* of what it tells about: secrecy_of_agency(), or that of the object or message */
     bool urgent;                        /* comes before other matters, whatever its deadline */
     bool once;                          /* a past event that does not end by itself: acknowledging settles it */
     uint64_t since_ms, deadline_ms;     /* wall clock; 0: start unknown, or no deadline */
@@ -54,7 +53,16 @@ struct matter_visitor {
     void (*visit)(void *context, const struct matter *matter);
     void *context;
     uint64_t now_ms;
+    /* May the reader see this source? Null: it sees everything. */
+    bool (*sees)(void *context, const struct secrecy *source);
 };
+
+static inline bool matter_sees(const struct matter_visitor *visitor, struct secrecy source) {
+    return !visitor->sees || visitor->sees(visitor->context, &source);
+}
+/* For a matter that counts things: returns `count` and joins their source to the matter's, or returns 0 if the reader may not see
+   them. So the count is the same as if the hidden things did not exist. */
+uint64_t matter_count(const struct matter_visitor *visitor, struct matter *matter, struct secrecy source, uint64_t count);
 
 /* These functions fill in the texts. A text that does not fit is truncated at a character boundary. */
 void matter_id(struct matter *matter, enum matter_kind kind, const char *format, ...) __attribute__((format(printf, 3, 4)));

@@ -88,6 +88,7 @@
 #define META_RECALL_MEANT      "meant/"                   /* NODE/BLOCK: its author has confirmed a future-dated recall */
 #define META_RECALL_CARRIER    "recall-now/"              /* BLOCK: the own block that now carries this block's objects */
 #define META_RECALLED          "secret/recalled/"         /* MARK/BLOCK: this agency recalled that object */
+#define META_RECALL_SECRECY    "secret/recall-label/"     /* BLOCK: the label and group of the objects recalled from it */
 #define META_RECEIPT           "receipt/"                 /* BLOCK/NODE: a reader erased, withdrew (/w) or kept (/k) the block */
 #define META_RELAYED_RECEIPT   "third/"                   /* BLOCK/NODE/INDEX: the same from a node that got the object re-shared */
 #define META_RECEIPT_OWED      "secret/third/"            /* NODE/BLOCK: re-shared objects whose authors await a receipt */

@@ -25,7 +25,7 @@ static void end_text(char out[static END_BYTES], uint64_t ends_ms, uint64_t now_
 }
 
 static void web_tell(const struct matter_visitor *visitor, uint64_t ends_ms) {
-    struct matter matter = {.tlp = TLP_AMBER_STRICT, .deadline_ms = ends_ms, .urgent = ends_ms <= visitor->now_ms};
+    struct matter matter = {.source = secrecy_of_agency(), .deadline_ms = ends_ms, .urgent = ends_ms <= visitor->now_ms};
     char end[END_BYTES];
     if (ends_ms == 0 || ends_ms > visitor->now_ms + WEB_WARNING_MS) return;
     end_text(end, ends_ms, visitor->now_ms);
@@ -36,7 +36,7 @@ static void web_tell(const struct matter_visitor *visitor, uint64_t ends_ms) {
 }
 
 static void self_tell(const struct matter_visitor *visitor, uint64_t ends_ms) {
-    struct matter matter = {.tlp = TLP_AMBER_STRICT, .deadline_ms = ends_ms, .urgent = ends_ms <= visitor->now_ms};
+    struct matter matter = {.source = secrecy_of_agency(), .deadline_ms = ends_ms, .urgent = ends_ms <= visitor->now_ms};
     char end[END_BYTES];
     if (ends_ms > visitor->now_ms + OVERDUE_MS) return;
     end_text(end, ends_ms, visitor->now_ms);
@@ -51,7 +51,7 @@ static void self_tell(const struct matter_visitor *visitor, uint64_t ends_ms) {
 }
 
 static void sibling_tell(const struct matter_visitor *visitor, const struct agency_node *node, uint64_t ends_ms) {
-    struct matter matter = {.tlp = TLP_AMBER_STRICT, .deadline_ms = ends_ms};
+    struct matter matter = {.source = secrecy_of_agency(), .deadline_ms = ends_ms};
     char end[END_BYTES], hex[2 * NODE_ID_BYTES + 1];
     if (ends_ms > visitor->now_ms + OVERDUE_MS) return;
     end_text(end, ends_ms, visitor->now_ms);
@@ -72,7 +72,7 @@ static void silence_tell(const struct engine *engine, const struct matter_visito
     char hex[2 * NODE_ID_BYTES + 1], moment[MOMENT_TEXT_BYTES];
     if (!newest || visitor->now_ms < newest->created_ms + SILENT_MS) return;
     if (gossip_log_find(engine->gossip, node->id, &log) && log.linked) return;
-    struct matter matter = {.tlp = TLP_AMBER_STRICT, .since_ms = newest->created_ms + SILENT_MS};
+    struct matter matter = {.source = secrecy_of_agency(), .since_ms = newest->created_ms + SILENT_MS};
     hex_encode(hex, bytes_of(node->id, NODE_ID_BYTES));
     moment_text(moment, newest->created_ms);
     matter_id(&matter, MATTER_PROBLEM, "silent-%.16s", hex);

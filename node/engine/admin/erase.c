@@ -249,7 +249,7 @@ enum err ledger_erase_go_on(struct engine *engine, struct client *client) {
     if (erasing.err == OK) statuses_erase(&erasing);
     if (erasing.err == OK) record(&erasing);
     if (erasing.err == OK) {
-        lost_recall_make(engine, &erasing.lost, RECALL_BY_ERASURE, erasing.asked.reason);
+        lost_recall_make(engine, &erasing.lost, RECALL_BY_ERASURE, erasing.asked.reason, secrecy_unknown());
         returning_bar(engine, erasing.batch, &erasing.noted);
         withdraw_commit(engine, erasing.batch);
         /* Objects that another node of this agency published are withdrawn from partners by that node's own recall. */

@@ -23,7 +23,7 @@ static void tell(const struct matter_visitor *visitor, const struct matter *matt
 
 static void clocks(struct engine *engine, const struct matter_visitor *visitor) {
     const struct clock_check *check = clock_check(engine);
-    struct matter matter = {.tlp = TLP_AMBER_STRICT};
+    struct matter matter = {.source = secrecy_of_agency()};
     char wrong[MATTER_CAUSE_BYTES];
     matter_command(&matter, "comity node clock");
     if (!check->clocks.confirmed && check->clocks.differ > 0) {
@@ -45,7 +45,7 @@ static void clocks(struct engine *engine, const struct matter_visitor *visitor) 
 
 static void problem(const struct matter_visitor *visitor, const char *which, uint64_t count, const char *text,
                     const char *command) {
-    struct matter matter = {.tlp = TLP_AMBER_STRICT};
+    struct matter matter = {.source = secrecy_of_agency()};
     if (count == 0) return;
     matter_id(&matter, MATTER_PROBLEM, "%s", which);
     matter_cause(&matter, "%llu %s", (unsigned long long)count, text);
@@ -56,7 +56,7 @@ static void problem(const struct matter_visitor *visitor, const char *which, uin
 static void splits(const struct engine *engine, const struct matter_visitor *visitor) {
     for (size_t i = 1; i < gossip_agency_count(engine->gossip); i++) {
         const uint8_t *id = gossip_agency(engine->gossip, i)->id;
-        struct matter matter = {.tlp = TLP_AMBER_STRICT, .urgent = true};
+        struct matter matter = {.source = secrecy_of_agency(), .urgent = true};
         char hex[17];
         if (!gossip_agency_split(engine->gossip, i)) continue;
         hex_encode(hex, bytes_of(id, 8));
@@ -74,7 +74,7 @@ static void splits(const struct engine *engine, const struct matter_visitor *vis
 /* Partner nodes whose log has two different entries with the same number. */
 static void forks(const struct engine *engine, const struct matter_visitor *visitor) {
     for (size_t i = 0; i < gossip_log_count(engine->gossip); i++) {
-        struct matter matter = {.tlp = TLP_AMBER_STRICT, .urgent = true};
+        struct matter matter = {.source = secrecy_of_agency(), .urgent = true};
         struct gossip_log_view log;
         char hex[2 * NODE_ID_BYTES + 1];
         gossip_log_view(engine->gossip, i, &log);
@@ -93,7 +93,7 @@ static void forks(const struct engine *engine, const struct matter_visitor *visi
 
 static void disk(const struct engine *engine, const struct matter_visitor *visitor) {
     const struct room *room = &engine->room;
-    struct matter matter = {.tlp = TLP_AMBER_STRICT, .urgent = room->full};
+    struct matter matter = {.source = secrecy_of_agency(), .urgent = room->full};
     if (!room->full && !room->low) return;
     matter_id(&matter, MATTER_PROBLEM, "disk");
     matter_cause(&matter, "only %llu MiB are free on the store's file system: %s", (unsigned long long)(room->free_bytes >> 20),
@@ -123,7 +123,7 @@ void node_matters(struct engine *engine, const struct matter_visitor *visitor) {
 
 /* Objects published before this node was added. */
 static void history(const struct engine *engine, const struct matter_visitor *visitor) {
-    struct matter matter = {.tlp = TLP_AMBER_STRICT, .once = true};
+    struct matter matter = {.source = secrecy_of_agency(), .once = true};
     const uint8_t *holder;
     uint64_t until_ms = history_lacks(engine, &holder);
     char hex[2 * NODE_ID_BYTES + 1], moment[MOMENT_TEXT_BYTES] = "now";
@@ -140,7 +140,7 @@ static void history(const struct engine *engine, const struct matter_visitor *vi
 }
 
 static void away(const struct engine *engine, const struct matter_visitor *visitor, const struct owed_list *list) {
-    struct matter matter = {.tlp = TLP_AMBER_STRICT};
+    struct matter matter = {.source = secrecy_of_agency()};
     const char *why = recipients_unreachable(engine, list->agency_id), *name = engine_agency_name(engine, list->agency_id);
     char hex[17];
     if (!why) return; /* the objects are in transit */
@@ -159,7 +159,7 @@ void delivery_matters(struct engine *engine, const struct matter_visitor *visito
         if (!owed_is_set(&owed->lists[i]) && owed->lists[i].rows > 0) away(engine, visitor, &owed->lists[i]);
     orders_matters(engine, visitor);
     history(engine, visitor);
-    struct matter matter = {.tlp = TLP_AMBER_STRICT};
+    struct matter matter = {.source = secrecy_of_agency()};
     if (engine->counters.blocks_bad == 0) return;
     matter_id(&matter, MATTER_DELIVERY, "unread");
     matter_cause(&matter, "%llu payloads addressed to this node cannot be read", (unsigned long long)engine->counters.blocks_bad);

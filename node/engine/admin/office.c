@@ -12,6 +12,8 @@
 #include "node/engine/ledger/ledger.h"
 #include "node/engine/recall/recalls.h"
 #include "node/store/keys.h"
+#include "node/engine/policy/secrecy_of.h"
+#include "node/engine/recall/recall_secrecy.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -57,6 +59,9 @@ struct recalled_block {
     char reason[400];
 };
 struct recalls_found {
+    struct engine *engine;
+    const struct principal *principal;
+    uint64_t hidden; /* the last block that the principal may not see; 0: none */
     struct recalled_block rows[RECALLS_MAX];
     size_t count;
 };
@@ -74,7 +79,12 @@ static bool recalled_take(void *context, const char *key, struct bytes value) {
     for (size_t i = 0; i < found->count; i++)
         if (found->rows[i].block == recalled.block) return true;
     while (at > 0 && found->rows[at - 1].time_ms < recalled.time_ms) at--;
-    if (at == RECALLS_MAX) return true;
+    if (at == RECALLS_MAX || recalled.block == found->hidden) return true;
+    const struct secrecy source = recall_secrecy(found->engine, recalled.block);
+    if (!secrecy_shown(found->engine, found->principal, &source)) {
+        found->hidden = recalled.block;
+        return true;
+    }
     if (found->count < RECALLS_MAX) found->count++;
     memmove(&found->rows[at + 1], &found->rows[at], (found->count - at - 1) * sizeof recalled);
     found->rows[at] = recalled;
@@ -89,12 +99,12 @@ struct receipts {
 };
 
 static void receipt_put(void *context, uint64_t block, const uint8_t *node_id, const struct receipt *receipt) {
-    static const char *const states[] = {"not reached", "withdrawn", "erased"};
+    static const char *const states[] = {"not reached", "withdrawn", "erased", "kept: court order"};
     struct receipts *receipts = context;
     struct gossip_log_view log;
     bool known = gossip_log_find(receipts->engine->gossip, node_id, &log);
     (void)block;
-    receipts->waiting += receipt->state != RECALL_ERASED;
+    receipts->waiting += receipt->state != RECALL_ERASED && receipt->state != RECALL_KEPT;
     if (receipts->count == RECEIPTS_MAX) return;
     receipts->count++;
     document_map(&receipts->rows, KEY("agency", known ? engine_agency_name(receipts->engine, log.agency_id) : CONTROL_NAMELESS),
@@ -102,8 +112,9 @@ static void receipt_put(void *context, uint64_t block, const uint8_t *node_id, c
                  KEY("withdrawn_ms", receipt->withdrawn_ms));
 }
 
-static void recalls_put(struct engine *engine, struct buf *out) {
+static void recalls_put(struct engine *engine, const struct principal *principal, struct buf *out) {
     struct recalls_found *found = calloc(1, sizeof *found);
+    if (found) *found = (struct recalls_found){.engine = engine, .principal = principal};
     pack_write_str(out, bytes_of_text("recalls"));
     if (found && store_meta_each(engine->store, META_RECALLED, recalled_take, found) != OK) found->count = 0;
     pack_write_array(out, (uint32_t)(found ? found->count : 0));
@@ -125,7 +136,7 @@ enum err office_ask_work(struct engine *engine, struct client *client, const str
     accounts_look(engine, client, "work");
     pack_write_map(&body, 2);
     groups_put(engine, &client->principal, &body);
-    recalls_put(engine, &body);
+    recalls_put(engine, &client->principal, &body);
     return server_document(client, frame->tag, &body);
 }
 

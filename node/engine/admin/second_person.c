@@ -233,13 +233,14 @@ static void erase_words(char out[static REQUEST_ABOUT_BYTES], struct bytes body)
 
 static bool matter_tell(void *context, const char *key, struct bytes value) {
     const struct matter_visitor *visitor = context;
-    struct matter matter = {.tlp = TLP_AMBER_STRICT};
+    struct matter matter = {.source = secrecy_of_agency()};
     struct waiting_act act;
     if (!waiting_act_read(&act, value) || over(&act, visitor->now_ms)) return true;
     if (act.type == FRAME_ASK_ERASE) {
-        matter.tlp = TLP_RED;
+        matter.source = secrecy_unknown(); /* the subject may be in objects of any label */
         erase_words(act.about, act.body);
     }
+    if (act.type == FRAME_ASK_GROUP) matter.source.any_group = true; /* the act names a group */
     matter.since_ms = act.at_ms;
     matter.deadline_ms = act.at_ms + WAITING_MS;
     matter_id(&matter, MATTER_SIGNATURE, "act-%s", key + strlen(META_PENDING_ACT));

@@ -27,7 +27,7 @@ void quarantine_matters(struct engine *engine, const struct matter_visitor *visi
     for (size_t i = 0; i < all->count; i++)
         for (size_t j = 0; j < all->sources[i]->count; j++) {
             const struct quarantine_entry *entry = &all->sources[i]->entries[j];
-            struct matter matter = {.tlp = TLP_AMBER_STRICT, .since_ms = entry->since_ms};
+            struct matter matter = {.source = secrecy_of_agency(), .since_ms = entry->since_ms};
             /* Objects that lack sources wait for another agency and need no decision. */
             if (entry->state != QUARANTINE_WAITS || entry->reason == QUARANTINE_SOURCES) continue;
             memcpy(matter.agency_id, entry->agency_id, AGENCY_ID_BYTES);

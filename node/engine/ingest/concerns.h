@@ -34,7 +34,7 @@ void concerns_withdrawn(struct concerns *concerns, uint64_t cursor);
 /* concerns_tell.c: writes "concerns": [{agency, id, list, seen, seen_last_ms, since_ms, tlp, value}...] for the objects that
    arrived after `from_ms` and that the client may see, newest first; and "concerns_more", the number of further objects. `seen`:
    when this agency's logs showed the value, as text; `seen_last_ms`: the last such day. */
-typedef bool concerns_visible(const void *context, enum tlp tlp, struct bytes group, bool withheld);
-void concerns_put(struct engine *engine, struct buf *out, uint64_t from_ms, concerns_visible *visible, const void *context);
+struct principal;
+void concerns_put(struct engine *engine, struct buf *out, uint64_t from_ms, const struct principal *principal);
 
 #endif

@@ -7,6 +7,7 @@
 #include "node/formats/json/document_put.h"
 #include "node/engine/objects/versions.h"
 #include "node/engine/objects/object.h"
+#include "node/engine/policy/secrecy_of.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -53,23 +54,19 @@ static void seen_add(struct showing *showing, size_t index, const struct retro_s
     showing->rows[at].seen = index + 1;
 }
 
-static void collect(struct showing *showing, uint64_t from_ms, concerns_visible *visible, const void *context) {
-    static const uint8_t none[HASH_BYTES];
-    const struct engine *engine = showing->engine;
+static void collect(struct showing *showing, uint64_t from_ms, const struct principal *principal) {
+    struct engine *engine = showing->engine;
     const struct concerns *concerns = tallies_concerns(engine);
     for (size_t i = 0; i < concerns->count; i++) {
-        const struct tally *tally = &concerns->rows[i].tally;
-        const uint8_t *group = tallies_group(engine, tally->group);
-        bool withheld = tally->withheld || (tally->group != 0 && !group);
-        if (concerns->rows[i].at_ms >= from_ms &&
-            visible(context, (enum tlp)tally->tlp, bytes_of(group, group ? HASH_BYTES : 0), withheld))
+        const struct secrecy source = tallies_secrecy(engine, &concerns->rows[i].tally);
+        if (concerns->rows[i].at_ms >= from_ms && secrecy_shown(engine, principal, &source))
             showing->rows[showing->count++] = (struct shown){concerns->rows[i].at_ms, &concerns->rows[i], 0};
     }
     for (size_t i = 0; retro_of(engine) && i < retro_of(engine)->seen.count; i++) {
         struct retro_seen seen;
         if (!seen_read(&seen, engine, i) || seen.at_ms < from_ms) continue;
-        bool grouped = memcmp(seen.group_id, none, sizeof none) != 0;
-        if (visible(context, seen.tlp, bytes_of(seen.group_id, grouped ? HASH_BYTES : 0), false)) seen_add(showing, i, &seen);
+        const struct secrecy source = retro_secrecy(engine, &seen);
+        if (secrecy_shown(engine, principal, &source)) seen_add(showing, i, &seen);
     }
 }
 
@@ -89,14 +86,14 @@ static void row_put(struct engine *engine, struct buf *out, const struct shown *
                  KEY("value", concern ? bytes_of_text(concern->value) : seen.value));
 }
 
-void concerns_put(struct engine *engine, struct buf *out, uint64_t from_ms, concerns_visible *visible, const void *context) {
+void concerns_put(struct engine *engine, struct buf *out, uint64_t from_ms, const struct principal *principal) {
     struct showing *showing = calloc(1, sizeof *showing);
     struct buf rows = {0};
     uint32_t count = 0;
     size_t at = 0;
     if (showing) {
         showing->engine = engine;
-        collect(showing, from_ms, visible, context);
+        collect(showing, from_ms, principal);
         if (showing->count > 1) qsort(showing->rows, showing->count, sizeof *showing->rows, compare);
     }
     for (; showing && at < showing->count && count < SHOWN_MAX; at++) {

@@ -123,7 +123,7 @@ void lost_epochs_begin(struct engine *engine) {
 /* Partners that are online reply within a day. */
 void lost_epochs_matters(struct engine *engine, const struct matter_visitor *visitor) {
     const struct lost_epochs *lost = &grants_of(engine)->lost;
-    struct matter matter = {.tlp = TLP_AMBER_STRICT, .since_ms = lost->since_ms};
+    struct matter matter = {.source = secrecy_of_agency(), .since_ms = lost->since_ms};
     if (!lost->lacking || visitor->now_ms < lost->since_ms + AGAIN_MS) return;
     matter_id(&matter, MATTER_DELIVERY, "lost");
     matter_cause(&matter, "some objects that this agency's lost node published have not come back: their readers are away, run an "

@@ -79,8 +79,12 @@ const uint8_t *tallies_author(const struct engine *engine, uint16_t author) {
     return author == OTHERS ? NULL : tallies_of(engine)->authors[author];
 }
 
-const uint8_t *tallies_group(const struct engine *engine, uint16_t group) {
-    return group == 0 || group == OTHERS ? NULL : tallies_of(engine)->groups[group - 1];
+struct secrecy tallies_secrecy(const struct engine *engine, const struct tally *tally) {
+    const struct tallies *tallies = tallies_of(engine);
+    struct secrecy secrecy = {.tlp = (enum tlp)tally->tlp, .closed = tally->withheld ? 1u << POLICY_CONSOLE : 0};
+    secrecy.any_group = tally->group > tallies->group_count;
+    if (tally->group > 0 && !secrecy.any_group) memcpy(secrecy.group_id, tallies->groups[tally->group - 1], HASH_BYTES);
+    return secrecy;
 }
 
 const char *tallies_kind(const struct engine *engine, uint8_t kind) {

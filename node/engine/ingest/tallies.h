@@ -9,6 +9,7 @@
 #include "node/store/store.h"
 #include "node/engine/runtime/state.h"
 #include "node/engine/runtime/module.h"
+#include "node/control/secrecy.h"
 
 #define TALLIES_HOURS    336
 #define TALLIES_ROWS_MAX (1u << 18) /* beyond this, further authors are counted as one */
@@ -35,7 +36,7 @@ bool tallies_busy(const struct engine *engine); /* true: work remains that can b
 struct tally {
     uint32_t hour;   /* since 1970; 0: the row is free */
     uint16_t author; /* for tallies_author */
-    uint16_t group;  /* for tallies_group; 0: no group */
+    uint16_t group;  /* for tallies_secrecy; 0: no group */
     uint8_t kind, tlp;
     bool withheld; /* the objects' marks hide them from the console */
     uint32_t count;
@@ -46,7 +47,7 @@ bool tallies_begin(struct engine *engine);
 void tallies_each(struct engine *engine, tally_visit *visit, void *context);
 const struct concerns *tallies_concerns(const struct engine *engine);
 const uint8_t *tallies_author(const struct engine *engine, uint16_t author); /* null: the authors that did not fit */
-const uint8_t *tallies_group(const struct engine *engine, uint16_t group);
+struct secrecy tallies_secrecy(const struct engine *engine, const struct tally *tally);
 const char *tallies_kind(const struct engine *engine, uint8_t kind); /* "domain", "malware" */
 
 MODULE_LATE_STATE(tallies);

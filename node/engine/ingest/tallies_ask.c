@@ -7,6 +7,7 @@
 #include "node/formats/json/document_put.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/ledger/ledger.h"
+#include "node/engine/policy/secrecy_of.h"
 
 #include <stdlib.h>
 
@@ -33,21 +34,9 @@ struct summing {
     uint64_t left_out; /* objects of this period for which no line was free */
 };
 
-/* `withheld`: the object's marks hide it from the console. */
-static bool may_see(const void *context, enum tlp tlp, struct bytes group, bool withheld) {
-    const struct summing *summing = context;
-    const struct principal *principal = summing->principal;
-    const struct policy_exit_limits *limits = &summing->engine->policy.exits[POLICY_CONSOLE];
-    if (principal->role == BY_LOGIN) return true;
-    if (withheld || limits->closed || tlp > limits->label_max) return false;
-    unsigned labels = principal->labels | (group.size > 0 ? principal->group_labels : 0);
-    return (labels >> tlp & 1) != 0 && scope_takes(&principal->scope, group);
-}
-
 static bool visible(const struct summing *summing, const struct tally *tally) {
-    const uint8_t *group = tallies_group(summing->engine, tally->group);
-    bool unknown = tally->group != 0 && !group;
-    return may_see(summing, (enum tlp)tally->tlp, bytes_of(group, group ? HASH_BYTES : 0), tally->withheld || unknown);
+    const struct secrecy source = tallies_secrecy(summing->engine, tally);
+    return secrecy_shown(summing->engine, summing->principal, &source);
 }
 
 static struct line *line_of(struct summing *summing, const struct tally *tally) {
@@ -99,7 +88,7 @@ static void lines_put(const struct summing *summing, struct buf *out) {
 static void document_put(const struct summing *summing, struct buf *out) {
     pack_write_map(out, 14);
     document_put_uint(out, "before", summing->before);
-    concerns_put(summing->engine, out, summing->middle * (uint64_t)HOUR_MS, may_see, summing);
+    concerns_put(summing->engine, out, summing->middle * (uint64_t)HOUR_MS, summing->principal);
     document_keys(out, KEY("counting", tallies_busy(summing->engine)), KEY("hours", summing->hours));
     pack_write_str(out, bytes_of_text("labels"));
     pack_write_map(out, TLP_RED);

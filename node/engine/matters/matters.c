@@ -3,6 +3,7 @@
 #include "node/access/access_files.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/sharing/shared_access.h"
+#include "node/engine/policy/secrecy_of.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -23,15 +24,9 @@ struct collecting {
 
 /* --- visibility --- */
 
-static bool visible(const struct engine *engine, const struct principal *principal, const struct matter *matter) {
-    static const uint8_t none[HASH_BYTES];
-    if (principal->role == BY_LOGIN) return true;
-    enum policy_exit exit = principal->role == BY_HOOK ? POLICY_HOOK : POLICY_CONSOLE;
-    const struct policy_exit_limits *limits = &engine->policy.exits[exit];
-    if ((principal->exits >> exit & 1) == 0 || limits->closed || matter->tlp > limits->label_max) return false;
-    bool grouped = memcmp(matter->group_id, none, HASH_BYTES) != 0;
-    unsigned labels = principal->labels | (grouped ? principal->group_labels : 0);
-    return (labels >> matter->tlp & 1) != 0 && scope_takes(&principal->scope, bytes_of(matter->group_id, grouped ? HASH_BYTES : 0));
+static bool sees(void *context, const struct secrecy *source) {
+    const struct collecting *collecting = context;
+    return secrecy_shown(collecting->engine, collecting->question->principal, source);
 }
 
 /* --- the order --- */
@@ -121,7 +116,8 @@ static void take(void *context, const struct matter *matter) {
     struct matters *out = collecting->out;
     struct matter_row row = {.matter = *matter};
     struct acknowledgement *known = acknowledgements_find(&collecting->acknowledgements, matter->id);
-    if (!visible(collecting->engine, question->principal, matter)) return;
+    if (matter->source.tlp == TLP_NONE) row.matter.source = secrecy_unknown();
+    if (!sees(collecting, &row.matter.source)) return;
     bool done = known || acknowledged_there(collecting->engine, matter, &row.acknowledged);
     if (known) row.acknowledged = *known;
     if (done && matter->once) return;
@@ -139,7 +135,7 @@ static void take(void *context, const struct matter *matter) {
 
 enum err matters_collect(struct engine *engine, const struct matters_question *question, struct matters *out) {
     struct collecting collecting = {.engine = engine, .question = question, .out = out, .now_ms = engine_wall_ms(engine)};
-    const struct matter_visitor visitor = {take, &collecting, collecting.now_ms};
+    const struct matter_visitor visitor = {take, &collecting, collecting.now_ms, sees};
     enum err err = acknowledgements_read(&collecting.acknowledgements, engine->store);
     if (err == OK) modules_matters(engine, &visitor);
     rows_cut(out, question->limit);

@@ -24,7 +24,7 @@ static void row_put(const struct engine *engine, struct buf *out, const struct m
                  KEY("agency", about ? engine_agency_name(engine, matter->agency_id) : ""), KEY("cause", matter->cause),
                  KEY("command", matter->command), KEY("deadline_ms", matter->deadline_ms), KEY("due", row->due),
                  KEY("id", matter->id), KEY("kind", matter_kind_name(matter->kind)), KEY("note", row->acknowledged.note),
-                 KEY("since_ms", matter->since_ms), KEY("tlp", tlp_name(matter->tlp)), KEY("urgent", matter->urgent));
+                 KEY("since_ms", matter->since_ms), KEY("tlp", tlp_name(matter->source.tlp)), KEY("urgent", matter->urgent));
 }
 
 /* --- list --- */
@@ -138,7 +138,7 @@ static void meet(void *context, const struct matter *matter) {
 static void forget(struct engine *engine, struct store_batch *batch, uint64_t now_ms) {
     struct acknowledgements old = {0};
     struct meeting meeting = {.acknowledgements = &old};
-    const struct matter_visitor visitor = {meet, &meeting, now_ms};
+    const struct matter_visitor visitor = {meet, &meeting, now_ms, NULL};
     if (acknowledgements_read(&old, engine->store) == OK && old.count > 0) meeting.met = calloc(old.count, sizeof *meeting.met);
     if (meeting.met) modules_matters(engine, &visitor);
     for (size_t i = 0; meeting.met && i < old.count; i++)

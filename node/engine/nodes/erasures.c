@@ -239,7 +239,7 @@ uint64_t erasures_due_ms(const struct erasures *erasures) { return erasures->due
 void erasures_matters(const struct engine *engine, const struct erasures *erasures, const struct matter_visitor *visitor) {
     const struct agency *own = gossip_agency(engine->gossip, 0);
     for (size_t i = 0; i < own->node_count; i++) {
-        struct matter matter = {.tlp = TLP_AMBER_STRICT, .urgent = true};
+        struct matter matter = {.source = secrecy_of_agency(), .urgent = true};
         unsigned count = 0;
         char hex[9];
         for (size_t k = 0; k < erasures->records.count && !own->nodes[i].revoked; k++) {

@@ -3,7 +3,9 @@
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/ownlog/owed.h"
 #include "node/engine/objects/recall_rows.h"
+#include "node/engine/policy/secrecy_of.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #define HITS_MAX 256
@@ -92,4 +94,22 @@ enum err object_view_newest(struct engine *engine, struct object_view *out, stru
         }
     }
     return best == 0 ? ERR_NOT_FOUND : object_view_at(engine, out, best);
+}
+
+struct secrecy object_secrecy(struct engine *engine, const struct object_view *view) {
+    return secrecy_of_item(engine, &view->item, view->author, view->via && view->facts.permitted ? &view->facts.grant : NULL);
+}
+
+struct secrecy object_secrecy_of_id(struct engine *engine, struct bytes id, const uint8_t author[static AGENCY_ID_BYTES]) {
+    struct object_view view;
+    struct secrecy secrecy = {0};
+    uint64_t *cursors = NULL;
+    size_t count = 0;
+    const enum err err = store_find_id_all(engine->store, id, &cursors, &count);
+    for (size_t i = 0; err == OK && i < count; i++)
+        if (object_view_at(engine, &view, cursors[i]) == OK && bytes_equal(view.item.id, id) &&
+            memcmp(view.author, author, AGENCY_ID_BYTES) == 0)
+            secrecy_join(&secrecy, object_secrecy(engine, &view));
+    free(cursors);
+    return err == OK ? secrecy : secrecy_unknown();
 }

@@ -5,6 +5,7 @@
 
 #include "gossip/statements/share.h"
 #include "node/store/store.h"
+#include "node/control/secrecy.h"
 
 struct engine;
 
@@ -31,6 +32,11 @@ enum err object_view_at(struct engine *engine, struct object_view *out, uint64_t
 /* The newest version of an object by this author (null: any; ERR_EXISTS if there are several authors). A copy that the author
    published to us is preferred to one that was passed on. ERR_NOT_FOUND. */
 enum err object_view_newest(struct engine *engine, struct object_view *out, struct bytes id, const uint8_t *author) MUST_USE;
+
+/* The secrecy of data that is derived from the object. */
+struct secrecy object_secrecy(struct engine *engine, const struct object_view *view);
+/* The same for all stored versions by this author together; zero: there is none. Reads pages. */
+struct secrecy object_secrecy_of_id(struct engine *engine, struct bytes id, const uint8_t author[static AGENCY_ID_BYTES]);
 
 /* Does `other` supersede `view`? Both must be versions of one object by one author. */
 bool object_view_superseded(const struct object_view *view, const struct object_view *other);

@@ -96,8 +96,11 @@ struct retro_seen {
     enum tlp tlp;
     uint64_t cursor, at_ms;
     uint64_t first_day, last_day, days, times;
+    bool unmarked; /* the indicator is known to have no marks, so `tlp` alone decides who sees this row */
 };
 SCHEMA_FOR(retro_seen);
+/* The secrecy of the indicator. Reads pages, unless it is unmarked. */
+struct secrecy retro_secrecy(struct engine *engine, const struct retro_seen *seen);
 
 /* The read position in a log. */
 struct retro_place {

@@ -19,8 +19,10 @@
 #define PAUSE_MS 5    /* pause between two turns */
 #define NOTE_MS  5000 /* interval at which the progress is stored */
 
-SCHEMA(retro_seen, IS(1), STR(object_id), STR(value), FIXED(author), FIXED(group_id), UINT(tlp), UINT(cursor), UINT(at_ms),
-       UINT(first_day), UINT(last_day), UINT(days), UINT(times));
+#define SEEN_FIELDS_BEFORE_UNMARKED 12
+
+SCHEMA_SHORT(retro_seen, SEEN_FIELDS_BEFORE_UNMARKED, NULL, IS(1), STR(object_id), STR(value), FIXED(author), FIXED(group_id),
+             UINT(tlp), UINT(cursor), UINT(at_ms), UINT(first_day), UINT(last_day), UINT(days), UINT(times), BOOL(unmarked));
 
 /* --- one value --- */
 
@@ -111,7 +113,8 @@ static void seen_add(struct looking *looking, const struct object_view *view, st
                               .first_day = sum->first_day,
                               .last_day = sum->last_day,
                               .days = sum->days,
-                              .times = sum->times};
+                              .times = sum->times,
+                              .unmarked = view->item.marks.size == 0};
     memcpy(seen.author, view->author, AGENCY_ID_BYTES);
     if (view->item.marks.size > 0 && marks_decode(&marks, view->item.marks) == OK && marks.group.size == HASH_BYTES)
         memcpy(seen.group_id, marks.group.data, HASH_BYTES);
@@ -227,17 +230,21 @@ void retro_withdrawn(struct engine *engine, struct store_batch *batch, const str
         if (retro->seen.rows[i - 1].mark == mark) records_drop(&retro->seen, batch, i - 1);
 }
 
+struct secrecy retro_secrecy(struct engine *engine, const struct retro_seen *seen) {
+    if (seen->unmarked) return (struct secrecy){.tlp = seen->tlp};
+    return object_secrecy_of_id(engine, seen->object_id, seen->author);
+}
+
 void retro_matters(struct engine *engine, const struct matter_visitor *visitor) {
     const struct retro *retro = retro_of(engine);
     const struct records *rows = retro ? &retro->seen : NULL;
     for (size_t i = 0; rows && i < rows->count; i++) {
         struct retro_seen seen;
         if (schema_read(&seen, retro_seen_schema(), records_at(rows, i)) != OK) continue;
-        struct matter matter = {.tlp = seen.tlp, .once = true, .since_ms = seen.at_ms};
+        struct matter matter = {.source = retro_secrecy(engine, &seen), .once = true, .since_ms = seen.at_ms};
         const struct retro_sum sum = {seen.first_day, seen.last_day, seen.days, seen.times};
         char when[120];
         memcpy(matter.agency_id, seen.author, AGENCY_ID_BYTES);
-        memcpy(matter.group_id, seen.group_id, HASH_BYTES);
         matter_id(&matter, MATTER_SEEN, "%llu", (unsigned long long)rows->rows[i].number);
         retro_sum_text(when, sizeof when, &sum);
         matter_cause(&matter, "%.*s, which %s reports, was seen here %s", (int)seen.value.size, (const char *)seen.value.data,

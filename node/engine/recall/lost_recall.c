@@ -5,6 +5,7 @@
 #include "node/engine/ownlog/announced.h"
 #include "node/engine/recall/recalls.h"
 #include "node/store/keys.h"
+#include "node/engine/recall/recall_secrecy.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -132,7 +133,8 @@ static void object_keep(struct engine *engine, struct store_batch *batch, const 
     store_batch_meta(batch, name, object);
 }
 
-void lost_recall_make(struct engine *engine, struct buf *noted, enum recall_cause cause, struct bytes reason) {
+void lost_recall_make(struct engine *engine, struct buf *noted, enum recall_cause cause, struct bytes reason,
+                      struct secrecy source) {
     struct store_batch *batch = noted->size > 0 ? store_batch_new(engine->store) : NULL;
     struct buf object = {0};
     enum err err = OK;
@@ -145,6 +147,7 @@ void lost_recall_make(struct engine *engine, struct buf *noted, enum recall_caus
             recall_mark(&recall, get_be32(noted->data + end + BLOCK_KEY));
         if (!withdraw_today(engine, first, &recall)) continue;
         err = block_make(engine, batch, first, &recall, cause);
+        recall_secrecy_keep(engine, batch, lost_recall_mark(engine, first, recall.block), source);
         for (size_t i = at; i < end; i += NOTE_BYTES)
             object_keep(engine, batch, noted->data + i, recall.block, bytes_of_buf(&object));
     }

@@ -15,6 +15,7 @@
 #include "gossip/codec/schema.h"
 #include "node/engine/objects/recall_text.h"
 #include "node/engine/ownlog/statement.h"
+#include "node/control/secrecy.h"
 
 #define LOST_RECALL_TYPE "comity-recall-lost"
 
@@ -32,7 +33,8 @@ bool lost_recall_of(const struct engine *engine, const uint8_t node_id[static NO
 /* Adds a lost node's item, which is in this node's pages, to `noted`. */
 void lost_recall_note(struct buf *noted, const struct page_head *head, uint64_t cursor, uint64_t id_mark);
 /* Recalls all items in `noted`, and frees it. */
-void lost_recall_make(struct engine *engine, struct buf *noted, enum recall_cause cause, struct bytes reason);
+void lost_recall_make(struct engine *engine, struct buf *noted, enum recall_cause cause, struct bytes reason,
+                      struct secrecy source);
 /* May this node's pages still contain items that are to be removed? */
 bool lost_recall_waits(const struct engine *engine);
 /* Finds the block with this mark; false: there is none. */

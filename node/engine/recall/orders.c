@@ -211,7 +211,7 @@ void orders_matters(struct engine *engine, const struct matter_visitor *visitor)
     const struct agency *own = gossip_agency(engine->gossip, 0);
     const struct records *records = orders(engine);
     for (size_t i = 0; i < own->node_count; i++) {
-        struct matter matter = {.tlp = TLP_AMBER_STRICT, .urgent = true};
+        struct matter matter = {.source = secrecy_of_agency(), .urgent = true};
         uint64_t count = 0;
         char hex[9];
         if (own->nodes[i].revoked || memcmp(own->nodes[i].id, engine->node_id, NODE_ID_BYTES) == 0) continue;

@@ -13,6 +13,7 @@
 #include "node/engine/ownlog/publisher.h"
 #include "node/engine/recall/narrow.h"
 #include "node/store/keys.h"
+#include "node/engine/policy/secrecy_of.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -71,6 +72,7 @@ static enum err object_add(struct engine *engine, struct client *client, struct 
         bool sister = err == ERR_DENIED && of_sister(engine, &head),
              lost = err == ERR_DENIED && lost_recall_of(engine, head.node_id);
         if (err == OK || lost) returning_note(engine, &noting->returning, &item);
+        if (sister || lost) secrecy_join(&recall_task_of(client)->source, secrecy_of_item(engine, &item, engine->agency_id, NULL));
         if (sister) orders_note(&noting->ordered, &item);
         if (lost) lost_recall_note(&noting->lost, &head, cursors[i], store_id_mark(engine->store, id));
         own = own || err == OK || sister || lost;
@@ -213,7 +215,7 @@ enum err recall_ask(struct engine *engine, struct client *client, const struct f
     if (ask->cause != task->cause) buf_free(&noting.returning);
     returning_keep(engine, &noting.returning);
     orders_give_noted(engine, &noting.ordered, task->cause, ask->reason);
-    lost_recall_make(engine, &noting.lost, task->cause, ask->reason);
+    lost_recall_make(engine, &noting.lost, task->cause, ask->reason, task->source);
     task->active = true;
     server_later(client, frame->tag, recall_ask_go_on);
     ledger_act(engine, NULL, client, "recall", ask->ids.count == 1 ? first : "several objects");

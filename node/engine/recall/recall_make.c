@@ -9,6 +9,8 @@
 #include "node/engine/ownlog/publisher.h"
 #include "node/engine/recall/recalls.h"
 #include "node/store/keys.h"
+#include "node/engine/policy/secrecy_of.h"
+#include "node/engine/recall/recall_secrecy.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -43,6 +45,7 @@ enum err recall_task_add(struct engine *engine, struct recall_task *task, uint64
     struct recall_item *grown = array_room(task->items, task->item_count, &task->item_capacity, sizeof *grown);
     if (!grown) return ERR_MEMORY;
     task->items = grown;
+    secrecy_join(&task->source, secrecy_of_item(engine, &item, engine->agency_id, NULL));
     task->items[task->item_count++] = (struct recall_item){head.seq, head.item_first + (uint32_t)(cursor - head.cursor)};
     return OK;
 }
@@ -72,6 +75,7 @@ struct making {
     struct recall recall;
     struct buf ids; /* of the recalled objects, encoded as in the notice */
     uint32_t id_count;
+    struct secrecy source; /* of the recalled objects */
     struct buf versions; /* `modified` of each recalled object, 8 bytes each */
     struct buf stays;    /* struct recall_stay */
     struct buf asked; /* offsets in `stays` (4 bytes each) of items that the policy may judge differently from the previous item */
@@ -178,6 +182,7 @@ static void item_sort(struct making *making, uint32_t index, struct bytes encode
         pack_write_str(&making->ids, item.id);
         buf_put_u64(&making->versions, item.modified_ms);
         making->id_count++;
+        secrecy_join(&making->source, secrecy_of_item(making->engine, &item, making->engine->agency_id, NULL));
     }
     if (recall_marked(&making->recall, index) || lifetime_over(&item, now_ms)) return;
     making->stay[index] = true;
@@ -328,6 +333,8 @@ static void ids_keep(struct making *making) {
         store_batch_meta(batch, name, bytes_of_buf(&value));
         if (spread) order(making, batch, id, get_be64(making->versions.data + 8 * (size_t)i));
     }
+    if (making->task->reason.size > 0) secrecy_join(&making->source, making->task->source);
+    if (batch) recall_secrecy_keep(engine, batch, making->block, making->source);
     if (batch) store_commit(engine->store, batch, 0);
     buf_free(&value);
 }

@@ -33,6 +33,7 @@
 #include "node/engine/runtime/records.h"
 #include "node/engine/ownlog/statement.h"
 #include "node/engine/runtime/state.h"
+#include "node/control/secrecy.h"
 
 #define RECALL_IDS_MAX   4096  /* objects in one request */
 #define RECALL_ROUND_MS  500   /* delay from the first removal to the erase round */
@@ -67,6 +68,7 @@ struct recall_task {
     bool active;
     enum recall_cause cause;
     struct buf reason;
+    struct secrecy source; /* of all its items: the reason may speak of any of them */
     struct recall_item *items;
     size_t item_count, item_capacity, at;
     size_t sorted; /* number of items that are sorted */

@@ -177,13 +177,10 @@ void alert_arrived(struct engine *engine, struct store_batch *batch, const struc
 /* --- the list --- */
 
 /* The matter omits the alert's text: `comity get` reads it, with a policy check. */
-static void alert_tell(const struct engine *engine, const struct matter_visitor *visitor, const struct object_view *view,
-                       bool presses) {
-    struct marks marks;
-    struct matter matter = {.tlp = view->item.tlp, .urgent = presses, .once = true, .since_ms = view->head.arrived_ms};
+static void alert_tell(struct engine *engine, const struct matter_visitor *visitor, const struct object_view *view, bool presses) {
+    struct matter matter = {
+        .source = object_secrecy(engine, view), .urgent = presses, .once = true, .since_ms = view->head.arrived_ms};
     struct bytes id = view->item.id;
-    if (view->item.marks.size > 0 && marks_decode(&marks, view->item.marks) != OK) return;
-    if (view->item.marks.size > 0 && marks.group.size == HASH_BYTES) memcpy(matter.group_id, marks.group.data, HASH_BYTES);
     memcpy(matter.agency_id, view->author, AGENCY_ID_BYTES);
     matter_id(&matter, MATTER_ALERT, "%llu", (unsigned long long)view->cursor);
     matter_cause(&matter, "%s sent an%s alert that nobody here has seen", engine_agency_name(engine, view->author),
@@ -193,7 +190,7 @@ static void alert_tell(const struct engine *engine, const struct matter_visitor 
     else
         matter_command(&matter, "comity alert list");
     if (bytes_equal_text(view->item.type, TASK_TYPE)) {
-        const struct group_known *group = view->item.marks.size > 0 ? groups_find(engine, matter.group_id) : NULL;
+        const struct group_known *group = groups_find(engine, matter.source.group_id);
         matter_cause(&matter, "%s has a task for this agency, or a time of action, in the group %s",
                      engine_agency_name(engine, view->author), group ? group_name(group) : "that it belongs to");
         matter_command(&matter, "comity group %s %s", group ? "plan" : "list", group ? group_name(group) : "");

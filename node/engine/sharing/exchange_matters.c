@@ -2,15 +2,16 @@
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/sharing/inquiry_row.h"
 #include "node/engine/sharing/sharing_matters.h"
+#include "node/engine/policy/secrecy_of.h"
+#include "node/engine/recall/recall_secrecy.h"
 
 #include <string.h>
 
 /* --- permissions --- */
 
-static void permission_tell(const struct engine *engine, const struct matter_visitor *visitor, uint64_t number,
+static void permission_tell(struct engine *engine, const struct matter_visitor *visitor, uint64_t number,
                             const struct permission_row *row) {
-    /* The row does not know the object's label. */
-    struct matter matter = {.tlp = TLP_RED, .since_ms = row->head.at_ms};
+    struct matter matter = {.source = recall_secrecy_of_id(engine, row->permit.object_id), .since_ms = row->head.at_ms};
     memcpy(matter.agency_id, row->head.other, AGENCY_ID_BYTES);
     matter_id(&matter, MATTER_PERMISSION, "%llu", (unsigned long long)number);
     const char *reader = engine_agency(engine, row->permit.reader) ? engine_agency_name(engine, row->permit.reader)
@@ -29,12 +30,16 @@ static void permission_tell(const struct engine *engine, const struct matter_vis
 /* --- requests --- */
 
 /* A matter to answer another agency's request, or to remind an agency whose answer is late. */
-static void request_tell(const struct engine *engine, const struct matter_visitor *visitor, uint64_t number,
+static void request_tell(struct engine *engine, const struct matter_visitor *visitor, uint64_t number,
                          const struct inquiry_row *row) {
     const struct inquiry *inquiry = &row->inquiry;
     const char *other = engine_agency_name(engine, row->head.other);
     struct bytes about = inquiry->about_text;
-    struct matter matter = {.tlp = TLP_AMBER, .since_ms = inquiry->asked_ms, .deadline_ms = inquiry_row_due_ms(row)};
+    const struct item message = {.type = bytes_of_text(INQUIRY_TYPE), .tlp = inquiry_row_tlp(row), .marks = row->marks};
+    const uint8_t *asker = row->head.of_us ? row->head.other : engine->agency_id;
+    struct matter matter = {.source = secrecy_of_item(engine, &message, asker, NULL),
+                            .since_ms = inquiry->asked_ms,
+                            .deadline_ms = inquiry_row_due_ms(row)};
     char id[2 * INQUIRY_ID_BYTES + 1];
     memcpy(matter.agency_id, row->head.other, AGENCY_ID_BYTES);
     matter_id(&matter, MATTER_REQUEST, "%llu", (unsigned long long)number);

@@ -80,13 +80,13 @@ void group_link_take(struct engine *engine, struct store_batch *batch, const str
 void group_link_matter(const struct engine *engine, const struct matter_visitor *visitor, const struct group_known *known) {
     const struct agreement_known *agreement =
         known->group && linked_agreement(known) ? agreements_find(engine, known->agreement_id) : NULL;
-    struct matter matter = {.tlp = TLP_AMBER_STRICT};
+    struct matter matter = {.source = secrecy_of_agency()};
     char hash[9];
     if (!agreement || !group_led(engine, known)) return;
     if (group_phase(known, visitor->now_ms) == ROSTER_OVER) return;
     enum agreement_phase phase = agreement_phase(&agreement->state, &agreement->agreement, visitor->now_ms);
     if (phase != AGREEMENT_OVER && phase != AGREEMENT_ENDED) return;
-    memcpy(matter.group_id, known->id, HASH_BYTES);
+    secrecy_join(&matter.source, secrecy_of_group(known->id));
     hex_encode(hash, bytes_of(known->id, 4));
     matter_id(&matter, MATTER_AGREEMENT, "group-%s", hash);
     matter_cause(&matter,

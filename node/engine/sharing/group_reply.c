@@ -130,7 +130,7 @@ void group_reply_take(struct engine *engine, struct store_batch *batch, const st
 
 void group_reply_matter(const struct engine *engine, const struct matter_visitor *visitor, const struct group_known *known) {
     const struct roster_member *row = known->group ? roster_member(&known->group->roster, engine->agency_id) : NULL;
-    struct matter matter = {.tlp = TLP_AMBER_STRICT, .since_ms = row ? row->since_ms : known->membership.standing.time_ms};
+    struct matter matter = {.source = secrecy_of_agency(), .since_ms = row ? row->since_ms : known->membership.standing.time_ms};
     char hash[9];
     bool made_here = memcmp(known->introducer, engine->agency_id, AGENCY_ID_BYTES) == 0;
     if (made_here || group_agreed_ms(known, engine->agency_id) != 0 || matter.since_ms < agreements_of(engine)->lapse_since_ms)
@@ -138,7 +138,7 @@ void group_reply_matter(const struct engine *engine, const struct matter_visitor
     if (group_standing(engine, known, engine->agency_id) != ROSTER_MEMBER) return;
     if (group_phase(known, visitor->now_ms) == ROSTER_OVER) return;
     memcpy(matter.agency_id, known->introducer, AGENCY_ID_BYTES);
-    memcpy(matter.group_id, known->id, HASH_BYTES);
+    secrecy_join(&matter.source, secrecy_of_group(known->id));
     hex_encode(hash, bytes_of(known->id, 4));
     matter_id(&matter, MATTER_SIGNATURE, "%s", hash);
     matter_cause(&matter, "%s made this agency a member of the group %s: agree, or leave by `comity group leave %s`",

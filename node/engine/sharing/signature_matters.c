@@ -15,7 +15,7 @@
 static void agreement_tell(const struct engine *engine, const struct matter_visitor *visitor, const struct agreement_known *known,
                            bool ends) {
     const struct agreement *agreement = &known->agreement;
-    struct matter matter = {.tlp = TLP_AMBER_STRICT, .since_ms = ends ? 0 : agreement->made_ms};
+    struct matter matter = {.source = secrecy_of_agency(), .since_ms = ends ? 0 : agreement->made_ms};
     char id[9];
     hex_encode(id, bytes_of(known->id, 4));
     if (memcmp(known->introducer, engine->agency_id, AGENCY_ID_BYTES) != 0)
@@ -53,13 +53,13 @@ void agreement_matters(struct engine *engine, const struct matter_visitor *visit
 
 static void version_tell(const struct engine *engine, const struct matter_visitor *visitor, const struct group_known *known,
                          const struct group_version *version, const struct group_change *change) {
-    struct matter matter = {.tlp = TLP_AMBER_STRICT};
+    struct matter matter = {.source = secrecy_of_agency()};
     char hash[9], words[MATTER_CAUSE_BYTES], command[MATTER_COMMAND_BYTES];
     struct roster next;
     if (roster_decode(&next, bytes_of_buf(&version->bytes)) != OK) return;
     matter.since_ms = next.time_ms;
     memcpy(matter.agency_id, version->signers[0], AGENCY_ID_BYTES);
-    memcpy(matter.group_id, known->id, HASH_BYTES);
+    secrecy_join(&matter.source, secrecy_of_group(known->id));
     hex_encode(hash, bytes_of(version->hash, 4));
     matter_id(&matter, MATTER_SIGNATURE, "%s", hash);
     group_change_words(engine, known->group, change, words, command);
@@ -114,7 +114,7 @@ void lapsed_matters(struct engine *engine, const struct matter_visitor *visitor)
     for (size_t i = 0; i < agreements_of(engine)->count; i++) {
         const struct agreement_known *known = agreements_of(engine)->list[i];
         const struct agreement *agreement = &known->agreement;
-        struct matter matter = {.tlp = TLP_AMBER_STRICT, .since_ms = agreement->until_ms};
+        struct matter matter = {.source = secrecy_of_agency(), .since_ms = agreement->until_ms};
         char id[9];
         if (!lapsed_is(engine, known, visitor->now_ms) || followed(engine, agreement, visitor->now_ms)) continue;
         hex_encode(id, bytes_of(known->id, 4));

@@ -168,7 +168,7 @@ void introductions_matters(struct engine *engine, const struct matter_visitor *v
     struct newcomer newcomer;
     for (size_t i = 0; i < introductions_of(engine)->rows.count; i++) {
         if (!newcomer_at(engine, i, &newcomer)) continue;
-        struct matter matter = {.tlp = TLP_AMBER_STRICT, .once = true, .since_ms = newcomer.since_ms};
+        struct matter matter = {.source = secrecy_of_agency(), .once = true, .since_ms = newcomer.since_ms};
         agency_fingerprint(fingerprint, newcomer.agency_id);
         memcpy(matter.agency_id, newcomer.agency_id, AGENCY_ID_BYTES);
         matter_id(&matter, MATTER_TRUST, "introduced-%.9s", fingerprint);

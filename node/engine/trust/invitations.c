@@ -313,7 +313,7 @@ enum err invitation_ask_end(struct engine *engine, struct client *client, const 
 void invitation_matters(struct engine *engine, const struct matter_visitor *visitor) {
     const struct invitation *invitation = invitation_of(engine);
     char fingerprint[AGENCY_FINGERPRINT_CHARS + 1];
-    struct matter matter = {.tlp = TLP_AMBER_STRICT, .urgent = true};
+    struct matter matter = {.source = secrecy_of_agency(), .urgent = true};
     if (!invitation || !invitation->open || invitation->accepted || invitation->guest.card.chain.size == 0) return;
     agency_fingerprint(fingerprint, invitation->guest.card.agency.id);
     matter.since_ms = invitation->came_ms;

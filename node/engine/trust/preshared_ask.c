@@ -28,7 +28,7 @@ void preshared_matters(struct engine *engine, const struct matter_visitor *visit
                                differs(engine, &preshared->told[k]));
         if (memcmp(told->agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0) continue;
         if (!first || !engine_agency(engine, told->agency_id) || !differs(engine, told)) continue;
-        struct matter matter = {.tlp = TLP_AMBER_STRICT, .once = true};
+        struct matter matter = {.source = secrecy_of_agency(), .once = true};
         agency_fingerprint(fingerprint, told->agency_id);
         memcpy(matter.agency_id, told->agency_id, AGENCY_ID_BYTES);
         matter_id(&matter, MATTER_TRUST, "preshared-%.9s", fingerprint);

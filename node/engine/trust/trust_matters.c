@@ -5,7 +5,7 @@
 #include <string.h>
 
 static void foreign_tell(const struct matter_visitor *visitor, const struct foreign_record *record) {
-    struct matter matter = {.tlp = TLP_AMBER_STRICT, .urgent = true, .once = true, .since_ms = record->heard_ms};
+    struct matter matter = {.source = secrecy_of_agency(), .urgent = true, .once = true, .since_ms = record->heard_ms};
     matter_id(&matter, MATTER_TRUST, "record-%u", (unsigned)record->index);
     matter_cause(
         &matter,
@@ -19,7 +19,7 @@ static void foreign_tell(const struct matter_visitor *visitor, const struct fore
 static void node_tell(const struct engine *engine, const struct matter_visitor *visitor, const struct agency *agency,
                       const struct agency_node *node) {
     bool waits = gossip_node_waits(engine->gossip, node->id);
-    struct matter matter = {.tlp = TLP_AMBER_STRICT, .once = !waits, .since_ms = node->not_before_ms};
+    struct matter matter = {.source = secrecy_of_agency(), .once = !waits, .since_ms = node->not_before_ms};
     const char *name = engine_agency_name(engine, agency->id);
     char hex[2 * NODE_ID_BYTES + 1];
     hex_encode(hex, bytes_of(node->id, NODE_ID_BYTES));

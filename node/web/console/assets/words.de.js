@@ -147,6 +147,7 @@ export default {
   "complete": "vollständig",
   "state": "Stand",
   "state.erased": "gelöscht",
+  "state.kept: court order": "auf gerichtliche Anordnung aufbewahrt",
   "state.withdrawn": "zurückgezogen",
   "state.not reached": "nicht erreicht",
   "withdrawn": "Zurückgezogen",

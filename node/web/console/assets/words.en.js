@@ -147,6 +147,7 @@ export default {
   "complete": "complete",
   "state": "State",
   "state.erased": "erased",
+  "state.kept: court order": "kept by court order",
   "state.withdrawn": "withdrawn",
   "state.not reached": "not reached",
   "withdrawn": "Withdrawn",

@@ -27,7 +27,7 @@ function together(rows) {
 }
 
 // Whoever has not erased yet stands first.
-const order = ["not reached", "withdrawn", "erased"];
+const order = ["not reached", "withdrawn", "kept: court order", "erased"];
 
 function recalls(rows) {
   if (rows.length === 0) return empty(t("recalls.none"));

@@ -92,7 +92,7 @@ static void many(struct engine *ignored, const struct matter_visitor *visitor) {
     (void)ignored;
     for (unsigned i = 0; i < MANY; i++) {
         unsigned number = i * 7 % MANY; /* in no order */
-        struct matter matter = {.tlp = TLP_GREEN, .since_ms = 1 + number, .urgent = number % 1000 == 0};
+        struct matter matter = {.source.tlp = TLP_GREEN, .since_ms = 1 + number, .urgent = number % 1000 == 0};
         if (number % 3 == 0) matter.deadline_ms = now_ms - MANY + number;
         matter_id(&matter, number % 2 ? MATTER_REQUEST : MATTER_TRUST, "%u", number);
         visitor->visit(visitor->context, &matter);
@@ -140,7 +140,7 @@ static void labelled(struct engine *ignored, const struct matter_visitor *visito
     (void)ignored;
     for (int tlp = TLP_CLEAR; tlp <= TLP_RED; tlp++)
         for (uint8_t group = 0; group < 3; group++) {
-            struct matter matter = {.tlp = (enum tlp)tlp, .group_id = {group}};
+            struct matter matter = {.source = {.tlp = (enum tlp)tlp, .group_id = {group}}};
             matter_id(&matter, MATTER_REQUEST, "%d-%u", tlp, group);
             visitor->visit(visitor->context, &matter);
         }

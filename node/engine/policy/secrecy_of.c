@@ -1,0 +1,57 @@
+#include "node/engine/policy/secrecy_of.h"
+
+#include "node/engine/policy/reading_facts.h"
+#include "node/engine/runtime/runtime.h"
+#include "gossip/statements/share.h"
+#include "gossip/statements/sighting.h"
+
+#include <string.h>
+
+static struct secrecy of_marks(struct engine *engine, const struct item *item, const uint8_t *author, const struct permit *grant) {
+    static const enum policy_exit exits[] = {POLICY_CONSOLE, POLICY_HOOK};
+    struct policy_facts facts;
+    struct marks marks;
+    struct verdict verdict;
+    struct secrecy secrecy = {.tlp = item->tlp};
+    struct policy_object object;
+    if (item->tlp == TLP_NONE) return secrecy_unknown();
+    if (item->marks.size == 0) return secrecy;
+    if (!policy_object_of(&object, &marks, item)) return secrecy_unknown();
+    if (marks.group.size == HASH_BYTES) memcpy(secrecy.group_id, marks.group.data, HASH_BYTES);
+    object.foreign = memcmp(author, engine->agency_id, AGENCY_ID_BYTES) != 0;
+    object.valid_until_ms = 0; /* the record of an object's end outlives the object */
+    for (size_t i = 0; i < sizeof exits / sizeof *exits; i++) {
+        policy_context_fill(&facts, engine, exits[i], NULL);
+        const struct policy_facts *reading = reading_facts(engine, &facts, &marks, author, grant);
+        policy_decide(&verdict, &object, &reading->reader, &reading->context);
+        if (!verdict.allow) secrecy.closed |= 1u << exits[i];
+    }
+    return secrecy;
+}
+
+struct secrecy secrecy_of_item(struct engine *engine, const struct item *item, const uint8_t author[static AGENCY_ID_BYTES],
+                               const struct permit *grant) {
+    struct share_facts share;
+    struct item original;
+    if (bytes_equal_text(item->type, SHARE_TYPE)) {
+        if (share_read(&share, &original, item->text) != OK) return secrecy_unknown();
+        return of_marks(engine, &original, share.object.entry.agency_id, NULL);
+    }
+    struct secrecy secrecy = of_marks(engine, item, author, grant);
+    /* A sighting has the marks of its object, except for the group. */
+    if (bytes_equal_text(item->type, SIGHTING_TYPE)) secrecy.any_group = true;
+    return secrecy;
+}
+
+bool secrecy_shown(const struct engine *engine, const struct principal *principal, const struct secrecy *source) {
+    if (principal->role == BY_LOGIN) return true;
+    const struct secrecy secrecy = source->tlp == TLP_NONE ? secrecy_unknown() : *source;
+    const enum policy_exit exit = principal->role == BY_HOOK ? POLICY_HOOK : POLICY_CONSOLE;
+    const struct policy_exit_limits *limits = &engine->policy.exits[exit];
+    if ((principal->exits >> exit & 1) == 0 || limits->closed || secrecy.tlp > limits->label_max) return false;
+    if ((secrecy.closed >> exit & 1) != 0) return false;
+    if (secrecy.any_group && !principal->scope.any) return false;
+    const struct bytes group = secrecy_group(&secrecy);
+    const unsigned labels = principal->labels | (group.size > 0 ? principal->group_labels : 0);
+    return (labels >> secrecy.tlp & 1) != 0 && scope_takes(&principal->scope, group);
+}

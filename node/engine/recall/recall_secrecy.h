@@ -1,0 +1,18 @@
+/* recall_secrecy: the secrecy of the objects that this node recalled, which outlives them. It decides who sees a recall's reason,
+   readers and receipts. A lost node's block is named by its mark (lost_recall.h). */
+#ifndef NODE_RECALL_SECRECY_H
+#define NODE_RECALL_SECRECY_H
+
+#include "node/control/secrecy.h"
+#include "node/store/store.h"
+
+struct engine;
+
+/* Adds `source` to the secrecy of the block's recall. */
+void recall_secrecy_keep(struct engine *engine, struct store_batch *batch, uint64_t block, struct secrecy source);
+/* Unknown for a recall that an earlier release made. */
+struct secrecy recall_secrecy(struct engine *engine, uint64_t block);
+/* Of all versions of this agency's object, whether they are stored or were recalled by this node. */
+struct secrecy recall_secrecy_of_id(struct engine *engine, struct bytes id);
+
+#endif
