@@ -13,6 +13,7 @@ struct policy_object {
     const struct marks *marks; /* null: none */
     bool foreign;              /* another agency is its author */
     bool author_removed;       /* from its group, before the object came */
+    bool reply;                /* a report on the reader's own object, without any text: a sighting */
 };
 
 /* Where it would go. To several agencies: one decision each. Pointers are borrowed; a fact that is not given is not known. */

@@ -91,6 +91,7 @@ static bool covers(const struct policy_question *question, const struct policy_a
     const struct policy_object *object = question->object;
     bool away = agreement_clause_meets(clause, agreement->own, agreement->other);
     bool here = agreement_clause_meets(clause, agreement->other, agreement->own);
+    if (here && object->reply) return true; /* it passes on nothing but that the object came, and was of use */
     if (!away && (!here || (aspects & ASPECT_DIRECTION))) return false;
     if ((aspects & ASPECT_KIND) && !kind_covered(clause, object->type)) return false;
     if ((aspects & ASPECT_LABEL) && object->tlp > clause->label_max) return false;

@@ -17,6 +17,7 @@ static bool allowed(struct engine *engine, const struct topic_said *said, struct
     const struct item item = {.type = bytes_of_text(said->type), .tlp = said->tlp, .marks = bytes_of_buf(&said->encoded)};
     struct policy_object object;
     if (!policy_object_of(&object, &marks, &item)) object.tlp = TLP_NONE; /* no rule allows TLP_NONE */
+    object.reply = said->known_there;
     memcpy(reader, said->to, AGENCY_ID_BYTES);
     policy_context_fill(&facts, engine, POLICY_PUBLISH, reader);
     policy_decide(&verdict, &object, &facts.reader, &facts.context);
