@@ -29,6 +29,8 @@ static enum err audience_agency(struct engine *engine, struct client *client, si
 static bool sender_of(struct sender *sender, const struct ask_publish *asked, const struct principal *principal) {
     if (!sender_take(sender, asked)) return false;
     principal_text(sender->by, principal);
+    sender->replace_max = principal->write_max;
+    sender->replace_scope = principal->scope;
     if (principal->role == BY_LOGIN) return true;
     const struct principal_view view = {sender->exit, &sender->labels, &sender->scope};
     snprintf(sender->who, sizeof sender->who, "%s", principal->name);

@@ -83,9 +83,17 @@ struct sender {
     uint32_t uid;                             /* of the requesting process, if `by` is set */
     struct scope scope;                       /* the groups that the user may see */
     char own_source[SENDER_SOURCE_BYTES + 1]; /* the user's declaration of an independent source for the values; "": none */
+    /* The stored objects that the user may replace with a newer version: */
+    enum tlp replace_max;
+    struct scope replace_scope;
     const char *relied; /* the last declaration that a value needed, the user's or the policy file's; null: none */
     const char *told;   /* the last declaration that was written to the ledger */
 };
+
+/* Are there objects that the user may not replace? */
+static inline bool sender_limited(const struct sender *sender) { return sender->set && sender->who[0] != 0; }
+/* May the user replace this item, and so have it recalled from readers that the new version leaves out? */
+bool sender_replaces(const struct sender *sender, const struct item *held);
 
 /* A client's publication. */
 struct publication {

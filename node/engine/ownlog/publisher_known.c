@@ -192,3 +192,10 @@ bool publisher_known(struct engine *engine, struct publication *publication, con
     if (!publication->parts) buf_clear(&publication->lacks);
     return known;
 }
+
+bool sender_replaces(const struct sender *sender, const struct item *held) {
+    struct marks marks;
+    if (!sender_limited(sender)) return true;
+    return held->tlp <= sender->replace_max && marks_decode(&marks, held->marks) == OK &&
+           scope_takes(&sender->replace_scope, marks.group);
+}

@@ -130,8 +130,11 @@ static const struct token *token_of(const struct engine *engine, struct bytes pr
 
 static void token_take(struct engine *engine, struct principal *out, const struct token *token) {
     bool groups = token_groups_some(token);
-    *out = (struct principal){
-        .role = BY_TOKEN, .exits = EXITS_TOKEN, .writes = token->write, .group_names = group_owner_token(token->hash)};
+    *out = (struct principal){.role = BY_TOKEN,
+                              .exits = EXITS_TOKEN,
+                              .writes = token->write,
+                              .write_max = token->label_max,
+                              .group_names = group_owner_token(token->hash)};
     name_take(out, token->name);
     if (token->read) out->labels = token_labels_any(token);
     if (token->read && groups) out->group_labels = token_labels_group(token);

@@ -5,6 +5,7 @@
 #include "node/formats/stix/restated.h"
 #include "node/engine/objects/versions.h"
 #include "node/engine/recall/narrow.h"
+#include "node/engine/publish/sender.h"
 
 #include <string.h>
 
@@ -30,6 +31,10 @@ static void judge(struct engine *engine, struct publication *publication, struct
     versions_ahead(engine, item->id);
     const struct verdict *decision = items_decide(engine, publication, item);
     bool is_new = versions_none(engine, item->id); /* most items are new and need no index lookup */
+    if (decision->allow && !is_new && sender_displaces(engine, &publication->user, item)) {
+        refuse(verdict, ERR_DENIED, "id.taken", "this token may not publish under this id: give the object an id of its own");
+        return;
+    }
     bool known = decision->allow && !is_new && publisher_known(engine, publication, item, flags);
     if (is_new) publisher_known_none(engine);
     *carriage = decision->carriage;

@@ -3,7 +3,9 @@
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/blocking/egress.h"
 #include "node/control/requests_publish.h"
+#include "node/formats/values/stixid.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #define SENDER_ALL ((2u << TLP_RED) - 1)
@@ -31,4 +33,20 @@ bool sender_reads(struct engine *engine, const struct sender *sender, const stru
     if ((sender->labels >> view->item.tlp & 1) == 0) return false;
     policy_context_fill(&facts, engine, sender->exit, NULL);
     return egress_allowed(engine, &facts, &leaving);
+}
+
+bool sender_displaces(struct engine *engine, const struct sender *sender, const struct item *item) {
+    struct item held;
+    uint64_t *cursors = NULL;
+    size_t count = 0;
+    if (!sender_limited(sender) || (stixid_named(item->id) && stixid_observable(stixid_type(item->id)))) return false;
+    bool displaces = store_find_id_all(engine->store, item->id, &cursors, &count) != OK;
+    for (size_t i = 0; i < count && !displaces; i++) {
+        struct page_head head;
+        struct bytes encoded;
+        if (store_item(engine->store, cursors[i], &head, &held, &encoded) != OK || !bytes_equal(held.id, item->id)) continue;
+        displaces = memcmp(head.agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0 && !sender_replaces(sender, &held);
+    }
+    free(cursors);
+    return displaces;
 }

@@ -17,4 +17,8 @@ bool sender_take(struct sender *out, const struct ask_publish *asked) MUST_USE;
 /* Do the policy and the user's own rights allow reading this object? Loads no other page. */
 bool sender_reads(struct engine *engine, const struct sender *sender, const struct object_view *view);
 
+/* Would this item replace a stored version of this agency's object that is above the user's label or outside its groups? Never for
+   an observable whose id is made from its value: a refusal would tell whether that value is stored. Reads pages. */
+bool sender_displaces(struct engine *engine, const struct sender *sender, const struct item *item);
+
 #endif

@@ -73,6 +73,7 @@ void narrow_note(struct engine *engine, const struct publication *publication, c
         if (store_item(engine->store, cursors[i], &head, &held, &encoded) != OK || !bytes_equal(held.id, item->id)) continue;
         if (memcmp(head.node_id, engine->node_id, NODE_ID_BYTES) != 0 || held.modified_ms >= item->modified_ms) continue;
         if ((flags & CONTROL_ITEM_CONVERTED) && restated_same(held.text, item->text, true)) continue;
+        if (!sender_replaces(&publication->user, &held)) continue;
         if (block_left_out(engine, publication, head.seq)) buf_put_u64(out, cursors[i]);
     }
     if (out->failed) engine_fail(engine, "out of memory for a publication");

@@ -48,14 +48,14 @@ static void noting_free(struct noting *noting) {
     buf_free(&noting->returning), buf_free(&noting->ordered), buf_free(&noting->lost);
 }
 
-/* Adds the requested versions of the object that nodes of this agency published. */
+/* Adds the requested versions of the object that nodes of this agency published. A version that the client may not see counts as not stored. */
 static enum err object_add(struct engine *engine, struct client *client, struct bytes id, const struct ask_recall *asked,
                            struct noting *noting) {
     struct item item;
     uint64_t *cursors;
     size_t count;
     uint8_t agency_id[AGENCY_ID_BYTES];
-    bool own = false, foreign = false;
+    bool own = false, foreign = false, hidden = false;
     enum err found = store_find_id_all(engine->store, id, &cursors, &count);
     if (found != OK) {
         free(cursors);
@@ -65,8 +65,10 @@ static enum err object_add(struct engine *engine, struct client *client, struct 
     for (size_t i = 0; i < count; i++) {
         struct page_head head;
         struct bytes encoded;
-        if (!chosen(asked, cursors[i])) continue;
         if (store_item(engine->store, cursors[i], &head, &item, &encoded) != OK || !bytes_equal(item.id, id)) continue;
+        const bool seen = principal_sees(&client->principal, &item);
+        hidden = hidden || (!seen && memcmp(head.agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0);
+        if (!seen || !chosen(asked, cursors[i])) continue;
         if (statement_is(item.type) && !bytes_equal_text(item.type, INQUIRY_TYPE)) continue;
         enum err err = recall_task_add(engine, recall_task_of(client), cursors[i]);
         bool sister = err == ERR_DENIED && of_sister(engine, &head),
@@ -82,8 +84,11 @@ static enum err object_add(struct engine *engine, struct client *client, struct 
     }
     free(cursors);
     recall_task_of(client)->objects += own;
-    if (own) return OK;
     int shown = (int)(id.size < ITEM_ID_BYTES_MAX ? id.size : ITEM_ID_BYTES_MAX);
+    /* An order to the agency's other nodes covers all earlier versions, whatever their labels (orders.h). */
+    if (own && hidden && orders_wanted(engine))
+        return server_refuse(client, ERR_DENIED, "this token may not recall %.*s: ask the node's operator", shown, id.data);
+    if (own) return OK;
     if (foreign && memcmp(agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0)
         return server_refuse(
             client, ERR_DENIED,
@@ -168,18 +173,9 @@ void recall_ask_pump(struct engine *engine) {
     recalls->left_count = kept;
 }
 
-/* A token may recall only versions that it is allowed to see. A version that is not stored is no reason to refuse. */
-static bool permitted(struct engine *engine, const struct principal *principal, const struct ask_recall *asked) {
-    struct item item;
-    struct pack_reader reader = pack_reader_of(asked->cursors.values);
-    struct page_head head;
-    struct bytes encoded;
-    if (principal->role == BY_LOGIN) return true;
-    bool named = principal->writes && asked->cursors.values.data && asked->cause == RECALL_BY_AUTHOR;
-    for (uint32_t i = 0; named && i < asked->cursors.count; i++)
-        if (store_item(engine->store, pack_read_uint(&reader), &head, &item, &encoded) == OK)
-            named = principal_sees(principal, &item);
-    return named;
+/* A token names the versions that it recalls. */
+static bool permitted(const struct principal *principal, const struct ask_recall *asked) {
+    return principal->role == BY_LOGIN || (principal->writes && asked->cursors.values.data && asked->cause == RECALL_BY_AUTHOR);
 }
 
 enum err recall_ask(struct engine *engine, struct client *client, const struct frame *frame) {
@@ -187,7 +183,7 @@ enum err recall_ask(struct engine *engine, struct client *client, const struct f
     const struct ask_recall *ask = frame->record;
     char first[ITEM_ID_BYTES_MAX + 1] = "";
     struct noting noting = {0};
-    if (!permitted(engine, &client->principal, ask))
+    if (!permitted(&client->principal, ask))
         return server_refuse(client, ERR_DENIED, "this token may recall only objects that it can see; nothing was recalled");
     recall_task_free(task);
     task->cause = (enum recall_cause)(ask->cause & ~(unsigned)CONTROL_RECALL_BY_SOURCE);

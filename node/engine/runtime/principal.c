@@ -16,8 +16,14 @@ const char *principal_role_name(enum principal_role role) {
 }
 
 void principal_of_login(struct principal *out, uint32_t uid) {
-    *out = (struct principal){
-        .role = BY_LOGIN, .login = uid, .labels = ~0u, .group_labels = ~0u, .exits = ~0u, .scope.any = true, .writes = true};
+    *out = (struct principal){.role = BY_LOGIN,
+                              .login = uid,
+                              .labels = ~0u,
+                              .group_labels = ~0u,
+                              .exits = ~0u,
+                              .scope.any = true,
+                              .writes = true,
+                              .write_max = TLP_RED};
 }
 
 void principal_text(char out[static PRINCIPAL_TEXT_BYTES], const struct principal *principal) {

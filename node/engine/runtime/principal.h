@@ -41,6 +41,7 @@ struct principal {
     uint64_t group_names; /* BY_TOKEN: the group_owner (node/engine/policy/group_names.h) that resolves its group names */
     uint64_t session;     /* a console user's session number (node/engine/policy/accounts.h) */
     bool writes;          /* it may publish and recall */
+    enum tlp write_max;   /* if it writes: the strictest label of the objects that it may replace, even if it may read none */
 };
 
 /* A login principal has all rights. */
