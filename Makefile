@@ -22,9 +22,10 @@ Q := $(if $(V),,@)
 
 # Debian packages: what the program links, and what building and testing need. tests/README.md says why each.
 PACKAGES_BUILD = gcc make pkg-config libc6-dev libzmq3-dev libczmq-dev libsodium-dev libmsgpack-dev librocksdb-dev libzstd-dev \
-                 libyajl-dev libyaml-dev libidn2-dev libpsl-dev publicsuffix libgnutls28-dev libp11-kit-dev nettle-dev libmicrohttpd-dev zlib1g-dev libseccomp-dev libsystemd-dev libqrencode-dev libpcre2-dev libunistring-dev
+                 libyajl-dev libyaml-dev libidn2-dev libpsl-dev publicsuffix libgnutls28-dev libp11-kit-dev nettle-dev libmicrohttpd-dev zlib1g-dev libseccomp-dev libsystemd-dev libqrencode-dev libpcre2-dev libunistring-dev \
+                 liblzma-dev libbz2-dev libminizip-dev
 PACKAGES_TEST  = libcmocka-dev clang-format clang-tidy shellcheck pyflakes3 mypy python3 python3-zmq python3-msgpack python3-cryptography curl zstd binutils procps \
-                 bind9-utils unbound nftables python3-jsonschema python3-nacl python3-zstandard mandoc dpkg-dev zsh poppler-utils valgrind softhsm2
+                 bind9-utils unbound nftables python3-jsonschema python3-nacl python3-zstandard mandoc dpkg-dev zsh poppler-utils xlsx2csv docx2txt valgrind softhsm2
 PACKAGES_DEMO  = jq
 PACKAGES_DEB   = dpkg-dev
 PACKAGES_FUZZ  = clang libclang-rt-14-dev
@@ -69,7 +70,7 @@ ALL_LDFLAGS = $(if $(SAN),-no-pie $(SAN_OPTIONS),-pie) -Wl,-z,relro,-z,now $(SAN
 LIBS_CRYPTO = -lsodium -lzstd
 LIBS_GOSSIP = $(if $(filter msgpack-c,$(MSGPACK)),-lmsgpack-c,-lmsgpackc)
 LIBS_NODE   = -lczmq -lzmq -lrocksdb -lgnutls -lp11-kit -lmicrohttpd -lseccomp -lsystemd -lqrencode -lpcre2-8 \
-              -lyajl -lyaml -lidn2 -lunistring -lpsl -lnettle -lz -lpthread -lm
+              -lyajl -lyaml -lidn2 -lunistring -lpsl -lnettle -lminizip -llzma -lbz2 -lz -lpthread -lm
 
 CRYPTO_SOURCES = $(wildcard crypto/*.c)
 GOSSIP_SOURCES = $(wildcard gossip/*/*.c)

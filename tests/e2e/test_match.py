@@ -1,11 +1,16 @@
 #!/usr/bin/python3
 """Logs in which held indicators are looked for: whole files, packed ones, pipes, and a file that goes on. Reports from which they are taken."""
+import bz2
 import csv
 import gzip
 import io
 import json
+import lzma
 import os
 import subprocess
+import zipfile
+
+import zstandard
 
 from lib import COMITY, NOT_FOUND, OK, check, check_equal, indicator, main, must, story
 
@@ -89,6 +94,113 @@ def logs(place):
             process.terminate()
     check_equal(a("recall", listed["id"], "--reason", "wrong").code, OK, "it is recalled")
     must(lambda: "listed.example" not in b("match", path + ".2").text.split("\t")[0], 20, "and found no more", b.log_tail)
+
+
+def zipped(files):
+    out = io.BytesIO()
+    with zipfile.ZipFile(out, "w", zipfile.ZIP_DEFLATED) as archive:
+        for name, data in files.items():
+            archive.writestr(name, data)
+    return out.getvalue()
+
+
+def workbook(*sheets):
+    """The least that a reader of .xlsx takes; each sheet is a list of rows."""
+    space = 'xmlns="http://schemas.openxmlformats.org/spreadsheetml/2006/main"'
+    relations = "http://schemas.openxmlformats.org/officeDocument/2006/relationships"
+    kind = "application/vnd.openxmlformats-officedocument.spreadsheetml."
+    numbers = range(1, len(sheets) + 1)
+    files = {"[Content_Types].xml": '<Types xmlns="http://schemas.openxmlformats.org/package/2006/content-types">'
+             f'<Override PartName="/xl/workbook.xml" ContentType="{kind}sheet.main+xml"/>'
+             + "".join(f'<Override PartName="/xl/worksheets/sheet{n}.xml" ContentType="{kind}worksheet+xml"/>' for n in numbers) + "</Types>",
+             "xl/workbook.xml": f'<workbook {space} xmlns:r="{relations}"><fileVersion appName="xl"/><workbookPr/><sheets>'
+             + "".join(f'<sheet name="S{n}" sheetId="{n}" r:id="rId{n}"/>' for n in numbers) + "</sheets></workbook>",
+             "xl/_rels/workbook.xml.rels": '<Relationships xmlns="http://schemas.openxmlformats.org/package/2006/relationships">'
+             + "".join(f'<Relationship Id="rId{n}" Type="{relations}/worksheet" Target="worksheets/sheet{n}.xml"/>' for n in numbers) + "</Relationships>"}
+    for number, rows in enumerate(sheets, 1):
+        cells = "".join(f'<row r="{at}">' + "".join(f'<c r="{"AB"[i]}{at}" t="inlineStr"><is><t>{cell}</t></is></c>' for i, cell in enumerate(row))
+                        + "</row>" for at, row in enumerate(rows, 1))
+        files[f"xl/worksheets/sheet{number}.xml"] = f"<worksheet {space}><sheetData>{cells}</sheetData></worksheet>"
+    return zipped(files)
+
+
+@story
+def containers(place):
+    """Each reader finds the same values in each packing and encoding. What cannot be read is an error, and never a clean log."""
+    a, _ = place.mesh("agency.a", "agency.b")
+    values = ["first.example", "45.77.1.9"]
+    packings = {"plain": bytes, "gz": gzip.compress, "xz": lzma.compress, "bz2": bz2.compress, "zst": zstandard.compress,
+                "zip": lambda data: zipped({"in/": "", "in/a.txt": data}), "parts": lambda data: lzma.compress(data[:20]) + lzma.compress(data[20:])}
+    encodings = [("utf-8", "\n"), ("utf-8-sig", "\r\n"), ("utf-16", "\r\n"), ("utf-16-be", "\r")]
+    files = {f"{encoding}.{name}": pack((end.join(values) + end).encode(encoding)) for name, pack in packings.items() for encoding, end in encodings}
+    files["book.xlsx"] = workbook([[value] for value in values], [])
+    check_equal(a("publish", place.path("book.xlsx", files["book.xlsx"]), "--tlp", "green", "--to-all").code, OK, "a workbook is published")
+    for name, data in files.items():
+        path = place.path(name, data)
+        check_equal([(hit["line"], hit["value"]) for hit in a("match", path, "--json").values], list(enumerate(values, 1)), "match reads " + name)
+        check_equal([row["value"] for row in a("extract", path, "--json").values], values, "extract reads " + name)
+        check_equal(a("lint", path, "--json").value["objects_read"], 2, "lint reads " + name)
+    check_equal(len(a("match", "--json", input=files["utf-16.zip"]).values), 2, "an archive in a pipe")
+    unreadable = {name: files["utf-8." + name][:-5] for name in ("gz", "xz", "bz2", "zst", "zip")}
+    unreadable |= {"two.zip": zipped({"a": "x", "b": "y"}), "twice.gz": gzip.compress(files["utf-8.xz"]), "noise": bytes(range(256)) * 9,
+                   "events.evtx": b"ElfFile\0" + bytes(99), "bomb.zst": zstandard.compress(b"\n" * (1 << 20)) * 400}
+    for name, data in unreadable.items():
+        path = place.path(name, data)
+        for words in (("match", path), ("extract", path), ("publish", path, "--tlp", "green", "--to-all"))[2 * (name == "bomb.zst"):]:
+            result = a(*words)
+            check(result.code > NOT_FOUND and name in str(result), "%s names %s as unreadable" % (words[0], name), result)
+    both = a("match", place.path("noise"), place.path("utf-8.gz"), "--json")
+    check(both.code > NOT_FOUND and len(both.values) == 2, "the other logs are still checked", both)
+    sheets = place.path("sheets.xlsx", workbook([[values[0]]], [[values[1]]]))
+    check(a("publish", sheets, "--tlp", "green", "--to-all").code > NOT_FOUND, "a second sheet is not dropped")
+    check_equal(len(a("extract", sheets, "--json").values), 2, "and extract reads both")
+    word = zipped({"word/document.xml": "<w:document><w:body><w:p><w:r><w:t>It calls first[.]example daily.</w:t></w:r></w:p></w:body></w:document>",
+                   "word/_rels/document.xml.rels": "<Relationships/>"})
+    check_equal([row["value"] for row in a("extract", place.path("report.docx", word), "--json").values], values[:1], "a Word document")
+    long = place.path("long.log", "x " * 3000000 + "first.example\n45.77.1.9\n")
+    check_equal([hit["line"] for hit in a("match", long, "--json").values], [1, 2], "a very long line has one number")
+
+
+@story
+def following(place):
+    """No line is lost when a log is renamed while its writer goes on, is emptied and grows again, or is rotated while the node is down."""
+    a, b = place.mesh("agency.a", "agency.b")
+    a.publish_good([indicator("listed.example")], "TLP:GREEN", [b])
+    path, output, errors = place.path("dns.log", ""), place.path("followed"), place.path("errors")
+
+    def await_hits(*wanted):
+        def hits():
+            with open(output, encoding="utf-8") as file:
+                return sorted(json.loads(line)["text"].split()[0] for line in file if line.endswith("\n"))
+        seen.extend(wanted)
+        must(lambda: hits() == sorted(seen), 20, "each once: %s" % seen, hits)
+
+    def append(to, word):
+        with open(to, "a", encoding="utf-8") as file:
+            file.write(word + " listed.example\n")
+
+    seen = []
+    with open(output, "wb") as out, open(errors, "wb") as err, \
+            subprocess.Popen([COMITY, "match", "--follow", "--json", path, "--dir", a.dir], stdout=out, stderr=err) as process:
+        try:
+            append(path, "first")
+            await_hits("first")
+            os.rename(path, path + ".1")
+            append(path, "new")
+            await_hits("new")
+            append(path + ".1", "late")
+            await_hits("late")
+            place.path("dns.log", "longer-than-before listed.example\n")
+            await_hits("longer-than-before")
+            a.stop()
+            append(path, "down")
+            must(lambda: os.path.getsize(errors) > 0, 20, "it says that the node is gone")
+            os.rename(path, path + ".2")
+            append(path, "rotated")
+            a.start()
+            await_hits("down", "rotated")
+        finally:
+            process.terminate()
 
 
 @story

@@ -3,9 +3,8 @@
 #include "node/cmd/cli/cmd.h"
 #include "node/cmd/cli/day_option.h"
 #include "node/cmd/match/match_held.h"
-#include "node/cmd/match/match_input.h"
+#include "node/cmd/match/match_logs.h"
 #include "node/cmd/match/match_observed.h"
-#include "node/cmd/match/match_place.h"
 #include "node/cmd/match/match_remember.h"
 #include "node/cmd/match/match_scan.h"
 #include "node/cmd/match/match_tell.h"
@@ -22,29 +21,26 @@
 #include <string.h>
 
 #define FILES_MAX  64
-#define PAUSE_MS   250  /* between two looks at files that are followed */
 #define REFRESH_MS 2000 /* indicators come and go meanwhile */
 
 struct matching {
     const struct invocation *invocation;
     struct match_held held;
     struct match_scan *scan;
-    struct match_input inputs[FILES_MAX];
-    struct match_place places[FILES_MAX]; /* with `remembers` */
-    size_t input_count;
+    struct match_logs logs;
     struct buf out, value;
     struct buf last; /* kind and value of the hit before, and its line: one line tells of each value once */
     uint64_t last_line, found;
+    uint64_t active_ms;           /* monotonic: when a log last had new lines */
     bool remembers, tells, again; /* again: these lines were remembered before */
     struct match_remember remember;
     struct match_tell tell;
 };
 
-static void hit_json(struct matching *matching, const struct match_input *input, const struct match_hit *hit,
-                     struct bytes objects) {
+static void hit_json(struct matching *matching, const struct match_log *log, const struct match_hit *hit, struct bytes objects) {
     struct json_out json = json_out_of(&matching->out);
     json_out_object(&json);
-    json_out_keys(&json, KEY("file", input->path), KEY("line", input->lines + hit->line),
+    json_out_keys(&json, KEY("file", bytes_of_text(log->name)), KEY("line", log->input.lines + hit->line),
                   KEY("value", bytes_of_buf(&matching->value)), KEY("kind", observable_kind_name(hit->value.kind)));
     json_out_key(&json, "objects");
     json_out_raw(&json, objects);
@@ -64,12 +60,11 @@ static void log_line_put(struct buf *out, struct bytes line) {
     }
 }
 
-static void hit_text(struct matching *matching, const struct match_input *input, const struct match_hit *hit,
-                     struct bytes objects) {
+static void hit_text(struct matching *matching, const struct match_log *log, const struct match_hit *hit, struct bytes objects) {
     buf_put(&matching->out, bytes_of_buf(&matching->value));
     buf_put_u8(&matching->out, '\t');
     buf_put(&matching->out, objects);
-    buf_put_format(&matching->out, "\t%s:%" PRIu64 "\t", input->path, input->lines + hit->line);
+    buf_put_format(&matching->out, "\t%s:%" PRIu64 "\t", log->name, log->input.lines + hit->line);
     log_line_put(&matching->out, hit->text);
     buf_put_u8(&matching->out, '\n');
 }
@@ -86,7 +81,7 @@ static bool told_already(struct matching *matching, const struct match_hit *hit)
     return false;
 }
 
-static enum outcome hits_print(struct matching *matching, const struct match_input *input) {
+static enum outcome hits_print(struct matching *matching, const struct match_log *log) {
     struct match_hit hit;
     struct bytes objects;
     enum outcome asked = OUTCOME_SUCCESS;
@@ -102,7 +97,7 @@ static enum outcome hits_print(struct matching *matching, const struct match_inp
         if (objects.size == 0) continue; /* it was recalled, or may not be shown */
         buf_clear(&matching->value);
         observable_text(&matching->value, hit.value);
-        (matching->invocation->json ? hit_json : hit_text)(matching, input, &hit, objects);
+        (matching->invocation->json ? hit_json : hit_text)(matching, log, &hit, objects);
         command_print_buf(&matching->out);
         matching->found++;
         if (matching->tells && !matching->again && !match_tell_add(&matching->tell, hit.value))
@@ -112,14 +107,20 @@ static enum outcome hits_print(struct matching *matching, const struct match_inp
     return OUTCOME_SUCCESS;
 }
 
-static enum outcome input_fail(const struct matching *matching, const struct match_input *input, enum err err) {
-    if (err == ERR_DENIED) return setup_unreadable(matching->invocation, input->path, err);
-    /* 1 would say that nothing was found in it. */
-    enum outcome outcome = err == ERR_NOT_FOUND ? OUTCOME_USAGE : command_outcome(err);
-    return command_fail(matching->invocation, outcome, "%s: %s", input->path,
-                        err == ERR_CORRUPT  ? "the gzip data is damaged, or ends early: the lines before that were checked"
-                        : err == ERR_MEMORY ? err_text(err)
-                                            : strerror(errno));
+/* Never 1, which would say that nothing was found in it. */
+static enum outcome open_fail(const struct matching *matching, const char *path, enum err err) {
+    if (err == ERR_DENIED) return setup_unreadable(matching->invocation, path, err);
+    return command_fail(matching->invocation, err == ERR_NOT_FOUND ? OUTCOME_USAGE : command_outcome(err), "%s: %s", path,
+                        err == ERR_MEMORY ? err_text(err) : strerror(errno));
+}
+
+/* With --follow: if the node went away, waits for it and reads the values that it has gained. False: *outcome stands. */
+static bool node_back(struct matching *matching, enum outcome *outcome) {
+    while (match_logs_await(&matching->logs, &matching->held.client, *outcome)) {
+        *outcome = match_held_again(&matching->held);
+        if (*outcome == OUTCOME_SUCCESS) return true;
+    }
+    return false;
 }
 
 /* From time to time, sends the node the values seen in the lines and the sightings for authors. */
@@ -127,75 +128,97 @@ static enum outcome hand_in(struct matching *matching, bool now) {
     enum outcome outcome = OUTCOME_SUCCESS;
     bool fresh = false;
     if (matching->remembers) outcome = match_remember_hand(&matching->remember, now, &fresh);
-    for (size_t i = 0; i < matching->input_count && matching->remembers && matching->remember.count == 0; i++)
-        if (outcome == OUTCOME_SUCCESS) outcome = match_place_keep(&matching->places[i], &matching->remember, &matching->inputs[i]);
-    if (outcome == OUTCOME_SUCCESS && matching->tells) outcome = match_tell_hand(&matching->tell, &matching->held.client, now);
+    for (size_t i = 0; i < matching->logs.count && matching->remembers && matching->remember.count == 0; i++) {
+        struct match_log *log = matching->logs.list[i];
+        if (outcome == OUTCOME_SUCCESS) outcome = match_place_keep(&log->place, &matching->remember, &log->input);
+    }
+    if (outcome != OUTCOME_SUCCESS || !matching->tells) return outcome;
+    do {
+        outcome = match_tell_hand(&matching->tell, &matching->held.client, now);
+    } while (node_back(matching, &outcome));
     return outcome;
 }
 
 /* Whole lines of a log, which may all have been remembered before. */
-static enum outcome lines_look(struct matching *matching, struct match_input *input, struct bytes lines, bool again) {
+static enum outcome lines_look(struct matching *matching, struct match_log *log, struct bytes lines, bool again) {
+    enum outcome outcome;
     uint64_t count;
     if (lines.size == 0) return OUTCOME_SUCCESS;
     matching->again = again;
     match_scan_remember(matching->scan, matching->remembers && !again ? matching->remember.key : NULL);
-    if (!match_scan_run(matching->scan, lines, &count)) return input_fail(matching, input, ERR_MEMORY);
-    enum outcome outcome = hits_print(matching, input);
+    do {
+        if (!match_scan_run(matching->scan, lines, &count)) return open_fail(matching, log->name, ERR_MEMORY);
+        outcome = hits_print(matching, log);
+    } while (node_back(matching, &outcome));
     for (size_t i = 0; i < MATCH_WORKERS_MAX && matching->remembers && !again && outcome == OUTCOME_SUCCESS; i++)
         outcome = match_remember_add(&matching->remember, match_scan_met(matching->scan, i));
-    input->lines += count;
+    log->input.lines += count - (lines.data[lines.size - 1] != '\n'); /* the rest of a long line has the same number */
     return outcome;
 }
 
-/* All that is there now. */
-static enum outcome input_look(struct matching *matching, struct match_input *input, bool *any) {
+/* All that is there now. *unreadable: the error is the log's own. */
+static enum outcome log_look(struct matching *matching, struct match_log *log, bool *unreadable) {
     struct bytes lines;
     enum err err;
-    while ((err = match_input_next(input, &lines)) == OK && lines.size > 0) {
+    while ((err = match_input_next(&log->input, &lines)) == OK && lines.size > 0) {
         size_t known = 0;
         enum outcome outcome = OUTCOME_SUCCESS;
-        *any = true;
-        if (matching->remembers)
-            outcome = match_place_next(&matching->places[input - matching->inputs], &matching->remember, input, lines, &known);
-        if (outcome == OUTCOME_SUCCESS) outcome = lines_look(matching, input, bytes_of(lines.data, known), true);
+        log->active_ms = matching->active_ms = clock_monotonic_ms();
+        if (matching->remembers) outcome = match_place_next(&log->place, &matching->remember, &log->input, lines, &known);
+        if (outcome == OUTCOME_SUCCESS) outcome = lines_look(matching, log, bytes_of(lines.data, known), true);
         if (outcome == OUTCOME_SUCCESS)
-            outcome = lines_look(matching, input, bytes_of(lines.data + known, lines.size - known), false);
+            outcome = lines_look(matching, log, bytes_of(lines.data + known, lines.size - known), false);
         if (outcome == OUTCOME_SUCCESS) outcome = hand_in(matching, false);
         if (outcome != OUTCOME_SUCCESS) return outcome;
     }
-    return err == OK ? OUTCOME_SUCCESS : input_fail(matching, input, err);
+    *unreadable = err != OK;
+    if (err == OK) return OUTCOME_SUCCESS;
+    return command_fail(matching->invocation, command_outcome(err), "%s: %s%s", log->name, log->input.text.reason,
+                        log->input.at > 0 ? "; the lines before that were checked" : "");
 }
 
 static enum outcome follow(struct matching *matching) {
     uint64_t refreshed_ms = clock_monotonic_ms();
-    for (;;) {
-        bool any = false;
-        for (size_t i = 0; i < matching->input_count; i++) {
-            struct match_input *input = &matching->inputs[i];
-            enum err err = match_input_again(input);
-            enum outcome outcome = err == OK ? input_look(matching, input, &any) : input_fail(matching, input, err);
-            if (outcome != OUTCOME_SUCCESS) return outcome;
+    const char *unopened_before = NULL;
+    enum outcome outcome = OUTCOME_SUCCESS;
+    while (outcome == OUTCOME_SUCCESS) {
+        const uint64_t begun_ms = clock_monotonic_ms();
+        const char *unopened = match_logs_again(&matching->logs);
+        bool unreadable;
+        if (unopened && unopened != unopened_before)
+            (void)command_fail(matching->invocation, OUTCOME_SUCCESS, "%s was replaced, and is NOT read until it can be opened: %s",
+                               unopened, strerror(errno));
+        unopened_before = unopened;
+        for (size_t i = 0; i < matching->logs.count && outcome == OUTCOME_SUCCESS; i++) {
+            match_input_again(&matching->logs.list[i]->input); /* the logs before it may have taken long */
+            outcome = log_look(matching, matching->logs.list[i], &unreadable);
         }
-        enum outcome handed = hand_in(matching, false);
-        if (handed != OUTCOME_SUCCESS) return handed;
-        if (!any) poll(NULL, 0, PAUSE_MS);
+        if (outcome == OUTCOME_SUCCESS) outcome = hand_in(matching, false);
+        if (outcome != OUTCOME_SUCCESS) break;
+        match_logs_prune(&matching->logs);
+        if (matching->active_ms < begun_ms) poll(NULL, 0, MATCH_PAUSE_MS);
         if (clock_monotonic_ms() - refreshed_ms < REFRESH_MS) continue;
-        enum outcome outcome = match_held_again(&matching->held);
-        if (outcome != OUTCOME_SUCCESS) return outcome;
+        outcome = match_held_again(&matching->held);
+        (void)node_back(matching, &outcome);
         refreshed_ms = clock_monotonic_ms();
     }
+    return outcome;
 }
 
+/* A log that cannot be read decides the exit code, and the others are still checked. */
 static enum outcome match(struct matching *matching) {
-    bool any = false, follows = command_has(matching->invocation, "follow");
-    for (size_t i = 0; i < matching->input_count; i++) {
-        matching->inputs[i].follow = follows;
-        enum outcome outcome = input_look(matching, &matching->inputs[i], &any);
-        if (outcome != OUTCOME_SUCCESS) return outcome;
+    enum outcome failed = OUTCOME_SUCCESS;
+    if (matching->logs.follow) return follow(matching);
+    for (size_t i = 0; i < matching->logs.count; i++) {
+        bool unreadable = false;
+        enum outcome outcome = log_look(matching, matching->logs.list[i], &unreadable);
+        if (outcome != OUTCOME_SUCCESS && !unreadable) return outcome;
+        if (unreadable) failed = outcome;
+        textfile_close(&matching->logs.list[i]->input.text); /* a document's text may be large */
     }
-    if (follows) return follow(matching);
     enum outcome outcome = hand_in(matching, true);
     if (outcome != OUTCOME_SUCCESS) return outcome;
+    if (failed != OUTCOME_SUCCESS) return failed;
     return matching->found > 0 ? OUTCOME_SUCCESS : OUTCOME_NOT_FOUND;
 }
 
@@ -213,15 +236,15 @@ static enum outcome run(const struct invocation *invocation) {
     matching->invocation = invocation;
     matching->remembers = command_has(invocation, "remember");
     matching->tells = command_has(invocation, "tell");
+    matching->logs.follow = command_has(invocation, "follow");
     for (size_t i = 0; i < count && outcome == OUTCOME_SUCCESS; i++) {
-        enum err err = match_input_open(&matching->inputs[i], paths[i]);
-        matching->inputs[i].path = paths[i];
-        outcome = err == OK ? OUTCOME_SUCCESS : input_fail(matching, &matching->inputs[i], err);
-        matching->input_count += err == OK;
+        enum err err = match_logs_add(&matching->logs, paths[i]);
+        if (err != OK) outcome = open_fail(matching, paths[i], err);
     }
     if (outcome == OUTCOME_SUCCESS) {
         outcome = match_held_open(&matching->held, invocation);
         if (outcome == OUTCOME_SUCCESS && matching->remembers) outcome = match_remember_open(&matching->remember, invocation, day);
+        matching->remember.logs = &matching->logs;
         if (outcome == OUTCOME_SUCCESS) matching->scan = match_scan_new(&matching->held.set);
         if (outcome == OUTCOME_SUCCESS && !matching->scan)
             outcome = command_fail(invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
@@ -233,7 +256,7 @@ static enum outcome run(const struct invocation *invocation) {
         match_tell_free(&matching->tell);
         if (matching->remembers) match_remember_close(&matching->remember);
     }
-    for (size_t i = 0; i < matching->input_count; i++) match_input_close(&matching->inputs[i]);
+    match_logs_free(&matching->logs);
     buf_free(&matching->out);
     buf_free(&matching->value);
     buf_free(&matching->last);
@@ -243,7 +266,9 @@ static enum outcome run(const struct invocation *invocation) {
 
 static const struct command_option options[] = {
     REASON_OPTION,
-    {"follow", NULL, "keep reading the files as they grow or are replaced, and also match indicators that arrive meanwhile"},
+    {"follow", NULL,
+     "keep reading the files as they grow or are rotated, also across a restart of the node, and also match indicators that arrive "
+     "meanwhile"},
     {"all", NULL, "also match values of objects that are not indicators"},
     {"remember", NULL,
      "let the node remember all values in the lines, for indicators that arrive later (`comity observed --help`)"},
@@ -260,8 +285,9 @@ const struct command cmd_match = {
     .summary =
         "print the log lines that match a stored indicator: value, authors, label, age, place, line; exit 1 when there are none",
     .details =
-        "FILE is any line-based log (Zeek, Suricata EVE, squid, BIND, unbound, syslog, JSON), also compressed with gzip. Without\n"
-        "FILE, or with -, standard input is read. The command finds listed names and their subdomains, listed addresses and\n"
+        "FILE is any line-based log (Zeek, Suricata EVE, squid, BIND, unbound, syslog, JSON), in UTF-8 or UTF-16, also packed by\n"
+        "gzip, zstd, xz, bzip2 or zip. Without FILE, or with -, standard input is read. Input that cannot be read is an error.\n"
+        "The command finds listed names and their subdomains, listed addresses and\n"
         "addresses in a listed network, URLs, e-mail addresses and hashes.\n"
         "STIX observed data is matched against the whole patterns of indicators.\n"
         "The age is that of the newest version. The ledger records the search and each value that was found.",

@@ -50,10 +50,10 @@ static enum outcome values_read(struct match_held *held) {
         if (!told_counts_read(told, 2, end.done)) err = ERR_FORMAT;
         if (err == OK && told[1]) err = values_ask(held, told[0]);
         if (err == OK && !values_add(&held->set, bytes_of_buf(&values))) err = ERR_MEMORY;
+        if (err == OK) held->after = told[0];
         buf_clear(&values);
     }
     buf_free(&values);
-    held->after = told[0];
     return client_ended(&held->client, err, &end);
 }
 
@@ -86,6 +86,7 @@ void match_held_free(struct match_held *held) {
 }
 
 enum outcome match_held_again(struct match_held *held) {
+    held->asked_count = 0; /* questions of a connection that was lost */
     answers_forget(held);
     return values_read(held);
 }

@@ -10,91 +10,55 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#define RAW_BYTES    (256 * 1024)
-#define GZIP_OR_ZLIB 47 /* zlib.h: inflateInit2 finds out by itself */
+#define CUT_SEARCH_BYTES 8192 /* more than any value has */
 
 enum err match_input_open(struct match_input *input, const char *path) {
     bool standard = strcmp(path, "-") == 0;
     *input = (struct match_input){.path = path, .fd = standard ? STDIN_FILENO : open(path, O_RDONLY | O_CLOEXEC)};
     if (input->fd < 0) return dir_err_of(errno);
+    input->text.fd = input->fd;
     input->data = malloc(MATCH_PIECE_BYTES);
-    input->raw = malloc(RAW_BYTES);
-    if (input->data && input->raw) return OK;
+    if (input->data) return OK;
     match_input_close(input);
     return ERR_MEMORY;
 }
 
 void match_input_close(struct match_input *input) {
-    if (input->packed) inflateEnd(&input->unpacker);
     if (input->fd > STDIN_FILENO) close(input->fd);
+    textfile_close(&input->text);
     free(input->data);
-    free(input->raw);
     *input = (struct match_input){.fd = -1};
 }
 
-static ssize_t read_some(int fd, uint8_t *out, size_t size) {
-    ssize_t got;
-    do {
-        got = read(fd, out, size);
-    } while (got < 0 && errno == EINTR);
-    return got;
-}
-
-/* One step: some bytes more, or `ended`. A file may hold several packed parts, one behind the other. */
-static enum err unpack(struct match_input *input) {
-    z_stream *unpacker = &input->unpacker;
-    if (input->raw_at == input->raw_size) {
-        ssize_t got = read_some(input->fd, input->raw, RAW_BYTES);
-        if (got < 0) return ERR_IO;
-        input->raw_at = 0;
-        input->raw_size = (size_t)got;
-        input->ended = got == 0;
-        if (got == 0) return unpacker->total_in > 0 ? ERR_CORRUPT : OK;
-    }
-    unpacker->next_in = input->raw + input->raw_at;
-    unpacker->avail_in = (unsigned)(input->raw_size - input->raw_at);
-    unpacker->next_out = input->data + input->size;
-    unpacker->avail_out = (unsigned)(MATCH_PIECE_BYTES - input->size);
-    int result = inflate(unpacker, Z_NO_FLUSH);
-    input->raw_at = input->raw_size - unpacker->avail_in;
-    input->size = MATCH_PIECE_BYTES - unpacker->avail_out;
-    if (result == Z_STREAM_END) result = inflateReset(unpacker);
-    return result == Z_OK || result == Z_BUF_ERROR ? OK : ERR_CORRUPT;
-}
-
-static enum err begin(struct match_input *input) {
-    while (input->size < 2 && !input->ended) {
-        ssize_t got = read_some(input->fd, input->data + input->size, RAW_BYTES - input->size);
-        if (got < 0) return ERR_IO;
-        input->size += (size_t)got;
-        input->ended = got == 0;
-    }
-    input->begun = true;
-    input->packed = input->size >= 2 && input->data[0] == 0x1f && input->data[1] == 0x8b;
-    if (!input->packed) return OK;
-    memcpy(input->raw, input->data, input->size);
-    input->raw_size = input->size;
-    input->size = 0;
-    return inflateInit2(&input->unpacker, GZIP_OR_ZLIB) == Z_OK ? OK : ERR_MEMORY;
+/* The bytes in front of the place where reading goes on. */
+static size_t tail_read(const struct match_input *input, uint8_t out[static MATCH_TAIL_BYTES]) {
+    off_t at = lseek(input->fd, 0, SEEK_CUR), size = at < MATCH_TAIL_BYTES ? at : MATCH_TAIL_BYTES;
+    ssize_t got = at > 0 ? pread(input->fd, out, (size_t)size, at - size) : 0;
+    return got > 0 ? (size_t)got : 0;
 }
 
 /* As much as fits; of a pipe what is there. */
 static enum err fill(struct match_input *input) {
     bool regular = lseek(input->fd, 0, SEEK_CUR) >= 0;
-    if (!regular && input->size > 0 && memrchr(input->data, '\n', input->size)) return OK; /* of the first bytes */
-    while (input->size < MATCH_PIECE_BYTES && !input->ended) {
-        if (input->packed) {
-            enum err err = unpack(input);
-            if (err != OK) return err;
-            continue;
-        }
-        ssize_t got = read_some(input->fd, input->data + input->size, MATCH_PIECE_BYTES - input->size);
-        if (got < 0) return ERR_IO;
-        input->size += (size_t)got;
+    enum err err = OK;
+    while (err == OK && input->size < MATCH_PIECE_BYTES && !input->ended) {
+        size_t got;
+        err = textfile_read(&input->text, input->data + input->size, MATCH_PIECE_BYTES - input->size, &got);
+        input->size += got;
         input->ended = got == 0;
+        if (got > 0 && input->follow) input->tail_size = tail_read(input, input->tail);
         if (!regular) break;
     }
-    return OK;
+    return err;
+}
+
+/* The size of the first part of an overlong line. */
+static size_t part_size(const struct match_input *input) {
+    for (size_t size = input->size; input->size - size < CUT_SEARCH_BYTES; size--)
+        if (strchr(" \t\"", input->data[size - 1])) return size;
+    for (size_t size = input->size; input->size - size < CUT_SEARCH_BYTES; size--)
+        if (strchr(",;|", input->data[size - 1])) return size;
+    return input->size;
 }
 
 enum err match_input_next(struct match_input *input, struct bytes *lines) {
@@ -102,39 +66,33 @@ enum err match_input_next(struct match_input *input, struct bytes *lines) {
     input->at += input->given;
     input->size -= input->given;
     input->given = 0;
-    *lines = bytes_of(NULL, 0);
-    if (!input->begun) input->err = begin(input);
     while (input->given == 0) {
         if (input->err == OK) input->err = fill(input);
-        if (input->err != OK) input->ended = true; /* the data before the error is still scanned */
         const uint8_t *end = input->size > 0 ? memrchr(input->data, '\n', input->size) : NULL;
+        bool grows = input->follow && !input->cut && !input->text.packed && input->err == OK && input->fd != STDIN_FILENO;
         if (end)
             input->given = (size_t)(end - input->data) + 1;
-        else if ((input->ended && !input->follow) || input->size >= MATCH_LINE_BYTES)
+        else if (input->ended && !grows)
             input->given = input->size;
+        else if (input->size >= MATCH_LINE_BYTES)
+            input->given = part_size(input);
         if (input->ended) break;
     }
     *lines = bytes_of(input->data, input->given);
     return input->given > 0 ? OK : input->err;
 }
 
-enum err match_input_again(struct match_input *input) {
-    struct stat now, there;
-    off_t at = lseek(input->fd, 0, SEEK_CUR);
-    if (input->fd == STDIN_FILENO || input->packed || at < 0 || fstat(input->fd, &now) != 0) return OK;
-    if (now.st_size > at) {
-        input->ended = false;
-    } else if (stat(input->path, &there) == 0 && (there.st_ino != now.st_ino || there.st_dev != now.st_dev)) {
-        int fd = open(input->path, O_RDONLY | O_CLOEXEC);
-        if (fd < 0) return errno == ENOENT ? OK : dir_err_of(errno);
-        close(input->fd);
-        input->fd = fd;
-        input->lines = input->at = 0;
-        input->begun = input->ended = false;
-    } else if (now.st_size < at) {
-        if (lseek(input->fd, 0, SEEK_SET) < 0) return ERR_IO;
-        input->lines = input->at = 0;
-        input->ended = false;
-    }
-    return OK;
+void match_input_again(struct match_input *input) {
+    uint8_t tail[MATCH_TAIL_BYTES];
+    if (input->fd == STDIN_FILENO || input->text.packed || input->cut || lseek(input->fd, 0, SEEK_CUR) < 0) return;
+    /* The size alone does not tell: the file may have grown again since it was emptied. */
+    input->cut =
+        input->tail_size > 0 && !bytes_equal(bytes_of(tail, tail_read(input, tail)), bytes_of(input->tail, input->tail_size));
+    input->ended = input->cut;
+}
+
+bool match_input_replaced(const struct match_input *input) {
+    struct stat open_file, named;
+    return input->fd != STDIN_FILENO && fstat(input->fd, &open_file) == 0 && stat(input->path, &named) == 0 &&
+           (named.st_ino != open_file.st_ino || named.st_dev != open_file.st_dev);
 }

@@ -5,6 +5,7 @@
 #include "node/base/log.h"
 #include "node/cmd/cli/client.h"
 #include "node/cmd/cli/human.h"
+#include "node/cmd/cli/textfile.h"
 #include "node/control/answer.h"
 #include "node/control/requests_objects.h"
 #include "node/formats/json/json_out.h"
@@ -19,12 +20,13 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#define HEAD_BYTES     4096
-#define OBJECT_BYTES   (64 * 1024 * 1024) /* of one observed-data, with all that is in it */
-#define PATTERN_SHARE  200000             /* steps that each pattern may take; what is dearer takes from the pool */
-#define POOL_STEPS     1000000000ull
-#define TEXT_SHOWN     120
-#define OBSERVED_SHOWN 3
+#define HEAD_BYTES        4096
+#define OBJECT_BYTES      (64 * 1024 * 1024) /* of one observed-data, with all that is in it */
+#define PATTERN_SHARE     200000             /* steps that each pattern may take; what is dearer takes from the pool */
+#define POOL_STEPS        1000000000ull
+#define TEXT_SHOWN        120
+#define OBSERVED_SHOWN    3
+#define UNEVALUATED_SHOWN 100
 
 struct matching {
     const struct invocation *invocation;
@@ -35,7 +37,7 @@ struct matching {
     struct jsontree object; /* the indicator */
     struct buf out;
     const char *path;
-    uint64_t pool, found, costly, now_ms;
+    uint64_t pool, found, costly, unevaluated, now_ms;
     bool refused;
 };
 
@@ -44,7 +46,11 @@ bool match_observed_likely(const char *path) {
     struct stat status;
     int fd = open(path, O_RDONLY | O_CLOEXEC | O_NONBLOCK);
     if (fd < 0) return false;
-    ssize_t size = fstat(fd, &status) == 0 && S_ISREG(status.st_mode) ? read(fd, head, sizeof head) : 0;
+    struct textfile file = {.fd = fd, .table = true};
+    size_t got = 0;
+    bool regular = fstat(fd, &status) == 0 && S_ISREG(status.st_mode);
+    ssize_t size = regular && textfile_read(&file, (uint8_t *)head, sizeof head, &got) == OK ? (ssize_t)got : 0;
+    textfile_close(&file);
     close(fd);
     size_t at = 0, rest;
     while (size > 0 && at < (size_t)size && strchr(" \t\r\n", head[at]) != NULL && head[at] != 0) at++;
@@ -89,22 +95,21 @@ static enum err on_shell(void *context, struct bytes text, const struct intake_p
 static enum outcome file_read(struct matching *matching, const char *path) {
     const struct json_handlers handlers = {.context = matching, .value = on_value, .shell = on_shell, .refuse = on_refuse};
     static uint8_t piece[256 * 1024];
+    struct textfile file = {.fd = open(path, O_RDONLY | O_CLOEXEC)};
+    if (file.fd < 0) return command_fail(matching->invocation, OUTCOME_USAGE, "%s: %s", path, strerror(errno));
     struct json *json = json_new(&handlers, OBJECT_BYTES, 0);
-    int fd = open(path, O_RDONLY | O_CLOEXEC);
     enum err err = json != NULL ? OK : ERR_MEMORY;
-    ssize_t size = fd < 0 ? -1 : 1;
+    enum outcome outcome = OUTCOME_SUCCESS; /* a syntax error was reported, and the data before it counts */
     matching->path = path;
-    while (err == OK && size > 0) {
-        size = read(fd, piece, sizeof piece);
-        if (size > 0) err = json_feed(json, bytes_of(piece, (size_t)size));
+    for (size_t size = 1; err == OK && size > 0;) {
+        err = textfile_read(&file, piece, sizeof piece, &size);
+        if (err != OK) outcome = command_fail(matching->invocation, command_outcome(err), "%s: %s", path, file.reason);
+        if (err == OK) err = size > 0 ? json_feed(json, bytes_of(piece, size)) : json_finish(json);
     }
-    int error = errno;
-    if (fd >= 0) close(fd);
-    if (err == OK && size == 0) err = json_finish(json);
+    close(file.fd);
+    textfile_close(&file);
     json_free(json);
-    if (size < 0) return command_fail(matching->invocation, OUTCOME_USAGE, "%s: %s", path, strerror(error));
-    if (err == ERR_MEMORY) return command_fail(matching->invocation, OUTCOME_INTERNAL, "%s", err_text(err));
-    return OUTCOME_SUCCESS; /* the read error was reported, and the data before it counts */
+    return err == ERR_MEMORY ? command_fail(matching->invocation, OUTCOME_INTERNAL, "%s", err_text(err)) : outcome;
 }
 
 /* --- the patterns --- */
@@ -174,7 +179,7 @@ static enum err indicator_look(void *context, const struct answer *answer) {
     struct matching *matching = context;
     const struct item *item = &answer->item;
     struct jsonwalk_fault json_fault;
-    struct pattern_fault fault;
+    struct pattern_fault fault = {0};
     uint32_t root;
     bool fits = false;
     jsontree_clear(&matching->object);
@@ -188,6 +193,10 @@ static enum err indicator_look(void *context, const struct answer *answer) {
     if (err == OK) err = pattern_run(matching, &fits);
     matching->costly += err == ERR_LIMIT;
     if (err == ERR_MEMORY) return err;
+    if (err != OK && ++matching->unevaluated <= UNEVALUATED_SHOWN)
+        (void)command_fail(matching->invocation, OUTCOME_SUCCESS, "the pattern of %.*s from %.*s was NOT evaluated: %s",
+                           (int)item->id.size, (const char *)item->id.data, (int)answer->author.size,
+                           (const char *)answer->author.data, fault.reason[0] ? fault.reason : "it would take too long");
     if (err != OK || !fits) return OK;
     uint64_t said_ms = item->modified_ms ? item->modified_ms : answer->arrived_ms;
     bool expired = item->valid_until_ms > 0 && item->valid_until_ms <= matching->now_ms;
@@ -207,7 +216,11 @@ static enum outcome indicators_look(struct matching *matching) {
         (void)command_fail(matching->invocation, OUTCOME_SUCCESS,
                            "%" PRIu64 " pattern%s would take too long on these observations, and %s left out", matching->costly,
                            matching->costly == 1 ? "" : "s", matching->costly == 1 ? "was" : "were");
-    return matching->found > 0 ? OUTCOME_SUCCESS : OUTCOME_NOT_FOUND;
+    if (matching->unevaluated > UNEVALUATED_SHOWN)
+        (void)command_fail(matching->invocation, OUTCOME_SUCCESS, "%" PRIu64 " more patterns were not evaluated",
+                           matching->unevaluated - UNEVALUATED_SHOWN);
+    if (matching->found > 0) return OUTCOME_SUCCESS;
+    return matching->refused ? OUTCOME_REFUSED : OUTCOME_NOT_FOUND; /* what was not read may have matched */
 }
 
 static enum outcome look(struct matching *matching, char *const *paths, size_t count) {

@@ -1,4 +1,5 @@
 #include "node/cmd/match/match_place.h"
+#include "node/cmd/match/match_logs.h"
 #include "node/control/requests_observed.h"
 
 #include "crypto/hash.h"
@@ -27,8 +28,12 @@ static enum outcome known_ask(struct match_place *place, struct match_remember *
                               bool whole) {
     uint8_t start[HASH_BYTES];
     start_of(start, place, input, whole);
-    return client_counts(&remember->client, QUESTION(OBSERVED, ask_observed_place, bytes_of(start, sizeof start)), NULL, NULL,
-                         &place->known, 1);
+    enum outcome outcome;
+    do {
+        outcome = client_counts(&remember->client, QUESTION(OBSERVED, ask_observed_place, bytes_of(start, sizeof start)), NULL,
+                                NULL, &place->known, 1);
+    } while (match_logs_await(remember->logs, &remember->client, outcome));
+    return outcome;
 }
 
 enum outcome match_place_next(struct match_place *place, struct match_remember *remember, const struct match_input *input,
@@ -55,7 +60,11 @@ enum outcome match_place_keep(struct match_place *place, struct match_remember *
     if (!place->reads || place->at == place->kept || place->at <= place->known) return OUTCOME_SUCCESS;
     start_of(start, place, input, place->head_size == sizeof place->head);
     place->kept = place->at;
-    return client_exchange(&remember->client,
-                           QUESTION(OBSERVED, ask_observed_read, remember->day, bytes_of(start, sizeof start), place->at), NULL,
-                           NULL, NULL);
+    enum outcome outcome;
+    do {
+        outcome = client_exchange(&remember->client,
+                                  QUESTION(OBSERVED, ask_observed_read, remember->day, bytes_of(start, sizeof start), place->at),
+                                  NULL, NULL, NULL);
+    } while (match_logs_await(remember->logs, &remember->client, outcome));
+    return outcome;
 }

@@ -2,6 +2,7 @@
 
 #include "gossip/codec/pack.h"
 #include "node/base/clock.h"
+#include "node/cmd/match/match_logs.h"
 #include "node/control/requests_observed.h"
 #include "node/store/observed_file.h"
 
@@ -21,6 +22,7 @@ static enum outcome key_ask(struct match_remember *remember) {
     struct told_observed_day told = {0};
     enum outcome outcome = client_exchange(
         &remember->client, QUESTION_OF(OBSERVED, ask_verb_number, &ask, TOLD(told_observed_day, &told)), NULL, NULL, NULL);
+    if (outcome != OUTCOME_SUCCESS) return outcome;
     remember->day = (uint32_t)told.day;
     memcpy(remember->key, told.key, sizeof remember->key);
     return outcome;
@@ -83,9 +85,12 @@ enum outcome match_remember_hand(struct match_remember *remember, bool now, bool
     if (!now && !over && clock_monotonic_ms() < remember->due_ms) return OUTCOME_SUCCESS;
     if (remember->count > 0) {
         sort(remember);
-        for (size_t at = 0; at < remember->count && outcome == OUTCOME_SUCCESS; at += PART_COUNT)
-            outcome =
-                part_hand(remember, remember->places + at, remember->count - at < PART_COUNT ? remember->count - at : PART_COUNT);
+        for (size_t at = 0; at < remember->count && outcome == OUTCOME_SUCCESS; at += PART_COUNT) {
+            const size_t count = remember->count - at < PART_COUNT ? remember->count - at : PART_COUNT;
+            do {
+                outcome = part_hand(remember, remember->places + at, count);
+            } while (match_logs_await(remember->logs, &remember->client, outcome));
+        }
         memset(remember->places, 0, PLACES * sizeof *remember->places);
         memset(remember->counts, 0, PLACES * sizeof *remember->counts);
         remember->count = 0;
@@ -93,7 +98,10 @@ enum outcome match_remember_hand(struct match_remember *remember, bool now, bool
     remember->due_ms = clock_monotonic_ms() + MATCH_REMEMBER_MS;
     if (outcome != OUTCOME_SUCCESS || !over) return outcome;
     *fresh = true;
-    return key_ask(remember);
+    do {
+        outcome = key_ask(remember);
+    } while (match_logs_await(remember->logs, &remember->client, outcome));
+    return outcome;
 }
 
 enum outcome match_remember_add(struct match_remember *remember, struct bytes fingerprints) {

@@ -8,8 +8,11 @@
 
 #define MATCH_REMEMBER_MS 30000 /* of values that wait here; at most OBSERVED_LATE_MS */
 
+struct match_logs;
+
 struct match_remember {
     struct client client;
+    struct match_logs *logs;  /* set by the caller after opening: while they are followed, a stopped node is waited for */
     uint32_t wanted_day, day; /* since 1970; wanted 0: today */
     uint8_t key[FINGERPRINT_KEY_BYTES];
     uint64_t *places; /* fingerprints; 0: free */

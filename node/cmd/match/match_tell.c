@@ -46,10 +46,12 @@ enum outcome match_tell_hand(struct match_tell *tell, struct client *client, boo
     enum outcome outcome = OUTCOME_SUCCESS;
     if (tell->count == 0 || (!now && clock_monotonic_ms() < tell->due_ms)) return OUTCOME_SUCCESS;
     for (size_t i = 0; i < PLACES && outcome == OUTCOME_SUCCESS; i++) {
-        const struct match_told *told = &tell->values[i];
-        if (told->lines > 0)
-            outcome = client_exchange(client, QUESTION(OBSERVED, ask_observed_tell, told->value, told->lines), NULL, NULL, NULL);
+        struct match_told *told = &tell->values[i];
+        if (told->lines == 0 || told->handed) continue;
+        outcome = client_exchange(client, QUESTION(OBSERVED, ask_observed_tell, told->value, told->lines), NULL, NULL, NULL);
+        told->handed = outcome == OUTCOME_SUCCESS;
     }
+    if (outcome != OUTCOME_SUCCESS) return outcome;
     forget(tell);
     tell->due_ms = clock_monotonic_ms() + MATCH_TELL_MS;
     return outcome;

@@ -13,7 +13,8 @@ struct match_tell {
     struct match_told {
         struct observable value; /* its bytes are owned */
         uint64_t lines;
-    } * values; /* by hash, as many places as 2 * MATCH_TELL_MAX */
+        bool handed; /* the node has it: a call that failed later can be repeated */
+    } * values;      /* by hash, as many places as 2 * MATCH_TELL_MAX */
     size_t count;
     uint64_t due_ms; /* monotonic */
 };

@@ -1,8 +1,9 @@
 /* comity extract: the indicators of a report, as a table to look through and publish. Needs no node. */
-#define _GNU_SOURCE /* memfd_create, memmem */
+#define _GNU_SOURCE /* strcasestr */
 #include "node/base/dir.h"
 #include "node/cmd/cli/cmd.h"
 #include "node/cmd/cli/setup.h"
+#include "node/cmd/cli/textfile.h"
 #include "node/formats/text/blanks.h"
 #include "node/formats/text/csvcell.h"
 #include "node/formats/text/encoding.h"
@@ -14,15 +15,10 @@
 #include "node/neverblock/collect.h"
 #include "node/net/address_kind.h"
 
-#include <errno.h>
-#include <fcntl.h>
 #include <inttypes.h>
-#include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/mman.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
 #define TEXT_BYTES_MAX (256u * 1024 * 1024)
@@ -44,46 +40,6 @@ struct extraction {
 
 /* --- reading --- */
 
-static enum err read_all(struct buf *out, int fd) {
-    for (;;) {
-        if (!buf_reserve(out, 65536)) return ERR_MEMORY;
-        ssize_t got = read(fd, out->data + out->size, out->capacity - out->size);
-        if (got < 0 && errno == EINTR) continue;
-        if (got <= 0) return got < 0 ? ERR_IO : OK;
-        out->size += (size_t)got;
-        if (out->size > TEXT_BYTES_MAX) return ERR_TOO_BIG;
-    }
-}
-
-/* The report is a stranger's: the program gets it as standard input, and no name of it. */
-static enum outcome pdf_text(const struct invocation *invocation, struct buf *text) {
-    int pipe_fds[2], file = memfd_create("report", MFD_CLOEXEC), status = 0;
-    if (file < 0 || write(file, text->data, text->size) != (ssize_t)text->size || lseek(file, 0, SEEK_SET) < 0 ||
-        pipe2(pipe_fds, O_CLOEXEC) != 0) {
-        if (file >= 0) close(file);
-        return command_fail(invocation, OUTCOME_INTERNAL, "%s", strerror(errno));
-    }
-    pid_t pid = fork();
-    if (pid == 0) {
-        if (dup2(file, 0) == 0 && dup2(pipe_fds[1], 1) == 1)
-            execlp("pdftotext", "pdftotext", "-q", "-enc", "UTF-8", "-", "-", (char *)NULL);
-        _exit(127);
-    }
-    close(file);
-    close(pipe_fds[1]);
-    buf_clear(text);
-    enum err err = pid > 0 ? read_all(text, pipe_fds[0]) : ERR_IO;
-    close(pipe_fds[0]);
-    if (pid > 0) waitpid(pid, &status, 0);
-    if (err != OK) return command_fail(invocation, command_outcome(err), "pdftotext: %s", err_text(err));
-    if (WIFEXITED(status) && WEXITSTATUS(status) == 127)
-        return command_fail(invocation, OUTCOME_REFUSED, "this is a PDF, which pdftotext reads: install the package poppler-utils");
-    if (status != 0)
-        return command_fail(invocation, OUTCOME_REFUSED,
-                            "this is a PDF that pdftotext cannot read: it is damaged, or locked by a password");
-    return OUTCOME_SUCCESS;
-}
-
 static bool is_html(struct bytes text) {
     char head[1025];
     size_t size = text.size < sizeof head - 1 ? text.size : sizeof head - 1;
@@ -96,25 +52,19 @@ static enum outcome text_read(const struct invocation *invocation, const char *p
     int fd;
     enum outcome outcome = setup_input(invocation, path, &fd);
     if (outcome != OUTCOME_SUCCESS) return outcome == OUTCOME_NOT_FOUND ? OUTCOME_USAGE : outcome;
-    enum err err = read_all(text, fd);
-    int error = errno;
+    struct textfile file = {.fd = fd};
+    text->size_max = TEXT_BYTES_MAX;
+    enum err err = textfile_read_all(&file, text);
+    if (err != OK) outcome = command_fail(invocation, command_outcome(err), "%s: %s", path, file.reason);
+    textfile_close(&file);
     if (fd != STDIN_FILENO) close(fd);
-    if (err == ERR_TOO_BIG)
-        return command_fail(invocation, OUTCOME_REFUSED, "%s has more than %u MB: no report is that long", path,
-                            TEXT_BYTES_MAX >> 20);
-    if (err != OK) return command_fail(invocation, command_outcome(err), "%s: %s", path, strerror(error));
-    if (text->size >= 5 && memcmp(text->data, "%PDF-", 5) == 0) return pdf_text(invocation, text);
-    struct encoding encoding = {0};
-    struct bytes all = bytes_of_buf(text);
-    if (!encoding_find(&encoding, all)) encoding.form = ENCODING_PLAIN; /* a few bytes */
-    encoding_find_lines(&encoding, all, true);
+    if (err != OK) return outcome;
     struct buf plain = {0}, windows = {0};
-    struct bytes utf8 = encoding_utf8(&windows, encoding_read(&encoding, all));
+    struct bytes utf8 = encoding_utf8(&windows, bytes_of_buf(text));
     if (is_html(utf8))
         err = extract_html(&plain, utf8);
     else
         buf_put(&plain, utf8);
-    encoding_free(&encoding);
     buf_free(&windows);
     buf_free(text);
     *text = plain;

@@ -272,8 +272,7 @@ static enum outcome input_read(struct work *work, int fd) {
     struct source source;
     const char *path = work->folder ? "an event of the feed" : work->path;
     enum err err = source_open(&source, fd, work->task->data, work->invocation->dir);
-    if (err != OK)
-        return command_fail(work->invocation, OUTCOME_INTERNAL, "keeping %s until it is read: %s", path, strerror(errno));
+    if (err != OK) return command_fail(work->invocation, command_outcome(err), "%s: %s", path, source.reason);
     enum outcome outcome = preview(&work->derived, work->invocation, &work->options, &source, path);
     publication_derived(work->publication, &work->derived);
     if (outcome == OUTCOME_SUCCESS) outcome = source_publish(work, &source);

@@ -5,6 +5,8 @@
 #include "node/base/log.h"
 #include "node/cmd/publish/input_format.h"
 #include "node/cmd/cli/setup.h"
+#include "node/cmd/cli/textfile.h"
+#include "node/cmd/publish/source.h"
 #include "node/cmd/publish/table_options.h"
 #include "node/formats/values/observable.h"
 
@@ -102,13 +104,16 @@ static void report_json(struct reading *reading, enum intake_format format) {
 
 static enum outcome file_read(struct reading *reading, int fd, struct intake *intake, const char *path) {
     uint8_t *chunk = malloc(CHUNK_BYTES);
-    ssize_t got = 0;
+    struct textfile file = {.fd = fd, .table = true, .bytes_max = SOURCE_UNPACKED_MAX};
     enum err err = chunk && intake ? OK : ERR_MEMORY;
-    while (err == OK && (got = read(fd, chunk, CHUNK_BYTES)) > 0) err = intake_feed(intake, bytes_of(chunk, (size_t)got));
-    int error = errno;
-    if (err == OK && got == 0) err = intake_finish(intake);
+    for (size_t got = 1; err == OK && got > 0;) {
+        err = textfile_read(&file, chunk, CHUNK_BYTES, &got);
+        if (err != OK) on_refuse(reading, &(struct intake_place){.line = 1}, NULL, file.reason);
+        if (err == OK) err = got > 0 ? intake_feed(intake, bytes_of(chunk, got)) : intake_finish(intake);
+    }
+    textfile_close(&file);
     free(chunk);
-    if (got < 0) return command_fail(reading->invocation, OUTCOME_INTERNAL, "reading %s: %s", path, strerror(error));
+    if (err == ERR_IO) return command_fail(reading->invocation, OUTCOME_INTERNAL, "reading %s: %s", path, strerror(errno));
     if (err == ERR_MEMORY) return command_fail(reading->invocation, OUTCOME_INTERNAL, "%s", err_text(err));
     return err != OK || reading->refused > 0 ? OUTCOME_REFUSED : OUTCOME_SUCCESS;
 }

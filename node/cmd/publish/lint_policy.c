@@ -208,7 +208,7 @@ static enum outcome lint(struct linting *linting, const struct intake_options *o
     if (outcome != OUTCOME_SUCCESS) return outcome;
     enum err err = source_open(&source, fd, bytes_of(NULL, 0), linting->invocation->dir);
     if (err != OK)
-        outcome = command_fail(linting->invocation, OUTCOME_INTERNAL, "reading %s: %s", path, err_text(err));
+        outcome = command_fail(linting->invocation, command_outcome(err), "%s: %s", path, source.reason);
     else
         outcome = preview(&linting->derived, linting->invocation, options, &source, path);
     if (outcome == OUTCOME_SUCCESS) {

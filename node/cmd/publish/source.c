@@ -2,17 +2,20 @@
 #include "node/cmd/publish/source.h"
 
 #include "node/base/dir.h"
+#include "node/cmd/cli/textfile.h"
 
 #include <errno.h>
 #include <fcntl.h>
 #include <sodium.h>
+#include <stddef.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
-#include <zlib.h>
 
 #define PIECE_BYTES  (256 * 1024)
+#define HEAD_BYTES   8192
 #define CIPHER_BLOCK 64
 
 static ssize_t read_all(int fd, uint8_t *out, size_t size) {
@@ -61,72 +64,51 @@ static void seal(const struct source *source, uint64_t at, uint8_t *data, size_t
     crypto_stream_xchacha20_xor_ic(data, data, size, source->nonce, at / CIPHER_BLOCK, source->key);
 }
 
-/* Does the file begin as gzip's do? */
-static bool packed(int fd, off_t first) {
-    uint8_t magic[2];
-    return pread(fd, magic, sizeof magic, first) == sizeof magic && magic[0] == 0x1f && magic[1] == 0x8b;
+static bool plain(int fd, off_t first) {
+    uint8_t head[HEAD_BYTES];
+    ssize_t got = pread(fd, head, sizeof head, first);
+    return got >= 0 && textfile_plain(bytes_of(head, (size_t)got));
 }
 
-/* The next piece; zlib hands on as it is what gzip did not pack. -1: errno says why. */
-static ssize_t unpack(gzFile input, uint8_t *piece, uint64_t at) {
-    int got = gzread(input, piece, PIECE_BYTES), fault = Z_OK;
-    if (got == 0) (void)gzerror(input, &fault);
-    if ((got < 0 && errno == 0) || fault == Z_BUF_ERROR) {
-        errno = EBADMSG;
-        got = -1;
-    }
-    if (got > 0 && !gzdirect(input) && at + (uint64_t)got > SOURCE_UNPACKED_MAX) {
-        errno = EFBIG;
-        got = -1;
-    }
-    return got;
+static enum err system_fail(struct source *source) {
+    snprintf(source->reason, sizeof source->reason, "it cannot be kept until it is read: %s", strerror(errno));
+    return ERR_IO;
 }
 
-/* The input to its end, into the temporary file. */
-static bool keep(struct source *source, int from) {
+/* The input's text to its end, into the temporary file. */
+static enum err keep(struct source *source, int from) {
+    struct textfile input = {.fd = from, .table = true, .bytes_max = SOURCE_UNPACKED_MAX};
     uint8_t *piece = malloc(PIECE_BYTES);
-    int copy = fcntl(from, F_DUPFD_CLOEXEC, 0);
-    gzFile input = copy < 0 ? NULL : gzdopen(copy, "rb");
+    enum err err = piece ? OK : system_fail(source);
     uint64_t at = 0;
-    ssize_t got = piece && input ? 0 : -1;
-    if (copy >= 0 && !input) close(copy);
-    if (input) gzbuffer(input, PIECE_BYTES);
-    errno = 0;
-    while (got == 0 && (got = unpack(input, piece, at)) > 0) {
-        seal(source, at, piece, (size_t)got);
-        if (!write_all(source->fd, piece, (size_t)got)) {
-            got = -1;
-            break;
-        }
-        at += (uint64_t)got;
-        got = 0;
+    for (size_t got = 1; err == OK && got > 0; at += got) {
+        err = textfile_read(&input, piece, PIECE_BYTES, &got);
+        if (err != OK) memcpy(source->reason, input.reason, sizeof source->reason);
+        seal(source, at, piece, got);
+        if (!write_all(source->fd, piece, got)) err = system_fail(source);
     }
-    int error = errno;
-    if (input) gzclose_r(input);
+    textfile_close(&input);
     free(piece);
-    errno = error;
-    return got == 0;
+    return err == OK && source_again(source) != OK ? system_fail(source) : err;
 }
 
 enum err source_open(struct source *source, int fd, struct bytes data, const char *dir) {
     *source = (struct source){.fd = fd, .data = data};
-    if (fd < 0 || ((source->first = lseek(fd, 0, SEEK_CUR)) >= 0 && !packed(fd, source->first))) return OK;
+    if (fd < 0 || ((source->first = lseek(fd, 0, SEEK_CUR)) >= 0 && plain(fd, source->first))) return OK;
     source->first = 0;
     source->fd = temporary(dir);
-    if (source->fd < 0) return dir_err_of(errno);
+    if (source->fd < 0) return system_fail(source);
     source->sealed = true;
     randombytes_buf(source->key, sizeof source->key);
     randombytes_buf(source->nonce, sizeof source->nonce);
-    if (keep(source, fd)) return source_again(source);
-    int error = errno;
-    source_close(source);
-    errno = error;
-    return dir_err_of(error);
+    enum err err = keep(source, fd);
+    if (err != OK) source_close(source);
+    return err;
 }
 
 void source_close(struct source *source) {
     if (source->sealed) close(source->fd);
-    sodium_memzero(source, sizeof *source);
+    sodium_memzero(source, offsetof(struct source, reason));
     source->fd = -1;
 }
 

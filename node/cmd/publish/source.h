@@ -1,9 +1,9 @@
-/* source: an input that can be read twice: a file, bytes in memory, or what comes through a pipe or is packed by gzip, which is
+/* source: an input that can be read twice: a file, bytes in memory, or the text of a pipe or of a packed file (textfile.h), which is
    kept beside it in a temporary file without a name, sealed under a key that only this process has. */
 #ifndef NODE_SOURCE_H
 #define NODE_SOURCE_H
 
-#include "crypto/bytes.h"
+#include "node/cmd/cli/document_file.h"
 
 #include <sys/types.h>
 
@@ -14,12 +14,12 @@ struct source {
     off_t first;       /* where a file was when it was given to us */
     uint64_t at;       /* bytes read so far */
     uint8_t key[32], nonce[24];
+    char reason[DOCUMENT_FILE_REASON_BYTES]; /* why it could not be opened */
 };
 
 #define SOURCE_UNPACKED_MAX (4ull << 30) /* bytes that a packed input may become */
 
-/* Reads a pipe to its end, and what gzip packed; the temporary file stands in `dir`. ERR_IO, ERR_FULL and others: errno says more.
-   EBADMSG: the packed input is damaged or ends early; EFBIG: it becomes larger than SOURCE_UNPACKED_MAX. */
+/* Reads a pipe or a packed file to its end; the temporary file stands in `dir`. Any error comes with `reason`. */
 enum err source_open(struct source *source, int fd, struct bytes data, const char *dir) MUST_USE;
 void source_close(struct source *source);
 

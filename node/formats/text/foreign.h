@@ -7,4 +7,10 @@
 /* Describes the file type that begins with `head`, and how to get its values; null: unknown type. */
 const char *foreign_file(struct bytes head);
 
+/* The same of those types that are no text at all. */
+const char *foreign_binary(struct bytes head);
+
+/* Is this binary data of an unknown type? `head` is not UTF-16. */
+bool foreign_noise(struct bytes head);
+
 #endif

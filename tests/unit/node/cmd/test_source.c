@@ -2,7 +2,6 @@
    in memory. */
 #include "node/cmd/publish/source.h"
 
-#include <errno.h>
 #include <fcntl.h>
 #include <setjmp.h>
 #include <stdarg.h>
@@ -90,8 +89,8 @@ static void a_packed_file(void **state) {
         lseek(fd, 0, SEEK_SET);
         enum err err = source_open(&source, fd, bytes_of(NULL, 0), "/tmp");
         if (turn > 0) {
-            assert_int_equal(errno, EBADMSG);
-            assert_int_not_equal(err, OK);
+            assert_int_equal(err, ERR_CORRUPT);
+            assert_non_null(strstr(source.reason, "gzip"));
         } else {
             assert_int_equal(err, OK);
             read_twice(&source, bytes_of(content, SIZE));
@@ -112,6 +111,6 @@ static void bytes_in_memory(void **state) {
 int main(void) {
     const struct CMUnitTest tests[] = {cmocka_unit_test(a_pipe_is_kept_sealed), cmocka_unit_test(a_file_begins_where_it_stood),
                                        cmocka_unit_test(a_packed_file), cmocka_unit_test(bytes_in_memory)};
-    for (size_t i = 0; i < SIZE; i++) content[i] = (uint8_t)(i * 31 + i / 977);
+    for (size_t i = 0; i < SIZE; i++) content[i] = (uint8_t)(' ' + (i * 31 + i / 977) % 95);
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

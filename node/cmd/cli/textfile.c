@@ -1,0 +1,174 @@
+#define _GNU_SOURCE /* memfd_create */
+#include "node/cmd/cli/textfile.h"
+
+#include "node/formats/text/decompress.h"
+#include "node/formats/text/foreign.h"
+
+#include <errno.h>
+#include <inttypes.h>
+#include <stdio.h>
+#include <sys/mman.h>
+#include <unistd.h>
+
+#define RAW_BYTES (256 * 1024)
+/* Real logs and feeds shrink to a hundredth at best; a file that is made to fill a disk shrinks to a thousandth or less. */
+#define RATIO_MAX        700
+#define RATIO_FREE_BYTES (256u << 20)
+
+static enum err fail(struct textfile *file, enum err err, const char *reason) {
+    snprintf(file->reason, sizeof file->reason, "%s", reason);
+    return err;
+}
+
+void textfile_close(struct textfile *file) {
+    buf_free(&file->raw);
+    decompress_free(file->stream);
+    encoding_free(&file->encoding);
+    *file = (struct textfile){.fd = -1};
+}
+
+bool textfile_plain(struct bytes head) { return !document_file_begins(head) && !foreign_binary(head) && !foreign_noise(head); }
+
+/* --- bytes --- */
+
+static enum err fd_read(struct textfile *file, uint8_t *out, size_t room, size_t *got) {
+    ssize_t size;
+    do {
+        size = read(file->fd, out, room);
+    } while (size < 0 && errno == EINTR);
+    *got = size > 0 ? (size_t)size : 0;
+    file->bytes_read += *got;
+    return size < 0 ? fail(file, ERR_IO, strerror(errno)) : OK;
+}
+
+/* Appends to `raw`, all of which is unused then. */
+static enum err raw_fill(struct textfile *file, size_t *got) {
+    *got = 0;
+    if (!buf_reserve(&file->raw, RAW_BYTES)) return fail(file, ERR_MEMORY, err_text(ERR_MEMORY));
+    enum err err = fd_read(file, file->raw.data + file->raw.size, RAW_BYTES, got);
+    file->raw.size += *got;
+    file->raw_left = bytes_of_buf(&file->raw);
+    return err;
+}
+
+/* Copies the input into a file in memory, and replaces `raw` by what that holds. */
+static enum err document_read(struct textfile *file) {
+    int copy = memfd_create("document", MFD_CLOEXEC);
+    enum err err = copy < 0 ? fail(file, ERR_IO, strerror(errno)) : OK;
+    for (size_t got = file->raw.size; err == OK && got > 0;) {
+        if (write(copy, file->raw.data, got) != (ssize_t)got) err = fail(file, ERR_IO, strerror(errno));
+        if (file->bytes_read > DOCUMENT_FILE_BYTES_MAX) err = fail(file, ERR_TOO_BIG, "it has more than 1 GB: unpack it yourself");
+        buf_clear(&file->raw);
+        if (err == OK) err = raw_fill(file, &got);
+    }
+    if (err == OK) err = document_file_read(&file->raw, copy, file->table, file->reason);
+    file->raw_left = bytes_of_buf(&file->raw);
+    if (copy >= 0) close(copy);
+    return err;
+}
+
+/* Finds the container. A short line in a pipe is not held back for that. */
+static enum err begin(struct textfile *file) {
+    enum err err;
+    size_t got;
+    do {
+        err = raw_fill(file, &got);
+    } while (err == OK && got > 0 && file->raw.size < DECOMPRESS_MAGIC_BYTES && file->raw.data[file->raw.size - 1] != '\n');
+    file->begun = file->raw.size > 0;
+    if (err != OK) return err;
+    file->format = decompress_format(file->raw_left);
+    file->packed = file->format || document_file_begins(file->raw_left);
+    if (!file->format) return file->packed ? document_read(file) : OK;
+    file->stream = decompress_new(file->raw_left);
+    return file->stream ? OK : fail(file, ERR_MEMORY, err_text(ERR_MEMORY));
+}
+
+static enum err size_check(struct textfile *file) {
+    bool implausible = file->bytes_unpacked > RATIO_FREE_BYTES && file->bytes_unpacked / RATIO_MAX > file->bytes_read;
+    if (!implausible && (file->bytes_max == 0 || file->bytes_unpacked <= file->bytes_max)) return OK;
+    snprintf(file->reason, sizeof file->reason,
+             "%" PRIu64 " bytes of it unpack to more than %" PRIu64 " MB: unpack it yourself if that is right", file->bytes_read,
+             file->bytes_unpacked >> 20);
+    return ERR_TOO_BIG;
+}
+
+static enum err stream_read(struct textfile *file, uint8_t *out, size_t room, size_t *got) {
+    enum err err = size_check(file);
+    while (err == OK && *got == 0) {
+        size_t more = file->raw_left.size;
+        err = decompress_step(file->stream, &file->raw_left, out, room, got);
+        file->bytes_unpacked += *got;
+        if (err != OK || *got > 0 || file->raw_left.size < more) continue;
+        buf_clear(&file->raw);
+        err = more == 0 ? raw_fill(file, &more) : ERR_CORRUPT;
+        if (err == OK && more == 0 && decompress_whole(file->stream)) return OK;
+        if (err == OK && more == 0) err = ERR_CORRUPT;
+    }
+    if (err == ERR_CORRUPT) snprintf(file->reason, sizeof file->reason, "the %s data is damaged, or ends early", file->format);
+    return err == ERR_MEMORY ? fail(file, err, "unpacking it takes too much memory") : err;
+}
+
+static size_t take(struct bytes *left, uint8_t *out, size_t room) {
+    size_t size = left->size < room ? left->size : room;
+    if (left->data != out) memmove(out, left->data, size);
+    *left = bytes_of(left->data + size, left->size - size);
+    return size;
+}
+
+static enum err unpacked_read(struct textfile *file, uint8_t *out, size_t room, size_t *got) {
+    *got = 0;
+    enum err err = file->begun ? OK : begin(file);
+    if (err != OK || !file->begun) return err;
+    if (file->stream) return stream_read(file, out, room, got);
+    if (file->raw_left.size == 0) return file->packed ? OK : fd_read(file, out, room, got);
+    *got = take(&file->raw_left, out, room);
+    return OK;
+}
+
+/* --- text --- */
+
+/* Finds the encoding from the first piece, and converts that piece. */
+static enum err decoding_begin(struct textfile *file, struct bytes head) {
+    struct encoding *encoding = &file->encoding;
+    if (foreign_binary(head)) return fail(file, ERR_FORMAT, foreign_binary(head));
+    if (!encoding_find(encoding, head)) encoding->form = ENCODING_PLAIN; /* a few bytes */
+    struct bytes text = encoding_read(encoding, head);
+    if (foreign_noise(text))
+        return fail(file, ERR_FORMAT, "this is binary data, or packed in an unknown way: convert it to text first");
+    encoding_find_lines(encoding, text, false);
+    if (encoding->carriage) {
+        encoding->kept_size = 0;
+        text = encoding_read(encoding, head);
+    }
+    size_t mark = text.size >= 3 && memcmp(text.data, "\xef\xbb\xbf", 3) == 0 ? 3 : 0;
+    file->text_left = bytes_of(text.data + mark, text.size - mark);
+    file->decoding = true;
+    return OK;
+}
+
+enum err textfile_read(struct textfile *file, uint8_t *out, size_t room, size_t *got) {
+    *got = 0;
+    while (file->text_left.size == 0) {
+        size_t size = 0;
+        if (file->error == OK) file->error = unpacked_read(file, out, room, &size);
+        if (size == 0) return file->error;
+        if (file->decoding) file->text_left = encoding_read(&file->encoding, bytes_of(out, size));
+        enum err err = file->decoding ? OK : decoding_begin(file, bytes_of(out, size));
+        if (file->encoding.text.failed) err = fail(file, ERR_MEMORY, err_text(ERR_MEMORY));
+        if (err != OK) return file->error = err;
+    }
+    /* Text that needed no conversion is in `out` already, and is taken at once. */
+    *got = take(&file->text_left, out, room);
+    return OK;
+}
+
+enum err textfile_read_all(struct textfile *file, struct buf *out) {
+    for (size_t got = 1; got > 0; out->size += got) {
+        if (!buf_reserve(out, RAW_BYTES))
+            return fail(file, buf_result(out),
+                        out->memory_failed ? err_text(ERR_MEMORY) : "its text is too long to be read as a whole");
+        enum err err = textfile_read(file, out->data + out->size, RAW_BYTES, &got);
+        if (err != OK) return err;
+    }
+    return OK;
+}

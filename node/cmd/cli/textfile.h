@@ -1,0 +1,41 @@
+/* textfile: the text of a file or pipe as UTF-8 with line feeds, however it was saved: packed (decompress.h), as a document
+   (document_file.h), or in another encoding (encoding.h). Every command reads foreign input through it. Input that is no text is an
+   error with a reason. */
+#ifndef NODE_TEXTFILE_H
+#define NODE_TEXTFILE_H
+
+#include "node/cmd/cli/document_file.h"
+#include "node/formats/text/encoding.h"
+
+/* Set the first three fields and zero the others; release it with textfile_close. */
+struct textfile {
+    int fd;                                  /* borrowed */
+    bool table;                              /* as in document_file_read */
+    uint64_t bytes_max;                      /* that packed input may become; 0: any size, if it is not packed implausibly well */
+    char reason[DOCUMENT_FILE_REASON_BYTES]; /* of the last error */
+
+    enum err error;            /* sticky */
+    bool begun, decoding;      /* the container is known; the encoding, too */
+    bool packed;               /* it is no plain file, so it is not written on */
+    struct buf raw;            /* as read from `fd`, or a document's content */
+    struct bytes raw_left;     /* of `raw` */
+    const char *format;        /* of `stream` */
+    struct decompress *stream; /* null: the input is not compressed */
+    uint64_t bytes_read, bytes_unpacked;
+    struct encoding encoding;
+    struct bytes text_left; /* converted, and not handed out yet */
+};
+
+void textfile_close(struct textfile *file);
+
+/* Reads at most `room` bytes, and waits only if there are none. *got 0: the input has ended; a plain file that grows may be read on.
+   The text before an error is handed out first. */
+enum err textfile_read(struct textfile *file, uint8_t *out, size_t room, size_t *got) MUST_USE;
+
+/* Appends all of it. */
+enum err textfile_read_all(struct textfile *file, struct buf *out) MUST_USE;
+
+/* May a file that begins so be read as it is, apart from its encoding? */
+bool textfile_plain(struct bytes head);
+
+#endif

@@ -1,0 +1,25 @@
+/* decompress: gzip, zstd, xz and bzip2 as one stream, piece by piece. Several packed parts may follow each other. Pure. */
+#ifndef NODE_DECOMPRESS_H
+#define NODE_DECOMPRESS_H
+
+#include "crypto/bytes.h"
+
+#define DECOMPRESS_MAGIC_BYTES 10 /* so many bytes tell the format */
+
+struct decompress;
+
+/* The name of the format that begins with `head`; null: none of these. */
+const char *decompress_format(struct bytes head);
+
+/* For the format that begins with `head`. Null without memory. */
+struct decompress *decompress_new(struct bytes head);
+void decompress_free(struct decompress *stream); /* null is fine */
+
+/* Takes bytes off the front of *packed and writes at most `room` bytes. If it does neither, it needs more input. ERR_CORRUPT;
+   ERR_MEMORY, also if the data asks for more than a fair share. */
+enum err decompress_step(struct decompress *stream, struct bytes *packed, uint8_t *out, size_t room, size_t *written) MUST_USE;
+
+/* May the input end here? If not, it was cut off. */
+bool decompress_whole(const struct decompress *stream);
+
+#endif
