@@ -150,7 +150,11 @@ enum err textfile_read(struct textfile *file, uint8_t *out, size_t room, size_t 
     *got = 0;
     while (file->text_left.size == 0) {
         size_t size = 0;
-        if (file->error == OK) file->error = unpacked_read(file, out, room, &size);
+        for (size_t more = 1; file->error == OK && more > 0 && size < room; size += more) {
+            /* The first piece decides on the encoding, so it must not end where a short packed part does. */
+            if (size > 0 && (file->decoding || !file->packed || size >= RAW_BYTES)) break;
+            file->error = unpacked_read(file, out + size, room - size, &more);
+        }
         if (size == 0) return file->error;
         if (file->decoding) file->text_left = encoding_read(&file->encoding, bytes_of(out, size));
         enum err err = file->decoding ? OK : decoding_begin(file, bytes_of(out, size));
