@@ -7,7 +7,7 @@ SCHEMA(told_quarantine, UINT(number), BOOL(more));
 SCHEMA(ask_chain, BIN(chain), BIN(prekeys));
 SCHEMA(ask_entry, BIN(node_id), BOOL(last), UINT(seq));
 SCHEMA(told_entry, FIXED(node_id), UINT(seq), FIXED(id));
-SCHEMA(ask_trust, STR(name, 0, TRUST_NAME_BYTES_MAX));
+SCHEMA_SHORT(ask_trust, 0, NULL, STR(name, 0, TRUST_NAME_BYTES_MAX));
 SCHEMA(ask_invite, WORD("make"), STR(as), STR(address), BOOL(accepted), STRS(partners));
 SCHEMA(ask_introduce, WORD("introduce"), STR(agency), STR(note), STRS(readers));
 SCHEMA(ask_preshared, WORD("preshared"), STR(agency), BIN(key));

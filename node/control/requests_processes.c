@@ -3,7 +3,7 @@
 
 #include "gossip/codec/schema_table.h"
 
-SCHEMA(ask_watch, UINT(files));
+SCHEMA_SHORT(ask_watch, 0, NULL, UINT(files));
 SCHEMA(told_newest, UINT(cursor), UINT(added_us), UINT(gone));
 SCHEMA(ask_keep, STR(who, 1, TOKENS_NAME_BYTES_MAX), STR(number), UINT(asked_ms), BIN(document, 0, CONTROL_KEPT_BYTES_MAX));
 SCHEMA(ask_kept, STR(who, 1, TOKENS_NAME_BYTES_MAX), STR(number));
