@@ -22,7 +22,7 @@
     X(ERR_COMMITMENT, "the secret does not match its commitment")                                                                  \
     X(ERR_HASH, "the hash does not match")                                                                                         \
     X(ERR_CHAIN, "the entry does not follow its predecessor")                                                                      \
-    X(ERR_FORK, "two different entries stand at one sequence number")                                                              \
+    X(ERR_FORK, "two different entries have the same sequence number")                                                             \
     X(ERR_SPLIT, "its root keys signed two chains that contradict each other")                                                     \
     X(ERR_UNKNOWN_AUTHOR, "the author is not trusted here")                                                                        \
     X(ERR_REVOKED, "the key was revoked")                                                                                          \
@@ -30,7 +30,7 @@
     X(ERR_NOT_READER, "not addressed to this node")                                                                                \
     X(ERR_NO_PREKEY, "no usable prekey of the reader is known")                                                                    \
     X(ERR_NOT_FOUND, "not found")                                                                                                  \
-    X(ERR_EXISTS, "exists already")                                                                                                \
+    X(ERR_EXISTS, "already exists")                                                                                                \
     X(ERR_DENIED, "not permitted")                                                                                                 \
     X(ERR_PASSPHRASE, "wrong passphrase, or the key file was altered")                                                             \
     X(ERR_CORRUPT, "stored data is damaged")                                                                                       \
@@ -42,7 +42,7 @@
     X(ERR_TIMEOUT, "timed out")                                                                                                    \
     X(ERR_SELFTEST, "a start-up self-test failed")                                                                                 \
     X(ERR_INTERNAL, "internal error")                                                                                              \
-    X(ERR_UNCONFIRMED, "its nodes are new, and nobody here has confirmed them")
+    X(ERR_UNCONFIRMED, "its nodes are new and have not been confirmed here")
 
 enum err {
 #define ERR_AS_ENUM(name, text) name,

@@ -70,7 +70,7 @@ static void dials_age(struct gossip *gossip, struct dialling *state) {
         }
         struct action *action = emit(gossip, ACTION_CLOSE);
         action->close.link = peer->dial_link;
-        action->close.reason = "no answer to the dial";
+        action->close.reason = "no answer to the connection attempt";
         dial_over(gossip, peer);
         dial_failed(gossip, peer);
     }

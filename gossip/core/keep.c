@@ -13,7 +13,7 @@ static void probe_end(struct gossip *gossip, struct link *link, size_t open) {
         link->eager_in = link->eager_out = true;
         return;
     }
-    overlay_cut(gossip, link, "looked for news, and there was none");
+    overlay_cut(gossip, link, "probe finished: nothing new");
 }
 
 /* Is it the only way, or one of two, to some log? Links that carry everything are never the last ones while there are three. */
@@ -59,7 +59,7 @@ static void renew(struct gossip *gossip) {
         struct link *link = &gossip->links.list[i];
         if (!link_open(link) || !link->outbound || link->renew_ms > gossip->monotonic_ms) continue;
         struct peer *peer = overlay_peer(gossip, link);
-        overlay_cut(gossip, link, "renewed, as every day");
+        overlay_cut(gossip, link, "daily reconnection");
         if (peer) peer->dial_next_ms = gossip->monotonic_ms, peer->dial_backoff_ms = 0;
         sync_pump_all(gossip);
         return; /* one at a time */
@@ -81,5 +81,5 @@ void keep_tick(struct gossip *gossip) {
     }
     if (dial_full(gossip) || open <= OVERLAY_LINKS_HIGH) return;
     struct link *link = least(gossip, outbound);
-    if (link) overlay_cut(gossip, link, "one more than needed");
+    if (link) overlay_cut(gossip, link, "surplus link");
 }

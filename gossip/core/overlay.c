@@ -120,7 +120,7 @@ void overlay_link_up(struct gossip *gossip, const struct event *event) {
         if (peer && event->link_up.outbound) dial_failed(gossip, peer);
         struct action *action = emit(gossip, ACTION_CLOSE);
         action->close.link = event->link_up.link;
-        action->close.reason = link && !crowd ? "not welcome" : "too many links";
+        action->close.reason = link && !crowd ? "not admitted" : "too many links";
         return;
     }
     links_take(&gossip->links, link, event->link_up.link);
@@ -239,18 +239,18 @@ static void links_check(struct gossip *gossip) {
         if (link->number == 0) continue;
         struct peer *peer = overlay_peer(gossip, link);
         if (!peer || !peer_vouched(peer, gossip->monotonic_ms) || (link_open(link) && lapse_between(gossip, peer)))
-            overlay_drop(gossip, link, "no longer welcome");
+            overlay_drop(gossip, link, "no longer admitted");
         else if (link->state != LINK_OPEN && gossip->monotonic_ms - link->since_ms > LIMIT_HANDSHAKE_MS)
-            overlay_drop(gossip, link, lapse_link(link) ? "no newer certificate came" : "the handshake took too long");
+            overlay_drop(gossip, link, lapse_link(link) ? "no newer certificate arrived" : "the handshake took too long");
         else if (link->state == LINK_OPEN && !link->generation_heard && !link->trust_due_ms &&
                  gossip->monotonic_ms - link->since_ms > 2 * LIMIT_HANDSHAKE_MS)
-            overlay_drop(gossip, link, "it never told what it trusts");
+            overlay_drop(gossip, link, "it never sent its trust list");
         else if (suspect)
             continue;
         else if (silent(gossip, link))
-            overlay_drop(gossip, link, "it owes an answer and is silent");
+            overlay_drop(gossip, link, "it did not answer a request");
         else if (link->broken_row > LIMIT_ANSWERS_BROKEN)
-            overlay_drop(gossip, link, "too many broken answers");
+            overlay_drop(gossip, link, "too many invalid answers");
     }
 }
 

@@ -106,8 +106,8 @@ static void selector_name(struct policy_question *question) {
     struct bytes selector = question->marks->selector;
     size_t size = strlen(reason);
     if (selector.size > 0 && size + 1 < POLICY_REASON_BYTES)
-        snprintf(reason + size, POLICY_REASON_BYTES - size, "; the part %.*s is the most restrictive and rules for all of it",
-                 POLICY_TEXT(selector));
+        snprintf(reason + size, POLICY_REASON_BYTES - size,
+                 "; the part %.*s is the most restrictive and applies to the whole object", POLICY_TEXT(selector));
 }
 
 static void allowed(struct verdict *out, const char *rule, enum carriage carriage, const char *reason) {
@@ -148,7 +148,7 @@ static void allow(struct verdict *out, const struct policy_object *object, const
     case POLICY_LIVE:
     case POLICY_HOOK:
     case POLICY_CONSOLE:
-        allowed(out, policy_exit_name(reader->exit), CARRIAGE_RELAY, "within what this exit is open for, and nothing forbids it");
+        allowed(out, policy_exit_name(reader->exit), CARRIAGE_RELAY, "within this exit's limits, and no rule forbids it");
         break;
     case POLICY_METRICS:
     case POLICY_EXIT_END: break;

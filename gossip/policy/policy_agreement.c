@@ -52,8 +52,8 @@ bool rule_agreement_over(struct policy_question *question) {
     const struct policy_agreement *agreement = policy_to_agency(question) ? first_binding(question) : NULL;
     return agreement && lapsed(question, agreement) && question->marks->legal_basis.size == 0 &&
            policy_deny(question,
-                       "agreement %s with %s is over, and what it covered is closed: sign a new one, name another ground with "
-                       "--legal-basis, or end it for good with `comity agreement terminate %s`",
+                       "agreement %s with %s has ended, so sharing under it is refused: sign a new one, name another legal basis "
+                       "with --legal-basis, or end it permanently with `comity agreement terminate %s`",
                        agreement->id, policy_reader_name(question), agreement->id);
 }
 
@@ -149,7 +149,8 @@ bool rule_agreement_purpose(struct policy_question *question) {
 }
 
 bool rule_agreement_retention(struct policy_question *question) {
-    return uncovered(question, ASPECT_RETENTION, "keeping it longer than the clause says (or saying no end)", bytes_of(NULL, 0));
+    return uncovered(question, ASPECT_RETENTION, "keeping it longer than the clause allows (or without an end date)",
+                     bytes_of(NULL, 0));
 }
 
 /* What the author's agency and ours agreed about passing its objects on. */

@@ -7,7 +7,7 @@
 /* Not a setting: RED and AMBER allow nothing that an adversary could notice. */
 bool rule_pap_blocking(struct policy_question *question) {
     return question->reader->exit == POLICY_BLOCKING && question->marks->pap > PAP_GREEN &&
-           policy_deny(question, "%s never reaches rules that block: that is an action which the adversary sees",
+           policy_deny(question, "%s is never exported to blocking rules: the adversary can see that action",
                        pap_name(question->marks->pap));
 }
 
@@ -20,7 +20,7 @@ bool rule_pap_exit(struct policy_question *question) {
 
 bool rule_h0(struct policy_question *question) {
     return (question->marks->handling & MARKS_H0) && !question->agency->police &&
-           policy_deny(question, "H0: only to prevent and combat crime, and %s is not declared to do so (police: yes)",
+           policy_deny(question, "H0: only to prevent and combat crime, and %s is not declared to be police (police: yes)",
                        policy_reader_name(question));
 }
 
@@ -56,6 +56,6 @@ bool rule_h3_exit(struct policy_question *question) {
     bool read = exit == POLICY_LOCAL || exit == POLICY_CONSOLE || exit == POLICY_SEARCH || exit == POLICY_STIX ||
                 (policy_to_agency(question) && question->reader->named);
     return (question->marks->handling & MARKS_H3) && !read &&
-           policy_deny(question, "H3: a person has to read its restrictions first: %.*s",
+           policy_deny(question, "H3: a person must read its restrictions first: %.*s",
                        POLICY_TEXT(question->marks->handling_text));
 }

@@ -70,7 +70,7 @@ bool rule_exit_unknown(struct policy_question *question) {
 }
 
 bool rule_exit_metrics(struct policy_question *question) {
-    return question->reader->exit == POLICY_METRICS && policy_deny(question, "figures for monitoring never hold an object");
+    return question->reader->exit == POLICY_METRICS && policy_deny(question, "monitoring metrics never contain objects");
 }
 
 bool rule_exit_closed(struct policy_question *question) {
@@ -80,7 +80,7 @@ bool rule_exit_closed(struct policy_question *question) {
 
 bool rule_exit_world(struct policy_question *question) {
     return question->limits->world && question->object->tlp != TLP_CLEAR &&
-           policy_deny(question, "the exit %s is open to the world, and only TLP:CLEAR is for the world",
+           policy_deny(question, "the exit %s is public, and only TLP:CLEAR may be made public",
                        policy_exit_name(question->reader->exit));
 }
 

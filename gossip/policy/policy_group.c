@@ -20,7 +20,7 @@ bool rule_group_unknown(struct policy_question *question) {
 bool rule_group_member(struct policy_question *question) {
     const struct policy_group *group = group_of(question);
     return group && !group->member &&
-           policy_deny(question, "%s is no member of the group %s", policy_reader_name(question), group->name);
+           policy_deny(question, "%s is not a member of the group %s", policy_reader_name(question), group->name);
 }
 
 bool rule_group_removed(struct policy_question *question) {
@@ -31,7 +31,7 @@ bool rule_group_removed(struct policy_question *question) {
 
 bool rule_group_author(struct policy_question *question) {
     return question->marks->group.size > 0 && question->object->author_removed &&
-           policy_deny(question, "its author had been removed from the group when it came");
+           policy_deny(question, "its author had been removed from the group when it arrived");
 }
 
 bool rule_group_label(struct policy_question *question) {
@@ -44,7 +44,7 @@ bool rule_group_label(struct policy_question *question) {
 bool rule_group_start(struct policy_question *question) {
     const struct policy_group *group = group_of(question);
     return group && group->starts_ms > question->context->now_ms &&
-           policy_deny(question, "the group %s has not begun yet", group->name);
+           policy_deny(question, "the group %s has not started yet", group->name);
 }
 
 bool rule_group_end(struct policy_question *question) {

@@ -16,7 +16,7 @@ bool rule_iep_label(struct policy_question *question) {
     static const char *const names[] = {"nothing", "white", "green", "amber", "red"};
     enum iep_tlp said = question->marks->iep.tlp;
     return contradicts(said, question->object->tlp) &&
-           policy_deny(question, "its IEP policy says tlp %s, and its label is %s: its author must say which holds", names[said],
+           policy_deny(question, "its IEP policy says tlp %s, and its label is %s: its author must say which applies", names[said],
                        tlp_name(question->object->tlp));
 }
 
@@ -51,7 +51,7 @@ bool rule_iep_encrypt(struct policy_question *question) {
     enum policy_exit exit = question->reader->exit;
     bool open = exit == POLICY_STIX || exit == POLICY_LIST || exit == POLICY_BLOCKING || exit == POLICY_HOOK;
     return question->marks->iep.encrypt == IEP_MUST && open &&
-           policy_deny(question, "its IEP policy wants encryption in transit, and what leaves by %s is not encrypted",
+           policy_deny(question, "its IEP policy requires encryption in transit, and what leaves by %s is not encrypted",
                        policy_exit_name(exit));
 }
 
@@ -59,21 +59,21 @@ bool rule_iep_attribution_must(struct policy_question *question) {
     enum policy_exit exit = question->reader->exit;
     bool nameless = exit == POLICY_LIST || exit == POLICY_BLOCKING;
     return question->marks->iep.attribution == IEP_MUST && nameless &&
-           policy_deny(question, "its IEP policy wants its author named, and a list of values names nobody");
+           policy_deny(question, "its IEP policy requires attribution, and a list of values names no author");
 }
 
 /* Re-sharing carries the author's proof. */
 bool rule_iep_attribution_must_not(struct policy_question *question) {
     return question->marks->iep.attribution == IEP_MUST_NOT && question->reader->exit == POLICY_RESHARE &&
-           policy_deny(question, "its IEP policy forbids to name its author, and re-sharing proves the author");
+           policy_deny(question, "its IEP policy forbids naming its author, and re-sharing proves the author");
 }
 
 bool rule_iep_resale(struct policy_question *question) {
     return question->marks->iep.resale == IEP_MUST_NOT && question->reader->exit == POLICY_RESHARE &&
-           policy_deny(question, "its IEP policy forbids to pass it on unmodified");
+           policy_deny(question, "its IEP policy forbids passing it on unmodified");
 }
 
 bool rule_iep_notify(struct policy_question *question) {
     return question->marks->iep.notify == IEP_MUST_NOT && question->reader->exit == POLICY_HOOK &&
-           policy_deny(question, "its IEP policy forbids to notify those affected, and nobody can tell what a program does");
+           policy_deny(question, "its IEP policy forbids notifying those affected, and a program might notify them");
 }

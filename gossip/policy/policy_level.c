@@ -87,7 +87,7 @@ bool rule_level_accreditation(struct policy_question *question) {
         if (accredited(question->agency, authority, bytes_of_text(authority->name), place) ||
             policy_equivalent(question, level, authority))
             continue;
-        return policy_deny(question, "%s is not accredited for %.*s of %.*s, and no signed table makes up for it",
+        return policy_deny(question, "%s is not accredited for %.*s of %.*s, and no signed equivalence table covers it",
                            policy_reader_name(question), POLICY_TEXT(level->level), POLICY_TEXT(level->authority));
     }
     return false;

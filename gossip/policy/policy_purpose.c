@@ -6,19 +6,19 @@ static bool protected_data(const struct policy_question *question) { return ques
 
 bool rule_purpose_missing(struct policy_question *question) {
     return protected_data(question) && question->marks->purposes.count == 0 &&
-           policy_deny(question, "it holds %s data, and no purpose is said: give --purpose",
+           policy_deny(question, "it contains %s data, and no purpose is stated: give --purpose",
                        question->marks->personal ? "personal" : "police");
 }
 
 bool rule_legal_basis_missing(struct policy_question *question) {
     return protected_data(question) && question->marks->legal_basis.size == 0 &&
-           policy_deny(question, "it holds %s data, and no legal basis is said: give --legal-basis",
+           policy_deny(question, "it contains %s data, and no legal basis is stated: give --legal-basis",
                        question->marks->personal ? "personal" : "police");
 }
 
 bool rule_retain_missing(struct policy_question *question) {
     return protected_data(question) && question->marks->retain_until_ms == 0 &&
-           policy_deny(question, "it holds %s data, and nothing says how long it may be kept: give --retain-until",
+           policy_deny(question, "it contains %s data, and no retention limit is stated: give --retain-until",
                        question->marks->personal ? "personal" : "police");
 }
 
@@ -45,12 +45,12 @@ bool rule_purpose_reader(struct policy_question *question) {
     if (held->count == 0 || said->count == 0) return false;
     for (size_t i = 0; i < said->count; i++)
         if (policy_names_has(held, said->names[i])) return false;
-    return policy_deny(question, "it is for the purpose %.*s, and %s works for others only", POLICY_TEXT(said->names[0]),
-                       policy_reader_name(question));
+    return policy_deny(question, "it is for the purpose %.*s, and %s is declared for other purposes only",
+                       POLICY_TEXT(said->names[0]), policy_reader_name(question));
 }
 
 bool rule_police_reader(struct policy_question *question) {
     return question->marks->police && !question->agency->police &&
-           policy_deny(question, "it holds police data, and %s is not declared to be police (police: yes)",
+           policy_deny(question, "it contains police data, and %s is not declared to be police (police: yes)",
                        policy_reader_name(question));
 }

@@ -7,13 +7,13 @@ bool rule_expired(struct policy_question *question) {
     return until_ms != 0 && until_ms <= question->context->now_ms &&
            policy_deny(question, question->reader->exit == POLICY_PUBLISH
                                      ? "valid_until has passed: an expired object is not published"
-                                     : "valid_until has passed: an expired object goes nowhere any more");
+                                     : "valid_until has passed: an expired object is no longer shared");
 }
 
 bool rule_retain_passed(struct policy_question *question) {
     uint64_t until_ms = question->marks->retain_until_ms;
     return until_ms != 0 && until_ms <= question->context->now_ms &&
-           policy_deny(question, "the time for which it may be kept has passed: nobody may have it any more");
+           policy_deny(question, "its retention period has ended: nobody may have it any more");
 }
 
 bool rule_retain_max(struct policy_question *question) {

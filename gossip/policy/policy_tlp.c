@@ -11,13 +11,12 @@ bool rule_label_missing(struct policy_question *question) {
 
 bool rule_marking_unknown(struct policy_question *question) {
     return question->marks->unknown.size > 0 &&
-           policy_deny(question, "the marking %.*s is not understood here: what it forbids cannot be known",
+           policy_deny(question, "the marking %.*s is not understood here: its restrictions are unknown",
                        POLICY_TEXT(question->marks->unknown));
 }
 
 bool rule_recipients_none(struct policy_question *question) {
-    return policy_to_agency(question) && question->reader->recipients == 0 &&
-           policy_deny(question, "no recipient is left: nothing is sealed to nobody");
+    return policy_to_agency(question) && question->reader->recipients == 0 && policy_deny(question, "no recipient is left");
 }
 
 bool rule_red_named(struct policy_question *question) {
@@ -55,9 +54,8 @@ bool rule_reader_keys(struct policy_question *question) {
     bool label = question->settings->labels[tlp].ml_kem, wanted = label || question->agency->ml_kem;
     return policy_to_agency(question) && wanted && !question->reader->ml_kem &&
            policy_deny(question,
-                       "a node of %s runs a version without ML-KEM, or has told no key yet, and the policy file lets nothing%s%s "
-                       "be sealed to "
-                       "it with X25519 alone",
+                       "a node of %s runs a version without ML-KEM, or has announced no key yet, and the policy file lets "
+                       "nothing%s%s be sealed to it with X25519 alone",
                        policy_reader_name(question), label ? " of " : "", label ? tlp_name(tlp) : "");
 }
 
@@ -89,8 +87,10 @@ static bool reshared(const struct policy_question *question, enum tlp tlp) {
 
 bool rule_reshare_red(struct policy_question *question) {
     return reshared(question, TLP_RED) && !policy_permitted(question, 0) &&
-           policy_deny(question, "TLP:RED was for those whom its author named: ask it for a permission to re-share with %s",
-                       policy_reader_name(question));
+           policy_deny(
+               question,
+               "TLP:RED is only for the recipients that its author named: ask the author for permission to re-share with %s",
+               policy_reader_name(question));
 }
 
 bool rule_reshare_strict(struct policy_question *question) {
@@ -101,8 +101,8 @@ bool rule_reshare_strict(struct policy_question *question) {
 
 bool rule_reshare_amber(struct policy_question *question) {
     return reshared(question, TLP_AMBER) && !question->agency->client && !policy_permitted(question, 0) &&
-           policy_deny(question,
-                       "TLP:AMBER goes on to this agency's declared clients only, and %s is none: ask its author for a "
-                       "permission",
-                       policy_reader_name(question));
+           policy_deny(
+               question,
+               "TLP:AMBER may be passed to this agency's declared clients only, and %s is not one: ask its author for a permission",
+               policy_reader_name(question));
 }

@@ -73,7 +73,7 @@ static enum err operand(struct parse *parse) {
     struct bytes name = name_take(parse);
     if (name.size == 0)
         return fail(parse, ERR_SYNTAX,
-                    is_group ? "the group's name is missing after 'group:'" : "a name, group:NAME, all or ( belongs here");
+                    is_group ? "the group's name is missing after 'group:'" : "a name, group:NAME, all or ( is expected here");
     if (name.size > LIMIT_GROUP_NAME_BYTES) {
         parse->at = from;
         return fail(parse, ERR_TOO_BIG, "a name has 64 characters at most");
@@ -102,7 +102,7 @@ static enum err operator_take(struct parse *parse, bool *operand_next) {
     if (binding(c) == 0)
         return fail(parse, ERR_SYNTAX,
                     name_character(c, true) ? "two names without + , - or & between them (and blanks around -)"
-                                            : "+ , - & or ) belongs here");
+                                            : "+ , - & or ) is expected here");
     while (parse->waiting_count > 0 && binding(parse->waiting[parse->waiting_count - 1]) >= binding(c)) apply_last(parse);
     enum err err = wait_push(parse, c);
     if (err == OK) parse->at++;

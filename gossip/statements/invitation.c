@@ -74,7 +74,7 @@ static enum err secret_read(struct invitation_code *out, const char *text, char 
         if (strchr("-_.,", *text)) continue;
         int value = value_of(*text);
         if (value < 0) {
-            snprintf(problem, INVITATION_PROBLEM_BYTES, "'%c' is no character of a code: letters and digits only", *text);
+            snprintf(problem, INVITATION_PROBLEM_BYTES, "'%c' is not valid in a code: letters and digits only", *text);
             return ERR_SYNTAX;
         }
         count++;
@@ -87,8 +87,8 @@ static enum err secret_read(struct invitation_code *out, const char *text, char 
         }
     }
     if (count != INVITATION_SECRET_CHARS) {
-        snprintf(problem, INVITATION_PROBLEM_BYTES, "behind the last '/' stand %u characters, and a code has %d there: %s", count,
-                 INVITATION_SECRET_CHARS, count < INVITATION_SECRET_CHARS ? "some are missing" : "some are too many");
+        snprintf(problem, INVITATION_PROBLEM_BYTES, "there are %u characters after the last '/', and a code has %d: %s", count,
+                 INVITATION_SECRET_CHARS, count < INVITATION_SECRET_CHARS ? "some are missing" : "there are too many");
         return ERR_SYNTAX;
     }
     if ((bits & ((1u << CHECK_BITS) - 1)) == check_of(out->secret)) return OK;
@@ -116,7 +116,7 @@ static enum err host_read(struct invitation_code *out, char *host, char problem[
     }
     if (port == 0 || !*host || strlen(host) >= sizeof out->host) {
         snprintf(problem, INVITATION_PROBLEM_BYTES,
-                 "in front of its last '/' must stand an address, as node.cert.example or node.cert.example:7447");
+                 "an address must come before the last '/', such as node.cert.example or node.cert.example:7447");
         return ERR_SYNTAX;
     }
     out->port = (uint16_t)port;
@@ -138,8 +138,8 @@ enum err invitation_code_read(struct invitation_code *out, struct bytes text, ch
     char *slash = strrchr(clean, '/');
     if (!slash || slash == clean) {
         snprintf(problem, INVITATION_PROBLEM_BYTES, "%s",
-                 slash ? "the address in front of its '/' is missing"
-                       : "it has no '/': the address of your partner's node stands in front of that");
+                 slash ? "the address before its '/' is missing"
+                       : "it has no '/': the address of your partner's node comes before it");
         return ERR_SYNTAX;
     }
     *slash = 0;

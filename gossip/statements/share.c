@@ -56,7 +56,7 @@ enum err share_verify(struct share_facts *out, struct item *original, struct ite
     struct share share;
     struct proof proof;
     *out = (struct share_facts){0};
-    *why = "the author's proof does not hold";
+    *why = "the author's proof is not valid";
     enum err err = share_decode(&share, text);
     if (err == OK) err = proof_decode(&proof, share.object);
     if (err == OK) err = proof_verify(&out->object, &proof, author);
@@ -66,7 +66,7 @@ enum err share_verify(struct share_facts *out, struct item *original, struct ite
     out->item_index = proof.item_index;
     out->shared_ms = share.shared_ms;
     struct marks marks;
-    *why = "its marks cannot be read";
+    *why = "its markings cannot be read";
     err = marks_decode(&marks, original->marks);
     if (err != OK) return err;
     if (share.permission.size == 0) {
@@ -75,7 +75,7 @@ enum err share_verify(struct share_facts *out, struct item *original, struct ite
         *why = needed ? "its author's permission is missing" : NULL;
         return needed ? ERR_DENIED : OK;
     }
-    *why = "the permission's proof does not hold";
+    *why = "the permission's proof is not valid";
     err = grant_verify(&out->grant, scratch, share.permission, author);
     if (err != OK) return err;
     out->permitted = true;

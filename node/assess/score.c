@@ -86,11 +86,11 @@ static void report_explain(struct buf *out, const struct score *score, const str
     switch (report->counts) {
     case SCORE_COUNTS:
         buf_put_format(out, "%.2f = %.2f%s x 0.5^(%.1f of %u days)\n", report->worth, report->confidence / 100.0,
-                       report->said ? "" : " (says no confidence)", (double)report->age_ms / DAY_MS, score_half_life_days(score));
+                       report->said ? "" : " (no confidence given)", (double)report->age_ms / DAY_MS, score_half_life_days(score));
         break;
     case SCORE_COPY: buf_put_text(out, "0    the same source as one above\n"); break;
     case SCORE_EXPIRED: buf_put_text(out, "0    expired or revoked\n"); break;
-    case SCORE_HARMLESS: buf_put_text(out, "0    says that it is harmless, or not for alarms\n"); break;
+    case SCORE_HARMLESS: buf_put_text(out, "0    reported as benign, or not for alerting\n"); break;
     }
 }
 

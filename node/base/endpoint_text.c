@@ -44,12 +44,12 @@ const char *endpoint_text_problem(const char *text) {
     const char *last = strrchr(text + scheme, ':'), *bracket = strrchr(text + scheme, ']');
     if (!last || (bracket && bracket > last)) return "the port is missing";
     if (text[scheme] != '[' && strchr(text + scheme, ':') != last)
-        return "an IPv6 address stands in brackets: tcp://[ADDRESS]:PORT";
+        return "an IPv6 address must be in brackets: tcp://[ADDRESS]:PORT";
     if (strncmp(text + scheme, "*:", 2) == 0) return "for all addresses of this machine write 0.0.0.0 or [::]";
     enum err err = endpoint_split(bytes_of_text(text), host, &port);
-    if (err == ERR_RANGE || (err == OK && port == 0)) return "the port is no number from 1 to 65535";
-    if (last[1] == 0 || last[1 + strspn(last + 1, "0123456789")] != 0) return "the port is no number from 1 to 65535";
-    return err == OK && host_valid(host) ? NULL : "the host is no name and no address";
+    if (err == ERR_RANGE || (err == OK && port == 0)) return "the port is not a number from 1 to 65535";
+    if (last[1] == 0 || last[1 + strspn(last + 1, "0123456789")] != 0) return "the port is not a number from 1 to 65535";
+    return err == OK && host_valid(host) ? NULL : "the host is neither a name nor an address";
 }
 
 bool endpoint_text_wildcard(const char *text) {

@@ -11,13 +11,13 @@
     /* this node */                                                                                                                \
     X(NODE_RUNNING, "node.running", INFO, "all processes are ready")                                                               \
     X(NODE_STOPPING, "node.stopping", INFO, "a signal asked the node to stop")                                                     \
-    X(NODE_FATAL, "node.fatal", FATAL, "a process cannot go on, and the node ends")                                                \
-    X(ROLE_RESTART, "role.restart", WARN, "a process ended and is started again")                                                  \
+    X(NODE_FATAL, "node.fatal", FATAL, "a process cannot continue, and the node stops")                                            \
+    X(ROLE_RESTART, "role.restart", WARN, "a process exited and is restarted")                                                     \
     X(NODE_SILENCED, "node.silenced", INFO, "most links fell silent at once: this node was stopped or cut off")                    \
     X(NODE_REVOKED, "node.revoked", WARN, "this node was revoked by its own agency")                                               \
     X(NODE_REPLAYING, "node.replaying", WARN, "restored from a backup: shows nothing until the recalls since then are here")       \
     X(NODE_REPLAYED, "node.replayed", INFO, "the recalls since the backup are here: objects are shown again")                      \
-    X(CERTIFICATE_ENDING, "certificate.ending", WARN, "the node's certificate ends soon and nothing here can renew it")            \
+    X(CERTIFICATE_ENDING, "certificate.ending", WARN, "the node's certificate expires soon and nothing here can renew it")         \
     X(CERTIFICATE_RENEWED, "certificate.renewed", INFO, "the node's certificate was renewed")                                      \
     X(CERTIFICATE_FAILED, "certificate.failed", WARN, "the node's certificate could not be renewed")                               \
     X(KEY_GONE, "key.gone", WARN, "the PKCS#11 token with a signing key does not answer")                                          \
@@ -26,8 +26,8 @@
     /* links and partners */                                                                                                       \
     X(LINK_UP, "link.up", INFO, "a link to a partner's node opened")                                                               \
     X(LINK_DOWN, "link.down", INFO, "an open link to a partner's node ended")                                                      \
-    X(LINK_REFUSED, "link.refused", WARN, "a partner's node was not let in")                                                       \
-    X(PEER_CUT, "peer.cut", WARN, "a partner's node did what no honest one does: its link was cut")                                \
+    X(LINK_REFUSED, "link.refused", WARN, "a partner's node was not admitted")                                                     \
+    X(PEER_CUT, "peer.cut", WARN, "a partner's node violated the protocol: its link was closed")                                   \
     X(NET_FULL, "net.full", WARN, "no more connections, or links, are accepted until some end")                                    \
     X(PEER_QUOTA, "peer.quota", WARN, "a partner reached its payload quota: its new payloads are not fetched")                     \
     X(ENTRY_FUTURE, "entry.future", WARN, "an entry is dated in the future: a clock is wrong, here or there")                      \
@@ -37,31 +37,31 @@
     X(BLOCK_UNREADABLE, "block.unreadable", WARN, "a block addressed to this node cannot be read")                                 \
     /* recall */                                                                                                                   \
     X(RECALL_ASKED, "recall.asked", INFO, "a local user recalled objects of this node")                                            \
-    X(RECALL_WITHDRAWN, "recall.withdrawn", INFO, "a recalled block is shown to nobody here any more")                             \
-    X(RECALL_ERASED, "recall.erased", INFO, "recalled blocks are out of all files here")                                           \
+    X(RECALL_WITHDRAWN, "recall.withdrawn", INFO, "a recalled block was withdrawn on this node")                                   \
+    X(RECALL_ERASED, "recall.erased", INFO, "recalled blocks were erased from all files of this node")                             \
     X(RECALL_COMPLETE, "recall.complete", INFO, "every reader has erased a block that this node recalled")                         \
     X(RECALL_OVERDUE, "recall.overdue", WARN, "readers have not erased a block a day after this node recalled it")                 \
     X(RECALL_FAILED, "recall.failed", WARN, "a recall, or its receipt, could not be carried out")                                  \
     /* publishing */                                                                                                               \
-    X(BLOCKING_HELD, "blocking.held", WARN, "a partner's objects stay out of exports that block until somebody decides")           \
+    X(BLOCKING_HELD, "blocking.held", WARN, "a partner's objects are quarantined from blocking exports until they are reviewed")   \
     X(POLICY_REFUSED, "policy.refused", WARN, "objects of a publication were refused by the policy")                               \
     X(OUTBOX_DROPPED, "outbox.dropped", WARN, "an outbox entry lost recipients or objects")                                        \
     /* disk */                                                                                                                     \
     X(DISK_LOW, "disk.low", WARN, "the file system of the node's directory is nearly full")                                        \
-    X(DISK_FULL, "disk.full", WARN, "publications are refused and payloads wait until there is room again; reading goes on")       \
-    X(DISK_ROOM, "disk.room", INFO, "there is room on the disk again: publications and payloads are taken")                        \
-    X(STORE_FAILED, "store.failed", FATAL, "a write or sync failed: nothing more is acknowledged, and the node ends")              \
+    X(DISK_FULL, "disk.full", WARN, "publications are refused and payloads wait until disk space is freed; reading continues")     \
+    X(DISK_ROOM, "disk.room", INFO, "disk space is available again: publications and payloads are accepted")                       \
+    X(STORE_FAILED, "store.failed", FATAL, "a write or sync failed: nothing more is acknowledged, and the node stops")             \
     X(STORE_DAMAGED, "store.damaged", WARN, "something stored cannot be read")                                                     \
     /* people */                                                                                                                   \
-    X(ADMIN_ACT, "admin.act", INFO, "a local user changed something; the ledger has its row")                                      \
+    X(ADMIN_ACT, "admin.act", INFO, "a local user changed something; the ledger records it")                                       \
     X(CONTROL_REFUSED, "control.refused", WARN, "a local process was refused at the control socket")                               \
     X(TOKENS_BAD, "tokens.bad", WARN, "the file of tokens cannot be used: no token is accepted")                                   \
     X(LOGIN_REFUSED, "login.refused", WARN, "somebody tried to log in to the console with a wrong name or passphrase")             \
-    X(WEB_LOST, "web.lost", WARN, "the web process lost the engine, and is started again")                                         \
-    X(CLIENTS_BAD, "clients.bad", WARN, "the file of the live feed's clients cannot be used: nobody is let in")                    \
-    X(LIVE_LOST, "live.lost", WARN, "the process of the live feed lost the engine, and is started again")                          \
+    X(WEB_LOST, "web.lost", WARN, "the web process lost the engine, and is restarted")                                             \
+    X(CLIENTS_BAD, "clients.bad", WARN, "the file of the live feed's clients cannot be used: no client is admitted")               \
+    X(LIVE_LOST, "live.lost", WARN, "the process of the live feed lost the engine, and is restarted")                              \
     X(LIVE_LOSSY, "live.lossy", WARN, "the lossy publisher of the live feed is on")                                                \
-    X(HOOK_FAILED, "hook.failed", WARN, "a hook's program failed, or its file could not be written; it is tried again")            \
+    X(HOOK_FAILED, "hook.failed", WARN, "a hook's program failed, or its file could not be written; will retry")                   \
     X(HOOK_WORKS, "hook.works", INFO, "a hook that had failed works again")                                                        \
     X(CONSUMER_ANEW, "consumer.anew", INFO, "the permissions of a token, key or hook changed: its consumers are reset")            \
     X(CONSUMERS_ANEW, "consumers.anew", INFO, "the visibility of objects changed: consumers are reset")

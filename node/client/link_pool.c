@@ -63,7 +63,7 @@ void link_pool_hear(struct link_pool *pool, link_part *part, void *context) {
 }
 
 void link_pool_break(struct link_pool *pool, const char *why) {
-    if (!atomic_exchange(&pool->broken, true)) log_event(pool->lost, NULL, "the engine cannot be asked any more: %s", why);
+    if (!atomic_exchange(&pool->broken, true)) log_event(pool->lost, NULL, "the engine is no longer reachable: %s", why);
     shutdown(pool->watch.channel.fd, SHUT_RDWR);
 }
 

@@ -30,8 +30,8 @@ const char *config_name_problem(const char *name) {
     if (text.size > AGENCY_NAME_BYTES_MAX) return "it is longer than 64 bytes";
     if (!pack_utf8_valid(text)) return "it is not UTF-8";
     for (size_t i = 0; i < text.size; i++)
-        if (text.data[i] < 0x20 || text.data[i] == 0x7f) return "it holds a control character";
-    return text.data[0] == ' ' || text.data[text.size - 1] == ' ' ? "it starts or ends with a blank" : NULL;
+        if (text.data[i] < 0x20 || text.data[i] == 0x7f) return "it contains a control character";
+    return text.data[0] == ' ' || text.data[text.size - 1] == ' ' ? "it starts or ends with a space" : NULL;
 }
 
 const char *config_web_problem(const char *text) {
@@ -44,7 +44,7 @@ const char *config_loopback_problem(const char *text) {
     const char *problem = config_web_problem(text);
     bool ipv4 = strncmp(text, "127.", 4) == 0 && text[strspn(text, "0123456789.")] == ':';
     if (problem || ipv4 || strncmp(text, "[::1]:", 6) == 0 || strncmp(text, "localhost:", 10) == 0) return problem;
-    return "anybody who reaches it could read along: it takes a loopback address only";
+    return "it is not encrypted, so it must be a loopback address";
 }
 
 /* --- what is special about single values --- */
@@ -54,14 +54,14 @@ static const char *advertise_problem(const char *text) {
     return problem || !endpoint_text_wildcard(text) ? problem : "nobody can dial a wildcard address";
 }
 
-static const char *path_problem(const char *text) { return *text == '/' ? NULL : "this is no whole path"; }
+static const char *path_problem(const char *text) { return *text == '/' ? NULL : "this is not an absolute path"; }
 
 static const char *url_problem(const char *text) {
     static const char allowed[] = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789.-_~:/[]";
     const char *host = text + strlen("https://");
     bool good = strncmp(text, "https://", strlen("https://")) == 0 && *host && *host != '/' && text[strspn(text, allowed)] == 0 &&
                 !strstr(host, "//") && strlen(text) < 240;
-    return good ? NULL : "this is no address of a proxy";
+    return good ? NULL : "this is not a proxy address";
 }
 
 /* It goes into answers as it stands, without a slash at its end. */
@@ -83,8 +83,7 @@ static bool size_read(struct yaml_tree *tree, const struct yaml_node *node, void
     if (digits == 0 || unit == UNIT_COUNT || number > SIZE_MOST >> (10 * unit) || number << (10 * unit) < SIZE_LEAST)
         return yaml_tree_refuse(
             tree, node,
-            "this is no size; write a number of bytes or of KiB, MiB, GiB or TiB, from 1 MiB to 1024 TiB, such as "
-            "\"64 MiB\"");
+            "invalid size; write a number of bytes or of KiB, MiB, GiB or TiB, from 1 MiB to 1024 TiB, such as \"64 MiB\"");
     *out = number << (10 * unit);
     return true;
 }
@@ -105,7 +104,7 @@ static void size_write(struct json_out *json, const void *member, bool yaml) {
 static bool config_whole(struct yaml_tree *tree, const struct yaml_node *map, void *record) {
     struct config *config = record;
     if (!config->web_certificate[0] != !config->web_key[0])
-        return yaml_tree_refuse(tree, map, "%s stands alone; write both web.certificate and web.key, or neither",
+        return yaml_tree_refuse(tree, map, "%s is set alone; write both web.certificate and web.key, or neither",
                                 config->web_key[0] ? "web.key" : "web.certificate");
     if (config->advertise[0] || !config->listen[0]) return true;
     memcpy(config->advertise, config->listen, sizeof config->advertise);
@@ -123,13 +122,13 @@ static YAML_TABLE(
     config_table, config, "setting", config_whole,
     {
         TEXT("agency", agency_name, .problem = config_name_problem, .needed = "NAME",
-             .about = "The agency's name, as it stands in its card."),
+             .about = "The agency's name, as in its card."),
         ENDPOINT("listen", listen, endpoint_text_problem,
                  .about = "Where partners' nodes connect to: tcp://HOST:PORT, or \"\" for a node that only dials out."),
         ENDPOINT("advertise", advertise, advertise_problem,
                  .about = "The endpoint that cards tell partners to dial; \"\" means the same as listen."),
         OWN("payload_quota", payload_quota_bytes, .read = size_read, .write = size_write,
-            .about = "Disk for sealed payloads of one other agency; new ones beyond it are refused."),
+            .about = "Disk quota for the sealed payloads of each other agency; new ones beyond it are refused."),
         OWN("cache", cache_bytes, .read = size_read, .write = size_write, .about = "Memory for the store's cache."),
         FLAG("sync", sync, "false", "true",
              .about = "Wait for the disk before anything is acknowledged. With false, a power cut loses what was acknowledged."),
@@ -140,8 +139,7 @@ static YAML_TABLE(
              .about = "Where response teams' tools connect to (TAXII 2.1, feeds; HTTPS): HOST:PORT, or \"\" for no web process."),
         HOST("web.metrics", web_metrics, config_web_problem,
              .about = "Where a Prometheus finds /metrics, /healthz and /readyz, without TLS: HOST:PORT, or \"\"."),
-        PATH("web.certificate", web_certificate,
-             .about = "Certificate and key, PEM files; \"\" for one that the node makes by itself."),
+        PATH("web.certificate", web_certificate, .about = "Certificate and key, PEM files; \"\" for a self-signed one."),
         PATH("web.key", web_key),
         PATH("web.client_ca", web_client_ca,
              .about = "Certificate authorities of clients, a PEM file: clients are asked for certificates, and tokens may be bound "
@@ -150,18 +148,19 @@ static YAML_TABLE(
              .about =
                  "Behind a proxy: the address by which clients reach it, such as https://taxii.agency.example; \"\" without one."),
         HOST("live.listen", live_listen, config_web_problem,
-             .about = "Where the live feed's clients connect to (ZeroMQ with CURVE; `comity client add` lets them in): HOST:PORT, "
+             .about = "Where the live feed's clients connect to (ZeroMQ with CURVE; `comity client add` admits them): HOST:PORT, "
                       "or \"\"."),
         HOST("live.pub", live_pub, config_loopback_problem,
              .about = "LOSSY and not encrypted: publishes as MISP's ZeroMQ plugin does, to any program of this machine. "
-                      "127.0.0.1:PORT, or \"\";\n# it tells nothing of what came while nobody listened, and nothing of recalls."),
+                      "127.0.0.1:PORT, or \"\";\n# disconnected clients miss objects, and recalls are not sent."),
         LABEL("live.pub_max_label", live_pub_label_max, .most = TLP_AMBER_STRICT),
     });
 
 enum err config_parse(struct config *out, struct bytes yaml, const char *file_name, char message[static CONFIG_ERROR_TEXT_MAX]) {
     config_defaults(out);
     if (yaml.size <= CONFIG_BYTES_MAX) return yaml_table_parse(out, config_table(), yaml, file_name, message);
-    snprintf(message, CONFIG_ERROR_TEXT_MAX, "%s:1:1: the file is larger than 64 KiB; this is no configuration", file_name);
+    snprintf(message, CONFIG_ERROR_TEXT_MAX, "%s:1:1: the file is larger than 64 KiB; it cannot be a configuration file",
+             file_name);
     return ERR_SYNTAX;
 }
 

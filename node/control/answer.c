@@ -14,7 +14,7 @@
 #include <inttypes.h>
 #include <string.h>
 
-#define TEXT_NOT_JSON    "its text is no valid JSON"
+#define TEXT_NOT_JSON    "its text is not valid JSON"
 #define SHOWN_BYTES      400
 #define CONDITIONS_BYTES 4096
 
@@ -80,8 +80,8 @@ static const char *text_problem(struct answer_reader *reader, const struct item 
     enum err err = jsonwalk_run(reader->walk, item->text, &agreement, &fault);
     blockable_end(reader->blockable);
     if (err != OK) return TEXT_NOT_JSON;
-    if (!agreement.id_agrees) return "its text has another id than its author indexed";
-    return agreement.type_agrees ? NULL : "its text has another type than its author indexed";
+    if (!agreement.id_agrees) return "its text has a different id than its author indexed";
+    return agreement.type_agrees ? NULL : "its text has a different type than its author indexed";
 }
 
 /* --- reading --- */

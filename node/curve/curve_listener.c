@@ -52,7 +52,7 @@ bool curve_listener_origin(struct curve_listener *door, zmq_msg_t *content, stru
     if (connection == NULL || connection->cut) return false;
     if (user == NULL || serial == NULL || !hex_decode(out->key, sizeof out->key, bytes_of_text(user)) ||
         !hex_decode(serial_raw, sizeof serial_raw, bytes_of_text(serial))) {
-        log_warn("a message without an authenticated key: its connection is cut");
+        log_warn("a message without an authenticated key: its connection is closed");
         curve_guard_cut(&door->guard, fd);
         return false;
     }
@@ -119,7 +119,7 @@ static enum err selftest(struct curve_listener *door, const struct curve_limits 
     }
     crypto_box_keypair(public_key, secret_key);
     bool refused = false;
-    snprintf(why, 256, "self-test: no socket could be made");
+    snprintf(why, 256, "self-test: no socket could be created");
     if (curve_socket_dealer(&stranger, limits, public_key, secret_key, server_key) == OK &&
         curve_socket_monitor(&monitor, &stranger) == OK && zmq_connect(stranger.handle, way) == 0) {
         refused = stranger_refused(door, &monitor, why);
@@ -134,7 +134,7 @@ static enum err selftest(struct curve_listener *door, const struct curve_limits 
 
 enum err curve_listener_open(struct curve_listener *door, const struct curve_limits *limits,
                              const uint8_t keys[static 2 * CURVE_KEY_BYTES], const char *endpoint, char why[static 256]) {
-    snprintf(why, 256, "no socket could be made");
+    snprintf(why, 256, "no socket could be created");
     enum err error = curve_zap_open(&door->zap);
     if (error == OK) error = curve_socket_router(&door->router, limits, keys + CURVE_KEY_BYTES);
     if (error == OK) error = curve_socket_monitor(&door->monitor, &door->router);

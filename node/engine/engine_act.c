@@ -61,10 +61,8 @@ static void own_entry_store(struct engine *engine, const struct action *action) 
    can see before the log forks. */
 static void own_from_others(struct engine *engine, const struct entry *last) {
     if (memcmp(last->node_id, engine->node_id, NODE_ID_BYTES) != 0) return;
-    engine_notice(
-        engine,
-        "entries of this node's own log came from partners: its disk was put back to an earlier state, or a copy of its directory "
-        "runs elsewhere. Stop the copy before the log forks");
+    engine_notice(engine, "entries of this node's own log came from partners: its disk was rolled back to an earlier state, or a "
+                          "copy of its directory runs elsewhere. Stop the copy before the log forks");
 }
 
 static void entries_store(struct engine *engine, const struct action *action) {
@@ -193,7 +191,7 @@ static void notice(struct engine *engine, const struct action *action) {
     case NOTICE_PEER_SIGNATURE:
         engine_event(engine, LOG_PEER_CUT, fields, "%s sent a bad signature: refused for an hour", who);
         break;
-    case NOTICE_PEER_RATE: engine_event(engine, LOG_PEER_CUT, fields, "%s went over its budget: link cut", who); break;
+    case NOTICE_PEER_RATE: engine_event(engine, LOG_PEER_CUT, fields, "%s exceeded its budget: link closed", who); break;
     case NOTICE_ENTRY_FUTURE:
         engine_event(engine, LOG_ENTRY_FUTURE, fields, "entry %llu of %s is dated in the future",
                      (unsigned long long)action->notice.seq, who);
@@ -203,14 +201,13 @@ static void notice(struct engine *engine, const struct action *action) {
                      "%s reached its payload quota (payload_quota in comity.yaml): new payloads are not fetched", who);
         break;
     case NOTICE_LACKING:
-        engine_notice(engine,
-                      "%s does not take or cannot read payloads of this agency (%llu so far): `comity verify --with` shows why",
+        engine_notice(engine, "%s refuses or cannot read payloads of this agency (%llu so far): `comity verify --with` shows why",
                       agency, (unsigned long long)action->notice.seq);
         break;
     case NOTICE_SPLIT:
         engine_event(engine, LOG_AGENCY_SPLIT, fields,
                      "the root keys of %s signed two chains that contradict each other: nothing is sealed to it and its links are "
-                     "refused, until you pin it anew with a card that you compared (`comity trust remove`, then `add`)",
+                     "refused, until you pin it again with a card that you compared (`comity trust remove`, then `add`)",
                      agency);
         break;
     case NOTICE_FORK: fork_notice(engine, agency, action->notice.node_id, action->notice.seq); break;

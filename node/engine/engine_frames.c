@@ -27,7 +27,7 @@ static void link_cut(struct engine *engine, uint32_t number, struct bytes reason
         if (view.link != number) continue;
         const char *who = engine_node_name(engine, name, view.node_id, view.agency_id);
         engine_event(engine, LOG_PEER_CUT, LOG_FIELDS(LOG_TEXT("agency", engine_agency_name(engine, view.agency_id))),
-                     "%s: link cut: %.*s", who, (int)reason.size, (const char *)reason.data);
+                     "%s: link closed: %.*s", who, (int)reason.size, (const char *)reason.data);
     }
 }
 
@@ -132,7 +132,7 @@ static void net_restarted(struct engine *engine) {
     while (gossip_link_count(engine->gossip) > 0) {
         gossip_link_view(engine->gossip, 0, &view);
         event.link.link = view.link;
-        link_down(engine, view.link, bytes_of_text("the network process was started again"));
+        link_down(engine, view.link, bytes_of_text("the network process was restarted"));
         engine_must_step(engine, &event);
     }
     size_t count = 0;

@@ -70,13 +70,13 @@ static const struct {
     [EXPORT_REVOKED] = {"revoked", "its author withdrew it"},
     [EXPORT_UNSOUND] = {"unsound", "its text is not what its author indexed"},
     [EXPORT_CONJUNCTION] = {"conjunction",
-                            "its pattern joins values by AND or FOLLOWEDBY, or negates: none of them means anything alone"},
+                            "its pattern joins values by AND or FOLLOWEDBY, or negates: no single value is an indicator"},
     [EXPORT_OBSERVED] = {"observation", "an observation, not an indicator: seen, but not meant to be blocked"},
-    [EXPORT_OBSERVABLE] = {"observable", "an observable, not an indicator: nobody asked to block it"},
+    [EXPORT_OBSERVABLE] = {"observable", "an observable, not an indicator: not meant to be blocked"},
     [EXPORT_BENIGN] = {"benign", "an indicator of something benign"},
-    [EXPORT_TO_IDS] = {"to-ids", "its author switched MISP's to_ids off: nobody asked to block it"},
+    [EXPORT_TO_IDS] = {"to-ids", "its author switched MISP's to_ids off: not meant to be blocked"},
     [EXPORT_FUTURE] = {"not-yet-valid", "an indicator that is not valid yet"},
-    [EXPORT_EXPIRED] = {"expired", "an indicator that is valid no longer"},
+    [EXPORT_EXPIRED] = {"expired", "an indicator that is no longer valid"},
     [EXPORT_VALUELESS] = {"no-value", "its pattern names no single value (LIKE, MATCHES, another language, ...)"},
     [EXPORT_UNASKED] = {"not-in-text", "a value that its author indexed, but that its pattern does not ask to block"},
     [EXPORT_MISSING] =
@@ -86,11 +86,11 @@ static const struct {
     [EXPORT_OTHER_KIND] = {"other-kind", "a kind of value that this format does not carry"},
     [EXPORT_WIDE] = {"wide-network", "a network wider than /8, or /16 of IPv6"},
     [EXPORT_LOCAL] = {"local-address", "an address that is not in public use"},
-    [EXPORT_SUFFIX] = {"public-suffix", "a public suffix: it would hit everybody below it"},
-    [EXPORT_NOTHING] = {"empty-file", "the hash of an empty file: it would hit every one"},
-    [EXPORT_NAME] = {"bad-name", "no host name: a label over 63 octets, over 253 in all, or other characters"},
+    [EXPORT_SUFFIX] = {"public-suffix", "a public suffix: it would block every domain below it"},
+    [EXPORT_NOTHING] = {"empty-file", "the hash of an empty file: it would match every empty file"},
+    [EXPORT_NAME] = {"bad-name", "invalid host name: a label over 63 octets, over 253 in all, or other characters"},
     [EXPORT_CHARACTERS] = {"bad-characters", "characters that the format cannot carry"},
-    [EXPORT_SCHEME] = {"other-scheme", "a URL that is not asked for by HTTP"},
+    [EXPORT_SCHEME] = {"other-scheme", "a URL that does not use HTTP"},
 };
 
 const char *export_reason_name(enum export_reason reason) { return reasons[reason].name; }

@@ -22,7 +22,7 @@ static void list_row(struct export *work, const struct export_row *row) {
 
 const struct export_format export_list = {
     .name = "list",
-    .summary = "one value a line",
+    .summary = "one value per line",
     .kinds = EXPORT_ALL_KINDS & ~EXPORT_KIND(OBSERVABLE_TEXT),
     .blocking = true,
     .unique = true,
@@ -41,7 +41,7 @@ static void hosts_row(struct export *work, const struct export_row *row) {
 
 const struct export_format export_hosts = {
     .name = "hosts",
-    .summary = "a hosts file that leads names to 0.0.0.0",
+    .summary = "a hosts file that maps names to 0.0.0.0",
     .kinds = EXPORT_KIND(OBSERVABLE_DOMAIN),
     .blocking = true,
     .unique = true,

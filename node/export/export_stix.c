@@ -126,7 +126,7 @@ static void jsonl_tail(struct export *work) {
 
 const struct export_format export_jsonl = {
     .name = "jsonl",
-    .summary = "STIX objects, one a line",
+    .summary = "STIX objects, one per line",
     .kinds = EXPORT_ALL_KINDS,
     .object = jsonl_object,
     .tail = jsonl_tail,

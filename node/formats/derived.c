@@ -164,7 +164,7 @@ static const char *value_refuses(const struct derived *derived, const struct ite
         if (tlp <= item->tlp) continue;
         observable_text(&text, item->observables[i]);
         snprintf(
-            reason, DERIVED_REASON_BYTES, "it tells of %.*s, which another object of this input marks %s: give both the same label",
+            reason, DERIVED_REASON_BYTES, "it mentions %.*s, which another object of this input marks %s: give both the same label",
             (int)(text.size < SHOWN_BYTES ? text.size : SHOWN_BYTES), text.size > 0 ? (const char *)text.data : "", tlp_name(tlp));
         buf_free(&text);
         return DERIVED_VALUE;

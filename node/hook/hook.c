@@ -241,7 +241,7 @@ static int loop(struct hooks *hooks) {
         if (now_ms - looked_ms < LOOK_MS) continue;
         looked_ms = now_ms;
         if (folder_is_new(hooks)) {
-            log_info("a folder is there that was not, or was another: starting again");
+            log_info("a folder was created or replaced: restarting");
             return 0;
         }
     }

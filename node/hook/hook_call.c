@@ -80,7 +80,7 @@ static void output_log(const struct call *call) {
         at += size + 1;
     }
     if (call->output_left_out > 0)
-        log_info("hook %s says: ... and %llu bytes more", call->hook->name, (unsigned long long)call->output_left_out);
+        log_info("hook %s says: ... and %llu more bytes", call->hook->name, (unsigned long long)call->output_left_out);
 }
 
 /* The last line of the program's output, for the operator. */
@@ -101,14 +101,14 @@ static enum err judge(const struct call *call, const struct launch_result *resul
     if (result->end == LAUNCH_FAILED)
         snprintf(why, HOOK_WHY_BYTES, "no process could be started for %.100s", program);
     else if (result->end == LAUNCH_TIME)
-        snprintf(why, HOOK_WHY_BYTES, "%.100s was ended: it took longer than its time limit of %llu s", program,
+        snprintf(why, HOOK_WHY_BYTES, "%.100s was killed: it took longer than its time limit of %llu s", program,
                  (unsigned long long)(call->hook->limit_ms / 1000));
     else if (WIFEXITED(result->status) && WEXITSTATUS(result->status) == 0)
         return OK;
     else if (WIFEXITED(result->status))
         snprintf(why, HOOK_WHY_BYTES, "%.100s ended with exit code %d%s", program, WEXITSTATUS(result->status), said);
     else
-        snprintf(why, HOOK_WHY_BYTES, "%.100s was ended by signal %d%s", program, WTERMSIG(result->status), said);
+        snprintf(why, HOOK_WHY_BYTES, "%.100s was killed by signal %d%s", program, WTERMSIG(result->status), said);
     return ERR_IO;
 }
 

@@ -185,7 +185,7 @@ static enum err folder_claim(const struct view *view, char why[static HOOK_WHY_B
         const char text[] = "Comity writes this folder, and removes from it what it did not write.\n";
         return dir_write(view->hook->file, MARK, bytes_of(text, sizeof text - 1), 0644);
     }
-    snprintf(why, HOOK_WHY_BYTES, "%.200s: it holds files of others, or is missing; make an empty folder for the hook",
+    snprintf(why, HOOK_WHY_BYTES, "%.200s: it contains other files, or is missing; create an empty folder for the hook",
              view->hook->file);
     return ERR_EXISTS;
 }
@@ -227,7 +227,7 @@ static enum err objects_write(struct view *view, char why[static HOOK_WHY_BYTES]
     while (err == OK && taken.more) {
         err = hook_fetch(view->work, on_record, view, &taken, why);
         if (err != OK || !taken.reset) continue;
-        snprintf(why, HOOK_WHY_BYTES, "the list of withdrawals was cut while it was read");
+        snprintf(why, HOOK_WHY_BYTES, "the list of withdrawals was truncated while it was read");
         err = ERR_BUSY;
     }
     return err == OK ? export_finish(view->export) : err;
@@ -236,7 +236,8 @@ static enum err objects_write(struct view *view, char why[static HOOK_WHY_BYTES]
 static enum err file_problem(const struct view *view, enum err err, char why[static HOOK_WHY_BYTES]) {
     if (err != OK && err != ERR_CLOSED && why[0] == 0)
         snprintf(why, HOOK_WHY_BYTES, "%.200s cannot be written: %s%s", view->hook->file, err_text(err),
-                 err == ERR_DENIED ? "; the folder must be the node's user's, and the service opens it by ReadWritePaths=" : "");
+                 err == ERR_DENIED ? "; the folder must belong to the node's user, and be listed in the service's ReadWritePaths="
+                                   : "");
     return err;
 }
 

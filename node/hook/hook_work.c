@@ -76,8 +76,8 @@ uint64_t hook_failed(struct hook_work *work, uint64_t asked, const char *why) {
     if (pause_ms > HOOK_PAUSE_LAST_MS) pause_ms = HOOK_PAUSE_LAST_MS;
     work->failed_calls++;
     if (strcmp(work->problem, problem) != 0)
-        log_event(LOG_HOOK_FAILED, LOG_FIELDS(LOG_TEXT("hook", work->hook->name), LOG_TEXT("why", why)),
-                  "hook %s: %s; it is tried again", work->hook->name, why);
+        log_event(LOG_HOOK_FAILED, LOG_FIELDS(LOG_TEXT("hook", work->hook->name), LOG_TEXT("why", why)), "hook %s: %s; will retry",
+                  work->hook->name, why);
     memcpy(work->problem, problem, sizeof problem);
     work->next_ms = clock_monotonic_ms() + pause_ms;
     uint64_t until_ms = work->next_ms;

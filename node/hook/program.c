@@ -76,7 +76,7 @@ static enum err program_add(struct program_paths *out, const char *path, char wh
         else if (size > 2 && memcmp(head, "#!", 2) == 0)
             more = interpreter_of(head, (size_t)size, next);
         close(fd);
-        if (size < 0) return unusable(path, "it is no program, or this user may not run it", ERR_DENIED, why);
+        if (size < 0) return unusable(path, "it is not a program, or this user may not run it", ERR_DENIED, why);
         add(out, path, LANDLOCK_RUN, false);
         if (!more || out->kept_count == PROGRAM_KEPT_MAX) return OK;
         out->kept_count++;

@@ -19,8 +19,8 @@ const char *card_node_problem(const struct card *card, const struct agency_node 
     struct prekey prekey;
     if (node->revoked) return "it was revoked";
     if (!agency_node_valid(node, now_ms))
-        return now_ms < node->not_before_ms ? "its certificate is not valid yet" : "its certificate has ended";
-    if (!node_prekey(card, node, &prekey)) return "the card has no prekey of it";
+        return now_ms < node->not_before_ms ? "its certificate is not valid yet" : "its certificate has expired";
+    if (!node_prekey(card, node, &prekey)) return "the card has no prekey for it";
     return prekey_sealable(&prekey, now_ms) ? NULL : "its prekey is too old; ask for a fresh card";
 }
 

@@ -94,7 +94,7 @@ static enum err terminal_get(struct passphrase *out, int fd, const char *prompt,
             continue;
         }
         if (!twice) break;
-        err = ask_silent(fd, "The same again: ", again, &size);
+        err = ask_silent(fd, "Repeat it: ", again, &size);
         if (err != OK || (size == out->size && memcmp(again, out->text, size) == 0)) break;
         terminal_put(fd, "They differ.\n");
         err = ERR_RANGE;

@@ -98,7 +98,7 @@ enum err pkcs11_key_find(struct pkcs11_key *key, char problem[static PKCS11_PROB
     answer = token->module->C_GetAttributeValue(token->session, key->handle, &read_type, 1);
     if (answer != CKR_OK) return pkcs11_failed(token, "reading the key's kind", answer, problem);
     if (type != CKK_EC_EDWARDS) {
-        snprintf(problem, PKCS11_PROBLEM_MAX, "the key in the token '%s' is no Ed25519 key: name another object", token->label);
+        snprintf(problem, PKCS11_PROBLEM_MAX, "the key in the token '%s' is not an Ed25519 key: name another object", token->label);
         return ERR_RANGE;
     }
     if (token->module->C_GetAttributeValue(token->session, key->handle, &read_extractable, 1) != CKR_OK) extractable = CK_FALSE;
@@ -135,7 +135,7 @@ enum err pkcs11_key_make(struct pkcs11_key *key, char problem[static PKCS11_PROB
         answer == CKR_TEMPLATE_INCONSISTENT || answer == CKR_GENERAL_ERROR || answer == CKR_FUNCTION_FAILED)
         answer = pair_make(key, by_number, sizeof by_number);
     if (answer == CKR_MECHANISM_INVALID || answer == CKR_CURVE_NOT_SUPPORTED || answer == CKR_FUNCTION_NOT_SUPPORTED) {
-        snprintf(problem, PKCS11_PROBLEM_MAX, "the token '%s' makes no Ed25519 keys: this takes one that does", key->token.label);
+        snprintf(problem, PKCS11_PROBLEM_MAX, "the token '%s' cannot generate Ed25519 keys: use one that can", key->token.label);
         return ERR_RANGE;
     }
     return answer == CKR_OK ? pkcs11_key_find(key, problem) : pkcs11_failed(&key->token, "making the key", answer, problem);

@@ -25,7 +25,7 @@ static enum err url_read(P11KitUri **out, const char *text, const char **problem
     if (code != P11_KIT_URI_OK) *problem = p11_kit_uri_message(code);
     if (!*problem && p11_kit_uri_any_unrecognized(*out)) *problem = "it has a part that PKCS#11 URLs do not have";
     if (!*problem && (p11_kit_uri_get_pin_value(*out) || p11_kit_uri_get_pin_source(*out)))
-        *problem = "a PIN has no place in it: others could read it; it is asked for, or taken from --pin-file";
+        *problem = "it must not contain a PIN: others could read it; it is asked for, or taken from --pin-file";
     return *problem ? ERR_SYNTAX : OK;
 }
 
@@ -111,7 +111,8 @@ static enum err modules_load(struct pkcs11_token *token, char problem[static PKC
     CK_RV answer = token->named ? p11_kit_module_initialize(token->named) : CKR_OK;
     if (token->named && answer == CKR_OK) return OK;
     const char *why = token->named ? p11_kit_strerror(answer) : p11_kit_message();
-    snprintf(problem, PKCS11_PROBLEM_MAX, "the PKCS#11 module %.200s cannot be loaded: %.200s", path, why ? why : "it is none");
+    snprintf(problem, PKCS11_PROBLEM_MAX, "the PKCS#11 module %.200s cannot be loaded: %.200s", path,
+             why ? why : "it is not a PKCS#11 module");
     if (token->named) p11_kit_module_release(token->named);
     token->named = NULL;
     return ERR_NOT_FOUND;
@@ -123,13 +124,13 @@ static enum err token_find(struct pkcs11_token *token, char problem[static PKCS1
     for (CK_FUNCTION_LIST **module = token->modules; module && *module; module++) module_search(token, *module, &search);
     if (search.found == 1) return OK;
     if (search.found > 1)
-        snprintf(problem, PKCS11_PROBLEM_MAX,
-                 "%zu tokens are meant by this URL: add serial=NUMBER to it (p11tool --list-tokens shows it)", search.found);
+        snprintf(problem, PKCS11_PROBLEM_MAX, "%zu tokens match this URL: add serial=NUMBER to it (p11tool --list-tokens shows it)",
+                 search.found);
     else if (search.seen > 0)
-        snprintf(problem, PKCS11_PROBLEM_MAX, "no such token is there; those that are: %s", search.labels);
+        snprintf(problem, PKCS11_PROBLEM_MAX, "no such token is present; available tokens: %s", search.labels);
     else
         snprintf(problem, PKCS11_PROBLEM_MAX,
-                 "no token is there: plug it in, and see that this user may use it (p11tool --list-tokens)");
+                 "no token is present: plug it in, and check that this user may use it (p11tool --list-tokens)");
     return ERR_NOT_FOUND;
 }
 

@@ -212,7 +212,7 @@ static void root_text(struct buf *out, const struct request *request, const stru
         for (size_t k = 0; k < root->surviving_count; k++) survives |= memcmp(root->surviving[k], node->id, NODE_ID_BYTES) == 0;
         if (node->revoked) continue;
         hex_encode(hex, bytes_of(node->id, NODE_ID_BYTES));
-        buf_put_format(out, "  node %s %s\n", hex, survives ? "stays" : "ENDS, with all that it ever wrote");
+        buf_put_format(out, "  node %s %s\n", hex, survives ? "stays" : "REMOVED, with everything that it ever wrote");
     }
 }
 
@@ -247,7 +247,7 @@ static void charter_text(struct buf *out, const struct request *request) {
 }
 
 static void signatures_text(struct buf *out, const struct request *request, const char *keys) {
-    buf_put_format(out, "%zu signature%s so far; it takes %zu of the %s keys%s.\n", request->signature_count,
+    buf_put_format(out, "%zu signature%s so far; it needs %zu of the %s keys%s.\n", request->signature_count,
                    request->signature_count == 1 ? "" : "s", request_threshold(request), keys,
                    !request_needs_root(request) && request->agency.ops_count > 0 ? ", or one ops key" : "");
 }

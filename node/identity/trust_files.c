@@ -219,8 +219,8 @@ static enum err judge_pinned(enum trust_change *out, const char *dir, const char
         agency_fingerprint(is, card->agency.id);
         snprintf(problem, TRUST_PROBLEM_MAX,
                  "CHANGED FINGERPRINT: %s is pinned with %s, and this card has %s.\nIt is another agency, or somebody pretends to "
-                 "be yours. "
-                 "Ask your partner by another way;\nonly if they made a new agency: `comity trust remove %s`, then add it again",
+                 "be yours. Ask your partner over another channel;\nonly if they made a new agency: `comity trust remove %s`, then "
+                 "add it again",
                  name, was, is, name);
     } else if (err == ERR_CHAIN) {
         snprintf(problem, TRUST_PROBLEM_MAX,

@@ -43,7 +43,7 @@ static void clients_take(struct live *live, struct bytes file) {
     if (err != OK) {
         /* Fail closed: a file that cannot be read admits nobody. */
         log_event(LOG_CLIENTS_BAD, LOG_FIELDS(LOG_NUMBER("line", line)),
-                  DIR_CLIENTS ":%zu: %s: nobody is let in until it is corrected", line, err_text(err));
+                  DIR_CLIENTS ":%zu: %s: no client is admitted until it is corrected", line, err_text(err));
         live_clients_free(&fresh);
     }
     live_clients_free(&live->clients);
@@ -112,7 +112,7 @@ static void guard_step(struct live *live, uint64_t now_ms) {
         if (session->heard_ms >= before_ms) {
             connection->delivered_bytes += held;
         } else if (held > LIVE_OVERFULL_BYTES_MAX) {
-            log_warn("%s is cut: it sends without ever completing a message", session->name);
+            log_warn("%s is disconnected: it sends without ever completing a message", session->name);
             curve_guard_cut(&live->door.guard, session->origin.fd);
         }
     }

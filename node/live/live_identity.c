@@ -37,7 +37,7 @@ enum err live_identity_get(const char *dir, uint8_t keys[static 2 * CURVE_KEY_BY
         if (err == ERR_EXISTS)
             err = identity_read(dir, keys);
         else if (err == OK)
-            log_info("made the keys of the live feed: %s/" DIR_LIVE_KEY, dir);
+            log_info("created the keys of the live feed: %s/" DIR_LIVE_KEY, dir);
     }
     if (err != OK)
         snprintf(problem, LIVE_IDENTITY_PROBLEM_MAX,

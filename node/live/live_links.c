@@ -114,8 +114,8 @@ static void refused(struct live *live, struct live_link *link, uint64_t now_ms) 
         session->retry_ms = now_ms + RETRY_MS;
         if (link->job == LIVE_JOB_ACKNOWLEDGE) session->taken = (struct fetch_position){0};
     } else if (session && link->end.err == ERR_NOT_FOUND) {
-        live_session_end(session, "subscription",
-                         "there is no such subscription here; its name is to be asked of the node's operator", now_ms);
+        live_session_end(session, "subscription", "there is no such subscription here; ask the node's operator for its name",
+                         now_ms);
     } else if (session) {
         live_session_end(session, "engine", link->end.why, now_ms);
     }

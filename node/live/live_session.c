@@ -106,8 +106,7 @@ static bool places_make(struct live *live, const struct live_session *fresh, uin
         }
     }
     if (count >= LIVE_SESSIONS_A_KEY_MAX)
-        live_session_end(oldest, "replaced", "the same client has too many connections, and this was the one longest silent",
-                         now_ms);
+        live_session_end(oldest, "replaced", "the same client has too many connections, and this was idle the longest", now_ms);
     return true;
 }
 
@@ -128,8 +127,8 @@ static void hello(struct live *live, struct live_session *session, const struct 
     session->credit = ask->credit;
     /* Use the same error as for an unknown subscription, so that a client without permission does not learn that it exists. */
     if (!live_client_follows(client, ask->subscription))
-        live_session_end(session, "subscription",
-                         "there is no such subscription here; its name is to be asked of the node's operator", now_ms);
+        live_session_end(session, "subscription", "there is no such subscription here; ask the node's operator for its name",
+                         now_ms);
     else if (!places_make(live, session, now_ms))
         live_session_end(session, "busy",
                          "another client follows this subscription from its stored position; keep a position of your own", now_ms);
@@ -162,9 +161,9 @@ static void malformed(struct live *live, struct live_session *session, enum err 
     if (err == ERR_VERSION)
         live_session_end(session, "version", "this server speaks version 1 of the live feed", now_ms);
     else if (first)
-        live_session_end(session, "hello", "a session begins with a hello: connect again, and say where you stand", now_ms);
+        live_session_end(session, "hello", "a session begins with a hello: connect again, and send your position", now_ms);
     else
-        live_session_end(session, "malformed", "this is no message of the live feed; comity-live(7) has the messages", now_ms);
+        live_session_end(session, "malformed", "this is not a live feed message; comity-live(7) has the messages", now_ms);
 }
 
 static void message_take(struct live *live, struct live_session *session, struct bytes message, bool first, uint64_t now_ms) {
@@ -306,10 +305,10 @@ void live_sessions_step(struct live *live, uint64_t now_ms) {
         bool quiet = live_queued_bytes(session) == 0 && session->ending == LIVE_GOES_ON;
         bool expired = session->expires_ms > 0 && session->expires_ms <= wall_ms;
         if (session->queue.failed) live_session_end(session, "engine", "out of memory", now_ms);
-        if (expired) live_session_end(session, "removed", "the time for which this key was let in is over", now_ms);
+        if (expired) live_session_end(session, "removed", "this key's access has expired", now_ms);
         if (quiet && session->begun && now_ms - session->said_ms >= LIVE_ALIVE_MS) message_put(session, live_still_schema());
         if (session->ending == LIVE_GOES_ON && now_ms - session->heard_ms >= LIVE_DEAD_MS)
-            live_session_end(session, "silent", "nothing was heard of this client for 15 seconds", now_ms);
+            live_session_end(session, "silent", "nothing was received from this client for 15 seconds", now_ms);
         if (session->ending == LIVE_ENDING && now_ms >= session->end_ms) {
             /* The table learns of it by the door's event. */
             session->ending = LIVE_ENDED;

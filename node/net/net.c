@@ -22,7 +22,7 @@
 
 static void engine_lost(struct net *net) {
     if (NET_ENGINE(net)->fd >= 0) channel_close(NET_ENGINE(net));
-    net_links_drop(net, "the engine went away");
+    net_links_drop(net, "the engine disconnected");
     net_invite_close(net);
     enum err error = curve_zap_allow(&net->door.zap, bytes_of(NULL, 0));
     if (error != OK) net->door.zap.key_count = 0;
@@ -97,7 +97,7 @@ static void key_step(struct net *net) {
     while ((error = channel_next(key, &frame)) == OK && (error = key_take(net, &frame)) == OK) {
     }
     if (key->in_used > 0) channel_wipe(key); /* not in every round: the buffer is large */
-    if (error != ERR_NOT_FOUND) log_warn("the key process sent what it may not: %s", err_text(error));
+    if (error != ERR_NOT_FOUND) log_warn("the key process sent a forbidden message: %s", err_text(error));
     /* A new channel comes through the parent. */
     if (filled != OK || error != ERR_NOT_FOUND) channel_close(key);
 }
@@ -148,7 +148,7 @@ static void guard_step(struct net *net, uint64_t now_ms) {
         if (link != NULL) {
             net_link_cut(net, link, "it sends without ever completing a message");
         } else {
-            log_warn("a connection without a link is cut: it sends without ever completing a message");
+            log_warn("a connection without a link is closed: it sends without ever completing a message");
             curve_guard_cut(&net->door.guard, fd);
         }
     }
@@ -270,7 +270,7 @@ static void net_end(struct net *net) {
     net_links_drop(net, "the network process ends");
     net_invite_close(net);
     curve_listener_end(&net->door);
-    if (NET_ENGINE(net)->fd >= 0 && channel_flush(NET_ENGINE(net)) != OK) log_debug("the engine was gone first");
+    if (NET_ENGINE(net)->fd >= 0 && channel_flush(NET_ENGINE(net)) != OK) log_debug("the engine stopped first");
     if (net->zsys_open) curve_socket_teardown();
     secret_free(net->curve);
     proc_child_end(&net->child);

@@ -47,7 +47,7 @@ void net_dial(struct net *net, uint64_t number, struct bytes body) {
     link->deadline_ms = clock_monotonic_ms() + NET_DIAL_MS;
     if (curve_socket_dealer(&link->socket, &net_limits, net->curve, net->curve + CURVE_KEY_BYTES, link->key) != OK ||
         curve_socket_monitor(&link->monitor, &link->socket) != OK) {
-        net_link_down(net, link, "no socket could be made");
+        net_link_down(net, link, "no socket could be created");
     } else if (zmq_connect(link->socket.handle, link->endpoint) != 0) {
         net_link_down(net, link, zmq_strerror(errno));
     }

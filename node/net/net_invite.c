@@ -121,7 +121,7 @@ static const char *listener_open(struct net *net, const uint8_t secret_key[stati
     if (net->door.guard.listen_fd < 0) return "this node does not listen (`listen` in comity.yaml): let your partner invite you";
     if (curve_socket_router(&invite->router, &net_limits, secret_key) != OK ||
         curve_socket_monitor(&invite->monitor, &invite->router) != OK)
-        return "no socket could be made";
+        return "no socket could be created";
     int fd = port_share(net);
     if (fd < 0) return strerror(errno);
     if (zmq_setsockopt(invite->router.handle, OPTION_FD, &fd, sizeof fd) != 0 ||

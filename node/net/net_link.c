@@ -88,7 +88,7 @@ void net_link_down(struct net *net, struct net_link *link, const char *reason) {
 void net_link_cut(struct net *net, struct net_link *link, const char *reason) {
     char key[17];
     hex_encode(key, bytes_of(link->key, 8));
-    log_warn("link %llu of key %s... cut: %s", (unsigned long long)link->number, key, reason);
+    log_warn("link %llu of key %s... closed: %s", (unsigned long long)link->number, key, reason);
     net->counts.cut++;
     net_tell(net, FRAME_NET_CUT, link->number, bytes_of_text(reason));
     curve_guard_cut(&net->door.guard, link->connection);

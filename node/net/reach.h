@@ -13,10 +13,10 @@
     X(BROKEN, "broken", "the connection broke off at once, though something listens there")                                        \
     X(NOT_ADMITTED, "not-admitted", "it does not admit this node: it has not pinned this agency, or refuses it")                   \
     X(STRANGER, "stranger", "the server there has another key, or is not a Comity node")                                           \
-    X(ADDRESS_KIND, "address", "its address is private or of this machine, as neither this node's nor its pinned card's is")       \
+    X(ADDRESS_KIND, "address", "its address is private or local, unlike this node's address and the one in its pinned card")       \
     X(NO_NAME, "no-name", "its host name cannot be resolved")                                                                      \
-    X(FULL, "full", "this node has as many links as it may")                                                                       \
-    X(HANDSHAKE, "handshake", "the link ended before both sides had shown who they are")
+    X(FULL, "full", "this node has reached its link limit")                                                                        \
+    X(HANDSHAKE, "handshake", "the link ended before both sides were authenticated")
 
 enum reach {
     REACH_UNKNOWN,

@@ -174,7 +174,7 @@ static void warninglist_take(struct work *work, const char *name, bool refuses, 
     if (err != OK && err != ERR_SYNTAX) problem_of(work, path, err);
     if (err == ERR_SYNTAX || result.refused > 0) problem(work, result.problem);
     if (result.silent && named)
-        buf_put_format(work->problems, "%s: holds neither names nor addresses, so it holds nothing back\n", path);
+        buf_put_format(work->problems, "%s: contains neither names nor addresses, so it has no effect\n", path);
     buf_free(&json);
 }
 

@@ -93,7 +93,7 @@ static bool regex_body(struct buf *out, struct bytes body, const char **reason) 
 
 bool misplist_regex(struct buf *out, struct bytes pcre, const char **reason) {
     size_t end = pcre.size;
-    *reason = "no regular expression: it stands between slashes, as in /^.*\\.example$/i";
+    *reason = "not a regular expression: it must be between slashes, as in /^.*\\.example$/i";
     while (end > 1 && pcre.data[end - 1] != '/') {
         uint8_t flag = pcre.data[--end];
         if (!strchr("igmsuU", flag)) return false;
@@ -104,7 +104,7 @@ bool misplist_regex(struct buf *out, struct bytes pcre, const char **reason) {
     buf_put_u8(out, 0);
     if (out->failed) return false;
     out->size--;
-    *reason = "no valid regular expression";
+    *reason = "invalid regular expression";
     if (regcomp(&program, (const char *)out->data, REG_EXTENDED | REG_ICASE | REG_NOSUB) != 0) return false;
     regfree(&program);
     return true;
@@ -252,8 +252,8 @@ static enum err head_read(struct reading *reading, struct jsonwalk *walk) {
     enum err err = jsonwalk_run(walk, reading->json, reading, &fault);
     if (err == ERR_MEMORY) return err;
     if (err != OK) return fail(reading, line_of(reading->json, reading->json.data + fault.offset), fault.reason);
-    if (!reading->list_found) return fail(reading, 0, "no warninglist of MISP: it has no \"list\"");
-    if (reading->type == TYPE_COUNT) return fail(reading, 0, "its type is none of string, hostname, cidr, substring and regex");
+    if (!reading->list_found) return fail(reading, 0, "not a MISP warninglist: it has no \"list\"");
+    if (reading->type == TYPE_COUNT) return fail(reading, 0, "its type is not one of string, hostname, cidr, substring and regex");
     if (!reading->attributes_told) reading->names = reading->addresses = true;
     reading->result->silent = !reading->names && !reading->addresses;
     return OK;

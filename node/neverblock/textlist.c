@@ -94,12 +94,12 @@ enum err textlist_value(struct observable *out, struct bytes text, struct arena 
 
 static void value_take(struct reading *reading, struct bytes text) {
     struct observable value;
-    const char *why = "no name, address or network";
+    const char *why = "not a name, address or network";
     enum lists_match match = LISTS_EXACT;
     struct bytes rest;
     if (begins(text, "block anyway", &rest) || begins(text, "block-anyway", &rest)) {
         if (!reading->options->exceptions)
-            return refuse(reading, text, "this list cannot free a value; write it into never-block.txt");
+            return refuse(reading, text, "this list cannot exempt a value; write it into never-block.txt");
         match = LISTS_ANYWAY;
         text = rest.size > 0 && rest.data[0] == ':' ? trim(bytes_of(rest.data + 1, rest.size - 1)) : rest;
     } else {

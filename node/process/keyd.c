@@ -448,7 +448,7 @@ static void serve(struct keyd *keyd, struct channel *channel, bool parent, bool 
         if (frame.type == FRAME_STOP)
             keyd->stopping = true;
         else if (frame.type == FRAME_PEER && proc_child_peer(&keyd->child, &frame) == ROLE_NET && curve_send(keyd) != OK)
-            log_warn("the network process went away before it got its key");
+            log_warn("the network process exited before it got its key");
     }
     if (err == OK || channel->fd < 0) return;
     if (parent)
@@ -462,7 +462,7 @@ static void token_serve(struct keyd *keyd, struct tokend *token) {
     struct frame frame;
     enum err err = channel_fill(&token->channel);
     while (channel_next(&token->channel, &frame) == OK)
-        if (on_token(keyd, token, &frame) != OK) log_debug("the engine went away before a signature");
+        if (on_token(keyd, token, &frame) != OK) log_debug("the engine exited before a signature");
     if (err != OK) keyd->stopping = true;
 }
 

@@ -82,7 +82,7 @@ static void children_link(struct parent *parent, int a, int b) {
     int fds[2];
     if (!child_alive(parent, a) || !child_alive(parent, b)) return;
     if (proc_pair(fds) != OK) {
-        log_warn("cannot make a socket pair: %s", strerror(errno));
+        log_warn("cannot create a socket pair: %s", strerror(errno));
         child_kill(parent, a);
         return;
     }
@@ -213,7 +213,7 @@ static void child_failed(struct parent *parent, int role) {
                   "%d failures within %d s, the last of %s: giving up", PROC_FAILURES_MAX, PROC_FAILURES_MS / 1000,
                   role_name(role));
         if (parent->options->why != NULL)
-            snprintf(parent->options->why, PROC_WHY_BYTES, "the process %s ended by itself %d times within a minute",
+            snprintf(parent->options->why, PROC_WHY_BYTES, "the process %s exited unexpectedly %d times within a minute",
                      role_name(role), PROC_FAILURES_MAX);
         stop_begin(parent, PROC_EXIT_CRASHES);
         return;
@@ -234,7 +234,7 @@ static void child_failed(struct parent *parent, int role) {
 
 static void exit_describe(int status, char out[static 64]) {
     if (WIFSIGNALED(status)) {
-        snprintf(out, 64, "was ended by signal %d (%s)", WTERMSIG(status), strsignal(WTERMSIG(status)));
+        snprintf(out, 64, "was killed by signal %d (%s)", WTERMSIG(status), strsignal(WTERMSIG(status)));
     } else {
         snprintf(out, 64, "ended with exit code %d", WEXITSTATUS(status));
     }
@@ -369,7 +369,7 @@ static void child_read(struct parent *parent, int role) {
         if (!frame_take(parent, role, &frame)) break;
     }
     if (next != ERR_NOT_FOUND) {
-        log_warn("%s sent what it may not send: killed", role_name(role));
+        log_warn("%s sent a forbidden message: killed", role_name(role));
         child_kill(parent, role);
     }
     /* A role without its parent channel is of no use, and is on its way out. Polling a closed descriptor would spin. */
@@ -402,7 +402,7 @@ static void children_reap(struct parent *parent) {
         parent->restarts[role]++;
         log_event(LOG_ROLE_RESTART,
                   LOG_FIELDS(LOG_TEXT("process", role_name(role)), LOG_NUMBER("restarts", parent->restarts[role])),
-                  "%s %s; it is started again", role_name(role), how);
+                  "%s %s; restarting it", role_name(role), how);
         restarts_tell(parent);
         child_failed(parent, role);
     }

@@ -79,7 +79,7 @@ static enum err refuse(struct holder *holder, uint64_t tag, enum err why) {
 
 /* The engine takes publications into its outbox meanwhile. */
 static void news_tell(struct holder *holder, enum err news) {
-    if (!holder->patient && refuse(holder, TOKEND_NEWS_TAG, news) != OK) log_debug("the key process went away");
+    if (!holder->patient && refuse(holder, TOKEND_NEWS_TAG, news) != OK) log_debug("the key process exited");
 }
 
 static void key_gone(struct holder *holder, const char *problem) {
@@ -90,7 +90,7 @@ static void key_gone(struct holder *holder, const char *problem) {
     holder->gone = true;
     news_tell(holder, ERR_CLOSED);
     log_event(LOG_KEY_GONE, NULL, "%s: %s; %s until it is back", holder->ref.url, problem,
-              holder->patient ? "no certificate is renewed" : "this node signs nothing, and what it is given waits,");
+              holder->patient ? "no certificate is renewed" : "this node signs nothing, and publications wait,");
 }
 
 /* Once a second: a token that was pulled out is missed, and one that is back is used, before anybody asks for a signature. */

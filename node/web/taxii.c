@@ -107,7 +107,7 @@ static enum MHD_Result post(struct web_request *request, const struct web_collec
         return web_error(request, MHD_HTTP_BAD_REQUEST,
                          "The body is neither an envelope {\"objects\": [...]} nor a STIX bundle; nothing was published");
     return web_error(request, MHD_HTTP_SERVICE_UNAVAILABLE,
-                     "Too much was posted that still waits, or in one day, or the node does not answer: come back later");
+                     "Too many posts are pending, the daily limit is reached, or the node does not answer: try again later");
 }
 
 static enum MHD_Result collection_part(struct web_request *request, const struct path *path,
@@ -117,7 +117,8 @@ static enum MHD_Result collection_part(struct web_request *request, const struct
     if (path->count == 3 && objects && strcmp(request->method, "POST") == 0) return post(request, collection);
     if (path->count == 4 && objects && strcmp(request->method, "DELETE") == 0)
         return taxii_delete(request, collection, path->parts[3]);
-    if (!get) return web_error(request, MHD_HTTP_METHOD_NOT_ALLOWED, "%.20s is not for %.200s", request->method, request->url);
+    if (!get)
+        return web_error(request, MHD_HTTP_METHOD_NOT_ALLOWED, "%.20s is not allowed for %.200s", request->method, request->url);
     if (!request->user.token.read) return web_error(request, MHD_HTTP_FORBIDDEN, "This token may not read");
     if (path->count == 3 && objects) return taxii_list(request, collection, TAXII_OBJECTS, NULL);
     if (path->count == 3 && strcmp(part, "manifest") == 0) return taxii_list(request, collection, TAXII_MANIFEST, NULL);
@@ -149,7 +150,7 @@ enum MHD_Result taxii_handle(struct web_request *request) {
     if (err == ERR_NOT_FOUND) return not_found(request);
     if (err != OK) return web_error(request, MHD_HTTP_SERVICE_UNAVAILABLE, "The node does not answer at this moment");
     if (one && path.count >= 3) return collection_part(request, &path, &collection, get);
-    if (!get) return web_error(request, MHD_HTTP_METHOD_NOT_ALLOWED, "%.20s is not for %.200s", request->method, url);
+    if (!get) return web_error(request, MHD_HTTP_METHOD_NOT_ALLOWED, "%.20s is not allowed for %.200s", request->method, url);
     if (first) return discovery(request);
     if (path.count == 0) return api_root(request);
     if (path.count == 1 && strcmp(path.parts[0], "collections") == 0) return taxii_collections(request);

@@ -28,17 +28,17 @@ static enum err wrong(char *why, enum err err, const char *key, const char *what
 
 static enum err added_after(struct taxii_filter *filter, struct bytes value, char *why) {
     if (value.size == 0 || moment_parse_us(&filter->after_us, value)) return OK;
-    return wrong(why, ERR_SYNTAX, "added_after", "this is no timestamp; write one in UTC, such as 2026-01-31T12:00:00.000000Z");
+    return wrong(why, ERR_SYNTAX, "added_after", "invalid timestamp; write one in UTC, such as 2026-01-31T12:00:00.000000Z");
 }
 
 static enum err limit(struct taxii_filter *filter, struct bytes value, char *why) {
     uint64_t number = 0;
     if (value.size == 0) return OK;
     for (size_t i = 0; i < value.size && number <= TAXII_LIMIT_MAX; i++) {
-        if (value.data[i] < '0' || value.data[i] > '9') return wrong(why, ERR_SYNTAX, "limit", "this is no number from 1 on");
+        if (value.data[i] < '0' || value.data[i] > '9') return wrong(why, ERR_SYNTAX, "limit", "give a number of at least 1");
         number = number * 10 + (value.data[i] - '0');
     }
-    if (number == 0) return wrong(why, ERR_SYNTAX, "limit", "this is no number from 1 on");
+    if (number == 0) return wrong(why, ERR_SYNTAX, "limit", "give a number of at least 1");
     filter->limit = number < TAXII_LIMIT_MAX ? number : TAXII_LIMIT_MAX;
     return OK;
 }
@@ -110,7 +110,7 @@ enum err taxii_filter_add(struct taxii_filter *filter, const char *key, const ch
     for (size_t i = 0; i < sizeof parameters / sizeof *parameters; i++)
         if (strcmp(parameters[i].key, key) == 0) return values_read(filter, &parameters[i], value ? value : "", why);
     if (strncmp(key, "match[", 6) != 0) return OK;
-    snprintf(why, TAXII_WHY_MAX, "%.60s: there is no such match; known are id, type, version and spec_version", key);
+    snprintf(why, TAXII_WHY_MAX, "%.60s: there is no such match; valid values: id, type, version and spec_version", key);
     return ERR_SYNTAX;
 }
 

@@ -5,7 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#define BEFORE     "published; these recipients are away and get it when they are back: "
+#define BEFORE     "published; these recipients are offline and receive it when they are back: "
 #define MORE_BYTES 24 /* " and 1000 more" */
 
 void web_away(char out[static WEB_AWAY_BYTES], struct bytes audience) {

@@ -337,7 +337,7 @@ static bool selection_read(struct web_request *request, struct web_taking *takin
     }
     *result = err == ERR_NOT_FOUND ? web_error(request, MHD_HTTP_NOT_FOUND, "There is no subscription of this name")
               : err == ERR_DENIED  ? web_error(request, MHD_HTTP_FORBIDDEN,
-                                               "This subscription is for another exit: one for here is made with --exit live")
+                                               "This subscription is for another exit: create one for this feed with --exit live")
                                    : web_error(request, MHD_HTTP_SERVICE_UNAVAILABLE, "The node does not answer at this moment");
     return false;
 }

@@ -21,16 +21,16 @@ static void gauge(struct metrics *out, const char *name, const char *help, uint6
 
 /* Writes the metrics that this process counts itself. */
 static void own_put(struct metrics *out, struct web *web, bool engine) {
-    gauge(out, "comity_engine_up", "1 when the engine answered; without it there are the figures of the web process only.", engine);
+    gauge(out, "comity_engine_up", "1 when the engine answered; without it only the web process's metrics are shown.", engine);
     gauge(out, "comity_web_uptime_seconds", "How long the web process has run.", (clock_monotonic_ms() - web->started_ms) / 1000);
     if (!web->daemon) return;
     struct web_limiter_counts door = web_limiter_counts(web->door);
     gauge(out, "comity_web_connections", "HTTPS connections that are open.", door.open);
-    gauge(out, "comity_web_strangers", "Of them, those over which no request with a good token has come yet.", door.strangers);
-    counter(out, "comity_web_strangers_ended_total", "Connections ended because no good token came over them, in time or at all.",
+    gauge(out, "comity_web_strangers", "Of them, those over which no request with a valid token has come yet.", door.strangers);
+    counter(out, "comity_web_strangers_ended_total", "Connections ended because no valid token came over them, in time or at all.",
             door.ended);
     counter(out, "comity_web_requests_total", "HTTPS requests.", atomic_load(&web->requests));
-    counter(out, "comity_web_unauthorized_total", "Requests without a good token.", atomic_load(&web->refused_unknown));
+    counter(out, "comity_web_unauthorized_total", "Requests without a valid token.", atomic_load(&web->refused_unknown));
     counter(out, "comity_web_limited_total", "Requests over a token's rate.", atomic_load(&web->refused_rate));
     counter(out, "comity_web_objects_total", "Objects sent over TAXII.", atomic_load(&web->objects_sent));
     counter(out, "comity_web_unsound_objects_total", "Objects left out because their text is not what was indexed.",
@@ -47,9 +47,9 @@ static void own_put(struct metrics *out, struct web *web, bool engine) {
             atomic_load(&web->streams_refused));
     counter(out, "comity_web_feed_objects_total", "Objects in streams and lines.", atomic_load(&web->feed_objects));
     counter(out, "comity_web_feed_withdrawals_total", "Withdrawals in streams and lines.", atomic_load(&web->feed_withdrawals));
-    counter(out, "comity_web_feed_resets_total", "Consumers of streams and lines that were told to begin anew.",
+    counter(out, "comity_web_feed_resets_total", "Consumers of streams and lines that were told to start again.",
             atomic_load(&web->feed_resets));
-    gauge(out, "comity_web_certificate_expiry_timestamp_seconds", "When the certificate of the HTTPS server ends.",
+    gauge(out, "comity_web_certificate_expiry_timestamp_seconds", "When the certificate of the HTTPS server expires.",
           web->certificate_ends_s);
 }
 

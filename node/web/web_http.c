@@ -56,7 +56,7 @@ static const char *status_title(unsigned status) {
     case MHD_HTTP_UNAUTHORIZED: return "A token is needed";
     case MHD_HTTP_FORBIDDEN: return "Not permitted";
     case MHD_HTTP_NOT_FOUND: return "Not found";
-    case MHD_HTTP_METHOD_NOT_ALLOWED: return "This method is not for this resource";
+    case MHD_HTTP_METHOD_NOT_ALLOWED: return "Method not allowed";
     case MHD_HTTP_NOT_ACCEPTABLE: return "No acceptable media type";
     case MHD_HTTP_CONTENT_TOO_LARGE: return "The body is too large";
     case MHD_HTTP_UNSUPPORTED_MEDIA_TYPE: return "The media type of the body is not supported";

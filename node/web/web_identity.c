@@ -93,7 +93,7 @@ static enum err own_renew(const char *dir, const struct config *config, struct b
     buf_free(&authority);
     if (err == OK)
         log_info("%s the certificate of the web process: %s/%s%s", is_new ? "made" : "renewed", dir, DIR_WEB_CERT,
-                 is_new ? "" : "; clients go on with the one that they have");
+                 is_new ? "" : "; clients keep using the one that they have");
     else
         snprintf(problem, WEB_IDENTITY_PROBLEM_MAX,
                  "the web process's certificate cannot be made in %.300s: %s; remove " DIR_WEB_CERT " and " DIR_WEB_KEY
@@ -144,7 +144,7 @@ enum err web_identity_clients(const struct config *config, struct buf *client_ca
     if (err == OK) err = web_identity_fingerprint(fingerprint, bytes_of_buf(client_ca));
     if (err != OK)
         snprintf(problem, WEB_IDENTITY_PROBLEM_MAX,
-                 "web.client_ca: %.300s: %s; give a PEM file with the certificates of who vouches for clients",
-                 config->web_client_ca, err_text(err));
+                 "web.client_ca: %.300s: %s; give a PEM file with the CA certificates for clients", config->web_client_ca,
+                 err_text(err));
     return err;
 }

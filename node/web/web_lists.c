@@ -132,11 +132,10 @@ enum MHD_Result web_list(struct web_request *request, const char *file) {
     struct buf body = {0};
     struct export_options options = {.now_ms = clock_wall_ms(), .sink = {&body, sink_open, sink_write}};
     if (!name_read(file, &options))
-        return web_error(
-            request, MHD_HTTP_NOT_FOUND,
-            "There is no list %.60s; known are all, ipv4, ipv6, domain, url, email, md5, sha1, sha256, sha512 and text, as "
-            ".txt and .csv",
-            file);
+        return web_error(request, MHD_HTTP_NOT_FOUND,
+                         "There is no list %.60s; valid values: all, ipv4, ipv6, domain, url, email, md5, sha1, sha256, sha512 and "
+                         "text, as .txt and .csv",
+                         file);
     enum err err = list_make(request, &options);
     if (err == OK) return list_send(request, &body, options.format == &export_csv);
     buf_free(&body);

@@ -184,6 +184,5 @@ enum MHD_Result web_misp(struct web_request *request, const char *name) {
     pthread_mutex_unlock(&lock);
     if (err != OK) return refuse(request, err);
     if (file) return web_answer(request, &answer);
-    return web_error(request, MHD_HTTP_NOT_FOUND, "There is no /misp/%.60s; /misp/manifest.json tells which events there are",
-                     name);
+    return web_error(request, MHD_HTTP_NOT_FOUND, "There is no /misp/%.60s; /misp/manifest.json lists the events", name);
 }

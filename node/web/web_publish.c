@@ -23,7 +23,7 @@
 #define REASON_BYTES_MAX 400
 #define ROWS_MAX         20000                           /* objects of one POST */
 #define ROWS_BYTES_MAX   (CONTROL_KEPT_BYTES_MAX - 4096) /* that a status tells one by one; refused ones first */
-#define INTERRUPTED      "the node was stopped before it was known what became of it: post it again, which doubles nothing"
+#define INTERRUPTED      "the node was stopped before the result was known: post it again, which creates no duplicates"
 
 /* The outcome for one object. */
 struct row {
@@ -131,7 +131,8 @@ static enum err ask(struct work *work, struct link_question question) {
     if (err == OK)
         snprintf(work->why, sizeof work->why, "%.300s", end.why);
     else
-        snprintf(work->why, sizeof work->why, "the node does not answer (%s): post again, which doubles nothing", err_text(err));
+        snprintf(work->why, sizeof work->why, "the node does not answer (%s): post again, which creates no duplicates",
+                 err_text(err));
     return err;
 }
 

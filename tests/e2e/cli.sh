@@ -33,7 +33,7 @@ check "version as JSON" 0 '{"version":"' "$comity" version --json
 check "a backup needs a path" 2 "PATH" "$comity" backup
 check "a folder is no file to read" 3 "is a folder: name a file" "$comity" lint "$place"
 check "nor is it a report" 3 "is a folder: name a file" "$comity" extract "$place"
-check "a restore needs a backup" 1 "no whole backup" "$comity" restore "$place/nothing" --dir "$a"
+check "a restore needs a backup" 1 "no complete backup" "$comity" restore "$place/nothing" --dir "$a"
 
 check "init needs a name" 2 "--agency" "$comity" init --dir "$a" --no-passphrase
 check "init refuses a bad endpoint" 2 "tcp://" "$comity" init --dir "$a" --agency "CERT A" --listen 127.0.0.1:1 --no-passphrase
@@ -45,12 +45,12 @@ mkdir "$b" "$place/other" && echo x >"$place/other/file"
 check "init accepts an empty directory" 0 '"fingerprint":"' "$comity" init --dir "$b" --agency "CERT B" --no-passphrase --json
 check "init refuses a directory with other files" 3 "not empty" "$comity" init --dir "$place/other" --agency C --no-passphrase
 rm "$b/comity.yaml" && cp -r "$b" "$place/cut"
-check "init tells an unfinished one" 3 "cut short" "$comity" init --dir "$place/cut" --agency C --no-passphrase
+check "init tells an unfinished one" 3 "interrupted" "$comity" init --dir "$place/cut" --agency C --no-passphrase
 rm -rf "$b"
 check "COMITY_DIR names the directory" 0 "$b now holds" env COMITY_DIR="$b" "$comity" init --agency "CERT B" --no-passphrase
 check "the keys are for their user only" 0 "" sh -c "[ \"\$(stat -c %a '$a' '$a/node.key' '$a/ops.key' '$a/root.key' | tr '\n' ' ')\" = '700 600 600 600 ' ]"
 
-check "check-config of what init wrote" 0 "is good" "$comity" check-config --dir "$a"
+check "check-config of what init wrote" 0 "is valid" "$comity" check-config --dir "$a"
 echo 'lisen: ""' >>"$a/comity.yaml"
 check "check-config tells line and column" 3 "comity.yaml:$(wc -l <"$a/comity.yaml"):1: lisen:" "$comity" check-config --dir "$a"
 sed -i '$d' "$a/comity.yaml"
@@ -59,7 +59,7 @@ sed -i '$d' "$a/comity.yaml"
 "$comity" card --dir "$b" >"$place/b.card"
 fingerprint=$("$comity" card show "$place/b.card" | sed -n 's/^Fingerprint *//p')
 check "card show" 0 "usable today" "$comity" card show "$place/a.card"
-check "card show of no card" 3 "no good card" "$comity" card show "$a/comity.yaml"
+check "card show of no card" 3 "invalid card" "$comity" card show "$a/comity.yaml"
 check "card show of no file" 1 "not found" "$comity" card show "$place/none"
 check "card without a node" 3 "comity init" "$comity" card --dir "$place/none"
 
@@ -74,10 +74,10 @@ check "a second name for it" 3 "as B" "$comity" trust add "$place/b.card" --as C
 "$comity" card --dir "$place/c" >"$place/c.card"
 check "another agency under this name" 3 "CHANGED FINGERPRINT" "$comity" trust add "$place/c.card" --as B --yes --dir "$a"
 sed '3s/./=/20' "$place/c.card" >"$place/bad.card"
-check "an altered card" 3 "no good card" "$comity" trust add "$place/bad.card" --as X --yes --dir "$a"
+check "an altered card" 3 "invalid card" "$comity" trust add "$place/bad.card" --as X --yes --dir "$a"
 check "trust list" 0 "$fingerprint" "$comity" trust list --dir "$a"
 check "trust list as JSON" 0 "\"fingerprint\":\"$fingerprint\"" "$comity" trust list --json --dir "$a"
-check "trust remove of nobody" 1 "pinned are: B" "$comity" trust remove nobody --dir "$a"
+check "trust remove of nobody" 1 "pinned agencies: B" "$comity" trust remove nobody --dir "$a"
 check "trust remove" 0 "no longer pinned" "$comity" trust remove B --dir "$a"
 check "trust list of none" 0 "No agency" "$comity" trust list --dir "$a"
 
@@ -86,7 +86,7 @@ check "trust update of who is not pinned" 1 "not pinned" "$comity" trust update 
 check "node list" 0 "this node" "$comity" node list --dir "$a"
 check "node list passes over further words" 0 "this node" "$comity" node list them all --dir "$a"
 check "node list as JSON" 0 '"state":"valid"' "$comity" node list --json --dir "$a"
-check "node of an unknown verb" 2 "valid are list, renew" "$comity" node stop --dir "$a"
+check "node of an unknown verb" 2 "valid values: list, renew" "$comity" node stop --dir "$a"
 check "node renew while it stands still" 0 "when it starts" "$comity" node renew --dir "$a"
 check "node renew as JSON" 0 '"change":"renewed"' "$comity" node renew --json --dir "$a"
 check "node revoke needs a node" 2 "node revoke NODE" "$comity" node revoke --dir "$a"
@@ -99,13 +99,13 @@ check "it knows its sister" 0 "127.0.0.1:7400" "$comity" node list --dir "$place
 check "and the sister knows it" 0 "127.0.0.1:7401" "$comity" node list --dir "$a"
 check "root show" 0 "Generation 0" "$comity" root show --dir "$a"
 check "root rotate while it stands still" 0 "generation 1" "$comity" root rotate --dir "$a"
-check "root sign of no request" 3 "no good request" "$comity" root sign "$place/b.card" --dir "$a"
+check "root sign of no request" 3 "invalid request" "$comity" root sign "$place/b.card" --dir "$a"
 check "a chain that the sister does not know yet" 3 "trust update" "$comity" node revoke self --after 0 --dir "$place/a2" --key "$a/root.key"
 check "comes to it with a card" 0 "is updated" sh -c "'$comity' card --dir '$a' >'$place/a.card' && '$comity' trust update '$place/a.card' --dir '$place/a2'"
-check "node revoke up to an entry that is not here" 1 "not held here" "$comity" node revoke self --after 4 --dir "$place/a2" --key "$a/root.key"
+check "node revoke up to an entry that is not here" 1 "not stored here" "$comity" node revoke self --after 4 --dir "$place/a2" --key "$a/root.key"
 check "node revoke where nothing of it is held" 3 "--after SEQ" "$comity" node revoke self --dir "$place/a2" --key "$a/root.key"
 check "node revoke of all that it wrote" 0 "is revoked" "$comity" node revoke self --after 0 --dir "$place/a2" --key "$a/root.key"
-check "a revoked node is not renewed" 3 "never comes back" "$comity" node renew --dir "$place/a2" --key "$a/root.key"
+check "a revoked node is not renewed" 3 "cannot be renewed" "$comity" node renew --dir "$place/a2" --key "$a/root.key"
 check "trust update from a sister's card" 0 "is updated" sh -c "'$comity' card --dir '$place/a2' >'$place/a2.card' && '$comity' trust update '$place/a2.card' --dir '$a'"
 check "the sister knows the revocation now" 0 "revoked" "$comity" node list --dir "$a"
 
@@ -129,7 +129,7 @@ check "extract tells how the report is classified" 0 'says "TLP:AMBER"' "$comity
 printf 'domain,over\none.example,2099-01-31\n' >"$place/over.csv"
 check "lint alone warns of dates that may end the values" 0 "--column 2=valid_until" "$comity" lint "$place/over.csv"
 check "lint with that order" 0 "ipv4 2" "$comity" lint "$place/proxy.csv" --column dst_ip=none --column until=valid_until --dates day-first
-check "a column of no kind" 2 "valid are value, ip" "$comity" lint "$place/proxy.csv" --column dst_ip=planet
+check "a column of no kind" 2 "valid values: value, ip" "$comity" lint "$place/proxy.csv" --column dst_ip=planet
 
 echo "right horse" >"$place/right" && echo "wrong horse" >"$place/wrong" && mkdir "$place/credentials" && cp "$place/right" "$place/credentials/passphrase"
 check "init with a passphrase file" 0 "sealed under" "$comity" init --dir "$place/p" --agency P --passphrase-file "$place/right"
@@ -148,6 +148,6 @@ sample=deploy/demo/sample.json policy=deploy/examples/policies/cert.yaml
 check "lint --policy names the rule" 3 "tlp.green.community" "$comity" lint $sample --tlp green --to police.example --policy $policy --dir "$place/none"
 check "and lets through what the file allows" 0 "110 could be published, 0 would be refused" "$comity" lint $sample --tlp green --to cert.at --policy $policy --dir "$place/none"
 check "a bad policy file is told by its line" 3 "bad.yaml:2" sh -c "printf 'version: 1\nlables: 1\n' >'$place/bad.yaml'; '$comity' lint $sample --to cert.at --policy '$place/bad.yaml'"
-check "publishing has no such option" 2 "belongs to" "$comity" publish $sample --tlp green --to cert.at --policy $policy --dir "$place/none"
+check "publishing has no such option" 2 "applies only to" "$comity" publish $sample --tlp green --to cert.at --policy $policy --dir "$place/none"
 echo "1..$number"
 exit $bad

@@ -624,7 +624,7 @@ class Place:
 
     def check_logs(self):
         """No process may have crashed or been found out by a sanitiser, even if its restart hid it from the story."""
-        signs = ["AddressSanitizer", "LeakSanitizer", "runtime error:"] + ([] if self.kills else ["was ended by signal"])
+        signs = ["AddressSanitizer", "LeakSanitizer", "runtime error:"] + ([] if self.kills else ["was killed by signal", "was ended by signal"])
         bad = ["%s: %s" % (node.name, line.rstrip()) for node in self.nodes if os.path.exists(node.log_path)
                for line in node.log().splitlines() if any(sign in line for sign in signs) and not any(part in line for part in self.known)]
         if bad:

@@ -92,7 +92,7 @@ def picture(place):
         page.driver.get(link)
         page.sees("Welcome, anna")
         page.type("correct horse battery staple", Keys.TAB, "correct horse battery staple", Keys.ENTER)
-        page.sees("police.example", "Waiting for somebody")
+        page.sees("police.example", "Needs attention")
         path = os.path.join(ROOT, "deploy", "manual", "console.png")
         with open(path, "wb") as file:
             file.write(small(page.driver.get_screenshot_as_png()))

@@ -187,7 +187,7 @@ def outbox_recalled(place):
     place.link(new, b)
     must(lambda: not os.path.exists(os.path.join(new.dir, "restored")), 40, "it has heard what was recalled", new.log_tail)
     must(lambda: new.status()["outbox"] == 0, 30, "nothing waits", new.log_tail)
-    check("3 objects of the backup's outbox went out before" in new.log(), "and the operator is told why", new.log_tail)
+    check("3 objects of the backup's outbox had been sent before" in new.log(), "and the operator is told why", new.log_tail)
     marker, _ = indicators("marker", 1)
     new.publish_good(marker, "TLP:GREEN", [b])
     must(lambda: marker[0]["id"] in b.feed_ids(), 30, "B has what the restored node publishes now", b.log_tail)
@@ -231,7 +231,7 @@ def by_hand(place):
 
     os.remove(os.path.join(path, "comity-backup"))
     _, result = restored(place, b, path)
-    check(result.code == REFUSED and b"no whole backup" in result.err, "half a backup is refused", str(result))
+    check(result.code == REFUSED and b"no complete backup" in result.err, "half a backup is refused", str(result))
 
 
 main()

@@ -173,7 +173,7 @@ def console(place):
         page.driver.get(link)
         page.sees("Welcome, olga")
         page.type("correct horse battery staple", browser.Keys.TAB, "correct horse battery staple", browser.Keys.ENTER)
-        page.sees("received", "Waiting for somebody")
+        page.sees("received", "Needs attention")
         keyboard(page, node, amber)
         pages(page, node)
         foreign(page, node)

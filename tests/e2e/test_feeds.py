@@ -128,7 +128,7 @@ def withdrawals(place):
     told, _ = page(after="0", filter="value ~ more-* and tlp <= green")
     check_equal([each["object"]["id"] for each in told], [each["id"] for each in more], "a filter")
     answer = lines("/feed.jsonl", {"filter": "kind = x"})
-    check(answer.status == 400 and "line 1, column 8: 'x' is no value of kind" in answer.value["description"], "a bad one, with its place", str(answer))
+    check(answer.status == 400 and "line 1, column 8: 'x' is not a value of kind" in answer.value["description"], "a bad one, with its place", str(answer))
 
     check_equal(b("subscription", "add", "wire", "--filter", "value ~ more-*", "--exit", "live", "--from", "start").code, OK, "a subscription")
     check_equal(b("subscription", "add", "other", "--filter", "", "--exit", "hook").code, OK, "and one for a hook")

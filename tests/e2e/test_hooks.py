@@ -196,7 +196,7 @@ def many_files(place):
     check_equal(a("recall", bad["id"], "--reason", "a mistake").code, OK, "its object is recalled")
     must(lambda: not events(), 30, "the event leaves the folder", lambda: (os.listdir(out), b("hook", "list")))
     check_equal(sorted(os.listdir(other)), ["precious", "precious.tmp-17"], "the other folder is as it was")
-    check("it holds files of others" in row(b, "wrong")["problem"], "and the hook says why", lambda: row(b, "wrong"))
+    check("it contains other files" in row(b, "wrong")["problem"], "and the hook says why", lambda: row(b, "wrong"))
 
 
 @story
@@ -381,7 +381,7 @@ def confined(place):
     must(lambda: "No such file" in row(b, "missing")["problem"], 20, "what is not there is said, though its name is cut inside a character", lambda: row(b, "missing"))
     status = b.status()
     check_equal((status["hooks"], status["hooks_failing"]), (4, 2), "status tells of it")
-    check("2 of 4 hooks failed last" in b("status").text, "to people first of all", lambda: b("status"))
+    check("2 of 4 hooks failed in their last run" in b("status").text, "to people first of all", lambda: b("status"))
     check("[hook.failed] hook missing: " in b.log(), "and the log has an event of it")
     listener.close()
 
@@ -445,11 +445,11 @@ def reloaded(place):
 
     hooks(b, command % ("soc", taker) + "  slow:\n    command: [%s]\n    max-label: TLP:GREEN\n    wait: 0 seconds\n    runs: [/bin/sleep]\n    writes: [%s]\n" % (slow, out)
           + "  list:\n    file: %s/list\n    format: list\n    max-label: TLP:GREEN\n" % out)
-    check_equal(b("hook", "reload").text, "3 hooks are at work.\n", "two more")
+    check_equal(b("hook", "reload").text, "3 hooks are active.\n", "two more")
     must(lambda: "first.example" in read(out + "/list"), 20, "a file in a folder that the first hook process could not write", lambda: b("hook", "list"))
     must(lambda: read(out + "/slow") == "began\n", 20, "a program runs", lambda: b("hook", "list"))
     hooks(b, command % ("soc", taker) + "  slow:\n    command: [%s]\n    max-label: TLP:GREEN\n    wait: 1 seconds\n    runs: [/bin/sleep]\n    writes: [%s]\n" % (slow, out))
-    check_equal(b("hook", "reload", seconds=60).text, "2 hooks are at work.\n", "one fewer, and another with another line")
+    check_equal(b("hook", "reload", seconds=60).text, "2 hooks are active.\n", "one fewer, and another with another line")
     check_equal(read(out + "/slow"), "began\nended\n", "the program that ran came to its end")
     check_equal([each["name"] for each in b("hook", "list", "--json").value["hooks"]], ["soc", "slow"], "those of the file")
     a.publish_good([third], "TLP:GREEN", [b])

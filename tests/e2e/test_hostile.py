@@ -53,7 +53,7 @@ LIES = [
     Case("chain-bad", named="bad signature", ends="refused"),
     Case("revoked", ends="refused"),
     Case("canonical", named="shortest form", ends="refused"),
-    Case("behind", named="behind the last field", ends="refused"),
+    Case("behind", named="follow the last field", ends="refused"),
     Case("nesting", named="malformed", ends="refused"),
     Case("map", named="malformed", ends="refused"),
     Case("later"),
@@ -73,11 +73,11 @@ FLOODS = [
     Case("keys"),
     Case("have-flood"),
     Case("want-flood"),
-    Case("want-many", named="over its budget", ends="cut"),
+    Case("want-many", named="exceeded its budget", ends="cut"),
     Case("announce-flood"),
     Case("graft-flood"),
     Case("sums-flood"),
-    Case("tags-flood", named="over its budget", ends="cut"),
+    Case("tags-flood", named="exceeded its budget", ends="cut"),
     Case("slow"),
     Case("multipart", named="without ever completing", ends="cut"),
     Case("giant", ends="cut"),
@@ -214,7 +214,7 @@ def run(place, case, victim, honest):
     if case.named:
         must(lambda: named(victim, member, case.named), 20, "%s: comity peers names it: %s" % (case.name, case.named),
              lambda: victim("peers", "--json").text, member.said)
-    if case.named in ("malformed", "bad signature", "over its budget"):
+    if case.named in ("malformed", "bad signature", "exceeded its budget"):
         row = row_of(victim, member)
         check(row["misdeeds"] > 0 and row["misdeed"], "%s: and counts its misdeeds" % case.name, str(row))
         check(row["state"] == "refused" or case.ends != "refused", "%s: and says that it is refused" % case.name, str(row))
@@ -272,7 +272,7 @@ def equivocation(place):
         must(lambda: named(node, member, "two different entries"), 20, "%s names the author of the fork" % node.name, a.log_tail, b.log_tail, member.said)
         must(lambda: any(log["frozen"] for log in node.status()["logs"]), 5, "%s holds its log frozen" % node.name)
         check(" engine warn [log.forked] " in node.log(), "%s's log has the event" % node.name, node.log_tail)
-        check("* frozen, for two entries contradict each other: %s" % member.node.name in node("status").text.split("\nlinks ")[0],
+        check("* frozen because two entries contradict each other: %s" % member.node.name in node("status").text.split("\nlinks ")[0],
               "%s's status begins with it" % node.name, lambda: node("status").text)
         check("wrote two histories" in node("matter", "list").text, "%s's console asks to call its operators" % node.name, lambda: node("matter", "list"))
     for author, reader in ((a, b), (b, a)):

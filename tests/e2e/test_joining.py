@@ -69,7 +69,7 @@ def refused(place):
     check_equal(a("invite").code, REFUSED, "one invitation at a time")
     check_equal(a("invite", "end").code, OK, "it is taken back")
     result = b("join", code, "--yes")
-    check(result.code == REFUSED and (b"taken back" in result.err), "and counts no more", result)
+    check(result.code == REFUSED and (b"cancelled" in result.err), "and counts no more", result)
     check_equal((pinned(a), pinned(b)), ([], []), "nobody is pinned")
 
 

@@ -345,7 +345,7 @@ def erased(place):
     def reasons():
         said = b("verify", "--with", "agency.a", "--json").values
         return said[0]["reasons"] if said else []
-    must(lambda: len(reasons()) == 1 and "1 payloads of agency.a were taken out" in reasons()[0], 45,
+    must(lambda: len(reasons()) == 1 and "1 payloads of agency.a were removed" in reasons()[0], 45,
          "after a restart B's lack is told with its reason, and nothing else is missing", lambda: b("verify", "--with", "agency.a"), b.log_tail)
     check(not b.finds(values[2]), "and it did not come back")
     result = a("ledger", "erase", values[2], "--reason", "wrong person", "--json")

@@ -327,14 +327,14 @@ def feeds(place):
     found = {os.path.basename(each["file"]): (each["line"], each["column"], each["reason"]) for each in report["refusals"]}
     check_equal(set(found), {keys[1] + ".json", keys[2] + ".json"}, "the others are refused by name")
     check_equal(found[keys[1] + ".json"][0], 2, "the damaged one with its line", found)
-    check("is not there" in found[keys[2] + ".json"][2], "the missing one as missing", found)
+    check("is missing" in found[keys[2] + ".json"][2], "the missing one as missing", found)
     must(lambda: a.finds("grown.example.org"), 30, "what is new is at A", a.log_tail)
 
     # Values that hashes.csv lists must be there; the event must be the one that it is named after, and no older than the manifest.
     other = json.loads(damaged)
     other["Event"]["timestamp"] = manifest[keys[1]]["timestamp"]
     rows = [("damaged:", dict(other["Event"], Attribute=other["Event"]["Attribute"][1:], Object=[])),
-            ("holds event", dict(other["Event"], uuid=EVENT)), ("is older", dict(other["Event"], timestamp="5"))]
+            ("contains event", dict(other["Event"], uuid=EVENT)), ("is older", dict(other["Event"], timestamp="5"))]
     for reason, one in rows:
         place.path(os.path.join(folder, keys[1] + ".json"), json.dumps({"Event": one}))
         report = b(*words).value
@@ -381,7 +381,7 @@ def impostor(place):
     found = {each["uuid"]: each for each in events_of(read(export(b, "misp")[0]))}
     check_equal((len(found), found[EVENT]["Orgc"]["name"], found[EVENT]["info"]), (2, "agency.a", "a test"), "A's event is A's")
     keys = [each["uuid"] for one in found.values() for each, _ in attributes_of(one)]
-    check_equal(len(set(keys)), 2, "no attribute stands twice")
+    check_equal(len(set(keys)), 2, "no attribute appears twice")
 
 
 # Where our patterns are not those of misp-stix (documentation/mapping/misp_attributes_to_stix21.json), and why.

@@ -99,7 +99,7 @@ def metrics(place):
     a, b = place.mesh("agency.a", "agency.b", start=False)
     metered(a), metered(b), enable(b)
     start_metered(place, a, b)
-    check("Beware" not in a("check-config").text, "on the loopback that is as it should be")
+    check("Warning" not in a("check-config").text, "on the loopback that is as it should be")
     a.publish_good([indicator("secret-value.example"), indicator("other.example")], "TLP:GREEN", [b])
     check_equal(a.publish([indicator("none.example")], None, [b]).code, REFUSED, "an object without a label is refused")
     must(lambda: b.finds("other.example"), 20, "B has them")
@@ -212,7 +212,7 @@ def consumers(place):
     tells(b, "an open stream", {"comity_web_streams": 1, "comity_web_streams_opened_total": 1})
     stream.close()
     page = b("top").text
-    check("subscriptions 4, 2 behind, 0 stale   live clients 1, 0 starving   hooks 3, 1 failing" in page, "top shows them", page)
+    check("subscriptions 4, 2 behind, 0 stale   live clients 1, 0 stalled   hooks 3, 1 failing" in page, "top shows them", page)
 
     for i in range(70):
         add("many-%02d" % i)
@@ -271,7 +271,7 @@ def health(place):
     restart = events(node, "role.restart")
     check_equal([(line["level"], line["process"], line["restarts"]) for line in restart], [("warn", "net", 1)], "the log has its event")
     check_equal(events(node, "link.down")[0]["agency"], "agency.b", "the link's end has one, too")
-    check("ended by themselves 1 times, last " in node("status").text, "and status tells", node("status"))
+    check("exited unexpectedly 1 times, last " in node("status").text, "and status tells", node("status"))
     os.kill(node.pid_of("engine"), signal.SIGKILL)
     must(lambda: listens(node) and figures(node).get('comity_role_restarts_total{role="engine"}') == 1, 45, "a new engine knows of it",
          node.log_tail)
@@ -416,7 +416,7 @@ def status_and_top(place):
     check(known <= set(a.status()), "and --json has lost no key", a.status())
     page = a("top")
     check(page.code == OK and "\033" not in page.text and "nodes 2, 1 linked" in page.text, "top into a pipe is one page without escapes", page)
-    check(re.search(r"questions of local clients +[\d,]+ +[\d.]+", page.text), "with rates", page.text)
+    check(re.search(r"local client requests +[\d,]+ +[\d.]+", page.text), "with rates", page.text)
     samples = {each["name"]: each["value"] for each in a("top", "--json").value}
     check(samples["comity_nodes"] == 2 and samples["comity_store_sync_seconds_count"] > 0, "or all of it as JSON", samples)
 

@@ -17,7 +17,7 @@ def kept_and_delivered(place):
     check_equal(a.publish(first, "TLP:AMBER", [b]).code, OK, "A acknowledges although nobody is there")
     status = a.status()
     check_equal(status["outbox"], 30, "status counts what waits")
-    check("no peer has told" in status["publishing_reason"], "and says why", status["publishing_reason"])
+    check("no peer has reported" in status["publishing_reason"], "and says why", status["publishing_reason"])
     check(not a.finds(values[0]), "what waits is not found yet")
     check_equal(status["logs"][0]["head"], 1, "nothing was written to the log")
     unlabelled = a.publish(first[:1], None, [b])
@@ -84,7 +84,7 @@ def an_old_copy(place):
     must_hold(b, 15, 60, "B has all three", a.log_tail, b.log_tail)
     must_hold(a, 15, 60, "and A, what it forgot included", a.log_tail)
     notices = {node.name: " ".join(node.status()["notices"]) for node in (a, b)}
-    check("put back to an earlier state" in notices[a.name], "A says what it seems to be", notices)
+    check("rolled back to an earlier state" in notices[a.name], "A says what it seems to be", notices)
     check(not any("two entries" in text or "forked" in text for text in notices.values()), "nobody speaks of a fork", notices)
     check(not any(log["frozen"] for node in (a, b) for log in node.status()["logs"]), "and no log is frozen")
 

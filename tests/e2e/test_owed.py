@@ -52,7 +52,7 @@ def one_is_away(place):
     check_equal((result.code, away_of(result)), (OK, ["agency.c"]), "and publishes TLP:RED for C alone", str(result))
     must_hold(b, 30, 30, "B has its part at once", b.log_tail)
     text = a("publish", "-", "--tlp", "green", "--to", "agency.b,agency.c", input=json.dumps(indicator("named.example")).encode())
-    check(text.code == OK and b"agency.c is away" in text.out, "whoever reads the answer is told so, too", str(text))
+    check(text.code == OK and b"agency.c is offline" in text.out, "whoever reads the answer is told so, too", str(text))
     waits = a.status()["waiting_for"]
     check([each["agency"] for each in waits] == ["agency.c"] and waits[0]["away"] and waits[0]["objects"] == 34, "so does the status", waits)
     check(b"agency.c" in a("status").out, "also in words", a("status"))

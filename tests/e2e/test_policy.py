@@ -39,7 +39,7 @@ def a_file_that_is_not_understood(place):
     for words in (["policy", "check"], ["policy", "show"], ["run"]):
         result = a(*words)
         check_equal(result.code, REFUSED, "%s refuses it" % " ".join(words), str(result))
-        check(b"policy.yaml:3:3: taxi: there is no such exit; known are publish" in result.err, "and says where and what", str(result))
+        check(b"policy.yaml:3:3: taxi: there is no such exit; valid values: publish" in result.err, "and says where and what", str(result))
     policy(a, "version: 1\nexits:\n  taxii: closed\nagencies: {agency.b: {label_max: TLP:GREEN}}\n")
     result = a("policy", "check", "--json")
     check_equal((result.code, result.value["not_pinned"]), (OK, ["agency.b"]), "a good one is good, and names who is not pinned", str(result))
@@ -101,7 +101,7 @@ def every_exit(place):
     check_equal(a("why", amber["id"], "nobody").code, NOT_FOUND, "an unknown name is not found")
     check_equal(a("why", "indicator--none", "local").code, NOT_FOUND, "an unknown object is not found")
     said = a("why", amber["id"], "agency.c")
-    check(b"may NOT leave by publish" in said.out and b"looked at" in said.out, "for people in words", str(said))
+    check(b"may NOT leave by publish" in said.out and b"inputs" in said.out, "for people in words", str(said))
 
 
 @story

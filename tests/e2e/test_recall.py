@@ -318,7 +318,7 @@ def its_client_goes_away(place):
         a.status()
     must(complete(a, objects[289]["id"], ["agency.a", "agency.b"]), 60, "the last of it is erased everywhere", a.log_tail)
     must_hold(b, 10, 45, "B has what was not asked for", b.log_tail)
-    must(lambda: "a recall whose client went away is complete: 290 objects" in a.log(), 20, "A's log says that it went on alone", a.log_tail)
+    must(lambda: "a recall whose client disconnected is complete: 290 objects" in a.log(), 20, "A's log says that it went on alone", a.log_tail)
     check(b.finds(values[295]) and not a.finds(values[5]), "and nothing else is gone")
 
 

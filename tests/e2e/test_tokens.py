@@ -101,8 +101,8 @@ def refusals(place):
     for given, pins, says in (
             (url("agency", "root"), ("--pin-file", bad), b"wrong PIN of the token 'agency'; few tries are left"),
             (url("agency", "root"), (), b"--pin-file"),
-            (url("lost", "root"), tokens.pins, b"those that are: "),
-            (url("agency", "root") + "?pin-value=4711", (), b"no place"),
+            (url("lost", "root"), tokens.pins, b"available tokens: "),
+            (url("agency", "root") + "?pin-value=4711", (), b"must not contain a PIN"),
             ("pkcs11:token=agency", tokens.pins, b"object="),
             ("root.key", tokens.pins, b"pkcs11:")):
         result = call(*make, given, *pins)
@@ -111,7 +111,7 @@ def refusals(place):
     check_equal(call(*make, url("agency", "root"), *tokens.pins).code, OK, "then it goes")
     subprocess.run(["softhsm2-util", "--delete-token", "--token", "agency"], check=True, stdout=subprocess.DEVNULL, env=dict(os.environ, **tokens.env))
     result = call("root", "charter", *tokens.pins)
-    check_equal((result.code, b"no such token is there" in result.err), (REFUSED, True), "the token is gone", str(result))
+    check_equal((result.code, b"no such token is present" in result.err), (REFUSED, True), "the token is gone", str(result))
     subprocess.run(["softhsm2-util", "--init-token", "--free", "--label", "agency", "--pin", PINS["agency"], "--so-pin", "12345678"],
                    check=True, stdout=subprocess.DEVNULL, env=dict(os.environ, **tokens.env))
     check_equal(comity("init", "--agency", "B", "--no-passphrase", "--root-key", url("agency", "root"), *tokens.pins, "--dir", os.path.join(place.dir, "b"), env=tokens.env).code, OK, "another agency takes the name")
@@ -139,7 +139,7 @@ def node_key(place):
     must(lambda: a.log().count("[key.gone]") == 2, 20, "it says that both keys are away", a.log_tail)
     a.publish_good(indicators("meanwhile", 5)[0], "TLP:GREEN", [b])
     status = a("status")
-    check("signing key is away" in status.text, "what it took waits, and status says for what", str(status))
+    check("signing key is missing" in status.text, "what it took waits, and status says for what", str(status))
     os.rmdir(tokens.dir)
     os.rename(tokens.dir + ".away", tokens.dir)
     must_hold(b, 10, 30, "and goes out when the token is back", lambda: a.log_tail() + b.log_tail())

@@ -76,7 +76,7 @@ def what_a_reader_refuses(place):
         check_equal((said.code, said.value["same"], row[key]["refused"]), (NOT_FOUND, False, refused(b)), "%s says how many" % asked.name)
         check(any("refused" in text and a.name in text for text in said.value["reasons"]), "and why, in words", said)
     check_equal(verdict(a, b).value["missing_there"], refused(b), "they count as missing")
-    must(lambda: any(text.startswith(b.name + " does not take") for text in a.status()["notices"]), 30, "the author's status tells it unasked", a.log_tail)
+    must(lambda: any(text.startswith(b.name + " refuses or cannot read") for text in a.status()["notices"]), 30, "the author's status tells it unasked", a.log_tail)
     told = must(lambda: a.status()["lacking_there"], 30, "by reader")
     check_equal([(each["agency"], each["refused"]) for each in told], [(b.name, refused(b))], "with the count")
     check(b"agency.b refuses" in a("status").out, "in words, too", lambda: a("status"))

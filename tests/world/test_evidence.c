@@ -88,7 +88,7 @@ static void test_hold(void **unused) {
     assert_false(world_finds(world, B, "evil.example"));
     assert_true(world_finds(world, B, "bad.example"));
     assert_int_equal(world_ask(world, B, "get %s", id), 1);
-    assert_non_null(strstr(world_blamed(world), "a took it back on "));
+    assert_non_null(strstr(world_blamed(world), "a recalled it on "));
     assert_non_null(strstr(world_blamed(world), "wrong person"));
     assert_non_null(strstr(world_must(world, A, "recall status %s", id), "kept: court order"));
     assert_non_null(strstr(world_must(world, A, "recall status %s --json", id), "\"complete\":true"));

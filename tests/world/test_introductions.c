@@ -28,7 +28,7 @@ static void test_accepted(void **state) {
     world_must(world, A, "introduce d --to b,c --note 'the new CERT'");
     world_run(world, 5 * SECOND);
     assert_non_null(strstr(world_must(world, B, "matter"), "a introduces d: the new CERT"));
-    assert_null(strstr(world_must(world, A, "status"), "has not said that it knows introductions"));
+    assert_null(strstr(world_must(world, A, "status"), "has not announced support for introductions"));
     assert_null(strstr(world_must(world, B, "trust list"), "introduced by"));
     world_must(world, B, "trust accept d");
     assert_non_null(strstr(world_must(world, B, "trust list"), "introduced by a\n"));

@@ -82,7 +82,7 @@ static void test_store_put_back(void **state) {
     world_start(world, A);
     world_run(world, MINUTE);
     assert_int_equal(world_ask(world, A, "ledger verify"), 1);
-    assert_non_null(strstr(world_said(world), "rows were taken out"));
+    assert_non_null(strstr(world_said(world), "rows were removed"));
     world_close(world);
 }
 
@@ -124,7 +124,7 @@ static void test_answers_for_the_agency(void **state) {
     assert_true(node_says(said, "this agency: ", "it is not linked"));
     assert_non_null(strstr(world_must(world, second, "ledger verify"), "NOT CHECKED: it is not linked"));
     world_stop(world, second);
-    assert_non_null(strstr(world_must(world, second, "ledger verify"), "NOT CHECKED: this node does not run"));
+    assert_non_null(strstr(world_must(world, second, "ledger verify"), "NOT CHECKED: this node is not running"));
     world_close(world);
 }
 
@@ -153,7 +153,7 @@ static void test_objects_that_left(void **state) {
     assert_int_equal(left(world, since, "\tTLP:AMBER\t"), 3);
     assert_int_equal(left(world, "--to b", "other.example"), 0);
     assert_int_equal(left(world, "--to c", "other.example"), 1);
-    assert_int_equal(left(world, "", "not held any more"), 0);
+    assert_int_equal(left(world, "", "no longer stored"), 0);
     assert_true(rows(world, A, "command=ledger objects") > 0);
     assert_int_equal(world_ask(world, B, "ledger show --objects --to a"), 1); /* it sent nothing */
     world_refused(world, A, "no agency is pinned as 'd'", "ledger show --to d");
@@ -161,7 +161,7 @@ static void test_objects_that_left(void **state) {
     world_must(world, A, "recall %s --reason mistake", world_id(world, A, "two.example"));
     world_sleep(world, HOUR);
     assert_int_equal(left(world, "", "two.example"), 0);
-    assert_int_equal(left(world, since, "  1 not held any more"), 1);
+    assert_int_equal(left(world, since, "  1 no longer stored"), 1);
     assert_non_null(strstr(world_must(world, A, "ledger show --objects %s --json", since), "\"gone\":1}"));
     assert_int_equal(left(world, since, "one.example"), 2); /* the block without the recalled object went out as well */
     world_close(world);

@@ -133,16 +133,16 @@ static void test_agreement_is_over(void **unused) {
     snprintf(value, sizeof value, "%s", world_file(world, "value.txt", "evil.example"));
     agree(world, "", MINUTE);
     world_refused(world, A, "agreement.purpose", PUBLISH, value);
-    assert_null(strstr(world_must(world, A, "matter list"), "is over"));
+    assert_null(strstr(world_must(world, A, "matter list"), "has ended"));
     world_run(world, 2 * MINUTE);
     world_refused(world, A, "agreement.over", PUBLISH, value);
     world_refused(world, A, "agreement.over", PUBLISH "--purpose investigation", value);
     world_refused(world, A, "agreement.purpose", PUBLISH "--legal-basis order-1", value);
     world_refused(world, A, "agreement.over", "request send --to b --kind context --text 'Whose is it?'");
-    assert_non_null(strstr(world_must(world, A, "matter list"), "is over"));
+    assert_non_null(strstr(world_must(world, A, "matter list"), "has ended"));
     world_must(world, A, PUBLISH "--purpose investigation --legal-basis order-1", value);
     agree(world, "", HOUR);
-    assert_null(strstr(world_must(world, A, "matter list"), "is over"));
+    assert_null(strstr(world_must(world, A, "matter list"), "has ended"));
     world_must(world, A, PUBLISH "--purpose investigation", world_file(world, "value.txt", "worse.example"));
     world_close(world);
 }

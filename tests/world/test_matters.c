@@ -30,7 +30,7 @@ static void partners_wait(void **state) {
     world_run(world, 5 * SECOND);
     assert_true(lists(world, B, "signature-") && lists(world, B, "request-1") && !lists(world, A, "-"));
     assert_non_null(
-        strstr(world_must(world, B, "status"), "WAITS FOR SOMEBODY HERE\n  * a asks for information (context) about 198.51.100.7"));
+        strstr(world_must(world, B, "status"), "NEEDS ATTENTION\n  * a asks for information (context) about 198.51.100.7"));
     world_must(world, B, "matter acknowledge request-1 --note 'Anna looks'");
     world_crash(world, B);
     world_start(world, B);
@@ -82,7 +82,7 @@ static void stolen_ops_key(void **state) {
     world_run(world, 30 * SECOND);
     for (int start = 0; start < 2; start++) {
         const char *status = world_must(world, A, "status");
-        assert_non_null(strstr(status, "WAITS FOR SOMEBODY HERE\n  * URGENT: record 2 of this agency's own trust chain was not "
+        assert_non_null(strstr(status, "NEEDS ATTENTION\n  * URGENT: record 2 of this agency's own trust chain was not "
                                        "made at this node: it adds the node"));
         assert_non_null(strstr(status, "`comity root rotate --new-ops`"));
         world_crash(world, A);

@@ -131,21 +131,21 @@ static void read_again(void **state) {
     assert_non_null(strstr(look(world, "once.example"), "a few times\n"));
     log_of(world, "once.example", 300);
     assert_int_equal(world_ask(world, B, "match --remember %s", path), 1);
-    assert_non_null(strstr(look(world, "once.example"), "some hundred times\n"));
+    assert_non_null(strstr(look(world, "once.example"), "a few hundred times\n"));
     assert_int_equal(rename(path, other), 0);
     snprintf(command, sizeof command, "gzip -k '%s'", other);
     assert_int_equal(system(command), 0);
     for (unsigned i = 0; i < 20; i++) assert_int_equal(world_ask(world, B, "match --remember %s %s.gz", other, other), 1);
-    assert_non_null(strstr(look(world, "once.example"), "some hundred times\n"));
+    assert_non_null(strstr(look(world, "once.example"), "a few hundred times\n"));
     /* A restart knows it, too. The day forgets it. */
     world_crash(world, B);
     world_start(world, B);
     world_run(world, 5 * SECOND);
     assert_int_equal(world_ask(world, B, "match --remember %s", other), 1);
-    assert_non_null(strstr(look(world, "once.example"), "some hundred times\n"));
+    assert_non_null(strstr(look(world, "once.example"), "a few hundred times\n"));
     world_must(world, B, "observed erase 2026-09-21");
     assert_int_equal(world_ask(world, B, "match --remember %s", other), 1);
-    assert_non_null(strstr(look(world, "once.example"), "some hundred times\n"));
+    assert_non_null(strstr(look(world, "once.example"), "a few hundred times\n"));
     world_close(world);
 }
 

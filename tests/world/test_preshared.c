@@ -51,7 +51,7 @@ static void test_preshared(void **state) {
     struct world *world = *state = world_open(2, 81);
     world_run(world, MINUTE);
     world_must(world, A, "trust psk b --create %s", key_path(world, "ab.key"));
-    world_refused(world, A, "is there already", "trust psk b --create %s", key_path(world, "ab.key"));
+    world_refused(world, A, "already exists", "trust psk b --create %s", key_path(world, "ab.key"));
     world_run(world, MINUTE);
     assert_non_null(strstr(world_must(world, A, "trust psk"), "0 of 1"));
     assert_non_null(strstr(world_must(world, B, "matter"), "a has a pre-shared key for this agency, and this node does not"));
@@ -85,7 +85,7 @@ static void test_changes(void **state) {
     world_start(world, A);
     world_run(world, 5 * MINUTE);
     assert_true(world_finds(world, A, "under-way.example"));
-    assert_non_null(strstr(world_must(world, B, "matter"), "is another one there"));
+    assert_non_null(strstr(world_must(world, B, "matter"), "differs from theirs"));
     next_epoch(world);
     both_ways(world, "different");
     world_must(world, B, "trust psk a --file %s", key_path(world, "two.key"));
@@ -108,7 +108,7 @@ static void test_bad_files(void **state) {
     struct world *world = *state = world_open(2, 83);
     static const char *const bad[] = {"", "c2hvcnQ=\n", "AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA=\n", "no key\n"};
     for (size_t i = 0; i < sizeof bad / sizeof *bad; i++)
-        world_refused(world, A, "this is no pre-shared key", "trust psk b --file %s", world_file(world, "bad.key", bad[i]));
+        world_refused(world, A, "not a pre-shared key", "trust psk b --file %s", world_file(world, "bad.key", bad[i]));
     assert_int_equal(world_ask(world, A, "trust psk nobody --create %s", key_path(world, "nobody.key")), 1);
     assert_non_null(strstr(world_blamed(world), "nobody is not pinned here"));
     assert_int_not_equal(access(key_path(world, "nobody.key"), F_OK), 0);

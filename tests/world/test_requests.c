@@ -70,7 +70,7 @@ static void test_time_runs_from_receipt(void **unused) {
     assert_true(says(world_must(world, A, "request list --json"), "\"overdue\":1"));
     world_refused(world, A, "own", "request extend %s --by 1d --reason x", id);
     world_must(world, B, "request refuse %s --reason 'nobody knows'", id);
-    world_refused(world, B, "over", "request extend %s --by 1d --reason x", id);
+    world_refused(world, B, "closed", "request extend %s --by 1d --reason x", id);
     world_close(world);
 }
 

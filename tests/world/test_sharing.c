@@ -51,11 +51,11 @@ static void test_why_tells_what_went(void **state) {
     assert_true(world_finds(world, C, "evil.example"));
     assert_non_null(strstr(world_must(world, A, "why %s c", id), "\nPublished to c.\n"));
     assert_int_equal(world_ask(world, A, "why evil.example c"), 1);
-    assert_non_null(strstr(world_blamed(world), "no object's id"));
+    assert_non_null(strstr(world_blamed(world), "not an object id"));
     assert_int_equal(world_ask(world, A, "recall evil.example --reason wrong"), 1);
-    assert_non_null(strstr(world_blamed(world), "no object's id"));
+    assert_non_null(strstr(world_blamed(world), "not an object id"));
     assert_int_equal(world_ask(world, A, "get evil.example"), 1);
-    assert_non_null(strstr(world_blamed(world), "no object's id"));
+    assert_non_null(strstr(world_blamed(world), "not an object id"));
     world_close(world);
 }
 
@@ -67,7 +67,7 @@ static void test_who_has_left(void **state) {
     world_run(world, MINUTE);
     const char *values = world_file(world, "values.txt", "late.example\n");
     assert_non_null(
-        strstr(world_must(world, A, "publish %s --tlp green --to-all", values), "b is away (it has revoked all its nodes)"));
+        strstr(world_must(world, A, "publish %s --tlp green --to-all", values), "b is offline (it has revoked all its nodes)"));
     assert_non_null(strstr(world_must(world, A, "status"), "it has revoked all its nodes"));
     world_close(world);
 }

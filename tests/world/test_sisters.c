@@ -395,12 +395,12 @@ static void test_orders_reach_all(void **state) {
     assert_true(says(world, A, "recall status indicator--00000000-0000-4000-8000-000000000006 --json", "\"complete\":false"));
     world_must(world, A, "ledger erase jane.example --reason 'court order'");
     world_run(world, 20 * MINUTE);
-    assert_true(says(world, A, "matter list", "has not taken back 3 objects"));
+    assert_true(says(world, A, "matter list", "has not recalled 3 objects"));
     world_start(world, second);
     world_run(world, MINUTE);
     assert_false(world_holds(world, B, "jane.example") || world_holds(world, second, "jane.example"));
     assert_true(world_finds(world, B, "other.example"));
-    assert_false(says(world, A, "matter list", "has not taken back") || world_holds(world, B, "away.example"));
+    assert_false(says(world, A, "matter list", "has not recalled") || world_holds(world, B, "away.example"));
     world_close(world);
 }
 
@@ -424,10 +424,10 @@ static void test_erasure_reaches_all(void **state) {
     world_crash(world, second);
     assert_non_null(strstr(world_must(world, A, "ledger erase joe.example --reason 'court order'"), "NOT ERASED YET"));
     world_run(world, 20 * MINUTE);
-    assert_true(says(world, A, "matter list", "has not erased yet"));
+    assert_true(says(world, A, "matter list", "has not yet erased"));
     world_start(world, second);
     world_run(world, MINUTE);
-    assert_false(world_holds(world, second, "joe.example") || says(world, A, "matter list", "has not erased yet"));
+    assert_false(world_holds(world, second, "joe.example") || says(world, A, "matter list", "has not yet erased"));
     assert_true(world_holds(world, B, "joe.example")); /* its author's own */
     world_crash(world, second);
     world_publish(world, B, "jim.example", "green", "a"); /* is on its way to the second node when that one hears of the erasure */

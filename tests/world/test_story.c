@@ -108,7 +108,7 @@ static void sources_judged(void **state) {
     assert_in_range(number(world, "counts "), 60, 85);
     /* What else it says counts less in scores, and the terms tell so. */
     world_must(world, D, "search good1.example --explain");
-    assert_non_null(strstr(world_said(world), "the confidence of c counts by "));
+    assert_non_null(strstr(world_said(world), "the confidence of c is weighted at "));
     world_must(world, D, "source a");
     assert_in_range(number(world, "counts "), 97, 100);
     world_close(world);

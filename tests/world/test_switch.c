@@ -32,7 +32,8 @@ static void test_added_after(void **state) {
     consumer_taxii(world, A, &siem);
     consumer_taxii(world, A, &siem);
     assert_int_equal(siem.repeats, 0);
-    world_refused(world, second, "another node gave it", "feed --after 1000"); /* a bare number does not tell whose it is */
+    world_refused(world, second, "another node or an earlier store",
+                  "feed --after 1000"); /* a bare number does not tell whose it is */
     world_cut(world, second, A);
     world_cut(world, second, B);
     publish(world, B, "v", 1, "a");

@@ -54,12 +54,12 @@ groups:
         expr: sum by (instance, role) (increase(comity_role_restarts_total[1h])) > 0
         labels: {severity: ticket}
         annotations:
-          summary: "{{ $labels.instance }}: the process {{ $labels.role }} ended by itself and was started again"
+          summary: "{{ $labels.instance }}: the process {{ $labels.role }} exited unexpectedly and was restarted"
       - alert: ComityCertificateEnding
         expr: comity_certificate_expiry_timestamp_seconds - time() < 14 * 86400
         labels: {severity: ticket}
         annotations:
-          summary: "{{ $labels.instance }}: the node's certificate ends in {{ $value | humanizeDuration }}"
+          summary: "{{ $labels.instance }}: the node's certificate expires in {{ $value | humanizeDuration }}"
       - alert: ComityCertificateEnded
         expr: comity_certificate_expiry_timestamp_seconds - time() < 86400
         labels: {severity: page}
@@ -76,7 +76,7 @@ groups:
         expr: comity_web_certificate_expiry_timestamp_seconds - time() < 14 * 86400
         labels: {severity: ticket}
         annotations:
-          summary: "{{ $labels.instance }}: the HTTPS server's certificate ends in {{ $value | humanizeDuration }}"
+          summary: "{{ $labels.instance }}: the HTTPS server's certificate expires in {{ $value | humanizeDuration }}"
 
   - name: comity-mesh
     rules:

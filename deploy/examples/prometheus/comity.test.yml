@@ -39,7 +39,7 @@ tests:
         alertname: ComityCertificateEnding
         exp_alerts:
           - exp_labels: {severity: ticket, instance: soon}
-            exp_annotations: {summary: "soon: the node's certificate ends in 13d 0h 0m 0s"}
+            exp_annotations: {summary: "soon: the node's certificate expires in 13d 0h 0m 0s"}
       - {eval_time: 0m, alertname: ComityCertificateEnded, exp_alerts: []}
       - eval_time: 1m
         alertname: ComityRecallOverdue
@@ -77,7 +77,7 @@ tests:
         alertname: ComityRestarts
         exp_alerts:
           - exp_labels: {severity: ticket, instance: a, role: net}
-            exp_annotations: {summary: "a: the process net ended by itself and was started again"}
+            exp_annotations: {summary: "a: the process net exited unexpectedly and was restarted"}
   - interval: 1m
     input_series:
       - {series: 'comity_matters_urgent{instance="a"}', values: "0x9 1x30"}

@@ -129,7 +129,7 @@ static enum outcome add(const struct invocation *invocation) {
             client_json(&json, &client);
             json_out_line(&json);
         } else {
-            buf_put_format(&out, "%s is let in, up to %s. It needs this node's address and key: comity client show\n",
+            buf_put_format(&out, "%s is admitted, up to %s. It needs this node's address and key: comity client show\n",
                            invocation->arguments[1], tlp_name(client.label_max));
         }
         command_print_buf(&out);
@@ -198,7 +198,7 @@ static enum outcome certificate_write(const struct invocation *invocation, const
     int fd = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
     if (fd < 0)
         return command_fail(invocation, OUTCOME_REFUSED, "%s: %s", path,
-                            errno == EEXIST ? "it is there already; name another file, or remove this one with its keys"
+                            errno == EEXIST ? "it already exists; name another file, or remove this one with its keys"
                                             : strerror(errno));
     bool good = write(fd, content.data, content.size) == (ssize_t)content.size && fsync(fd) == 0;
     good = close(fd) == 0 && good;

@@ -134,7 +134,8 @@ static void web_note(const struct invocation *invocation) {
     struct config config;
     if (setup_config(invocation, &config) == OUTCOME_SUCCESS && !config.web_listen[0])
         command_fail(invocation, OUTCOME_SUCCESS,
-                     "note: this node serves nobody yet: set web.listen in %s/" DIR_CONFIG " and start it again", invocation->dir);
+                     "note: the web process is not enabled: set web.listen in %s/" DIR_CONFIG " and start it again",
+                     invocation->dir);
 }
 
 static enum outcome add(const struct invocation *invocation) {

@@ -62,8 +62,7 @@ static enum outcome link_say(const struct invocation *invocation, struct bytes d
     buf_free(&link);
     if (!config.web_listen[0])
         command_fail(invocation, OUTCOME_SUCCESS,
-                     "note: this node serves no console yet: set web.listen in %s/" DIR_CONFIG " and start it again",
-                     invocation->dir);
+                     "note: the console is not enabled: set web.listen in %s/" DIR_CONFIG " and start it again", invocation->dir);
     return OUTCOME_SUCCESS;
 }
 
@@ -110,7 +109,8 @@ static enum outcome facts_change(const struct invocation *invocation) {
                *groups = command_value(invocation, "groups");
     if (fresh && !role)
         return command_usage(invocation, "give %s a role: --role reader, analyst, officer or operator", invocation->arguments[1]);
-    if (!fresh && !role && !label && !groups) return command_usage(invocation, "say what changes: --role, --max-label or --groups");
+    if (!fresh && !role && !label && !groups)
+        return command_usage(invocation, "specify what to change: --role, --max-label or --groups");
     char *collections = collections_of(groups ? groups : "*");
     if (!collections) return command_fail(invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
     const struct ask_user ask = {.verb = asked_text(invocation->arguments[0]),

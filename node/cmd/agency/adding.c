@@ -77,5 +77,5 @@ enum outcome adding_write(const struct invocation *invocation, struct adding *ad
     buf_free(&card);
     buf_free(&yaml);
     return err == OK ? OUTCOME_SUCCESS
-                     : command_fail(invocation, OUTCOME_INTERNAL, "making the node in %s: %s", invocation->dir, err_text(err));
+                     : command_fail(invocation, OUTCOME_INTERNAL, "creating the node in %s: %s", invocation->dir, err_text(err));
 }

@@ -28,7 +28,7 @@ struct backing {
 };
 
 static enum outcome failed(const struct backing *backing, const char *what, enum err err) {
-    return command_fail(backing->invocation, command_outcome(err), "%s: %s; there is no backup in %s", what, err_text(err),
+    return command_fail(backing->invocation, command_outcome(err), "%s: %s; no backup was written to %s", what, err_text(err),
                         backing->path);
 }
 
@@ -41,7 +41,7 @@ static enum outcome paths_make(struct backing *backing) {
     if (err == OK) err = dir_path(backing->target, backing->part, DIR_STORE);
     if (err != OK) return failed(backing, backing->path, err);
     if (lstat(backing->path, &facts) == 0)
-        return command_fail(backing->invocation, OUTCOME_REFUSED, "%s exists already: name a path that does not", backing->path);
+        return command_fail(backing->invocation, OUTCOME_REFUSED, "%s already exists: name a new path", backing->path);
     return OUTCOME_SUCCESS;
 }
 
@@ -51,7 +51,7 @@ static enum outcome folder_take(struct backing *backing) {
     backing->folder_fd = open(backing->folder, O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC);
     if (backing->folder_fd < 0) return failed(backing, backing->folder, dir_err_of(errno));
     if (flock(backing->folder_fd, LOCK_EX | LOCK_NB) != 0)
-        return command_fail(backing->invocation, OUTCOME_REFUSED, "another backup of %s is being made: try again after it",
+        return command_fail(backing->invocation, OUTCOME_REFUSED, "another backup of %s is in progress: try again later",
                             backing->invocation->dir);
     enum err err = dir_path(backing->store, backing->folder, DIR_STORE);
     if (err == OK) err = folder_remove(backing->store);

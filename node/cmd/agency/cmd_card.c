@@ -52,7 +52,7 @@ static enum outcome show(const struct invocation *invocation, const char *path) 
     if (err == ERR_NOT_FOUND || err == ERR_DENIED || err == ERR_IO)
         outcome = setup_unreadable(invocation, path, err);
     else if (err != OK)
-        outcome = command_fail(invocation, OUTCOME_REFUSED, "%s: this is no good card: %s. Ask your partner to send it again", path,
+        outcome = command_fail(invocation, OUTCOME_REFUSED, "%s: invalid card: %s. Ask your partner to send it again", path,
                                err_text(err));
     else
         outcome = facts_print(invocation, &file.card);
@@ -63,7 +63,7 @@ static enum outcome show(const struct invocation *invocation, const char *path) 
 static enum outcome run(const struct invocation *invocation) {
     if (invocation->argument_count == 0) return own_write(invocation);
     if (strcmp(invocation->arguments[0], "show") != 0)
-        return command_usage(invocation, "unexpected '%s': it is `comity card`, or `comity card show FILE`",
+        return command_usage(invocation, "unexpected '%s': expected `comity card`, or `comity card show FILE`",
                              invocation->arguments[0]);
     if (invocation->argument_count < 2) return command_usage(invocation, "FILE is missing: comity card show FILE");
     return show(invocation, invocation->arguments[1]);

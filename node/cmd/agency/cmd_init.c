@@ -115,10 +115,10 @@ static void told_text(struct buf *out, const struct invocation *invocation, cons
     buf_put_format(out, "  " DIR_CONFIG "  the configuration%s\n",
                    config->listen[0] ? "" : "; without --listen this node only dials out, so partners must listen");
     buf_put_format(out, "  " DIR_NODE_KEY "     the node's keys, %s\n",
-                   sealed ? "sealed under your passphrase" : "NOT sealed: no passphrase was wanted");
-    buf_put_text(out, "  " DIR_OPS_KEY "      the running node renews its own certificate with it\n"
-                      "  " DIR_ROOT_KEY "     adds and revokes this agency's nodes; take it off line\n"
-                      "  " DIR_ROOT_NEXT "  replaces that one when it was stolen: take it to another place, it is the agency\n"
+                   sealed ? "sealed under your passphrase" : "NOT sealed: no passphrase was set");
+    buf_put_text(out, "  " DIR_OPS_KEY "      lets the running node renew its own certificate\n"
+                      "  " DIR_ROOT_KEY "     adds and revokes this agency's nodes; keep it offline\n"
+                      "  " DIR_ROOT_NEXT "  replaces root.key if that is stolen; store it in another place\n"
                       "  " DIR_CARD "         the card that partners pin\n"
                       "\n"
                       "Next:\n");
@@ -156,10 +156,9 @@ static enum outcome agency_make(const struct invocation *invocation, const struc
     buf_free(&out);
     genesis_free(&genesis);
     secret_free(random);
-    if (err == ERR_EXISTS)
-        return command_fail(invocation, OUTCOME_REFUSED, "another init works in %s at this moment", invocation->dir);
+    if (err == ERR_EXISTS) return command_fail(invocation, OUTCOME_REFUSED, "another init is running in %s", invocation->dir);
     return err == OK ? OUTCOME_SUCCESS
-                     : command_fail(invocation, OUTCOME_INTERNAL, "making the agency in %s: %s", invocation->dir, err_text(err));
+                     : command_fail(invocation, OUTCOME_INTERNAL, "creating the agency in %s: %s", invocation->dir, err_text(err));
 }
 
 /* The next root key has a passphrase of its own; whoever gives one file, or nothing on the terminal, has the same for both. */
@@ -168,13 +167,13 @@ static enum outcome seals_get(const struct invocation *invocation, struct seals 
     char problem[PASSPHRASE_PROBLEM_MAX] = "";
     enum err err = passphrase_get(&seals->keys, file, "New passphrase for the keys: ", true, problem);
     if (err == OK && (next || !file))
-        err = passphrase_get_other(&seals->next, next, "Another one for the next root key (Enter: the same): ", problem);
+        err = passphrase_get_other(&seals->next, next, "Passphrase for the next root key (Enter: the same): ", problem);
     if (err == OK && !seals->next.text) err = passphrase_copy(&seals->next, &seals->keys);
     if (err == OK) return OUTCOME_SUCCESS;
     return command_fail(invocation, OUTCOME_REFUSED, "%s%s", problem[0] ? problem : err_text(err),
                         file ? ""
                              : "\n"
-                               "(tests and appliances may say --no-passphrase: anyone who can read the files then has the keys)");
+                               "(tests and appliances may use --no-passphrase: anyone who can read the files then has the keys)");
 }
 
 static enum outcome run(const struct invocation *invocation) {

@@ -44,7 +44,8 @@ void node_told(const struct invocation *invocation, const char *change, const ui
                        command_value(invocation, "request"));
     } else {
         buf_put_format(&out, "Node %s is %s%s.\n", hex, change,
-                       running ? "; the running node knows, and tells its peers" : "; the node will know when it starts");
+                       running ? "; the running node has applied it and notifies its peers"
+                               : "; the node applies it when it starts");
     }
     command_print_buf(&out);
     buf_free(&out);
@@ -97,7 +98,7 @@ static enum outcome own_request(const struct invocation *invocation, struct card
     enum outcome outcome = setup_own_card(invocation, own);
     if (outcome != OUTCOME_SUCCESS) return outcome;
     enum err err = request_open(request, own->card.chain);
-    return err == OK ? OUTCOME_SUCCESS : command_fail(invocation, OUTCOME_INTERNAL, "the own chain: %s", err_text(err));
+    return err == OK ? OUTCOME_SUCCESS : command_fail(invocation, OUTCOME_INTERNAL, "this agency's chain: %s", err_text(err));
 }
 
 /* --- list --- */
@@ -107,7 +108,7 @@ static const char *node_state(const struct agency_node *node, uint64_t now_ms) {
     const struct agency_term term = agency_node_term(node, now_ms);
     if (now_ms >= term.not_after_ms) return "ended";
     if (now_ms < term.not_before_ms) return "not yet valid";
-    return term.not_after_ms - now_ms < NEWNODE_RENEW_MS ? "to be renewed" : "valid";
+    return term.not_after_ms - now_ms < NEWNODE_RENEW_MS ? "renewal due" : "valid";
 }
 
 static void node_json(struct json_out *json, const struct agency_node *node, bool self, uint64_t now_ms) {
@@ -178,7 +179,7 @@ static enum outcome endpoint_now(const struct invocation *invocation, struct age
     const char *text = config.advertise[0] ? config.advertise : config.listen;
     node->endpoint_count = text[0] ? 1 : 0;
     if (strlen(text) > AGENCY_ENDPOINT_BYTES_MAX)
-        return command_fail(invocation, OUTCOME_REFUSED, "advertise in comity.yaml is longer than a certificate may hold");
+        return command_fail(invocation, OUTCOME_REFUSED, "advertise in comity.yaml is longer than a certificate allows");
     snprintf(node->endpoints[0].text, sizeof node->endpoints[0].text, "%s", text);
     return OUTCOME_SUCCESS;
 }
@@ -199,8 +200,9 @@ static enum outcome renew(const struct invocation *invocation) {
         newnode_dates(&node, now_ms);
         enum err err = outcome == OUTCOME_SUCCESS ? agency_draft_node(&request.body, &request.agency, &node, now_ms) : OK;
         if (err == ERR_REVOKED)
-            outcome = command_fail(invocation, OUTCOME_REFUSED,
-                                   "this node was revoked, and a revoked node never comes back: `comity node add` makes a new key");
+            outcome =
+                command_fail(invocation, OUTCOME_REFUSED,
+                             "this node was revoked, and a revoked node cannot be renewed: `comity node add` creates a new key");
         else if (err != OK)
             outcome = command_fail(invocation, OUTCOME_REFUSED, "no certificate can be drafted: %s", err_text(err));
         if (outcome == OUTCOME_SUCCESS) outcome = node_record_finish(invocation, &request, "renewed", node.id);
@@ -219,16 +221,15 @@ static enum outcome cut_find(const struct invocation *invocation, const struct a
     errno = 0;
     unsigned long long seq = after ? strtoull(after, &end, 10) : 0;
     if (after && (after[0] < '0' || after[0] > '9' || *end || errno != 0 || seq > INT64_MAX))
-        return command_usage(invocation, "--after %s: it is the number of the node's last good entry", after);
+        return command_usage(invocation, "--after %s: give the number of the node's last valid entry", after);
     *out = (struct told_entry){0};
     if (after && seq == 0) return OUTCOME_SUCCESS; /* nothing it ever wrote is good */
     enum outcome outcome = lastentry_find(invocation, node->id, !after, seq, out);
     if (outcome != OUTCOME_SUCCESS || out->seq > 0) return outcome;
     /* A new node that has not heard of that log yet would end all of it, everywhere and for ever. */
-    return command_fail(
-        invocation, OUTCOME_REFUSED,
-        "no entry of that node is held here. Do it where its log is held, or say --after SEQ, the last good one; with "
-        "--after 0 partners drop all that it published");
+    return command_fail(invocation, OUTCOME_REFUSED,
+                        "no entry of that node is stored here. Run this where its log is stored, or give --after SEQ, the last "
+                        "valid entry; with --after 0 partners drop everything that it published");
 }
 
 static void way_back_tell(const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq) {
@@ -237,7 +238,7 @@ static void way_back_tell(const uint8_t node_id[static NODE_ID_BYTES], uint64_t 
     hex_encode(hex, bytes_of(node_id, NODE_ID_BYTES));
     buf_put_format(&out,
                    "Partners hide what it published after its entry %" PRIu64
-                   ". If that was a mistake, the root key takes the node back:\n"
+                   ". If that was a mistake, the root key can reinstate the node:\n"
                    "`comity root charter --restore %.8s --key ROOT.KEY`\n",
                    seq, hex);
     command_print_buf(&out);
@@ -254,7 +255,8 @@ static enum outcome revoke(const struct invocation *invocation) {
     if (outcome == OUTCOME_SUCCESS) outcome = cut_find(invocation, node, &cut);
     if (outcome == OUTCOME_SUCCESS && node->revoked && node->revoked_seq <= cut.seq)
         outcome = command_fail(invocation, OUTCOME_REFUSED,
-                               "it was revoked before, after entry %" PRIu64 "; only a lower cut counts", node->revoked_seq);
+                               "it was revoked before, after entry %" PRIu64 "; only a lower entry number has an effect",
+                               node->revoked_seq);
     if (outcome == OUTCOME_SUCCESS) {
         enum err err = agency_draft_revoke(&request.body, &request.agency, node->id, cut.seq, cut.id, clock_wall_ms());
         uint8_t id[NODE_ID_BYTES];

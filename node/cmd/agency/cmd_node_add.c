@@ -37,10 +37,10 @@ static enum outcome add_new(const struct invocation *invocation) {
     struct adding adding = {0};
     bool sealed = false, running = false, complete = false;
     if (!from == !command_value(invocation, "card"))
-        return command_usage(invocation, "for a new directory say which agency: --from DIR, or --card FILE");
+        return command_usage(invocation, "for a new directory specify the agency: --from DIR, or --card FILE");
     if (from) snprintf(there.dir, sizeof there.dir, "%s", from);
     if (!from && !command_value(invocation, "request") && !command_value(invocation, "key"))
-        return command_usage(invocation, "with --card, say who signs: --request FILE, or --key FILE");
+        return command_usage(invocation, "with --card, specify the signer: --request FILE, or --key FILE");
     enum outcome outcome = agency_card(invocation, &there, &adding.card);
     if (outcome == OUTCOME_SUCCESS) outcome = place_config(invocation, adding.card.card.agency.name, &adding.config);
     if (outcome == OUTCOME_SUCCESS) outcome = place_empty(invocation);
@@ -82,7 +82,7 @@ static enum outcome add_key(const struct invocation *invocation) {
     if (outcome == OUTCOME_SUCCESS) outcome = node_record_finish(invocation, &adding.request, "added", adding.node.id);
     if (outcome == OUTCOME_SUCCESS && !invocation->json && !command_value(invocation, "request"))
         command_print(bytes_of_text(
-            "Its key takes the place of this directory's at the next start. Partners let it in once they know it: restart when\n"
+            "Its key replaces this directory's key at the next start. Partners admit it once they know it: restart when\n"
             "`comity peers` shows a link, or send one of them `comity card`, for `comity trust update`.\n"));
     secret_free(old);
     buf_free(&sealed_file);
@@ -95,7 +95,7 @@ enum outcome node_add(const struct invocation *invocation) {
     bool elsewhere = command_value(invocation, "from") || command_value(invocation, "card");
     if (invocation->argument_count > 1) return command_usage(invocation, "unexpected '%s'", invocation->arguments[1]);
     if (!elsewhere && dir_state(invocation->dir) == DIR_NODE && command_value(invocation, "node-key"))
-        return command_usage(invocation, "--node-key is for a node in a new directory: say --from DIR, and --dir NEW");
+        return command_usage(invocation, "--node-key is for a node in a new directory: give --from DIR, and --dir NEW");
     if (!elsewhere && dir_state(invocation->dir) == DIR_NODE) return add_key(invocation);
     return add_new(invocation);
 }

@@ -39,7 +39,8 @@ static enum outcome file_seal(const struct invocation *invocation, struct change
         change->sealed++;
         err = OK; /* by the command that was broken off */
     } else if (err == ERR_PASSPHRASE && name != files[FILES - 1]) {
-        (void)command_fail(invocation, OUTCOME_SUCCESS, "%s/%s has another passphrase, and keeps it", invocation->dir, name);
+        (void)command_fail(invocation, OUTCOME_SUCCESS, "%s/%s has a different passphrase and is left unchanged", invocation->dir,
+                           name);
         err = OK;
     }
     buf_free(&file);

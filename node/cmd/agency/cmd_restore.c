@@ -20,7 +20,7 @@ static enum outcome whole(const struct invocation *invocation, const char *path)
     if (err == OK) return OUTCOME_SUCCESS;
     if (err == ERR_NOT_FOUND)
         return command_fail(invocation, dir_state(path) == DIR_MISSING ? OUTCOME_NOT_FOUND : OUTCOME_REFUSED,
-                            "%s holds no whole backup: `comity backup PATH` makes one", path);
+                            "%s contains no complete backup: `comity backup PATH` creates one", path);
     if (err == ERR_VERSION)
         return command_fail(invocation, OUTCOME_REFUSED,
                             "%s/" BACKUP_MARK " names a kind of backup that this program does not know", path);

@@ -24,7 +24,7 @@ static enum outcome request_open_file(const struct invocation *invocation, const
     buf_free(&text);
     if (err == OK) return OUTCOME_SUCCESS;
     if (!readable) return setup_unreadable(invocation, path, err);
-    return command_fail(invocation, OUTCOME_REFUSED, "%s: this is no good request: %s", path, err_text(err));
+    return command_fail(invocation, OUTCOME_REFUSED, "%s: invalid request: %s", path, err_text(err));
 }
 
 static void told(const struct invocation *invocation, const char *change, const struct request *request, bool running) {
@@ -38,7 +38,8 @@ static void told(const struct invocation *invocation, const char *change, const 
     } else if (strcmp(change, "applied") == 0 || strcmp(change, "rotated") == 0) {
         buf_put_format(&out, "%s: the agency's chain has %u records now, its root keys are of generation %u%s.\n", change,
                        (unsigned)request->agency.record_count, (unsigned)request->agency.generation,
-                       running ? "; the running node knows, and tells its peers" : "; the node will know when it starts");
+                       running ? "; the running node has applied it and notifies its peers"
+                               : "; the node applies it when it starts");
     } else {
         request_text(&out, request);
     }
@@ -75,14 +76,14 @@ static enum outcome apply(const struct invocation *invocation) {
         struct request other;
         outcome = request_open_file(invocation, invocation->arguments[i], &other);
         if (outcome == OUTCOME_SUCCESS && request_merge(&request, &other) != OK)
-            outcome = command_fail(invocation, OUTCOME_REFUSED, "%s is another record than %s", invocation->arguments[i],
+            outcome = command_fail(invocation, OUTCOME_REFUSED, "%s is not the same record as %s", invocation->arguments[i],
                                    invocation->arguments[1]);
         request_free(&other);
     }
     size_t needed = outcome == OUTCOME_SUCCESS ? request_threshold(&request) : 0;
     if (outcome == OUTCOME_SUCCESS && request_seal(&request) != OK)
         outcome = command_fail(invocation, OUTCOME_REFUSED,
-                               "the signatures do not suffice: %zu are there, and it takes %zu of entitled keys",
+                               "not enough signatures: %zu are present, and %zu from authorised keys are required",
                                request.signature_count, needed);
     if (outcome == OUTCOME_SUCCESS)
         outcome = ownchain_give(invocation, bytes_of_buf(&request.chain), bytes_of_buf(&request.prekeys), &running);
@@ -116,7 +117,7 @@ static enum outcome show(const struct invocation *invocation) {
             json_out_line(&json);
         } else {
             buf_put_format(&out,
-                           "Generation %u: %u of %zu root keys sign; the next root takes %u of %zu committed keys; %zu ops key%s;\n"
+                           "Generation %u: %u of %zu root keys sign; the next root needs %u of %zu committed keys; %zu ops key%s;\n"
                            "%u of %d records.\n",
                            (unsigned)agency->generation, (unsigned)agency->threshold, agency->root_count,
                            (unsigned)agency->next_threshold, agency->next_count, agency->ops_count,

@@ -164,8 +164,9 @@ void root_restored_told(const struct invocation *invocation, const struct agency
     }
     if (shut_out && !invocation->json)
         command_print(bytes_of_text(
-            "Partners let a revoked node in again when they know that it is back. If no other node of this agency runs to tell\n"
-            "them, send one partner `comity card`, for `comity trust update`: the others hear of it from there.\n"));
+            "Partners admit a revoked node again once they know that it is reinstated. If no other node of this agency runs to "
+            "tell\n"
+            "them, send one partner `comity card`, for `comity trust update`: the others learn it from that partner.\n"));
 }
 
 enum outcome root_suspended(const struct invocation *invocation, const struct agency *agency, unsigned *restored) {
@@ -183,7 +184,7 @@ enum outcome root_suspended(const struct invocation *invocation, const struct ag
         return command_fail(invocation, OUTCOME_REFUSED,
                             "an ops key revoked node %.8s after its entry %" PRIu64
                             ". Give --restore %.8s if a thief of that key did it,\n"
-                            "and --confirm %.8s if it was you: then all later entries of that node count for nothing",
+                            "and --confirm %.8s if it was you: then all later entries of that node are invalid",
                             hex, node->suspended_seq, hex, hex);
     }
     return OUTCOME_SUCCESS;
@@ -221,7 +222,7 @@ static enum outcome offers_add(const struct invocation *invocation, struct agenc
         if (err == OK) err = offer_read(&offer, bytes_of_buf(&text));
         buf_free(&text);
         if (err == ERR_DENIED) return setup_unreadable(invocation, path, err);
-        if (err != OK) return command_fail(invocation, OUTCOME_REFUSED, "%s: this is no good offer: %s", path, err_text(err));
+        if (err != OK) return command_fail(invocation, OUTCOME_REFUSED, "%s: invalid offer: %s", path, err_text(err));
         if (memcmp(offer.agency_id, agency->id, AGENCY_ID_BYTES) != 0)
             return command_fail(invocation, OUTCOME_REFUSED, "%s: this offer is for another agency", path);
         if (draft->root_count == AGENCY_KEYS_MAX)
@@ -348,9 +349,9 @@ static void keys_told(const struct places *places, const struct agency *now) {
         if (!now->nodes[i].revoked) buf_put_format(&out, " %s", hex);
     }
     buf_put_text(&out, ". If one of them is not yours, revoke it: `comity node revoke`.\n");
-    buf_put_format(&out,
-                   "%s is the root key now. %s is the next one: keep it in another place, for the day when the first is stolen.\n",
-                   places->root, places->next);
+    buf_put_format(
+        &out, "%s is the root key now. %s is the next one: store it in another place; it replaces the first if that is stolen.\n",
+        places->root, places->next);
     command_print_buf(&out);
     buf_free(&out);
 }
@@ -375,11 +376,10 @@ static enum outcome rotate_alone(const struct invocation *invocation, struct req
     bool running = false;
     unsigned restored = 0;
     if (request->agency.next_threshold > 1)
-        return command_fail(
-            invocation, OUTCOME_REFUSED,
-            "it takes %u of %zu holders to rotate: each makes a `comity root offer`, then give the offers here with\n"
-            "--threshold and --request",
-            (unsigned)request->agency.next_threshold, request->agency.next_count);
+        return command_fail(invocation, OUTCOME_REFUSED,
+                            "a rotation needs %u of %zu holders: each runs `comity root offer`, then give the offers here with\n"
+                            "--threshold and --request",
+                            (unsigned)request->agency.next_threshold, request->agency.next_count);
     enum outcome outcome = sealed ? root_suspended(invocation, &request->agency, &restored) : OUTCOME_SUCCESS;
     if (outcome == OUTCOME_SUCCESS) outcome = step_make(invocation, &request->agency, &signer, &next, &offer);
     if (outcome == OUTCOME_SUCCESS) outcome = root_sealing(invocation, &signer, &agency);
@@ -420,7 +420,7 @@ static enum outcome rotate_together(const struct invocation *invocation, struct 
 
 enum outcome root_rotate(const struct invocation *invocation) {
     if (command_value(invocation, "ops-key") && !command_has(invocation, "new-ops"))
-        return command_usage(invocation, "--ops-key is for a new ops key: say --new-ops too");
+        return command_usage(invocation, "--ops-key is for a new ops key: give --new-ops too");
     struct card_file own;
     struct request request = {0};
     struct agency_root_draft draft;

@@ -84,7 +84,7 @@ static enum outcome stopped_find(const struct invocation *invocation, const uint
     }
     explicit_bzero(options.store_key, sizeof options.store_key);
     if (err == ERR_NOT_FOUND)
-        outcome = command_fail(invocation, OUTCOME_NOT_FOUND, "entry %" PRIu64 " of that node's log is not held here", out->seq);
+        outcome = command_fail(invocation, OUTCOME_NOT_FOUND, "entry %" PRIu64 " of that node's log is not stored here", out->seq);
     else if (err != OK)
         outcome = command_fail(invocation, OUTCOME_INTERNAL, "the store in %s: %s", invocation->dir, why[0] ? why : err_text(err));
 out:

@@ -106,7 +106,8 @@ void node_rules_told(const struct invocation *invocation, const char *from, bool
             "no running node knows the new one yet: save its card (`comity card --dir %s`), and give that to `comity trust update` "
             "at one of them",
             invocation->dir);
-    command_fail(invocation, OUTCOME_SUCCESS, "comity.yaml and hooks.yaml are each node's own: set them up in %s", invocation->dir);
+    command_fail(invocation, OUTCOME_SUCCESS, "comity.yaml and hooks.yaml are specific to each node: set them up in %s",
+                 invocation->dir);
     if (!complete)
         command_fail(invocation, OUTCOME_SUCCESS,
                      "the new node does not know this agency's agreements, groups and partners yet: it asks the agency's other "

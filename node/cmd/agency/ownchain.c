@@ -30,8 +30,8 @@ static enum outcome stopped_take(const struct invocation *invocation, struct byt
     bool older = choice == AGENCY_SAME && agency_common(chain, chain) < agency_common(own.card.chain, own.card.chain);
     if (err == OK && (older || choice == AGENCY_PARTED || choice == AGENCY_SPLIT)) {
         outcome = command_fail(invocation, OUTCOME_REFUSED,
-                               "%s/" DIR_CARD " holds another continuation of the agency's chain, or a longer one: make the record "
-                               "again from there",
+                               "%s/" DIR_CARD
+                               " has a different or longer version of the agency's chain: create the record again from there",
                                invocation->dir);
         goto out;
     }
@@ -59,7 +59,7 @@ enum outcome ownchain_give(const struct invocation *invocation, struct bytes cha
     if (!*running) return stopped_take(invocation, chain, prekeys);
     if (err != OK)
         return command_fail(invocation, err == ERR_DENIED ? OUTCOME_REFUSED : OUTCOME_INTERNAL,
-                            "the running node did not take the new record: %s; nothing was changed", err_text(err));
+                            "the running node rejected the new record: %s; nothing was changed", err_text(err));
     return client_ended(&client, OK, &end);
 }
 
@@ -99,7 +99,7 @@ enum outcome ownchain_sign(const struct invocation *invocation, struct request *
         if (err == OK) err = request_seal(request);
         if (err == ERR_SIGNATURE)
             outcome = command_fail(invocation, OUTCOME_REFUSED,
-                                   "one signature is not enough, it takes %zu: give --request FILE, and have it signed with "
+                                   "one signature is not enough, %zu are required: give --request FILE, and have it signed with "
                                    "`comity root sign FILE`",
                                    request_threshold(request));
         else if (err != OK)

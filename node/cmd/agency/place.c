@@ -11,7 +11,7 @@ enum outcome place_config(const struct invocation *invocation, const char *agenc
     const char *advertise = command_value(invocation, "advertise"), *problem;
     config_defaults(config);
     if (!agency) return command_usage(invocation, "--agency NAME is missing: the name of your agency, as partners will see it");
-    if ((problem = config_name_problem(agency))) return command_usage(invocation, "--agency: this is no name: %s", problem);
+    if ((problem = config_name_problem(agency))) return command_usage(invocation, "--agency: invalid name: %s", problem);
     if (listen && (problem = endpoint_text_problem(listen))) return command_usage(invocation, "--listen %s: %s", listen, problem);
     if (advertise && (problem = endpoint_text_problem(advertise)))
         return command_usage(invocation, "--advertise %s: %s", advertise, problem);
@@ -19,9 +19,9 @@ enum outcome place_config(const struct invocation *invocation, const char *agenc
         return command_usage(invocation, "--advertise %s: nobody can dial a wildcard address; write the one that partners reach",
                              advertise);
     if (listen && !advertise && endpoint_text_wildcard(listen))
-        return command_usage(invocation,
-                             "--listen %s names all addresses: say with --advertise tcp://HOST:PORT how partners reach this node",
-                             listen);
+        return command_usage(
+            invocation, "--listen %s names all addresses: specify with --advertise tcp://HOST:PORT how partners reach this node",
+            listen);
     const char *web = command_value(invocation, "web");
     if (web && (problem = config_web_problem(web)))
         return command_usage(invocation, "--web %s: %s; write HOST:PORT, such as 127.0.0.1:8443", web, problem);
@@ -41,8 +41,9 @@ enum outcome place_empty(const struct invocation *invocation) {
     if (outcome != OUTCOME_SUCCESS) return outcome;
     enum err err = dir_make(invocation->dir);
     if (err != OK)
-        return command_fail(invocation, err == ERR_DENIED ? OUTCOME_REFUSED : OUTCOME_INTERNAL, "cannot make the directory %s: %s",
-                            invocation->dir, err == ERR_EXISTS ? "a file of that name is in the way" : err_text(err));
+        return command_fail(invocation, err == ERR_DENIED ? OUTCOME_REFUSED : OUTCOME_INTERNAL,
+                            "cannot create the directory %s: %s", invocation->dir,
+                            err == ERR_EXISTS ? "a file of that name exists" : err_text(err));
     switch (dir_state(invocation->dir)) {
     case DIR_EMPTY: return OUTCOME_SUCCESS;
     case DIR_NODE:
@@ -50,12 +51,12 @@ enum outcome place_empty(const struct invocation *invocation) {
                             invocation->dir);
     case DIR_UNFINISHED:
         return command_fail(invocation, OUTCOME_REFUSED,
-                            "%s holds keys of a node but no " DIR_CONFIG ": an earlier init was cut short, or the file was lost.\n"
+                            "%s contains keys of a node but no " DIR_CONFIG
+                            ": an earlier init was interrupted, or the file was lost.\n"
                             "If that agency was never used, remove the directory and try again",
                             invocation->dir);
     case DIR_OTHER:
-        return command_fail(invocation, OUTCOME_REFUSED, "%s is not empty: name an empty directory, or one to be made",
-                            invocation->dir);
+        return command_fail(invocation, OUTCOME_REFUSED, "%s is not empty: name an empty directory, or a new one", invocation->dir);
     default: return command_fail(invocation, OUTCOME_REFUSED, "%s cannot be read", invocation->dir);
     }
 }

@@ -68,9 +68,8 @@ static enum outcome in_token(const struct invocation *invocation, const struct a
     if (outcome == OUTCOME_SUCCESS &&
         (listed(agency->root_public, agency->root_count, out->public_key) || committed(agency, out->public_key) ||
          listed(agency->ops_public, agency->ops_count, out->public_key)))
-        outcome = command_fail(
-            invocation, OUTCOME_REFUSED,
-            "%s: this is a key of the agency already, and the new one has to be another: write a new object=NAME", url);
+        outcome = command_fail(invocation, OUTCOME_REFUSED,
+                               "%s: the agency already uses this key, and the new key must differ: give a new object=NAME", url);
     if (outcome == OUTCOME_SUCCESS) {
         enum err err = keyref_write(&file, out);
         if (err == OK) err = signer_place(path, ".next", bytes_of_buf(&file));
@@ -118,11 +117,11 @@ static enum outcome waiting_make(const struct invocation *invocation, struct sig
     bool there = waiting->keys->kind == KEYFILE_ROOT;
     if (there && (url ? strcmp(waiting->ref.url, url) == 0 : waiting->ref.kind == 0)) return OUTCOME_SUCCESS;
     if (there)
-        return command_fail(
-            invocation, OUTCOME_REFUSED,
-            "%s waits from an earlier rotation, with another next root key: repeat that one, or remove the file if no request\n"
-            "or offer with it is on its way",
-            waiting->path);
+        return command_fail(invocation, OUTCOME_REFUSED,
+                            "%s is left from an earlier rotation, with a different next root key: repeat that one, or remove the "
+                            "file if no request\n"
+                            "or offer with it is pending",
+                            waiting->path);
     waiting->ref.kind = url ? KEYFILE_ROOT : 0;
     return url ? in_token(invocation, agency, url, signer->path, &waiting->ref) : in_file(invocation, signer, agency, waiting);
 }
@@ -137,13 +136,11 @@ static enum outcome finish(const struct invocation *invocation, struct signer *s
     if (outcome == OUTCOME_SUCCESS) {
         enum err err = root_places(invocation, signer->path, root, next);
         if (err == OK) err = root_apart_settle(signer, &sealing, root, next);
-        outcome = err == OK
-                      ? command_fail(
-                            invocation, OUTCOME_REFUSED,
-                            "an earlier rotation is in force, and was finished now: %s is the root key, %s the next one. Give the "
-                            "command again to rotate once more",
-                            root, next)
-                      : command_fail(invocation, OUTCOME_INTERNAL, "%s.next: %s", signer->path, err_text(err));
+        outcome = err == OK ? command_fail(invocation, OUTCOME_REFUSED,
+                                           "an earlier rotation is in force, and was finished now: %s is the root key, %s the next "
+                                           "one. Run the command again to rotate once more",
+                                           root, next)
+                            : command_fail(invocation, OUTCOME_INTERNAL, "%s.next: %s", signer->path, err_text(err));
     }
     signer_close(&sealing);
     return outcome;

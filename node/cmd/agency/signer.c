@@ -189,7 +189,7 @@ static enum outcome nobody_signs(const struct invocation *invocation, const stru
     if (request_needs_root(request))
         return command_fail(
             invocation, OUTCOME_REFUSED,
-            "this takes the agency's root key, and it is not in %s: give --key FILE with " DIR_ROOT_KEY " from where\n"
+            "this needs the agency's root key, and it is not in %s: give --key FILE with " DIR_ROOT_KEY " from where\n"
             "you keep it, or --request FILE and have it signed there with `comity root sign FILE`. An ops key only renews\n"
             "certificates and revokes nodes",
             invocation->dir);
@@ -230,8 +230,8 @@ static enum outcome given_open(struct signer *out, const struct invocation *invo
     return command_fail(invocation, OUTCOME_REFUSED,
                         "%s: this key may not sign this record%s; is the chain here the newest one? (`comity trust update CARD`)",
                         out->path,
-                        request_is_root(request)      ? ", which takes the next root key (" DIR_ROOT_NEXT ")"
-                        : request_needs_root(request) ? ", which takes the root key (" DIR_ROOT_KEY ")"
+                        request_is_root(request)      ? ", which needs the next root key (" DIR_ROOT_NEXT ")"
+                        : request_needs_root(request) ? ", which needs the root key (" DIR_ROOT_KEY ")"
                                                       : "");
 }
 

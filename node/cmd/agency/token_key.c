@@ -32,7 +32,7 @@ static enum outcome login(struct token_key *key, const struct invocation *invoca
     if (state == PKCS11_PIN_LAST && file)
         return command_fail(
             invocation, OUTCOME_REFUSED,
-            "%s: wrong PINs were given, and ONE try is left before the token '%s' locks itself: give the command on a\n"
+            "%s: wrong PINs were given, and ONE try is left before the token '%s' locks itself: run the command on a\n"
             "terminal without --pin-file, and type the PIN",
             key->ref.url, token->label);
     if (state != PKCS11_PIN_UNNEEDED && state != PKCS11_PIN_PAD && state != PKCS11_PIN_LOCKED) {
@@ -42,7 +42,7 @@ static enum outcome login(struct token_key *key, const struct invocation *invoca
                                               : "");
         err = passphrase_get_pin(&pin, file, prompt, problem);
     } else if (state == PKCS11_PIN_PAD) {
-        fprintf(stderr, "Type the PIN of the token '%s' on its own keys.\n", token->label);
+        fprintf(stderr, "Type the PIN of the token '%s' on its keypad.\n", token->label);
     }
     if (err == OK) err = pkcs11_login(&key->key.token, passphrase_bytes(&pin), problem);
     passphrase_free(&pin);
@@ -84,7 +84,7 @@ enum outcome token_key_make(struct token_key *out, const struct invocation *invo
     memcpy(out->ref.public_key, out->key.public_key, SIGN_PUBLIC_BYTES);
     if (out->key.extractable)
         (void)command_fail(invocation, OUTCOME_SUCCESS,
-                           "%s is used, but its token would give this key away: one that is made here never leaves it", url);
+                           "%s is used, but its token allows this key to be exported; a key that Comity generates cannot be", url);
     return OUTCOME_SUCCESS;
 }
 

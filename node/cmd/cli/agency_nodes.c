@@ -27,7 +27,7 @@ void agency_nodes_unasked(struct agency_nodes *nodes, const struct agency *own, 
         struct buf *out = &nodes->list[nodes->count];
         if (own->nodes[i].revoked) continue;
         document_map(out, KEY("answered", here), KEY("here", here), KEY_HEX("node", own->nodes[i].id, NODE_ID_BYTES),
-                     KEY("why", here ? "" : "this node does not run"));
+                     KEY("why", here ? "" : "this node is not running"));
         nodes->count++;
     }
 }

@@ -40,8 +40,8 @@ enum outcome client_open(struct client *client, const struct invocation *invocat
         return command_fail(invocation, OUTCOME_NOT_RUNNING, "no node runs in %s: start it with `comity run --dir %s`",
                             invocation->dir, invocation->dir);
     case ERR_DENIED:
-        return command_fail(invocation, OUTCOME_REFUSED, "the node in %s answers its own user and root only: use that user",
-                            invocation->dir);
+        return command_fail(invocation, OUTCOME_REFUSED,
+                            "the node in %s accepts only its own user and root: run the command as that user", invocation->dir);
     case ERR_TOO_BIG:
         return command_fail(invocation, OUTCOME_USAGE,
                             "the path %s is too long for a socket (about 90 bytes): use a shorter directory", invocation->dir);
@@ -68,7 +68,7 @@ enum outcome client_lost(const struct client *client, enum err error) {
             client->invocation->dir);
     if (error == ERR_FORMAT)
         return command_fail(client->invocation, OUTCOME_INTERNAL,
-                            "the node's answer cannot be read: is its version another than that of this program?");
+                            "the node's answer cannot be read: does it run a different version than this program?");
     if (error == ERR_RANGE) return command_fail(client->invocation, OUTCOME_REFUSED, "a text is too long, or not UTF-8");
     return command_fail(client->invocation, OUTCOME_INTERNAL, "talking to the node in %s: %s", client->invocation->dir,
                         err_text(error));
@@ -194,8 +194,7 @@ void client_policy_note(const struct invocation *invocation) {
     if (!command_has(invocation, "quiet") && link_once(invocation->dir, &question, &end) == OK &&
         document_flag(bytes_of_buf(&document), "policy_changed"))
         command_fail(invocation, OUTCOME_SUCCESS,
-                     "note: " DIR_POLICY
-                     " has changed, and this node still goes by what it said before: restart the node, or see what "
-                     "the file would say with `comity lint --policy`");
+                     "note: " DIR_POLICY " has changed, and this node still uses the previous contents: restart the node, or test "
+                     "the file with `comity lint --policy`");
     buf_free(&document);
 }

@@ -165,7 +165,7 @@ static enum outcome options_fit(const struct invocation *invocation, const char 
     for (size_t i = 0; command->options_of_verbs && i < invocation->given_count; i++) {
         const struct command_option *option = &command->options[invocation->given[i].option];
         if (!synopsis_option_of(command, option, bytes_of_text(verb)))
-            return command_usage(invocation, "--%s does not belong to %s", option->name, verb);
+            return command_usage(invocation, "--%s does not apply to %s", option->name, verb);
     }
     return OUTCOME_SUCCESS;
 }
@@ -186,7 +186,7 @@ static enum outcome verb_run(const struct invocation *invocation) {
     for (const struct command_verb *verb = invocation->command->verbs; verb->name; verb++) {
         if (strcmp(name, verb->name) == 0) {
             if (!arguments_fit(verb->arguments, count > 0 ? count - 1 : 0))
-                return command_usage(invocation, "it is `comity %s %s%s%s`", invocation->command->name, name,
+                return command_usage(invocation, "usage: `comity %s %s%s%s`", invocation->command->name, name,
                                      *verb->arguments ? " " : "", verb->arguments);
             const enum outcome fit = options_fit(invocation, name);
             return fit == OUTCOME_SUCCESS ? verb->run(invocation) : fit;
@@ -194,7 +194,7 @@ static enum outcome verb_run(const struct invocation *invocation) {
         size_t used = strlen(known);
         snprintf(known + used, sizeof known - used, "%s%s", used == 0 ? "" : verb[1].name ? ", " : " and ", verb->name);
     }
-    return command_usage(invocation, "'%s' is unknown; valid are %s", name, known);
+    return command_usage(invocation, "'%s' is unknown; valid values: %s", name, known);
 }
 
 enum outcome command_main(const struct command *const *table, int argc, char **argv) {
@@ -218,7 +218,7 @@ enum outcome command_main(const struct command *const *table, int argc, char **a
     if (done) return outcome;
     const struct command *command = invocation.command;
     if (invocation.argument_count < (command->verbs ? !command->verb_optional : command->arguments_min))
-        return command_usage(&invocation, "something is missing: comity %s %s", command->name, command->synopsis);
+        return command_usage(&invocation, "an argument is missing: comity %s %s", command->name, command->synopsis);
     if (!command->verbs && invocation.argument_count > command->arguments_max)
         return command_usage(&invocation, "unexpected '%s'", invocation.arguments[command->arguments_max]);
     outcome = (command->verbs ? verb_run : command->run)(&invocation);

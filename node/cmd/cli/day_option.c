@@ -9,7 +9,7 @@ enum outcome day_option(const struct invocation *invocation, const char *text, u
     *day = 0;
     if (!text) return OUTCOME_SUCCESS;
     if (date_parse(&ms, bytes_of_text(text), DATE_ORDER_UNKNOWN) != DATE_GOOD || ms < DAY_MS)
-        return command_usage(invocation, "'%s' is no day; write it as 2031-01-31", text);
+        return command_usage(invocation, "'%s' is not a date; write it as 2031-01-31", text);
     *day = (uint32_t)(ms / DAY_MS);
     return OUTCOME_SUCCESS;
 }

@@ -42,7 +42,7 @@ enum outcome dealing_moment(const struct invocation *invocation, const char *opt
     uint64_t now_ms = clock_wall_ms();
     *out_ms = 0;
     if (!text || (when_or_day_parse(out_ms, bytes_of_text(text), now_ms, until) && *out_ms > now_ms)) return OUTCOME_SUCCESS;
-    return command_usage(invocation, "--%s %s: give a time to come, in UTC: 2026-12-31, 2026-12-31T12:00:00Z, or 3d from now",
+    return command_usage(invocation, "--%s %s: give a future time, in UTC: 2026-12-31, 2026-12-31T12:00:00Z, or 3d from now",
                          option, text);
 }
 
@@ -54,16 +54,16 @@ enum outcome dealing_word(const struct invocation *invocation, const char *optio
         if (word && strcmp(word, name(i)) == 0) return *out = i, OUTCOME_SUCCESS;
         used += (uint64_t)snprintf(valid + used, sizeof valid - used, "%s%s", i > 1 ? ", " : "", name(i));
     }
-    return word ? command_usage(invocation, "--%s %s: unknown; valid are %s", option, word, valid)
-                : command_usage(invocation, "--%s is missing; valid are %s", option, valid);
+    return word ? command_usage(invocation, "--%s %s: unknown; valid values: %s", option, word, valid)
+                : command_usage(invocation, "--%s is missing; valid values: %s", option, valid);
 }
 
 enum outcome dealing_label(const struct invocation *invocation, const char *option, enum tlp *out) {
     const char *label = command_value(invocation, option);
     if (!label || tlp_parse(out, bytes_of_text(label))) return OUTCOME_SUCCESS;
     return command_usage(invocation,
-                         "--%s %s: unknown label; valid are TLP:CLEAR, TLP:GREEN, TLP:AMBER, TLP:AMBER+STRICT and TLP:RED", option,
-                         label);
+                         "--%s %s: unknown label; valid values: TLP:CLEAR, TLP:GREEN, TLP:AMBER, TLP:AMBER+STRICT and TLP:RED",
+                         option, label);
 }
 
 enum outcome dealing_print(const struct invocation *invocation, enum frame_type type, client_words *words) {

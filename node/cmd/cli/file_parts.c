@@ -110,7 +110,7 @@ static enum outcome file_read(const struct invocation *invocation, const char *p
     if (got < 0)
         outcome = command_fail(invocation, command_outcome(dir_err_of(errno)), "%s: %s", path, strerror(errno));
     else if (content.size > FILE_PARTS_BYTES_MAX)
-        outcome = command_fail(invocation, OUTCOME_REFUSED, "%s is larger than %u MiB, the most that goes as a file", path,
+        outcome = command_fail(invocation, OUTCOME_REFUSED, "%s is larger than %u MiB, the limit for a file", path,
                                FILE_PARTS_BYTES_MAX >> 20);
     else if (content.size == 0)
         outcome = command_fail(invocation, OUTCOME_REFUSED, "%s is empty", path);
@@ -234,7 +234,7 @@ static enum outcome whole(const struct invocation *invocation, const struct join
     crypto_hash_sha256(hash, joining->content.data, joining->content.size);
     hex_encode(text, bytes_of(hash, sizeof hash));
     if (!joining->damaged && !joining->content.failed && strcmp(text, joining->sha256) == 0) return OUTCOME_SUCCESS;
-    return command_fail(invocation, OUTCOME_REFUSED, "the content of %s is not what its author hashed; nothing was written", id);
+    return command_fail(invocation, OUTCOME_REFUSED, "the content of %s does not match its author's hash; nothing was written", id);
 }
 
 enum outcome file_parts_save(const struct invocation *invocation, const char *id, const char *from, const char *path) {
@@ -245,12 +245,12 @@ enum outcome file_parts_save(const struct invocation *invocation, const char *id
     if (outcome == OUTCOME_SUCCESS) outcome = client_open(&client, invocation);
     if (outcome == OUTCOME_SUCCESS) outcome = object_ask(&client, &joining, bytes_of_text(id), from);
     if (outcome == OUTCOME_SUCCESS && joining.count == 0)
-        outcome = command_fail(invocation, OUTCOME_NOT_FOUND, "%s is no file that is held here", id);
+        outcome = command_fail(invocation, OUTCOME_NOT_FOUND, "%s is not a file stored here", id);
     struct pack_reader ids = pack_reader_of(bytes_of_buf(&joining.ids));
     for (uint32_t i = 0, count = joining.count; i < count && outcome == OUTCOME_SUCCESS; i++) {
         outcome = object_ask(&client, &joining, pack_read_str(&ids), joining.author);
         if (outcome == OUTCOME_SUCCESS && !joining.found)
-            outcome = command_fail(invocation, OUTCOME_NOT_FOUND, "part %u of %u of %s is not here yet, or was taken back", i + 1,
+            outcome = command_fail(invocation, OUTCOME_NOT_FOUND, "part %u of %u of %s has not arrived yet, or was recalled", i + 1,
                                    count, id);
     }
     if (outcome == OUTCOME_SUCCESS) outcome = whole(invocation, &joining, id);

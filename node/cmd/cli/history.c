@@ -26,7 +26,7 @@ void history_text(struct buf *out, const char *name, uint64_t objects) {
     }
     buf_put_format(out,
                    "%s gets the objects published for everybody that it may have and lacks: %" PRIu64
-                   " objects at most. This goes on in the\nbackground; `comity status` tells how many wait.\n",
+                   " objects at most. This continues in the\nbackground; `comity status` shows how many are pending.\n",
                    name, objects);
 }
 

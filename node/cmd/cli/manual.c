@@ -189,6 +189,7 @@ void manual_page(struct buf *out, const struct command *command, const char *dat
     if (command->details) put_details(out, command->details);
     put_options(out, command);
     buf_put_text(out, ".Sh EXIT STATUS\n"
-                      "0 success, 1 not found, 2 usage, 3 refused (some or all), 4 the node does not run, 5 internal;\n"
-                      ".Xr comity 1\nsays more.\n");
+                      "0 success, 1 not found, 2 usage, 3 refused (some or all), 4 the node is not running, 5 internal;\n"
+                      ".Xr comity 1\n"
+                      "says more.\n");
 }

@@ -8,7 +8,7 @@ void recall_notice_put(struct buf *out, const struct invocation *invocation, con
     struct buf document = {0};
     struct link_end end;
     if (stixid_type(bytes_of_text(id)).size == 0) {
-        buf_put_text(out, "; it is no object's id: `comity search VALUE` shows the ids of objects that mention a value");
+        buf_put_text(out, "; this is not an object id: `comity search VALUE` shows the ids of objects that mention a value");
         return;
     }
     const struct link_question question = {ASK(EVIDENCE, ask_named, asked_text("notice"), asked_text(id)), .part = link_document,
@@ -17,7 +17,7 @@ void recall_notice_put(struct buf *out, const struct invocation *invocation, con
         const struct bytes told = bytes_of_buf(&document), reason = document_string(told, "reason");
         buf_put_text(out, "; ");
         buf_put(out, document_string(told, "by"));
-        buf_put_text(out, bytes_equal_text(document_string(told, "cause"), "erasure") ? " had it erased on " : " took it back on ");
+        buf_put_text(out, bytes_equal_text(document_string(told, "cause"), "erasure") ? " had it erased on " : " recalled it on ");
         document_cell(out, told, "withdrawn_ms");
         if (reason.size > 0) {
             buf_put_text(out, ": ");

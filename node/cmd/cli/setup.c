@@ -33,11 +33,11 @@ enum outcome setup_absent(const struct invocation *invocation, enum outcome outc
     if (strcmp(invocation->dir, DIR_SYSTEM) != 0 && stat(DIR_SYSTEM, &facts) == 0 && facts.st_uid != geteuid()) {
         user_name(name, facts.st_uid);
         return command_fail(invocation, outcome,
-                            "there is no node in %s: --dir names another, `comity init` makes one.\n"
-                            "The service's node of this machine is in " DIR_SYSTEM ": sudo -u '%s' comity %s ...",
+                            "there is no node in %s: --dir names another, `comity init` creates one.\n"
+                            "The system service's node is in " DIR_SYSTEM ": sudo -u '%s' comity %s ...",
                             invocation->dir, name, invocation->command->name);
     }
-    return command_fail(invocation, outcome, "there is no node in %s: `comity init` makes one, --dir names another",
+    return command_fail(invocation, outcome, "there is no node in %s: `comity init` creates one, --dir names another",
                         invocation->dir);
 }
 
@@ -63,7 +63,7 @@ enum outcome setup_owner(const struct invocation *invocation) {
     user_name(name, facts.st_uid);
     return command_fail(invocation, OUTCOME_REFUSED,
                         "%s belongs to the user %s, and the node could not read files that root creates there; nothing was done.\n"
-                        "Give the command as that user: sudo -u '%s' comity %s ...",
+                        "Run the command as that user: sudo -u '%s' comity %s ...",
                         invocation->dir, name, name, invocation->command->name);
 }
 
@@ -73,7 +73,7 @@ enum outcome setup_unreadable(const struct invocation *invocation, const char *p
     user_name(name, geteuid());
     return command_fail(
         invocation, command_outcome(err),
-        "%s: the user %s may not read it. Say - instead of the file's name, and give the file as standard input: ... < %s", path,
+        "%s: the user %s may not read it. Use - instead of the file's name, and pass the file as standard input: ... < %s", path,
         name, path);
 }
 

@@ -107,7 +107,7 @@ static enum outcome versions_ask(const struct invocation *invocation, struct exp
     struct buf notice = {0};
     recall_notice_put(&notice, invocation, id);
     outcome =
-        command_fail(invocation, OUTCOME_NOT_FOUND, "%s is not held here%.*s", id, (int)notice.size, (const char *)notice.data);
+        command_fail(invocation, OUTCOME_NOT_FOUND, "%s is not stored here%.*s", id, (int)notice.size, (const char *)notice.data);
     buf_free(&notice);
     return outcome;
 }
@@ -155,7 +155,7 @@ static enum outcome tell(const struct invocation *invocation, struct client *cli
         client_exchange(client, QUESTION(EVIDENCE, ask_noted, asked_text(verb), id, asked_text(text)), NULL, NULL, NULL);
     if (outcome == OUTCOME_SUCCESS) {
         struct buf out = {0};
-        buf_put_format(&out, strcmp(verb, "hold") == 0 ? "%.*s is kept as evidence\n" : "%.*s is kept no longer\n", (int)id.size,
+        buf_put_format(&out, strcmp(verb, "hold") == 0 ? "%.*s is kept as evidence\n" : "%.*s is no longer kept\n", (int)id.size,
                        (const char *)id.data);
         if (!invocation->json) command_print_buf(&out);
         buf_free(&out);
@@ -191,8 +191,8 @@ static enum outcome holds_change(const struct invocation *invocation) {
     if ((filter != NULL) == (invocation->argument_count > 1))
         return command_usage(invocation, "which object? Give its id, as `comity search` shows it");
     if (!text || !*text)
-        return command_usage(invocation, hold ? "name the court's order: --order TEXT; it stays in the ledger"
-                                              : "say why: --reason TEXT; it stays in the ledger");
+        return command_usage(invocation, hold ? "name the court's order: --order TEXT; the ledger records it"
+                                              : "give a reason: --reason TEXT; the ledger records it");
     enum outcome worst = client_open(&client, invocation);
     if (worst == OUTCOME_SUCCESS && filter) worst = ids_find(invocation, &client, filter, &finding);
     for (size_t i = 1; i < invocation->argument_count && worst == OUTCOME_SUCCESS; i++) {

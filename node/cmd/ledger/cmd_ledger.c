@@ -28,12 +28,12 @@ enum outcome ledger_filter_read(struct ledger_filter *out, const struct invocati
     const char *kind = command_value(invocation, "kind");
     *out = (struct ledger_filter){.until_ms = UINT64_MAX};
     if (since && !moment_of(&out->since_ms, since))
-        return command_usage(invocation, "--since %s: write a day or a moment: 2026-01-31 or 2026-01-31T12:00:00Z", since);
+        return command_usage(invocation, "--since %s: write a date or a time: 2026-01-31 or 2026-01-31T12:00:00Z", since);
     if (until && !moment_of(&out->until_ms, until))
-        return command_usage(invocation, "--until %s: write a day or a moment: 2026-01-31 or 2026-01-31T12:00:00Z", until);
+        return command_usage(invocation, "--until %s: write a date or a time: 2026-01-31 or 2026-01-31T12:00:00Z", until);
     out->kind_set = kind != NULL;
     if (kind && !disclosure_kind_of(&out->kind, kind))
-        return command_usage(invocation, "--kind %s: it is begin, out, in, look, act or erase", kind);
+        return command_usage(invocation, "--kind %s: give begin, out, in, look, act or erase", kind);
     return OUTCOME_SUCCESS;
 }
 
@@ -181,7 +181,7 @@ static enum outcome run(const struct invocation *invocation) {
         return command_usage(invocation, "--objects and --to are for show");
     if (strcmp(what, "verify") == 0) return verify(invocation);
     bool other = strcmp(what, "export") == 0 || strcmp(what, "subject") == 0 || strcmp(what, "erase") == 0;
-    if (!other) return command_usage(invocation, "unexpected '%s': it is show, verify, export, subject or erase", what);
+    if (!other) return command_usage(invocation, "unexpected '%s': expected show, verify, export, subject or erase", what);
     if (!about)
         return command_usage(invocation, "comity ledger %s: %s is missing", what, strcmp(what, "export") == 0 ? "FILE" : "VALUE");
     if (strcmp(what, "export") == 0) return ledger_export(invocation, about);

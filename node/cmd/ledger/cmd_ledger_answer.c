@@ -113,8 +113,8 @@ static const char *reason_of(const struct letter *letter, const struct held *hel
                              const struct marks *marks) {
     if (strcmp(held->author, letter->subject->source.own.card.agency.name) != 0) return "another agency's: ask it first";
     if (marks->level_count > 0) return "classified";
-    if (marks->police) return "police data: may it harm an investigation, a prosecution or somebody's safety?";
-    return item->tlp >= TLP_AMBER_STRICT ? "its label allows few to read it" : NULL;
+    if (marks->police) return "police data: could disclosure harm an investigation, a prosecution or somebody's safety?";
+    return item->tlp >= TLP_AMBER_STRICT ? "its label restricts who may read it" : NULL;
 }
 
 static void readers_put(struct letter *letter, const struct held *held, const char *reason) {
@@ -123,7 +123,7 @@ static void readers_put(struct letter *letter, const struct held *held, const ch
     for (size_t at = 0; at < held->readers.size; at += AGENCY_ID_BYTES) {
         const char *name = ledger_names_find(&names, held->readers.data + at);
         if (at > 0) buf_put_text(&readers, ", ");
-        buf_put_text(&readers, name ? name : "an agency that is no partner any more");
+        buf_put_text(&readers, name ? name : "a former partner");
     }
     line_put(&letter->out, "given to", readers.size > 0 ? bytes_of_buf(&readers) : bytes_of_text("nobody"), reason);
     letter->out.failed |= readers.failed;
@@ -147,9 +147,9 @@ static void object_put(struct letter *letter, const struct held *held, unsigned 
         buf_put(&purposes, marks.purposes.names[i]);
     }
     line_put(&letter->out, "held for", purposes.size > 0 ? bytes_of_buf(&purposes) : bytes_of_text("(say why)"),
-             purposes.size > 0 ? NULL : "no purpose is noted");
+             purposes.size > 0 ? NULL : "no purpose is recorded");
     line_put(&letter->out, "legal basis", marks.legal_basis.size > 0 ? marks.legal_basis : bytes_of_text("(name it)"),
-             marks.legal_basis.size > 0 ? NULL : "no legal basis is noted");
+             marks.legal_basis.size > 0 ? NULL : "no legal basis is recorded");
     line_put(&letter->out, "case", marks.case_ref, "it concerns an investigation");
     const uint64_t end_ms = marks.retain_until_ms ? marks.retain_until_ms : item.valid_until_ms;
     if (held->on_hold)
@@ -157,7 +157,7 @@ static void object_put(struct letter *letter, const struct held *held, unsigned 
     else if (end_ms)
         moment_put(&letter->out, "held until", end_ms);
     else
-        line_put(&letter->out, "held until", bytes_of_text("(say when, or by which rule)"), "no end is noted");
+        line_put(&letter->out, "held until", bytes_of_text("(say when, or by which rule)"), "no end date is recorded");
     readers_put(letter, held, letter->reason);
     buf_put_text(&letter->out, "</table>\n");
     buf_free(&purposes);

@@ -129,7 +129,7 @@ enum outcome ledger_export(const struct invocation *invocation, const char *path
     struct buf out = {0};
     enum outcome outcome = ledger_filter_read(&exporting.filter, invocation);
     if (outcome != OUTCOME_SUCCESS) return outcome;
-    if (exporting.filter.kind_set) return command_usage(invocation, "--kind is for show: an export leaves no row out");
+    if (exporting.filter.kind_set) return command_usage(invocation, "--kind is for show: an export includes every row");
     outcome = ledger_source_open(&exporting.source, invocation, true);
     if (outcome == OUTCOME_SUCCESS) outcome = end_sign(&exporting);
     if (outcome == OUTCOME_SUCCESS) outcome = private_file_open(&exporting.out, invocation, path);

@@ -56,7 +56,7 @@ static void row_text(struct showing *showing, const struct disclosure_row *row, 
     buf_put_text(&showing->out, "\n");
     buf_put(&showing->out, bytes_of_buf(&showing->objects));
     if (showing->gone > 0)
-        buf_put_format(&showing->out, "  %" PRIu64 " not held any more (recalled, expired or erased): only their number is left\n",
+        buf_put_format(&showing->out, "  %" PRIu64 " no longer stored (recalled, expired or erased): only their count is known\n",
                        showing->gone);
 }
 
@@ -195,11 +195,10 @@ static enum outcome to_read(struct showing *showing) {
     if (hex_decode(showing->agency_id, sizeof showing->agency_id, bytes_of_text(to))) return OUTCOME_SUCCESS;
     struct buf known = {0};
     trust_names(showing->invocation->dir, &known);
-    enum outcome outcome =
-        command_fail(showing->invocation, OUTCOME_REFUSED,
-                     "--to: no agency is pinned as '%s'; pinned are: %.*s\nOf one that is not pinned any more, give the "
-                     "id, as `comity ledger show --json` has it",
-                     to, (int)known.size, (const char *)known.data);
+    enum outcome outcome = command_fail(showing->invocation, OUTCOME_REFUSED,
+                                        "--to: no agency is pinned as '%s'; pinned agencies: %.*s\nFor an agency that is no longer "
+                                        "pinned, give its id from `comity ledger show --json`",
+                                        to, (int)known.size, (const char *)known.data);
     buf_free(&known);
     return outcome;
 }

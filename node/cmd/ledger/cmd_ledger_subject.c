@@ -129,7 +129,7 @@ static void answer_put_text(struct buf *out, const struct subject *subject) {
     for (size_t i = 0; subject_not_searched(place, subject, i); i++) buf_put_format(out, "%s%s", i ? "; " : "", place);
     buf_put_text(out, "\n");
     rows_text(out, subject, "blocks that carried it:", KINDS_BLOCK);
-    rows_text(out, subject, "who looked for it:", KINDS_LOOK);
+    rows_text(out, subject, "who searched for it:", KINDS_LOOK);
     rows_text(out, subject, "erased before:", KINDS_ERASE);
     nodes_text(out, &subject->nodes);
 }
@@ -208,7 +208,7 @@ enum outcome ledger_erase(const struct invocation *invocation, const char *value
     const bool all = command_has(invocation, "similar");
     uint64_t rows = 0, kept = 0, similar = 0;
     if (!reason || !*reason || strlen(reason) > REASON_MAX || !pack_utf8_valid(bytes_of_text(reason)))
-        return command_usage(invocation, "give --reason TEXT, of at most %d bytes: it stays in the ledger", REASON_MAX);
+        return command_usage(invocation, "give --reason TEXT, of at most %d bytes: the ledger records it", REASON_MAX);
     enum outcome outcome = subject_open(&subject, invocation, value, false);
     for (size_t i = 0; i < subject.found_count; i++) rows += subject.found[i].kind == DISCLOSURE_LOOK;
     for (size_t i = 0; i < subject.held_count; i++) kept += subject.held[i].on_hold && subject.held[i].named;

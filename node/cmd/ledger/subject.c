@@ -344,9 +344,8 @@ enum outcome subject_nodes(struct subject *subject) {
 }
 
 bool subject_not_searched(char out[static SUBJECT_PLACE_BYTES], const struct subject *subject, size_t index) {
-    static const char *const places[] = {"what waits to be sent", "titles of groups and agreements",
-                                         "reasons of permissions and recalls", "files that were exported, and backups",
-                                         "what partners hold"};
+    static const char *const places[] = {"the outbox", "titles of groups and agreements", "reasons of permissions and recalls",
+                                         "files that were exported, and backups", "what partners hold"};
     const size_t count = sizeof places / sizeof *places;
     (void)snprintf(out, SUBJECT_PLACE_BYTES, "%s", index < count ? places[index] : "");
     for (size_t i = 0, at = count; i < subject->nodes.count && index >= count; i++) {
@@ -364,7 +363,7 @@ enum outcome subject_open(struct subject *subject, const struct invocation *invo
     *subject = (struct subject){.invocation = invocation, .value = value, .readers_wanted = readers};
     subject->source.lock = subject->source.client.link.channel.fd = -1;
     if (!candidates_guess(subject))
-        return command_usage(invocation, "this is no value: it is empty, or longer than %d bytes", ITEM_VALUE_BYTES_MAX);
+        return command_usage(invocation, "invalid value: it is empty, or longer than %d bytes", ITEM_VALUE_BYTES_MAX);
     enum outcome outcome = ledger_source_open(&subject->source, invocation, true);
     if (outcome != OUTCOME_SUCCESS) return outcome;
     ledger_names_read(&subject->names, &subject->source);

@@ -60,10 +60,10 @@ static enum outcome run(const struct invocation *invocation) {
         json_out_object_end(&json);
         buf_put_text(&out, "\n");
     } else {
-        buf_put_format(&out, "%s/" DIR_CONFIG " is good.\n", invocation->dir);
-        if (!config.sync) buf_put_text(&out, "Beware: sync is false; a power cut loses acknowledged data.\n");
+        buf_put_format(&out, "%s/" DIR_CONFIG " is valid.\n", invocation->dir);
+        if (!config.sync) buf_put_text(&out, "Warning: sync is false; a power cut loses acknowledged data.\n");
         if (config.web_metrics[0] && !loopback(config.web_metrics))
-            buf_put_format(&out, "Beware: web.metrics (%s) is not on the loopback, and has neither TLS nor a password.\n",
+            buf_put_format(&out, "Warning: web.metrics (%s) is not on the loopback, and has neither TLS nor a password.\n",
                            config.web_metrics);
         if (warning[0]) buf_put_format(&out, "Beware: %s.\n", warning);
         if (!config.listen[0]) buf_put_text(&out, "The node only dials out: listen is empty.\n");

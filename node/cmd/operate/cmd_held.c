@@ -106,7 +106,7 @@ static enum err list_words(struct buf *out, struct bytes document) {
         buf_put_text(out, "\n"
                           "`comity held release ENTRY` lets it block, with --always also this source's future objects with this "
                           "reason; `comity held refuse ENTRY`\n"
-                          "keeps it out for good; `comity held undo ENTRY` takes a decision back.\n");
+                          "excludes it permanently; `comity held undo ENTRY` reverts a decision.\n");
         return OK;
     }
     out->size = before;
@@ -137,7 +137,7 @@ static enum outcome decide(const struct invocation *invocation, const char *entr
     char *end;
     unsigned long long number = strtoull(entry, &end, 10);
     if (entry[0] < '0' || entry[0] > '9' || *end)
-        return command_usage(invocation, "'%s' is no entry: give a number of the list that `comity held` prints", entry);
+        return command_usage(invocation, "'%s' is not an entry: give a number from the list that `comity held` prints", entry);
     return client_print(invocation, QUESTION(QUARANTINE, ask_verb_number, asked_text(verb), number), decided_words);
 }
 

@@ -40,7 +40,7 @@ static const char *hook_problem(const struct hook *hook, char why[static 256]) {
         snprintf(copy, sizeof copy, "%s", hook->file);
         snprintf(folder, sizeof folder, "%s", hook->format->folder ? hook->file : dirname(copy));
         if (stat(folder, &facts) != 0 || !S_ISDIR(facts.st_mode) || access(folder, W_OK | X_OK) != 0)
-            return snprintf(why, 256, "%.180s: no folder in which this user may write", folder), why;
+            return snprintf(why, 256, "%.180s: not a folder that this user can write to", folder), why;
     }
     for (size_t i = 0; i < hook->reads.count; i++)
         if (stat(hook->reads.words[i], &facts) != 0)
@@ -78,7 +78,7 @@ static enum outcome check_print(const struct invocation *invocation, const struc
     } else {
         buf_put_format(&out, "%zu hook%s%s. A running node reads the file at `comity hook reload`, or when it starts again.\n",
                        hooks->count, hooks->count == 1 ? "" : "s",
-                       good ? ", good" : ", the file is good, but some paths that it names cannot be used");
+                       good ? ", good" : ", the file is valid, but some paths that it names cannot be used");
     }
     command_print_buf(&out);
     buf_free(&out);
@@ -197,7 +197,7 @@ static void reload_tell(const struct invocation *invocation, uint64_t count, boo
     else if (count == 0)
         buf_put_text(&out, changed ? "There are no hooks any more.\n" : "There are no hooks.\n");
     else
-        buf_put_format(&out, changed ? "%llu hook%s at work.\n" : "The file is as it was: %llu hook%s at work.\n",
+        buf_put_format(&out, changed ? "%llu hook%s active.\n" : "The file is unchanged: %llu hook%s active.\n",
                        (unsigned long long)count, count == 1 ? " is" : "s are");
     command_print_buf(&out);
     buf_free(&out);

@@ -15,7 +15,7 @@
 static void row_words(void *context, struct bytes row) { matter_words(context, row); }
 
 static enum err list_words(struct buf *out, struct bytes document) {
-    if (document_each(document, "matters", row_words, out) == 0) buf_put_text(out, "Nothing waits for a person here.\n");
+    if (document_each(document, "matters", row_words, out) == 0) buf_put_text(out, "Nothing needs attention.\n");
     return buf_result(out);
 }
 
@@ -27,7 +27,7 @@ static enum outcome list(const struct invocation *invocation) {
         for (int each = MATTER_NONE + 1; each < MATTER_KIND_END; each++)
             buf_put_format(&known, " %s", matter_kind_name((enum matter_kind)each));
         enum outcome wrong =
-            command_usage(invocation, "--kind %s: unknown; valid are%.*s", kind, (int)known.size, (const char *)known.data);
+            command_usage(invocation, "--kind %s: unknown; valid values:%.*s", kind, (int)known.size, (const char *)known.data);
         buf_free(&known);
         return wrong;
     }
@@ -85,7 +85,7 @@ static enum outcome second(const struct invocation *invocation, const char *id) 
     if (outcome == OUTCOME_SUCCESS) act_words(&out, bytes_of_buf(&act));
     if (outcome == OUTCOME_SUCCESS && confirms && bytes_equal_text(document_string(bytes_of_buf(&act), "name"), "erase"))
         outcome = erase_elsewhere(&client, bytes_of_buf(&act), &out);
-    buf_put_text(&out, confirms ? "Done: you are the second person.\n" : "It will not be done.\n");
+    buf_put_text(&out, confirms ? "Done: you confirmed it as the second person.\n" : "The action is refused.\n");
     if (outcome == OUTCOME_SUCCESS && !invocation->json) command_print_buf(&out);
     client_close(&client);
     buf_free(&act);

@@ -64,7 +64,7 @@ static void check_print(const struct invocation *invocation, const char *path, c
         json_out_object_end(&json);
         json_out_line(&json);
     } else {
-        buf_put_format(&out, "%s is good. A running node reads it when it starts again.\n", path);
+        buf_put_format(&out, "%s is valid. A running node reads it when it starts again.\n", path);
         if (node && strangers_list(invocation, settings, NULL, &strangers) > 0)
             buf_put_format(&out, "Not pinned in %s:%.*s\n", invocation->dir, (int)strangers.size, (const char *)strangers.data);
     }
@@ -80,7 +80,7 @@ static enum outcome check(const struct invocation *invocation) {
     enum err err = file ? OK : dir_path(path, invocation->dir, DIR_POLICY);
     if (err == OK) err = policy_file_read(&settings, file ? file : path, message);
     if (err == ERR_NOT_FOUND && !file)
-        return command_fail(invocation, OUTCOME_NOT_FOUND, "there is no %s: the defaults hold, see `comity policy show`", path);
+        return command_fail(invocation, OUTCOME_NOT_FOUND, "there is no %s: the defaults apply, see `comity policy show`", path);
     if (err != OK) return command_fail(invocation, command_outcome(err), "%s", message);
     check_print(invocation, file ? file : path, &settings);
     policy_file_free(&settings);

@@ -20,7 +20,7 @@ static void report_print(const struct invocation *invocation, const struct rebui
         buf_put_format(&out, "%" PRIu64 " entries and %" PRIu64 " payloads checked, %" PRIu64 " objects indexed again.\n",
                        report->entries, report->payloads, report->items);
         if (report->damaged > 0)
-            buf_put_format(&out, "%" PRIu64 " damaged ones were set aside; the node fetches them again when it runs.\n",
+            buf_put_format(&out, "%" PRIu64 " damaged records were set aside; the node fetches them again when it runs.\n",
                            report->damaged);
     }
     command_print_buf(&out);

@@ -56,7 +56,7 @@ static enum outcome listen_resolve(const struct invocation *invocation, const ch
     int size = snprintf(out, ENDPOINT_BYTES_MAX, "%s", listen);
     if (endpoint_literal(bytes_of_text(listen), false) && size < ENDPOINT_BYTES_MAX) return OUTCOME_SUCCESS;
     if (endpoint_split(bytes_of_text(listen), host, &port) != OK)
-        return command_fail(invocation, OUTCOME_REFUSED, "%s: %s is no endpoint", what, listen);
+        return command_fail(invocation, OUTCOME_REFUSED, "%s: %s is not an endpoint", what, listen);
     int failed = getaddrinfo(host, NULL, &wanted, &found);
     if (failed != 0)
         return command_fail(invocation, OUTCOME_REFUSED, "%s: the name %s cannot be resolved: %s; write an address of this machine",
@@ -66,7 +66,8 @@ static enum outcome listen_resolve(const struct invocation *invocation, const ch
     freeaddrinfo(found);
     size = snprintf(out, ENDPOINT_BYTES_MAX, ipv6 ? "tcp://[%s]:%u" : "tcp://%s:%u", failed == 0 ? address : "", (unsigned)port);
     if (failed == 0 && size < ENDPOINT_BYTES_MAX && endpoint_literal(bytes_of_text(out), false)) return OUTCOME_SUCCESS;
-    return command_fail(invocation, OUTCOME_REFUSED, "%s: the name %s stands for no address that can be listened on", what, host);
+    return command_fail(invocation, OUTCOME_REFUSED, "%s: the name %s resolves to no address that this node can listen on", what,
+                        host);
 }
 
 /* Nothing where the configuration enables no web process. */
@@ -118,7 +119,8 @@ static enum outcome live_settings_make(const struct invocation *invocation, cons
     snprintf(text, sizeof text, "tcp://%s", config->live_pub);
     if (outcome == OUTCOME_SUCCESS && config->live_pub[0]) outcome = listen_resolve(invocation, "live.pub", text, live.pub);
     if (outcome == OUTCOME_SUCCESS && live.pub[0] && config_loopback_problem(live.pub + strlen("tcp://")))
-        outcome = command_fail(invocation, OUTCOME_REFUSED, "live.pub: %s is no loopback address; write 127.0.0.1:PORT", live.pub);
+        outcome =
+            command_fail(invocation, OUTCOME_REFUSED, "live.pub: %s is not a loopback address; write 127.0.0.1:PORT", live.pub);
     uint8_t *keys = secret_new(2 * CURVE_KEY_BYTES);
     enum err err = keys ? OK : ERR_MEMORY;
     snprintf(problem, sizeof problem, "settings of the live process: %s", err_text(ERR_MEMORY));
@@ -271,7 +273,7 @@ static enum outcome run(const struct invocation *invocation) {
     /* The processes get the whole path: they do not depend on where this one was started. */
     char *dir = realpath(invocation->dir, NULL);
     if (!dir || strlen(dir) >= COMMAND_DIR_MAX)
-        outcome = command_fail(invocation, OUTCOME_INTERNAL, "%s: its whole path cannot be found, or is longer than %d bytes",
+        outcome = command_fail(invocation, OUTCOME_INTERNAL, "%s: its absolute path cannot be found, or is longer than %d bytes",
                                invocation->dir, COMMAND_DIR_MAX - 1);
     else
         outcome = node_run(invocation, dir, &config, &own.card.agency);

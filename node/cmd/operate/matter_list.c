@@ -114,7 +114,7 @@ size_t matter_status(struct buf *out, struct bytes document) {
     struct pressing pressing = {.out = out};
     uint64_t open = document_number(document, "matters_open") - document_number(document, "matters_acknowledged");
     if (open == 0) return 0;
-    buf_put_text(out, "WAITS FOR SOMEBODY HERE\n");
+    buf_put_text(out, "NEEDS ATTENTION\n");
     document_each(document, "matters", pressing_put, &pressing);
     uint64_t more = open - (pressing.shown < open ? pressing.shown : open);
     if (more > 0) buf_put_format(out, "  * and %" PRIu64 " more: `comity matter`\n", more);

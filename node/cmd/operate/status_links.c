@@ -44,7 +44,7 @@ static void wait_say(void *context, struct bytes row) {
     if (why[0])
         snprintf(text, sizeof text, "nothing can be sealed to %s now: %s", name, why);
     else
-        snprintf(text, sizeof text, "%" PRIu64 " objects are on their way to %s", objects, name);
+        snprintf(text, sizeof text, "%" PRIu64 " objects are queued for %s", objects, name);
     saying->wrong(saying->context, text);
 }
 
@@ -60,19 +60,18 @@ void status_links(struct bytes document, status_say *wrong, void *context) {
     char text[256];
     uint64_t pinned, outbox = document_number(document, "outbox"), dropped = document_number(document, "publications_dropped");
     if (document_flag(document, "moved") && document_number(document, "uptime_s") > MOVED_S)
-        wrong(context,
-              "partners are told another address of this node than comity.yaml says, and no ops key is here to change that: "
-              "`comity node renew`");
+        wrong(context, "partners know a different address for this node than comity.yaml has, and there is no ops key here to "
+                       "update it: `comity node renew`");
     if (document_uint(&pinned, document, "agencies_pinned") && pinned == 0)
-        wrong(
-            context,
-            document_number(document, "strangers_refused") > 0
-                ? "no partner is pinned here, and connections were refused for that: `comity trust add CARD --as NAME` pins one"
-                : "no partner is pinned here: `comity invite` makes a code for one, or `comity trust add CARD --as NAME` pins one");
+        wrong(context,
+              document_number(document, "strangers_refused") > 0
+                  ? "no partner is pinned here, and connections were refused for that: `comity trust add CARD --as NAME` pins one"
+                  : "no partner is pinned here: `comity invite` creates a code for one, or `comity trust add CARD --as NAME` pins "
+                    "one");
     document_each(document, "unlinked", link_say, &saying);
     more_say(&saying, saying.links, "nodes without a link");
     document_each(document, "waiting_for", wait_say, &saying);
-    more_say(&saying, saying.waits, "agencies that objects wait for");
+    more_say(&saying, saying.waits, "agencies with queued objects");
     /* With a reason the page has said it. */
     if (outbox > 0 && document_string(document, "publishing_reason").size == 0) {
         snprintf(text, sizeof text, "%" PRIu64 " objects wait in the outbox to be published", outbox);

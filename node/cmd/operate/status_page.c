@@ -63,19 +63,18 @@ static void node_judge(struct page *page) {
     if (document_flag(page->document, "publishing") && !writes)
         wrong(page, "each publication waits in the outbox (%llu objects now): %s", (unsigned long long)number(page, "outbox"), why);
     if (document_flag(page->document, "policy_changed"))
-        wrong(page, "policy.yaml has changed, and this node still goes by what it said before: `comity policy check`, then restart "
+        wrong(page, "policy.yaml has changed, and this node still uses the previous contents: `comity policy check`, then restart "
                     "the node");
     if (document_flag(page->document, "revoked")) wrong(page, "this node was revoked by its agency: `comity node add`");
     if (!document_flag(page->document, "showing"))
         wrong(page, "restored from a backup: nothing is shown until a partner has reported the recalls since then");
     if (prekey < STATUS_PAGE_WARN_DAYS)
-        wrong(page, "partners can seal to this node for %llu days more: it publishes a new prekey as soon as it can write its log",
+        wrong(page, "partners can seal to this node for %llu more days: it publishes a new prekey as soon as it can write its log",
               (unsigned long long)prekey);
     uint64_t ago_s = number(page, "restart_ago_s");
     human_span(ago, ago_s * 1000);
     if (number(page, "restarts") > 0 && ago_s < STATUS_PAGE_RESTART_S)
-        wrong(page,
-              "processes ended by themselves %llu times, last %s ago, and were started again: the log says why (role.restart)",
+        wrong(page, "processes exited unexpectedly %llu times, last %s ago, and were restarted: the log says why (role.restart)",
               (unsigned long long)number(page, "restarts"), ago);
 }
 
@@ -96,12 +95,12 @@ static void mesh_judge(struct page *page) {
     const struct logs *logs = &page->logs;
     if (number(page, "links") == 0 && logs->others > 0)
         wrong(page, "no link to any of %zu other nodes: is the network up, and the port open? `comity peers`", logs->others);
-    if (logs->frozen > 0) wrong(page, "frozen, for two entries contradict each other: %s", logs->frozen_names);
+    if (logs->frozen > 0) wrong(page, "frozen because two entries contradict each other: %s", logs->frozen_names);
     if (number(page, "links") > 0 && logs->pathless > 0) wrong(page, "no link leads to the logs of %s", logs->pathless_names);
     if (logs->refused > 0) wrong(page, "over their payload quota, so that new payloads are not fetched: %s", logs->refused_names);
     document_each(page->document, "lacking_there", lacking_judge, page);
     if (page->direct_late > 0)
-        wrong(page, "%llu direct blocks wait for more than an hour for a reader", (unsigned long long)page->direct_late);
+        wrong(page, "%llu direct blocks have waited more than an hour for a reader", (unsigned long long)page->direct_late);
 }
 
 static void rest_judge(struct page *page) {
@@ -109,7 +108,7 @@ static void rest_judge(struct page *page) {
     uint64_t room = number(page, "disk_free_bytes"), size = number(page, "disk_size_bytes");
     human_size(space, room);
     if (size > 0 && (room < 512ull << 20 || (room < 10ull << 30 && room < size / 20)))
-        wrong(page, "only %s are free on the store's disk: make room, or publications will be refused", space);
+        wrong(page, "only %s are free on the store's disk: free some space, or publications will be refused", space);
 }
 
 /* --- logs --- */
@@ -168,7 +167,7 @@ static void log_show(void *context, struct bytes log) {
 static void logs_show(struct page *page) {
     if (page->logs.incomplete == 0) return;
     page->logs.out = page->out;
-    buf_put_format(page->out, "\nNOT COMPLETE HERE\n  %-24s %-8s %10s %10s  %s\n", "agency", "node", "entries", "payloads", "why");
+    buf_put_format(page->out, "\nINCOMPLETE LOGS\n  %-24s %-8s %10s %10s  %s\n", "agency", "node", "entries", "payloads", "why");
     document_each(page->document, "logs", log_show, &page->logs);
     if (page->logs.shown > LOGS_SHOWN_MAX)
         buf_put_format(page->out, "  and %zu more: comity status --json\n", page->logs.shown - LOGS_SHOWN_MAX);
@@ -251,8 +250,8 @@ static void mesh_show(struct page *page) {
     if (logs->behind + logs->missing == 0)
         buf_put_format(page->out, "%-12s %zu, and all known entries are here\n", "logs", logs->count);
     else
-        buf_put_format(page->out, "%-12s %zu; %s entries and %s payloads are on their way\n", "logs", logs->count, behind, missing);
-    buf_put_format(page->out, "%-12s %s; own log at %llu, outbox %llu, direct blocks that wait %llu\n", "publishing",
+        buf_put_format(page->out, "%-12s %zu; %s entries and %s payloads are pending\n", "logs", logs->count, behind, missing);
+    buf_put_format(page->out, "%-12s %s; own log at %llu, outbox %llu, direct blocks pending %llu\n", "publishing",
                    document_flag(page->document, "publishing") ? "yes" : "no", (unsigned long long)logs->own_head,
                    (unsigned long long)number(page, "outbox"), (unsigned long long)number(page, "direct_pending_count"));
     document_each(page->document, "direct_pending", direct_show, page);
@@ -276,13 +275,12 @@ static void store_show(struct page *page) {
     human_count(entries, number(page, "entries"));
     human_size(taken, number(page, "disk_bytes"));
     human_size(room, number(page, "disk_free_bytes"));
-    buf_put_format(page->out, "%-12s %s that can be read here; %s payloads and %s entries carried\n", "objects", items, payloads,
-                   entries);
+    buf_put_format(page->out, "%-12s %s readable here; %s payloads and %s entries stored\n", "objects", items, payloads, entries);
     buf_put_format(page->out, "%-12s %s, and %s are free\n", "store", taken, room);
     buf_put_format(page->out, "%-12s certificate for %llu days, prekey for %llu; ML-KEM shared with %llu nodes\n", "keys",
                    (unsigned long long)number(page, "certificate_days"), (unsigned long long)number(page, "prekey_days"),
                    (unsigned long long)number(page, "ml_kem_nodes"));
-    buf_put_format(page->out, "%-12s %s\n", "web", document_flag(page->document, "web") ? "serves tools" : "serves no tools");
+    buf_put_format(page->out, "%-12s %s\n", "web", document_flag(page->document, "web") ? "web process on" : "web process off");
 }
 
 struct dates {

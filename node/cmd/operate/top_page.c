@@ -52,7 +52,7 @@ static void mesh_put(struct buf *out, const struct top_page *page) {
                    part(now, "comity_links", "direction", "in"), part(now, "comity_links", "direction", "out"),
                    sum(now, "comity_nodes"), sum(now, "comity_nodes_linked"), sum(now, "comity_nodes_refused"),
                    sum(now, "comity_logs"), sum(now, "comity_logs_frozen"), sum(now, "comity_logs_pathless"));
-    buf_put_format(out, "to come %" PRIu64 " entries, %" PRIu64 " payloads   direct waiting %" PRIu64 "\n",
+    buf_put_format(out, "pending %" PRIu64 " entries, %" PRIu64 " payloads   direct waiting %" PRIu64 "\n",
                    sum(now, "comity_entries_behind"), sum(now, "comity_payloads_missing"), sum(now, "comity_direct_pending"));
     buf_put_format(out, "recalls waiting %" PRIu64 ", overdue %" PRIu64 ", receipts missing %" PRIu64 "   erasing %" PRIu64 "\n",
                    sum(now, "comity_recalls_waiting"), sum(now, "comity_recalls_overdue"), sum(now, "comity_receipts_pending"),
@@ -63,7 +63,7 @@ static void consumers_put(struct buf *out, const struct top_page *page) {
     struct bytes now = page->now;
     buf_put_format(out,
                    "subscriptions %" PRIu64 ", %" PRIu64 " behind, %" PRIu64 " stale   live clients %" PRIu64 ", %" PRIu64
-                   " starving   hooks %" PRIu64 ", %" PRIu64 " failing\n",
+                   " stalled   hooks %" PRIu64 ", %" PRIu64 " failing\n",
                    sum(now, "comity_subscriptions"), sum(now, "comity_subscriptions_behind"),
                    sum(now, "comity_subscriptions_stale"), sum(now, "comity_live_sessions"),
                    sum(now, "comity_live_sessions_starving"), sum(now, "comity_hooks"), sum(now, "comity_hooks_failing"));
@@ -89,20 +89,20 @@ static void bytes_put(struct buf *out, const struct top_page *page, const char *
 
 static void table_put(struct buf *out, const struct top_page *page) {
     buf_put_format(out, "\n%-28s %16s %12s\n", "", "now", "per second");
-    row_put(out, page, "objects that can be read", "comity_objects");
+    row_put(out, page, "readable objects", "comity_objects");
     row_put(out, page, "entries", "comity_entries");
     row_put(out, page, "payloads", "comity_payloads");
     row_put(out, page, "published here", "comity_objects_published_total");
     row_put(out, page, "refused here", "comity_objects_refused_total");
     row_put(out, page, "withdrawn", "comity_objects_withdrawn_total");
     row_put(out, page, "expired", "comity_objects_expired_total");
-    row_put(out, page, "taken by subscriptions", "comity_subscriptions_delivered_total");
+    row_put(out, page, "delivered to subscriptions", "comity_subscriptions_delivered_total");
     row_put(out, page, "over the live feed", "comity_live_messages_total");
-    row_put(out, page, "questions of local clients", "comity_questions_total");
+    row_put(out, page, "local client requests", "comity_questions_total");
     bytes_put(out, page, "from the mesh", "comity_net_received_bytes_total");
     bytes_put(out, page, "to the mesh", "comity_net_sent_bytes_total");
     bytes_put(out, page, "store", "comity_store_bytes");
-    bytes_put(out, page, "free on its disk", "comity_disk_free_bytes");
+    bytes_put(out, page, "free disk space", "comity_disk_free_bytes");
 }
 
 /* --- sync times: since the figures before, else since the start --- */
@@ -132,7 +132,7 @@ static void syncs_put(struct buf *out, const struct top_page *page) {
     if (before.buckets[HISTOGRAM_STEPS] > now.buckets[HISTOGRAM_STEPS]) before = (struct syncs){0};
     uint64_t count = now.buckets[HISTOGRAM_STEPS] - before.buckets[HISTOGRAM_STEPS], step = 0;
     human_rate(rate, count, page->before.size > 0 ? page->between_ms : 0);
-    buf_put_format(out, "%-28s %16" PRIu64 " %12s", "syncs to the disk", now.buckets[HISTOGRAM_STEPS], rate);
+    buf_put_format(out, "%-28s %16" PRIu64 " %12s", "disk syncs", now.buckets[HISTOGRAM_STEPS], rate);
     if (count > 0) {
         while (step < HISTOGRAM_STEPS && (now.buckets[step] - before.buckets[step]) * 100 < count * 99) step++;
         uint64_t mean_us = (now.sum_us - before.sum_us) / count,
@@ -196,8 +196,8 @@ void top_page(struct buf *out, const struct top_page *page) {
     consumers_put(out, page);
     table_put(out, page);
     syncs_put(out, page);
-    list_put(out, page, "ENTRIES TO COME, by agency", "comity_agency_entries_behind", "agency");
-    list_put(out, page, "PAYLOADS TO COME, by agency", "comity_agency_payloads_missing", "agency");
+    list_put(out, page, "ENTRIES PENDING, by agency", "comity_agency_entries_behind", "agency");
+    list_put(out, page, "PAYLOADS PENDING, by agency", "comity_agency_payloads_missing", "agency");
     list_put(out, page, "REFUSED, by rule", "comity_objects_refused_total", "rule");
     list_put(out, page, "EVENTS since the start", "comity_events_total", "event");
     cut(out, from, page->rows);

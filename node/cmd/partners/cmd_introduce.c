@@ -21,9 +21,10 @@ static enum outcome run(const struct invocation *invocation) {
     if (outcome == OUTCOME_SUCCESS && invocation->json)
         buf_put_format(&out, "{\"introduced_to\":%llu}\n", (unsigned long long)count);
     else if (outcome == OUTCOME_SUCCESS)
-        buf_put_format(&out,
-                       "%s and %llu partner%s hear of each other. Each decides for itself: `comity matter` shows it to them.\n",
-                       name, (unsigned long long)count, count == 1 ? "" : "s");
+        buf_put_format(
+            &out,
+            "%s and %llu partner%s are introduced to each other. Each decides for itself: `comity matter` shows it to them.\n",
+            name, (unsigned long long)count, count == 1 ? "" : "s");
     if (outcome == OUTCOME_SUCCESS) command_print_buf(&out);
     buf_free(&names);
     buf_free(&out);

@@ -54,7 +54,7 @@ static enum outcome guest_accept(const struct invocation *invocation, struct buf
     enum err err = card_dearmour(&guest.binary, document_string(facts, "card"));
     if (err == OK) err = card_read(&guest.card, bytes_of_buf(&guest.binary));
     enum outcome outcome = err == OK ? newcomer_confirm(invocation, &guest.card, text)
-                                     : command_fail(invocation, OUTCOME_INTERNAL, "the card that came: %s", err_text(err));
+                                     : command_fail(invocation, OUTCOME_INTERNAL, "the received card: %s", err_text(err));
     card_file_free(&guest);
     if (outcome == OUTCOME_REFUSED) {
         enum outcome ended = verb_ask(invocation, "end", document);
@@ -67,9 +67,8 @@ static enum outcome guest_accept(const struct invocation *invocation, struct buf
 static enum outcome stay(const struct invocation *invocation, struct buf *document) {
     enum outcome outcome = OUTCOME_SUCCESS;
     bool asked = false;
-    fprintf(
-        stderr,
-        "\nWaiting for your partner. Ctrl-C leaves the code open: `comity invite accept` goes on, `comity invite end` ends it.\n");
+    fprintf(stderr, "\nWaiting for your partner. Ctrl-C leaves the code open: `comity invite accept` resumes, `comity invite end` "
+                    "cancels it.\n");
     while (outcome == OUTCOME_SUCCESS && document_flag(bytes_of_buf(document), "open")) {
         if (!asked && document_string(bytes_of_buf(document), "name").size > 0) {
             outcome = guest_accept(invocation, document);
@@ -90,7 +89,7 @@ static enum err words(struct buf *out, struct bytes document) {
     if (document_flag(document, "used"))
         buf_put_format(out, "%.*s and this agency have pinned each other.\n", (int)name.size, (const char *)name.data);
     else if (!document_flag(document, "open"))
-        buf_put_format(out, "The invitation is over: %.*s.\n", (int)problem.size, (const char *)problem.data);
+        buf_put_format(out, "The invitation has ended: %.*s.\n", (int)problem.size, (const char *)problem.data);
     else if (name.size > 0)
         buf_put_format(out, "%.*s has used the code%s.\n", (int)name.size, (const char *)name.data,
                        document_flag(document, "accepted") ? "; it is pinned as soon as it agrees, too"
@@ -106,7 +105,7 @@ static void code_print(struct bytes document) {
     char text[512];
     snprintf(text, sizeof text, "%.*s", (int)code.size, (const char *)code.data);
     fprintf(stderr,
-            "Read this code to your partner, or send it by a way that nobody else reads. It counts for one agency and one hour:\n");
+            "Read this code to your partner, or send it over a private channel. It is valid for one agency and one hour:\n");
     printf("%s\n", text);
     command_flush();
     newcomer_qr(text);
@@ -118,7 +117,7 @@ static enum outcome run(const struct invocation *invocation) {
     struct buf document = {0};
     enum outcome outcome;
     if (verb[0] && strcmp(verb, "show") != 0 && strcmp(verb, "accept") != 0 && strcmp(verb, "end") != 0)
-        return command_usage(invocation, "unexpected '%s': it is `comity invite`, optionally followed by show, accept or end",
+        return command_usage(invocation, "unexpected '%s': expected `comity invite`, optionally followed by show, accept or end",
                              verb);
     if (verb[0]) {
         outcome = verb_ask(invocation, strcmp(verb, "accept") == 0 ? "show" : verb, &document);

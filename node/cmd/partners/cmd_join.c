@@ -57,8 +57,8 @@ static enum outcome code_get(const struct invocation *invocation, struct invitat
     buf_free(&text);
     if (err == OK) return OUTCOME_SUCCESS;
     if (!problem[0]) return command_usage(invocation, "CODE is missing: your partner gets it from `comity invite`");
-    return command_fail(invocation, OUTCOME_REFUSED,
-                        "this is no code of an invitation: %s.\nIt looks like node.cert.example/XXXX-...-XX", problem);
+    return command_fail(invocation, OUTCOME_REFUSED, "invalid invitation code: %s.\nIt looks like node.cert.example/XXXX-...-XX",
+                        problem);
 }
 
 /* --- the exchange --- */
@@ -68,8 +68,8 @@ static enum outcome answer_bad(struct join *join, const struct invitation_messag
         return command_fail(join->invocation, OUTCOME_REFUSED, "%s refused: %.*s.\nNothing was pinned here", join->line.code->host,
                             (int)message->text.size, (const char *)message->text.data);
     return command_fail(join->invocation, OUTCOME_REFUSED,
-                        "%s did not answer as it must: %s.\nNothing was pinned here; try the same code again",
-                        join->line.code->host, err_text(err == OK ? ERR_FORMAT : err));
+                        "%s sent an invalid answer: %s.\nNothing was pinned here; try the same code again", join->line.code->host,
+                        err_text(err == OK ? ERR_FORMAT : err));
 }
 
 /* Connects, and lays the cards on the table. */
@@ -167,12 +167,11 @@ static enum outcome agree(struct join *join) {
             if (err != ERR_TIMEOUT) break;
             if (clock_monotonic_ms() >= deadline_ms)
                 return command_fail(join->invocation, OUTCOME_REFUSED,
-                                    "nobody there agreed within an hour; nothing was pinned here");
+                                    "the partner did not accept within an hour; nothing was pinned here");
             if (!said)
-                fprintf(
-                    stderr,
-                    "Waiting until your partner agrees, too: at the question of `comity invite`, or by `comity invite accept`.\n"
-                    "Interrupted, this command goes on with the same code, for an hour.\n");
+                fprintf(stderr,
+                        "Waiting until your partner accepts, too: at the prompt of `comity invite`, or by `comity invite accept`.\n"
+                        "If interrupted, run this command again with the same code within an hour.\n");
             said = true;
             err = OK;
         }
@@ -215,7 +214,7 @@ static void done_print(struct join *join) {
         buf_put_text(&out, "\n");
     } else {
         buf_put_format(&out, "%s and this agency have pinned each other%s.\n", join->name,
-                       join->running ? "" : "; the node will know when it starts");
+                       join->running ? "" : "; the node applies it when it starts");
         if (!join->confirmed)
             buf_put_text(&out, "Its node has not confirmed that: `comity peers` shows whether the two are linked.\n");
         if (join->other_count > 0)
@@ -235,7 +234,7 @@ static enum outcome run(const struct invocation *invocation) {
     enum outcome outcome = code_get(invocation, &code);
     if (outcome == OUTCOME_SUCCESS) outcome = setup_own_card(invocation, &join.own);
     if (outcome == OUTCOME_SUCCESS && !command_has(invocation, "yes") && !isatty(STDIN_FILENO))
-        outcome = command_usage(invocation, "there is no terminal to ask on: --yes pins without a question");
+        outcome = command_usage(invocation, "there is no terminal to ask on: --yes pins without asking");
     if (outcome == OUTCOME_SUCCESS) {
         invitation_keys_make(&keys, code.secret);
         guest_line_start(&join.line, &code, &keys);

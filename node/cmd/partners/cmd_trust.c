@@ -30,7 +30,7 @@ static enum outcome fingerprint_confirm(const struct invocation *invocation, con
     const char *given = command_value(invocation, "fingerprint");
     if (given && !agency_fingerprint_matches(given, card->agency.id))
         return command_fail(invocation, OUTCOME_REFUSED,
-                            "the fingerprint differs from the card's: somebody may have changed the card on its way.\n"
+                            "the fingerprint differs from the card's: somebody may have changed the card in transit.\n"
                             "Nothing was pinned");
     if (given || command_has(invocation, "yes")) return OUTCOME_SUCCESS;
     if (!isatty(STDIN_FILENO))
@@ -39,7 +39,8 @@ static enum outcome fingerprint_confirm(const struct invocation *invocation, con
             "nobody compared the fingerprint: give --fingerprint with the one that your partner read to you (or --yes,\n"
             "which trusts everyone who handled the card)");
     log_escape(name, sizeof name, bytes_of_text(card->agency.name));
-    snprintf(prompt, sizeof prompt, "This card says that it is %s's.\nType the fingerprint that your partner read to you: ", name);
+    snprintf(prompt, sizeof prompt,
+             "This card claims to belong to %s.\nType the fingerprint that your partner read to you: ", name);
     if (terminal_ask(prompt, typed, sizeof typed) != OK)
         return command_usage(invocation, "there is no terminal to ask on: give --fingerprint");
     if (agency_fingerprint_matches(typed, card->agency.id)) return OUTCOME_SUCCESS;
@@ -62,10 +63,10 @@ static enum outcome added_print(const struct invocation *invocation, const char 
     } else {
         buf_put_format(&out, "%s is %s%s.\n", name, words[change],
                        change == TRUST_SAME ? ""
-                       : running            ? "; the running node knows"
-                                            : "; the node will know when it starts");
+                       : running            ? "; the running node has applied it"
+                                            : "; the node applies it when it starts");
         if (!card_usable(card, clock_wall_ms()))
-            buf_put_text(&out, "Beware: nothing can be sealed to it today, see `comity card show`.\n");
+            buf_put_text(&out, "Warning: nothing can be sealed to it today, see `comity card show`.\n");
         if (history) history_text(&out, name, *history);
     }
     command_print_buf(&out);
@@ -108,7 +109,7 @@ static enum outcome card_given(const struct invocation *invocation, struct card_
     enum err err = card_file_read(file, path);
     if (err == OK) return OUTCOME_SUCCESS;
     if (err == ERR_NOT_FOUND || err == ERR_DENIED || err == ERR_IO) return setup_unreadable(invocation, path, err);
-    return command_fail(invocation, OUTCOME_REFUSED, "%s: this is no good card: %s. Ask your partner to send it again", path,
+    return command_fail(invocation, OUTCOME_REFUSED, "%s: invalid card: %s. Ask your partner to send it again", path,
                         err_text(err));
 }
 
@@ -344,7 +345,7 @@ static enum outcome unpin(const struct invocation *invocation) {
     enum err err = trust_file_remove(invocation->dir, name);
     if (err == ERR_NOT_FOUND) {
         trust_names(invocation->dir, &out);
-        enum outcome missing = command_fail(invocation, OUTCOME_NOT_FOUND, "no agency is pinned as %s; pinned are: %.*s", name,
+        enum outcome missing = command_fail(invocation, OUTCOME_NOT_FOUND, "no agency is pinned as %s; pinned agencies: %.*s", name,
                                             (int)out.size, out.data ? (const char *)out.data : "");
         buf_free(&out);
         return missing;

@@ -11,7 +11,7 @@ static enum err words(struct buf *out, struct bytes document) {
     log_escape(name, sizeof name, document_string(document, "agency"));
     buf_put_format(out, "same: %s\n", same ? "yes" : "no");
     if (same)
-        buf_put_format(out, "This node and %s hold the same of all %zu logs that both trust.\n", name,
+        buf_put_format(out, "This node and %s have the same content in all %zu logs that both trust.\n", name,
                        document_count(document, "logs"));
     print_items(out, document, "reasons");
     buf_put_u8(out, '\n');
@@ -27,7 +27,8 @@ static enum outcome run(const struct invocation *invocation) {
     enum outcome outcome = client_fetch(invocation, QUESTION(VERIFY, ask_name, asked_text(name)), &document);
     if (outcome == OUTCOME_SUCCESS) outcome = client_document_print(invocation, bytes_of_buf(&document), words);
     if (outcome == OUTCOME_SUCCESS && !document_flag(bytes_of_buf(&document), "same"))
-        outcome = command_fail(invocation, OUTCOME_NOT_FOUND, "this node and '%s' do not hold the same at this moment", name);
+        outcome =
+            command_fail(invocation, OUTCOME_NOT_FOUND, "this node and '%s' do not have the same content at this moment", name);
     buf_free(&document);
     return outcome;
 }

@@ -81,10 +81,9 @@ static size_t resolve(struct guest_line *line, char out[][ENDPOINT_BYTES_MAX]) {
     if (name[0] == '[' && strchr(host, ']')) *strchr(host, ']') = 0;
     int failed = getaddrinfo(host, NULL, &wanted, &found);
     if (failed != 0) {
-        snprintf(
-            line->problem, sizeof line->problem,
-            "the address in the code, %s, is not known here (%s): compare the part in front of the '/', or ask for the address",
-            name, gai_strerror(failed));
+        snprintf(line->problem, sizeof line->problem,
+                 "the address in the code, %s, cannot be resolved (%s): compare the part before the '/', or ask for the address",
+                 name, gai_strerror(failed));
         return 0;
     }
     for (const struct addrinfo *at = found; at && count < ADDRESSES_MAX; at = at->ai_next) {
@@ -113,14 +112,14 @@ enum err guest_line_open(struct guest_line *line) {
     line_close(line);
     if (answered) {
         snprintf(line->problem, sizeof line->problem,
-                 "%s answers, but not to this code: it was mistyped, has been used, is older than an hour or was taken back.\n"
+                 "%s answers, but not to this code: it was mistyped, has been used, is older than an hour or was cancelled.\n"
                  "Compare it with your partner's, character by character; else ask for a new one (`comity invite`)",
                  line->code->host);
         return ERR_KEY;
     }
     if (count > 0)
         snprintf(line->problem, sizeof line->problem,
-                 "no connection to %s, port %u: %s.\nIs the address in front of the '/' right, and your partner's node running?",
+                 "no connection to %s, port %u: %s.\nIs the address before the '/' right, and your partner's node running?",
                  line->code->host, (unsigned)line->code->port, silence(endpoints[0]));
     return ERR_NOT_FOUND;
 }

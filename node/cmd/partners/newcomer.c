@@ -21,7 +21,7 @@ enum outcome newcomer_confirm(const struct invocation *invocation, const struct 
     buf_free(&text);
     snprintf(prompt, sizeof prompt, "Pin this agency as %s? [y/N] ", name);
     if (terminal_ask(prompt, answer, sizeof answer) != OK)
-        return command_usage(invocation, "there is no terminal to ask on: --yes pins without a question");
+        return command_usage(invocation, "there is no terminal to ask on: --yes pins without asking");
     if (answer[0] == 'y' || answer[0] == 'Y') return OUTCOME_SUCCESS;
     return command_fail(invocation, OUTCOME_REFUSED, "nothing was pinned");
 }

@@ -39,7 +39,7 @@ static void look(void *context, struct bytes row) {
 
 static enum err list_words(struct buf *out, struct bytes document) {
     return print_list(out, document, "introductions", "agency, introduced by: introduced_by, since 10, note, fingerprint", NULL,
-                      "No agency waits to be accepted.\n");
+                      "No agency is waiting to be accepted.\n");
 }
 
 static enum outcome pin(const struct invocation *invocation, struct client *client, const struct wanted *wanted) {
@@ -103,9 +103,9 @@ enum outcome trust_accept(const struct invocation *invocation) {
     } else if (outcome == OUTCOME_SUCCESS) {
         document_each(bytes_of_buf(&document), "introductions", look, &wanted);
         if (wanted.count == 0)
-            outcome =
-                command_fail(invocation, OUTCOME_NOT_FOUND,
-                             "nobody introduced %s, or it is pinned already; `comity trust accept` lists who waits", wanted.which);
+            outcome = command_fail(invocation, OUTCOME_NOT_FOUND,
+                                   "nobody introduced %s, or it is pinned already; `comity trust accept` lists the candidates",
+                                   wanted.which);
         else if (wanted.count > 1)
             outcome = command_fail(invocation, OUTCOME_REFUSED,
                                    "%zu agencies call themselves %s: give the fingerprint of the one that you mean", wanted.count,

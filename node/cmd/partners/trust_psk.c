@@ -26,7 +26,7 @@ static enum outcome key_read(const struct invocation *invocation, const char *pa
     if (good) return OUTCOME_SUCCESS;
     if (err != OK && err != ERR_TOO_BIG) return setup_unreadable(invocation, path, err);
     return command_fail(invocation, OUTCOME_REFUSED,
-                        "%s: this is no pre-shared key: it is one line, 32 random bytes in base64; --create makes one", path);
+                        "%s: not a pre-shared key: expected one line of 32 random bytes in base64; --create creates one", path);
 }
 
 static void key_write(struct private_file *file, const uint8_t key[static PRESHARED_BYTES]) {
@@ -66,7 +66,7 @@ static enum outcome create(const struct invocation *invocation, const char *name
     struct random random;
     uint8_t key[PRESHARED_BYTES];
     if (access(path, F_OK) == 0)
-        return command_fail(invocation, OUTCOME_REFUSED, "%s is there already: name another file, or give this one with --file",
+        return command_fail(invocation, OUTCOME_REFUSED, "%s already exists: name another file, or give this one with --file",
                             path);
     enum outcome outcome = private_file_open(&file, invocation, path);
     if (outcome != OUTCOME_SUCCESS) return outcome;
@@ -103,7 +103,7 @@ enum outcome trust_psk(const struct invocation *invocation) {
     uint8_t key[PRESHARED_BYTES] = {0};
     if (!name && !from && !to && !removes) return list(invocation);
     if (!name || (from != NULL) + (to != NULL) + removes != 1)
-        return command_usage(invocation, "it is comity trust psk NAME --create FILE, --file FILE or --remove");
+        return command_usage(invocation, "usage: comity trust psk NAME --create FILE, --file FILE or --remove");
     if (to) {
         enum outcome outcome = create(invocation, name, to);
         if (outcome == OUTCOME_SUCCESS)

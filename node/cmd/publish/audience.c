@@ -15,8 +15,7 @@
 static enum outcome source_option(const struct invocation *invocation, const char **out) {
     *out = command_value(invocation, "own-source");
     if (!*out || (pack_utf8_valid(bytes_of_text(*out)) && **out && strlen(*out) <= AUDIENCE_SOURCE_BYTES)) return OUTCOME_SUCCESS;
-    return command_usage(invocation, "--own-source: say in 1 to %d bytes of text where you have the values from",
-                         AUDIENCE_SOURCE_BYTES);
+    return command_usage(invocation, "--own-source: name your source in 1 to %d bytes of text", AUDIENCE_SOURCE_BYTES);
 }
 
 enum outcome audience_options(const struct invocation *invocation, struct audience_request *request) {
@@ -32,16 +31,16 @@ enum outcome audience_options(const struct invocation *invocation, struct audien
     if (!request->to && !request->to_all)
         return command_usage(
             invocation,
-            "nobody is named: give --to NAME[,NAME...] or --to group:NAME, or --to-all for all agencies that are pinned now");
+            "no recipients: give --to NAME[,NAME...] or --to group:NAME, or --to-all for all agencies that are pinned now");
     return OUTCOME_SUCCESS;
 }
 
 static enum outcome unknown_name(const struct invocation *invocation, struct bytes name) {
     struct buf known = {0};
     trust_names(invocation->dir, &known);
-    enum outcome outcome =
-        command_fail(invocation, OUTCOME_REFUSED, "--to: no agency is pinned as '%.*s'; pinned are: %.*s\nNothing was published",
-                     (int)name.size, (const char *)name.data, (int)known.size, known.data ? (const char *)known.data : "");
+    enum outcome outcome = command_fail(
+        invocation, OUTCOME_REFUSED, "--to: no agency is pinned as '%.*s'; pinned agencies: %.*s\nNothing was published",
+        (int)name.size, (const char *)name.data, (int)known.size, known.data ? (const char *)known.data : "");
     buf_free(&known);
     return outcome;
 }
@@ -108,7 +107,7 @@ static void away_text(struct buf *out, struct bytes audience) {
     while (audience_rows_next(&rows, &row)) {
         if (row.away.size == 0) continue;
         log_escape(safe, sizeof safe, row.name);
-        buf_put_format(out, "%s is away (%.*s): it gets this when it is back.\n", safe, (int)row.away.size,
+        buf_put_format(out, "%s is offline (%.*s): it receives this when it is back.\n", safe, (int)row.away.size,
                        (const char *)row.away.data);
     }
 }

@@ -290,7 +290,7 @@ static enum outcome folder_read(struct work *work) {
         int fd = open(path, O_RDONLY | O_CLOEXEC | O_NOFOLLOW);
         uint64_t before = work->refused_here;
         if (fd < 0) {
-            on_refuse(work, &start, NULL, errno == ENOENT ? "manifest.json lists it, and it is not there" : strerror(errno));
+            on_refuse(work, &start, NULL, errno == ENOENT ? "manifest.json lists it, but it is missing" : strerror(errno));
         } else {
             outcome = input_read(work, fd);
             complete = complete && work->complete;
@@ -451,14 +451,15 @@ enum outcome publish_run(const struct invocation *invocation, const struct publi
 static enum outcome run_again(const struct invocation *invocation) {
     bool others = invocation->argument_count > 0 || command_has(invocation, "to") || command_has(invocation, "to-all");
     if (others || invocation->command != &cmd_publish)
-        return command_usage(invocation, "--again-to NAME stands alone: it sends NAME the objects published for everybody before");
+        return command_usage(invocation,
+                             "--again-to NAME takes no other options: it sends NAME the objects published for everybody before");
     return history_run(invocation, command_value(invocation, "again-to"));
 }
 
 /* Neither does --again-forked: they are named by the log that was forked. */
 static enum outcome run_forked(const struct invocation *invocation) {
     if (invocation->argument_count > 0 || command_has(invocation, "to") || command_has(invocation, "to-all"))
-        return command_usage(invocation, "--again-forked stands alone: the objects go to the readers that they had");
+        return command_usage(invocation, "--again-forked takes no other options: the objects go to their original readers");
     return forked_again(invocation, invocation->command == &cmd_publish);
 }
 
@@ -469,7 +470,7 @@ static enum outcome run(const struct invocation *invocation) {
     if (command_has(invocation, "again-to")) return run_again(invocation);
     if (command_has(invocation, "again-forked")) return run_forked(invocation);
     if (invocation->argument_count == 0)
-        return command_usage(invocation, "something is missing: comity %s %s", invocation->command->name,
+        return command_usage(invocation, "an argument is missing: comity %s %s", invocation->command->name,
                              invocation->command->synopsis);
     bool policy = command_has(invocation, "policy");
     if (invocation->command == &cmd_lint && !policy && lint_alone_asked(invocation)) return lint_alone(invocation);

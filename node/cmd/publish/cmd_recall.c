@@ -89,7 +89,7 @@ static enum outcome query(struct recalling *recalling, const char *text) {
     struct bytes id;
     if (filter_parse(&recalling->filter, bytes_of_text(text), &problem) != OK)
         return command_usage(invocation, "--query, line %u, column %u: %s", problem.line, problem.column, problem.text);
-    if (filter_empty(recalling->filter)) return command_usage(invocation, "--query: an empty filter would mean everything");
+    if (filter_empty(recalling->filter)) return command_usage(invocation, "--query: an empty filter would match everything");
     enum outcome outcome = setup_own_card(invocation, &own);
     if (outcome == OUTCOME_SUCCESS) memcpy(recalling->agency_id, own.card.agency.id, AGENCY_ID_BYTES);
     card_file_free(&own);
@@ -103,7 +103,7 @@ static enum outcome query(struct recalling *recalling, const char *text) {
     else
         outcome = feed_take_all(recalling, text);
     if (outcome == OUTCOME_SUCCESS && recalling->id_count == 0)
-        outcome = command_fail(invocation, OUTCOME_NOT_FOUND, "no object of this agency fits; nothing was recalled");
+        outcome = command_fail(invocation, OUTCOME_NOT_FOUND, "no object of this agency matches; nothing was recalled");
     return outcome;
 }
 
@@ -177,11 +177,11 @@ static enum outcome run(const struct invocation *invocation) {
     if (invocation->argument_count > 0 && strcmp(invocation->arguments[0], "status") == 0) return status(invocation);
     if ((filter != NULL) == (invocation->argument_count == 1) || invocation->argument_count > 1)
         return command_usage(invocation, "give one OBJECT-ID or REQUEST-ID, or --query FILTER");
-    if (!reason || !*reason) return command_usage(invocation, "say why: --reason TEXT; it goes to the readers");
+    if (!reason || !*reason) return command_usage(invocation, "give a reason: --reason TEXT; it goes to the readers");
     if (!pack_utf8_valid(bytes_of_text(reason)) || strlen(reason) > RECALL_REASON_BYTES_MAX)
         return command_usage(invocation, "--reason: at most %d bytes of UTF-8", RECALL_REASON_BYTES_MAX);
     if (!filter && !pack_utf8_valid(bytes_of_text(invocation->arguments[0])))
-        return command_usage(invocation, "this is no object id");
+        return command_usage(invocation, "this is not an object id");
     struct recalling *recalling = calloc(1, sizeof *recalling);
     if (!recalling) return command_fail(invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
     enum outcome outcome = client_open(&recalling->client, invocation);

@@ -54,9 +54,10 @@ void forewarn_end(struct forewarn *forewarn, const struct invocation *invocation
         if (hit->count == 0) continue;
         char more[64] = "";
         if (hit->count > 1) snprintf(more, sizeof more, " and %llu more", (unsigned long long)(hit->count - 1));
-        (void)command_fail(invocation, OUTCOME_SUCCESS,
-                           "warning: %s%s: on the never-block list %s, so no file that blocks will hold %s (`comity never-block`)",
-                           hit->value, more, lists_about(forewarn->lists, i)->name, hit->count > 1 ? "them" : "it");
+        (void)command_fail(
+            invocation, OUTCOME_SUCCESS,
+            "warning: %s%s: on the never-block list %s, so no blocking export will contain %s (`comity never-block`)", hit->value,
+            more, lists_about(forewarn->lists, i)->name, hit->count > 1 ? "them" : "it");
     }
     lists_free(forewarn->lists);
     free(forewarn);

@@ -10,10 +10,10 @@ enum outcome input_format(const struct invocation *invocation, enum intake_forma
         *out = (enum intake_format)format;
         if (strcmp(name, intake_format_name(*out)) == 0) return OUTCOME_SUCCESS;
     }
-    return command_usage(invocation, "--format %s: unknown; valid are stix, misp, list, csv and auto", name);
+    return command_usage(invocation, "--format %s: unknown; valid values: stix, misp, list, csv and auto", name);
 }
 
 void input_format_prose(struct buf *out, enum intake_format format) {
     if (format == INTAKE_LIST || format == INTAKE_CSV)
-        buf_put_text(out, "If it is a report and no list: `comity extract` takes the indicators out of it.\n");
+        buf_put_text(out, "If it is a report and not a list, `comity extract` extracts its indicators.\n");
 }

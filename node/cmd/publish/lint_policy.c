@@ -126,7 +126,8 @@ static enum outcome name_add(struct linting *linting, struct bytes name) {
     log_escape(safe, sizeof safe, name);
     if (name.size == 0 || name.size >= POLICY_NAME_BYTES || memchr(name.data, ':', name.size) || memchr(name.data, ' ', name.size))
         return command_usage(linting->invocation,
-                             "--policy takes names of agencies only, and '%s' is none: groups are known to a running node", safe);
+                             "--policy takes names of agencies only, and '%s' is not one: groups are known to a running node",
+                             safe);
     if (linting->name_count == READERS_MAX)
         return command_usage(linting->invocation, "--policy takes at most %d agencies", READERS_MAX);
     memcpy(linting->names[linting->name_count], name.data, name.size);
@@ -228,7 +229,7 @@ enum outcome lint_policy(const struct invocation *invocation, const struct audie
     enum intake_format format;
     struct column_choices columns;
     if (strcmp(invocation->command->name, "lint") != 0)
-        return command_usage(invocation, "--policy belongs to `comity lint`: a node publishes by its own policy");
+        return command_usage(invocation, "--policy applies only to `comity lint`: a node publishes by its own policy");
     enum outcome outcome = input_format(invocation, &format);
     if (outcome == OUTCOME_SUCCESS) outcome = table_options(invocation, &columns);
     if (outcome != OUTCOME_SUCCESS) return outcome;

@@ -23,7 +23,7 @@ static enum outcome codes_read(const struct invocation *invocation, struct marks
     for (const char *at = list, *end; at; at = *end ? end + 1 : NULL) {
         end = at + strcspn(at, ",");
         if (end - at != 2 || (at[0] | 0x20) != 'h' || at[1] < '0' || at[1] > '3')
-            return command_usage(invocation, "--handling %s: unknown code; valid are H0, H1, H2 and H3", list);
+            return command_usage(invocation, "--handling %s: unknown code; valid values: H0, H1, H2 and H3", list);
         out->handling |= 1u << (at[1] - '0');
     }
     if (text) out->handling_text = bytes_of_text(text);
@@ -52,12 +52,12 @@ static enum outcome rest_read(const struct invocation *invocation, struct marks 
     const char *reference = command_value(invocation, "case"), *until = command_value(invocation, "retain-until");
     const char *sightings = command_value(invocation, "sightings");
     if (pap && !pap_parse(&out->pap, bytes_of_text(pap)))
-        return command_usage(invocation, "--pap %s: unknown label; valid are PAP:CLEAR, PAP:GREEN, PAP:AMBER and PAP:RED", pap);
+        return command_usage(invocation, "--pap %s: unknown label; valid values: PAP:CLEAR, PAP:GREEN, PAP:AMBER and PAP:RED", pap);
     if (until && !when_or_day_parse(&out->retain_until_ms, bytes_of_text(until), clock_wall_ms(), true))
         return command_usage(invocation, "--retain-until %s: write a time in UTC, such as 2027-01-31 or 2027-01-31T12:00:00Z",
                              until);
     if (sightings && !sightings_to_parse(&out->sightings, bytes_of_text(sightings)))
-        return command_usage(invocation, "--sightings %s: unknown; valid are author and audience", sightings);
+        return command_usage(invocation, "--sightings %s: unknown; valid values: author and audience", sightings);
     if (reference) out->case_ref = bytes_of_text(reference);
     out->personal = command_has(invocation, "personal");
     out->police = command_has(invocation, "police-data");

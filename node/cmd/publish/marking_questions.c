@@ -90,7 +90,7 @@ void marking_questions_text(const struct marking_questions *questions, struct bu
         what_put(out, question);
         buf_put_text(out, " is not understood. Say what it means: --marking '");
         name_quoted(out, question->name);
-        buf_put_text(out, "=TLP:AMBER', or =none if it restricts nobody; --remember keeps the answer [marking.unknown]\n");
+        buf_put_text(out, "=TLP:AMBER', or =none if it restricts nobody; --remember saves the answer [marking.unknown]\n");
     }
     if (questions->left_out > 0)
         buf_put_format(out, "... and %" PRIu64 " more with other markings that are not understood\n", questions->left_out);
@@ -127,7 +127,7 @@ static void question_put(const struct marking_question *question) {
     struct buf out = {0};
     buf_put_text(&out, "\n");
     what_put(&out, question);
-    buf_put_text(&out, " stands on ");
+    buf_put_text(&out, " appears on ");
     where_put(&out, question);
     buf_put_text(&out, ".\nThis node does not know what it means: " MEANINGS ". Enter leaves these objects out.\n");
     if (!out.failed) fprintf(stderr, "%.*s", (int)out.size, (const char *)out.data);
@@ -140,7 +140,7 @@ static enum outcome keep_ask(const struct invocation *invocation, const struct m
     enum outcome outcome = OUTCOME_SUCCESS;
     for (size_t i = 0; i < question->source_count && outcome == OUTCOME_SUCCESS; i++) {
         log_escape(safe, sizeof safe, question->sources[i]);
-        snprintf(prompt, sizeof prompt, "Keep this answer for what %s makes? [y/N] ", safe[0] ? safe : "this source");
+        snprintf(prompt, sizeof prompt, "Save this answer for objects created by %s? [y/N] ", safe[0] ? safe : "this source");
         if (line_ask(prompt, line, sizeof line) && (line[0] == 'y' || line[0] == 'Y'))
             outcome = marking_answers_keep(invocation, question->sources[i], answer);
     }
@@ -227,7 +227,7 @@ enum outcome marking_answers_keep(const struct invocation *invocation, struct by
 enum outcome marking_talk_open(struct marking_talk *talk, const struct invocation *invocation) {
     *talk = (struct marking_talk){0};
     if (command_has(invocation, "remember") && !command_has(invocation, "marking"))
-        return command_usage(invocation, "--remember keeps the answers of --marking: give --marking NAME=MEANING too");
+        return command_usage(invocation, "--remember saves the answers of --marking: give --marking NAME=MEANING too");
     return marking_answers(invocation, &talk->answers);
 }
 

@@ -114,5 +114,5 @@ void misp_side_text(const struct misp_side *side, struct buf *out) {
     for (size_t i = 0; i < side->left_count; i++)
         buf_put_format(out, "left out %" PRIu64 ": %s\n", side->left[i].count, side->left[i].reason);
     if (side->withdrawn > 0)
-        buf_put_format(out, "%" PRIu64 " objects withdrawn that their events do not hold any more.\n", side->withdrawn);
+        buf_put_format(out, "%" PRIu64 " objects withdrawn that are no longer in their events.\n", side->withdrawn);
 }

@@ -18,8 +18,8 @@ bool publish_source_asked(const struct invocation *invocation, const struct publ
     fprintf(
         stderr,
         "%" PRIu64
-        " of them contain values that are held here under a stricter label. If you have these values from a source of your own,\n"
-        "say which, for the ledger (nothing: they stay here): ",
+        " of them contain values that are stored here under a stricter label. If you have these values from a source of your own,\n"
+        "name it for the ledger (empty: they are not published): ",
         *task->sourceless);
     if (!fgets(out, AUDIENCE_SOURCE_BYTES + 1, stdin)) return false;
     out[strcspn(out, "\n")] = 0;

@@ -86,8 +86,9 @@ void publish_report_text(const struct work *work, struct bytes audience, const s
     misp_side_text(&work->misp, &out);
     losses_text(&work->losses, &out);
     if (work->sound.invalid > 0)
-        buf_put_format(&out, "note: %" PRIu64 " objects are no valid STIX and go as they are, such as %s. --strict refuses them.\n",
-                       work->sound.invalid, work->sound.example);
+        buf_put_format(
+            &out, "note: %" PRIu64 " objects are not valid STIX and are published unchanged, such as %s. --strict refuses them.\n",
+            work->sound.invalid, work->sound.example);
     if (work->folder && misp_folder_unchanged(work->folder) > 0)
         buf_put_format(&out, "%" PRIu64 " events of the feed did not change since they were published last.\n",
                        misp_folder_unchanged(work->folder));
@@ -104,15 +105,16 @@ void publish_report_text(const struct work *work, struct bytes audience, const s
     still_recalled_text(&work->recalled, &out);
     if (work->complete && !work->folder &&
         work->counts.accepted + work->counts.known + work->counts.refused + work->refused_here == 0)
-        buf_put_format(&out, "%s holds nothing to publish: is it the right file, and whole?\n", work->path);
+        buf_put_format(&out, "%s contains nothing to publish: is it the right file, and complete?\n", work->path);
     buf_put_format(&out, "%" PRIu64 " accepted, %" PRIu64 " known already, %" PRIu64 " refused (%s).", work->counts.accepted,
                    work->counts.known - work->recalled.count, work->counts.refused + work->refused_here,
                    intake_format_name(work->format));
     if (committed) buf_put_format(&out, " On disk; cursor %" PRIu64 ".\n", work->counts.cursor);
     if (committed && work->counts.accepted > 0) links_awaited_text(&out, work->invocation, audience);
-    if (!committed) buf_put_text(&out, " NOT confirmed to be on disk: publish again, which doubles nothing.\n");
+    if (!committed) buf_put_text(&out, " NOT confirmed to be on disk: publish again, which creates no duplicates.\n");
     if (!work->complete)
-        buf_put_format(&out, "%s was not read to its end: correct it and publish again, which doubles nothing.\n", work->path);
+        buf_put_format(&out, "%s was not read to its end: correct it and publish again, which creates no duplicates.\n",
+                       work->path);
     command_print_buf(&out);
     buf_free(&out);
 }

@@ -22,7 +22,7 @@ static enum outcome value_read(struct still_recalled *recalled, const struct inv
     while (*value) {
         size_t size = strcspn(value, ",");
         if (size == 0 || size > ITEM_ID_BYTES_MAX)
-            return command_usage(invocation, "--again %s: not an object's id; several are separated by commas", value);
+            return command_usage(invocation, "--again %s: not an object id; several are separated by commas", value);
         if (++*count > STILL_RECALLED_AGAIN_MAX)
             return command_usage(invocation, "--again: more than %d ids", STILL_RECALLED_AGAIN_MAX);
         id_put(&recalled->again, bytes_of(value, size));
@@ -73,8 +73,8 @@ void still_recalled_text(const struct still_recalled *recalled, struct buf *out)
         buf_put_format(out, "stays recalled: %s\n", safe);
     }
     if (recalled->count > listed) buf_put_format(out, "... and %" PRIu64 " more that stay recalled\n", recalled->count - listed);
-    buf_put_format(out, "%" PRIu64 " %s recalled before and not published; --again ID publishes one all the same.\n",
-                   recalled->count, recalled->count == 1 ? "was" : "were");
+    buf_put_format(out, "%" PRIu64 " %s recalled before and not published; --again ID publishes one anyway.\n", recalled->count,
+                   recalled->count == 1 ? "was" : "were");
 }
 
 void still_recalled_json(const struct still_recalled *recalled, struct json_out *json) {

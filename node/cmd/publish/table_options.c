@@ -17,13 +17,13 @@ enum outcome table_options(const struct invocation *invocation, struct column_ch
         if (!equals || equals == text) return command_usage(invocation, "--column %s: write NAME=KIND, such as dst_ip=ip", text);
         choice->name = bytes_of(text, (size_t)(equals - text));
         if (!column_of_word(bytes_of_text(equals + 1), &choice->column))
-            return command_usage(invocation, "--column %s: %s is no kind; valid are %s", text, equals + 1, column_words);
+            return command_usage(invocation, "--column %s: %s is not a kind; valid values: %s", text, equals + 1, column_words);
         out->count++;
     }
     if (!order) return OUTCOME_SUCCESS;
     out->dates = strcmp(order, "day-first") == 0 ? DATE_DAY_FIRST : strcmp(order, "month-first") == 0 ? DATE_MONTH_FIRST : 0;
     return out->dates ? OUTCOME_SUCCESS
-                      : command_usage(invocation, "--dates %s: unknown; valid are day-first and month-first", order);
+                      : command_usage(invocation, "--dates %s: unknown; valid values: day-first and month-first", order);
 }
 
 static const char *delimiter_text(char delimiter, char out[static 4]) {
@@ -47,7 +47,7 @@ void table_options_text(struct buf *out, const struct table *table) {
     if (table->names_line > 0)
         buf_put_format(out, "line %" PRIu64 " names them.\n", table->names_line);
     else
-        buf_put_text(out, "no line names them.\n");
+        buf_put_text(out, "no header line.\n");
     for (size_t i = 0; i < table->count; i++) {
         const struct table_column *column = &table->columns[i];
         log_escape(name, sizeof name, column->name);

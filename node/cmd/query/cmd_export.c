@@ -91,8 +91,9 @@ static enum outcome kinds_read(const struct invocation *invocation, unsigned *ou
         }
         if (kind == OBSERVABLE_KIND_COUNT)
             return command_usage(
-                invocation, "--kind %.*s: unknown; valid are ipv4, ipv6, domain, url, email, md5, sha1, sha256, sha512 and text",
-                (int)size, names);
+                invocation,
+                "--kind %.*s: unknown; valid values: ipv4, ipv6, domain, url, email, md5, sha1, sha256, sha512 and text", (int)size,
+                names);
         *out |= EXPORT_KIND(kind);
         names += size + (names[size] == ',');
     }
@@ -105,11 +106,10 @@ static enum outcome zone_read(const struct work *work, const char **out) {
     if (strcmp(work->format->name, "rpz") != 0)
         return command_usage(work->invocation, "--zone: only rpz has a zone, %s has none", work->format->name);
     if (export_zone_valid(*out)) return OUTCOME_SUCCESS;
-    return command_usage(
-        work->invocation,
-        "--zone %s: no name of a zone: write labels of letters, digits, '-' and '_' with a dot between them and none at "
-        "the end, such as rpz.example, at most %d bytes",
-        *out, EXPORT_ZONE_BYTES_MAX);
+    return command_usage(work->invocation,
+                         "--zone %s: invalid zone name: write labels of letters, digits, '-' and '_' with a dot between them and "
+                         "none at the end, such as rpz.example, at most %d bytes",
+                         *out, EXPORT_ZONE_BYTES_MAX);
 }
 
 static enum outcome distribution_read(const struct work *work, unsigned *out) {
@@ -118,11 +118,10 @@ static enum outcome distribution_read(const struct work *work, unsigned *out) {
     if (strncmp(work->format->name, "misp", 4) != 0)
         return command_usage(work->invocation, "--distribution: only MISP events have one, %s has none", work->format->name);
     if (text[0] < '0' || text[0] > '3' || text[1])
-        return command_usage(
-            work->invocation,
-            "--distribution %s: valid are 0 (your organisation), 1 (this community), 2 (connected communities) and 3 "
-            "(all); an event never gets a wider one than its label allows",
-            text);
+        return command_usage(work->invocation,
+                             "--distribution %s: valid values are 0 (your organisation), 1 (this community), 2 (connected "
+                             "communities) and 3 (all); an event never gets a wider one than its label allows",
+                             text);
     *out = (unsigned)(text[0] - '0');
     return OUTCOME_SUCCESS;
 }
@@ -134,7 +133,7 @@ static enum outcome format_read(struct work *work) {
     if (work->format) return OUTCOME_SUCCESS;
     for (size_t i = 0; export_formats[i]; i++) buf_put_format(&known, "%s%s", i ? ", " : "", export_formats[i]->name);
     buf_put_u8(&known, 0);
-    enum outcome outcome = command_usage(work->invocation, "%s: unknown format; valid are %s", name,
+    enum outcome outcome = command_usage(work->invocation, "%s: unknown format; valid values: %s", name,
                                          known.failed ? "those of the manual" : (char *)known.data);
     buf_free(&known);
     return outcome;
@@ -152,12 +151,12 @@ static enum outcome options_read(struct work *work, struct export_options *optio
     if (outcome == OUTCOME_SUCCESS) outcome = distribution_read(work, &options->distribution);
     if (outcome == OUTCOME_SUCCESS) outcome = feed_filter(invocation, filter);
     if (outcome == OUTCOME_SUCCESS && subscription && !pack_utf8_valid(bytes_of_text(subscription)))
-        outcome = command_usage(invocation, "--subscription: this is no name");
+        outcome = command_usage(invocation, "--subscription: invalid name");
     if (outcome == OUTCOME_SUCCESS) outcome = dealing_label(invocation, "tlp-max", &tlp);
     if (outcome != OUTCOME_SUCCESS) return outcome;
     work->path = command_value(invocation, "out");
     if (work->format->folder && !work->path)
-        return command_usage(invocation, "%s makes several files: give --out FOLDER", work->format->name);
+        return command_usage(invocation, "%s writes several files: give --out FOLDER", work->format->name);
     if (options->kinds_wanted && !carries_values(work->format))
         return command_usage(invocation, "--kind: %s carries objects, not values", work->format->name);
     options->format = work->format;
@@ -185,10 +184,10 @@ static void report_text(const struct work *work) {
     const struct export_counts *counts = export_counted(work->export);
     const struct invocation *invocation = work->invocation;
     char safe[512];
-    command_fail(invocation, OUTCOME_SUCCESS, "%" PRIu64 " objects read, %" PRIu64 " %s written, %" PRIu64 " doubles dropped",
+    command_fail(invocation, OUTCOME_SUCCESS, "%" PRIu64 " objects read, %" PRIu64 " %s written, %" PRIu64 " duplicates",
                  counts->objects, counts->values, carries_values(work->format) ? "values" : "objects", counts->doubles);
     if (work->withheld > 0)
-        command_fail(invocation, OUTCOME_SUCCESS, "kept back by the policy: %" PRIu64 " objects; `comity why ID %s` tells why",
+        command_fail(invocation, OUTCOME_SUCCESS, "withheld by policy: %" PRIu64 " objects; `comity why ID %s` shows why",
                      work->withheld, policy_exit_name(export_exit(work->format)));
     if (work->held > 0)
         command_fail(invocation, OUTCOME_SUCCESS, "%" PRIu64 " objects wait for a decision before they may block: `comity held`",

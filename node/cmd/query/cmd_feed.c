@@ -43,7 +43,7 @@ static enum outcome feed_read(const struct invocation *invocation, struct ask_fe
     if (outcome == OUTCOME_SUCCESS) outcome = dealing_label(invocation, "tlp-max", &tlp);
     if (outcome != OUTCOME_SUCCESS) return outcome;
     if (after_text && !feed_number(after_text, &after))
-        return command_usage(invocation, "--after %s: this is no cursor; give a number", after_text);
+        return command_usage(invocation, "--after %s: invalid cursor; give a number", after_text);
     if (limit_text && (!feed_number(limit_text, &limit) || limit == 0))
         return command_usage(invocation, "--limit %s: give a number from 1", limit_text);
     *out = (struct ask_feed){.after = after,

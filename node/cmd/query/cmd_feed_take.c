@@ -150,13 +150,13 @@ static enum outcome options_read(struct feeding *feeding) {
                                            .stored = name != NULL,
                                            .as_objects = true,
                                            .scope.any = true};
-    if (name && !pack_utf8_valid(bytes_of_text(name))) return command_usage(invocation, "--subscription: this is no name");
+    if (name && !pack_utf8_valid(bytes_of_text(name))) return command_usage(invocation, "--subscription: invalid name");
     for (size_t i = 0; name && i < sizeof others / sizeof *others; i++)
         if (command_has(invocation, others[i]))
             return command_usage(
                 invocation, "--%s: the subscription sets the filter and the position; `comity subscription` changes it", others[i]);
     if (after && !position_read(&feeding->end.at, after))
-        return command_usage(invocation, "--after %s: this is no position; give a cursor, or CURSOR.GONE", after);
+        return command_usage(invocation, "--after %s: invalid position; give a cursor, or CURSOR.GONE", after);
     return name ? OUTCOME_SUCCESS : filter_make(feeding);
 }
 

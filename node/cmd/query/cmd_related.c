@@ -112,7 +112,7 @@ static enum outcome run(const struct invocation *invocation) {
     enum outcome outcome = related_look_open(&look, invocation);
     uint32_t start = outcome == OUTCOME_SUCCESS ? related_look_node(&look, bytes_of_text(invocation->arguments[0])) : 0;
     if (outcome == OUTCOME_SUCCESS && start == 0)
-        outcome = command_usage(invocation, "this is nothing to look for: the value is empty or too long");
+        outcome = command_usage(invocation, "invalid search: the value is empty or too long");
     if (outcome == OUTCOME_SUCCESS) outcome = follow(&look, start);
     if (outcome == OUTCOME_SUCCESS) outcome = show(invocation, &look, start);
     related_look_close(&look);

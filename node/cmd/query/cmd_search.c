@@ -112,8 +112,7 @@ static enum outcome search_one(struct search *search, const char *value) {
     struct observable candidates[OBSERVABLE_CANDIDATES_MAX];
     bool explain = command_has(invocation, "explain");
     if (!search_pack(search, bytes_of_text(value)))
-        return command_usage(invocation, "this is nothing to search for: the value is empty, or longer than %d bytes",
-                             ITEM_VALUE_BYTES_MAX);
+        return command_usage(invocation, "invalid search: the value is empty, or longer than %d bytes", ITEM_VALUE_BYTES_MAX);
     /* The first one is what the text looks like. */
     char message[POLICY_FILE_ERROR_MAX];
     bool given;
@@ -199,7 +198,7 @@ static enum outcome search_many(struct search *search) {
 
 static enum outcome run(const struct invocation *invocation) {
     bool many = command_has(invocation, "stdin");
-    if (many == (invocation->argument_count == 1)) return command_usage(invocation, "give one VALUE, or --stdin for one a line");
+    if (many == (invocation->argument_count == 1)) return command_usage(invocation, "give one VALUE, or --stdin for one per line");
     if (many && command_has(invocation, "texts"))
         return command_usage(invocation, "--texts reads all texts for one VALUE: give it without --stdin");
     struct search *search = calloc(1, sizeof *search);

@@ -23,14 +23,14 @@ static void source_put(void *context, struct bytes source) {
     buf_put_format(out, "\n  counts      %" PRIu64 " %% in scores\n  confirmed   %" PRIu64 " values, by independent sources\n",
                    document_number(source, "trust"), document_number(source, "confirmed"));
     buf_put_format(out, "  contradicted %" PRIu64 " values\n", document_number(source, "contradicted"));
-    if (taken_back > 0) buf_put_format(out, "  took back   %" PRIu64 " objects itself in the last month\n", taken_back);
+    if (taken_back > 0) buf_put_format(out, "  recalled    %" PRIu64 " objects itself in the last month\n", taken_back);
     if (document_count(source, "one_voice_with") > 0) {
-        buf_put_text(out, "  one voice with ");
+        buf_put_text(out, "  correlated with ");
         document_cell(out, source, "one_voice_with");
         buf_put_text(out, ": they share errors, or vote together on disputed claims, and count as one\n");
     }
-    buf_put_format(out, "  its word about others' reports weighs %" PRIu64 " %%%s\n", document_number(source, "weight"),
-                   document_number(source, "weight") == 0 ? ": nobody independent has confirmed it yet" : "");
+    buf_put_format(out, "  its opinion of others' reports has weight %" PRIu64 " %%%s\n", document_number(source, "weight"),
+                   document_number(source, "weight") == 0 ? ": no independent source has confirmed it yet" : "");
 }
 
 static enum outcome run(const struct invocation *invocation) {

@@ -23,7 +23,7 @@
 static enum err list_words(struct buf *out, struct bytes document) {
     return print_list(out, document, "subscriptions",
                       "name, behind, delivered, last asked (UTC): taken 16, exit, labels up to: tlp_max, filter", NULL,
-                      "There is no subscription. `comity subscription add NAME --filter TEXT` makes one.\n");
+                      "There is no subscription. `comity subscription add NAME --filter TEXT` creates one.\n");
 }
 
 static enum err subscription_words(struct buf *out, struct bytes document) {
@@ -33,11 +33,10 @@ static enum err subscription_words(struct buf *out, struct bytes document) {
     print_fact(out, "labels", document, "tlp_max");
     print_fact(out, "made", document, "created");
     print_fact(out, "last asked", document, "taken");
-    print_line(out, "behind", "%" PRIu64 " objects are newer than its place, cursor %" PRIu64, document_number(document, "behind"),
-               document_number(document, "cursor"));
+    print_line(out, "behind", "%" PRIu64 " objects are newer than its position, cursor %" PRIu64,
+               document_number(document, "behind"), document_number(document, "cursor"));
     print_line(out, "so far",
-               "looked at %" PRIu64 ", of which its filter took %" PRIu64 "; policy or label kept back %" PRIu64
-               "; delivered %" PRIu64,
+               "scanned %" PRIu64 ", matched %" PRIu64 ", withheld by policy or label %" PRIu64 ", delivered %" PRIu64,
                document_number(document, "looked"), document_number(document, "matched"), document_number(document, "refused"),
                document_number(document, "delivered"));
     return buf_result(out);
@@ -66,15 +65,15 @@ static enum outcome add(const struct invocation *invocation) {
     enum tlp tlp = TLP_NONE;
     enum policy_exit exit;
     if (!fields_name_valid(bytes_of_text(invocation->arguments[1])))
-        return command_usage(invocation, "%s: no name for a subscription: letters, digits, '.', '-' and '_', at most %d of them",
+        return command_usage(invocation, "%s: invalid subscription name: letters, digits, '.', '-' and '_', at most %d of them",
                              invocation->arguments[1], SUBSCRIPTION_NAME_BYTES_MAX);
-    if (!filter) return command_usage(invocation, "which objects? --filter TEXT, or --filter '' for all that it may see");
+    if (!filter) return command_usage(invocation, "give --filter TEXT, or --filter '' for all that it may see");
     enum outcome outcome = feed_filter(invocation, filter);
     if (outcome == OUTCOME_SUCCESS) outcome = exit_read(invocation, &exit);
     if (outcome == OUTCOME_SUCCESS) outcome = dealing_label(invocation, "tlp-max", &tlp);
     if (outcome != OUTCOME_SUCCESS) return outcome;
     if (from && strcmp(from, "start") != 0 && strcmp(from, "now") != 0)
-        return command_usage(invocation, "--from %s: it is start or now", from);
+        return command_usage(invocation, "--from %s: give start or now", from);
     const struct ask_subscription_add ask = {.name = bytes_of_text(invocation->arguments[1]),
                                              .filter = bytes_of_text(filter),
                                              .tlp_max = tlp,
@@ -140,7 +139,7 @@ static void metrics_tell(const struct invocation *invocation, const uint64_t fig
     if (!invocation->json) {
         command_fail(invocation, OUTCOME_SUCCESS,
                      "of the %" PRIu64 " newest objects %" PRIu64 " match, and %" PRIu64
-                     " of those are kept back by policy or label; %" PRIu64 " are shown",
+                     " of those are withheld by policy or label; %" PRIu64 " are shown",
                      figures[1], figures[2], figures[3], figures[0]);
         return;
     }
@@ -155,7 +154,7 @@ static enum outcome test(const struct invocation *invocation) {
     const char *filter = command_value(invocation, "filter"), *limit_text = command_value(invocation, "limit");
     uint64_t limit = TEST_LIMIT, figures[5];
     if ((filter != NULL) == (invocation->argument_count == 2))
-        return command_usage(invocation, "which one? comity subscription test NAME, or test --filter TEXT");
+        return command_usage(invocation, "usage: comity subscription test NAME, or test --filter TEXT");
     if (limit_text && (!feed_number(limit_text, &limit) || limit > TEST_LIMIT_MAX))
         return command_usage(invocation, "--limit %s: give a number up to %d", limit_text, TEST_LIMIT_MAX);
     enum outcome outcome = feed_filter(invocation, filter);
@@ -172,9 +171,9 @@ static enum outcome named(const struct invocation *invocation) {
     const char *verb = invocation->arguments[0], *to = command_value(invocation, "to");
     bool back = strcmp(verb, "rewind") == 0;
     uint64_t cursor = 0;
-    if (back && !to) return command_usage(invocation, "where to? --to start, or --to CURSOR");
+    if (back && !to) return command_usage(invocation, "give --to start, or --to CURSOR");
     if (back && strcmp(to, "start") != 0 && !feed_number(to, &cursor))
-        return command_usage(invocation, "--to %s: it is start or a cursor", to);
+        return command_usage(invocation, "--to %s: give start or a cursor", to);
     const struct bytes name = asked_text(invocation->arguments[1]);
     if (back) return client_print(invocation, QUESTION(SUBSCRIPTION, ask_subscription_rewind, name, cursor), subscription_words);
     return client_print(invocation, QUESTION(SUBSCRIPTION, ask_named, asked_text(verb), name), subscription_words);

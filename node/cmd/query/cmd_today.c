@@ -38,7 +38,7 @@ static void concern_words(void *context, struct bytes row) {
 static enum err words(struct buf *out, struct bytes document) {
     struct buf concerns = {0};
     buf_put_format(out,
-                   "%" PRIu64 " objects came in the last %" PRIu64 " hours, %" PRIu64 " in those before; %" PRIu64
+                   "%" PRIu64 " objects arrived in the last %" PRIu64 " hours, %" PRIu64 " in the period before; %" PRIu64
                    " were published, %" PRIu64 " before\n",
                    document_number(document, "now"), document_number(document, "hours"), document_number(document, "before"),
                    document_number(document, "own_now"), document_number(document, "own_before"));

@@ -17,7 +17,7 @@ static void sent_put(struct buf *out, struct bytes sent, struct bytes to, bool a
     if (sent.size == 0) return;
     buf_put_text(out, bytes_equal_text(sent, "no") ? "Not published to " : "Published to ");
     put_safe(out, to);
-    if (bytes_equal_text(sent, "waits")) buf_put_text(out, ", which is away: it gets this when it is back");
+    if (bytes_equal_text(sent, "waits")) buf_put_text(out, ", which is offline: it receives this when it is back");
     if (bytes_equal_text(sent, "no") && allow) {
         buf_put_text(out, ": publish its file again with --to ");
         put_safe(out, to);
@@ -52,7 +52,7 @@ static void decision_put(void *context, struct bytes decision) {
     put_safe(out, document_string(decision, "rule"));
     buf_put_text(out, "\n  reason  ");
     put_safe(out, document_string(decision, "reason"));
-    buf_put_text(out, "\n  looked at\n");
+    buf_put_text(out, "\n  inputs\n");
     document_each(decision, "inputs", input_put, context);
     sent_put(out, document_string(decision, "sent"), telling->to, allow);
 }

@@ -44,7 +44,7 @@ static void doubt_add(struct search_sum *sum, const struct answer *answer) {
     struct buf line = {0};
     buf_put_text(&line, "  the confidence of ");
     buf_put(&line, answer->author);
-    buf_put_format(&line, " counts by %u %%: `comity source` tells why\n", answer->trust);
+    buf_put_format(&line, " is weighted at %u %%: `comity source` shows why\n", answer->trust);
     if (!line.failed && (sum->doubts.size == 0 || !memmem(sum->doubts.data, sum->doubts.size, line.data, line.size)))
         buf_put(&sum->doubts, bytes_of_buf(&line));
     buf_free(&line);
@@ -85,11 +85,11 @@ static void authors_put(const struct search_sum *sum, struct buf *out) {
 
 static const char *unblocked_text(enum blockable_answer answer) {
     switch (answer) {
-    case BLOCKABLE_REVOKED: return "nobody asks for it any more: the reports have expired or were revoked";
-    case BLOCKABLE_BENIGN: return "its author says that it is harmless";
+    case BLOCKABLE_REVOKED: return "no active indicator: the reports have expired or were revoked";
+    case BLOCKABLE_BENIGN: return "its author reports it as benign";
     case BLOCKABLE_TOLD: return "its author reports it, but not for alerting (to_ids)";
-    case BLOCKABLE_JOINED: return "it means something together with other values only";
-    default: return "no indicator asks for it";
+    case BLOCKABLE_JOINED: return "it is an indicator only in combination with other values";
+    default: return "no indicator lists it";
     }
 }
 
@@ -106,7 +106,7 @@ static void blocking_put(const struct search_sum *sum, const struct invocation *
     else if (verdict.word == LISTS_STOPPED)
         buf_put_format(out, "no: it is on the never-block list %s", verdict.list);
     else
-        buf_put_text(out, "yes, as far as policy and quarantine let it: comity why ID export-blocking");
+        buf_put_text(out, "yes, if policy and quarantine allow it: comity why ID export-blocking");
     buf_put_text(out, "\n");
     lists_free(lists);
     buf_free(&compact);
@@ -119,7 +119,7 @@ void search_sum_put(struct search_sum *sum, const struct invocation *invocation,
     authors_put(sum, out);
     moment_text(first, sum->first_ms);
     moment_text(last, sum->last_ms);
-    buf_put_format(out, "%-13s%s", "said", first);
+    buf_put_format(out, "%-13s%s", "reported", first);
     if (sum->last_ms != sum->first_ms) buf_put_format(out, " to %s", last);
     buf_put_format(out, "\n%-13s%s\n", "label", tlp_name(sum->tlp));
     human_count(count, sum->seen_times);

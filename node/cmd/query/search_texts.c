@@ -118,7 +118,7 @@ static enum outcome requests_ask(struct search_texts *search) {
         document_put_list(&found, "requests", asking.count, bytes_of_buf(&asking.rows));
         print_table(&search->out, bytes_of_buf(&found), "requests",
                     "request: id 16, agency, asked: direction, kind, conditions, state, about, question: text", NULL);
-        buf_put_text(&search->out, "one in full: comity request show ID\n");
+        buf_put_text(&search->out, "details: comity request show ID\n");
         command_print_buf(&search->out);
     }
     buf_free(&asking.rows);

@@ -39,7 +39,7 @@ enum outcome alert_list(const struct invocation *invocation) {
     enum outcome outcome =
         client_objects(invocation, QUESTION(FEED, ask_feed, .type = bytes_of_text(ALERT_TYPE)), alert_words, &count, 1);
     if (outcome == OUTCOME_SUCCESS && count == 0 && !invocation->json)
-        command_fail(invocation, OUTCOME_SUCCESS, "no alert is held here");
+        command_fail(invocation, OUTCOME_SUCCESS, "no alert is stored here");
     return outcome;
 }
 
@@ -61,7 +61,7 @@ enum outcome alert_show(const struct invocation *invocation) {
 
 static enum err receipts_words(struct buf *out, struct bytes document) {
     return print_list(out, document, "receipts", "alert, agency, received (UTC): received_ms 16, seen by a person: seen_ms 16",
-                      NULL, "No agency has said that it received an alert.\n");
+                      NULL, "No agency has confirmed receipt of an alert.\n");
 }
 
 enum outcome alert_status(const struct invocation *invocation) {

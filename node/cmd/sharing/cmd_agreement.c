@@ -23,7 +23,7 @@ static const struct print_own cells[] = {{"signed", signatures_cell}, {0}};
 
 static enum err list_words(struct buf *out, struct bytes document) {
     return print_list(out, document, "agreements", "id 16, state, signed, title", cells,
-                      "There is no agreement. `comity agreement propose FILE` makes one.\n");
+                      "There is no agreement. `comity agreement propose FILE` creates one.\n");
 }
 
 static enum err agreement_words(struct buf *out, struct bytes document) {

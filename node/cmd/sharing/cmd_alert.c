@@ -26,7 +26,7 @@ static enum outcome text_take(const struct invocation *invocation, struct buf *o
     const char *text = command_value(invocation, "text");
     bool named = invocation->argument_count == 2;
     if ((text != NULL) == named)
-        return command_usage(invocation, "give the alert's words with --text TEXT, or a FILE that holds them");
+        return command_usage(invocation, "give the alert's text with --text TEXT, or a FILE that contains it");
     if (text) {
         buf_put_text(out, text);
     } else {
@@ -35,7 +35,7 @@ static enum outcome text_take(const struct invocation *invocation, struct buf *o
         if (err == ERR_TOO_BIG) buf_clear(out); /* said below */
     }
     if (out->size == 0 || out->size > ALERT_TEXT_BYTES_MAX || !pack_utf8_valid(bytes_of_buf(out)))
-        return command_usage(invocation, "the alert's words are 1 to %d bytes of UTF-8", ALERT_TEXT_BYTES_MAX);
+        return command_usage(invocation, "the alert's text must be 1 to %d bytes of UTF-8", ALERT_TEXT_BYTES_MAX);
     return OUTCOME_SUCCESS;
 }
 

@@ -17,7 +17,7 @@
 
 static enum err list_words(struct buf *out, struct bytes document) {
     return print_list(out, document, "groups", "name, state, labels up to: tlp_max, this agency is: membership, id 8", NULL,
-                      "There is no group. `comity group create NAME` makes one.\n");
+                      "There is no group. `comity group create NAME` creates one.\n");
 }
 
 static enum err group_words(struct buf *out, struct bytes document) {
@@ -26,7 +26,7 @@ static enum err group_words(struct buf *out, struct bytes document) {
     if (threshold > 1) print_line(out, "changes", "need the signatures of %llu admins", (unsigned long long)threshold);
     if (contradicted > 0)
         print_line(out, "BEWARE",
-                   "admins contradicted each other in version %llu: the one listed first wins, but removals of both hold",
+                   "admins contradicted each other in version %llu: the one listed first wins, but the removals of both apply",
                    (unsigned long long)contradicted);
     if (bytes_equal_text(document_string(document, "history"), "all"))
         print_line(out, "newcomers", "also get the group's earlier objects");
@@ -49,7 +49,7 @@ static enum outcome time_option(const struct invocation *invocation, const char 
     const char *text = command_value(invocation, name);
     *out = 0;
     if (!text || when_or_day_parse(out, bytes_of_text(text), clock_wall_ms(), until)) return OUTCOME_SUCCESS;
-    return command_usage(invocation, "--%s %s: this is no time: write it in UTC, such as 2026-01-31 or 2026-01-31T12:00:00Z", name,
+    return command_usage(invocation, "--%s %s: invalid time: write it in UTC, such as 2026-01-31 or 2026-01-31T12:00:00Z", name,
                          text);
 }
 
@@ -64,11 +64,11 @@ static enum outcome create_run(const struct invocation *invocation) {
                                    .threshold = 1};
     struct buf admins = {0};
     if (!roster_name_valid(bytes_of_text(name)))
-        return command_usage(
-            invocation, "%s: a group's name has 1 to 64 letters, digits, '.', '_' and '-', and starts with one of the first two",
-            name);
+        return command_usage(invocation,
+                             "%s: a group's name has 1 to 64 letters, digits, '.', '_' and '-', and starts with a letter or digit",
+                             name);
     if (history && strcmp(history, "none") != 0 && strcmp(history, "all") != 0)
-        return command_usage(invocation, "--history %s: it is none or all", history);
+        return command_usage(invocation, "--history %s: give none or all", history);
     if (ask.purpose.size > LIMIT_GROUP_TEXT_BYTES)
         return command_usage(invocation, "--purpose: longer than %d bytes", LIMIT_GROUP_TEXT_BYTES);
     if (threshold && (strlen(threshold) != 1 || *threshold < '1' || *threshold > '0' + LIMIT_GROUP_ADMINS))
@@ -121,7 +121,7 @@ static enum outcome link_run(const struct invocation *invocation) {
 static enum outcome options_none(const struct invocation *invocation) {
     for (const struct command_option *option = invocation->command->options; option->name; option++)
         if (command_has(invocation, option->name))
-            return command_usage(invocation, "--%s belongs to %.*s", option->name, (int)strcspn(option->help, ",:"), option->help);
+            return command_usage(invocation, "--%s applies to %.*s", option->name, (int)strcspn(option->help, ",:"), option->help);
     return OUTCOME_SUCCESS;
 }
 

@@ -52,11 +52,11 @@ static enum outcome say(const struct invocation *invocation, uint64_t verb) {
                                  .other = dealing_value(invocation, asks ? "from" : "for"),
                                  .reason = dealing_value(invocation, "reason")};
     struct buf names = {0};
-    if (asks && !to) return command_usage(invocation, "name who is to get the object: --to NAME[,NAME...]");
+    if (asks && !to) return command_usage(invocation, "name the recipients: --to NAME[,NAME...]");
     if (!grants && ask.reason.size > PERMIT_REASON_BYTES_MAX)
         return command_usage(invocation, "--reason is longer than %d bytes", PERMIT_REASON_BYTES_MAX);
     if (grants && codes && !codes_parse(&ask.codes, codes))
-        return command_usage(invocation, "--codes %s: valid are H0, H1, H2 and H3", codes);
+        return command_usage(invocation, "--codes %s: valid values are H0, H1, H2 and H3", codes);
     enum outcome outcome = grants ? dealing_moment(invocation, "until", true, &ask.until_ms) : OUTCOME_SUCCESS;
     if (outcome == OUTCOME_SUCCESS) outcome = dealing_names(invocation, "to", to, &names);
     ask.readers = dealing_list(&names);
@@ -109,7 +109,7 @@ static enum outcome share_run(const struct invocation *invocation) {
     struct ask_share ask = {.object = bytes_of_text(invocation->arguments[0]), .author = dealing_value(invocation, "from")};
     const char *to = command_value(invocation, "to");
     struct buf names = {0};
-    if (!to) return command_usage(invocation, "name who is to get the object: --to NAME[,NAME...]");
+    if (!to) return command_usage(invocation, "name the recipients: --to NAME[,NAME...]");
     enum outcome outcome = dealing_names(invocation, "to", to, &names);
     ask.readers = dealing_list(&names);
     if (outcome == OUTCOME_SUCCESS) outcome = client_print(invocation, QUESTION_OF(SHARE, ask_share, &ask), NULL);

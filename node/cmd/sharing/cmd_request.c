@@ -72,7 +72,7 @@ static enum outcome send_read(const struct invocation *invocation, struct ask_re
 static enum err sent_words(struct buf *out, struct bytes document) {
     const bool waits = bytes_equal_text(document_string(document, "state"), "draft");
     print_facts(out, document, waits ? "asked, id" : "asked, id, state");
-    if (waits) buf_put_text(out, "It is on its way; `comity request list` tells when it was received.\n");
+    if (waits) buf_put_text(out, "It is being sent; `comity request list` shows when it was received.\n");
     return buf_result(out);
 }
 
@@ -108,7 +108,7 @@ static enum err list_words(struct buf *out, struct bytes document) {
     return print_list(out, document, "requests",
                       "id 16, agency, asked: direction, kind, conditions, state, deadline (UTC): deadline_ms 16, about, question: "
                       "text, answer: reason, objects",
-                      cells, "Nothing was asked, by this agency or of it.\n");
+                      cells, "No requests were sent or received.\n");
 }
 
 static enum err one_words(struct buf *out, struct bytes document) {
@@ -139,7 +139,7 @@ static enum outcome tell(const struct invocation *invocation, enum inquiry_state
 }
 
 static enum outcome refuse_run(const struct invocation *invocation) {
-    if (dealing_value(invocation, "reason").size == 0) return command_usage(invocation, "a refusal says why: --reason TEXT");
+    if (dealing_value(invocation, "reason").size == 0) return command_usage(invocation, "a refusal needs a reason: --reason TEXT");
     return tell(invocation, INQUIRY_REFUSED, NULL);
 }
 
@@ -150,9 +150,9 @@ static enum outcome extend_run(const struct invocation *invocation) {
     struct ask_request_extend ask = {.id = bytes_of_text(invocation->arguments[1])};
     enum outcome outcome = text_option(invocation, "reason", INQUIRY_WORD_BYTES_MAX, &ask.reason);
     if (!by || !when_parse(&ask.by_ms, bytes_of_text(by), 0) || ask.by_ms == 0 || ask.by_ms > EXTENSION_MS_MAX)
-        return command_usage(invocation, "say how much longer it takes: --by 12h, or 3d; a year at most");
+        return command_usage(invocation, "give the additional time: --by 12h, or 3d; a year at most");
     if (outcome == OUTCOME_SUCCESS && ask.reason.size == 0)
-        return command_usage(invocation, "a longer time needs a reason: --reason TEXT");
+        return command_usage(invocation, "an extension needs a reason: --reason TEXT");
     if (outcome != OUTCOME_SUCCESS) return outcome;
     return client_print(invocation, QUESTION_OF(REQUEST, ask_request_extend, &ask), NULL);
 }
@@ -203,12 +203,11 @@ static enum outcome answer_run(const struct invocation *invocation) {
     if (outcome == OUTCOME_SUCCESS) {
         marks_inherit(&marks, &answered.marks);
         outcome = publish_run(invocation, &task);
-        if (outcome == OUTCOME_REFUSED)
-            command_fail(invocation, outcome, "the request stays open: its answer was not let through as a whole");
+        if (outcome == OUTCOME_REFUSED) command_fail(invocation, outcome, "the request stays open: part of its answer was refused");
     }
     if (outcome == OUTCOME_SUCCESS && ids.count == 0)
-        outcome =
-            command_fail(invocation, OUTCOME_REFUSED, "%s holds no object: the request is not answered", invocation->arguments[2]);
+        outcome = command_fail(invocation, OUTCOME_REFUSED, "%s contains no object: the request is not answered",
+                               invocation->arguments[2]);
     if (outcome == OUTCOME_SUCCESS && ids.left_out > 0)
         command_fail(invocation, OUTCOME_SUCCESS, "note: the answer names the first %d objects only; all were published",
                      PUBLISH_IDS_MAX);

@@ -35,7 +35,7 @@ enum outcome group_conflict(const struct invocation *invocation) {
     if (outcome == OUTCOME_SUCCESS && names.size > 0) {
         command_fail(invocation, OUTCOME_SUCCESS,
                      "the admins of %s contradicted each other: one of them removed %.*s, and a concurrent change by another admin "
-                     "did not include that. The removal holds. Your change makes it permanent, unless it adds them again",
+                     "did not include that. The removal applies. Your change makes it permanent, unless it adds them again",
                      name, (int)names.size, (const char *)names.data);
         outcome = person_asks(invocation);
     }

@@ -19,7 +19,7 @@ enum outcome group_plan(const struct invocation *invocation) {
         .type = bytes_of_text(TASK_TYPE), .exit = POLICY_LOCAL, .filter = bytes_of_buf(&filter), .subscription = bytes_of_text("")};
     enum outcome outcome = client_objects(invocation, QUESTION_OF(FEED, ask_feed, &ask), plan_words, &count, 1);
     if (outcome == OUTCOME_SUCCESS && count == 0 && !invocation->json)
-        command_fail(invocation, OUTCOME_SUCCESS, "no task is known here: `comity group task %s --text TEXT` gives one",
+        command_fail(invocation, OUTCOME_SUCCESS, "no task is known here: `comity group task %s --text TEXT` creates one",
                      invocation->arguments[1]);
     buf_free(&filter);
     return outcome;

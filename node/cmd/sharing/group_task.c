@@ -82,12 +82,12 @@ static enum outcome publish(const struct invocation *invocation, struct task *ta
 enum outcome group_task(const struct invocation *invocation) {
     struct task task = {.text = command_value(invocation, "text"), .agency = command_value(invocation, "for")};
     if (!task.text || !*task.text || strlen(task.text) > TASK_TEXT_BYTES_MAX || !pack_utf8_valid(bytes_of_text(task.text)))
-        return command_usage(invocation, "say what is to be done: --text TEXT, at most %d bytes", TASK_TEXT_BYTES_MAX);
+        return command_usage(invocation, "describe the task: --text TEXT, at most %d bytes", TASK_TEXT_BYTES_MAX);
     enum outcome outcome = dealing_moment(invocation, "due", true, &task.due_ms);
     if (outcome == OUTCOME_SUCCESS) outcome = dealing_moment(invocation, "at", false, &task.at_ms);
     if (outcome == OUTCOME_SUCCESS && task.at_ms && (task.due_ms || task.agency))
-        outcome =
-            command_usage(invocation, "--at is the common time of action, for all members: neither --due nor --for belongs to it");
+        outcome = command_usage(invocation,
+                                "--at is the common time of action, for all members: it cannot be combined with --due or --for");
     if (outcome == OUTCOME_SUCCESS) outcome = agency_read(invocation, &task);
     return outcome == OUTCOME_SUCCESS ? publish(invocation, &task) : outcome;
 }
@@ -96,6 +96,6 @@ enum outcome group_done(const struct invocation *invocation) {
     struct task task = {.text = command_value(invocation, "text"), .of = invocation->arguments[2]};
     if (strncmp(task.of, TASK_TYPE "--", strlen(TASK_TYPE "--")) != 0 ||
         !uuid_valid(bytes_of_text(task.of + strlen(TASK_TYPE "--"))))
-        return command_usage(invocation, "%s is no task: `comity group plan %s` shows them", task.of, invocation->arguments[1]);
+        return command_usage(invocation, "%s is not a task: `comity group plan %s` shows them", task.of, invocation->arguments[1]);
     return publish(invocation, &task);
 }

@@ -42,6 +42,6 @@ enum outcome request_copy(const struct invocation *invocation, struct bytes id, 
     object_write(invocation, &object, uuid, now_ms);
     outcome = own_object_publish(invocation, (struct publish_task){.request = &request, .marks = &marks, .path = "the copy"},
                                  &object, NULL, NULL);
-    if (outcome != OUTCOME_SUCCESS) command_fail(invocation, outcome, "the request is on its way, its copy is not");
+    if (outcome != OUTCOME_SUCCESS) command_fail(invocation, outcome, "the request was sent, but its copy was not");
     return outcome;
 }

@@ -46,7 +46,7 @@ static enum err facts_read(struct client *client, const struct ask_user *ask, st
     if (role.size > 0 && !user_role_parse(&out->role, role)) wrong = "the role is reader, analyst, officer or operator";
     if (label.size > 0 && !tlp_parse(&out->label_max, label)) out->label_max = TLP_NONE;
     if (out->label_max < TLP_CLEAR || out->label_max > TLP_AMBER_STRICT)
-        wrong = "the label is TLP:CLEAR, TLP:GREEN, TLP:AMBER or TLP:AMBER+STRICT; TLP:RED is shown by no web process";
+        wrong = "the label is TLP:CLEAR, TLP:GREEN, TLP:AMBER or TLP:AMBER+STRICT; the web process never shows TLP:RED";
     if (scope.size > 0 ? collections_parse(&token, scope) != OK : !out->scope[0])
         wrong = "the groups are names with commas between, or * for all";
     if (wrong) return server_refuse(client, ERR_FORMAT, "%s", wrong);

@@ -155,7 +155,7 @@ enum err accounts_ask_passphrase(struct engine *engine, struct client *client, c
     err = accounts_keep(engine);
     if (err != OK) {
         *user = before;
-        return server_refuse(client, err, "the passphrase cannot be kept: %s", err_text(err));
+        return server_refuse(client, err, "the passphrase cannot be stored: %s", err_text(err));
     }
     accounts_sessions_end(engine, user->name, 0); /* the sessions opened with the old passphrase */
     return let_in(engine, client, frame, user, told->address, "passphrase");

@@ -70,8 +70,8 @@ static void reason(struct reasons *reasons, const char *format, ...) {
 static void lacks_reasons(struct reasons *reasons, const char *who, const char *author, const uint64_t *lacks, bool there) {
     static const char *const texts[LACK_KINDS + 1] = {
         [LACK_REFUSED] = "are refused there: its quota for this author is full (payload_quota in its comity.yaml)",
-        [LACK_ENDED] = "were taken out there before their author's date, by retention, erasure or the end of a group",
-        [LACK_UNREADABLE] = "cannot be read there: damaged when they were made, or of a later version",
+        [LACK_ENDED] = "were removed there before their author's date, by retention, erasure or the end of a group",
+        [LACK_UNREADABLE] = "cannot be read there: damaged at creation, or of a later version",
         [LACK_KINDS] = "are missing there, for a reason that this version does not know"};
     for (unsigned why = LACK_REFUSED; why <= (there ? LACK_KINDS : LACK_KINDS - 1); why++)
         if (lacks[why] > 0) reason(reasons, "%s: %llu payloads of %s %s", who, (unsigned long long)lacks[why], author, texts[why]);
@@ -86,7 +86,7 @@ static void log_reasons(struct engine *engine, struct reasons *reasons, const ch
         reason(reasons, "the log of %s ends at %llu here and at %llu there", author, (unsigned long long)row->ours,
                (unsigned long long)row->theirs);
     if (asked > 0)
-        reason(reasons, "%s: %llu payloads of %s are still on their way", engine->own_name, (unsigned long long)asked, author);
+        reason(reasons, "%s: %llu payloads of %s are still in transit", engine->own_name, (unsigned long long)asked, author);
     lacks_reasons(reasons, engine->own_name, author, row->lacks, false);
     lacks_reasons(reasons, peer, author, row->lacks_there, true);
 }
@@ -103,9 +103,9 @@ static void reasons_of(struct engine *engine, struct reasons *reasons, const cha
         looking = looking || row->looking;
         for (unsigned why = 0; why <= LACK_KINDS; why++) there -= row->lacks_there[why] < there ? row->lacks_there[why] : there;
     }
-    if (there > 0) reason(reasons, "%s: %llu payloads are missing there and still asked for", peer, (unsigned long long)there);
-    if (looking) reason(reasons, "%s is still looking through its store: ask again in a while", engine->own_name);
-    if (action->verified.looking) reason(reasons, "%s is still looking through its store: ask again in a while", peer);
+    if (there > 0) reason(reasons, "%s: %llu payloads are missing there and still requested", peer, (unsigned long long)there);
+    if (looking) reason(reasons, "%s is still scanning its store: try again later", engine->own_name);
+    if (action->verified.looking) reason(reasons, "%s is still scanning its store: try again later", peer);
     if (llabs(ahead_ms) > (long long)CLOCKS_APART_MS)
         reason(reasons, "the clocks are %lld minutes apart: an object can be expired at one node and not at the other",
                (long long)(llabs(ahead_ms) / 60000));

@@ -113,7 +113,7 @@ static void live_put(const struct engine *engine, struct metrics *out) {
         {CONTROL_LIVE_SESSIONS, METRIC_GAUGE, "comity_live_sessions", "Clients that follow the live feed."},
         {CONTROL_LIVE_STARVING, METRIC_GAUGE, "comity_live_sessions_starving",
          "Clients that have new data waiting and have granted no message for more than a second."},
-        {CONTROL_LIVE_STARVED, METRIC_COUNTER, "comity_live_starved_total", "How often a client of the live feed began to starve."},
+        {CONTROL_LIVE_STARVED, METRIC_COUNTER, "comity_live_starved_total", "How often a client of the live feed stalled."},
         {CONTROL_LIVE_OBJECTS, METRIC_COUNTER, "comity_live_objects_total", "Objects sent over the live feed."},
         {CONTROL_LIVE_WITHDRAWALS, METRIC_COUNTER, "comity_live_withdrawals_total", "Withdrawals sent over the live feed."},
         {CONTROL_LIVE_RESETS, METRIC_COUNTER, "comity_live_resets_total", "Clients of the live feed that were reset."},

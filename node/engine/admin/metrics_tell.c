@@ -126,7 +126,7 @@ static void links_put(const struct engine *engine, struct metrics *out, const st
     counter(out, "comity_net_received_bytes_total", "Bytes from the mesh.", engine->net_counts.bytes_in);
     counter(out, "comity_net_sent_bytes_total", "Bytes to the mesh.", engine->net_counts.bytes_out);
     counter(out, "comity_net_strangers_refused_total", "Connections without a trusted key.", engine->net_counts.refused);
-    counter(out, "comity_net_cut_total", "Connections cut by the network process for behaviour that no honest peer shows.",
+    counter(out, "comity_net_cut_total", "Connections closed by the network process for protocol violations.",
             engine->net_counts.cut);
 }
 
@@ -136,7 +136,7 @@ static void lacks_put(const struct engine *engine, struct metrics *out) {
     for (size_t i = 0; i < gossip_link_count(engine->gossip); i++)
         for (size_t why = 0; gossip_link_lacks(engine->gossip, i, lacks) && why <= LACK_KINDS; why++) sums[why] += lacks[why];
     metrics_family(out, METRIC_GAUGE, "comity_payloads_lacking_there",
-                   "Payloads of this agency that linked partners do not take or cannot read, by reason.");
+                   "Payloads of this agency that linked partners refuse or cannot read, by reason.");
     metrics_put(out, "reason", "refused", sums[LACK_REFUSED]);
     metrics_put(out, "reason", "ended", sums[LACK_ENDED]);
     metrics_put(out, "reason", "unreadable", sums[LACK_UNREADABLE]);
@@ -163,7 +163,7 @@ static void logs_put(const struct engine *engine, struct metrics *out, const str
     gauge(out, "comity_entries_behind", "Entries that peers have and this node has not received yet.", sums->all.behind);
     gauge(out, "comity_payloads_missing", "Payloads that are wanted and not here yet.", sums->all.missing);
     gauge(out, "comity_payloads_missing_direct", "Missing payloads that only their author supplies.", sums->missing_direct);
-    gauge(out, "comity_payloads_refused", "Payloads not asked for: over the quota of their agency.", sums->refused);
+    gauge(out, "comity_payloads_refused", "Payloads not requested: over the quota of their agency.", sums->refused);
     lacks_put(engine, out);
     unknown_put(engine, out);
     gauge(out, "comity_direct_pending", "Own direct blocks that some reader has not acknowledged.", direct);

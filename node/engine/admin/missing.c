@@ -58,12 +58,12 @@ static bool of_certificates(const struct agency_node *self, const struct agency_
     bool early = now_ms < term.not_before_ms;
     moment_text(date, early ? term.not_before_ms : term.not_after_ms);
     if (early) {
-        SAY(out, "clock", "its certificate begins on %.10s: the clock of one of the two is wrong", date);
+        SAY(out, "clock", "its certificate is valid from %.10s: one of the two clocks is wrong", date);
         return true;
     }
     if (told(attempt) && !attempt->ended && attempt->reach != REACH_UNKNOWN)
         snprintf(more, sizeof more, ". %.60s: %s", attempt->endpoint, reach_text(attempt->reach));
-    SAY(out, "certificate", "its certificate ended on %.10s, and it has brought no newer one. There: `comity node renew`%s", date,
+    SAY(out, "certificate", "its certificate expired on %.10s, and it has sent no newer one. There: `comity node renew`%s", date,
         more);
     return true;
 }
@@ -92,7 +92,7 @@ void missing_link(const struct engine *engine, const struct gossip_peer_view *vi
     else if (self && self->revoked)
         SAY(out, "revoked-here", "this node was revoked by its agency: `comity node add`");
     else if (monotonic_ms < view->refused_until_ms)
-        SAY(out, "refused-here", "this node refuses it for %llu minutes more: %s", refused_minutes, err_text(view->misdeed));
+        SAY(out, "refused-here", "this node refuses it for %llu more minutes: %s", refused_minutes, err_text(view->misdeed));
     else if (of_certificates(self, node, attempt, now_ms, out))
         return;
     else if (told(attempt))

@@ -97,7 +97,7 @@ static void disk(const struct engine *engine, const struct matter_visitor *visit
     if (!room->full && !room->low) return;
     matter_id(&matter, MATTER_PROBLEM, "disk");
     matter_cause(&matter, "only %llu MiB are free on the store's file system: %s", (unsigned long long)(room->free_bytes >> 20),
-                 room->full ? "publications are refused, and payloads wait" : "make room, or publications will be refused");
+                 room->full ? "publications are refused, and payloads wait" : "free some space, or publications will be refused");
     matter_command(&matter, "comity status");
     tell(visitor, &matter);
 }
@@ -115,7 +115,7 @@ void node_matters(struct engine *engine, const struct matter_visitor *visitor) {
     problem(visitor, "recalls", recall_due_count(engine).overdue, "recalled blocks are not erased by all readers after a day",
             "comity recall status OBJECT-ID");
     char hooks[64];
-    snprintf(hooks, sizeof hooks, "of %llu hooks failed last", (unsigned long long)hook_desk_of(engine)->count);
+    snprintf(hooks, sizeof hooks, "of %llu hooks failed in their last run", (unsigned long long)hook_desk_of(engine)->count);
     problem(visitor, "hooks", hook_desk_of(engine)->failing, hooks, "comity hook list");
 }
 

@@ -104,11 +104,10 @@ static void outbox_settle(struct engine *engine) {
     }
     if (recalled) {
         unsigned long long dropped = outbox_drop(engine);
-        engine_notice(
-            engine,
-            "%llu object%s of the backup's outbox went out before the old node was lost, which then recalled a part of it: "
-            "not published again",
-            dropped, dropped == 1 ? "" : "s");
+        engine_notice(engine,
+                      "%llu object%s of the backup's outbox had been sent before the old node was lost, which then recalled a part "
+                      "of it: not published again",
+                      dropped, dropped == 1 ? "" : "s");
     }
     if (batch) store_commit(engine->store, batch, 0);
 }

@@ -120,8 +120,8 @@ enum err second_person_waits(struct engine *engine, struct client *client, const
     if (err != OK)
         return server_refuse(client, err,
                              err == ERR_FULL
-                                 ? "nothing was done: %d acts wait for a second person already; see `comity matter list`"
-                                 : "nothing was done: the act cannot be kept for a second person",
+                                 ? "nothing was done: %d actions wait for a second person already; see `comity matter list`"
+                                 : "nothing was done: the action cannot be stored for a second person",
                              WAITING_ACTS_MAX);
     snprintf(row, sizeof row, "%s %s", act.name, act.about);
     ledger_act(engine, NULL, client, "ask for a second person", row);
@@ -187,7 +187,7 @@ enum err second_person_confirms(struct engine *engine, struct client *client, co
     bool found = named && store_meta(engine->store, key, kept) == OK && waiting_act_read(out, bytes_of_buf(kept));
     if (!found || over(out, engine_wall_ms(engine)))
         return server_refuse(client, ERR_NOT_FOUND,
-                             "no such act waits for a second person: `comity matter list` shows those that do");
+                             "no such action waits for a second person: `comity matter list` shows those that do");
     if (looks) return act_answer(engine, client, frame, out);
     principal_text(by, &client->principal);
     if (!refuses && strcmp(by, out->by) == 0)
@@ -254,5 +254,5 @@ static bool matter_tell(void *context, const char *key, struct bytes value) {
 void second_person_matters(struct engine *engine, const struct matter_visitor *visitor) {
     struct matter_visitor copy = *visitor;
     enum err err = store_meta_each(engine->store, META_PENDING_ACT, matter_tell, &copy);
-    if (err != OK) log_debug("acts that wait for a second person cannot be read: %s", err_text(err));
+    if (err != OK) log_debug("actions that wait for a second person cannot be read: %s", err_text(err));
 }

@@ -36,9 +36,9 @@ static const char *log_waits(const struct gossip_log_view *view) {
     if (view->missing_direct > 0 && !view->linked) return "direct payloads wait for a link to their author";
     if (view->missing_direct > 0) return "direct payloads are being requested from their author";
     if (view->missing > 0)
-        return view->pathless ? "payloads wait for a link to a node that has them" : "payloads are being asked for";
+        return view->pathless ? "payloads wait for a link to a node that has them" : "payloads are being requested";
     if (view->head_heard > view->head)
-        return view->pathless ? "entries wait for a link to a node that has them" : "entries are being asked for";
+        return view->pathless ? "entries wait for a link to a node that has them" : "entries are being requested";
     return view->pathless ? "no path: no link leads to a node that carries it" : "";
 }
 

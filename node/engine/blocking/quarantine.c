@@ -123,7 +123,7 @@ static struct quarantine_entry *jump_find(struct quarantine_source *source, cons
 static void jump_tell(struct engine *engine, const struct quarantine_entry *entry) {
     const char *who = engine_agency_name(engine, entry->agency_id);
     engine_event(engine, LOG_BLOCKING_HELD, LOG_FIELDS(LOG_TEXT("agency", who), LOG_NUMBER("entry", entry->number)),
-                 "%s publishes far more than it ever did: its new objects stay out of exports that block until somebody decides "
+                 "%s publishes far more than ever before: its new objects are quarantined from blocking exports until reviewed "
                  "(`comity held`, entry %u)",
                  who, (unsigned)entry->number);
 }

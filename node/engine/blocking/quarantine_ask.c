@@ -33,7 +33,7 @@ void quarantine_why(const struct engine *engine, char out[static QUARANTINE_WHY_
     if (entry) value_text(value, sizeof value, entry);
     switch (verdict->reason) {
     case QUARANTINE_JUMP:
-        snprintf(out, QUARANTINE_WHY_BYTES, "%.64s published far more than it ever did; a usual day has at most %u values",
+        snprintf(out, QUARANTINE_WHY_BYTES, "%.64s published far more than ever before; a usual day has at most %u values",
                  entry ? engine_agency_name(engine, entry->agency_id) : "its source", entry ? (unsigned)entry->usual : 0);
         break;
     case QUARANTINE_FLAGGED:
@@ -43,7 +43,7 @@ void quarantine_why(const struct engine *engine, char out[static QUARANTINE_WHY_
             snprintf(out, QUARANTINE_WHY_BYTES, "a list flags its value, which may be popular or harmless");
         break;
     case QUARANTINE_SOURCES:
-        snprintf(out, QUARANTINE_WHY_BYTES, "fewer agencies assert the value than min_sources of the policy asks for");
+        snprintf(out, QUARANTINE_WHY_BYTES, "fewer agencies assert the value than min_sources of the policy requires");
         break;
     case QUARANTINE_ERRORS:
         if (entry)

@@ -39,7 +39,7 @@ void quarantine_errors_why(const struct engine *engine, char *out, size_t size, 
                                                    : ", ",
                                engine_agency_name(engine, entry->value + i * AGENCY_ID_BYTES));
     if (entry->list[0] && at < size)
-        snprintf(out + at, size - at, "%s the list %s holds their values", agencies > 0 ? ";" : ":", entry->list);
+        snprintf(out + at, size - at, "%s the list %s contains their values", agencies > 0 ? ";" : ":", entry->list);
 }
 
 void quarantine_errors_found(struct engine *engine, const struct quarantine_errors *found) {
@@ -59,7 +59,7 @@ void quarantine_errors_found(struct engine *engine, const struct quarantine_erro
     quarantine_of(engine)->fence = true; /* consumers may already have received some of the objects */
     const char *who = engine_agency_name(engine, found->agency_id);
     engine_event(engine, LOG_BLOCKING_HELD, LOG_FIELDS(LOG_TEXT("agency", who), LOG_NUMBER("entry", entry->number)),
-                 "%s sent many reports known to be false: its new objects stay out of exports that block until somebody decides "
+                 "%s sent many reports known to be false: its new objects are quarantined from blocking exports until reviewed "
                  "(`comity held`, entry %u)",
                  who, (unsigned)entry->number);
 }

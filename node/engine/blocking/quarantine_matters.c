@@ -9,17 +9,18 @@
 static void errors_cause(const struct engine *engine, struct matter *matter, const struct quarantine_entry *entry) {
     char why[QUARANTINE_WHY_BYTES];
     quarantine_errors_why(engine, why, sizeof why, entry);
-    matter_cause(matter, "%s: %llu objects stay out of exports that block", why, (unsigned long long)entry->objects);
+    matter_cause(matter, "%s: %llu objects are quarantined from blocking exports", why, (unsigned long long)entry->objects);
 }
 
 static void cause(const struct engine *engine, struct matter *matter, const char *name, const struct quarantine_entry *entry) {
     if (entry->reason == QUARANTINE_JUMP)
-        matter_cause(matter, "%s published far more than it ever did: %llu objects stay out of exports that block", name,
+        matter_cause(matter, "%s published far more than ever before: %llu objects are quarantined from blocking exports", name,
                      (unsigned long long)entry->objects);
     else if (entry->reason == QUARANTINE_ERRORS)
         errors_cause(engine, matter, entry);
     else
-        matter_cause(matter, "the list %s flags a value that %s published: it stays out of exports that block", entry->list, name);
+        matter_cause(matter, "the list %s flags a value that %s published: it is quarantined from blocking exports", entry->list,
+                     name);
 }
 
 void quarantine_matters(struct engine *engine, const struct matter_visitor *visitor) {

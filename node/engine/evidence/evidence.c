@@ -192,7 +192,7 @@ enum err evidence_hold_ask(struct engine *engine, struct client *client, const s
     if (err != OK)
         return server_refuse(client, err, "%.*s %s", (int)id.size, (const char *)id.data,
                              err == ERR_EXISTS      ? "is on hold already"
-                             : err == ERR_NOT_FOUND ? "is not held here"
+                             : err == ERR_NOT_FOUND ? "is not stored here"
                                                     : err_text(err));
     hold_told(engine, &hold);
     return server_counts(client, frame->tag, (uint64_t[]){1}, 1);

@@ -43,7 +43,7 @@ static bool log_take(void *context, const uint8_t node_id[static NODE_ID_BYTES],
         engine_event(engine, LOG_STORE_DAMAGED, NULL, "stored payloads cannot be counted");
     enum err err = engine_step(engine, &event);
     if (err != OK && err != ERR_UNKNOWN_AUTHOR)
-        engine_event(engine, LOG_STORE_DAMAGED, NULL, "a stored log was not taken: %s", err_text(err));
+        engine_event(engine, LOG_STORE_DAMAGED, NULL, "a stored log was rejected: %s", err_text(err));
     buf_free(&prekey);
     return true;
 }
@@ -53,7 +53,7 @@ static bool fork_take(void *context, const char *key, struct bytes value) {
     struct event event = {.kind = EVENT_FORK, .fork = {.proof = value}};
     enum err err = engine_step(engine, &event);
     if (err != OK && err != ERR_UNKNOWN_AUTHOR)
-        engine_event(engine, LOG_STORE_DAMAGED, NULL, "a stored proof (%s) was not taken: %s", key, err_text(err));
+        engine_event(engine, LOG_STORE_DAMAGED, NULL, "a stored proof (%s) was rejected: %s", key, err_text(err));
     return true;
 }
 
@@ -114,7 +114,7 @@ static uint64_t end_checked(struct engine *engine, const struct gossip_log_view 
     if (err == OK) err = store_entries(engine->store, view->node_id, 1, walk_visit, &walk);
     if (err != OK) engine_event(engine, LOG_STORE_DAMAGED, NULL, "a stored log cannot be read: %s", err_text(err));
     if (err != OK || !walk.parted) return end; /* damage is not a conflict: it is handled when the entries are requested */
-    engine_event(engine, LOG_STORE_DAMAGED, NULL, "the stored log of %s is one chain up to entry %llu only: the rest is fetched",
+    engine_event(engine, LOG_STORE_DAMAGED, NULL, "the stored log of %s is intact only up to entry %llu: the rest is fetched",
                  engine_agency_name(engine, view->agency_id), (unsigned long long)walk.last);
     logs_truncate(engine, view->node_id, walk.last + 1, 0);
     store_wait(engine->store);
@@ -156,7 +156,7 @@ void logs_truncate(struct engine *engine, const uint8_t node_id[static NODE_ID_B
     store_wait(engine->store);
     struct store_batch *batch = store_batch_new(engine->store);
     if (!batch || store_batch_truncate(batch, node_id, seq) != OK) {
-        engine_fail(engine, "a branch of a log that does not count could not be dropped");
+        engine_fail(engine, "an invalid branch of a log could not be dropped");
         if (batch) store_batch_free(batch);
         return;
     }

@@ -93,8 +93,7 @@ void ledger_check_witness(struct ledger_check *check, uint64_t seq, const uint8_
         if (memcmp(expected, said, HASH_BYTES) == 0) return;
     }
     fault(check, check->head_count > 0 ? check->heads[check->head_count - 1].number : 0, "witness",
-          "entry %" PRIu64 " of this node's log, which partners hold, names an end that this ledger lacks: rows were taken out",
-          seq);
+          "entry %" PRIu64 " of this node's log, which partners hold, names an end that this ledger lacks: rows were removed", seq);
 }
 
 /* --- rows --- */

@@ -257,9 +257,8 @@ void erasures_matters(const struct engine *engine, const struct erasures *erasur
         hex_encode(hex, bytes_of(own->nodes[i].id, 4));
         matter_id(&matter, MATTER_DELIVERY, "erasure-%s", hex);
         matter_cause(&matter,
-                     "this agency's node %s has not erased yet the data that `comity ledger erase` removed here (%u erasures): it "
-                     "does so when it runs "
-                     "and is linked",
+                     "this agency's node %s has not yet erased the data that `comity ledger erase` removed here (%u erasures): it "
+                     "does so when it runs and is linked",
                      hex, count);
         matter_command(&matter, "comity peers");
         visitor->visit(visitor->context, &matter);

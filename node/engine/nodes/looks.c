@@ -157,6 +157,6 @@ void looks_work(struct engine *engine, struct looks *looks) {
     if (err == OK) summary_put(engine, looks);
     if (err == OK) err = buf_result(&looks->answer);
     if (err == OK) err = answer_say(engine, NULL, &looks->waiting[0], bytes_of_buf(&looks->answer));
-    if (err != OK) engine_notice(engine, "a question of another node of this agency cannot be answered: %s", err_text(err));
+    if (err != OK) engine_notice(engine, "a query from another node of this agency cannot be answered: %s", err_text(err));
     first_end(looks);
 }

@@ -115,7 +115,7 @@ void node_question_take(struct engine *engine, struct store_batch *batch, const 
     memcpy(erasure.node_id, seen->node_id, sizeof erasure.node_id);
     enum err err = question.what == QUESTION_ERASE ? erasure_take(engine, batch, questions_of(engine)->erasures, &erasure)
                                                    : looks_add(engine, batch, seen->node_id, &question);
-    if (err != OK) engine_notice(engine, "a question of another node of this agency is not answered: %s", err_text(err));
+    if (err != OK) engine_notice(engine, "a query from another node of this agency is not answered: %s", err_text(err));
 }
 
 /* --- answers --- */
@@ -204,7 +204,7 @@ static bool linked(const struct engine *engine, const uint8_t *node_id) {
 
 static const char *why_silent(const struct engine *engine, const struct asked *asked) {
     if (asked->begun) return "it did not finish in time";
-    return linked(engine, asked->node_id) ? "it did not answer: its version may not know the question"
+    return linked(engine, asked->node_id) ? "it did not answer: its version may not know the query"
                                           : "it is not linked with this node";
 }
 
@@ -269,7 +269,7 @@ static void nodes_add(struct engine *engine, struct question *question, struct c
         const uint8_t *node_id = own->nodes[i].id;
         if (own->nodes[i].revoked || memcmp(node_id, engine->node_id, NODE_ID_BYTES) == 0) continue;
         if (!knows_questions(engine, node_id)) {
-            node_put(client, question->tag, node_id, false, "its version does not know the question: ask there, and upgrade it");
+            node_put(client, question->tag, node_id, false, "its version does not support the query: ask there, and upgrade it");
             continue;
         }
         struct asked *asked = &question->asked[question->count++];
@@ -303,7 +303,7 @@ static enum err nodes_ask(struct engine *engine, struct client *client, const st
     struct question question = {.client = client->number, .tag = frame->tag};
     char by[PRINCIPAL_TEXT_BYTES];
     if (questions->count == QUESTIONS_MAX)
-        return server_refuse(client, ERR_BUSY, "other questions wait for this agency's nodes: ask again in a minute");
+        return server_refuse(client, ERR_BUSY, "other queries to this agency's nodes are pending: try again in a minute");
     struct store_batch *batch = store_batch_new(engine->store);
     question.asked = calloc(AGENCY_NODES_MAX, sizeof *question.asked);
     if (!question.asked || !batch) {

@@ -31,7 +31,7 @@ static enum err unwrap(struct engine *engine, struct object_view *out, const cha
     if (err == OK) err = entry_parse(&held, bytes_of_buf(&engine->scratch_entry));
     *why = "it contradicts its author's log";
     if (err == OK && memcmp(held.id, out->facts.object.entry.id, HASH_BYTES) != 0) return ERR_FORK;
-    *why = "its author took it back";
+    *why = "its author recalled it";
     if (reshare_was_recalled(engine, out->facts.object.entry.node_id, out->facts.object.entry.seq, out->facts.item_index))
         return ERR_REVOKED;
     *why = NULL;

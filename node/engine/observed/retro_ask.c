@@ -19,7 +19,7 @@
 #include <stdlib.h>
 #include <sys/stat.h>
 
-#define OFF      "this node remembers nothing of logs; turn it on with `comity observed start --purpose TEXT`"
+#define OFF      "this node does not record values from logs; turn that on with `comity observed start --purpose TEXT`"
 #define TELL_MAX 64 /* objects about one value */
 
 static void settings_set(struct engine *engine, const struct client *client, const char *act, struct bytes purpose, uint64_t days) {
@@ -56,7 +56,7 @@ enum err retro_ask_start(struct engine *engine, struct client *client, const str
                              OBSERVED_DAYS_MAX);
     snprintf(path, sizeof path, "%s/" OBSERVED_DIR, engine->settings.dir);
     if (mkdir(path, 0700) != 0 && errno != EEXIST)
-        return server_refuse(client, ERR_IO, "%s cannot be made: %s", path, strerror(errno));
+        return server_refuse(client, ERR_IO, "%s cannot be created: %s", path, strerror(errno));
     settings_set(engine, client, "observed start", purpose, days);
     return server_counts(client, frame->tag, NULL, 0);
 }

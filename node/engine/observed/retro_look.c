@@ -65,8 +65,8 @@ void retro_sum_text(char *out, size_t size, const struct retro_sum *sum) {
                                                           "several times",
                                                           "more than ten times",
                                                           "a few dozen times",
-                                                          "some hundred times",
-                                                          "some thousand times",
+                                                          "a few hundred times",
+                                                          "a few thousand times",
                                                           "tens of thousands of times",
                                                           "hundreds of thousands of times"};
     char first[32], last[32];

@@ -90,7 +90,7 @@ void preshared_take(struct engine *engine, struct store_batch *batch, const stru
     snprintf(name, sizeof name, META_PRESHARED_PROOF "%s", hex);
     store_batch_meta(batch, name, bytes_of(told->agency_id, sizeof told->agency_id + sizeof told->proof));
     if (word.asks && say(engine, batch, seen->agency_id, false) != OK)
-        engine_notice(engine, "%s could not be told whether this node holds the pre-shared key",
+        engine_notice(engine, "%s could not be notified whether this node holds the pre-shared key",
                       engine_agency_name(engine, seen->agency_id));
 }
 

@@ -6,7 +6,7 @@
 
 static const char *own_reason(enum gossip_own state) {
     switch (state) {
-    case GOSSIP_OWN_ASKING: return "no peer has told yet where this node's own log ends";
+    case GOSSIP_OWN_ASKING: return "no peer has reported yet where this node's own log ends";
     case GOSSIP_OWN_BEHIND: return "peers hold entries of this node's own log that it has lost: fetching them first";
     case GOSSIP_OWN_FORKED:
         return "two entries of this node's own log contradict each other: make a new node key with `comity node add`";
@@ -20,13 +20,13 @@ static const char *log_barred(const struct engine *engine) {
     const struct agency_node *self = agency_node_find(gossip_agency(engine->gossip, 0), engine->node_id);
     if (self && self->suspended)
         return "this node was revoked with an ops key: `comity node add` gives this directory a new key. If it was a mistake, "
-               "`comity root charter --restore NODE` with the root key takes it back; if a thief did it, "
-               "`comity root rotate --new-ops --restore NODE` with the next root key";
+               "`comity root charter --restore NODE` with the root key reinstates it; if a thief did it, `comity root rotate "
+               "--new-ops --restore NODE` with the next root key";
     if (!self || self->revoked)
         return "this node was revoked by its agency: `comity node add` gives this directory a new key. If it was a mistake, "
-               "`comity root charter --restore NODE` with the root key takes it back";
+               "`comity root charter --restore NODE` with the root key reinstates it";
     uint64_t now_ms = engine_wall_ms(engine);
-    if (now_ms >= agency_node_term(self, now_ms).not_after_ms) return "this node's certificate has ended: `comity node renew`";
+    if (now_ms >= agency_node_term(self, now_ms).not_after_ms) return "this node's certificate has expired: `comity node renew`";
     return gossip_own_ready(engine->gossip) == GOSSIP_OWN_FORKED ? own_reason(GOSSIP_OWN_FORKED) : NULL;
 }
 
@@ -45,7 +45,7 @@ bool publisher_open(const struct engine *engine, const char **why) {
     if (engine->replaying) return false;
     *why = "this node has no usable prekey yet";
     if (!gossip_prekey(engine->gossip, engine->node_id)) return false;
-    *why = "the PKCS#11 token with this node's signing key is away: plug it in again";
+    *why = "the PKCS#11 token with this node's signing key is missing: plug it in again";
     if (engine->signing_away) return false;
     *why = "the key process is restarting";
     if (engine->child.peers[ROLE_KEY].fd < 0) return false;

@@ -125,13 +125,13 @@ static bool group_put(struct resolving *resolving, struct setexpr_set *set, stru
     enum roster_place place = group_standing(resolving->engine, known, resolving->engine->agency_id);
     if (place == ROSTER_NEVER)
         return fail(resolving, ERR_DENIED, "group", name,
-                    "does not count this agency as a member until more of its admins have said so [group.member]");
+                    "does not count this agency as a member until more of its admins have confirmed it [group.member]");
     if (place != ROSTER_MEMBER)
         return fail(resolving, ERR_DENIED, "group", name, "does not count this agency as a member any more [group.removed]");
     enum roster_phase phase = group_phase(known, engine_wall_ms(resolving->engine));
     if (phase != ROSTER_RUNNING)
         return fail(resolving, ERR_DENIED, "group", name,
-                    phase == ROSTER_OVER ? "is over [group.ended]" : "has not begun yet [group.not-yet]");
+                    phase == ROSTER_OVER ? "has ended [group.ended]" : "has not started yet [group.not-yet]");
     /* The admins forward every object with the group's mark to all members, including those that this node would exclude. */
     if (!known->group && resolving->limits)
         return fail(resolving, ERR_DENIED, "group", name,

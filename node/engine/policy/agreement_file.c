@@ -55,7 +55,7 @@ static bool party_read(struct yaml_tree *tree, const struct yaml_node *node, voi
     if (strcmp(node->text, "any") == 0) return true;
     for (*party = 0; *party < work->agreement.party_count; ++*party)
         if (strcmp(node->text, work->names[*party]) == 0) return true;
-    return yaml_tree_refuse(tree, node, "\"%s\" is none of the parties; write a name from parties, or any", node->text);
+    return yaml_tree_refuse(tree, node, "\"%s\" is not one of the parties; write a name from parties, or any", node->text);
 }
 
 static int word_compare(const void *a, const void *b) { return bytes_compare(*(const struct bytes *)a, *(const struct bytes *)b); }
@@ -64,14 +64,14 @@ static bool words_sort(struct yaml_tree *tree, const struct yaml_node *list, str
     qsort(words, count, sizeof *words, word_compare);
     for (size_t i = 1; i < count; i++)
         if (bytes_equal(words[i - 1], words[i]))
-            return yaml_tree_refuse(tree, list, "\"%s\" stands twice; leave one", (const char *)words[i].data);
+            return yaml_tree_refuse(tree, list, "\"%s\" appears twice; remove one", (const char *)words[i].data);
     return true;
 }
 
 static bool clause_whole(struct yaml_tree *tree, const struct yaml_node *map, void *record) {
     struct agreement_clause *clause = record;
     if (clause->from == clause->to && clause->from != AGREEMENT_ANY)
-        return yaml_tree_refuse(tree, yaml_tree_find(map, "to"), "from and to are one party");
+        return yaml_tree_refuse(tree, yaml_tree_find(map, "to"), "from and to are the same party");
     return words_sort(tree, yaml_tree_find(map, "kinds"), clause->kinds, clause->kind_count) &&
            words_sort(tree, yaml_tree_find(map, "purposes"), clause->purposes, clause->purpose_count);
 }
@@ -102,10 +102,10 @@ static bool agreement_whole(struct yaml_tree *tree, const struct yaml_node *map,
     if (until && agreement->until_ms <= agreement->from_ms)
         return yaml_tree_refuse(tree, until, "it ends before it begins (without \"from\" it begins now)");
     if (!yaml_tree_find(map, "clauses") && !yaml_tree_find(map, "equivalences"))
-        return yaml_tree_refuse(tree, map, "clauses is missing; without a clause nothing may pass");
+        return yaml_tree_refuse(tree, map, "clauses is missing; without a clause nothing may be shared");
     if (work->policy_after && agreement->level_count == LIMIT_AGREEMENT_LEVELS)
         return yaml_tree_refuse(tree, yaml_tree_find(map, "on_end"),
-                                "policy takes the place of an equivalence: at most %d beside it", LIMIT_AGREEMENT_LEVELS - 1);
+                                "policy uses one equivalence slot: at most %d more are allowed", LIMIT_AGREEMENT_LEVELS - 1);
     const struct bytes name = bytes_of_text(AGREEMENT_ON_END), policy = bytes_of_text(AGREEMENT_ON_END_POLICY);
     if (work->policy_after) agreement->levels[agreement->level_count++] = (struct agreement_level){name, policy, name, policy};
     work->err = agreement_encode(work->out, agreement);

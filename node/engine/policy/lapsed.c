@@ -41,7 +41,7 @@ enum err lapsed_load(struct engine *engine) {
         char id[9];
         if (known->agreement.until_ms == 0 || known->agreement.until_ms > now_ms || !signed_by_all(known)) continue;
         hex_encode(id, bytes_of(known->id, 4));
-        engine_notice(engine, "agreement %s is over, so the policy file alone decides: propose a new agreement if you need one",
+        engine_notice(engine, "agreement %s has ended, so the policy file alone decides: propose a new agreement if you need one",
                       id);
     }
     struct store_batch *batch = store_batch_new(engine->store);

@@ -56,8 +56,7 @@ static bool levels_read(struct yaml_tree *tree, const struct yaml_node *node, vo
     if ((node->kind == YAML_VALUE && strcmp(node->text, "known") == 0) != (levels != NULL))
         return yaml_tree_refuse(
             tree, node,
-            "write \"known\" for EU, NATO, FR, DE and US, whose levels their publishers fix, and for others a list, "
-            "the lowest first");
+            "write \"known\" for EU, NATO, FR, DE and US, whose levels are built in, and for others a list, the lowest first");
     if (!levels) return yaml_field_read(tree, node, level_list()->fields, authority);
     for (; levels[authority->level_count]; authority->level_count++)
         snprintf(authority->levels[authority->level_count], POLICY_NAME_BYTES, "%s", levels[authority->level_count]);
@@ -146,7 +145,7 @@ static bool accreditation_read(struct yaml_tree *tree, const struct yaml_node *n
         memcpy(held->level, authority->levels[i], sizeof held->level);
         return true;
     }
-    return yaml_tree_refuse(tree, node, "there is no level \"%s\"; known are %s", node->text, known);
+    return yaml_tree_refuse(tree, node, "there is no level \"%s\"; valid values: %s", node->text, known);
 }
 
 static void accreditation_write(struct json_out *json, const void *row, bool yaml) {
@@ -235,7 +234,8 @@ static bool quorum_read(struct yaml_tree *tree, const struct yaml_node *node, vo
     snprintf(names, sizeof names, "%.*s", (int)strcspn(of + 5, ")]"), of + 5);
     for (const char *name = strtok_r(names, " ,;", &rest); name; name = strtok_r(NULL, " ,;", &rest)) {
         if (!agency_get(tree, node, name, &agency)) return false;
-        if (policy_names_has(by, bytes_of_text(name))) return yaml_tree_refuse(tree, node, "\"%s\" stands twice; leave one", name);
+        if (policy_names_has(by, bytes_of_text(name)))
+            return yaml_tree_refuse(tree, node, "\"%s\" appears twice; remove one", name);
         if (by->count == POLICY_NAMES_MAX) return yaml_tree_refuse(tree, node, "more than %d agencies", POLICY_NAMES_MAX);
         snprintf(by->names[by->count++], POLICY_NAME_BYTES, "%s", name);
     }

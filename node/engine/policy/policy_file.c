@@ -51,7 +51,7 @@ static bool exits_whole(struct yaml_tree *tree, const struct yaml_node *map, voi
     const struct policy_settings *settings = record;
     return settings->exits[POLICY_BLOCKING].pap_max <= PAP_GREEN ||
            yaml_tree_refuse(tree, yaml_tree_find(yaml_tree_find(map, "export-blocking"), "pap_max"),
-                            "PAP:AMBER or PAP:RED data never reaches rules that block; write PAP:GREEN or PAP:CLEAR");
+                            "PAP:AMBER or PAP:RED data is never exported to blocking rules; write PAP:GREEN or PAP:CLEAR");
 }
 
 #define EXIT(key, exit) OWN(key, exits[exit], .read = exit_read, .write = exit_write, .any = true)
@@ -143,7 +143,7 @@ static YAML_TABLE(errors_table, policy_errors, "bound for false reports", NULL,
    --- */
 
 static const char *folder_problem(const char *text) {
-    return *text == '/' ? NULL : "write the whole path of the folder that has a folder for each list";
+    return *text == '/' ? NULL : "write the absolute path of the folder that has a folder for each list";
 }
 
 static bool list_add(struct yaml_tree *tree, const struct yaml_node *node, struct policy_warninglists *out, bool refuses) {
@@ -153,7 +153,7 @@ static bool list_add(struct yaml_tree *tree, const struct yaml_node *node, struc
                                 node->text);
     for (size_t i = 0; i < out->count; i++)
         if (strcmp(out->lists[i].name, node->text) == 0)
-            return yaml_tree_refuse(tree, node, "\"%s\" stands twice; leave one", node->text);
+            return yaml_tree_refuse(tree, node, "\"%s\" appears twice; remove one", node->text);
     if (out->count == POLICY_WARNINGLISTS_MAX)
         return yaml_tree_refuse(tree, node, "more than %d warninglists", POLICY_WARNINGLISTS_MAX);
     struct policy_warninglist *list = &out->lists[out->count++];
@@ -263,7 +263,7 @@ static bool settings_whole(struct yaml_tree *tree, const struct yaml_node *root,
         const char *act = settings->two_persons.names[i];
         if (strcmp(act, "sign") != 0 && strcmp(act, "close") != 0 && strcmp(act, "erase") != 0)
             return yaml_tree_refuse(tree, yaml_tree_find(root, "two_persons"),
-                                    "\"%s\" is not an act that can need a second person; write a list of sign, close and erase",
+                                    "\"%s\" is not an action that can need a second person; write a list of sign, close and erase",
                                     act);
     }
     return purposes_known(tree, root, settings);

@@ -42,7 +42,7 @@ static void file_read(struct engine *engine, const char *name, size_t bytes_max,
     enum err err = dir_read(out, engine->settings.dir, name, bytes_max);
     if (err == OK || err == ERR_NOT_FOUND) return;
     buf_clear(out);
-    engine_event(engine, LOG_TOKENS_BAD, NULL, "%s cannot be read (%s): nobody listed in it is let in", name, err_text(err));
+    engine_event(engine, LOG_TOKENS_BAD, NULL, "%s cannot be read (%s): nobody listed in it is admitted", name, err_text(err));
 }
 
 void principals_tokens(struct engine *engine, struct buf *told) {

@@ -25,7 +25,7 @@ static void judge(struct engine *engine, struct publication *publication, struct
         return;
     }
     if (statement_is(item->type)) {
-        refuse(verdict, ERR_DENIED, "item.type", "types that begin with \"" STATEMENT_PREFIX "\" are the mesh's own");
+        refuse(verdict, ERR_DENIED, "item.type", "types that begin with \"" STATEMENT_PREFIX "\" are reserved for the mesh");
         return;
     }
     versions_ahead(engine, item->id);
@@ -50,7 +50,7 @@ static void judge(struct engine *engine, struct publication *publication, struct
                "the time of the change");
     else if (!(flags & CONTROL_ITEM_AGAIN) && returning_barred(engine, item, flags))
         refuse(verdict, ERR_EXISTS, CONTROL_RULE_RECALLED,
-               "it was recalled, and stays so until it is changed or published on purpose");
+               "it was recalled, and stays so until it is changed or published with --again");
     else
         items_look(engine, publication, item, flags, verdict);
     if (verdict->err != OK) buf_clear(&publication->lacks);

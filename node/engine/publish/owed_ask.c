@@ -89,7 +89,7 @@ void owed_status(const struct engine *engine, struct buf *out) {
 void owed_figures(const struct engine *engine, struct metrics *out) {
     uint64_t away = 0;
     metrics_family(out, METRIC_GAUGE, "comity_waiting_objects",
-                   "Upper bound on the objects that wait for a partner that is away or is receiving them.");
+                   "Upper bound on the objects queued for a partner that is offline or is receiving them.");
     for (size_t i = 1; i < gossip_agency_count(engine->gossip); i++) {
         const uint8_t *id = gossip_agency(engine->gossip, i)->id;
         uint64_t objects = waiting_for(engine, id);

@@ -64,11 +64,11 @@ static void session_end(struct engine *engine) {
     const char *name = engine_agency_name(engine, sending->agency_id);
     if (sending->refused > 0)
         engine_event(engine, LOG_OUTBOX_DROPPED, LOG_FIELDS(LOG_TEXT("agency", name), LOG_NUMBER("objects", sending->refused)),
-                     "%llu object%s that waited for %s may not go to it any more: %s", (unsigned long long)sending->refused,
+                     "%llu object%s queued for %s may not go to it any more: %s", (unsigned long long)sending->refused,
                      sending->refused == 1 ? "" : "s", name, sending->refused_why);
     if (sending->sent > 0)
-        log_info("%llu object%s that waited for %s %s sealed to it", (unsigned long long)sending->sent,
-                 sending->sent == 1 ? "" : "s", name, sending->sent == 1 ? "is" : "are");
+        log_info("%llu object%s queued for %s %s sealed to it", (unsigned long long)sending->sent, sending->sent == 1 ? "" : "s",
+                 name, sending->sent == 1 ? "is" : "are");
     /* Other agencies may be waiting: check at once, unless no row was finished, in which case the retry needs a pause. */
     if (sending->rows > 0) owed_of(engine)->look_ms = 0;
     publisher_drop(engine, &sending->publication);
@@ -274,14 +274,13 @@ static void copies_recall(struct engine *engine, uint64_t from, uint64_t until) 
         if (recall_task_add(engine, &task, cursor) == OK) task.objects++;
     }
     if (task.objects > 0 && recalls->left_count < RECALLS_LEFT_MAX) {
-        buf_put_text(&task.reason, "it was recalled while it was on its way");
+        buf_put_text(&task.reason, "it was recalled while it was in transit");
         recalls->left[recalls->left_count++] = task;
         return;
     }
     if (task.objects > 0)
         engine_event(engine, LOG_RECALL_FAILED, NULL,
-                     "objects that were recalled while they were sealed again were not taken back: "
-                     "`comity recall ID`");
+                     "objects that were recalled while they were sealed again could not be withdrawn: `comity recall ID`");
     recall_task_free(&task);
 }
 

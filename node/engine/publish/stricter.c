@@ -124,10 +124,10 @@ static bool source_said(const struct look *look) {
 static const char *value_refuse(const struct look *look, struct bytes what, const struct strict *strict) {
     bool local = look->publication->user.exit == POLICY_LOCAL;
     if (source_said(look)) return NULL;
-    snprintf(look->reason, STRICTER_REASON_BYTES, "%.*s is held here under %s (%s of %s): %s",
+    snprintf(look->reason, STRICTER_REASON_BYTES, "%.*s is stored here under %s (%s of %s): %s",
              (int)(what.size < SHOWN_BYTES ? what.size : SHOWN_BYTES), what.size > 0 ? (const char *)what.data : "",
              tlp_name(strict->tlp), strict->id, strict->author,
-             local ? "if you have it from a source of your own, say which with --own-source TEXT"
+             local ? "if you have it from a source of your own, name it with --own-source TEXT"
                    : "if it comes from a source of its own, the node's operator names that under own_sources in policy.yaml");
     return DERIVED_HELD;
 }
@@ -165,7 +165,7 @@ static const char *valueid_judge(const struct look *look, struct bytes id, bool 
     }
     if (err == OK || source_said(look)) return NULL;
     snprintf(look->reason, STRICTER_REASON_BYTES,
-             "cannot determine whether %.*s stands for a value that is held under a stricter label: %s", (int)id.size,
+             "cannot determine whether %.*s stands for a value that is stored under a stricter label: %s", (int)id.size,
              (const char *)id.data, err_text(err));
     return DERIVED_HELD;
 }
@@ -177,7 +177,7 @@ static const char *reference_judge(const struct look *look, struct bytes id, boo
         if (value) return value_refuse(look, id, &strict);
         /* For an own object, its label in this same input applies. Otherwise an own source must be declared, as for a value. */
         if (strict.own && (inside || source_said(look))) return NULL;
-        snprintf(look->reason, STRICTER_REASON_BYTES, "it refers to %s of %s, which is held here under %s: %s", strict.id,
+        snprintf(look->reason, STRICTER_REASON_BYTES, "it refers to %s of %s, which is stored here under %s: %s", strict.id,
                  strict.author, tlp_name(strict.tlp),
                  strict.own ? "publish that under this label, too, or say with --own-source TEXT why it may be named"
                             : "give it that label, or leave the reference out");

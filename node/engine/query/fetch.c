@@ -444,7 +444,7 @@ static enum err begin(struct engine *engine, struct client *client, const struct
     if (question->who.size > 0) memcpy(take->who, question->who.data, question->who.size);
     if (take->exit < POLICY_LOCAL) {
         fetch_end(client);
-        return server_refuse(client, ERR_RANGE, "this exit shows nothing to a subscriber");
+        return server_refuse(client, ERR_RANGE, "this exit does not serve subscribers");
     }
     if (consumer_of(&take->stands[0], question)) take->stand_count = 1;
     if (subscription) {

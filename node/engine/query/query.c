@@ -185,11 +185,10 @@ enum err query_feed(struct engine *engine, struct client *client, const struct f
     const struct ask_feed *ask = frame->record;
     query_feed_end(engine, client);       /* a previous feed that was not read to its end */
     if (ask->after > last_cursor(engine)) /* the feed would skip the next objects to arrive */
-        return server_refuse(
-            client, ERR_RANGE,
-            "no object here has the number %llu: another node gave it, or an earlier store. Start without it; with --withdrawn "
-            "a position identifies its node",
-            (unsigned long long)ask->after);
+        return server_refuse(client, ERR_RANGE,
+                             "no object here has the number %llu: it comes from another node or an earlier store. Start without "
+                             "it; with --withdrawn a position identifies its node",
+                             (unsigned long long)ask->after);
     if (is_kind_of_value(ask->type))
         return server_refuse(client, ERR_RANGE,
                              "%.*s is a kind of value, not an object type: ask with --filter 'kind = %.*s' instead of --type",

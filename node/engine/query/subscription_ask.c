@@ -106,7 +106,7 @@ enum err subscription_ask_add(struct engine *engine, struct client *client, cons
         return server_refuse(client, ERR_RANGE, "invalid subscription name: letters, digits, '.', '-' and '_', at most %d of them",
                              SUBSCRIPTION_NAME_BYTES_MAX);
     if (!principal_takes(engine, client, ask->name, ask->exit))
-        return server_refuse(client, ERR_DENIED, "this client may not make a subscription of this name");
+        return server_refuse(client, ERR_DENIED, "this client may not create a subscription of this name");
     enum err err = selection_read(&selection, client, NULL, ask->filter);
     if (err != OK) return err;
     selection_free(&selection);
@@ -125,8 +125,8 @@ enum err subscription_ask_add(struct engine *engine, struct client *client, cons
     bool former = err == OK && former_heed(engine, made);
     if (err != OK) {
         store_batch_free(batch);
-        return server_refuse(client, err, "the subscription was not made: %s",
-                             err == ERR_EXISTS ? "there is one of this name; see `comity subscription show`"
+        return server_refuse(client, err, "the subscription was not created: %s",
+                             err == ERR_EXISTS ? "one with this name exists; see `comity subscription show`"
                              : err == ERR_FULL ? "this node has reached its limit"
                                                : err_text(err));
     }

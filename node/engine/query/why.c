@@ -214,8 +214,8 @@ static enum err answer(struct engine *engine, struct client *client, const struc
     if (rows.count > 0) return OK;
     return server_refuse(client, ERR_NOT_FOUND, "%s",
                          stixid_type(id).size > 0
-                             ? "no object with this id is held here; `comity get ID` tells whether it was taken back"
-                             : "this is no object's id; `comity search VALUE` shows the ids of objects with a value");
+                             ? "no object with this id is stored here; `comity get ID` shows whether it was recalled"
+                             : "this is not an object id; `comity search VALUE` shows the ids of objects with a value");
 }
 
 enum err why_readers(struct engine *engine, struct client *client, const struct frame *frame) {

@@ -170,8 +170,8 @@ static void task_end(struct engine *engine) {
         engine_event(engine, LOG_RECALL_FAILED, NULL,
                      "some objects now have fewer readers, and not all older versions could be recalled: `comity recall ID`");
     else if (narrowing->task.objects > 0)
-        log_info("%llu older version%s taken back: the newer ones are for fewer readers",
-                 (unsigned long long)narrowing->task.objects, narrowing->task.objects == 1 ? " is" : "s are");
+        log_info("%llu older version%s recalled: the newer ones are for fewer readers", (unsigned long long)narrowing->task.objects,
+                 narrowing->task.objects == 1 ? " is" : "s are");
     recall_task_free(&narrowing->task);
     narrowing->blocks--;
 }

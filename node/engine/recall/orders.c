@@ -226,9 +226,8 @@ void orders_matters(struct engine *engine, const struct matter_visitor *visitor)
         hex_encode(hex, bytes_of(own->nodes[i].id, 4));
         matter_id(&matter, MATTER_DELIVERY, "recall-%s", hex);
         matter_cause(&matter,
-                     "this agency's node %s has not taken back %llu object%s that another node recalled: partners may still have "
-                     "its copies; it does so when it "
-                     "runs and is linked",
+                     "this agency's node %s has not recalled %llu object%s that another node recalled: partners may still have its "
+                     "copies; it does so when it runs and is linked",
                      hex, (unsigned long long)count, count == 1 ? "" : "s");
         matter_command(&matter, "comity peers");
         visitor->visit(visitor->context, &matter);

@@ -100,8 +100,8 @@ static enum err object_add(struct engine *engine, struct client *client, struct 
                              engine_agency_name(engine, agency_id));
     return server_refuse(client, ERR_NOT_FOUND,
                          stixid_type(id).size > 0
-                             ? "%.*s is not held here; `comity recall status` shows objects that were already recalled"
-                             : "%.*s is no object's id; `comity search VALUE` shows the ids of objects with a value",
+                             ? "%.*s is not stored here; `comity recall status` shows objects that were already recalled"
+                             : "%.*s is not an object id; `comity search VALUE` shows the ids of objects with a value",
                          shown, id.data);
 }
 
@@ -164,10 +164,10 @@ void recall_ask_pump(struct engine *engine) {
             continue;
         }
         if (!done || task.failed)
-            engine_event(engine, LOG_RECALL_FAILED, NULL, "a recall whose client went away is not complete: %s",
+            engine_event(engine, LOG_RECALL_FAILED, NULL, "a recall whose client disconnected is not complete: %s",
                          why ? why : "some objects could not be recalled");
         else
-            log_info("a recall whose client went away is complete: %llu objects", (unsigned long long)task.objects);
+            log_info("a recall whose client disconnected is complete: %llu objects", (unsigned long long)task.objects);
         recall_task_free(&task);
     }
     recalls->left_count = kept;

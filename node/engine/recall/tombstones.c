@@ -160,7 +160,7 @@ static void rows_put(struct engine *engine, struct store_batch *batch) {
     struct tombstones *gone = tombstones_of(engine);
     char key[KEY_BYTES];
     if (gone->rows.size == 0 && !gone->rows.failed) return;
-    if (gone->rows.failed) engine_fail(engine, "out of memory while objects are taken out");
+    if (gone->rows.failed) engine_fail(engine, "out of memory while objects are removed");
     key_of(key, gone->next - 1);
     store_batch_meta(batch, key, bytes_of_buf(&gone->rows));
     buf_clear(&gone->rows);

@@ -377,7 +377,7 @@ static void round_finish(struct engine *engine) {
     }
     store_commit(engine->store, batch, 0);
     engine->counters.blocks_erased += gone;
-    log_event(LOG_RECALL_ERASED, LOG_FIELDS(LOG_NUMBER("blocks", gone)), "%llu recalled block%s out of all files",
+    log_event(LOG_RECALL_ERASED, LOG_FIELDS(LOG_NUMBER("blocks", gone)), "%llu recalled block%s erased from all files",
               (unsigned long long)gone, gone == 1 ? " is" : "s are");
 }
 

@@ -36,11 +36,12 @@ void room_look(struct engine *engine) {
     gossip_room(engine->gossip, !full);
     store_growth(engine->store, !full);
     engine_event(engine, full ? LOG_DISK_FULL : LOG_DISK_ROOM, LOG_FIELDS(LOG_NUMBER("free_bytes", room->free_bytes)),
-                 full ? "the disk is nearly full (%llu MiB are free): publications are refused and payloads wait; reading goes on"
-                      : "the disk has room again (%llu MiB are free): publications and payloads are accepted",
+                 full ? "the disk is nearly full (%llu MiB are free): publications are refused and payloads wait; reading continues"
+                      : "disk space is available again (%llu MiB are free): publications and payloads are accepted",
                  (unsigned long long)(room->free_bytes >> 20));
 }
 
 const char *room_barred(const struct engine *engine) {
-    return engine->room.full ? "the disk of this node is nearly full: make room (`comity status` tells how much is free)" : NULL;
+    return engine->room.full ? "the disk of this node is nearly full: free some space (`comity status` shows how much is free)"
+                             : NULL;
 }

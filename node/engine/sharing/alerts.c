@@ -111,7 +111,7 @@ enum err alert_seen(struct engine *engine, struct client *client, const struct f
         struct topic_said said = receipt_said(&row.receipt, view.item.tlp);
         err = topic_say(engine, batch, &said);
         if (err == OK) err = topic_keep(engine, batch, &topic_alerts, at, engine->agency_id, &row);
-        err = topic_done(engine, client, batch, err, "the author was not told");
+        err = topic_done(engine, client, batch, err, "the author was not notified");
         if (err != OK) return err;
     }
     return reply(client, frame, KEY("alert", id), KEY("author", AGENCY(engine, row.receipt.author)),

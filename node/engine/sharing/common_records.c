@@ -279,7 +279,7 @@ static void news_tell(struct engine *engine, bool alone) {
     struct telling telling = {.unheard = records->begun};
     if (telling_begin(&telling, engine)) records_each(engine, true, record_put, &telling);
     if (records->begun && !alone && telling.page_count > 0 && pages_say(engine, NULL, &telling) != OK)
-        engine_notice(engine, "other nodes of this agency cannot be told of a change: the queue is full");
+        engine_notice(engine, "other nodes of this agency cannot be notified of a change: the queue is full");
     if (telling.hash_count > 1) qsort(telling.hashes, telling.hash_count, sizeof *telling.hashes, compare);
     free(records->known);
     records->known = telling.hashes;

@@ -85,8 +85,8 @@ enum err exchange_object(struct engine *engine, struct client *client, struct by
     if (err == ERR_NOT_FOUND)
         return server_refuse(client, err,
                              stixid_type(id).size > 0
-                                 ? "no object '%.*s' is held here"
-                                 : "%.*s is no object's id; `comity search VALUE` shows the ids of objects with a value",
+                                 ? "no object '%.*s' is stored here"
+                                 : "%.*s is not an object id; `comity search VALUE` shows the ids of objects with a value",
                              (int)id.size, (const char *)id.data);
     return err == OK ? OK : server_refuse(client, err, "the object cannot be read: %s", err_text(err));
 }

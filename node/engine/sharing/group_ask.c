@@ -165,7 +165,7 @@ enum err group_ask_create(struct engine *engine, struct client *client, const st
         return group_commit(engine, client, frame, batch, known, group_tell(engine, batch, known, NULL, bytes_of(NULL, 0)));
     }
     store_batch_free(batch);
-    return server_refuse(client, err, "the group cannot be made: %s",
+    return server_refuse(client, err, "the group cannot be created: %s",
                          err == ERR_RANGE
                              ? "a name has letters, digits, '.', '_' and '-'; --ends is after --starts; the threshold is at "
                                "most the number of admins"
@@ -225,7 +225,7 @@ static enum err change_ask(struct engine *engine, struct client *client, const s
         return server_refuse(client, ERR_DENIED, "only an admin of %s may change it; `comity group show %s` names them", name,
                              name);
     if (group_phase(known, engine_wall_ms(engine)) == ROSTER_OVER)
-        return server_refuse(client, ERR_DENIED, "group %s is over: nothing about it changes any more", name);
+        return server_refuse(client, ERR_DENIED, "group %s has ended and cannot be changed", name);
     if (group_place(known->group, engine->agency_id) == ROSTER_REMOVED)
         return server_refuse(client, ERR_DENIED, "another admin has removed this agency from %s: only an admin may add it again",
                              name);

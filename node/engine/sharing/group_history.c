@@ -144,7 +144,7 @@ static bool serve(struct engine *engine, struct group_known *known) {
         if (err == OK || err == ERR_BUSY) return false;
         known->history_over = true;
         if (err != ERR_NOT_FOUND)
-            engine_notice(engine, "group %s: newcomers get a part of its history only: %s", group_name(known), err_text(err));
+            engine_notice(engine, "group %s: new members get only part of its history: %s", group_name(known), err_text(err));
     }
     if (publisher_flush(engine, &group_errands_of(engine)->history) != OK) return false;
     return group_errands_of(engine)->history.last_seq <= publisher_of(engine)->durable && walk_next(engine, known);

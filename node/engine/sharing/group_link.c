@@ -55,7 +55,7 @@ enum err group_ask_link(struct engine *engine, struct client *client, const stru
         return server_refuse(client, ERR_FORMAT, "a case has at most %d bytes", MARKS_NAME_BYTES_MAX);
     if (!group_led(engine, known))
         return server_refuse(client, ERR_DENIED, "only an admin of %s may link it; `comity group show %s` names them", name, name);
-    if (group_phase(known, link.at_ms) == ROSTER_OVER) return server_refuse(client, ERR_DENIED, "group %s is over", name);
+    if (group_phase(known, link.at_ms) == ROSTER_OVER) return server_refuse(client, ERR_DENIED, "group %s has ended", name);
     if (digits.size > 0 && agreements_named(engine, digits, &agreement) != OK)
         return server_refuse(client, ERR_NOT_FOUND, "no single agreement begins with '%.*s': `comity agreement list` shows them",
                              (int)(digits.size < 64 ? digits.size : 64), (const char *)digits.data);
@@ -89,9 +89,10 @@ void group_link_matter(const struct engine *engine, const struct matter_visitor 
     secrecy_join(&matter.source, secrecy_of_group(known->id));
     hex_encode(hash, bytes_of(known->id, 4));
     matter_id(&matter, MATTER_AGREEMENT, "group-%s", hash);
-    matter_cause(&matter,
-                 "the agreement \"%.*s\" is over, and the group %s that belongs to it goes on: close it, or link it to another",
-                 (int)agreement->agreement.title.size, (const char *)agreement->agreement.title.data, group_name(known));
+    matter_cause(
+        &matter,
+        "the agreement \"%.*s\" has ended, and the group %s that belongs to it is still active: close it, or link it to another",
+        (int)agreement->agreement.title.size, (const char *)agreement->agreement.title.data, group_name(known));
     matter_command(&matter, "comity group close %s", group_name(known));
     visitor->visit(visitor->context, &matter);
 }

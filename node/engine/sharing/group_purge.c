@@ -79,7 +79,7 @@ static void page_purge(struct engine *engine, struct store_batch *batch, struct 
     uint32_t index = page->head.item_first, count = page->head.item_count;
     for (uint32_t i = 0; i < count; i++)
         if (recall_marked(marked, index + i) && recall_task_add(engine, &group_errands_of(engine)->purge, first + i) == ERR_MEMORY)
-            engine_fail(engine, "out of memory while a group is taken back");
+            engine_fail(engine, "out of memory while a group's objects are recalled");
 }
 
 /* True when all pages have been visited. */
@@ -129,7 +129,7 @@ static void purge(struct engine *engine, struct group_known *known) {
     recall_task_go_on(engine, &group_errands_of(engine)->purge);
     if (!recall_task_done(engine, &group_errands_of(engine)->purge)) return;
     if (group_errands_of(engine)->purge.item_count > 0 || !known->purged)
-        engine_notice(engine, "group %s is over: %zu own object%s taken back", group_name(known),
+        engine_notice(engine, "group %s has ended: %zu own object%s recalled", group_name(known),
                       group_errands_of(engine)->purge.item_count,
                       group_errands_of(engine)->purge.item_count == 1 ? " was" : "s were");
     recall_task_free(&group_errands_of(engine)->purge);

@@ -72,7 +72,7 @@ enum err group_ask_reply(struct engine *engine, struct client *client, const str
     if (err != OK) return err;
     const char *name = group_name(known);
     memcpy(reply.group_id, known->id, HASH_BYTES);
-    if (group_phase(known, reply.at_ms) == ROSTER_OVER) return server_refuse(client, ERR_DENIED, "group %s is over", name);
+    if (group_phase(known, reply.at_ms) == ROSTER_OVER) return server_refuse(client, ERR_DENIED, "group %s has ended", name);
     if (group_standing(engine, known, engine->agency_id) != ROSTER_MEMBER)
         return server_refuse(client, ERR_DENIED,
                              "this agency is not a member of %s: only an admin may add it, by `comity group add`", name);

@@ -174,11 +174,10 @@ static void notice_changes(struct engine *engine, const struct group_known *know
                       is == ROSTER_MEMBER ? "is a member now" : "was removed");
     }
     if (known->group->contradicted == roster->version)
-        engine_notice(
-            engine,
-            "group %s: two of its admins contradict each other in version %llu; the one listed first is followed, and removals "
-            "of both hold",
-            roster->name, (unsigned long long)roster->version);
+        engine_notice(engine,
+                      "group %s: two of its admins contradict each other in version %llu; the one listed first is followed, and "
+                      "the removals of both apply",
+                      roster->name, (unsigned long long)roster->version);
     if (roster->closed && !before->closed) engine_notice(engine, "group %s was closed", roster->name);
 }
 
@@ -209,7 +208,7 @@ void group_changed(struct engine *engine, struct store_batch *batch, struct grou
     history_owe(engine, known, before);
     group_again(engine, known);
     if (group_tell(engine, batch, known, before, bytes_of(NULL, 0)) != OK || past_tell(engine, batch, known, before) != OK)
-        engine_notice(engine, "group %s: its members cannot be told of a change: the queue is full", group_name(known));
+        engine_notice(engine, "group %s: its members cannot be notified of a change: the queue is full", group_name(known));
 }
 
 /* --- receiving --- */
@@ -231,7 +230,7 @@ static enum err keep_new(struct engine *engine, struct store_batch *batch, struc
     if (err == OK) err = groups_add(engine, known);
     bool own = memcmp(known->introducer, engine->agency_id, AGENCY_ID_BYTES) == 0;
     if (err == OK && !own && group_belongs(engine, known))
-        engine_notice(engine, "group %s was made known by %s", group_name(known), engine_agency_name(engine, known->introducer));
+        engine_notice(engine, "group %s was announced by %s", group_name(known), engine_agency_name(engine, known->introducer));
     return err;
 }
 

@@ -68,14 +68,14 @@ static void kept(struct engine *engine, struct store_batch *batch, size_t index,
     if (!topic_at(engine, &topic_inquiries, index, &row)) return;
     const char *other = engine_agency_name(engine, row.head.other);
     if (heard->kind->take == term_take && !row.head.of_us && ((const struct inquiry_news *)heard->message)->until_ms)
-        engine_notice(engine, "%s needs longer for a request; see `comity request list`", other);
+        engine_notice(engine, "%s needs more time for a request; see `comity request list`", other);
     bool cancelled = row.head.state == INQUIRY_CANCEL_SENT;
     if (!row.head.of_us || (!heard->first && !cancelled)) return;
     struct inquiry_news news = {.state = cancelled ? INQUIRY_CANCELLED : INQUIRY_ACKNOWLEDGED};
     enum err err = inquiry_say(engine, batch, index, cancelled ? INQUIRY_CANCEL_TYPE : INQUIRY_STATE_TYPE, &news);
     if (err != OK) engine_notice(engine, "a request of %s cannot be acknowledged: %s", other, err_text(err));
     engine_notice(engine, "%s %s; see `comity request list`", other,
-                  cancelled ? "wants no answer to a request any more" : "asks for information");
+                  cancelled ? "has cancelled a request" : "asks for information");
 }
 
 /* The request reached the other side after its cancellation, which therefore had no effect: sends the cancellation again. */

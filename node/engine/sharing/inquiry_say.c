@@ -179,7 +179,7 @@ enum err inquiry_show(struct engine *engine, struct client *client, const struct
         struct store_batch *batch = store_batch_new(engine->store);
         err = inquiry_say(engine, batch, at, INQUIRY_TERM_TYPE, &term);
         if (topic_commit(engine, batch, err) != OK)
-            engine_notice(engine, "the asker cannot be told that its request was seen: %s", err_text(err));
+            engine_notice(engine, "the requester cannot be notified that its request was seen: %s", err_text(err));
     }
     if (topic_at(engine, &topic_inquiries, at, &row)) topic_inquiries.put(engine, &document, &row);
     return server_document(client, frame->tag, &document);
@@ -194,9 +194,9 @@ enum err inquiry_extend(struct engine *engine, struct client *client, const stru
     if (err != OK) return err;
     struct inquiry_news term = {.seen_ms = now_ms, .until_ms = inquiry_row_due_ms(&row) + ask->by_ms, .reason = ask->reason};
     const char *why = !row.head.of_us ? "that request is this agency's own: only the other agency can extend it"
-                      : !topic_open(&topic_inquiries, &row, now_ms) ? "that request is over"
-                      : term.reason.size == 0                       ? "a longer time needs a reason"
-                      : ask->by_ms == 0 || term.until_ms <= now_ms  ? "the request would be late even so: give more time"
+                      : !topic_open(&topic_inquiries, &row, now_ms) ? "that request is closed"
+                      : term.reason.size == 0                       ? "an extension needs a reason"
+                      : ask->by_ms == 0 || term.until_ms <= now_ms  ? "the request would still be overdue: give more time"
                                                                     : NULL;
     if (why) return server_refuse(client, ERR_DENIED, "%s", why);
     return inquiry_say_for(engine, client, frame, at, INQUIRY_TERM_TYPE, &term);

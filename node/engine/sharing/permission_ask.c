@@ -65,8 +65,7 @@ enum err permission_ask(struct engine *engine, struct client *client, const stru
     if (err == OK) err = exchange_object(engine, client, ask->object, ask->other, &view);
     if (err != OK) return err;
     if (memcmp(view.author, engine->agency_id, AGENCY_ID_BYTES) == 0)
-        return server_refuse(client, ERR_DENIED,
-                             "the object is this agency's own: publish it to whom you like, there is nobody to ask");
+        return server_refuse(client, ERR_DENIED, "the object is this agency's own: publish it; no permission is needed");
     err = reshare_object_proof(engine, &view, &proof, &facts, &permit.index);
     buf_free(&proof);
     if (err != OK) return server_refuse(client, err, "the object cannot be proved to be its author's: %s", err_text(err));

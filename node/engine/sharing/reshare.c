@@ -174,7 +174,7 @@ static bool tombstone_begin(struct engine *engine) {
     }
     if (exchanges->withdrawn_rows.size == 0) return false;
     exchanges->withdrawn.cause = RECALL_BY_AUTHOR;
-    buf_put_text(&exchanges->withdrawn.reason, "its author took it back");
+    buf_put_text(&exchanges->withdrawn.reason, "its author recalled it");
     exchanges->withdrawn.active = true;
     return true;
 }
@@ -339,7 +339,7 @@ enum err reshare_ask(struct engine *engine, struct client *client, const struct 
     enum err err = exchange_object(engine, client, ask->object, ask->author, &view);
     if (err != OK) return err;
     if (memcmp(view.author, engine->agency_id, AGENCY_ID_BYTES) == 0)
-        return server_refuse(client, ERR_DENIED, "the object is this agency's own: publish it to whom you like");
+        return server_refuse(client, ERR_DENIED, "the object is this agency's own: publish it instead");
     if (lifetime_over_here(engine, &view.head, &view.item, engine_wall_ms(engine)))
         return server_refuse(client, ERR_NOT_FOUND, "the object's retention time here has passed: nobody may have it any more");
     sharing = (struct sharing){0};

@@ -119,7 +119,7 @@ void lapsed_matters(struct engine *engine, const struct matter_visitor *visitor)
         if (!lapsed_is(engine, known, visitor->now_ms) || followed(engine, agreement, visitor->now_ms)) continue;
         hex_encode(id, bytes_of(known->id, 4));
         matter_id(&matter, MATTER_AGREEMENT, "%s", id);
-        matter_cause(&matter, "the agreement \"%.*s\" is over, and what it covered is closed until a new one is signed",
+        matter_cause(&matter, "the agreement \"%.*s\" has ended, and sharing under it is refused until a new one is signed",
                      (int)agreement->title.size, (const char *)agreement->title.data);
         matter_command(&matter, "comity agreement show %s", id);
         visitor->visit(visitor->context, &matter);

@@ -236,7 +236,7 @@ static void deaf_tell(struct engine *engine, const char *name, const uint8_t *to
         const uint8_t *id = to + i * AGENCY_ID_BYTES;
         const struct agency *agency = engine_agency(engine, id);
         if (agency && !announced_agency(engine, agency, FEATURE_SKIPS_UNKNOWN))
-            engine_notice(engine, "%s has not said that it knows introductions: send it the card of %s (`comity trust card`)",
+            engine_notice(engine, "%s has not announced support for introductions: send it the card of %s (`comity trust card`)",
                           engine_agency_name(engine, id), name);
     }
 }
@@ -281,7 +281,7 @@ enum err introduction_ask_send(struct engine *engine, struct client *client, con
     if (err == OK) return server_counts(client, frame->tag, &told, 1);
     if (err == ERR_TOO_BIG)
         return server_refuse(client, err,
-                             "a card of more than %d KiB is not handed on by itself: send it as a file (`comity trust card`)",
+                             "a card of more than %d KiB is not forwarded automatically: send it as a file (`comity trust card`)",
                              INTRODUCTION_CARD_MAX / 1024);
     if (count == 0) return server_refuse(client, err, "no recipient: name partners other than %s", name);
     return server_refuse(client, err, "%s was not introduced: %s", name, err_text(err));

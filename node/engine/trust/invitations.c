@@ -122,12 +122,12 @@ static void go_on(struct engine *engine) {
     if (!invitation->pinned) {
         enum err err = pin_card(engine, NULL, invitation->name, &invitation->guest, &(struct trust_origin){0}, problem);
         if (err != OK) {
-            engine_notice(engine, "%s came by an invitation and cannot be pinned: %s", invitation->name, problem);
+            engine_notice(engine, "%s used an invitation and cannot be pinned: %s", invitation->name, problem);
             end(engine, "the node that invited you cannot pin your card");
             return;
         }
         invitation->pinned = true;
-        engine_notice(engine, "%s came by an invitation and is pinned", invitation->name);
+        engine_notice(engine, "%s used an invitation and is pinned", invitation->name);
         guest_introduce(engine);
     }
     say_kind(engine, INVITATION_AGREED, "");
@@ -155,7 +155,7 @@ static void card_hear(struct engine *engine, struct bytes binary) {
     if (err == OK) err = card_read(&file.card, bytes_of_buf(&file.binary));
     const char *why = err != OK ? err_text(err) : card_judge(engine, &file.card, problem);
     if (why) {
-        engine_notice(engine, "a card that came by an invitation is refused: %s", why);
+        engine_notice(engine, "a card received with an invitation is refused: %s", why);
         say_kind(engine, INVITATION_REFUSED, why);
         card_file_free(&file);
         return;
@@ -178,7 +178,7 @@ static void guest_hear(struct engine *engine, struct bytes body) {
     if ((err != OK || message.kind == INVITATION_CARD) && ++invitation->tries > INVITATION_TRIES_MAX) {
         end(engine, "the code was tried too often");
     } else if (err != OK) {
-        say_kind(engine, INVITATION_REFUSED, err == ERR_HASH ? "the card was changed on its way" : "the message is not understood");
+        say_kind(engine, INVITATION_REFUSED, err == ERR_HASH ? "the card was changed in transit" : "the message is not understood");
     } else if (message.kind == INVITATION_CARD) {
         card_hear(engine, message.card);
     } else if (message.kind == INVITATION_INTRODUCED && invitation->guest.card.chain.size > 0) {
@@ -286,7 +286,7 @@ enum err invitation_ask_make(struct engine *engine, struct client *client, const
 /* Checks that an invitation is open, so that it can be accepted or ended. */
 static enum err open_here(const struct engine *engine, struct client *client) {
     if (invitation_of(engine) && invitation_of(engine)->open) return OK;
-    return server_refuse(client, ERR_NOT_FOUND, "no invitation is open: `comity invite` makes one");
+    return server_refuse(client, ERR_NOT_FOUND, "no invitation is open: `comity invite` creates one");
 }
 
 enum err invitation_ask_show(struct engine *engine, struct client *client, const struct frame *frame) {
@@ -306,7 +306,7 @@ enum err invitation_ask_accept(struct engine *engine, struct client *client, con
 enum err invitation_ask_end(struct engine *engine, struct client *client, const struct frame *frame) {
     enum err err = open_here(engine, client);
     if (err != OK) return err;
-    end(engine, "the invitation was taken back");
+    end(engine, "the invitation was cancelled");
     return show(engine, client, frame);
 }
 

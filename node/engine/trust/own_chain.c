@@ -83,7 +83,7 @@ void own_chain_look(struct engine *engine) {
     if (own_agency(engine)->record_count <= engine->own_records) return;
     foreign_records_grown(engine, false); /* before the card marks the records as known */
     own_card_write(engine, bytes_of(NULL, 0));
-    log_info("the own agency's chain has %u records now; the card was rewritten", (unsigned)engine->own_records);
+    log_info("this agency's chain has %u records now; the card was rewritten", (unsigned)engine->own_records);
     const struct agency_node *self = agency_node_find(own_agency(engine), engine->node_id);
     if (!self || self->revoked)
         engine_event(engine, LOG_NODE_REVOKED, NULL,
@@ -117,7 +117,7 @@ enum err own_chain_take(struct engine *engine, struct bytes chain, struct bytes 
     logs_load_known(engine, engine->agency_id);
     foreign_records_grown(engine, true);
     own_card_write(engine, prekeys);
-    log_info("the own agency's chain has %u records now, by command", (unsigned)engine->own_records);
+    log_info("this agency's chain has %u records now, after an operator's command", (unsigned)engine->own_records);
     return OK;
 }
 
@@ -125,10 +125,9 @@ enum err own_chain_ask(struct engine *engine, struct client *client, const struc
     const struct ask_chain *ask = frame->record;
     enum err err = own_chain_take(engine, ask->chain, ask->prekeys);
     if (err == ERR_CHAIN)
-        return server_refuse(
-            client, ERR_DENIED,
-            "the running node knows another continuation of the agency's chain, or a longer one: make the record again");
-    if (err != OK) return server_refuse(client, ERR_DENIED, "the running node does not take this chain: %s", err_text(err));
+        return server_refuse(client, ERR_DENIED,
+                             "the running node has a different or longer version of the agency's chain: create the record again");
+    if (err != OK) return server_refuse(client, ERR_DENIED, "the running node rejects this chain: %s", err_text(err));
     outbox_again(engine);
     ledger_act(engine, NULL, client, "chain", "");
     statement_again(engine);
@@ -156,7 +155,7 @@ enum err own_entry_ask(struct engine *engine, struct client *client, const struc
     if (seq > 0 && (store_entry(engine->store, told.node_id, seq, &engine->scratch_entry, &verified) != OK ||
                     entry_parse(&entry, bytes_of_buf(&engine->scratch_entry)) != OK))
         return server_refuse(client, ERR_NOT_FOUND,
-                             "entry %llu of that node's log is not held here; this node has entries 1 to %llu",
+                             "entry %llu of that node's log is not stored here; this node has entries 1 to %llu",
                              (unsigned long long)seq, (unsigned long long)log.head_durable);
     if (seq > 0) memcpy(told.id, entry.id, HASH_BYTES);
     server_record(client, FRAME_ANSWER_DONE, frame->tag, told_entry_schema(), &told);
@@ -229,12 +228,12 @@ static void renewal_refused(struct engine *engine) {
     uint64_t days = ends_ms > now_ms ? (ends_ms - now_ms) / NEWNODE_DAY_MS : 0;
     if (own_address_moved(engine, self))
         engine_notice(engine,
-                      "partners are told another address (%s) than comity.yaml says (%s), and no ops key is here to change that: "
-                      "`comity node renew`",
+                      "partners know a different address (%s) than comity.yaml has (%s), and there is no ops key here to update "
+                      "it: `comity node renew`",
                       self->endpoint_count ? self->endpoints[0].text : "none", engine->settings.advertise);
     if (ends_ms > now_ms + NEWNODE_RENEW_MS) return;
     engine_event(engine, LOG_CERTIFICATE_ENDING, LOG_FIELDS(LOG_NUMBER("days", days)),
-                 "the certificate of this node ends in %llu days, and no ops key is here to renew it: `comity node renew`",
+                 "the certificate of this node expires in %llu days, and no ops key is here to renew it: `comity node renew`",
                  (unsigned long long)days);
 }
 

@@ -19,7 +19,7 @@ enum err pin_card(struct engine *engine, const struct client *client, const char
     if (err == OK) err = trust_load_one(engine, name);
     if (err != OK) {
         snprintf(problem, TRUST_PROBLEM_MAX, "pinning it as %s: %s", name,
-                 err == ERR_CHAIN ? "this node knows another continuation of that agency's chain" : err_text(err));
+                 err == ERR_CHAIN ? "this node has a conflicting version of that agency's chain" : err_text(err));
         return err;
     }
     trust_changed(engine, name);

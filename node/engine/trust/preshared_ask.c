@@ -33,7 +33,7 @@ void preshared_matters(struct engine *engine, const struct matter_visitor *visit
         memcpy(matter.agency_id, told->agency_id, AGENCY_ID_BYTES);
         matter_id(&matter, MATTER_TRUST, "preshared-%.9s", fingerprint);
         if (preshared_with(engine, told->agency_id))
-            matter_cause(&matter, "the pre-shared key with %s is another one there: it is not used", name);
+            matter_cause(&matter, "the pre-shared key with %s differs from theirs: it is not used", name);
         else
             matter_cause(&matter, "%s has a pre-shared key for this agency, and this node does not: it is not used", name);
         matter_command(&matter, "comity trust psk %s --file FILE", name);
@@ -74,5 +74,5 @@ enum err preshared_ask_set(struct engine *engine, struct client *client, const s
     if (err == ERR_NOT_FOUND) return server_refuse(client, err, "there is no pre-shared key with this partner");
     if (err == ERR_DENIED && ask->key.size == 0)
         return server_refuse(client, err, "this agency's own secret cannot be removed; --create replaces it");
-    return server_refuse(client, err, "the key was not taken: %s", err_text(err));
+    return server_refuse(client, err, "the key was rejected: %s", err_text(err));
 }

@@ -101,7 +101,7 @@ static bool trust_visit_card(void *context, const char *name, enum err error, co
     }
     enum err err = card_take(engine, name, file);
     /* A card may be shorter than the chain received from the mesh meanwhile, but must not contradict that chain. */
-    if (err != OK) engine_notice(engine, "the pinned card of '%s' was not taken: %s", name, err_text(err));
+    if (err != OK) engine_notice(engine, "the pinned card of '%s' was rejected: %s", name, err_text(err));
     return err != ERR_LIMIT;
 }
 

@@ -196,8 +196,8 @@ bool explain_record(struct explain *explain, const char *name, const struct sche
     size_t count = layout ? schema->count : pack_read_array(&reader);
     bool good = !pack_failed(&reader) && count >= least && count <= schema->count;
     if (!good)
-        explain_wrong(explain, text->data, "fields", "%zu stand here, and %zu are expected",
-                      pack_failed(&reader) ? (size_t)0 : count, schema->count);
+        explain_wrong(explain, text->data, "fields", "found %zu, but %zu are expected", pack_failed(&reader) ? (size_t)0 : count,
+                      schema->count);
     for (size_t i = 0; good && i < count && !(layout && i >= least && reader.cursor.left == 0); i++) {
         const struct schema_field *field = &schema->fields[i];
         const struct pack_reader before = reader;
@@ -206,8 +206,9 @@ bool explain_record(struct explain *explain, const char *name, const struct sche
         if (layout && whole) cursor_take(&reader.cursor, size);
         struct bytes value = bytes_of(before.cursor.at, whole ? (size_t)(reader.cursor.at - before.cursor.at) : before.cursor.left);
         if (!whole)
-            good = explain_wrong(explain, value.data, field->name ? field->name : "version", "%s",
-                                 layout ? "the file ends inside it" : "this is no whole MessagePack value in its shortest form");
+            good =
+                explain_wrong(explain, value.data, field->name ? field->name : "version", "%s",
+                              layout ? "the file ends inside it" : "this is not a complete MessagePack value in its shortest form");
         else
             good = !field->of    ? field_explain(explain, schema, field, value)
                    : field->many ? list_explain(explain, field, value)

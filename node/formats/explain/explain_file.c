@@ -19,7 +19,7 @@
 #define PAYLOAD_TAG   16
 
 static bool ends(struct explain *explain, struct bytes rest) {
-    return rest.size == 0 || explain_wrong(explain, rest.data, "end", "%zu bytes stand behind the last field", rest.size);
+    return rest.size == 0 || explain_wrong(explain, rest.data, "end", "%zu bytes follow the last field", rest.size);
 }
 
 /* --- agencies --- */
@@ -163,9 +163,10 @@ static bool message(struct explain *explain, struct bytes file) {
     const struct schema *schema = wire_schema(number);
     if (pack_failed(&reader))
         return explain_wrong(explain, file.data, "message",
-                             "it is no MessagePack array that begins with a number in its shortest form");
+                             "it is not a MessagePack array that begins with a number in its shortest form");
     if (!schema)
-        return explain_wrong(explain, file.data, "message", "%llu is no message of this version", (unsigned long long)number);
+        return explain_wrong(explain, file.data, "message", "%llu is not a message type of this version",
+                             (unsigned long long)number);
     if (!one(explain, schema, file)) return false;
     enum err err = wire_decode(&whole, file);
     return err == OK ||
@@ -175,7 +176,8 @@ static bool message(struct explain *explain, struct bytes file) {
 static bool payload(struct explain *explain, struct bytes file) {
     struct buf value = {0};
     if (file.size <= PAYLOAD_NONCE + PAYLOAD_TAG || block_size_class(file.size) != file.size)
-        return explain_wrong(explain, file.data, "payload", "no payload has %zu bytes: they have certain sizes only", file.size);
+        return explain_wrong(explain, file.data, "payload", "no payload has %zu bytes: payloads have fixed size classes",
+                             file.size);
     explain_bytes(&value, bytes_of(file.data, PAYLOAD_NONCE));
     explain_line(explain, file.data, "nonce", "%.*s", (int)value.size, (const char *)value.data);
     buf_free(&value);
@@ -243,5 +245,5 @@ bool explain_file(struct explain *explain, const char *kind, struct bytes file) 
     for (size_t i = 0; kind && i < sizeof statements / sizeof *statements; i++)
         if (strcmp(statements[i].type, kind) == 0) return one(explain, statements[i].schema(), file);
     return explain_wrong(explain, file.data, "file", "%s; --as says what it is: " EXPLAIN_KINDS,
-                         kind ? "there is no such kind" : "it begins as none of Comity's files does");
+                         kind ? "there is no such kind" : "it does not begin like any Comity file");
 }

@@ -51,7 +51,7 @@ static const char *found(const struct parser *parser, char out[static SHOWN_MAX 
 static void unexpected(struct parser *parser, const char *possible) {
     char shown[SHOWN_MAX + 8];
     if (parser->lex.unclosed)
-        wrong(parser, parser->lex.at, ERR_SYNTAX, "the quote that begins here has no end");
+        wrong(parser, parser->lex.at, ERR_SYNTAX, "the quote that begins here is not closed");
     else
         wrong(parser, parser->lex.at, ERR_SYNTAX, "found %s; possible here: %s", found(parser, shown), possible);
 }
@@ -61,7 +61,7 @@ static void unexpected(struct parser *parser, const char *possible) {
 static uint16_t node_new(struct parser *parser, enum filter_node_kind kind, size_t at) {
     struct filter *filter = parser->filter;
     if (filter->node_count == FILTER_NODES_MAX) {
-        wrong(parser, at, ERR_LIMIT, "the filter is too large: %d tests and joints are possible", FILTER_NODES_MAX);
+        wrong(parser, at, ERR_LIMIT, "the filter is too large: the limit is %d tests and operators", FILTER_NODES_MAX);
         return 0;
     }
     filter->nodes[++filter->node_count] = (struct filter_node){.kind = kind};
@@ -71,7 +71,7 @@ static uint16_t node_new(struct parser *parser, enum filter_node_kind kind, size
 static struct filter_value *value_new(struct parser *parser, size_t at) {
     struct filter *filter = parser->filter;
     if (filter->value_count == FILTER_VALUES_MAX) {
-        wrong(parser, at, ERR_LIMIT, "the filter is too large: %d values are possible", FILTER_VALUES_MAX);
+        wrong(parser, at, ERR_LIMIT, "the filter is too large: the limit is %d values", FILTER_VALUES_MAX);
         return NULL;
     }
     struct filter_value *grown = array_room(filter->values, filter->value_count, &filter->value_capacity, sizeof *grown);
@@ -123,7 +123,7 @@ static void value_read(struct parser *parser, struct filter_node *node) {
     struct filter_value *value = parser->err == OK ? value_new(parser, lex->at) : NULL;
     if (!value) return;
     if (!filter_value_read(value, node->field, node->sign, text, quoted, &parser->filter->arena, &possible))
-        wrong(parser, lex->at, ERR_SYNTAX, "%s is no value of %s; possible: %s", found(parser, shown),
+        wrong(parser, lex->at, ERR_SYNTAX, "%s is not a value of %s; possible: %s", found(parser, shown),
               filter_field_name(node->field), possible);
     node->value_count++;
 }
@@ -141,7 +141,7 @@ static void values_read(struct parser *parser, struct filter_node *node) {
     filter_lex_next(lex);
     while (parser->err == OK && lex->token == FILTER_TOKEN_COMMA) {
         if (node->sign & (SIGN_LT | SIGN_LE | SIGN_GT | SIGN_GE)) {
-            wrong(parser, lex->at, ERR_SYNTAX, "a list is possible behind =, !=, ~ and !~, not behind %s",
+            wrong(parser, lex->at, ERR_SYNTAX, "a list is allowed after =, !=, ~ and !~, not after %s",
                   filter_sign_text(node->sign));
             return;
         }
@@ -184,7 +184,7 @@ static void field_unknown(struct parser *parser, bool word) {
     struct buf possible = {0};
     if (word) buf_put_text(&possible, "the fields ");
     filter_field_list(&possible);
-    if (!word) buf_put_text(&possible, ", each with a sign and a value; not; (");
+    if (!word) buf_put_text(&possible, ", each with an operator and a value; not; (");
     buf_put_u8(&possible, 0);
     unexpected(parser, possible.failed ? "a field" : (const char *)possible.data);
     buf_free(&possible);
@@ -241,7 +241,7 @@ static uint16_t one_read(struct parser *parser) {
     bool not = word_is(parser, "not");
     if (!not &&lex->token != FILTER_TOKEN_OPEN) return test_read(parser);
     if (++parser->depth > FILTER_DEPTH_MAX) {
-        wrong(parser, at, ERR_LIMIT, "too deep: %d parentheses and nots, one inside the other, are possible", FILTER_DEPTH_MAX);
+        wrong(parser, at, ERR_LIMIT, "nested too deeply: the limit is %d levels of parentheses and not", FILTER_DEPTH_MAX);
         return 0;
     }
     uint16_t node = 0;
@@ -300,9 +300,9 @@ enum err filter_parse(struct filter **out, struct bytes text, struct filter_prob
     *problem = (struct filter_problem){.line = 1, .column = 1};
     filter_lex_init(&parser.lex, text);
     if (text.size > FILTER_BYTES_MAX)
-        wrong(&parser, FILTER_BYTES_MAX, ERR_LIMIT, "the filter is too long: %d bytes are possible", FILTER_BYTES_MAX);
+        wrong(&parser, FILTER_BYTES_MAX, ERR_LIMIT, "the filter is too long: the limit is %d bytes", FILTER_BYTES_MAX);
     else if (!pack_utf8_valid(text) || (text.size > 0 && memchr(text.data, 0, text.size)))
-        wrong(&parser, 0, ERR_UTF8, "the filter is no text in UTF-8");
+        wrong(&parser, 0, ERR_UTF8, "the filter is not valid UTF-8");
     else if (!(parser.filter = calloc(1, sizeof *parser.filter)))
         parser.err = ERR_MEMORY;
     if (parser.err != OK) return parser.err;

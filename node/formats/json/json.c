@@ -325,7 +325,7 @@ static const uint8_t *blanks_drop(struct json *json, struct collector *open, con
 static enum err fail_at(struct json *json, const uint8_t *at, const char *expected) {
     char reason[REASON_BYTES], seen[8];
     snprintf(seen, sizeof seen, *at > ' ' && *at < 0x7f ? "'%c'" : "0x%02x", *at);
-    snprintf(reason, sizeof reason, "malformed JSON: %s stands where %s is expected; correct it and publish the rest again", seen,
+    snprintf(reason, sizeof reason, "malformed JSON: found %s where %s is expected; correct it and publish the rest again", seen,
              expected);
     struct intake_place place = place_of(json, at);
     return fail(json, ERR_SYNTAX, &place, reason);
@@ -448,9 +448,9 @@ enum err json_finish(struct json *json) {
     struct intake_place place = place_of(json, nothing);
     if (json->open != NULL)
         snprintf(reason, sizeof reason,
-                 "the input ends inside the object that begins at byte %llu, line %llu; get it whole and publish it again",
+                 "the input ends inside the object that begins at byte %llu, line %llu; get the complete file and publish it again",
                  (unsigned long long)json->open->place.byte_offset, (unsigned long long)json->open->place.line);
     else
-        snprintf(reason, sizeof reason, "the input ends inside an array of objects; get it whole and publish it again");
+        snprintf(reason, sizeof reason, "the input ends inside an array of objects; get the complete file and publish it again");
     return fail(json, ERR_TRUNCATED, &place, reason);
 }

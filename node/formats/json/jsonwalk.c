@@ -122,7 +122,7 @@ static int on_key(void *context, const unsigned char *key, size_t size) {
         for (size_t i = base; i < walk->hash_count; i++)
             if (walk->hashes[i] == hash) {
                 snprintf(walk->fault->reason, sizeof walk->fault->reason,
-                         "the property \"%.*s\" stands twice in one object; keep one", (int)(size < 60 ? size : 60),
+                         "the property \"%.*s\" appears twice in one object; keep one", (int)(size < 60 ? size : 60),
                          (const char *)key);
                 return stop(walk, ERR_SYNTAX, NULL);
             }

@@ -26,8 +26,8 @@ static bool answer_read(struct yaml_tree *tree, const struct yaml_node *node, st
         answers_add(out, bytes_of_text(source ? source->text : ""), bytes_of_text(name->text), bytes_of_text(means->text), false);
     if (*err != ERR_RANGE) return *err == OK;
     return yaml_tree_refuse(tree, means,
-                            "\"%s\" is no meaning (or the marking has no name); write a label such as TLP:AMBER or PAP:RED, "
-                            "AUTHORITY:LEVEL, or none",
+                            "\"%s\" is not a valid meaning (or the marking has no name); write a label such as TLP:AMBER or "
+                            "PAP:RED, AUTHORITY:LEVEL, or none",
                             means->text);
 }
 

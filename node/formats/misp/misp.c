@@ -145,13 +145,14 @@ static void private_tags(struct misp *misp, struct misp_put *put) {
 static const char *distribution_bar(struct bytes value, enum tlp *least) {
     if (value.size == 0 || bytes_equal_text(value, "5") || bytes_equal_text(value, "3")) return NULL;
     if (bytes_equal_text(value, "0"))
-        return "distribution 0 (your organisation only): it is for nobody else; give it another one in MISP if it may be shared";
+        return "distribution 0 (your organisation only): it must not be shared; change the distribution in MISP if it may be "
+               "shared";
     if (bytes_equal_text(value, "4"))
         return "distribution 4 (a sharing group): its members are not known here; give it distribution 1, 2 or 3 in MISP if the "
                "audience named here may read it";
     if (bytes_equal_text(value, "1")) *least = tlp_stricter(*least, TLP_AMBER);
     if (bytes_equal_text(value, "2")) *least = tlp_stricter(*least, TLP_GREEN);
-    return *least == TLP_NONE ? "distribution: this number is not known (0 to 5 are); nobody can say who may read it" : NULL;
+    return *least == TLP_NONE ? "distribution: this number is not known (0 to 5 are); its audience is unknown" : NULL;
 }
 
 /* The label comes from the tags. If there is a label at all, it is at least as strict as the distribution. */
@@ -181,7 +182,7 @@ static bool repeated(struct misp *misp) {
 
 static enum err deliver(struct misp *misp) {
     if (buf_result(&misp->text) == ERR_TOO_BIG) {
-        refuse(misp, bytes_of(NULL, 0), "the object made of it has more bytes than an object may have; split it");
+        refuse(misp, bytes_of(NULL, 0), "the resulting object exceeds the size limit; split it");
         buf_clear(&misp->text);
         return OK;
     }
@@ -231,7 +232,7 @@ static enum err sightings_take(struct misp *misp, const struct misp_put *put) {
         uint64_t moment_ms = seconds(sighting->date);
         if (bytes_equal_text(sighting->type, "2")) continue; /* its date is the end of the object itself */
         if (moment_ms == 0 || moment_ms > misp->options->now_ms) {
-            leave_out(misp, 1, bytes_of(NULL, 0), "sightings without a date, or with one to come");
+            leave_out(misp, 1, bytes_of(NULL, 0), "sightings without a date, or with a future date");
             continue;
         }
         misp_put_sighting(&misp->text, put, sighting, moment_ms);
@@ -285,7 +286,7 @@ static enum err form_of(struct misp *misp, struct misp_put *put, enum misp_form 
     if (misp_type_use(put->type) == MISP_USE_RULE) {
         if (put->to_ids) *form = MISP_INDICATOR;
         if (!put->to_ids)
-            leave_out(misp, 1, attribute->type, "without to_ids it is no indicator, and STIX has no observable for it");
+            leave_out(misp, 1, attribute->type, "without to_ids it is not an indicator, and STIX has no observable for it");
         return OK;
     }
     enum err err = misp_type_value(&put->value, put->type, attribute->value, &misp->arena, &why);
@@ -302,7 +303,7 @@ static enum err form_of(struct misp *misp, struct misp_put *put, enum misp_form 
     } else if (misp_type_observables(&probe, put->type, &put->value)) {
         *form = MISP_OBSERVED;
     } else {
-        leave_out(misp, 1, attribute->type, "without to_ids it is no indicator, and STIX has no observable for it");
+        leave_out(misp, 1, attribute->type, "without to_ids it is not an indicator, and STIX has no observable for it");
     }
     buf_free(&probe);
     return OK;
@@ -339,7 +340,7 @@ static enum err attribute_take(struct misp *misp, const struct misp_event *event
             misp, bytes_of(NULL, 0),
             attribute->uuid.size == UUID_CHARS
                 ? "uuid: the attribute's is not one of RFC 4122 (its version or variant does not exist): give it a new one in MISP"
-                : "uuid: the attribute has none, so that nothing could tell its next version from another one");
+                : "uuid: the attribute has none, so its later versions could not be identified");
         return OK;
     }
     put.type = misp_type_find(attribute->type);
@@ -382,7 +383,7 @@ static enum err searched_take(struct misp *misp, const struct misp_event *answer
     if (attribute->offset > 0) misp->place = json_locate(misp->json, attribute->offset);
     misp->place.index = misp->index;
     refuse(misp, attribute->uuid,
-           "no tag says its label, and the tags of its event are not in this answer: search with includeEventTags, or export the "
+           "no tag gives its label, and the tags of its event are not in this answer: search with includeEventTags, or export the "
            "event");
     return OK;
 }
@@ -408,7 +409,7 @@ static bool event_judge(struct misp *misp, const struct misp_event *event) {
     if (event->event_count > 1)
         bar = "several events in one object; write them as a list";
     else if ((!uuid_valid(event->uuid) || (event->event_count == 0 && event->info.size == 0)) && event->attribute_count == 0)
-        bar = "this is no MISP event: {\"Event\": {\"uuid\": ...}} is expected";
+        bar = "this is not a MISP event: {\"Event\": {\"uuid\": ...}} is expected";
     else if (!uuid_valid(event->uuid) && event->uuid.size == UUID_CHARS)
         bar = "uuid: the event's is not one of RFC 4122 (its version or variant does not exist): give it a new one in MISP";
     else if (!uuid_valid(event->uuid))

@@ -102,10 +102,10 @@ static int event_compare(const void *a, const void *b) {
 static enum err manifest_fail(const struct reading *reading, char *reason) {
     if (reading->memory_short) return ERR_MEMORY;
     if (reading->too_many) snprintf(reason, INTAKE_REASON_BYTES, "more than %d events", MISP_MANIFEST_EVENTS_MAX);
-    if (reading->bad_uuid) snprintf(reason, INTAKE_REASON_BYTES, "a name in it is no UUID of an event; this is no feed's manifest");
+    if (reading->bad_uuid) snprintf(reason, INTAKE_REASON_BYTES, "a name in it is not an event UUID; this is not a feed manifest");
     for (size_t i = 1; i < reading->manifest->event_count && !reason[0]; i++)
         if (event_compare(&reading->manifest->events[i - 1], &reading->manifest->events[i]) == 0)
-            snprintf(reason, INTAKE_REASON_BYTES, "%s stands twice", reading->manifest->events[i].uuid);
+            snprintf(reason, INTAKE_REASON_BYTES, "%s appears twice", reading->manifest->events[i].uuid);
     return reason[0] ? ERR_SYNTAX : OK;
 }
 
@@ -238,7 +238,7 @@ bool misp_manifest_judge(const struct misp_manifest *manifest, size_t index, con
          i++)
         timestamp = timestamp * 10 + (event->timestamp.data[i] - '0');
     if (strcmp(uuid, listed->uuid) != 0) {
-        snprintf(reason, INTAKE_REASON_BYTES, "it holds event %s and not the one after which it is named", uuid);
+        snprintf(reason, INTAKE_REASON_BYTES, "it contains event %s and not the one that its name says", uuid);
         return false;
     }
     if (timestamp < listed->timestamp) {

@@ -36,11 +36,11 @@ static bool expected(struct reader *reader, const char *what) {
     if (lex->token == TOKEN_END)
         snprintf(reason, sizeof reason, "it ends where %s is expected", what);
     else if (lex->token == TOKEN_BAD && lex->content.data[0] >= 0x80)
-        snprintf(reason, sizeof reason, "a character beyond ASCII stands where %s is expected", what);
+        snprintf(reason, sizeof reason, "found a non-ASCII character where %s is expected", what);
     else if (lex->token == TOKEN_BAD && lex->content.data[0] == '\'')
         snprintf(reason, sizeof reason, "a string does not end, or has a backslash before other than \\ and '");
     else
-        snprintf(reason, sizeof reason, "%.*s stands where %s is expected", (int)size, (const char *)lex->content.data, what);
+        snprintf(reason, sizeof reason, "found %.*s where %s is expected", (int)size, (const char *)lex->content.data, what);
     return fail(reader, ERR_SYNTAX, lex->at, reason);
 }
 
@@ -129,7 +129,7 @@ static enum pattern_literal literal_of(enum patternlex_token token) {
 static bool value(struct reader *reader, bool string_only, bool orderable) {
     enum pattern_literal literal = literal_of(reader->lex.token);
     if (literal == PATTERN_NONE || (string_only && literal != PATTERN_STRING) || (orderable && literal == PATTERN_BOOL))
-        return expected(reader, string_only ? "a string in single quotes" : "a value (strings stand in single quotes)");
+        return expected(reader, string_only ? "a string in single quotes" : "a value (strings go in single quotes)");
     reader->value_at = reader->lex.at;
     reader->comparison.literal = literal;
     reader->comparison.value = literal == PATTERN_STRING ? unescaped(reader) : reader->lex.content;
@@ -154,7 +154,7 @@ static bool hash_fits(struct reader *reader) {
     if (read->literal != PATTERN_STRING || kind == OBSERVABLE_TEXT) return true;
     if (observable_normalise(&observable, kind, read->value, reader->arena, &reason) == OK) return true;
     char text[120];
-    snprintf(text, sizeof text, "this is no valid %s hash", observable_kind_name(kind));
+    snprintf(text, sizeof text, "this is not a valid %s hash", observable_kind_name(kind));
     return fail(reader, ERR_SYNTAX, reader->value_at, text);
 }
 
@@ -238,7 +238,7 @@ static bool comparisons(struct reader *reader) {
             if (!exists(reader, false)) return false;
         } else if (is(reader, TOKEN_NOT)) {
             patternlex_next(&reader->lex);
-            if (!is(reader, TOKEN_EXISTS)) return expected(reader, "EXISTS (or NOT behind the path)");
+            if (!is(reader, TOKEN_EXISTS)) return expected(reader, "EXISTS (or NOT after the path)");
             if (!exists(reader, true)) return false;
         } else if (!path(reader) || !test(reader)) {
             return false;

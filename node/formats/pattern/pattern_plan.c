@@ -53,7 +53,7 @@ static void constant_add(struct pattern_plan *plan, const struct pattern_compari
     case PATTERN_HEX:
     case PATTERN_BINARY:
         if (!pattern_decode(&decoded, value, comparison->literal == PATTERN_HEX ? PATTERN_CODED_HEX : PATTERN_CODED_BASE64))
-            fail(plan, ERR_SYNTAX, value, "this is no binary data");
+            fail(plan, ERR_SYNTAX, value, "this is not valid binary data");
         constant->text = arena_copy(&plan->arena, bytes_of_buf(&decoded));
         buf_free(&decoded);
         break;
@@ -82,7 +82,7 @@ static void network_read(struct pattern_plan *plan, struct pattern_part *part, s
     else if (address_ipv6(part->network, value))
         part->network_size = ADDRESS_IPV6_BYTES;
     else
-        fail(plan, ERR_SYNTAX, value, "this is no address and no network");
+        fail(plan, ERR_SYNTAX, value, "this is neither an address nor a network");
 }
 
 static void on_comparison(void *context, const struct pattern_comparison *comparison) {
@@ -119,7 +119,7 @@ static void set_add(struct pattern_plan *plan, const struct pattern_join *join) 
 static void qualifier_read(struct pattern_plan *plan, struct pattern_part *part, const struct pattern_join *join) {
     if (join->joint == PATTERN_REPEATS) {
         long double times = pattern_number(join->from);
-        if (times < 1) fail(plan, ERR_SYNTAX, join->from, "REPEATS needs a number from 1 on");
+        if (times < 1) fail(plan, ERR_SYNTAX, join->from, "REPEATS needs a number of at least 1");
         if (times > PATTERN_REPEATS_MAX) fail(plan, ERR_LIMIT, join->from, "REPEATS goes up to 1000000");
         part->times = plan->err == OK ? (uint32_t)times : 1;
     } else if (join->joint == PATTERN_WITHIN) {

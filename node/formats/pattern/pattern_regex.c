@@ -67,7 +67,7 @@ static pcre2_code *compiled(struct bytes expression, uint32_t options, char *rea
     if (code == NULL) {
         char text[120];
         pcre2_get_error_message(error, (PCRE2_UCHAR *)text, sizeof text);
-        snprintf(reason, reason_size, "no regular expression: %s, at its byte %zu", text, (size_t)at + 1);
+        snprintf(reason, reason_size, "invalid regular expression: %s, at its byte %zu", text, (size_t)at + 1);
     }
     return code;
 }

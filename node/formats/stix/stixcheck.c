@@ -111,7 +111,7 @@ static void on_key(void *context, struct bytes key) {
                ((key.data[i] >= 'a' && key.data[i] <= 'z') || (key.data[i] >= '0' && key.data[i] <= '9') || key.data[i] == '_');
     snprintf(check->property, sizeof check->property, "%.*s", (int)(key.size < NAME_BYTES_MAX ? key.size : NAME_BYTES_MAX),
              key.size > 0 ? (const char *)key.data : "");
-    if (!good && !bytes_equal_text(key, "id")) refuse(check, "is no name of a property (3 to 250 of a-z, 0-9 and _)");
+    if (!good && !bytes_equal_text(key, "id")) refuse(check, "is not a valid property name (3 to 250 of a-z, 0-9 and _)");
     buf_put_text(&check->names, check->property);
     buf_put_u8(&check->names, 0);
 }

@@ -57,7 +57,7 @@ static bool type_valid(struct bytes type) {
 static bool identity(const struct stixobject *object, char *reason) {
     if (!need_string(object, STIX_TYPE, reason) || !need_string(object, STIX_ID, reason)) return false;
     struct bytes type = value_of(object, STIX_TYPE)->text, id = value_of(object, STIX_ID)->text;
-    if (!type_valid(type)) return refuse_value(reason, STIX_TYPE, type, "is no STIX type (3 to 64 of a-z, 0-9 and -)");
+    if (!type_valid(type)) return refuse_value(reason, STIX_TYPE, type, "is not a STIX type (3 to 64 of a-z, 0-9 and -)");
     if (id.size != type.size + 2 + UUID_CHARS || memcmp(id.data, type.data, type.size) != 0 || id.data[type.size] != '-' ||
         id.data[type.size + 1] != '-' || !uuid_valid(bytes_of(id.data + type.size + 2, UUID_CHARS)))
         return refuse_value(reason, STIX_ID, id, "is not the type, two hyphens and a UUID");
@@ -106,7 +106,8 @@ static bool moment(const struct stixobject *object, enum stix_property property,
     if (!has(object, property)) return true;
     if (!need_string(object, property, reason)) return false;
     if (moment_parse(ms, value_of(object, property)->text)) return true;
-    return refuse_value(reason, property, value_of(object, property)->text, "is no valid UTC timestamp (YYYY-MM-DDThh:mm:ss.sssZ)");
+    return refuse_value(reason, property, value_of(object, property)->text,
+                        "is not a valid UTC timestamp (YYYY-MM-DDThh:mm:ss.sssZ)");
 }
 
 static bool in_order(enum stix_property first, uint64_t first_ms, enum stix_property then, uint64_t then_ms, bool equal,
@@ -141,12 +142,12 @@ static bool markings(const struct stixobject *object, char *reason) {
     if (object->marking_malformed)
         return refuse(
             reason,
-            "%s: has an entry that is none (ids in object_marking_refs; selectors with marking_ref or lang in granular_markings)",
+            "%s: has an invalid entry (ids in object_marking_refs; selectors with marking_ref or lang in granular_markings)",
             granular->form == STIX_ABSENT ? "object_marking_refs" : "granular_markings");
     if (object->marking_bad.data == NULL) return true;
     char text[EXCERPT_BYTES(SHOWN_BYTES_MAX)];
     (void)excerpt(text, SHOWN_BYTES_MAX, object->marking_bad);
-    return refuse(reason, "%s: \"%s\" is no marking-definition id",
+    return refuse(reason, "%s: \"%s\" is not a marking-definition id",
                   granular->form == STIX_ABSENT ? "object_marking_refs" : "object_marking_refs or granular_markings", text);
 }
 

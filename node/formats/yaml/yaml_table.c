@@ -60,9 +60,9 @@ static bool duration_read(struct yaml_tree *tree, const struct yaml_node *node, 
     uint64_t ms, whole = field->unit ? field->unit : 1;
     const char *unit = node->text + strspn(node->text, "0123456789");
     if (unit == node->text || !duration_ms(field, strtoull(node->text, NULL, 10), unit, &ms) || ms % whole != 0)
-        return yaml_tree_refuse(tree, node, "\"%s\" is no length of time that fits here; write one from \"%s\" to \"%s\"%s",
-                                node->text, duration_text(field->least < whole ? whole : field->least).text,
-                                duration_text(field->most).text, field->unit ? ", in whole days" : "");
+        return yaml_tree_refuse(tree, node, "\"%s\" is not a valid duration here; write one from \"%s\" to \"%s\"%s", node->text,
+                                duration_text(field->least < whole ? whole : field->least).text, duration_text(field->most).text,
+                                field->unit ? ", in whole days" : "");
     number_store(member, field->size, ms / whole);
     return true;
 }
@@ -93,7 +93,7 @@ static bool label_read(struct yaml_tree *tree, const struct yaml_node *node, con
     char known[YAML_LIST_BYTES] = "";
     if (tlp_parse(label, bytes_of_text(node->text)) && *label <= most) return true;
     for (int each = TLP_CLEAR; each <= (int)most; each++) yaml_list_add(known, ", ", tlp_name((enum tlp)each));
-    return yaml_tree_refuse(tree, node, "\"%s\" is no label that fits here; write one of %s", node->text, known);
+    return yaml_tree_refuse(tree, node, "\"%s\" is not a valid label here; write one of %s", node->text, known);
 }
 
 /* A mistake names them from the last to the first: "neither yes nor no". */
@@ -146,8 +146,7 @@ static bool value_read(struct yaml_tree *tree, const struct yaml_node *node, con
     if (!kind_read(tree, node, field, member)) return false;
     const char *problem = field->problem ? field->problem(node->text) : NULL;
     if (problem)
-        return yaml_tree_refuse(tree, node, "%s%s%s", problem, field->such ? "; write such as " : "",
-                                field->such ? field->such : "");
+        return yaml_tree_refuse(tree, node, "%s%s%s", problem, field->such ? "; for example " : "", field->such ? field->such : "");
     return !field->read || field->read(tree, node, member);
 }
 
@@ -168,7 +167,7 @@ static bool children_read(struct yaml_tree *tree, const struct yaml_node *node, 
     for (const struct yaml_node *child = node->first; child; child = child->next) {
         if (!value_read(tree, child, field, row)) return false;
         if (field->unique && stands_before(node, child))
-            return yaml_tree_refuse(tree, child, "\"%s\" stands twice; leave one", child->text);
+            return yaml_tree_refuse(tree, child, "\"%s\" appears twice; remove one", child->text);
         if (!field->rows) continue;
         row += field->size;
         ++*(size_t *)(record + field->count_at);
@@ -198,15 +197,15 @@ static bool keys_good(struct yaml_tree *tree, const struct yaml_node *map, const
     for (const struct yaml_field *field = table->fields; field < table->fields + table->count; field++) {
         if (!field->json_only) yaml_list_add(known, ", ", field->name);
         if (!child && field->needed && !yaml_tree_find(map, field->name))
-            return yaml_tree_refuse_key(tree, map, "%s is missing; write such as \"%s: %s\"", field->name, field->name,
+            return yaml_tree_refuse_key(tree, map, "%s is missing; for example \"%s: %s\"", field->name, field->name,
                                         field->needed);
     }
-    return !child || yaml_tree_refuse_key(tree, child, "there is no such %s; known are %s", table->what, known);
+    return !child || yaml_tree_refuse_key(tree, child, "there is no such %s; valid values: %s", table->what, known);
 }
 
 bool yaml_table_read(struct yaml_tree *tree, const struct yaml_node *map, const struct yaml_table *table, void *record) {
     const struct yaml_field *fields = table->fields;
-    if (!map) return yaml_tree_refuse(tree, NULL, "the file says nothing; begin with \"%s: %s\"", fields->name, fields->needed);
+    if (!map) return yaml_tree_refuse(tree, NULL, "the file is empty; begin with \"%s: %s\"", fields->name, fields->needed);
     if (!yaml_tree_want(tree, map, YAML_MAP) || !keys_good(tree, map, table)) return false;
     for (const struct yaml_field *field = fields; field < fields + table->count; field++) {
         const struct yaml_node *child = field->json_only ? NULL : yaml_tree_find(map, field->name);

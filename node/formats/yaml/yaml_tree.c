@@ -67,7 +67,7 @@ const struct yaml_node *yaml_tree_find(const struct yaml_node *map, const char *
 
 bool yaml_tree_want(struct yaml_tree *tree, const struct yaml_node *node, enum yaml_kind kind) {
     static const char *const wanted[] = {"one value is expected here", "a list is expected here, such as [one, two]",
-                                         "a section is expected here: lines of \"name: value\", further in"};
+                                         "a section is expected here: indented lines of \"name: value\""};
     if (node->kind == kind) return true;
     return yaml_tree_refuse(tree, node, "%s", wanted[kind]);
 }
@@ -81,7 +81,7 @@ static enum err text_keep(struct building *building, const yaml_event_t *event, 
     if (event->data.scalar.anchor) return syntax(tree, event->start_mark, "anchors are not used here; write the value without &");
     if (event->data.scalar.tag) return syntax(tree, event->start_mark, "tags are not used here; write the value without !");
     if (size >= YAML_TREE_TEXT_MAX) return syntax(tree, event->start_mark, "longer than %d bytes", YAML_TREE_TEXT_MAX - 1);
-    if (memchr(value, 0, size)) return syntax(tree, event->start_mark, "it holds a zero byte; leave that out");
+    if (memchr(value, 0, size)) return syntax(tree, event->start_mark, "it contains a NUL byte; remove it");
     uint8_t *copy = arena_take(&tree->texts, size + 1);
     if (!copy) return ERR_MEMORY;
     memcpy(copy, value, size);
@@ -123,7 +123,7 @@ static enum err on_scalar(struct building *building, const yaml_event_t *event) 
     enum err err = text_keep(building, event, &text);
     if (err != OK) return err;
     if (parent && parent->kind == YAML_MAP && !building->key) {
-        if (yaml_tree_find(parent, text)) return syntax(building->tree, event->start_mark, "%s: stands twice; leave one", text);
+        if (yaml_tree_find(parent, text)) return syntax(building->tree, event->start_mark, "%s: appears twice; remove one", text);
         building->key = text;
         building->key_mark = event->start_mark;
         return OK;
@@ -187,7 +187,7 @@ static const char *blank_problem(struct bytes yaml, yaml_mark_t *mark) {
         bool wide = c == 0xc2 && i + 1 < yaml.size && yaml.data[i + 1] == 0xa0;
         if (wide || (indent && c == '\t' && at.line == mark->line)) {
             *mark = at;
-            return wide ? "a no-break space stands here; write a plain one" : "a tab stands in the indentation; write spaces";
+            return wide ? "a no-break space is here; use a plain space" : "the indentation contains a tab; use spaces";
         }
         at.column = c == '\n' ? 0 : at.column + 1;
         at.line += c == '\n';

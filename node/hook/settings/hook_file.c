@@ -27,7 +27,8 @@ static bool path_good(struct yaml_tree *tree, const struct yaml_node *node) {
     if (path[0] != '/' || size < 2 || size > HOOK_PATH_BYTES_MAX || detour || (size >= 3 && strcmp(path + size - 3, "/..") == 0) ||
         path[size - 1] == '/')
         return yaml_tree_refuse(
-            tree, node, "\"%s\" is no whole path; write it from the root, without \"..\", \"//\" or a slash at its end", path);
+            tree, node, "\"%s\" is not an absolute path; write it from the root, without \"..\", \"//\" or a slash at its end",
+            path);
     return !dir || (!inside(path, dir) && !inside(dir, path)) ||
            yaml_tree_refuse(tree, node, "\"%s\" leads to the node's own directory %s, where its keys are; take another folder",
                             path, dir);
@@ -54,11 +55,11 @@ static bool format_read(struct yaml_tree *tree, const struct yaml_node *node, vo
     *format = export_format_find(node->text);
     if (*format) return true;
     for (size_t i = 0; export_formats[i]; i++) yaml_list_add(known, ", ", export_formats[i]->name);
-    return yaml_tree_refuse(tree, node, "\"%s\" is none; known are %s", node->text, known);
+    return yaml_tree_refuse(tree, node, "\"%s\" is unknown; valid values: %s", node->text, known);
 }
 
 static const char *zone_problem(const char *text) {
-    return export_zone_valid(text) ? NULL : "this is no name of a zone without a dot at its end";
+    return export_zone_valid(text) ? NULL : "invalid zone name; write it without a final dot";
 }
 
 static bool kind_read(struct yaml_tree *tree, const struct yaml_node *node, void *member) {
@@ -71,7 +72,7 @@ static bool kind_read(struct yaml_tree *tree, const struct yaml_node *node, void
         *kinds |= EXPORT_KIND(kind);
         return true;
     }
-    return yaml_tree_refuse(tree, node, "\"%s\" is none; known are %s", node->text, known);
+    return yaml_tree_refuse(tree, node, "\"%s\" is unknown; valid values: %s", node->text, known);
 }
 
 static bool mode_read(struct yaml_tree *tree, const struct yaml_node *node, void *member) {
@@ -80,7 +81,7 @@ static bool mode_read(struct yaml_tree *tree, const struct yaml_node *node, void
     unsigned long mode = size == 3 || size == 4 ? strtoul(node->text, &end, 8) : 0;
     *(unsigned *)member = (unsigned)mode;
     return (end && *end == 0 && mode <= 0777 && (mode & 0600) == 0600 && (mode & 0113) == 0) ||
-           yaml_tree_refuse(tree, node, "\"%s\" fits no file; write 0600, 0640, 0644 or 0660", node->text);
+           yaml_tree_refuse(tree, node, "\"%s\" is not an allowed file mode; write 0600, 0640, 0644 or 0660", node->text);
 }
 
 static bool filter_read(struct yaml_tree *tree, const struct yaml_node *node, void *member) {

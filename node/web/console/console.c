@@ -143,14 +143,14 @@ static enum MHD_Result question(struct web_request *request, const char *name) {
     session_read(&ask);
     if (strcmp(request->method, "POST") != 0 || !web_header(request, "Comity-Console")) {
         console_refuse(&ask, &out, MHD_HTTP_METHOD_NOT_ALLOWED, ERR_FORMAT,
-                       "questions are sent by POST, with the header Comity-Console");
+                       "requests are sent by POST, with the header Comity-Console");
     } else if (at == count) {
-        console_refuse(&ask, &out, MHD_HTTP_NOT_FOUND, ERR_NOT_FOUND, "there is no such question");
+        console_refuse(&ask, &out, MHD_HTTP_NOT_FOUND, ERR_NOT_FOUND, "there is no such request");
     } else if (request->refused) {
-        console_refuse(&ask, &out, request->refused, ERR_TOO_BIG, "the question is too long");
+        console_refuse(&ask, &out, request->refused, ERR_TOO_BIG, "the request is too long");
     } else if (!web_client_take(ask.web, key_of(&ask), ASK_A_SECOND) ||
                atomic_load(&ask.web->answers_bytes) > WEB_ANSWERS_BYTES_MAX) {
-        console_refuse(&ask, &out, MHD_HTTP_TOO_MANY_REQUESTS, ERR_LIMIT, "too many questions: wait a moment");
+        console_refuse(&ask, &out, MHD_HTTP_TOO_MANY_REQUESTS, ERR_LIMIT, "too many requests: wait a moment");
     } else if (!questions[at].stranger && !ask.logged_in) {
         console_refuse(&ask, &out, MHD_HTTP_UNAUTHORIZED, ERR_EXPIRED, "log in first");
     } else {

@@ -93,7 +93,7 @@ static bool link_read(struct console_ask *ask, uint8_t link[static USERS_SECRET_
                           sodium_base64_VARIANT_URLSAFE_NO_PADDING) == 0 &&
         size == USERS_SECRET_BYTES)
         return true;
-    console_refuse(ask, out, MHD_HTTP_BAD_REQUEST, ERR_FORMAT, "this link is not whole: copy all of it");
+    console_refuse(ask, out, MHD_HTTP_BAD_REQUEST, ERR_FORMAT, "this link is incomplete: copy all of it");
     return false;
 }
 
@@ -118,7 +118,7 @@ void console_passphrase(struct console_ask *ask, struct buf *out) {
     uint8_t link[USERS_SECRET_BYTES];
     if (!link_read(ask, link, out)) return;
     if (characters(console_field(ask, "passphrase")) < PASSPHRASE_MIN)
-        console_refuse(ask, out, MHD_HTTP_BAD_REQUEST, ERR_RANGE, "the passphrase has at least 12 characters");
+        console_refuse(ask, out, MHD_HTTP_BAD_REQUEST, ERR_RANGE, "the passphrase must have at least 12 characters");
     else
         enter(ask, link, out);
 }

@@ -113,7 +113,7 @@ void console_search(struct console_ask *ask, struct buf *out) {
     buf_put_text(out, "{\"objects\":[");
     if (answer_score_init(&score) == OK) objects->score = &score;
     if (!question(ask, &list, &look) || !objects->score) {
-        console_refuse(ask, out, MHD_HTTP_BAD_REQUEST, ERR_RANGE, "this is nothing to search for");
+        console_refuse(ask, out, MHD_HTTP_BAD_REQUEST, ERR_RANGE, "invalid search value");
     } else {
         const struct link_question asked = {
             .type = FRAME_ASK_LOOK, .schema = ask_look_schema(), .record = &look, .part = object_take, .context = objects};

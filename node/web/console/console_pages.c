@@ -6,7 +6,7 @@
 
 #include "node/formats/json/document.h"
 
-#define NOT_UNDERSTOOD "the node told what this page does not understand"
+#define NOT_UNDERSTOOD "this page cannot read the node's answer"
 
 /* The one document of an answer, as JSON. */
 static void document(struct console_ask *ask, const struct link_question *question, struct buf *out) {

@@ -69,10 +69,10 @@ static enum MHD_Result unknown_refuse(struct web_request *request) {
     atomic_fetch_add(&web->refused_unknown, 1);
     web_limiter_doubt(web->door, web_guest_of(request), clock_monotonic_ms());
     if (!web_client_take(web, web_connection_key(request->connection), FAILURES_A_SECOND))
-        return web_error(request, MHD_HTTP_TOO_MANY_REQUESTS, "Too many requests without a good token");
+        return web_error(request, MHD_HTTP_TOO_MANY_REQUESTS, "Too many requests without a valid token");
     return web_error(request, MHD_HTTP_UNAUTHORIZED,
                      "Send the token that `comity token add NAME` printed: as the password of user NAME, or as a Bearer token; one "
-                     "that is bound to a client certificate counts only with it");
+                     "that is bound to a client certificate is valid only with it");
 }
 
 /* True when the request may go on; else the answer was queued. */
@@ -86,7 +86,8 @@ static bool admitted(struct web_request *request, enum MHD_Result *result) {
     request->share = web_share_of(web, key);
     if (!web_client_take(web, key, request->user.token.rate)) {
         atomic_fetch_add(&web->refused_rate, 1);
-        *result = web_error(request, MHD_HTTP_TOO_MANY_REQUESTS, "This token may ask %u times a second", request->user.token.rate);
+        *result = web_error(request, MHD_HTTP_TOO_MANY_REQUESTS, "This token is limited to %u requests per second",
+                            request->user.token.rate);
         return false;
     }
     if (!web_limiter_know(web->door, web_guest_of(request), key)) {
@@ -95,7 +96,7 @@ static bool admitted(struct web_request *request, enum MHD_Result *result) {
         return false;
     }
     if (atomic_load(&web->answers_bytes) > WEB_ANSWERS_BYTES_MAX || atomic_load(&request->share->bytes) > WEB_TOKEN_BYTES_MAX) {
-        *result = web_error(request, MHD_HTTP_SERVICE_UNAVAILABLE, "Too many large answers are under way");
+        *result = web_error(request, MHD_HTTP_SERVICE_UNAVAILABLE, "Too many large answers are in progress");
         return false;
     }
     return true;
@@ -107,7 +108,7 @@ static enum MHD_Result route(struct web_request *request) {
     const char *url = request->url;
     if (strncmp(url, "/taxii2", 7) == 0 && (url[7] == '/' || url[7] == 0)) return taxii_handle(request);
     bool get = strcmp(request->method, "GET") == 0 || strcmp(request->method, "HEAD") == 0;
-    if (!get) return web_error(request, MHD_HTTP_METHOD_NOT_ALLOWED, "Only GET is for %.200s", url);
+    if (!get) return web_error(request, MHD_HTTP_METHOD_NOT_ALLOWED, "Only GET is allowed for %.200s", url);
     if (strcmp(url, "/feed") == 0 || strncmp(url, "/misp/", 6) == 0 || strcmp(url, "/feed.jsonl") == 0 ||
         strncmp(url, "/lists/", 7) == 0) {
         if (!request->user.token.read) return web_error(request, MHD_HTTP_FORBIDDEN, "This token may not read");
@@ -148,12 +149,13 @@ static enum MHD_Result body_take(struct web_request *request, const char *data, 
 static enum MHD_Result body_refused(struct web_request *request) {
     unsigned status = request->refused;
     switch (status) {
-    case MHD_HTTP_METHOD_NOT_ALLOWED: return web_error(request, status, "%.20s is not for %.200s", request->method, request->url);
+    case MHD_HTTP_METHOD_NOT_ALLOWED:
+        return web_error(request, status, "%.20s is not allowed for %.200s", request->method, request->url);
     case MHD_HTTP_NOT_ACCEPTABLE: return web_error(request, status, "This server speaks %s", TAXII_MEDIA);
     case MHD_HTTP_FORBIDDEN: return web_error(request, status, "This token may not write");
     case MHD_HTTP_UNSUPPORTED_MEDIA_TYPE: return web_error(request, status, "Send the body as it is, without Content-Encoding");
     case MHD_HTTP_CONTENT_TOO_LARGE: return web_error(request, status, "At most %d bytes in one request", WEB_BODY_BYTES_MAX);
-    default: return web_error(request, status, "Too much is being posted at this moment: come back later");
+    default: return web_error(request, status, "Too much is being posted at this moment: try again later");
     }
 }
 

@@ -90,7 +90,7 @@ static void test_attempts(void **state) {
     assert_int_equal(attempt->reach, REACH_REFUSED);
     assert_string_equal(attempt->endpoint, "tcp://a.example:1");
     assert_int_equal(attempts_find(&attempts, other)->reach, REACH_UNKNOWN);
-    attempts_close(&attempts, 3, "no answer to the dial", 60);
+    attempts_close(&attempts, 3, "no answer to the connection attempt", 60);
     assert_int_equal(attempts_find(&attempts, other)->reach, REACH_SILENT);
     attempts_up(&attempts, 2, key);
     attempts_open(&attempts, 2, key);

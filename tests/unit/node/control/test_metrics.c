@@ -192,7 +192,7 @@ static struct buf status_of(const char *bad, uint64_t value) {
     put_bool(&out, "no_path", strcmp(bad, "no_path") == 0);
     put_text(&out, "node", "00112233445566778899aabbccddeeff");
     put_uint(&out, "refused", strcmp(bad, "refused") == 0 ? value : 0);
-    put_text(&out, "waits", "entries are being asked for");
+    put_text(&out, "waits", "entries are being requested");
     pack_write_str(&out, bytes_of_text("notices"));
     pack_write_array(&out, 1);
     pack_write_str(&out, bytes_of_text("it was \033[31mred"));
@@ -213,10 +213,10 @@ static void test_status_page(void **state) {
                 {"publishing_reason", 0, "waits in the outbox (0 objects now): a"},
                 {"revoked", 1, "was revoked"},
                 {"showing", 0, "restored from a backup"},
-                {"prekey_days", 3, "for 3 days more"},
+                {"prekey_days", 3, "for 3 more days"},
                 {"restarts", 2, "2 times"},
                 {"links", 0, "no link to any of 1 other nodes"},
-                {"frozen", 1, "frozen, for two entries contradict each other: police.example"},
+                {"frozen", 1, "frozen because two entries contradict each other: police.example"},
                 {"no_path", 1, "no link leads to the logs of police.example"},
                 {"refused", 4, "payload quota"},
                 {"disk_free_bytes", 100 << 20, "100 MiB are free"},
@@ -233,7 +233,7 @@ static void test_status_page(void **state) {
         else
             assert_non_null(strstr(text, "All is well."));
         assert_null(strchr(text, '\033'));
-        assert_non_null(strstr(text, "12,345 that can be read here"));
+        assert_non_null(strstr(text, "12,345 readable here"));
         assert_non_null(strstr(text, "2026-01-01T00:00:00.000Z  it was \\x1b[31mred"));
         if (strcmp(rows[i].key, "behind") == 0) assert_non_null(strstr(text, "police.example           00112233          7"));
         buf_free(&document), buf_free(&out);

@@ -117,7 +117,7 @@ static char *exported(const struct export_format *format, struct export_counts *
         answer_of(answer, OBSERVABLE_IPV4, networks[i], 5, "indicator--1");
         assert_int_equal(export_add(work, answer), OK);
     }
-    answer->problem = "its text is no valid JSON";
+    answer->problem = "its text is not valid JSON";
     assert_int_equal(export_add(work, answer), OK);
     assert_int_equal(export_finish(work), OK);
     *counts = *export_counted(work);

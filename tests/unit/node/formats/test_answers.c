@@ -60,7 +60,7 @@ static void test_file(void **state) {
     } bad[] = {
         {"markings: []\n", "version"},
         {"version: 1\nmarkings:\n  - marking: x\n", ":3:"},
-        {"version: 1\nmarkings:\n  - marking: x\n    means: pink\n", ":4:12: means: \"pink\" is no meaning"},
+        {"version: 1\nmarkings:\n  - marking: x\n    means: pink\n", ":4:12: means: \"pink\" is not a valid meaning"},
         {"version: 1\nmarkings:\n  - marking: x\n    means: none\n    until: 2031\n", "until: unknown"},
         {"version: 1\nlabels: x\n", "labels: unknown"},
         {"version: 1\nmarkings: x\n", "markings"},

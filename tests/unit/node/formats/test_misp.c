@@ -409,7 +409,7 @@ static void test_shapes(void **state) {
          "\",\"name\":\"file\",\"Attribute\":[" ONE(UUID) "]}]}}",
          INTAKE_AUTO, 1, NULL, 0, 0},
         {"{\"response\":{\"Attribute\":[" ONE(UUID) "]}}", INTAKE_AUTO, 0, "attributes without their event's uuid", 1, 1},
-        {"{}", INTAKE_MISP, 0, "this is no MISP event", 1, 1},
+        {"{}", INTAKE_MISP, 0, "this is not a MISP event", 1, 1},
         {"{\"response\":[\n\n {\"Event\":{\"uuid\":\"" EVENT_UUID "\",\"info\":\"i\",\"Attribute\":[\n  {\"uuid\":\"x\"}]}}]}",
          INTAKE_AUTO, 0, "uuid: the attribute has none", 4, 12},
         {"{\"response\":[" WHOLE(ONE(UUID)) ",\n{\"Event\":\n  {\"uuid\":tru}}]}", INTAKE_AUTO, 1, "malformed JSON", 3, 13},
@@ -520,7 +520,7 @@ static void test_manifest(void **state) {
     } rows[] = {
         {"{\"" EVENT_UUID "\":{\"timestamp\":\"5\"},\n\"" UUID "\":{\"timestamp\":7}}", NULL, 0, 0},
         {"{}", NULL, 0, 0},
-        {"{\n \"x\":{}}", "no UUID of an event", 1, 1},
+        {"{\n \"x\":{}}", "not an event UUID", 1, 1},
         {"{\"" UUID "\":{},\n \"" UUID "\":{}}", "twice", 2, 39},
         {"{\"" UUID "\":\n{]}", "malformed", 2, 2},
         {"[", "malformed", 1, 2},

@@ -137,7 +137,7 @@ static void test_name_limits(void **state) {
     arena_free(&arena);
 }
 
-/* In a pattern, what is no value of the promised kind is kept as text. */
+/* In a pattern, what is not a value of the promised kind is kept as text. */
 static void test_or_text(void **state) {
     (void)state;
     struct observable observable;

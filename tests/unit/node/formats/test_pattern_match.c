@@ -136,12 +136,12 @@ static void test_refused(void **state) {
         const char *pattern, *reason;
         size_t offset;
     } cases[] = {
-        {"[a:b = 1] REPEATS 0 TIMES", "REPEATS needs a number from 1 on", 18},
+        {"[a:b = 1] REPEATS 0 TIMES", "REPEATS needs a number of at least 1", 18},
         {"[a:b = 1] WITHIN 0 SECONDS", "WITHIN needs more than 0 seconds", 17},
         {"[a:b IN (1, 'x')]", "a set has values of one type", 13},
         {"[a:b = t'2026-02-30T00:00:00Z']", "there is no such date", 9},
-        {"[a:b ISSUBSET 'x']", "this is no address and no network", 15},
-        {"[a:b MATCHES '(x']", "no regular expression: missing closing parenthesis, at its byte 3", 14},
+        {"[a:b ISSUBSET 'x']", "this is neither an address nor a network", 15},
+        {"[a:b MATCHES '(x']", "invalid regular expression: missing closing parenthesis, at its byte 3", 14},
         {"[a:b.c.d.e.f.g.h.i.j.k.l.m.n = 1]", "a path with more than 12 steps", 1},
         {"[a:b = 1] AND", "it ends where '[' or '(' is expected", 13},
     };

@@ -50,7 +50,7 @@ static void demands(void **state) {
         {"tool", NEW ",\"name\":\"x\",\"description\":null", "description: holds null"},
         {"tool", NEW ",\"name\":\"x\",\"confidence\":101", "confidence: has to be"},
         {"tool", NEW ",\"name\":\"x\",\"confidence\":100", NULL},
-        {"tool", NEW ",\"name\":\"x\",\"x-bad\":1", "x-bad: is no name"},
+        {"tool", NEW ",\"name\":\"x\",\"x-bad\":1", "x-bad: is not a valid property name"},
         {"malware", NEW ",\"is_family\":\"no\"", "is_family: has to be true or false"},
     };
     static const struct jsonwalk_events events = {on_bracket, on_bracket, on_text, on_text, on_scalar};

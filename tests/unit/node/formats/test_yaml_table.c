@@ -93,13 +93,13 @@ static void test_mistakes(void **state) {
     static const struct {
         const char *yaml, *message;
     } rows[] = {
-        {"", "F:1:1: the file says nothing; begin with \"street: High Street\""},
-        {"[a]", "F:1:1: a section is expected here: lines of \"name: value\", further in"},
-        {"floors: 2", "F:1:1: street is missing; write such as \"street: High Street\""},
-        {"street: A\nfloor: 2",
-         "F:2:1: floor: there is no such line of a house; known are street, floors, garden, walls, lease, notice, rooms, guests, "
-         "windows"},
-        {"street: 5 Ash Lane", "F:1:9: street: it begins with its number; write such as Ash Lane 5"},
+        {"", "F:1:1: the file is empty; begin with \"street: High Street\""},
+        {"[a]", "F:1:1: a section is expected here: indented lines of \"name: value\""},
+        {"floors: 2", "F:1:1: street is missing; for example \"street: High Street\""},
+        {"street: A\nfloor: 2", "F:2:1: floor: there is no such line of a house; valid values: street, floors, garden, walls, "
+                                "lease, notice, rooms, guests, "
+                                "windows"},
+        {"street: 5 Ash Lane", "F:1:9: street: it begins with its number; for example Ash Lane 5"},
         {"street: {a: b}", "F:1:9: street: one value is expected here"},
         {"street: ''", "F:1:9: street: 1 to 20 bytes without control characters are expected here"},
         {"street: \"a\\tb\"", "F:1:9: street: 1 to 20 bytes without control characters are expected here"},
@@ -112,21 +112,21 @@ static void test_mistakes(void **state) {
         {"street: A\ngarden: true", "F:2:9: garden: \"true\" is neither yes nor no; write one of them"},
         {"street: A\nwalls: ''", "F:2:8: walls: \"\" is neither brick nor stone nor wood; write one of them"},
         {"street: A\nlease: 31 days",
-         "F:2:8: lease: \"31 days\" is no length of time that fits here; write one from \"1 hour\" to \"30 days\""},
+         "F:2:8: lease: \"31 days\" is not a valid duration here; write one from \"1 hour\" to \"30 days\""},
         {"street: A\nlease: 90 minutes",
-         "F:2:8: lease: \"90 minutes\" is no length of time that fits here; write one from \"1 hour\" to \"30 days\""},
-        {"street: A\nlease: 99999999999999999999 days", "F:2:8: lease: \"99999999999999999999 days\" is no length of time that "
-                                                        "fits here; write one from \"1 hour\" to \"30 days\""},
+         "F:2:8: lease: \"90 minutes\" is not a valid duration here; write one from \"1 hour\" to \"30 days\""},
+        {"street: A\nlease: 99999999999999999999 days", "F:2:8: lease: \"99999999999999999999 days\" is not a valid duration "
+                                                        "here; write one from \"1 hour\" to \"30 days\""},
         {"street: A\nnotice: 36 hours",
-         "F:2:9: notice: \"36 hours\" is no length of time that fits here; write one from \"1 day\" to \"30 days\", in whole days"},
+         "F:2:9: notice: \"36 hours\" is not a valid duration here; write one from \"1 day\" to \"30 days\", in whole days"},
         {"street: A\nrooms: {name: hall}", "F:2:8: rooms: a list is expected here, such as [one, two]"},
-        {"street: A\nrooms: [hall]", "F:2:9: a section is expected here: lines of \"name: value\", further in"},
-        {"street: A\nrooms:\n- label: green", "F:3:3: name is missing; write such as \"name: hall\""},
+        {"street: A\nrooms: [hall]", "F:2:9: a section is expected here: indented lines of \"name: value\""},
+        {"street: A\nrooms:\n- label: green", "F:3:3: name is missing; for example \"name: hall\""},
         {"street: A\nrooms: [{name: a, label: amber}]",
-         "F:2:26: label: \"amber\" is no label that fits here; write one of TLP:CLEAR, TLP:GREEN"},
+         "F:2:26: label: \"amber\" is not a valid label here; write one of TLP:CLEAR, TLP:GREEN"},
         {"street: A\nrooms: [{name: a}, {name: b}, {name: c}]", "F:2:8: rooms: more than 2 are too many"},
         {"street: A\nguests: []", "F:2:9: guests: 1 or more are expected here"},
-        {"street: A\nguests: [Eve, Bob, Eve]", "F:2:20: \"Eve\" stands twice; leave one"},
+        {"street: A\nguests: [Eve, Bob, Eve]", "F:2:20: \"Eve\" appears twice; remove one"},
         {"street: A\nguests: [Ebenezer9]", "F:2:10: 1 to 8 bytes without control characters are expected here"},
         {"street: A\nwindows: {north: 6}", "F:2:18: north: too many"},
         {"street: A\nfloors: 3\nwalls: wood", "F:2:9: floors: too high for wood"},

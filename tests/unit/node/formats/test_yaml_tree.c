@@ -32,10 +32,10 @@ static void test_blanks(void **state) {
     static const struct {
         const char *text, *message;
     } rows[] = {
-        {"a: 1\nb:\n\tc: 2\n", "FILE:3:1: this is not YAML: a tab stands in the indentation; write spaces"},
+        {"a: 1\nb:\n\tc: 2\n", "FILE:3:1: this is not YAML: the indentation contains a tab; use spaces"},
         {"a:\xc2\xa0"
          "1\nb: 2\n",
-         "FILE:1:3: this is not YAML: a no-break space stands here; write a plain one"},
+         "FILE:1:3: this is not YAML: a no-break space is here; use a plain space"},
     };
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         struct yaml_tree tree;

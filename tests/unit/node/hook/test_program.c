@@ -87,7 +87,7 @@ static void test_bad(void **state) {
     assert_non_null(strstr(why, "/nonexistent/program: No such file"));
     assert_int_equal(paths_of((char[]){"/usr"}), ERR_DENIED);
     assert_int_equal(paths_of(made("plain", "text\n", 0644)), ERR_DENIED);
-    assert_non_null(strstr(why, "it is no program"));
+    assert_non_null(strstr(why, "it is not a program"));
     assert_int_equal(paths_of(made("lost", "#!/nonexistent/interpreter\n", 0755)), ERR_NOT_FOUND);
     assert_non_null(strstr(why, "/nonexistent/interpreter"));
     /* Itself as its interpreter: the kernel refuses that; here it ends. */

@@ -80,10 +80,10 @@ static void mistakes(void **state) {
     } cases[] = {
         {"{\"list\":[\"a.test\"\n,\n}", "x/list.json:3: ", ERR_SYNTAX},
         {"[]", "has no \"list\"", ERR_SYNTAX},
-        {"{\"list\":[],\"type\":\"fuzzy\"}", "its type is none of", ERR_SYNTAX},
+        {"{\"list\":[],\"type\":\"fuzzy\"}", "its type is not one of", ERR_SYNTAX},
         {"{\"list\":[\"10.0.0.0/8\",\n\"10.0.0.0/99\"],\"type\":\"cidr\"}", "x/list.json:2: \"10.0.0.0/99\"", OK},
         {"{\"list\":[\"/(?=a)b/\"],\"type\":\"regex\"}", "look-around", OK},
-        {"{\"list\":[\"/(a/\"],\"type\":\"regex\"}", "no valid regular expression", OK},
+        {"{\"list\":[\"/(a/\"],\"type\":\"regex\"}", "invalid regular expression", OK},
         {"{\"list\":[\"ab\"],\"type\":\"substring\"}", "4 to 255", OK},
     };
     (void)state;
