@@ -31,8 +31,8 @@ struct matching {
     struct buf out, value;
     struct buf last; /* kind and value of the hit before, and its line: one line tells of each value once */
     uint64_t last_line, found;
-    uint64_t active_ms;           /* monotonic: when a log last had new lines */
-    bool remembers, tells, again; /* again: these lines were remembered before */
+    uint64_t active_ms;                  /* monotonic: when a log last had new lines */
+    bool exact, remembers, tells, again; /* again: these lines were remembered before */
     struct match_remember remember;
     struct match_tell tell;
 };
@@ -42,6 +42,8 @@ static void hit_json(struct matching *matching, const struct match_log *log, con
     json_out_object(&json);
     json_out_keys(&json, KEY("file", bytes_of_text(log->name)), KEY("line", log->input.lines + hit->line),
                   KEY("value", bytes_of_buf(&matching->value)), KEY("kind", observable_kind_name(hit->value.kind)));
+    json_out_keys(&json, KEY("possible", (bool)(hit->doubt != LOGSCAN_SURE)));
+    if (hit->doubt != LOGSCAN_SURE) json_out_keys(&json, KEY("doubt", logscan_doubt_name(hit->doubt)));
     json_out_key(&json, "objects");
     json_out_raw(&json, objects);
     json_out_keys(&json, KEY("text", hit->text));
@@ -64,13 +66,16 @@ static void hit_text(struct matching *matching, const struct match_log *log, con
     buf_put(&matching->out, bytes_of_buf(&matching->value));
     buf_put_u8(&matching->out, '\t');
     buf_put(&matching->out, objects);
+    if (hit->doubt != LOGSCAN_SURE) buf_put_format(&matching->out, ", possible hit: %s", logscan_doubt_text(hit->doubt));
     buf_put_format(&matching->out, "\t%s:%" PRIu64 "\t", log->name, log->input.lines + hit->line);
     log_line_put(&matching->out, hit->text);
     buf_put_u8(&matching->out, '\n');
 }
 
-static bool told_already(struct matching *matching, const struct match_hit *hit) {
+/* A line tells of each value once; a possible hit gives way to a sure one of the same value. */
+static bool passed_over(struct matching *matching, const struct match_hit *hit) {
     struct buf *last = &matching->last;
+    if (hit->doubt != LOGSCAN_SURE && (matching->exact || match_scan_sure_follows(matching->scan, hit))) return true;
     if (matching->last_line != hit->line) buf_clear(last);
     matching->last_line = hit->line;
     struct pack_reader before = pack_reader_of(bytes_of_buf(last));
@@ -85,13 +90,14 @@ static enum outcome hits_print(struct matching *matching, const struct match_log
     struct match_hit hit;
     struct bytes objects;
     enum outcome asked = OUTCOME_SUCCESS;
-    while (asked == OUTCOME_SUCCESS && match_scan_next(matching->scan, &hit)) asked = match_held_ask(&matching->held, hit.value);
+    while (asked == OUTCOME_SUCCESS && match_scan_next(matching->scan, &hit))
+        if (!matching->exact || hit.doubt == LOGSCAN_SURE) asked = match_held_ask(&matching->held, hit.value);
     if (asked == OUTCOME_SUCCESS) asked = match_held_settle(&matching->held);
     if (asked != OUTCOME_SUCCESS) return asked;
     match_scan_again(matching->scan);
     matching->last_line = 0;
     while (match_scan_next(matching->scan, &hit)) {
-        if (told_already(matching, &hit)) continue;
+        if (passed_over(matching, &hit)) continue;
         enum outcome outcome = match_held_text(&matching->held, hit.value, &objects);
         if (outcome != OUTCOME_SUCCESS) return outcome;
         if (objects.size == 0) continue; /* it was recalled, or may not be shown */
@@ -100,7 +106,7 @@ static enum outcome hits_print(struct matching *matching, const struct match_log
         (matching->invocation->json ? hit_json : hit_text)(matching, log, &hit, objects);
         command_print_buf(&matching->out);
         matching->found++;
-        if (matching->tells && !matching->again && !match_tell_add(&matching->tell, hit.value))
+        if (matching->tells && !matching->again && hit.doubt == LOGSCAN_SURE && !match_tell_add(&matching->tell, hit.value))
             return command_fail(matching->invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
     }
     command_flush();
@@ -235,6 +241,7 @@ static enum outcome run(const struct invocation *invocation) {
     if (!matching) return command_fail(invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
     matching->invocation = invocation;
     matching->remembers = command_has(invocation, "remember");
+    matching->exact = command_has(invocation, "exact");
     matching->tells = command_has(invocation, "tell");
     matching->logs.follow = command_has(invocation, "follow");
     for (size_t i = 0; i < count && outcome == OUTCOME_SUCCESS; i++) {
@@ -269,6 +276,7 @@ static const struct command_option options[] = {
     {"follow", NULL,
      "keep reading the files as they grow or are rotated, also across a restart of the node, and also match indicators that arrive "
      "meanwhile"},
+    {"exact", NULL, "omit possible hits"},
     {"all", NULL, "also match values of objects that are not indicators"},
     {"remember", NULL,
      "let the node remember all values in the lines, for indicators that arrive later (`comity observed --help`)"},
@@ -281,7 +289,7 @@ static const struct command_option options[] = {
 
 const struct command cmd_match = {
     .name = "match",
-    .synopsis = "[FILE...] [--follow] [--all] [--remember [--day DAY]] [--tell]",
+    .synopsis = "[FILE...] [--follow] [--exact] [--all] [--remember [--day DAY]] [--tell]",
     .summary =
         "print the log lines that match a stored indicator: value, authors, label, age, place, line; exit 1 when there are none",
     .details =
@@ -289,6 +297,9 @@ const struct command cmd_match = {
         "gzip, zstd, xz, bzip2 or zip. Without FILE, or with -, standard input is read. Input that cannot be read is an error.\n"
         "The command finds listed names and their subdomains, listed addresses and\n"
         "addresses in a listed network, URLs, e-mail addresses and hashes.\n"
+        "Escapes (JSON, CEF, syslog, URLs, terminal colours) are undone first. A line that shows less than a stored URL (no "
+        "query,\n"
+        "or only the host of a CONNECT), has another query, or can be read in two ways is marked as a possible hit.\n"
         "STIX observed data is matched against the whole patterns of indicators.\n"
         "The age is that of the newest version. The ledger records the search and each value that was found.",
     .arguments_max = FILES_MAX,

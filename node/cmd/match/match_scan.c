@@ -2,13 +2,13 @@
 #include "node/cmd/match/match_scan.h"
 
 #include "node/formats/values/fingerprint.h"
-#include "node/formats/values/logscan.h"
 
 #include <pthread.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
+#define LOOK_AHEAD_MAX   64          /* hits */
 #define PART_BYTES_LEAST (64 * 1024) /* less is looked at sooner than another thread wakes up */
 
 struct worker {
@@ -25,7 +25,8 @@ struct worker {
 struct found {
     uint64_t line;
     struct bytes text;
-    uint32_t kind, size;
+    uint16_t kind, doubt;
+    uint32_t size;
 };
 
 struct match_scan {
@@ -40,9 +41,9 @@ struct match_scan {
     uint8_t key[FINGERPRINT_KEY_BYTES];
 };
 
-static void on_found(void *context, struct bytes line, struct observable held) {
+static void on_found(void *context, struct bytes line, struct observable held, enum logscan_doubt doubt) {
     struct worker *worker = context;
-    const struct found found = {worker->logscan.lines + 1, line, held.kind, (uint32_t)held.value.size};
+    const struct found found = {worker->logscan.lines + 1, line, (uint16_t)held.kind, (uint16_t)doubt, (uint32_t)held.value.size};
     buf_put_raw(&worker->found, &found, sizeof found);
     buf_put(&worker->found, held.value);
     while (worker->found.size % sizeof(uint64_t) && !worker->found.failed) buf_put_u8(&worker->found, 0);
@@ -162,7 +163,7 @@ bool match_scan_run(struct match_scan *scan, struct bytes lines, uint64_t *count
         }
         worker->first = *count;
         if (i < parts) *count += worker->logscan.lines;
-        whole = whole && !worker->found.failed && !worker->met.failed;
+        whole = whole && !worker->found.failed && !worker->met.failed && !worker->logscan.failed;
     }
     return whole;
 }
@@ -179,8 +180,21 @@ bool match_scan_next(struct match_scan *scan, struct match_hit *hit) {
     const uint8_t *at = worker->found.data + scan->read;
     struct found found;
     memcpy(&found, at, sizeof found);
-    *hit = (struct match_hit){
-        worker->first + found.line, found.text, {(enum observable_kind)found.kind, bytes_of(at + sizeof found, found.size)}};
+    *hit = (struct match_hit){worker->first + found.line,
+                              found.text,
+                              {(enum observable_kind)found.kind, bytes_of(at + sizeof found, found.size)},
+                              (enum logscan_doubt)found.doubt};
     scan->read += (sizeof found + found.size + 7) / 8 * 8;
     return true;
+}
+
+bool match_scan_sure_follows(struct match_scan *scan, const struct match_hit *hit) {
+    const size_t reading = scan->reading, read = scan->read;
+    struct match_hit next;
+    bool sure = false;
+    for (size_t i = 0; i < LOOK_AHEAD_MAX && !sure && match_scan_next(scan, &next) && next.line == hit->line; i++)
+        sure = next.doubt == LOGSCAN_SURE && next.value.kind == hit->value.kind && bytes_equal(next.value.value, hit->value.value);
+    scan->reading = reading;
+    scan->read = read;
+    return sure;
 }

@@ -2,7 +2,7 @@
 #ifndef NODE_MATCH_SCAN_H
 #define NODE_MATCH_SCAN_H
 
-#include "node/formats/values/valueset.h"
+#include "node/formats/values/logscan.h"
 
 #define MATCH_WORKERS_MAX 16
 
@@ -12,6 +12,7 @@ struct match_hit {
     uint64_t line; /* 1: the first one of this piece */
     struct bytes text;
     struct observable value;
+    enum logscan_doubt doubt;
 };
 
 /* Null without memory. The set stays the caller's, who changes it only between calls. */
@@ -28,6 +29,8 @@ struct bytes match_scan_met(const struct match_scan *scan, size_t worker);
 
 /* The next hit of the last run; false: there is none. Views into the lines, and into the scan until its next run. */
 bool match_scan_next(struct match_scan *scan, struct match_hit *hit);
+/* Is one of the next hits a sure one of the same line and value? */
+bool match_scan_sure_follows(struct match_scan *scan, const struct match_hit *hit);
 void match_scan_again(struct match_scan *scan); /* from the first one on */
 
 #endif

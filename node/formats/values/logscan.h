@@ -1,16 +1,29 @@
 /* logscan: finds held values in lines of ordinary logs, whatever their format: names and those below a listed name, addresses and
-   those in a listed network, URLs (also where host and path stand apart, as in Zeek's http.log and Suricata's EVE), e-mail
-   addresses and hashes. Pure. */
+   those in a listed network, URLs (logurl.h), e-mail addresses and hashes. Escapes are undone first (unescape.h). Pure. */
 #ifndef NODE_LOGSCAN_H
 #define NODE_LOGSCAN_H
 
 #include "node/formats/text/arena.h"
 #include "node/formats/values/valueset.h"
 
+#define LOGSCAN_LAYERS 5 /* of escapes, one inside the other */
+
+/* Why a line may or may not tell of a value. */
+enum logscan_doubt {
+    LOGSCAN_SURE,
+    LOGSCAN_NO_QUERY, /* the log shows the URL without its query */
+    LOGSCAN_OTHER_QUERY,
+    LOGSCAN_NO_PATH,  /* the log shows only the host of an encrypted request */
+    LOGSCAN_AMBIGUOUS /* the characters can also be read in another way */
+};
+/* "no-query", and the same for people. */
+const char *logscan_doubt_name(enum logscan_doubt doubt);
+const char *logscan_doubt_text(enum logscan_doubt doubt);
+
 /* `held`: the set's entry, in normal form: for a name, the listed name; for an address in a network, that address. `line`: the line
-   from its start, without the line ending. Views are valid during the call only. The same value may be reported several times for
+   as it is in the log, without the line ending. Views are valid during the call only. The same value may be reported several times for
    one line. */
-typedef void logscan_found(void *context, struct bytes line, struct observable held);
+typedef void logscan_found(void *context, struct bytes line, struct observable held, enum logscan_doubt doubt);
 
 /* Any value of a line, held or not, in normal form. A URL is one where it stands whole; names are told once, without those above
    them. */
@@ -22,7 +35,9 @@ struct logscan {
     logscan_met *met; /* null: only what is held is looked for, which is faster */
     void *context;
     struct arena arena;
+    struct buf layers[LOGSCAN_LAYERS];
     uint64_t lines; /* looked at so far */
+    bool failed;    /* for want of memory, some line was not looked at fully */
 };
 
 /* Whole lines: each ends with a line end, but perhaps the last. */

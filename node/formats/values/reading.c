@@ -3,6 +3,7 @@
 
 #include "node/formats/values/address.h"
 
+#include <ctype.h>
 #include <libpsl.h>
 #include <stdio.h>
 #include <string.h>
@@ -32,12 +33,11 @@ static bool top_special(const char *top) {
     return false;
 }
 
-/* Does the name end in a public suffix? Some top-level domains, such as za, are listed only with a second label (co.za). `name` is in
-   normal form. */
-static bool top_known(struct bytes name) {
+/* Some top-level domains, such as za, are listed only with a second label (co.za). */
+bool reading_top_known(struct bytes name) {
     char text[NAME_BYTES_MAX + 1];
     if (name.size > NAME_BYTES_MAX) return false;
-    memcpy(text, name.data, name.size);
+    for (size_t i = 0; i < name.size; i++) text[i] = (char)tolower(name.data[i]);
     text[name.size] = 0;
     const char *dot = strrchr(text, '.'), *top = dot ? dot + 1 : text;
     if (strcmp(top, "com") == 0 || strcmp(top, "net") == 0 || strcmp(top, "org") == 0) return true; /* most are */
@@ -141,7 +141,8 @@ static enum err name_take(struct reading *out, const struct look *look, struct b
     if (!has(text, '.') && look->kind != OBSERVABLE_DOMAIN)
         return refuse(look->reason, "no address, domain, URL, e-mail address or hash");
     enum err err = take(out, look, OBSERVABLE_DOMAIN, text);
-    if (err != OK || look->purpose != READING_PUBLISH || look->kind == OBSERVABLE_DOMAIN || top_known(out->value.value)) return err;
+    if (err != OK || look->purpose != READING_PUBLISH || look->kind == OBSERVABLE_DOMAIN || reading_top_known(out->value.value))
+        return err;
     return refuse(look->reason,
                   "there is no such top-level domain: it looks like a file's name; if it is a domain, say so in a table with "
                   "the columns value and type");

@@ -23,6 +23,9 @@ struct reading {
 enum err reading_value(struct reading *out, enum observable_kind kind, enum reading_purpose purpose, struct bytes text,
                        struct arena *arena, const char **reason) MUST_USE;
 
+/* Does the name end in a top-level domain that exists? If not, it is more likely a file's or a user's. */
+bool reading_top_known(struct bytes name);
+
 /* Addresses that are not written as one network: "192.0.2.16 - 192.0.2.31", "192.0.2.16-31", "192.0.2.0 255.255.255.0",
    "192.0.2.*": the fewest networks that hold just those. Returns how many; 0: `text` is none of these, or *reason says what is
    wrong with it. */

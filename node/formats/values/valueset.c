@@ -30,10 +30,15 @@ bool valueset_init(struct valueset *set, uint64_t seed) {
     return false;
 }
 
-void valueset_free(struct valueset *set) {
+static void tables_free(struct valueset *set) {
     free(set->places);
     free(set->bits);
     set->places = set->bits = NULL;
+}
+
+void valueset_free(struct valueset *set) {
+    tables_free(set);
+    urlindex_free(&set->urls);
 }
 
 static void hash_put(struct valueset *set, uint64_t hash) {
@@ -48,14 +53,14 @@ static bool grow(struct valueset *set) {
     struct valueset before = *set;
     size_t places = 4 * (before.mask + 1);
     if (!tables_make(set, places)) {
-        valueset_free(set);
+        tables_free(set);
         *set = before;
         return false;
     }
     set->count = 0;
     for (size_t i = 0; i <= before.mask; i++)
         if (before.places[i]) hash_put(set, before.places[i]);
-    valueset_free(&before);
+    tables_free(&before);
     return true;
 }
 
@@ -97,9 +102,24 @@ bool valueset_add(struct valueset *set, struct observable value) {
     return put(set, value.kind, value.value);
 }
 
+static bool beginnings_add(struct valueset *set, struct bytes url) {
+    const uint8_t *query = memchr(url.data, '?', url.size);
+    const uint8_t *path = url.size > 8 && memcmp(url.data, "https://", 8) == 0 ? memchr(url.data + 8, '/', url.size - 8) : NULL;
+    if (path && !urlindex_add(&set->urls, hash_of(set, VALUESET_ORIGIN, bytes_of(url.data, (size_t)(path - url.data) + 1)), url))
+        return false;
+    return !query || urlindex_add(&set->urls, hash_of(set, VALUESET_PATH, bytes_of(url.data, (size_t)(query - url.data))), url);
+}
+
+size_t valueset_urls(const struct valueset *set, enum valueset_beginning which, struct bytes beginning,
+                     struct bytes out[static URLINDEX_FOUND_MAX]) {
+    return urlindex_find(&set->urls, hash_of(set, which, beginning), out);
+}
+
 bool valueset_add_sought(struct valueset *set, struct observable value) {
     uint8_t room[ITEM_VALUE_BYTES_MAX];
     const struct observable sought = sought_form(value, room);
+    if (value.kind == OBSERVABLE_URL && !valueset_has(set, sought.kind, sought.value) && !beginnings_add(set, sought.value))
+        return false;
     return valueset_add(set, value) && (bytes_equal(sought.value, value.value) || valueset_add(set, sought));
 }
 

@@ -4,6 +4,7 @@
 #define NODE_VALUESET_H
 
 #include "gossip/records/item.h"
+#include "node/formats/values/urlindex.h"
 
 /* Beside enum observable_kind: the host of a held URL, as text; the same of URLs that name a port. */
 #define VALUESET_URL_HOST OBSERVABLE_KIND_COUNT
@@ -19,13 +20,14 @@ struct valueset {
     size_t bit_mask;
     uint64_t ipv4, ipv6[3]; /* bit n: there are networks of this length */
     bool kinds[OBSERVABLE_KIND_COUNT + 2];
+    struct urlindex urls;
 };
 
 bool valueset_init(struct valueset *set, uint64_t seed) MUST_USE; /* false: no memory */
 void valueset_free(struct valueset *set);
 /* In normal form (node/formats/values/observable.h). False: no memory. */
 bool valueset_add(struct valueset *set, struct observable value) MUST_USE;
-/* The same, for logs: also in the form of sought.h. */
+/* The same, for logs: also in the form of sought.h, and a URL for valueset_urls. */
 bool valueset_add_sought(struct valueset *set, struct observable value) MUST_USE;
 
 /* A value's hash is taken from its end on, so that a name and all names above it take one pass: begin, each byte from the last to
@@ -48,6 +50,14 @@ static inline bool valueset_has_hash(const struct valueset *set, uint64_t hash) 
 
 /* Of a URL: between "//" and the port, path, query or fragment, behind a user's name; empty: it has none. */
 struct bytes valueset_url_host(struct bytes url);
+
+enum valueset_beginning {
+    VALUESET_ORIGIN, /* "https://host:port/", of URLs whose path a proxy cannot see */
+    VALUESET_PATH    /* all but the query, of URLs that have one */
+};
+/* Some held URLs that begin so, in normal form. Returns how many. */
+size_t valueset_urls(const struct valueset *set, enum valueset_beginning which, struct bytes beginning,
+                     struct bytes out[static URLINDEX_FOUND_MAX]);
 
 bool valueset_has(const struct valueset *set, unsigned kind, struct bytes value);
 /* Is it held, or a network around it? Of OBSERVABLE_IPV4 or _IPV6. */

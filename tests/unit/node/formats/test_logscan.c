@@ -15,10 +15,11 @@ struct found {
     uint64_t line, count;
 };
 
-static void on_found(void *context, struct bytes line, struct observable held) {
+static void on_found(void *context, struct bytes line, struct observable held, enum logscan_doubt doubt) {
     struct found *found = context;
     assert_non_null(line.data);
     observable_text(&found->text, held);
+    if (doubt != LOGSCAN_SURE) buf_put_format(&found->text, "(%s)", logscan_doubt_name(doubt));
     buf_put_u8(&found->text, ' ');
     found->count++;
 }
@@ -95,7 +96,7 @@ static void test_formats(void **state) {
         /* no values that are held */
         {"notbad.example bad.example.org bad-example ad.example example", ""},
         {"203.0.113.90 1203.0.113.9 203.0.113 198.20.0.1 2001:db8:8::1 12:34:56.789 1.2.3.4.5.6", ""},
-        {"http://cdn.example/drop/x.exe?id=8 cdn.example /drop/y.exe", ""},
+        {"http://cdn.example/drop/y.exe?id=7 cdn.example /drop/y.exe", ""},
         {MD5 "0 a" MD5 " other@mail.example mail.example", ""},
         {"panel.example:8081 \"GET /L%C3%B6g?a=1&b=2\" 18080 08080", ""},
         {"", ""},
@@ -145,7 +146,8 @@ static void on_met(void *context, struct observable value) {
     buf_put_u8(text, ' ');
 }
 
-static void on_held(void *context, struct bytes line, struct observable held) {
+static void on_held(void *context, struct bytes line, struct observable held, enum logscan_doubt doubt) {
+    (void)doubt;
     (void)context;
     (void)line;
     (void)held;
@@ -178,7 +180,74 @@ static void test_met(void **state) {
     valueset_free(&set);
 }
 
+#define GATE "http://gate.example/in/a.php"
+#define SHOP "https://shop.example/pay?k=5"
+
+static void test_as_programs_write(void **state) {
+    (void)state;
+    static const char *const held[] = {"bad.example", "203.0.113.9", "120.0.0.0/16",          "2001:db8:5::9", GATE,
+                                       SHOP,          MD5,           "http://198.51.100.3/x", "例え.example"};
+    static const struct {
+        const char *line, *wanted;
+    } cases[] = {
+        /* escapes */
+        {"{\"m\":\"Name:\\tbad.example\\r\\nAddress:\\u0009203.0.113.9\"}", "bad.example 203.0.113.9 "},
+        {"{\"log\":\"{\\\"m\\\":\\\"a\\\\nbad.example\\\"}\"}", "bad.example "},
+        {"host app: Name:#011bad.example#015#012203.0.113.9", "bad.example 203.0.113.9 "},
+        {"CEF:0|V|P|1|2|n|3|request=https://shop.example/pay?k\\=5 act=x", SHOP " "},
+        {"\x1b[1;31mbad\x1b[m\x1b[K.example #033[32m203.0.113.9#033[0m", "bad.example 203.0.113.9 "},
+        {"<Data>x&#9;bad.example&lt;</Data>", "bad.example "},
+        {"UDP Rcv 10.0.0.1 Q [0001 D NOERROR] A (3)www(3)bad(7)example(0)", "bad.example "},
+        {"A (6)notbad(7)example(0) (3)bad(7)example(3)org(0)", ""},
+        {"\\\\bad.example\\Share", "bad.example bad.example(ambiguous) "},
+        {"C:\\temp\\tbad.example", "bad.example(ambiguous) "},
+        {"C:\\Users\\x\\" MD5 ".exe", MD5 " "},
+        {"请求bad.example失败，例え.example", "bad.example xn--r8jz45g.example "},
+        {"\xef\xbb\xbf"
+         "203.0.113.9\xc2\xa0“bad.example”",
+         "203.0.113.9 bad.example "},
+        /* addresses */
+        {"for dmz:2001:db8:5::9/443 [IPv6:2001:db8:5::9] 2001:db8:5::9: Bye", "2001:db8:5::9 2001:db8:5::9 2001:db8:5::9 "},
+        {"ipv6:2001:db8:5::9:50123 2001:db8:5::9%eth0 2001:db8:5:0:0:0:0:9:443", "2001:db8:5::9 2001:db8:5::9 2001:db8:5::9 "},
+        {"peer 2001:db8:5::9:443 [2001:db8:5::9:443]:80 2001:db8:5::9a", "2001:db8:5::9(ambiguous) "},
+        {"10.0.0.1-203.0.113.9 src_203.0.113.9 tool-203.0.113.9", "203.0.113.9 203.0.113.9 "},
+        {"\"Mozilla/5.0 Chrome/120.0.0.0 OPR/120.0.0.1\" (X11)+Edg/120.0.0.2 Version=120.0.0.3 \"FileVersion\":\"120.0.0.4\"", ""},
+        {"DIRECT/120.0.0.1 /find/120.0.0.2 Db/120.0.0.3:80 server 120.0.0.4", "120.0.0.1 120.0.0.2 120.0.0.3 120.0.0.4 "},
+        /* URLs */
+        {"url=gate.example/in/a.php act=x", GATE " "},
+        {"1,gate.example:80/in/a.php,malware", GATE " "},
+        {"1|" GATE "|2;" GATE ";3", GATE " " GATE " "},
+        {"GET " GATE "?session=1 200", GATE " "},
+        {"GET " GATE ",v 200 " GATE "5 " GATE "/b", GATE "(ambiguous) "},
+        {"https://r.example/?u=https%3A%2F%2Fshop.example%2Fpay%3Fk%3D5&d=1", SHOP " "},
+        {"https://r.example/?u=http%253A%252F%252Fgate.example%252Fin%252Fa.php", GATE " "},
+        {"https://r.example/url?q=" GATE "&sa=D", GATE " "},
+        {"https://r.example/v2/url?u=http-3A__gate.example_in_a.php&d=1", GATE " "},
+        {"https://r.example/v3/__" GATE "__;!!x", GATE " "},
+        {"GET https://shop.example/pay? - DIRECT/10.0.0.1", SHOP "(no-query) "},
+        {"GET https://shop.example/pay?k=6", SHOP "(other-query) "},
+        {"CONNECT shop.example:443 - CONNECT gate.example:443 CONNECT shop.example:8443", SHOP "(no-path) "},
+        {"query: shop.example IN A", ""},
+        /* host and path of one request, and of two */
+        {"gate.example:80 10.0.0.1 - j.doe [1/Jan/2031] \"GET /in/a.php HTTP/1.1\"", GATE " "},
+        {"1.5\t10.0.0.1\t198.51.100.3\t80\tGET\t198.51.100.3\t/x\thttp://good.example/",
+         "http://198.51.100.3/x http://198.51.100.3/x "},
+        {"{\"url\":\"/in/a.php\",\"hostname\":\"gate.example\"}", GATE " "},
+        {"GET\tgood.example\t/in/a.php\thttp://gate.example/b\tgate.example", ""},
+        {"{\"host\":\"good.example\",\"uri\":\"/in/a.php\",\"referer\":\"gate.example\"}", ""},
+        {"{\"dest_ip\":\"198.51.100.3\",\"hostname\":\"good.example\",\"url\":\"/x\"}", ""},
+        {"[{\"host\":\"gate.example\",\"uri\":\"/b\"},{\"host\":\"good.example\",\"uri\":\"/in/a.php\"}]", ""},
+        {"10.0.0.1 - - \"GET /in/a.php HTTP/1.1\" 200 \"http://gate.example/\"", ""},
+    };
+    struct valueset set;
+    assert_true(valueset_init(&set, 42));
+    for (size_t i = 0; i < sizeof held / sizeof *held; i++) hold(&set, held[i]);
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) expect(&set, cases[i].line, cases[i].wanted);
+    valueset_free(&set);
+}
+
 int main(void) {
-    const struct CMUnitTest tests[] = {cmocka_unit_test(test_formats), cmocka_unit_test(test_random), cmocka_unit_test(test_met)};
+    const struct CMUnitTest tests[] = {cmocka_unit_test(test_as_programs_write), cmocka_unit_test(test_formats),
+                                       cmocka_unit_test(test_random), cmocka_unit_test(test_met)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,0 +1,272 @@
+#define _GNU_SOURCE /* memmem */
+#include "node/formats/values/logurl.h"
+
+#include "node/formats/values/observable.h"
+#include "node/formats/values/reading.h"
+#include "node/formats/values/sought.h"
+
+#include <ctype.h>
+
+#define URL_BYTES_MAX (3 * ITEM_VALUE_BYTES_MAX) /* that are looked at: each byte of a held URL may be escaped */
+#define CUTS_MAX      32                         /* places in one URL where it may end */
+#define HOSTS_MAX     64                         /* of one record */
+#define PATHS_MAX     16
+#define PORTS_MAX     16
+
+static const char *const schemes[] = {"http://", "https://"};
+#define SCHEME_COUNT (sizeof schemes / sizeof *schemes)
+
+static const uint8_t *end_of(struct bytes text) { return text.data + text.size; }
+static bool among(uint8_t byte, const char *marks) { return byte && strchr(marks, byte); }
+
+/* The text in front of the first of these marks. */
+static struct bytes until(struct bytes text, const char *marks) {
+    size_t size = 0;
+    while (size < text.size && size < URL_BYTES_MAX && !among(text.data[size], marks)) size++;
+    return bytes_of(text.data, size);
+}
+
+static bool ends_sentence(struct bytes url) { return url.size > 8 && among(url.data[url.size - 1], ".,;:!?)]}|_*"); }
+
+/* `kind`: VALUESET_URL_HOST or VALUESET_URL_PORT. */
+static bool host_held(struct logline *line, unsigned kind, struct bytes host) {
+    const struct valueset *set = line->scan->set;
+    uint64_t hash = valueset_begin(set);
+    uint8_t all = 0;
+    if (!set->kinds[kind]) return false;
+    for (size_t i = host.size; i-- > 0;) {
+        hash = valueset_byte(hash, host.data[i] >= 'A' && host.data[i] <= 'Z' ? host.data[i] | 0x20 : host.data[i]);
+        all |= host.data[i] == ':' ? 0x80 : host.data[i];
+    }
+    /* International names and IPv6 addresses have other spellings: only their URL's normal form tells. */
+    return (all & 0x80) || valueset_has_hash(set, valueset_end(hash, kind));
+}
+
+static bool normal(struct logline *line, struct observable *out, struct bytes url) {
+    const char *reason;
+    return observable_normalise(out, OBSERVABLE_URL, url, &line->scan->arena, &reason) == OK && out->kind == OBSERVABLE_URL;
+}
+
+static bool url_tell(struct logline *line, struct bytes url, enum logscan_doubt doubt) {
+    struct observable value;
+    return normal(line, &value, url) && logline_sought(line, value, doubt);
+}
+
+static void beginning_tell(struct logline *line, enum valueset_beginning which, struct bytes url, enum logscan_doubt doubt) {
+    uint8_t room[ITEM_VALUE_BYTES_MAX];
+    struct bytes found[URLINDEX_FOUND_MAX];
+    struct observable value;
+    size_t count = normal(line, &value, url) ? valueset_urls(line->scan->set, which, sought_form(value, room).value, found) : 0;
+    for (size_t i = 0; i < count; i++) logline_tell(line, (struct observable){OBSERVABLE_URL, found[i]}, doubt);
+}
+
+/* Does `mark` end a field or bracket that `before` began? 0: nothing stands before. */
+static bool closes(uint8_t before, uint8_t mark) { return before == 0 || before == mark || before == '=' || among(mark, "|)]}&"); }
+
+/* `url` has a scheme, and may go on into what follows it. `before`: the byte in front of it in the line. Returns whether it is held. */
+static bool url_look(struct logline *line, struct bytes url, uint8_t before, enum logscan_doubt doubt) {
+    struct bytes whole = url;
+    bool held = url_tell(line, whole, doubt);
+    for (size_t tries = 0; !held && tries < CUTS_MAX && ends_sentence(whole); tries++) {
+        whole.size--;
+        held = url_tell(line, whole, doubt);
+    }
+    for (size_t i = 8, cuts = 0; i < whole.size && cuts < CUTS_MAX; i++) {
+        if (!among(url.data[i], "?,;|&)]}")) continue;
+        const bool wrapped = url.data[i] == ';' && memcmp(url.data + i - 2, "__", 2) == 0; /* by Proofpoint */
+        const bool sure = url.data[i] == '?' || wrapped || closes(before, url.data[i]);
+        held |= url_tell(line, bytes_of(url.data, wrapped ? i - 2 : i), sure ? doubt : LOGSCAN_AMBIGUOUS);
+        cuts++;
+    }
+    if (held) return true;
+    const struct bytes path = until(url, "?#,;|");
+    const bool query = path.size + 1 < url.size && url.data[path.size] == '?' && !among(url.data[path.size + 1], ",;|");
+    beginning_tell(line, VALUESET_PATH, path, query ? LOGSCAN_OTHER_QUERY : LOGSCAN_NO_QUERY);
+    return false;
+}
+
+/* In the arena, which is reset first. An empty `port`: none is written. */
+static struct bytes url_make(struct logline *line, const char *scheme, struct bytes host, struct bytes port, struct bytes path) {
+    const bool ipv6 = memchr(host.data, ':', host.size) != NULL;
+    const struct bytes parts[] = {
+        bytes_of_text(scheme), bytes_of("[", ipv6), host, bytes_of("]", ipv6), bytes_of(":", port.size > 0), port, until(path, "")};
+    size_t size = 0;
+    for (size_t i = 0; i < sizeof parts / sizeof *parts; i++) size += parts[i].size;
+    arena_reset(&line->scan->arena);
+    uint8_t *url = arena_take(&line->scan->arena, size), *at = url;
+    line->scan->failed |= !url;
+    for (size_t i = 0; url && i < sizeof parts / sizeof *parts; i++)
+        if (parts[i].size > 0) at = mempcpy(at, parts[i].data, parts[i].size);
+    return url ? bytes_of(url, size) : bytes_of_text(scheme);
+}
+
+static uint8_t byte_before(const struct logline *line, struct bytes text) {
+    return text.data > line->text.data ? text.data[-1] : 0;
+}
+
+/* --- URLs in one piece --- */
+
+static void url_meet(struct logline *line, struct bytes url, uint8_t before) {
+    struct observable value;
+    url = until(url, before == ',' ? ",|" : before == ';' ? ";|" : "|");
+    while (ends_sentence(url) && url.data[url.size - 1] != '_') url.size--;
+    if (normal(line, &value, url)) line->scan->met(line->scan->context, value);
+}
+
+void logurl_whole(struct logline *line, const struct valuescan_token *url) {
+    const bool held = host_held(line, VALUESET_URL_HOST, url->host), bare = url->host.data == url->text.data;
+    const bool meets = line->scan->met && (!bare || reading_top_known(url->host));
+    if (!held && !meets) return;
+    const uint8_t before = byte_before(line, url->text);
+    const struct bytes rest = bytes_of(end_of(url->host), (size_t)(end_of(url->text) - end_of(url->host)));
+    for (size_t i = 0; i < (bare ? SCHEME_COUNT : 1); i++) {
+        arena_reset(&line->scan->arena);
+        struct bytes text = bare ? url_make(line, schemes[i], url->host, bytes_of(NULL, 0), rest) : until(url->text, "");
+        if (text.size > 4 && memcmp(text.data, "hxxp", 4) == 0) text = observable_refang(text, &line->scan->arena);
+        if (meets) url_meet(line, text, before);
+        if (held) (void)url_look(line, text, before, LOGSCAN_SURE);
+    }
+}
+
+/* --- tunnels --- */
+
+static struct bytes digits_at(const uint8_t *at, const uint8_t *end) {
+    size_t size = 0;
+    while (at + size < end && isdigit(at[size])) size++;
+    return bytes_of(at, size);
+}
+
+void logurl_host(struct logline *line, struct bytes host) {
+    char key[VALUESCAN_KEY_BYTES];
+    if (!host_held(line, VALUESET_URL_HOST, host)) return;
+    line->url_host = true;
+    (void)valuescan_key(key, line->text, host.data);
+    const uint8_t *behind = end_of(host), *end = end_of(line->text);
+    if (behind < end && *behind == ']') behind++;
+    const struct bytes port = behind < end && *behind == ':' ? digits_at(behind + 1, end) : bytes_of(NULL, 0);
+    /* The method may stand in another field than the host and its port. */
+    const size_t near = (size_t)(host.data - line->text.data) < 256 ? (size_t)(host.data - line->text.data) : 256;
+    const size_t after = (size_t)(end - behind) < 256 ? (size_t)(end - behind) : 256;
+    bool connect = strcmp(key, "connect") == 0 || (port.size > 0 && !isdigit(host.data[host.size - 1]));
+    connect = connect && memmem(host.data - near, near + host.size + after, "CONNECT", 7);
+    if (!connect && strcmp(key, "sni") != 0 && strcmp(key, "tls.sni") != 0) return;
+    const struct bytes origin = url_make(line, "https://", host, port, bytes_of_text("/"));
+    if (!url_tell(line, origin, LOGSCAN_NO_PATH)) beginning_tell(line, VALUESET_ORIGIN, origin, LOGSCAN_NO_PATH);
+}
+
+/* --- host and path apart --- */
+
+/* What a field's key says about the host in it. */
+enum role { NO_KEY, REQUESTED, OTHER_KEY, UNRELATED };
+
+struct record {
+    struct logline *line;
+    struct bytes text;
+    const uint8_t *covered; /* the end of the last URL, path or e-mail address, whose parts are no fields */
+    struct host {
+        struct bytes text;
+        enum role role;
+        bool name;
+    } hosts[HOSTS_MAX];
+    struct bytes paths[PATHS_MAX];
+    size_t host_count, path_count;
+    bool keyed; /* some host is REQUESTED */
+};
+
+static bool key_has(const char *key, const char *const *words) {
+    while (*words && !strstr(key, *words)) words++;
+    return *words != NULL;
+}
+
+static enum role role_of(struct bytes text, const uint8_t *at) {
+    static const char *const unrelated[] = {"refer",  "origin", "redirect", "location", "forwarded", "xff", "src",
+                                            "source", "shost",  "client",   "remote",   "user",      NULL};
+    static const char *const requested[] = {"host", "domain", "authority", "server_name", NULL};
+    char key[VALUESCAN_KEY_BYTES];
+    if (!valuescan_key(key, text, at)) return NO_KEY;
+    if (strstr(key, "original")) return OTHER_KEY; /* url.original is the request */
+    return key_has(key, unrelated) ? UNRELATED : key_has(key, requested) ? REQUESTED : OTHER_KEY;
+}
+
+static void field_add(void *context, const struct valuescan_token *token) {
+    struct record *record = context;
+    if (token->text.data < record->covered || token->kind == VALUESCAN_HASH) return;
+    const bool name = token->kind == VALUESCAN_NAME, host = name || token->kind == VALUESCAN_ADDRESS;
+    if (!host) record->covered = end_of(until(token->text, ",;|"));
+    const enum role role = role_of(record->text, token->text.data);
+    if (role == UNRELATED) return;
+    if (token->kind == VALUESCAN_PATH && record->path_count < PATHS_MAX) record->paths[record->path_count++] = token->text;
+    if (!host || record->host_count == HOSTS_MAX) return;
+    if (name && !reading_top_known(token->text) && !host_held(record->line, VALUESET_URL_HOST, token->text)) return;
+    record->hosts[record->host_count++] = (struct host){token->text, role, name};
+    record->keyed |= role == REQUESTED;
+}
+
+/* Without keys, a request's host is the last name in front of its path. If there is none, it is an address in front of it (but not the
+   client, which begins a web server's line), or the first name behind it. */
+static bool placed_for(const struct record *record, const struct host *host, struct bytes path) {
+    const struct host *before = NULL, *behind = NULL;
+    for (const struct host *other = record->hosts; other < record->hosts + record->host_count; other++) {
+        if (other->name && other->text.data < path.data) before = other;
+        if (other->name && other->text.data > path.data && !behind) behind = other;
+    }
+    if (before && (host->name || host->text.data < before->text.data)) return host == before;
+    if (host->name) return host == behind;
+    if (before && !among(byte_before(record->line, host->text), "\t")) return false;
+    return host->text.data < path.data &&
+           (host->text.data > record->text.data || record->host_count == 1 || *end_of(host->text) == ':');
+}
+
+/* Numbers of the record that may be a port. Returns how many. */
+static size_t ports_find(struct bytes out[static PORTS_MAX], struct bytes text) {
+    size_t count = 0;
+    for (const uint8_t *at = text.data, *end = end_of(text); at < end && count < PORTS_MAX;) {
+        const struct bytes number = digits_at(at, end);
+        size_t same = 0;
+        bool whole = at == text.data || !(isalnum(at[-1]) || among(at[-1], ".-_+%@"));
+        at += number.size > 0 ? number.size : 1;
+        whole = whole && (at == end || !(isalnum(*at) || among(*at, ".:-_+%@")));
+        while (same < count && !bytes_equal(out[same], number)) same++;
+        if (whole && number.size > 1 && number.size < 6 && number.data[0] != '0' && same == count) out[count++] = number;
+    }
+    return count;
+}
+
+static void request_look(const struct record *record, const struct host *host, struct bytes path) {
+    struct logline *line = record->line;
+    struct bytes ports[1 + PORTS_MAX] = {{0}};
+    enum logscan_doubt doubt = LOGSCAN_SURE;
+    if (record->keyed && host->role != REQUESTED) {
+        if (host->role == NO_KEY || !host->name) return;
+        doubt = LOGSCAN_AMBIGUOUS; /* "host" may also be the machine that wrote the line */
+    }
+    if (host->role == NO_KEY && !placed_for(record, host, path)) return;
+    size_t count = 1 + (host_held(line, VALUESET_URL_PORT, host->text) ? ports_find(ports + 1, record->text) : 0);
+    for (size_t i = 0; i < count * SCHEME_COUNT; i++) {
+        const struct bytes url = url_make(line, schemes[i % SCHEME_COUNT], host->text, ports[i / SCHEME_COUNT], path);
+        if (url_look(line, url, byte_before(line, path), doubt)) return;
+    }
+}
+
+/* Up to the next object of a JSON array. */
+static struct bytes record_take(struct bytes *rest) {
+    size_t size = 0;
+    for (; size < rest->size; size++) {
+        const uint8_t *at = rest->data + size;
+        if (*at == '}' && rest->size - size > 3 && at[1] == ',' && (at[2] == '{' || (at[2] == ' ' && at[3] == '{'))) break;
+    }
+    size += size < rest->size;
+    *rest = bytes_of(rest->data + size, rest->size - size);
+    return bytes_of(rest->data - size, size);
+}
+
+void logurl_parts(struct logline *line) {
+    for (struct bytes rest = line->text; line->url_host && line->path && rest.size > 0;) {
+        struct record record = {.line = line, .text = record_take(&rest)};
+        record.covered = record.text.data;
+        valuescan_text(record.text, field_add, &record);
+        for (size_t h = 0; h < record.host_count; h++)
+            for (size_t p = 0; p < record.path_count && host_held(line, VALUESET_URL_HOST, record.hosts[h].text); p++)
+                request_look(&record, &record.hosts[h], record.paths[p]);
+    }
+}

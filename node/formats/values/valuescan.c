@@ -1,0 +1,373 @@
+#define _GNU_SOURCE /* memmem, memrchr */
+#include "node/formats/values/valuescan.h"
+
+#include "node/formats/text/fold.h"
+#include "node/formats/values/address.h"
+
+#include <unictype.h>
+#include <unistr.h>
+
+#define AUTHORITY_BYTES_MAX 512
+
+/* Byte classes. A word is a run of bytes of any of these classes; all other bytes separate values. */
+enum class {
+    DIGIT = 1,
+    HEX = 2,
+    LETTER = 4, /* g to z */
+    DOT = 8,
+    COLON = 16,
+    AT = 32,
+    DASH = 64,  /* and the underscore */
+    PLUS = 128, /* belongs to a value only in front of an @ */
+    PERCENT = 256,
+    HIGH = 512, /* of UTF-8 */
+};
+
+static const uint16_t classes[256] = {
+    ['0' ... '9'] = DIGIT,  ['a' ... 'f'] = HEX, ['A' ... 'F'] = HEX, ['g' ... 'z'] = LETTER,
+    ['G' ... 'Z'] = LETTER, ['.'] = DOT,         [':'] = COLON,       ['@'] = AT,
+    ['-'] = DASH,           ['_'] = DASH,        ['+'] = PLUS,        ['%'] = PERCENT,
+    [0x80 ... 0xff] = HIGH,
+};
+
+struct scan {
+    const uint8_t *start, *end;
+    const uint8_t *url_end; /* of the last URL or path: those inside it end there, too */
+    valuescan_found *found;
+    void *context;
+};
+
+static struct bytes between(const uint8_t *from, const uint8_t *to) { return bytes_of(from, (size_t)(to - from)); }
+static const uint8_t *end_of(struct bytes text) { return text.data + text.size; }
+
+static unsigned classes_of(struct bytes text) {
+    unsigned has = 0;
+    for (size_t i = 0; i < text.size; i++) has |= classes[text.data[i]];
+    return has;
+}
+
+/* Takes what stands before the next byte of these classes off *text, and that byte. */
+static struct bytes part_take(struct bytes *text, unsigned separators) {
+    size_t size = 0;
+    while (size < text->size && !(classes[text->data[size]] & separators)) size++;
+    const struct bytes part = bytes_of(text->data, size);
+    *text = between(text->data + size + (size < text->size), end_of(*text));
+    return part;
+}
+
+static void tell(const struct scan *scan, struct valuescan_token token) { scan->found(scan->context, &token); }
+
+/* --- beyond ASCII --- */
+
+enum script { NO_LETTER, SPACED, UNSPACED };
+
+static enum script script_at(const uint8_t *at, const uint8_t *end, size_t *size) {
+    ucs4_t character;
+    *size = (size_t)u8_mbtouc(&character, at, (size_t)(end - at));
+    if (!uc_is_general_category_withtable(character, UC_CATEGORY_MASK_L | UC_CATEGORY_MASK_M | UC_CATEGORY_MASK_Nd))
+        return NO_LETTER;
+    bool unspaced =
+        character >= 0x2e80 || (character >= 0x0e00 && character < 0x1200) || (character >= 0x1780 && character < 0x1800);
+    return unspaced ? UNSPACED : SPACED;
+}
+
+size_t valuescan_unspaced(struct bytes text) {
+    size_t size;
+    return text.size > 0 && text.data[0] >= 0x80 && script_at(text.data, end_of(text), &size) == UNSPACED ? size : 0;
+}
+
+/* --- URLs --- */
+
+static bool ends_url(uint8_t byte) {
+    return byte <= ' ' || byte == '"' || byte == '\'' || byte == '<' || byte == '>' || byte == '`' || byte == '\\' || byte == 0x7f;
+}
+
+static struct bytes url_from(struct scan *scan, const uint8_t *start) {
+    if (start < scan->url_end) return between(start, scan->url_end);
+    const uint8_t *at = start;
+    for (size_t size = 1; at < scan->end && !ends_url(*at); at += size) {
+        size = 1;
+        if (*at >= 0x80 && script_at(at, scan->end, &size) == NO_LETTER) break;
+    }
+    scan->url_end = at;
+    return between(start, at);
+}
+
+/* `colon` is followed by two slashes. */
+static void url_look(struct scan *scan, const uint8_t *word, const uint8_t *colon) {
+    const uint8_t *scheme = colon, *host = colon + 3, *at = host;
+    while (scheme > word && (classes[scheme[-1]] & (LETTER | HEX))) scheme--;
+    if (scheme == colon) return;
+    const struct bytes url = url_from(scan, scheme);
+    for (; at < end_of(url) && at - colon < AUTHORITY_BYTES_MAX && classes[*at]; at++)
+        if (*at == '@') host = at + 1;
+    struct bytes rest = between(host, at), name = part_take(&rest, COLON);
+    if (at == host && at < end_of(url) && *at == '[') {
+        while (++at < end_of(url) && classes[*at]) continue;
+        name = between(host + 1, at);
+    }
+    while (name.size > 0 && name.data[name.size - 1] == '.') name.size--;
+    if (name.size > 0) tell(scan, (struct valuescan_token){.kind = VALUESCAN_URL, .text = url, .host = name});
+}
+
+/* A host with a path behind it, and no scheme in front. */
+static void bare_url_look(struct scan *scan, struct bytes host) {
+    const uint8_t *at = end_of(host);
+    if (at < scan->end && *at == ':')
+        while (++at < scan->end && classes[*at] == DIGIT) continue;
+    if (at == scan->end || *at != '/' || at[-1] == ':') return;
+    const size_t before = (size_t)(host.data - scan->start);
+    if ((before >= 3 && memcmp(host.data - 3, "://", 3) == 0) || (before >= 1 && host.data[-1] == '@')) return;
+    tell(scan, (struct valuescan_token){.kind = VALUESCAN_URL, .text = url_from(scan, host.data), .host = host});
+}
+
+static void path_look(struct scan *scan, const uint8_t *slash) {
+    if (slash > scan->start && !ends_url(slash[-1]) && !strchr("=,;|", slash[-1])) return;
+    if (slash + 1 == scan->end || slash[1] != '/')
+        tell(scan, (struct valuescan_token){.kind = VALUESCAN_PATH, .text = url_from(scan, slash)});
+}
+
+/* --- addresses --- */
+
+static bool ipv4_tell(struct scan *scan, struct bytes text, bool unsure) {
+    uint8_t value[ADDRESS_IPV4_BYTES];
+    if (!address_ipv4(value, text)) return false;
+    bare_url_look(scan, text);
+    tell(scan,
+         (struct valuescan_token){VALUESCAN_ADDRESS, text, {OBSERVABLE_IPV4, bytes_of(value, sizeof value)}, .unsure = unsure});
+    return true;
+}
+
+/* tcpdump writes a port behind a fourth dot; a single digit there is more likely part of a version or a section's number. */
+static void ipv4_look(struct scan *scan, struct bytes text) {
+    const uint8_t *dot = ipv4_tell(scan, text, false) ? NULL : memrchr(text.data, '.', text.size);
+    size_t digits = dot ? (size_t)(end_of(text) - dot) - 1 : 0;
+    if (digits > 0 && digits <= 5) (void)ipv4_tell(scan, between(text.data, dot), digits == 1);
+}
+
+static bool word_ends(const char *word, const char *end) {
+    return strlen(word) >= strlen(end) && strcmp(word + strlen(word) - strlen(end), end) == 0;
+}
+
+/* "192.0.2.1-192.0.2.9", "192.0.2.1_443", "src_192.0.2.1"; but "openssl-1.1.1.4" is a package. */
+static void ipv4_parts_look(struct scan *scan, struct bytes word, unsigned has) {
+    char key[VALUESCAN_KEY_BYTES];
+    bool first = true;
+    while (word.size > 0) {
+        const struct bytes part = part_take(&word, DASH);
+        (void)valuescan_key(key, between(scan->start, scan->end), part.data - !first);
+        bool named = !first && (word_ends(key, "ip") || word_ends(key, "src") || word_ends(key, "dst") || word_ends(key, "addr"));
+        bool numbers = !(has & (LETTER | HEX));
+        if (first || named || numbers) (void)ipv4_tell(scan, part, !named && !numbers);
+        first = false;
+    }
+}
+
+static bool ipv6_tell(const struct scan *scan, struct bytes text, bool unsure) {
+    static const uint8_t mapped[12] = {[10] = 0xff, 0xff};
+    uint8_t value[ADDRESS_IPV6_BYTES];
+    if (!address_ipv6(value, text)) return false;
+    struct observable address = {OBSERVABLE_IPV6, bytes_of(value, sizeof value)};
+    if (memcmp(value, mapped, sizeof mapped) == 0) {
+        value[ADDRESS_IPV6_BYTES - 1] = 32;
+        address = (struct observable){OBSERVABLE_IPV4, bytes_of(value + sizeof mapped, ADDRESS_IPV4_BYTES)};
+    }
+    tell(scan, (struct valuescan_token){VALUESCAN_ADDRESS, text, address, .unsure = unsure});
+    return true;
+}
+
+/* Groups of hexadecimal digits. A port may follow behind a dot or a colon, and the first group may be a word such as "add". */
+static void ipv6_run_look(const struct scan *scan, struct bytes run) {
+    while (run.size > 2 && run.data[run.size - 1] == '.') run.size--;
+    if (run.size > 2 && run.data[run.size - 1] == ':' && (run.data[run.size - 2] != ':' || run.data[run.size - 3] == ':'))
+        run.size--;
+    if (run.size > 2 && run.data[0] == ':' && (run.data[1] != ':' || run.data[2] == ':'))
+        run = bytes_of(run.data + 1, run.size - 1);
+    if (run.size < 3) return;
+    const uint8_t *port = end_of(run), *colon = memchr(run.data, ':', run.size);
+    while (port > run.data && classes[port[-1]] == DIGIT) port--;
+    const size_t digits = (size_t)(end_of(run) - port);
+    const bool whole = ipv6_tell(scan, run, false);
+    const bool bracketed = end_of(run) + 1 < scan->end && memcmp(end_of(run), "]:", 2) == 0;
+    if (port > run.data && digits >= 2 && digits <= 5 && !(whole && (bracketed || port[-1] == '.')) &&
+        ipv6_tell(scan, between(run.data, port - 1), whole))
+        return;
+    if (colon && colon > run.data && !(classes_of(between(run.data, colon)) & DIGIT))
+        (void)ipv6_tell(scan, between(colon + 1, end_of(run)), whole);
+}
+
+/* The runs of a word in which each part between colons may be a group: "outside:2001:db8::7". */
+static void ipv6_look(const struct scan *scan, struct bytes word) {
+    size_t colons = 0;
+    bool shortened = false;
+    for (size_t i = 0; i < word.size; i++) {
+        colons += word.data[i] == ':';
+        shortened = shortened || (i > 0 && word.data[i] == ':' && word.data[i - 1] == ':');
+    }
+    if (!shortened && colons < 6) return; /* a time of day, a MAC address */
+    const uint8_t *run = word.data;
+    for (struct bytes rest = word; rest.size > 0;) {
+        const struct bytes part = part_take(&rest, COLON | DASH | AT | PLUS);
+        const unsigned has = classes_of(part);
+        const bool group = !(has & (LETTER | HIGH)) && (part.size <= 5 || (has & DOT));
+        const bool colon_follows = end_of(part) < end_of(word) && *end_of(part) == ':';
+        if (group && colon_follows && rest.size > 0) continue;
+        ipv6_run_look(scan, between(run, group ? end_of(part) + colon_follows : part.data));
+        run = rest.data;
+    }
+}
+
+/* --- hashes, names, e-mail addresses --- */
+
+static void hashes_look(const struct scan *scan, struct bytes word) {
+    uint8_t value[64];
+    while (word.size >= 32) {
+        struct bytes part = part_take(&word, DOT | DASH | COLON | PLUS | AT | HIGH);
+        if (part.size > 2 && part.data[0] == '0' && part.data[1] == 'x' && part.size != 42)
+            part = bytes_of(part.data + 2, part.size - 2); /* 42: a wallet */
+        const enum observable_kind kind = part.size == 32    ? OBSERVABLE_MD5
+                                          : part.size == 40  ? OBSERVABLE_SHA1
+                                          : part.size == 64  ? OBSERVABLE_SHA256
+                                          : part.size == 128 ? OBSERVABLE_SHA512
+                                                             : OBSERVABLE_TEXT;
+        if (kind != OBSERVABLE_TEXT && !(classes_of(part) & LETTER) && hex_decode(value, part.size / 2, part))
+            tell(scan, (struct valuescan_token){VALUESCAN_HASH, part, {kind, bytes_of(value, part.size / 2)}, .unsure = false});
+    }
+}
+
+static struct bytes trim(struct bytes word) {
+    while (word.size > 0 && (classes[word.data[0]] & (DOT | PLUS) || word.data[0] == '-' ||
+                             (word.data[0] == '_' && word.data[word.size - 1] == '_')))
+        word = bytes_of(word.data + 1, word.size - 1);
+    while (word.size > 0 && classes[word.data[word.size - 1]] & (DOT | DASH)) word.size--;
+    return word;
+}
+
+/* A word without colons. */
+static void part_look(struct scan *scan, struct bytes part, unsigned has) {
+    part = trim(part);
+    if ((has & DOT) && part.size >= 4 && !(has & ~(DIGIT | DOT))) {
+        ipv4_look(scan, part);
+    } else if ((has & DOT) && part.size >= 4 && memchr(part.data, '.', part.size)) {
+        const uint8_t *dot = memrchr(part.data, '.', part.size);
+        if (classes[dot[1]] != DIGIT) {
+            bare_url_look(scan, part);
+            tell(scan, (struct valuescan_token){.kind = VALUESCAN_NAME, .text = part});
+        } else if (has & DASH) {
+            ipv4_parts_look(scan, part, has);
+        }
+    }
+    if (part.size >= 32) hashes_look(scan, part);
+}
+
+/* Returns the word from the domain on. */
+static struct bytes email_look(struct scan *scan, struct bytes word) {
+    const uint8_t *at = memrchr(word.data, '@', word.size), *local = at;
+    while (local > word.data && !(classes[local[-1]] & (COLON | AT))) local--;
+    struct bytes rest = between(at + 1, end_of(word));
+    const struct bytes domain = part_take(&rest, COLON | PLUS), address = trim(between(local, end_of(domain)));
+    if (address.data < at && end_of(address) > at + 1)
+        tell(scan, (struct valuescan_token){.kind = VALUESCAN_EMAIL, .text = address});
+    return between(at + 1, end_of(word));
+}
+
+static void word_look(struct scan *scan, struct bytes word, unsigned has) {
+    if (!(has & (DOT | COLON))) {
+        if (word.size >= 32) hashes_look(scan, word);
+        return;
+    }
+    if (!(has & (COLON | AT | PLUS))) {
+        part_look(scan, word, has);
+        return;
+    }
+    const uint8_t *end = end_of(word);
+    if (end[-1] == ':' && scan->end - end > 2 && end[0] == '/' && end[1] == '/') url_look(scan, word.data, end - 1);
+    if (has & COLON) ipv6_look(scan, word);
+    if (has & AT) word = email_look(scan, word);
+    while (word.size >= 4 && ((has & DOT) || word.size >= 32)) {
+        const struct bytes part = part_take(&word, COLON | PLUS);
+        part_look(scan, part, classes_of(part));
+    }
+}
+
+/* --- text --- */
+
+/* A word with percent signs or bytes beyond ASCII, of which only letters belong to values. Where a script has no blanks, a value
+   stands directly between its letters; or these are part of a name, which is the second reading. */
+static void mixed_look(struct scan *scan, struct bytes word) {
+    const uint8_t *piece = word.data, *whole = word.data, *end = end_of(word);
+    for (const uint8_t *at = word.data; at <= end;) {
+        size_t size = 1;
+        const enum script script = at == end || *at == '%' ? NO_LETTER : *at < 0x80 ? SPACED : script_at(at, end, &size);
+        if (end - at > 2 && *at == '%' && !(classes_of(bytes_of(at + 1, 2)) & ~(DIGIT | HEX))) size = 3;
+        if (script != SPACED && at > piece) word_look(scan, between(piece, at), classes_of(between(piece, at)));
+        if (script == NO_LETTER && whole < piece) {
+            const struct bytes name = trim(between(whole, at));
+            if ((classes_of(name) & (DOT | COLON | AT | PLUS)) == DOT)
+                tell(scan, (struct valuescan_token){.kind = VALUESCAN_NAME, .text = name, .unsure = true});
+        }
+        if (at == end) break;
+        at += size;
+        if (script != SPACED) piece = at;
+        if (script == NO_LETTER) whole = at;
+    }
+}
+
+void valuescan_text(struct bytes text, valuescan_found *found, void *context) {
+    if (text.size == 0) return;
+    struct scan scan = {text.data, end_of(text), text.data, found, context};
+    for (const uint8_t *at = text.data, *const end = scan.end; at < end;) {
+        unsigned has = classes[*at];
+        if (!has) {
+            if (*at == '/') path_look(&scan, at);
+            at++;
+            continue;
+        }
+        const uint8_t *start = at++;
+        while (at < end && classes[*at]) has |= classes[*at++];
+        if (has & (HIGH | PERCENT))
+            mixed_look(&scan, between(start, at));
+        else
+            word_look(&scan, between(start, at), has);
+    }
+}
+
+/* --- what stands in front --- */
+
+bool valuescan_key(char out[static VALUESCAN_KEY_BYTES], struct bytes text, const uint8_t *at) {
+    const uint8_t *end = at;
+    bool assigned = false;
+    while (end > text.data && at - end < 8 && end[-1] && strchr(" \t\"':=>[", end[-1])) assigned |= strchr(":=>", *--end) != NULL;
+    const uint8_t *start = end;
+    while (start > text.data && end - start < VALUESCAN_KEY_BYTES - 1 && (classes[start[-1]] & (DIGIT | HEX | LETTER | DASH | DOT)))
+        start--;
+    for (const uint8_t *c = start; c < end; c++) out[c - start] = (char)(*c >= 'A' && *c <= 'Z' ? *c | 0x20 : *c);
+    out[end - start] = 0;
+    return assigned && end > start && classes[end[-1]] != DIGIT; /* "sshd[7]: 192.0.2.1" and "12:00:01 > name" have no key */
+}
+
+/* RFC 9110 10.1.5: "Chrome/". Squid's HIER_DIRECT/, a protocol, an interface or a path in front of an address are no products. */
+static bool product_before(struct bytes text, const uint8_t *slash) {
+    static const char lower_case[] = "opr curl okhttp openresty nginx wget python node git aws cli ms rv";
+    char name[VALUESCAN_KEY_BYTES];
+    const uint8_t *start = slash;
+    bool small = false;
+    while (start > text.data && slash - start < 32 && (classes[start[-1]] & (HEX | LETTER))) small |= *--start >= 'a';
+    if (start == slash || (start > text.data && start[-1] != '-' && start[-1] != '+' && (start[-1] == '/' || classes[start[-1]])))
+        return false;
+    if (!fold(name, sizeof name, between(start, slash), false) ||
+        fold_find("inside outside direct host source client server", name))
+        return false;
+    return (small && *start < 'a') || fold_find(lower_case, name);
+}
+
+bool valuescan_version(struct bytes text, const struct valuescan_token *address) {
+    char key[VALUESCAN_KEY_BYTES];
+    const uint8_t *start = address->text.data, *end = end_of(address->text);
+    if (address->value.kind != OBSERVABLE_IPV4 || start == text.data) return false;
+    if (end + 1 < end_of(text) && *end == ':' && classes[end[1]] == DIGIT) return false; /* it has a port */
+    if (start[-1] == '/') return product_before(text, start - 1);
+    (void)valuescan_key(key, text, start);
+    return word_ends(key, "version") || word_ends(key, "_ver") ||
+           (key[0] && fold_find("v v. ver ver. rv build firmware versions", key));
+}

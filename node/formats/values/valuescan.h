@@ -1,0 +1,35 @@
+/* valuescan: finds what may be a value in running text, with its place. It decides where values begin and end, for logs (logscan.h),
+   reports and pasted text (extract.h) alike. Whether a name or URL is valid is left to the caller, who often needs not know. Escapes
+   and defanging have been undone. Pure. */
+#ifndef NODE_VALUESCAN_H
+#define NODE_VALUESCAN_H
+
+#include "gossip/records/item.h"
+
+#define VALUESCAN_KEY_BYTES 40
+
+enum valuescan_kind { VALUESCAN_ADDRESS, VALUESCAN_HASH, VALUESCAN_NAME, VALUESCAN_EMAIL, VALUESCAN_URL, VALUESCAN_PATH };
+
+struct valuescan_token {
+    enum valuescan_kind kind;
+    /* A view into the scanned text. A URL or path goes on to the next blank or quote: commas and brackets in it may end it, or not. */
+    struct bytes text;
+    struct observable value; /* of an address or hash, in normal form; valid during the call */
+    struct bytes host;       /* of a URL; it begins where `text` does if the URL has no scheme */
+    bool unsure;             /* a second reading of the same characters, such as an IPv6 address whose last group is a port */
+};
+
+/* A URL or e-mail address comes before the values inside it. */
+typedef void valuescan_found(void *context, const struct valuescan_token *token);
+void valuescan_text(struct bytes text, valuescan_found *found, void *context);
+
+/* The word in front of `at`, in lower case. Returns whether it is a key: a colon, an equals sign or a tag's end follows it. */
+bool valuescan_key(char out[static VALUESCAN_KEY_BYTES], struct bytes text, const uint8_t *at);
+
+/* Do the words in front of this address make it a version number ("Chrome/131.0.0.0", "FileVersion: 10.0.1.2")? */
+bool valuescan_version(struct bytes text, const struct valuescan_token *address);
+
+/* The size of the first letter of `text` if it is of a script that is written without blanks, such as Chinese; else 0. */
+size_t valuescan_unspaced(struct bytes text);
+
+#endif
