@@ -82,6 +82,8 @@ struct export_options {
     const char *zone;      /* of the response policy zone; null: "rpz.comity" */
     unsigned kinds_wanted; /* 0: all that the format carries */
     unsigned distribution; /* of MISP events: at most this (core format 2.2.1.14), 0 to 3, and no wider than the label says */
+    /* This agency's name, if the MISP that loads the export may be the source of this agency's events; null: it is not. */
+    const char *misp_source;
 };
 
 /* Borrows nothing but the sink. Null without memory. */

@@ -195,6 +195,14 @@ static bool part_add(struct export *work, struct misp_made *event, const struct 
     return kept;
 }
 
+/* A MISP overwrites and unpublishes its own event when a feed offers that UUID as newer. The event's next publication would then
+   recall it everywhere. The limit belongs to the UUID, because a partner's copy of the event may have come first. */
+static void source_note(const struct export *work, struct misp_events *state, const struct misp_made *event) {
+    const char *source = export_options_of(work)->misp_source;
+    struct misp_made *keeper = &state->events[event->keeper];
+    if (source && bytes_equal_text(event->author, source) && event->said_s > keeper->source_s) keeper->source_s = event->said_s;
+}
+
 static bool attribute_put(struct export *work, struct misp_events *state, const struct answer *answer,
                           const struct misp_back *back) {
     struct misp_made *event = misp_made_of(work, state, answer, back);
@@ -206,6 +214,7 @@ static bool attribute_put(struct export *work, struct misp_events *state, const 
     uint64_t updated_ms = seconds_read(back->updated) * 1000;
     if (!event || id.size <= UUID_CHARS) return false;
     event_learn(work, event, back);
+    source_note(work, state, event);
     if (moment_of(answer) > event->newest_ms) event->newest_ms = moment_of(answer);
     uuid_again(uuid, event, bytes_of(id.data + id.size - UUID_CHARS, UUID_CHARS));
     uint8_t number[UUID_BYTES];
@@ -313,8 +322,9 @@ static void gone_all(struct export *work, struct misp_events *state) {
 /* --- writing events --- */
 
 /* It rises with every change, or no MISP would fetch the event again: also when an object comes later than the others with an older time of its
-   own, and when one is withdrawn. */
+   own, and when one is withdrawn. An event of this agency's own MISP keeps the time that it has there. */
 static uint64_t event_time_ms(const struct misp_made *event) {
+    if (event->source_s > 0) return event->source_s * 1000;
     uint64_t time_ms = event->said_s * 1000 > event->newest_ms ? event->said_s * 1000 : event->newest_ms;
     bool grew = event->origin.size == 0 || event->arrived_last_ms > event->arrived_first_ms + SAME_TIME_MS;
     if (grew && event->arrived_last_ms > time_ms) time_ms = event->arrived_last_ms;

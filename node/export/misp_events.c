@@ -70,11 +70,12 @@ struct misp_made *misp_made_find(const struct misp_events *state, struct bytes a
     return found;
 }
 
-/* The first author to use a UUID keeps it, so nobody can write into another author's event by naming it. */
-static bool uuid_taken(const struct misp_events *state, struct bytes author, const char *uuid) {
+/* The first author to use a UUID keeps it, so nobody can write into another author's event by naming it. Returns the index of the
+   other author's event, or state->count if there is none. */
+static size_t uuid_keeper(const struct misp_events *state, struct bytes author, const char *uuid) {
     for (size_t i = 0; i < state->count; i++)
-        if (strcmp(state->events[i].uuid, uuid) == 0 && !bytes_equal(state->events[i].author, author)) return true;
-    return false;
+        if (strcmp(state->events[i].uuid, uuid) == 0 && !bytes_equal(state->events[i].author, author)) return i;
+    return state->count;
 }
 
 static void origin_set(struct export *work, struct misp_events *state, struct misp_made *event, struct bytes origin) {
@@ -83,7 +84,8 @@ static void origin_set(struct export *work, struct misp_events *state, struct mi
         uint8_t c = origin.data[i];
         event->uuid[i] = (char)(c >= 'A' && c <= 'F' ? c + ('a' - 'A') : c);
     }
-    event->derived = uuid_taken(state, event->author, event->uuid);
+    event->keeper = uuid_keeper(state, event->author, event->uuid);
+    event->derived = event->keeper < state->count;
     if (event->derived) misp_made_uuid(event->uuid, "event of another author", event->author, origin);
 }
 

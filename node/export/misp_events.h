@@ -25,9 +25,11 @@ struct misp_made {
     uint64_t said_s, newest_ms;                               /* when its author changed it, and the newest attribute */
     uint64_t arrived_first_ms, arrived_last_ms;               /* when its objects came */
     uint64_t gone_ms;                                         /* when something of it was withdrawn last; 0: nothing was */
-    struct buf present;                                       /* UUIDs of its attributes, 16 bytes each; of a feed */
-    struct buf attributes;                                    /* JSON, commas between */
-    struct buf hashes;                                        /* lines of hashes.csv */
+    size_t keeper;     /* index of the event that has the UUID of `origin`: this one, unless it is derived */
+    uint64_t source_s; /* the time of this UUID's event in this agency's own MISP, as far as it was published; 0: it is not there */
+    struct buf present;    /* UUIDs of its attributes, 16 bytes each; of a feed */
+    struct buf attributes; /* JSON, commas between */
+    struct buf hashes;     /* lines of hashes.csv */
     struct misp_part *parts;
     size_t part_count, part_room;
 };

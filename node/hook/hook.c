@@ -110,6 +110,7 @@ static bool settings_take(struct hooks *hooks) {
     if (!hook_settings_read(&settings, bytes_of(hooks->child.settings, hooks->child.settings_bytes))) return false;
     log_open("hook", settings.log_level);
     snprintf(hooks->dir, sizeof hooks->dir, "%s", settings.dir);
+    memcpy(hooks->agency, settings.agency, sizeof hooks->agency);
     bool good = hook_file_parse(&hooks->file, settings.file, DIR_HOOKS, hooks->dir) == OK;
     proc_child_settings_free(&hooks->child);
     return good;

@@ -50,7 +50,8 @@ struct hooks {
     struct proc_child child;
     struct hook_file file;
     char dir[DIR_PATH_MAX];
-    struct link_pool links; /* to the engine */
+    char agency[AGENCY_NAME_BYTES_MAX + 1]; /* this agency's name */
+    struct link_pool links;                 /* to the engine */
     int launcher_fd;
     int wake_fd; /* to the main thread: something is to be told */
     int stop_fd; /* readable once all is to end */

@@ -197,7 +197,8 @@ static enum err export_make(struct view *view) {
                                      .sink = {view, sink_open, sink_write},
                                      .now_ms = clock_wall_ms(),
                                      .zone = view->hook->zone,
-                                     .kinds_wanted = view->hook->kinds};
+                                     .kinds_wanted = view->hook->kinds,
+                                     .misp_source = view->work->hooks->agency};
     view->export = export_new(&options);
     return view->export ? OK : ERR_MEMORY;
 }

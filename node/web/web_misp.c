@@ -11,6 +11,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#define OTHERS         "others/"
 #define FEEDS_MAX      4                   /* of so many tokens at once */
 #define FEED_BYTES_MAX (128 * 1024 * 1024) /* of one */
 #define FEED_MS        (3600 * 1000ull)    /* a manifest's events are there at least so long, unless something is withdrawn */
@@ -23,6 +24,7 @@ struct file {
 /* A snapshot of the feed that one token may see. */
 struct feed {
     uint8_t token[HASH_BYTES];
+    bool others; /* for a MISP that is not the source of this agency's events */
     uint64_t news, gone, made_ms;
     struct buf text;
     struct file *files; /* by name, once it is whole */
@@ -107,15 +109,18 @@ static int file_compare(const void *a, const void *b) {
     return strcmp(((const struct file *)a)->name, ((const struct file *)b)->name);
 }
 
-static enum err feed_make(struct feed *feed, struct web_request *request) {
-    const struct export_options options = {
-        .format = &export_misp_feed, .now_ms = clock_wall_ms(), .sink = {feed, sink_open, sink_write}};
+static enum err feed_make(struct feed *feed, struct web_request *request, bool others) {
+    const struct export_options options = {.format = &export_misp_feed,
+                                           .now_ms = clock_wall_ms(),
+                                           .sink = {feed, sink_open, sink_write},
+                                           .misp_source = others ? NULL : request->web->settings.agency_name};
     struct taxii_filter *filter = calloc(1, sizeof *filter);
     struct making making = {.export = export_new(&options)};
     enum err err = filter && making.export ? OK : ERR_MEMORY;
     feed_free(feed);
     buf_init(&feed->text, FEED_BYTES_MAX);
     memcpy(feed->token, request->user.token.hash, sizeof feed->token);
+    feed->others = others;
     feed->news = atomic_load(&request->web->news);
     feed->gone = atomic_load(&request->web->newest_gone);
     feed->made_ms = clock_monotonic_ms();
@@ -171,6 +176,8 @@ static enum MHD_Result refuse(struct web_request *request, enum err err) {
 }
 
 enum MHD_Result web_misp(struct web_request *request, const char *name) {
+    const bool others = strncmp(name, OTHERS, strlen(OTHERS)) == 0;
+    if (others) name += strlen(OTHERS);
     bool hashes = strcmp(name, "hashes.csv") == 0, table = hashes || strcmp(name, "manifest.json") == 0;
     struct web_answer answer = {.status = MHD_HTTP_OK, .type = hashes ? "text/csv; charset=utf-8" : "application/json"};
     struct file wanted;
@@ -178,7 +185,7 @@ enum MHD_Result web_misp(struct web_request *request, const char *name) {
     if (snprintf(wanted.name, sizeof wanted.name, "%s", name) >= (int)sizeof wanted.name) wanted.name[0] = 0;
     pthread_mutex_lock(&lock);
     struct feed *feed = feed_place(request);
-    enum err err = feed_good(feed, request, table) ? OK : feed_make(feed, request);
+    enum err err = feed->others == others && feed_good(feed, request, table) ? OK : feed_make(feed, request, others);
     if (err == OK && wanted.name[0]) file = bsearch(&wanted, feed->files, feed->count, sizeof *feed->files, file_compare);
     if (file) buf_put_raw(&answer.body, feed->text.data + file->start, file->end - file->start);
     pthread_mutex_unlock(&lock);

@@ -37,6 +37,7 @@ MUTANTS = [
      "(end_ms == 0 || label_ms > end_ms) ? label_ms : end_ms"),
     ("test_newest", "another agency's newer object of one id hides this one",
      "        if (memcmp(there.agency_id, head->agency_id, AGENCY_ID_BYTES) != 0) continue;\n", ""),
+    ("test_export_misp", "an agency's own event returns to its MISP as newer", "    if (event->source_s > 0) return event->source_s * 1000;\n", ""),
     # the end of objects
     ("test_expiry", "nothing expires after the clock was set back",
      "    if (recalls->expired_until_ms > now_ms) recalls->expired_until_ms = 0;\n", ""),

@@ -22,6 +22,7 @@
 #include "node/base/outfile.h"
 
 #include <inttypes.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
@@ -39,8 +40,9 @@ struct work {
     uint64_t held;                             /* objects that need a decision before they may block */
     struct bytes definitions[DEFINITIONS_MAX]; /* of what is asked for, only these; none: all */
     size_t definition_count;
-    struct stops stopped;        /* values, by the never-block list */
-    struct misp_manifest before; /* of misp-feed: what the folder listed */
+    struct stops stopped;                   /* values, by the never-block list */
+    char agency[AGENCY_NAME_BYTES_MAX + 1]; /* this one, for MISP's formats */
+    struct misp_manifest before;            /* of misp-feed: what the folder listed */
 };
 
 static bool carries_values(const struct export_format *format) { return format->row || format->values; }
@@ -75,6 +77,17 @@ static uint64_t held_count(struct client *client) {
         count = document_number(bytes_of_buf(&status), "held_objects");
     buf_free(&status);
     return count;
+}
+
+static bool writes_misp(const struct work *work) { return work->format == &export_misp || work->format == &export_misp_feed; }
+
+static enum outcome agency_ask(struct work *work, struct client *client) {
+    struct buf status = {0};
+    enum outcome outcome = client_document(client, QUESTION(STATUS, ask_nothing), &status);
+    const struct bytes name = document_string(bytes_of_buf(&status), "agency");
+    if (name.size > 0) snprintf(work->agency, sizeof work->agency, "%.*s", (int)name.size, (const char *)name.data);
+    buf_free(&status);
+    return outcome;
 }
 
 /* --- the command line --- */
@@ -159,6 +172,9 @@ static enum outcome options_read(struct work *work, struct export_options *optio
         return command_usage(invocation, "%s writes several files: give --out FOLDER", work->format->name);
     if (options->kinds_wanted && !carries_values(work->format))
         return command_usage(invocation, "--kind: %s carries objects, not values", work->format->name);
+    if (command_has(invocation, "for-others") && !writes_misp(work))
+        return command_usage(invocation, "--for-others is for misp and misp-feed");
+    options->misp_source = command_has(invocation, "for-others") ? NULL : work->agency;
     options->format = work->format;
     options->now_ms = clock_wall_ms();
     options->sink = (struct export_sink){.context = work, .open = sink_open, .write = sink_write};
@@ -316,9 +332,10 @@ static enum outcome run(const struct invocation *invocation) {
             outcome = command_fail(invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
     }
     if (outcome == OUTCOME_SUCCESS) outcome = client_open(&client, invocation);
+    if (outcome == OUTCOME_SUCCESS && writes_misp(&work)) outcome = agency_ask(&work, &client);
     if (outcome == OUTCOME_SUCCESS) outcome = objects_take(&work, &client, &ask);
     if (outcome == OUTCOME_SUCCESS) outcome = definitions_take(&work, &client);
-    if (outcome == OUTCOME_SUCCESS && (work.format == &export_misp || work.format == &export_misp_feed))
+    if (outcome == OUTCOME_SUCCESS && writes_misp(&work))
         outcome = export_withdrawn(work.export, &client, export_exit(work.format));
     if (outcome == OUTCOME_SUCCESS && work.format->blocking) work.held = held_count(&client);
     if (outcome == OUTCOME_SUCCESS) outcome = finish(&work);
@@ -341,6 +358,7 @@ static const struct command_option options_known[] = {
     {"subscription", "NAME", "only objects that this subscription would receive; its position does not move"},
     {"zone", "NAME", "for rpz: the zone's name (default rpz.comity)"},
     {"distribution", "N", "for misp: the widest distribution that an event may get in the MISP that loads it (default 0)"},
+    {"for-others", NULL, "for misp: recalls also raise the time of this agency's own events; never load that into their source"},
     REASON_OPTION,
     {"quiet", NULL, "print no report"},
     {0},

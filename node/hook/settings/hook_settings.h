@@ -3,6 +3,7 @@
 #ifndef NODE_HOOK_SETTINGS_H
 #define NODE_HOOK_SETTINGS_H
 
+#include "crypto/agency.h"
 #include "gossip/codec/schema.h"
 #include "node/hook/settings/hook_file.h"
 #include "node/base/dir.h"
@@ -13,7 +14,8 @@
 struct hook_settings {
     enum log_level log_level;
     char dir[DIR_PATH_MAX];
-    struct bytes file; /* borrowed */
+    char agency[AGENCY_NAME_BYTES_MAX + 1]; /* this agency's name */
+    struct bytes file;                      /* borrowed */
 };
 SCHEMA_FOR(hook_settings);
 

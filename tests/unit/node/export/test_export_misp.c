@@ -30,12 +30,15 @@ static enum err on_write(void *context, struct bytes text) {
     return OK;
 }
 
+static const char *source;                                        /* export_options.misp_source */
+static const char *authors[2] = {"cert.example", "cert.example"}; /* of the two attributes */
+
 /* Two attributes of one event, which arrive at these moments; the withdrawals are told behind them. */
 static const char *feed(struct buf *out, const uint64_t arrived_ms[2], const struct export_withdrawal *withdrawals, size_t count) {
     static struct item item;
     struct taking taking;
     const struct export_options options = {
-        .format = &export_misp_feed, .now_ms = 2 * TOLD_S * 1000, .sink = {out, on_open, on_write}};
+        .format = &export_misp_feed, .now_ms = 2 * TOLD_S * 1000, .sink = {out, on_open, on_write}, .misp_source = source};
     struct export *export = export_new(&options);
     assert_non_null(export);
     taking_init(&taking);
@@ -53,7 +56,7 @@ static const char *feed(struct buf *out, const uint64_t arrived_ms[2], const str
                              .observable_count = 1};
         item.observables[0] = (struct observable){OBSERVABLE_DOMAIN, bytes_of_text(i ? "two.example" : "one.example")};
         const struct answer answer = {
-            .author = bytes_of_text("cert.example"), .arrived_ms = arrived_ms[i], .tlp = TLP_GREEN, .item = item};
+            .author = bytes_of_text(authors[i]), .arrived_ms = arrived_ms[i], .tlp = TLP_GREEN, .item = item};
         assert_int_equal(export_add(export, &answer), OK);
     }
     for (size_t i = 0; i < count; i++) export_misp_withdrawn(export, &withdrawals[i]);
@@ -107,7 +110,25 @@ static void times_rise(void **state) {
     buf_free(&out);
 }
 
+/* A MISP would overwrite its own event with one that is newer: no arrival, recall or partner's copy makes it so. */
+static void own_event_is_never_newer(void **state) {
+    const uint64_t apart[2] = {(TOLD_S + 500) * 1000, (TOLD_S + 560) * 1000};
+    struct export_withdrawal gone = {bytes_of_text("cert.example"), bytes_of_text("indicator--" THIRD), bytes_of_text(EVENT),
+                                     TLP_GREEN, (TOLD_S + 590) * 1000};
+    struct buf out = {0};
+    (void)state;
+    source = "cert.example";
+    assert_int_equal(time_of(feed(&out, apart, &gone, 1)), TOLD_S);
+    buf_clear(&out);
+    source = "police.example";
+    assert_int_equal(time_of(feed(&out, apart, &gone, 1)), TOLD_S + 591); /* a partner's event still rises */
+    buf_clear(&out);
+    authors[1] = "police.example"; /* the partner's copy came first, and has the UUID */
+    assert_int_equal(time_of(feed(&out, apart, &gone, 1)), TOLD_S);
+    buf_free(&out);
+}
+
 int main(void) {
-    const struct CMUnitTest tests[] = {cmocka_unit_test(times_rise)};
+    const struct CMUnitTest tests[] = {cmocka_unit_test(times_rise), cmocka_unit_test(own_event_is_never_newer)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
