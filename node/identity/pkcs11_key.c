@@ -39,40 +39,59 @@ static CK_ULONG wanted_write(const struct pkcs11_token *token, CK_ATTRIBUTE out[
     return count;
 }
 
-/* A point is an octet string around its 32 bytes; some tokens leave the wrapping out. */
-static bool point_read(uint8_t out[static SIGN_PUBLIC_BYTES], const uint8_t *point, CK_ULONG size) {
-    if (size == SIGN_PUBLIC_BYTES + 2 && point[0] == 0x04 && point[1] == SIGN_PUBLIC_BYTES) {
-        point += 2;
-        size -= 2;
-    }
-    if (size != SIGN_PUBLIC_BYTES) return false;
-    memcpy(out, point, SIGN_PUBLIC_BYTES);
-    return true;
+/* An attribute's value, or an empty one if the object has none that fits into `room`. */
+static CK_ATTRIBUTE attribute_read(const struct pkcs11_token *token, CK_OBJECT_HANDLE object, CK_ATTRIBUTE_TYPE type,
+                                   uint8_t room[static NAME_BYTES_MAX]) {
+    CK_ATTRIBUTE read = {type, room, NAME_BYTES_MAX};
+    if (token->module->C_GetAttributeValue(token->session, object, &read, 1) != CKR_OK || read.ulValueLen > NAME_BYTES_MAX)
+        read.ulValueLen = 0;
+    return read;
 }
 
-/* The public half has the same id or, where the private half has none, the same label. */
+static bool flag_read(const struct pkcs11_key *key, CK_ATTRIBUTE_TYPE type, bool unsaid) {
+    uint8_t room[NAME_BYTES_MAX];
+    return attribute_read(&key->token, key->handle, type, room).ulValueLen == sizeof(CK_BBOOL) ? room[0] != CK_FALSE : unsaid;
+}
+
+/* Tokens give the 32 bytes bare, in an octet string, in a bit string, or in a SubjectPublicKeyInfo (RFC 8410). */
+static bool point_read(struct pkcs11_key *key, CK_OBJECT_HANDLE object, CK_ATTRIBUTE_TYPE type) {
+    static const struct {
+        size_t size;
+        const char *bytes;
+    } heads[] = {{0, ""}, {2, "\x04\x20"}, {3, "\x03\x21\x00"}, {12, "\x30\x2a\x30\x05\x06\x03\x2b\x65\x70\x03\x21\x00"}};
+    uint8_t point[NAME_BYTES_MAX];
+    const size_t size = attribute_read(&key->token, object, type, point).ulValueLen;
+    for (size_t i = 0; i < sizeof heads / sizeof *heads; i++) {
+        if (size != heads[i].size + SIGN_PUBLIC_BYTES || memcmp(point, heads[i].bytes, heads[i].size) != 0) continue;
+        memcpy(key->public_key, point + heads[i].size, SIGN_PUBLIC_BYTES);
+        return true;
+    }
+    return false;
+}
+
+/* Makers' tools pair the halves by id and label, by one of them, or keep the public half in the private key's object. A wrong
+   guess shows at the first signature. */
 static enum err public_find(struct pkcs11_key *key, char problem[static PKCS11_PROBLEM_MAX]) {
     const struct pkcs11_token *token = &key->token;
-    uint8_t id[NAME_BYTES_MAX], label[NAME_BYTES_MAX], point[64];
+    uint8_t id_room[NAME_BYTES_MAX], label_room[NAME_BYTES_MAX];
     CK_OBJECT_CLASS class = CKO_PUBLIC_KEY;
-    CK_ATTRIBUTE read_id = {CKA_ID, id, sizeof id}, read_label = {CKA_LABEL, label, sizeof label},
-                 read = {CKA_EC_POINT, point, sizeof point};
-    CK_ATTRIBUTE wanted[2] = {ATTRIBUTE(CKA_CLASS, class)};
+    const CK_ATTRIBUTE id = attribute_read(token, key->handle, CKA_ID, id_room);
+    const CK_ATTRIBUTE label = attribute_read(token, key->handle, CKA_LABEL, label_room);
+    const CK_ATTRIBUTE pairings[][2] = {{id, label}, {id, id}, {label, label}};
     CK_OBJECT_HANDLE found[2];
     CK_ULONG count = 0;
-    if (token->module->C_GetAttributeValue(token->session, key->handle, &read_id, 1) == CKR_OK && read_id.ulValueLen > 0 &&
-        read_id.ulValueLen <= sizeof id)
-        wanted[1] = read_id;
-    else if (token->module->C_GetAttributeValue(token->session, key->handle, &read_label, 1) == CKR_OK)
-        wanted[1] = read_label;
-    CK_RV answer = objects_find(token, wanted, 2, found, 2, &count);
-    if (answer != CKR_OK) return pkcs11_failed(token, "looking for the public key", answer, problem);
-    if (count == 1 && token->module->C_GetAttributeValue(token->session, found[0], &read, 1) == CKR_OK &&
-        point_read(key->public_key, point, read.ulValueLen))
-        return OK;
+    if (point_read(key, key->handle, CKA_PUBLIC_KEY_INFO) || point_read(key, key->handle, CKA_EC_POINT)) return OK;
+    for (size_t i = 0; count == 0 && i < sizeof pairings / sizeof *pairings; i++) {
+        CK_ATTRIBUTE wanted[] = {ATTRIBUTE(CKA_CLASS, class), pairings[i][0], pairings[i][1]};
+        if (wanted[1].ulValueLen == 0 || wanted[2].ulValueLen == 0) continue;
+        CK_RV answer = objects_find(token, wanted, wanted[1].type == wanted[2].type ? 2 : 3, found, 2, &count);
+        if (answer != CKR_OK) return pkcs11_failed(token, "looking for the public key", answer, problem);
+    }
+    if (count == 1 && (point_read(key, found[0], CKA_EC_POINT) || point_read(key, found[0], CKA_PUBLIC_KEY_INFO))) return OK;
     snprintf(problem, PKCS11_PROBLEM_MAX,
-             count > 1 ? "the token '%s' has several public keys of this id: give the pair an id of its own"
-                       : "the token '%s' has the private key without its public one: put that beside it, with the same id",
+             count > 1    ? "the token '%s' has several public keys of this id: give the pair an id of its own"
+             : count == 1 ? "the public key in the token '%s' is no Ed25519 key: name another object"
+                          : "the token '%s' has the private key without its public one: put that beside it, with the same id",
              token->label);
     return ERR_RANGE;
 }
@@ -82,8 +101,7 @@ enum err pkcs11_key_find(struct pkcs11_key *key, char problem[static PKCS11_PROB
     CK_ATTRIBUTE wanted[3];
     CK_OBJECT_HANDLE found[2];
     CK_KEY_TYPE type = 0;
-    CK_BBOOL extractable = CK_TRUE;
-    CK_ATTRIBUTE read_type = ATTRIBUTE(CKA_KEY_TYPE, type), read_extractable = ATTRIBUTE(CKA_EXTRACTABLE, extractable);
+    CK_ATTRIBUTE read_type = ATTRIBUTE(CKA_KEY_TYPE, type);
     CK_ULONG count, attributes = wanted_write(token, wanted);
     CK_RV answer = objects_find(token, wanted, attributes, found, 2, &count);
     if (answer != CKR_OK) return pkcs11_failed(token, "looking for the key", answer, problem);
@@ -101,8 +119,13 @@ enum err pkcs11_key_find(struct pkcs11_key *key, char problem[static PKCS11_PROB
         snprintf(problem, PKCS11_PROBLEM_MAX, "the key in the token '%s' is not an Ed25519 key: name another object", token->label);
         return ERR_RANGE;
     }
-    if (token->module->C_GetAttributeValue(token->session, key->handle, &read_extractable, 1) != CKR_OK) extractable = CK_FALSE;
-    key->extractable = extractable != CK_FALSE;
+    if (!flag_read(key, CKA_SIGN, true)) {
+        snprintf(problem, PKCS11_PROBLEM_MAX, "the key in the token '%s' may not sign: make one that may", token->label);
+        return ERR_RANGE;
+    }
+    key->extractable = flag_read(key, CKA_EXTRACTABLE, false);
+    key->pin_each = flag_read(key, CKA_ALWAYS_AUTHENTICATE, false);
+    if (!key->pin_each) pkcs11_pin_forget(&key->token);
     return public_find(key, problem);
 }
 
@@ -150,7 +173,14 @@ enum err pkcs11_key_sign(struct pkcs11_key *key, const uint8_t string[static SIG
     CK_ULONG size = SIGN_BYTES;
     uint8_t text[SIGN_STRING_BYTES];
     memcpy(text, string, sizeof text);
+    if (key->pin_each && !pkcs11_pin_at_hand(&key->token)) {
+        snprintf(problem, PKCS11_PROBLEM_MAX,
+                 "the key in the token '%s' wants the PIN for each signature: start again with the right PIN", key->token.label);
+        return ERR_PASSPHRASE;
+    }
     CK_RV answer = module->C_SignInit(key->token.session, &mechanism, key->handle);
+    const enum err err = answer == CKR_OK && key->pin_each ? pkcs11_login_again(&key->token, problem) : OK;
+    if (err != OK) return err;
     if (answer == CKR_OK) answer = module->C_Sign(key->token.session, text, sizeof text, out, &size);
     if (answer != CKR_OK) return pkcs11_failed(&key->token, "signing", answer, problem);
     if (size == SIGN_BYTES && crypto_sign_verify_detached(out, string, SIGN_STRING_BYTES, key->public_key) == 0) return OK;

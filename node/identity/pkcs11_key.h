@@ -10,6 +10,7 @@ struct pkcs11_key {
     CK_OBJECT_HANDLE handle;
     uint8_t public_key[SIGN_PUBLIC_BYTES];
     bool extractable; /* the token would give it away: it was made elsewhere, or carelessly */
+    bool pin_each;    /* it wants the PIN for each signature (CKA_ALWAYS_AUTHENTICATE), as a PIV card's signature key does */
 };
 
 /* The key that the token's URL names; after a login. ERR_NOT_FOUND: there is none, and pkcs11_key_make may make it. ERR_RANGE:
@@ -19,7 +20,7 @@ enum err pkcs11_key_find(struct pkcs11_key *key, char problem[static PKCS11_PROB
 enum err pkcs11_key_make(struct pkcs11_key *key, char problem[static PKCS11_PROBLEM_MAX]) MUST_USE;
 
 /* Signs a string (crypto/sign.h) and verifies the signature. A signature from a token that is broken or has another key is
-   refused. */
+   refused. ERR_PASSPHRASE: the key wants the PIN again, and there is none, or the token refused it. */
 enum err pkcs11_key_sign(struct pkcs11_key *key, const uint8_t string[static SIGN_STRING_BYTES], uint8_t out[static SIGN_BYTES],
                          char problem[static PKCS11_PROBLEM_MAX]) MUST_USE;
 

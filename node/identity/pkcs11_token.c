@@ -1,11 +1,14 @@
 #include "node/identity/pkcs11_token.h"
 
+#include "crypto/secret.h"
+
 #include <p11-kit/p11-kit.h>
 
 #include <stdio.h>
 #include <string.h>
 
-#define SLOTS_MAX 64
+#define SLOTS_MAX     64
+#define PIN_BYTES_MAX 1024
 
 #ifdef __SANITIZE_ADDRESS__
 /* The leak checker's hooks: SoftHSM does not free all that libcrypto gives it. Nothing else here uses that library. */
@@ -200,21 +203,28 @@ static enum err locked(const struct pkcs11_token *token, char problem[static PKC
     return ERR_PASSPHRASE;
 }
 
-enum err pkcs11_login(struct pkcs11_token *token, struct bytes pin, char problem[static PKCS11_PROBLEM_MAX]) {
-    enum pkcs11_pin state = pkcs11_pin_state(token);
-    uint8_t typed[1024];
-    if (state == PKCS11_PIN_UNNEEDED) return OK;
-    if (state == PKCS11_PIN_LOCKED) return locked(token, problem);
-    bool pad = state == PKCS11_PIN_PAD;
-    if (pin.size > sizeof typed) return ERR_TOO_BIG;
-    if (pin.size > 0) memcpy(typed, pin.data, pin.size);
-    CK_RV answer = token->module->C_Login(token->session, CKU_USER, pad ? NULL : typed, pad ? 0 : pin.size);
-    explicit_bzero(typed, sizeof typed);
+static bool has_pad(const struct pkcs11_token *token) {
+    CK_TOKEN_INFO facts;
+    return token->module->C_GetTokenInfo(token->slot, &facts) == CKR_OK && (facts.flags & CKF_PROTECTED_AUTHENTICATION_PATH);
+}
+
+void pkcs11_pin_forget(struct pkcs11_token *token) {
+    secret_free(token->pin);
+    token->pin = NULL;
+    token->pin_bytes = 0;
+}
+
+bool pkcs11_pin_at_hand(const struct pkcs11_token *token) { return token->pin_bytes > 0 || has_pad(token); }
+
+static enum err pin_give(struct pkcs11_token *token, CK_USER_TYPE user, char problem[static PKCS11_PROBLEM_MAX]) {
+    const bool pad = has_pad(token);
+    CK_RV answer = token->module->C_Login(token->session, user, pad ? NULL : token->pin, pad ? 0 : token->pin_bytes);
     if (answer == CKR_OK || answer == CKR_USER_ALREADY_LOGGED_IN) return OK;
+    pkcs11_pin_forget(token);
     if (answer == CKR_PIN_LOCKED) return locked(token, problem);
     if (answer != CKR_PIN_INCORRECT && answer != CKR_PIN_INVALID && answer != CKR_PIN_LEN_RANGE)
         return pkcs11_failed(token, "the login", answer, problem);
-    state = pkcs11_pin_state(token);
+    const enum pkcs11_pin state = pkcs11_pin_state(token);
     if (state == PKCS11_PIN_LOCKED) return locked(token, problem);
     snprintf(problem, PKCS11_PROBLEM_MAX, "wrong PIN of the token '%s'%s", token->label,
              state == PKCS11_PIN_LAST     ? "; ONE try is left, then it locks itself"
@@ -223,7 +233,24 @@ enum err pkcs11_login(struct pkcs11_token *token, struct bytes pin, char problem
     return ERR_PASSPHRASE;
 }
 
+enum err pkcs11_login(struct pkcs11_token *token, struct bytes pin, char problem[static PKCS11_PROBLEM_MAX]) {
+    const enum pkcs11_pin state = pkcs11_pin_state(token);
+    if (state == PKCS11_PIN_LOCKED) return locked(token, problem);
+    if (pin.size > PIN_BYTES_MAX) return ERR_TOO_BIG;
+    pkcs11_pin_forget(token);
+    token->pin = secret_new(PIN_BYTES_MAX);
+    if (!token->pin) return ERR_MEMORY;
+    if (pin.size > 0) memcpy(token->pin, pin.data, pin.size);
+    token->pin_bytes = pin.size;
+    return state == PKCS11_PIN_UNNEEDED ? OK : pin_give(token, CKU_USER, problem);
+}
+
+enum err pkcs11_login_again(struct pkcs11_token *token, char problem[static PKCS11_PROBLEM_MAX]) {
+    return pin_give(token, CKU_CONTEXT_SPECIFIC, problem);
+}
+
 void pkcs11_close(struct pkcs11_token *token) {
+    pkcs11_pin_forget(token);
     if (token->opened) token->module->C_CloseSession(token->session);
     if (token->named) {
         p11_kit_module_finalize(token->named);

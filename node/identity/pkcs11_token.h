@@ -22,6 +22,8 @@ struct pkcs11_token {
     bool opened; /* there is a session */
     P11KitUri *url;
     char label[PKCS11_LABEL_BYTES];
+    uint8_t *pin; /* guarded; that of the login, until it is known that the key does not want it again. Null: none */
+    size_t pin_bytes;
 };
 
 /* The state of the PIN before a login. The standard counts no tries; it only tells these apart. */
@@ -39,6 +41,12 @@ enum err pkcs11_open(struct pkcs11_token *out, const char *url, char problem[sta
 enum pkcs11_pin pkcs11_pin_state(const struct pkcs11_token *token);
 /* ERR_PASSPHRASE: a wrong PIN, or a locked one. `pin` is ignored where the token has keys of its own to type it on. */
 enum err pkcs11_login(struct pkcs11_token *token, struct bytes pin, char problem[static PKCS11_PROBLEM_MAX]) MUST_USE;
+/* Can pkcs11_login_again give a PIN: one that was kept, or from the token's own keys? */
+bool pkcs11_pin_at_hand(const struct pkcs11_token *token);
+/* Gives the PIN once more, for the signature that was just begun. A PIN that is refused is forgotten, so that it cannot lock the
+   token. Errors as pkcs11_login. */
+enum err pkcs11_login_again(struct pkcs11_token *token, char problem[static PKCS11_PROBLEM_MAX]) MUST_USE;
+void pkcs11_pin_forget(struct pkcs11_token *token);
 void pkcs11_close(struct pkcs11_token *token);
 
 /* Says in `problem` what a token answered. ERR_CLOSED: it was pulled out, or its session ended; a new pkcs11_open may help. */

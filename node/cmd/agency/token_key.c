@@ -21,7 +21,8 @@ static const char *pin_file(const struct invocation *invocation, const char *lab
     return other;
 }
 
-static enum outcome login(struct token_key *key, const struct invocation *invocation) {
+/* `again`: the session needs no PIN, but the key does. */
+static enum outcome login(struct token_key *key, const struct invocation *invocation, bool again) {
     char problem[PKCS11_PROBLEM_MAX] = "", prompt[PKCS11_LABEL_BYTES + 64];
     struct passphrase pin = {0};
     const struct pkcs11_token *token = &key->key.token;
@@ -35,7 +36,7 @@ static enum outcome login(struct token_key *key, const struct invocation *invoca
             "%s: wrong PINs were given, and ONE try is left before the token '%s' locks itself: run the command on a\n"
             "terminal without --pin-file, and type the PIN",
             key->ref.url, token->label);
-    if (state != PKCS11_PIN_UNNEEDED && state != PKCS11_PIN_PAD && state != PKCS11_PIN_LOCKED) {
+    if (again || (state != PKCS11_PIN_UNNEEDED && state != PKCS11_PIN_PAD && state != PKCS11_PIN_LOCKED)) {
         snprintf(prompt, sizeof prompt, "PIN of the token '%s'%s: ", token->label,
                  state == PKCS11_PIN_LAST     ? " (ONE try is left)"
                  : state == PKCS11_PIN_MISSED ? " (the last one was wrong)"
@@ -52,7 +53,12 @@ static enum outcome login(struct token_key *key, const struct invocation *invoca
 static enum outcome token_open(struct token_key *key, const struct invocation *invocation) {
     char problem[PKCS11_PROBLEM_MAX] = "";
     enum err err = pkcs11_open(&key->key.token, key->ref.url, problem);
-    return err == OK ? login(key, invocation) : refused(invocation, key->ref.url, err, problem);
+    return err == OK ? login(key, invocation, false) : refused(invocation, key->ref.url, err, problem);
+}
+
+/* Another key of the same token may have logged the session in without this one seeing the PIN. */
+static enum outcome pin_ensure(struct token_key *key, const struct invocation *invocation) {
+    return key->key.pin_each && !pkcs11_pin_at_hand(&key->key.token) ? login(key, invocation, true) : OUTCOME_SUCCESS;
 }
 
 enum outcome token_key_open(struct token_key *out, const struct invocation *invocation, const struct keyref *ref) {
@@ -62,7 +68,7 @@ enum outcome token_key_open(struct token_key *out, const struct invocation *invo
     if (outcome != OUTCOME_SUCCESS) return outcome;
     enum err err = pkcs11_key_find(&out->key, problem);
     if (err != OK) return refused(invocation, ref->url, err, problem);
-    if (memcmp(out->key.public_key, ref->public_key, SIGN_PUBLIC_BYTES) == 0) return OUTCOME_SUCCESS;
+    if (memcmp(out->key.public_key, ref->public_key, SIGN_PUBLIC_BYTES) == 0) return pin_ensure(out, invocation);
     return command_fail(
         invocation, OUTCOME_REFUSED,
         "%s: another key has this name in the token '%s' now: bring back the token, or the object, that was there before", ref->url,
@@ -85,7 +91,7 @@ enum outcome token_key_make(struct token_key *out, const struct invocation *invo
     if (out->key.extractable)
         (void)command_fail(invocation, OUTCOME_SUCCESS,
                            "%s is used, but its token allows this key to be exported; a key that Comity generates cannot be", url);
-    return OUTCOME_SUCCESS;
+    return pin_ensure(out, invocation);
 }
 
 enum outcome token_pin_get(const struct invocation *invocation, const char *name, struct passphrase *out) {

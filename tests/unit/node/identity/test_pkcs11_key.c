@@ -172,6 +172,63 @@ static void test_pulled_out(void **state) {
     pkcs11_close(&key.token);
 }
 
+/* A pair as another tool makes it. `ids` and `labels`: of the public half, then of the private one. */
+static void pair_make(const struct pkcs11_token *token, const char *ids, const char *labels, CK_BBOOL pin_each, CK_BBOOL signs) {
+    uint8_t curve[] = {0x06, 0x03, 0x2b, 0x65, 0x70};
+    char names[] = {ids[0], labels[0], ids[1], labels[1]};
+    CK_BBOOL yes = CK_TRUE;
+    CK_MECHANISM mechanism = {CKM_EC_EDWARDS_KEY_PAIR_GEN, NULL, 0};
+    CK_ATTRIBUTE public_half[] = {
+        {CKA_TOKEN, &yes, 1}, {CKA_ID, names, 1}, {CKA_LABEL, names + 1, 1}, {CKA_EC_PARAMS, curve, sizeof curve}};
+    CK_ATTRIBUTE private_half[] = {{CKA_TOKEN, &yes, 1},   {CKA_ID, names + 2, 1}, {CKA_LABEL, names + 3, 1},
+                                   {CKA_PRIVATE, &yes, 1}, {CKA_SIGN, &signs, 1},  {CKA_ALWAYS_AUTHENTICATE, &pin_each, 1}};
+    CK_OBJECT_HANDLE made[2];
+    assert_int_equal(token->module->C_GenerateKeyPair(token->session, &mechanism, public_half, 4, private_half, 6, made, made + 1),
+                     CKR_OK);
+}
+
+/* The halves are paired by id, by label, or by both where two pairs share an id. A key that may not sign is refused. */
+static void test_made_by_another_tool(void **state) {
+    (void)state;
+    static const struct {
+        const char *url, *ids, *labels;
+        bool signs;
+    } pairs[] = {{"pkcs11:token=safe;object=b", "11", "ab", true},
+                 {"pkcs11:token=safe;object=c", "23", "cc", true},
+                 {"pkcs11:token=safe;object=d", "11", "dd", true},
+                 {"pkcs11:token=safe;object=e", "44", "ee", false}};
+    const uint8_t string[SIGN_STRING_BYTES] = {2};
+    uint8_t signature[SIGN_BYTES];
+    for (size_t i = 0; i < sizeof pairs / sizeof *pairs; i++) {
+        struct pkcs11_key key;
+        logged_in(&key, pairs[i].url);
+        pair_make(&key.token, pairs[i].ids, pairs[i].labels, CK_FALSE, pairs[i].signs);
+        assert_int_equal(pkcs11_key_find(&key, problem), pairs[i].signs ? OK : ERR_RANGE);
+        if (pairs[i].signs) {
+            assert_null(key.token.pin); /* the PIN is not kept for a key that does not want it */
+            assert_int_equal(pkcs11_key_sign(&key, string, signature, problem), OK);
+        }
+        pkcs11_close(&key.token);
+    }
+}
+
+/* Such a key signs again and again. A PIN that the token refuses is given only once. */
+static void test_pin_for_each_signature(void **state) {
+    (void)state;
+    const uint8_t string[SIGN_STRING_BYTES] = {3};
+    uint8_t signature[SIGN_BYTES];
+    struct pkcs11_key key;
+    logged_in(&key, "pkcs11:token=safe;object=p");
+    pair_make(&key.token, "99", "pp", CK_TRUE, CK_TRUE);
+    assert_int_equal(pkcs11_key_find(&key, problem), OK);
+    for (int i = 0; i < 2; i++) assert_int_equal(pkcs11_key_sign(&key, string, signature, problem), OK);
+    assert_int_equal(pkcs11_login(&key.token, bytes_of_text("0000"), problem), OK); /* the session is logged in: it is only kept */
+    assert_int_equal(pkcs11_key_sign(&key, string, signature, problem), ERR_PASSPHRASE);
+    assert_false(pkcs11_pin_at_hand(&key.token));
+    assert_int_equal(pkcs11_key_sign(&key, string, signature, problem), ERR_PASSPHRASE);
+    pkcs11_close(&key.token);
+}
+
 /* The file in a key's place says the same again; damaged in any byte it is refused or says something else, and never more. */
 static void test_keyref(void **state) {
     (void)state;
@@ -196,8 +253,14 @@ static void test_keyref(void **state) {
 
 int main(void) {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(test_made_and_found), cmocka_unit_test(test_several_keys), cmocka_unit_test(test_messages),
-        cmocka_unit_test(test_wrong_pin),      cmocka_unit_test(test_tries_left),   cmocka_unit_test(test_pulled_out),
+        cmocka_unit_test(test_made_and_found),
+        cmocka_unit_test(test_several_keys),
+        cmocka_unit_test(test_messages),
+        cmocka_unit_test(test_wrong_pin),
+        cmocka_unit_test(test_tries_left),
+        cmocka_unit_test(test_pulled_out),
+        cmocka_unit_test(test_made_by_another_tool),
+        cmocka_unit_test(test_pin_for_each_signature),
         cmocka_unit_test(test_keyref),
     };
     return cmocka_run_group_tests(tests, setup, teardown);
