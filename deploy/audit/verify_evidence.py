@@ -1,28 +1,26 @@
 #!/usr/bin/python3
 """verify_evidence.py FILE [AGENCY]: checks an object that `comity evidence export` wrote (EVIDENCE.md): that a node of its author signed it, in this wording,
-and who its author permitted to have it. AGENCY: the author's fingerprint or id in hexadecimal, as you got it from elsewhere. Prints what is proven, then the object. Exit 0: all
-of it is; 1: not, with each fault. Needs verify_ledger.py beside it, Python 3.7 and cryptography (Debian: python3-cryptography), and nothing of Comity."""
+and who its author permitted to have it. AGENCY: the file of the author's current card, as you got it from the author; or, which proves less, its fingerprint
+or id in hexadecimal. Prints what the author signed, then what the exporter only claims, then what was not checked. Exit 0: every signature is good; 1: not,
+with each fault. Needs verify_ledger.py beside it, Python 3.7 and cryptography (Debian: python3-cryptography), and nothing of Comity."""
 import hashlib, json, sys
-from datetime import datetime, timezone
-from verify_ledger import chain_nodes, digest, meant, number, signed, unpack
+from verify_ledger import DAMAGE, Signers, digest, escaped, moment, number, run, shown, signed, unpack
 
 LABELS = ["no label", "TLP:CLEAR", "TLP:GREEN", "TLP:AMBER", "TLP:AMBER+STRICT", "TLP:RED"]
 MARKS = {4: "handling codes", 5: "text of H3", 7: "purposes", 8: "legal basis", 9: "case", 10: "kept until", 11: "data (1 personal, 2 police, 3 both)"}
+CLAIMS = {"author": "its name for the author", "received": "received", "via": "passed on by", "withdrawn": "withdrawn", "withdrawn_because": "because"}
 
 class Fault(Exception):
     pass
 
-def moment(ms):
-    return datetime.fromtimestamp(ms / 1000, timezone.utc).strftime("%Y-%m-%dT%H:%M:%SZ")
-
-def entries_of(run):
+def entries_of(log):
     """The signed entries of a log that stand in the proof: each with its id, its signature and its fields."""
-    while run:
-        size = 104 + number(run[100:104])
-        whole, signature = run[:size], run[size:size + 64]
+    while log:
+        size = 104 + number(log[100:104])
+        whole, signature = log[:size], log[size:size + 64]
         yield {"id": digest("comity-entry", whole), "signature": signature, "type": whole[1], "agency": whole[4:36], "node": whole[36:52],
                "seq": number(whole[52:60]), "before": whole[60:92], "time": number(whole[92:100]), "body": whole[104:]}
-        run = run[size + 64:]
+        log = log[size + 64:]
 
 def stands_under(root, leaf, index, count, path):
     """RFC 9162 section 2.1.3.2, with BLAKE2b."""
@@ -37,76 +35,95 @@ def stands_under(root, leaf, index, count, path):
         at, last = at // 2, last // 2
     return last == 0 and leaf == root
 
-def proven(proof, chain):
+def past(cut, entry):
+    return cut and (entry["seq"] > cut[0] or (entry["seq"] == cut[0] and entry["id"] != cut[1]))
+
+def proven(proof, signers):
     """The item that a proof is about, its leaf, and the entry that its author signed."""
-    agency, nodes, cuts = chain
-    _, run, count, index, salt, path, item = unpack(proof)[0]
+    _, log, count, index, salt, path, item = unpack(proof)[0]
     path, item = bytes.fromhex(path), bytes.fromhex(item)
-    entries = list(entries_of(bytes.fromhex(run)))
+    entries = list(entries_of(bytes.fromhex(log)))
     first, last = entries[0], entries[-1]
     for one, two in zip(entries, entries[1:]):
         if (two["before"], two["seq"], two["node"]) != (one["id"], one["seq"] + 1, one["node"]):
             raise Fault("the entries of the author's log do not follow one another")
-    key, cut = nodes.get(first["node"]), cuts.get(first["node"])
+    agency, node = signers.agency, first["node"]
+    key, cut = signers.keys.get(node), signers.cuts.get(node)
     if first["agency"] != agency or not key:
-        raise Fault("it was signed by no node of this agency")
+        raise Fault("it was signed by no node " + ("that the card lists" if signers.by_card else "of this agency"))
     if not signed(key, last["signature"], 1, last["type"], agency, last["seq"], last["id"]):
         raise Fault("the signature is not good")
-    if cut and (last["seq"] > cut[0] or (last["seq"] == cut[0] and last["id"] != cut[1])):
+    if past(cut, last):
         raise Fault("the node that signed it had been revoked")
+    if not cut and past(signers.suspended.get(node), last):
+        raise Fault("the node that signed it had been revoked with the agency's ops key; its root keys have not decided yet")
     leaf = hashlib.blake2b(item, key=bytes.fromhex(salt), digest_size=32).digest()
     if first["type"] != 3 or not stands_under(first["body"][50:82], leaf, index, count, [path[i:i + 32] for i in range(0, len(path), 32)]):
         raise Fault("the object is not in what was signed: it was changed")
     return unpack(item)[0], leaf, first
 
-def version_check(version, chains):
+def object_lines(text, in_words):
+    """The object as it was signed, whatever else the file holds."""
+    try:
+        value = json.loads(text)
+    except ValueError:
+        value = None  # what agencies ask each other is not JSON
+    if in_words is not None and value != in_words:
+        raise Fault("the object in words is not the one that was signed")
+    return [] if value is None else [escaped(line) for line in json.dumps(value, indent=2, ensure_ascii=False).split("\n")]
+
+def signed_lines(version, signers):
+    """What the author signed. Nothing that the exporter could change comes into these lines."""
     told = version["evidence"]
     if not told["proof"]:
-        raise Fault("there is no proof: " + told["problem"])
-    chain = chains[told["agency"]]
-    item, leaf, entry = proven(bytes.fromhex(told["proof"]), chain)
+        raise Fault("there is no proof; the exporter claims: " + shown(told["problem"]))
+    item, leaf, entry = proven(bytes.fromhex(told["proof"]), signers)
     text = bytes.fromhex(item[6])
     name = item[7] if isinstance(item[7], str) else text[item[7][0]:][:item[7][1]].decode()
-    if version["object"] is not None and json.loads(text) != version["object"]:
-        raise Fault("the object in words is not the one that was signed")
-    lines = ["%s by %s (agency %s)" % (name, told["author"], told["agency"]),
+    lines = ["%s by agency %s, which calls itself %s" % (escaped(name), signers.agency.hex(), shown(signers.name)),
              "  signed: %s, by its author's clock, as entry %d of node %s" % (moment(entry["time"]), entry["seq"], entry["node"].hex()),
-             "  received: %s, by the word of who exported it; the row \"in\" of its ledger with root %s proves it" % (told["received"], entry["body"][50:82].hex()),
+             "  root: %s, which a reader's ledger has in a row \"in\"" % entry["body"][50:82].hex(),
              "  label: " + LABELS[item[4]]]
-    if told["withdrawn"]:
-        lines.append("  withdrawn: %s (%s), by the word of who exported it" % (told["withdrawn"], told["withdrawn_because"]))
     for mark, value in (item[9] if len(item) > 9 else {}).items():
         if mark in MARKS:
-            lines.append("  %s: %s" % (MARKS[mark], moment(value) if mark == 10 else ", ".join(value) if isinstance(value, list) else value))
+            lines.append("  %s: %s" % (MARKS[mark], moment(value) if mark == 10 else shown(value)))
     for consent in told["consents"]:
-        grant, _, given = proven(bytes.fromhex(consent["proof"]), chain)
+        grant, _, given = proven(bytes.fromhex(consent["proof"]), signers)
         _, _, about, grantee, reader, until, codes = unpack(bytes.fromhex(grant[6]))[0]
         if grant[1] != "comity-permission" or about != leaf.hex():
             raise Fault("a permission is about another object")
-        lines.append("  permitted: %s, agency %s may pass it on to agency %s (%s)%s%s" % (
-            moment(given["time"]), grantee, reader, consent["to"], " until " + moment(until) if until else "",
+        lines.append("  permitted: %s, agency %s may pass it on to agency %s%s%s" % (
+            moment(given["time"]), escaped(grantee), escaped(reader), " until " + moment(until) if until else "",
             ", handling codes " + " ".join("H%d" % code for code in range(8) if codes >> code & 1) if codes else ""))
-    return lines + ([json.dumps(version["object"], indent=2, ensure_ascii=False)] if version["object"] is not None else [])
+    return lines + object_lines(text, version["object"])
+
+def claim_lines(told):
+    claims = [(words, told.get(key)) for key, words in CLAIMS.items()] + [("its name for a permitted recipient", each["to"]) for each in told["consents"]]
+    return ["claimed by the exporter, not signed:"] + ["  %s: %s" % (words, shown(value)) for words, value in claims if value]
 
 def main():
     if len(sys.argv) not in (2, 3):
         sys.exit(__doc__)
     with open(sys.argv[1], encoding="utf-8") as file:
         evidence = json.load(file)
-    chains, faults = {}, 0
+    authors, limits, faults = {}, [], 0
     for name, chain in evidence["chains"].items():
-        chains[name] = chain_nodes(bytes.fromhex(chain))
-        if chains[name][0].hex() != name:
-            sys.exit("the chain of agency %s is that of another one: nothing in this file is proven" % name)
+        authors[name] = Signers(bytes.fromhex(chain), "".join(sys.argv[2:]))
+        if authors[name].agency.hex() != name:
+            sys.exit("the chain of agency %s is that of another one: nothing in this file is proven" % shown(name))
+        limits += [line for line in authors[name].limits if line not in limits]
     for at, version in enumerate(evidence["versions"], 1):
         try:
-            if not meant(bytes.fromhex(version["evidence"]["agency"])):
-                raise Fault("its author is agency %s" % version["evidence"]["agency"])
-            print("proven: version %d: %s" % (at, "\n".join(version_check(version, chains))))
-        except (Fault, KeyError, IndexError, ValueError, TypeError) as fault:
+            signers = authors[version["evidence"]["agency"]]
+            if not signers.meant:
+                raise Fault("its author is agency %s" % signers.agency.hex())
+            lines = signed_lines(version, signers) + claim_lines(version["evidence"])
+            print("proven: version %d%s: %s" % (at, "" if signers.by_card else ", if the file's own list of nodes is true", "\n".join(lines)))
+        except (Fault, *DAMAGE) as fault:
             faults += 1
             print("NOT PROVEN: version %d: %s" % (at, fault if isinstance(fault, Fault) else "it is damaged"))
+    print("\n".join(limits + ["NOT CHECKED: whether the author has since changed or recalled the object, or withdrawn a permission."]))
     sys.exit(1 if faults or not evidence["versions"] else 0)
 
 if __name__ == "__main__":
-    main()
+    run(main)

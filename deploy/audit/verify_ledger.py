@@ -1,13 +1,14 @@
 #!/usr/bin/python3
 """verify_ledger.py FILE [AGENCY]: checks an exported disclosure ledger (LEDGER.md): agency chain, rows, commitments, details, signed end.
-AGENCY: its fingerprint or its id in hexadecimal, as you got it from elsewhere. Exit 0: whole; 1: not, with each fault and its row. Needs Python 3.7 and
-cryptography (Debian: python3-cryptography), and nothing of Comity."""
-import base64, hashlib, json, sys
-from datetime import datetime
+AGENCY: the file of its current card, as you got it from the agency itself; or, which proves less, its fingerprint or its id in hexadecimal.
+Exit 0: whole; 1: not, with each fault and its row. Needs Python 3.7 and cryptography (Debian: python3-cryptography), and nothing of Comity."""
+import base64, hashlib, json, os, re, sys
+from datetime import datetime, timezone
 from cryptography.exceptions import InvalidSignature
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PublicKey
 
 KINDS = [None, "begin", "out", "in", "look", "act", "erase"]
+DAMAGE = (AttributeError, LookupError, OverflowError, RecursionError, TypeError, ValueError)
 # MessagePack: first byte -> kind, and width of the count behind it.
 FORMS = dict(zip(bytes.fromhex("c4c5c6d9dadbdcdddedfcccdcecf"), "b1 b2 b4 s1 s2 s4 a2 a4 m2 m4 i1 i2 i4 i8".split()))
 
@@ -51,9 +52,10 @@ def records_of(chain):
         yield chain[2:2 + number(chain[:2])]
         chain = chain[2 + number(chain[:2]):]
 
-def chain_nodes(chain):
+def chain_nodes(chain, suspended=None):
     """The agency's id, the keys of its nodes, and what counts of those that were revoked: up to this entry (number, hash). Every record is signed by who may, by
-    the records before it. A charter lists the nodes anew: it makes up for records between ROOTs that were taken out of a full chain."""
+    the records before it. A charter lists the nodes anew: it makes up for records between ROOTs that were taken out of a full chain.
+    `suspended` gets the cuts that only an ops key signed behind the charter."""
     agency, before, index, roots, ops, following, needed_root, needed_next = bytes(32), bytes(32), 0, set(), set(), set(), 0, 0
     nodes, cuts, absent, chartered = {}, {}, False, False
     charter_ahead = any(record[1] == 4 for record in records_of(chain))
@@ -86,6 +88,9 @@ def chain_nodes(chain):
             nodes[name(body[80:112])] = body[80:112]
         elif kind == 3 and not (chartered and by_ops):
             cuts[body[80:96]] = min(cuts.get(body[80:96], (1 << 64, b"")), (number(body[96:104]), body[104:136]), key=lambda cut: cut[0])
+        elif kind == 3 and suspended is not None:
+            cut = (number(body[96:104]), body[104:136])
+            suspended[body[80:96]] = min(suspended.get(body[80:96], cut), cut)
     if absent and not chartered:
         sys.exit("records of the agency's chain are missing: nothing in this file is proven")
     return agency, nodes, cuts
@@ -106,20 +111,77 @@ def unpack(b, at=0):
         values.append(value)
     return (dict(zip(values[::2], values[1::2])) if form[0] == "m" else values), at
 
-def meant(agency):
-    """Is it the one that the command line names, if it names one? A fingerprint is the first 20 bytes of the id."""
-    named = "".join(sys.argv[2:]).replace("-", "").upper()
-    if len(named) not in (0, 32, 64):
-        sys.exit("AGENCY is a fingerprint, such as JE4O-..., or an id of 64 hexadecimal digits: `comity card show CARD --json` has both")
-    return named in ("", base64.b32encode(agency[:20]).decode(), agency.hex().upper())
+def shown(value):
+    """Text from a file, in quotes and on one line: it cannot pass for a line of this tool, or steer a terminal."""
+    return escaped(json.dumps(value, ensure_ascii=False))
+
+def escaped(line):
+    return "".join(c if c.isprintable() else json.dumps(c)[1:-1] for c in line)
+
+def moment(ms):
+    return datetime.fromtimestamp(ms / 1000, timezone.utc).strftime("%Y-%m-%dT%H:%M:%SZ")
+
+def fingerprint(agency):
+    return "-".join(re.findall("....", base64.b32encode(agency[:20]).decode()))
+
+def card_chain(path):
+    """The chain in a card's text, with the charter that stands beside it (PROTOCOL.md 3.6)."""
+    with open(path, encoding="ascii", errors="replace") as file:
+        text = file.read()
+    part = lambda kind: base64.b64decode("".join(re.findall("-----BEGIN COMITY %s-----(.*?)-----END COMITY %s-----" % (kind, kind), text, re.S)[:1]))
+    card, charter = part("CARD"), part("CHARTER")
+    if card[:9] != b"CMTYCARD\1" or digest("comity-card", card[:-32]) != card[-32:]:
+        sys.exit("%s is not a whole card: `comity card` at the agency prints one" % path)
+    records = list(records_of(card[13:13 + number(card[9:13])]))
+    if charter:
+        records.insert(number(charter[36:40]) + 1, charter)
+    return b"".join(len(record).to_bytes(2, "big") + record for record in records)
+
+class Signers:
+    """The nodes that sign for the agency whose chain a file holds. `named` is from the command line: a card, a fingerprint, an id, or nothing.
+    Whoever made the file may have left out the records that disown a node, so a card takes the place of the file's chain."""
+
+    def __init__(self, chain, named):
+        self.suspended, self.by_card = {}, os.path.isfile(named)
+        self.agency, self.keys, self.cuts = chain_nodes(chain, self.suspended)
+        self.limits = ["NOT CHECKED: whether the agency has revoked the signing node, or ever allowed it: the list of nodes is the file's own. Whoever holds "
+                       "a stolen node key or ops key can make such a file. Give the agency's current card to check that."]
+        if self.by_card:
+            chain = self.card_take(card_chain(named), chain)
+        else:
+            word = named.replace("-", "").upper()
+            if len(word) not in (0, 32, 64):
+                sys.exit("AGENCY is a fingerprint, such as JE4O-..., an id of 64 hexadecimal digits, or the file of a card; there is no file %s" % shown(named))
+            self.meant = word in ("", fingerprint(self.agency).replace("-", ""), self.agency.hex().upper())
+        if not named:
+            self.limits.append("NOT CHECKED: whose agency this is. Anybody can create an agency of any name.")
+        root = [record[:body_size(record)] for record in records_of(chain) if record[1] == 1][-1]
+        self.name = root[len(root) - root[90]:].decode(errors="replace")
+
+    def card_take(self, card, chain):
+        cut_in_file, self.suspended = {**self.suspended, **self.cuts}, {}
+        agency, self.keys, self.cuts = chain_nodes(card, self.suspended)
+        self.meant = agency == self.agency
+        self.limits = ["Checked against the card of %s. Compare that fingerprint with the agency; a revocation after the card was printed is not seen." % fingerprint(agency)]
+        bodies = lambda chain: {record[:body_size(record)] for record in records_of(chain) if record[1] != 4}
+        if bodies(card) < bodies(chain):
+            self.limits.append("NOT CURRENT: the file's chain has records that the card lacks. Its revocations count; its new nodes do not. Ask for a new card.")
+            self.cuts = {**cut_in_file, **self.cuts}
+        return card if self.meant else chain
+
+def single_keys(pairs):
+    """A key that stands twice would show one value to a reader and another to this tool."""
+    if len(dict(pairs)) < len(pairs):
+        raise ValueError("a key stands twice")
+    return dict(pairs)
 
 def main():
     if len(sys.argv) not in (2, 3):
         sys.exit(__doc__)
-    first, *rows, last = [json.loads(line) for line in open(sys.argv[1], encoding="utf-8")]
-    agency, nodes, _ = chain_nodes(bytes.fromhex(first["chain"]))
-    faults, before, told = [], None, 0
-    if first["agency"] != agency.hex() or not meant(agency):
+    first, *rows, last = [json.loads(line, object_pairs_hook=single_keys) for line in open(sys.argv[1], encoding="utf-8")]
+    signers = Signers(bytes.fromhex(first["chain"]), "".join(sys.argv[2:]))
+    agency, faults, before, told = signers.agency, [], None, 0
+    if first["agency"] != agency.hex() or not signers.meant:
         faults.append("line 1: this is the ledger of agency %s, and another one was named" % agency.hex())
     for at, line in enumerate(rows, rows[0]["number"] if rows else 0):
         row = bytes.fromhex(line["row"] or "").ljust(88, b"\0")
@@ -135,15 +197,32 @@ def main():
             faults.append("row %d: the details are not those that the row commits to" % at)
         elif line["packed"] is not None and unpack(bytes.fromhex(line["packed"]))[0] != line["details"]:
             faults.append("row %d: the details in words are not those that were committed to" % at)
-    end, key = bytes.fromhex(last["row_hash"] + last["node"]), nodes.get(bytes.fromhex(last["node"]))
+        elif line["packed"] is None and line["details"] is not None:
+            faults.append("row %d: the details in words come without the bytes that were committed to" % at)
+    node = bytes.fromhex(last["node"])
+    end, key = bytes.fromhex(last["row_hash"]) + node, signers.keys.get(node)
     what = digest("comity-ledger-head", last["signed"].to_bytes(8, "big") + last["time_ms"].to_bytes(8, "big") + end)
     if not rows or (last["signed"], end[:32]) != (rows[-1]["number"], before):
         faults.append("end: what the node signed is not the last row here")
     if not key or not signed(key, bytes.fromhex(last["signature"]), 5, 1, agency, last["signed"], what):
         faults.append("end: the signature is by no node of this agency")
+    elif node in signers.cuts or node in signers.suspended:
+        faults.append("end: the node that signed has been revoked, and the file cannot show that it signed before that")
     print("\n".join(faults + ["%s: %d rows of %s (agency %s), %d of them with details" % (
-        "BROKEN" if faults else "whole", len(rows), first["name"], agency.hex(), told)]))
+        "BROKEN" if faults else "whole", len(rows), escaped(signers.name), agency.hex(), told)]))
+    if not faults:
+        print("signed by node %s: rows %d to %d, at %s by its clock" % (node.hex(), rows[0]["number"], last["signed"], moment(last["time_ms"])))
+    print("claimed by the exporter, not signed: " + ", ".join("%s %s" % (key, shown(first.get(key))) for key in ("name", "exported", "since", "until")))
+    print("\n".join(signers.limits + ["NOT CHECKED: earlier and later rows, details that were left out, and the ledgers of the agency's other nodes."]))
     sys.exit(1 if faults else 0)
 
+def run(check):
+    try:
+        check()
+    except OSError as error:
+        sys.exit("%s: %s" % (error.filename, error.strerror))
+    except DAMAGE as error:
+        sys.exit("the file or the card is damaged, and nothing is proven: %s" % shown(repr(error)))
+
 if __name__ == "__main__":
-    main()
+    run(main)

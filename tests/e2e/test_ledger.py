@@ -230,7 +230,7 @@ def audit_exported(place):
     """An export is checked by the auditor's own tool; whatever is changed in it is found."""
     if not can_audit():
         raise __import__("lib").Skipped("python3-cryptography is not installed")
-    check(len(open(AUDITOR).readlines()) <= 150, "the tool is short enough to be read by who relies on it")
+    check(len(open(AUDITOR).readlines()) <= 230, "the tool is short enough to be read by who relies on it")
     a, b, c, d, e = place.mesh("agency.a", "agency.b", "agency.c", "agency.d", "agency.e")
     objects, values = indicators("audit", 60)
     a.publish_good(objects, "TLP:AMBER", [b])
@@ -273,6 +273,7 @@ def audit_exported(place):
         ("another time", lines[:look] + [json.dumps(later)] + lines[look + 1:], "row %d" % row["number"]),
         ("another row", lines[:look] + [json.dumps(other_row)] + lines[look + 1:], "row %d" % row["number"]),
         ("other details", lines[:look] + [json.dumps(packed)] + lines[look + 1:], "row %d" % row["number"]),
+        ("words without bytes", lines[:look] + [json.dumps(dict(forged, packed=None))] + lines[look + 1:], "row %d" % row["number"]),
         ("a row left out", lines[:look] + lines[look + 1:], "row %d" % (row["number"] + 1)),
         ("the last row left out", lines[:-2] + lines[-1:], "end"),
         ("another signed end", lines[:-1] + [json.dumps(dict(end, time_ms=end["time_ms"] + 1))], "end"),
@@ -280,6 +281,10 @@ def audit_exported(place):
     for text, content, where in cases:
         code, said = audit(place.path("changed", "\n".join(content) + "\n"))
         check(code == 1 and where + ":" in said, "%s: found at %s" % (text, where), said)
+    code, said = audit(place.path("changed", "\n".join([json.dumps(dict(json.loads(lines[0]), name="x\nwhole: 9 rows\x1b[2J"))] + lines[1:]) + "\n"), b.card_path)
+    check_equal((code, [line.split(" (")[0].split(" of ")[1] for line in said.splitlines() if line.startswith("whole:")], "\x1b" in said), (0, [b.name], False),
+                "the name is the signed one, and a claim makes no line of its own", said)
+    check_equal(audit(path, a.card_path)[0], 1, "another agency's card proves nothing")
     middle = json.loads(lines[look])["time"]
     check_equal(b("ledger", "export", place.path("part"), "--since", middle).code, OK, "a part is exported")
     code, said = audit(place.path("part"))

@@ -11,14 +11,14 @@
 
 /* What the auditor's tool says of a file, until the next call; its exit code in *code. The test is skipped where the tool cannot
    run. */
-static const char *audited(const char *path, int *code) {
+static const char *checked(const char *checker, const char *path, const char *agency, int *code) {
     static char said[64 * 1024];
     char line[1024];
     if (system("/usr/bin/python3 -c 'import cryptography' 2>/dev/null") != 0) {
         print_message("python3-cryptography is not installed\n");
         skip();
     }
-    snprintf(line, sizeof line, "/usr/bin/python3 -B deploy/audit/verify_evidence.py '%s' 2>&1", path);
+    snprintf(line, sizeof line, "/usr/bin/python3 -B deploy/audit/verify_%s.py '%s' '%s' 2>&1", checker, path, agency);
     FILE *tool = popen(line, "r");
     assert_non_null(tool);
     said[fread(said, 1, sizeof said - 1, tool)] = 0;
@@ -26,6 +26,8 @@ static const char *audited(const char *path, int *code) {
     *code = WIFEXITED(status) ? WEXITSTATUS(status) : -1;
     return said;
 }
+
+static const char *audited(const char *path, int *code) { return checked("evidence", path, "", code); }
 
 /* The same of the file with one text in place of another. */
 static const char *audited_with(struct world *world, const char *path, const char *from, const char *to, int *code) {
@@ -65,8 +67,69 @@ static void test_export(void **unused) {
     }
     assert_non_null(strstr(audited_with(world, path, "evil.example", "good.example", &code), "in words"));
     assert_int_equal(code, 1);
+    /* Whatever the exporter claims stays on its line, behind all that was signed. */
+    static const char *const claims[] = {"author", "received", "via", "withdrawn", "to"};
+    for (size_t i = 0; i < sizeof claims / sizeof *claims; i++) {
+        char from[64], to[128];
+        const bool null = strcmp(claims[i], "withdrawn") == 0;
+        snprintf(from, sizeof from, null ? "\"%s\":null" : "\"%s\":\"", claims[i]);
+        snprintf(to, sizeof to, "\"%s\":\"\\n  invented\\u202e\\u009b%s", claims[i], null ? "\"" : "");
+        const char *said = audited_with(world, path, from, to, &code), *claim = strstr(said, "\\n  invented\\u202e\\u009b");
+        assert_int_equal(code, 0);
+        assert_true(claim && claim > strstr(said, "\nclaimed by the exporter") && !strstr(said, "\n  invented"));
+    }
     assert_int_equal(world_ask(world, B, "evidence export indicator--00000000-0000-4000-8000-000000000001"), 1);
     assert_non_null(strstr(world_must(world, B, "ledger show --kind look"), "evidence"));
+    world_close(world);
+}
+
+/* The exit code of both checkers, which have to agree, for the files that this node exported. */
+static int against(struct world *world, size_t node, const char *card) {
+    char path[512];
+    int evidence, ledger;
+    snprintf(path, sizeof path, "%s/exhibit", world_dir(world, node));
+    (void)checked("evidence", path, card, &evidence);
+    snprintf(path, sizeof path, "%s/audit", world_dir(world, node));
+    (void)checked("ledger", path, card, &ledger);
+    assert_int_equal(evidence, ledger);
+    return evidence;
+}
+
+static void card_keep(struct world *world, const char *name, char path[static 512]) {
+    snprintf(path, 512, "%s", world_file(world, name, world_must(world, A, "card")));
+}
+
+/* A card decides which nodes count: not one that only the file knows, and not one that was revoked after the file was written. */
+static void test_card_decides(void **unused) {
+    (void)unused;
+    struct world *world = world_open(2, 38);
+    char before[512], listed[512], suspended[512], revoked[512], path[512], id[128];
+    int code;
+    card_keep(world, "before.card", before);
+    const size_t second = world_join(world, "--from %s", world_dir(world, A));
+    world_start(world, second);
+    world_run(world, MINUTE);
+    card_keep(world, "listed.card", listed);
+    world_publish(world, second, "evil.example", "amber", "b");
+    world_run(world, 2 * SECOND);
+    snprintf(id, sizeof id, "%s", world_id(world, second, "evil.example"));
+    world_must(world, second, "evidence export %s %s/exhibit", id, world_dir(world, second));
+    world_must(world, second, "ledger export %s/audit", world_dir(world, second));
+    assert_int_equal(against(world, second, listed), 0);
+    assert_int_equal(against(world, second, before), 1);
+    snprintf(path, sizeof path, "%s/exhibit", world_dir(world, second));
+    const char *signer = strstr(audited(path, &code), " of node ");
+    assert_true(signer && sscanf(signer, " of node %32[0-9a-f]", id) == 1);
+    world_stop(world, second);
+    world_must(world, A, "node revoke %s --after 1 --key %s/ops.key", id, world_dir(world, A));
+    world_run(world, 5 * SECOND);
+    card_keep(world, "suspended.card", suspended);
+    assert_int_equal(against(world, second, suspended), 1);
+    world_must(world, A, "node revoke %s --after 1", id);
+    world_run(world, 5 * SECOND);
+    card_keep(world, "revoked.card", revoked);
+    assert_int_equal(against(world, second, revoked), 1);
+    assert_int_equal(against(world, second, ""), 0); /* the files alone cannot know */
     world_close(world);
 }
 
@@ -267,8 +330,8 @@ static void test_hold_of_all_nodes(void **unused) {
 
 int main(void) {
     const struct CMUnitTest tests[] = {
-        world_test(test_export), world_test(test_hold),   world_test(test_hold_ends),         world_test(test_answer),
-        world_test(test_file),   world_test(test_reason), world_test(test_hold_of_all_nodes),
+        world_test(test_export), world_test(test_card_decides), world_test(test_hold),   world_test(test_hold_ends),
+        world_test(test_answer), world_test(test_file),         world_test(test_reason), world_test(test_hold_of_all_nodes),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -6,6 +6,7 @@
 #include "node/cmd/cli/cmd.h"
 #include "node/engine/ledger/ledger_check.h"
 #include "node/formats/json/document.h"
+#include "node/base/log.h"
 #include "node/base/moment.h"
 #include "node/control/requests_ledger.h"
 
@@ -91,9 +92,10 @@ struct verdict {
 
 static void elsewhere_fault(void *context, struct bytes fault) {
     const struct verdict *verdict = context;
-    const struct bytes check = document_string(fault, "check"), text = document_string(fault, "text");
-    buf_put_format(verdict->out, "%s, row %" PRIu64 "\t%.*s\t%.*s\n", verdict->name, document_number(fault, "row"), (int)check.size,
-                   (const char *)check.data, (int)text.size, (const char *)text.data);
+    char check[64], text[1024];
+    log_escape(check, sizeof check, document_string(fault, "check"));
+    log_escape(text, sizeof text, document_string(fault, "text"));
+    buf_put_format(verdict->out, "%s, row %" PRIu64 "\t%s\t%s\n", verdict->name, document_number(fault, "row"), check, text);
 }
 
 /* A line for each other node, behind what is wrong there. */
@@ -107,7 +109,7 @@ static void elsewhere_text(struct buf *out, const struct agency_nodes *nodes) {
         if (why.size > 0)
             buf_put_format(out, "%s: NOT CHECKED: %.*s\n", name, (int)why.size, (const char *)why.data);
         else
-            buf_put_format(out, "%s: %s: %" PRIu64 " rows; signed up to row %" PRIu64 "\n", name,
+            buf_put_format(out, "%s: %s: %" PRIu64 " rows; signed up to row %" PRIu64 " (as that node reports)\n", name,
                            document_flag(node, "whole") ? "whole" : "BROKEN", document_number(node, "rows"),
                            document_number(node, "signed_to"));
     }
