@@ -214,7 +214,7 @@ int engine_open(struct engine *engine, char why[static 256]) {
     engine->started_ms = engine_wall_ms(engine);
     engine->started_monotonic_ms = engine_monotonic_ms(engine);
     enum err err = upkeep_open(engine, why);
-    if (err != OK) return err == ERR_BUSY || err == ERR_KEY ? PROC_EXIT_REFUSED : PROC_EXIT_INTERNAL;
+    if (err != OK) return err == ERR_BUSY || err == ERR_KEY || err == ERR_VERSION ? PROC_EXIT_REFUSED : PROC_EXIT_INTERNAL;
     publisher_key_restarted(engine); /* sends the end of this node's log to the key process */
     if (proc_child_ready(&engine->child) != OK) engine->stopping = true;
     serve(engine, &engine->child.parent, engine_on_parent, true, false);

@@ -163,8 +163,10 @@ static enum err store_key_get(struct engine *engine, uint8_t out[static 32]) {
 
 enum err upkeep_open(struct engine *engine, char why[static 256]) {
     struct card_file own = {0};
-    struct store_options options = {
-        .cache_bytes = engine->settings.cache_bytes, .sync = engine->settings.sync, .now_ms = engine_wall_ms(engine)};
+    struct store_options options = {.cache_bytes = engine->settings.cache_bytes,
+                                    .sync = engine->settings.sync,
+                                    .upgrade = true,
+                                    .now_ms = engine_wall_ms(engine)};
     char path[DIR_PATH_MAX];
     enum err err = dir_path(path, engine->settings.dir, DIR_CARD);
     snprintf(why, 256, "this agency's card cannot be read");

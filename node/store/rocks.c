@@ -169,6 +169,30 @@ enum err rocks_open(struct rocks *rocks, const char *path, uint64_t cache_bytes,
     return result;
 }
 
+enum err rocks_peek(const char *path, struct bytes key, struct buf *out) {
+    const char *names[] = {families[ROCKS_DEFAULT].name, families[ROCKS_META].name};
+    rocksdb_options_t *options = database_options_of(true);
+    const rocksdb_options_t *each[] = {options, options};
+    rocksdb_column_family_handle_t *handles[2];
+    char *error = NULL;
+    size_t size = 0;
+    rocksdb_t *db = rocksdb_open_for_read_only_column_families(options, path, 2, names, each, handles, 0, &error);
+    enum err result = rocks_err(error, NULL);
+    if (result == OK) {
+        rocksdb_readoptions_t *read = rocksdb_readoptions_create();
+        char *value = rocksdb_get_cf(db, read, handles[1], (const char *)key.data, key.size, &size, &error);
+        result = rocks_err(error, NULL);
+        if (result == OK && value == NULL) result = ERR_NOT_FOUND;
+        if (result == OK) buf_put_raw(out, value, size);
+        rocksdb_free(value);
+        rocksdb_readoptions_destroy(read);
+        for (size_t i = 0; i < 2; i++) rocksdb_column_family_handle_destroy(handles[i]);
+        rocksdb_close(db);
+    }
+    rocksdb_options_destroy(options);
+    return result == OK ? buf_result(out) : result;
+}
+
 void rocks_close(struct rocks *rocks) { release(rocks); }
 
 static bool says(const char *text, const char *part) { return strstr(text, part) != NULL; }

@@ -35,6 +35,10 @@ struct rocks {
 
 #define ROCKS_WHY_BYTES 256
 
+/* Appends one value of meta to `out`, from a database that is not open and may have families that this program does not know.
+   Changes no file. ERR_NOT_FOUND: no such key; otherwise as rocks_open. */
+enum err rocks_peek(const char *path, struct bytes key, struct buf *out) MUST_USE;
+
 /* Makes the directory's database when there is none. `torn_log`: accept a write-ahead log with damage before its end and drop what
    follows (an operator's choice). ERR_BUSY, ERR_CORRUPT, ERR_IO, ERR_FULL, ERR_MEMORY, with a text in `why`. On an error nothing is
    left open. */

@@ -22,9 +22,12 @@
 
 #define CACHE_BYTES_MIN (8ULL * 1024 * 1024)
 #define LOCK_NAME       "store.lock"
-#define FORMAT          2
-#define IDENTITY_BYTES  (1 + 16 + KEYRING_CHECK_BYTES) /* format, instance, check */
-#define COUNTS_BYTES    48
+/* The first byte of the identity record. Raise it when earlier programs would misread the node's directory: every release refuses
+   a number above its own. The first two releases both wrote 2. */
+#define FORMAT         3
+#define FORMAT_OLDEST  2
+#define IDENTITY_BYTES (1 + 16 + KEYRING_CHECK_BYTES) /* format, instance, check */
+#define COUNTS_BYTES   48
 
 /* Makes the directory when it is missing, and its name durable. */
 static enum err directory_make(const char *path, char *why) {
@@ -101,11 +104,8 @@ static bool family_empty(struct store *store, enum rocks_family family) {
     return empty;
 }
 
-static enum err identity_make(struct store *store, const uint8_t *store_key, char *why) {
+static enum err identity_write(struct store *store, char *why) {
     uint8_t record[IDENTITY_BYTES];
-    randombytes_buf(store->instance, sizeof store->instance);
-    store->vault = keyring_new(store_key, bytes_of(store->instance, sizeof store->instance));
-    if (store->vault == NULL) return ERR_MEMORY;
     record[0] = FORMAT;
     memcpy(record + 1, store->instance, sizeof store->instance);
     memcpy(record + 17, store->vault->check, KEYRING_CHECK_BYTES);
@@ -116,8 +116,32 @@ static enum err identity_make(struct store *store, const uint8_t *store_key, cha
     return rocks_err(error, why);
 }
 
+static enum err identity_make(struct store *store, const uint8_t *store_key, char *why) {
+    randombytes_buf(store->instance, sizeof store->instance);
+    store->vault = keyring_new(store_key, bytes_of(store->instance, sizeof store->instance));
+    return store->vault != NULL ? identity_write(store, why) : ERR_MEMORY;
+}
+
+/* A later format may have a record of another size. */
+static bool identity_is_newer(struct bytes record, char *why) {
+    if (record.size == 0 || record.data[0] <= FORMAT) return false;
+    snprintf(why, ROCKS_WHY_BYTES,
+             "the store has format %u, and this program reads formats up to %d. Use the newer comity that wrote it, or restore a "
+             "backup from before the upgrade",
+             record.data[0], FORMAT);
+    return true;
+}
+
+bool store_is_newer(const char *path, char why[static 256]) {
+    struct buf record = {0};
+    bool newer = rocks_peek(path, bytes_of_text(META_IDENTITY), &record) == OK && identity_is_newer(bytes_of_buf(&record), why);
+    buf_free(&record);
+    return newer;
+}
+
 /* Reads who this store is, or makes it; then the vault is there. */
-static enum err identity_open(struct store *store, const uint8_t *store_key, char *why) {
+static enum err identity_open(struct store *store, const struct store_options *options, char *why) {
+    const uint8_t *store_key = options->store_key;
     rocksdb_pinnableslice_t *slice;
     struct bytes value;
     enum err error = rocks_get(&store->rocks, ROCKS_META, bytes_of_text(META_IDENTITY), &slice, &value);
@@ -128,18 +152,17 @@ static enum err identity_open(struct store *store, const uint8_t *store_key, cha
     }
     if (error != OK) return error;
     uint8_t record[IDENTITY_BYTES];
+    const bool newer = identity_is_newer(value, why);
     bool whole = value.size == sizeof record;
     if (whole) memcpy(record, value.data, sizeof record);
     rocksdb_pinnableslice_destroy(slice);
-    if (!whole) return ERR_CORRUPT;
-    if (record[0] != FORMAT) {
-        snprintf(why, ROCKS_WHY_BYTES, "the store has format %u, this program reads format %d", record[0], FORMAT);
-        return ERR_VERSION;
-    }
+    if (newer) return ERR_VERSION;
+    if (!whole || record[0] < FORMAT_OLDEST) return ERR_CORRUPT;
     memcpy(store->instance, record + 1, sizeof store->instance);
     store->vault = keyring_new(store_key, bytes_of(store->instance, sizeof store->instance));
     if (store->vault == NULL) return ERR_MEMORY;
-    if (memcmp(record + 17, store->vault->check, KEYRING_CHECK_BYTES) == 0) return OK;
+    if (memcmp(record + 17, store->vault->check, KEYRING_CHECK_BYTES) == 0)
+        return options->upgrade && record[0] < FORMAT ? identity_write(store, why) : OK;
     snprintf(why, ROCKS_WHY_BYTES, "the store was made with another store key");
     return ERR_KEY;
 }
@@ -179,9 +202,11 @@ enum err store_open(struct store **out, const struct store_options *options, cha
     if (error == OK) {
         uint64_t cache = options->cache_bytes > CACHE_BYTES_MIN ? options->cache_bytes : CACHE_BYTES_MIN;
         error = rocks_open(&store->rocks, options->path, cache, options->torn_log, said);
+        /* RocksDB refuses a database that has more families than it was asked for. */
+        if (error == ERR_IO && store_is_newer(options->path, said)) error = ERR_VERSION;
     }
     if (error == ERR_BUSY) snprintf(said, sizeof said, "another process uses this directory");
-    if (error == OK) error = identity_open(store, options->store_key, said);
+    if (error == OK) error = identity_open(store, options, said);
     if (error == OK) error = parts_open(store, options);
     if (error == OK) {
         *out = store;

@@ -41,13 +41,16 @@ struct store_options {
     bool sync;              /* false: acknowledge without fsync (for measuring, and as an operator's choice) */
     bool read_only_rebuild; /* open without replaying the index, for rebuild */
     bool torn_log;          /* open even if the write-ahead log is damaged before its end; all data after the damage is lost */
-    size_t table_terms;     /* 0: STORE_TABLE_TERMS; for tests */
+    bool upgrade; /* mark a store of an earlier format as this program's: for callers that write what earlier ones would misread */
+    size_t table_terms; /* 0: STORE_TABLE_TERMS; for tests */
     uint64_t now_ms;
 };
 
-/* ERR_BUSY: another process has it open. ERR_CORRUPT, ERR_IO, ERR_FULL, ERR_KEY (other store key), ERR_MEMORY. `why` (at least 256
+/* ERR_BUSY: another process has it open. ERR_CORRUPT, ERR_IO, ERR_FULL, ERR_KEY (other store key), ERR_VERSION (newer format), ERR_MEMORY. `why` (at least 256
    bytes) gets a text. */
 enum err store_open(struct store **out, const struct store_options *options, char *why, size_t why_bytes) MUST_USE;
+/* Is the store at `path` of a format that only a newer program reads? Then `why` says so. Needs no key and changes no file. */
+bool store_is_newer(const char *path, char why[static 256]);
 /* Waits for pending commits; their tickets are lost. Batches that were not committed must have been freed. */
 void store_close(struct store *store);
 

@@ -46,6 +46,9 @@ MUTANTS = [
      "    return engine_wall_ms(engine);"),
     ("test_expiry", "of a page with several dates only the first is kept in mind",
      "    if (!only && next != 0) store_batch_due_page(batch, next, head.cursor);", "    (void)next;"),
+    # the store's format
+    ("test_store", "a store of a later format is opened", "    if (newer) return ERR_VERSION;\n", "    (void)newer;\n"),
+    ("test_store", "an upgraded store stays open to earlier programs", "options->upgrade && record[0] < FORMAT ?", "options->upgrade && record[0] > FORMAT ?"),
     # what agencies settle by messages
     ("test_exchange", "a state goes back", "(topic->states[state].after & TOPIC_AFTER(held->state)) != 0",
      "(topic->states[state].after | TOPIC_AFTER(held->state)) != 0"),

@@ -11,12 +11,16 @@
 #include "node/cmd/agency/ownchain.h"
 #include "node/cmd/agency/place.h"
 #include "node/cmd/cli/setup.h"
+#include "node/store/store.h"
 
 #include <stdio.h>
 #include <string.h>
 
 static enum outcome whole(const struct invocation *invocation, const char *path) {
+    char store[DIR_PATH_MAX], why[256];
     enum err err = backup_check(path);
+    if (err == OK && dir_path(store, path, DIR_STORE) == OK && store_is_newer(store, why))
+        return command_fail(invocation, OUTCOME_REFUSED, "%s: %s", path, why);
     if (err == OK) return OUTCOME_SUCCESS;
     if (err == ERR_NOT_FOUND)
         return command_fail(invocation, dir_state(path) == DIR_MISSING ? OUTCOME_NOT_FOUND : OUTCOME_REFUSED,

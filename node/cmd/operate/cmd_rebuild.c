@@ -43,8 +43,8 @@ static enum outcome run(const struct invocation *invocation) {
         if (err == OK)
             report_print(invocation, &report);
         else
-            outcome = command_fail(invocation, OUTCOME_INTERNAL, "rebuilding the store in %s: %s", invocation->dir,
-                                   why[0] ? why : err_text(err));
+            outcome = command_fail(invocation, err == ERR_VERSION ? OUTCOME_REFUSED : OUTCOME_INTERNAL,
+                                   "rebuilding the store in %s: %s", invocation->dir, why[0] ? why : err_text(err));
     }
     secret_free(keys);
     buf_free(&sealed);

@@ -80,7 +80,8 @@ static void index_progress(void *context, uint64_t done, uint64_t total) {
 }
 
 enum err rebuild_run(struct rebuild_report *out, const char *dir, const struct keyfile *keys, bool progress, char why[static 256]) {
-    struct store_options options = {.cache_bytes = 64u << 20, .sync = true, .read_only_rebuild = true, .now_ms = clock_wall_ms()};
+    struct store_options options = {
+        .cache_bytes = 64u << 20, .sync = true, .read_only_rebuild = true, .upgrade = true, .now_ms = clock_wall_ms()};
     struct walk walk = {.report = out, .progress = progress, .told_ms = clock_monotonic_ms()};
     struct store_counts counts;
     char path[DIR_PATH_MAX];

@@ -2,6 +2,8 @@
 /* The store as the engine uses it: what completed is found, also after closing, killing and damage. */
 #include "tests/unit/support/store_fixture.h"
 
+#include "node/store/store_private.h"
+
 #include <setjmp.h>
 #include <stdarg.h>
 /* cmocka wants the three above. */
@@ -346,6 +348,62 @@ static void test_other_key_and_busy(void **state) {
     fixture_expect_all(f);
 }
 
+/* Closes the store with this number in its identity record. */
+static void format_set(struct fixture *f, uint8_t format) {
+    struct buf record = {0};
+    char *error = NULL;
+    assert_int_equal(rocks_peek(f->options.path, bytes_of_text("store/identity"), &record), OK);
+    record.data[0] = format;
+    rocksdb_put_cf(f->store->rocks.db, f->store->rocks.write, f->store->rocks.families[ROCKS_META], "store/identity",
+                   strlen("store/identity"), (const char *)record.data, record.size, &error);
+    assert_null(error);
+    buf_free(&record);
+    fixture_close(f);
+}
+
+static uint8_t format_of(const struct fixture *f) {
+    struct buf record = {0};
+    assert_int_equal(rocks_peek(f->options.path, bytes_of_text("store/identity"), &record), OK);
+    const uint8_t format = record.data[0];
+    buf_free(&record);
+    return format;
+}
+
+/* An earlier format opens, and is marked only by a caller that asks for it; a later one is refused. */
+static void test_formats(void **state) {
+    struct fixture *f = *state;
+    char why[256] = "";
+    fixture_fill(f, 1, 10);
+    assert_int_equal(format_of(f), 3);
+    format_set(f, 2);
+    assert_int_equal(fixture_try_open(f, why, sizeof why), OK);
+    assert_int_equal(format_of(f), 2);
+    f->options.upgrade = true;
+    fixture_open(f);
+    fixture_expect_all(f);
+    assert_int_equal(format_of(f), 3);
+    assert_false(store_is_newer(f->options.path, why));
+    format_set(f, 4);
+    assert_true(store_is_newer(f->options.path, why));
+    assert_int_equal(fixture_try_open(f, why, sizeof why), ERR_VERSION);
+    assert_non_null(strstr(why, "format 4"));
+    assert_int_equal(format_of(f), 4);
+}
+
+/* A later format is also named as such when it has a column family that this program does not know. */
+static void test_format_with_another_family(void **state) {
+    struct fixture *f = *state;
+    char why[256] = "", *error = NULL;
+    fixture_fill(f, 1, 10);
+    rocksdb_column_family_handle_t *later =
+        rocksdb_create_column_family(f->store->rocks.db, f->store->rocks.options, "later", &error);
+    assert_null(error);
+    rocksdb_column_family_handle_destroy(later);
+    format_set(f, 4);
+    assert_int_equal(fixture_try_open(f, why, sizeof why), ERR_VERSION);
+    assert_non_null(strstr(why, "format 4"));
+}
+
 /* Dropping the index and making it again finds the same. */
 static void test_rebuild(void **state) {
     struct fixture *f = *state;
@@ -366,10 +424,22 @@ int main(void) {
 #define TEST(name)       cmocka_unit_test_setup_teardown(name, fixture_test_setup, fixture_test_teardown)
 #define TEST_SMALL(name) cmocka_unit_test_setup_teardown(name, fixture_test_setup_small, fixture_test_teardown)
     const struct CMUnitTest tests[] = {
-        TEST(test_empty),         TEST(test_batch_lives),      TEST_SMALL(test_batch_lives), TEST(test_feed),
-        TEST(test_walks),         TEST(test_meta_and_secrecy), TEST_SMALL(test_networks),    TEST_SMALL(test_popular_value),
-        TEST(test_truncate),      TEST_SMALL(test_order),      TEST(test_refusals),          TEST(test_other_key_and_busy),
-        TEST_SMALL(test_rebuild), TEST(test_settled),
+        TEST(test_empty),
+        TEST(test_batch_lives),
+        TEST_SMALL(test_batch_lives),
+        TEST(test_feed),
+        TEST(test_walks),
+        TEST(test_meta_and_secrecy),
+        TEST_SMALL(test_networks),
+        TEST_SMALL(test_popular_value),
+        TEST(test_truncate),
+        TEST_SMALL(test_order),
+        TEST(test_refusals),
+        TEST(test_other_key_and_busy),
+        TEST(test_formats),
+        TEST(test_format_with_another_family),
+        TEST_SMALL(test_rebuild),
+        TEST(test_settled),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
