@@ -8,7 +8,8 @@ import subprocess
 import tempfile
 
 ROOT = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
-RELEASED = "a20d11e"  # the first released version
+RELEASES = ("a20d11e", "484b1f0")
+RELEASED = RELEASES[0]  # the first released version
 KEPT = 4  # programs of other commits that stay
 PLAIN = "-O0 -U_FORTIFY_SOURCE -w"  # compiled in a third of the time: for stories, never for figures
 
@@ -67,8 +68,8 @@ def _make(folder, flags):
 
 
 def _tidy(home):
-    """Every commit has another one in front of it: the oldest programs go, but for the released one."""
-    others = [os.path.join(home, name) for name in os.listdir(home) if os.path.exists(os.path.join(home, name, "comity")) and not name.startswith(RELEASED)]
+    """Every commit has another one in front of it: the oldest programs go, but for the released ones."""
+    others = [os.path.join(home, name) for name in os.listdir(home) if os.path.exists(os.path.join(home, name, "comity")) and not name.startswith(RELEASES)]
     for folder in sorted(others, key=os.path.getmtime)[:-KEPT]:
         shutil.rmtree(folder)
 

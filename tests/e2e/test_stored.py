@@ -1,15 +1,17 @@
 #!/usr/bin/python3
-"""Directories that the first released version left behind open completely: three nodes of one mesh, beside what that version answered about them.
+"""Directories that the releases left behind open completely: the nodes of one mesh, beside what that version answered about them.
 They stand in the shared folder next to the checkout; without it there is nothing to open."""
 import datetime
 import json
 import os
 import subprocess
 import sys
+import time
 
-from lib import NOT_FOUND, OK, ROOT, Node, check, check_equal, feed_id, indicators, main, must, skip, story
+from lib import NOT_FOUND, OK, ROOT, Node, check, check_equal, feed_id, indicators, main, must, skip, story, wait_until
 
 ARCHIVE = os.path.join(ROOT, "..", "shared", "releases", "a20d11e.tar.zst")
+SECOND_ARCHIVE = os.path.join(os.path.dirname(ARCHIVE), "484b1f0.tar.zst")
 SPACE = "COMITY_STORED_SPACE"
 NAMES = ["alpha", "beta", "gamma"]
 ASKED = {"groups": ["group", "list"], "agreements": ["agreement", "list"], "requests": ["request", "list"], "trust": ["trust", "list"],
@@ -100,6 +102,83 @@ def go_on(a, b, c):
     for asked, other in ((a, b), (b, c), (c, a)):
         must(lambda: asked("verify", "--with", other.name).code == OK, 60, "%s and %s hold the same" % (asked.name, other.name),
              lambda: asked("verify", "--with", other.name))
+
+
+# Keys whose values are wording, or describe the moment of the question and not what is stored.
+PASSING = {"cause", "command", "why", "problem", "unreachable", "linked", "unlinked_reason", "card", "idle", "used", "last_used"}
+# The stored part of answers that also hold what the program computes or ships.
+STORED = {
+    "held": lambda said: [dict(each, examples=None) for each in said["entries"]],
+    "look": lambda said: dict(said, seen=None),
+    "matter": lambda said: [{key: each[key] for key in ("kind", "acknowledged", "acknowledged_by", "note", "deadline")} for each in said["matters"]],
+    "never-block": lambda said: [[each["action"], each["entries"]] for each in said["lists"] if each["name"] == "our-services"],
+    "policy": lambda said: said["min_sources"],
+    "source": lambda said: [each["agency"] for each in said["sources"]],
+    "trust": lambda said: [[each[key] for key in ("name", "agency_id", "introduced_by", "accepted_by_policy")] for each in said],
+}
+GROWING = {"ledger", "matter"}
+IN_A_BACKUP = {"feed", "group", "agreement", "request", "permission", "alert", "token", "client", "evidence", "held", "never-block", "treaty"}
+
+
+def holds(new, old, growing, passing=PASSING):
+    """Does the new answer say all that the old one said, in any order?"""
+    if isinstance(old, dict) and isinstance(new, dict):
+        return all(key in new and (key in passing or holds(new[key], old[key], growing, () if key == "object" else passing)) for key in old)
+    if isinstance(old, list) and isinstance(new, list):
+        fits = len(new) >= len(old) if growing else len(new) == len(old)
+        return fits and all(any(holds(other, each, growing, passing) for other in new[at:] + new[:at]) for at, each in enumerate(old))
+    return old == new
+
+
+def answers_as_before(place, node, name, kinds=None):
+    with open(place.path("expected/questions.tsv"), encoding="utf-8") as file:
+        questions = [line.rstrip("\n").split("\t")[1:] for line in file if line.startswith(name + "\t")]
+    other = []
+    for answer, *words in questions:
+        kind = answer.split(".")[1]
+        part = lambda values: STORED[kind](values[0]) if kind in STORED else values
+        was = part(expected(place, answer, lines=True))
+
+        def same():
+            said = node(*words, "--json")
+            return said.code == OK and holds(part(said.values), was, kind in GROWING)
+        if (kinds is None or kind in kinds) and not wait_until(same, 3):
+            other.append("comity %s: was %.600s, is %s" % (" ".join(words), was, node(*words, "--json")))
+    check(len(questions) > 20 and not other, "%s answers as %s did" % (node.name, name), *other)
+
+
+@story
+def what_the_second_release_stored(place):
+    """Five nodes and a backup answer as they did, each alone, so that no partner makes up for a loss. Then they go on together."""
+    if not os.path.exists(SECOND_ARCHIVE):
+        skip("the shared folder is not beside this checkout")
+    if SPACE not in os.environ:
+        skip("no network namespace can be made here")
+    subprocess.run(["tar", "--zstd", "-x", "--no-same-owner", "--warning=no-timestamp", "-f", SECOND_ARCHIVE, "-C", place.dir], check=True)
+    facts = expected(place, "facts.json")
+    nodes = {name: Node(place, name, relayed=False, init=False) for name in ("alpha", "alpha2", "beta", "gamma", "delta", "restored")}
+    for node in nodes.values():
+        node.env["COMITY_CLOCK_OFFSET_MS"] = str((int(facts["made_at"]) + 600 - int(time.time())) * 1000)
+    os.mkdir(place.path("credentials"))
+    os.rename(place.path("keep/delta.passphrase"), place.path("credentials/passphrase"))
+    nodes["delta"].env["CREDENTIALS_DIRECTORY"] = place.path("credentials")
+    restored = nodes.pop("restored")
+    check_equal(restored("restore", place.path("backup"), "--offline").code, OK, "the backup is restored")
+    for node, name, kinds in [(node, name, None) for name, node in nodes.items()] + [(restored, "beta", IN_A_BACKUP)]:
+        node.spawn()
+        must(lambda: node("status").code == OK, 60, "%s opens" % node.name, node.log_tail)
+        answers_as_before(place, node, name, kinds)
+        check_equal([node("get", facts[each]).code for each in ("recalled", "court")], [NOT_FOUND] * 2, "what was recalled stays so")
+        check_equal(node("ledger", "show").code, OK, "its ledger can be read")
+        node.stop()
+        check_equal(node("ledger", "verify").code, OK, "and is whole")
+    place.start(*nodes.values(), link=False)
+    must(lambda: nodes["delta"].finds("waits-for-delta.example"), 90, "what waited for a reader arrives", nodes["delta"].log_tail)
+    objects, values = indicators("later", 1)
+    nodes["alpha"].publish_good(objects, "TLP:AMBER", ["group:nightfall"])
+    must(lambda: nodes["alpha2"].finds(values[0]) and nodes["beta"].finds(values[0]), 90, "a group of then takes new objects", nodes["alpha"].log_tail)
+    check_equal(nodes["alpha"]("recall", facts["passed_on"], "--reason", "a mistake").code, OK, "an old object that was passed on is recalled")
+    must(lambda: all(node("get", facts["passed_on"]).code == NOT_FOUND for node in nodes.values()), 90, "it is gone everywhere")
 
 
 def main_in_space():

@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""Versions work together: one mesh of the released version, the previous commit and the sources at hand, and an independent partner in Python.
+"""Versions work together: meshes of the releases, the previous commit and the sources at hand, and an independent partner in Python.
 Their programs are built from this repository's history, once (tests/commits.py)."""
 import json
 import os
@@ -27,15 +27,16 @@ class Version(Node):
         return comity(*words, "--dir", self.dir, program=self.program, **more)
 
 
-def builds():
+def builds(names=None):
+    """The programs of these commits, or of the first release and the previous commit; then this one."""
     try:
-        return [commits.program(commit, BUILD, note, commits.PLAIN) for commit in (commits.RELEASED, commits.previous())] + [COMITY]
+        return [commits.program(commit, BUILD, note, commits.PLAIN) for commit in names or (commits.RELEASED, commits.previous())] + [COMITY]
     except commits.Absent as why:
         return skip(str(why))
 
 
-def mesh(place):
-    nodes = [Version(place, name, program) for name, program in zip(("released", "previous", "current"), builds())]
+def mesh(place, names=("released", "previous", "current"), built=None):
+    nodes = [Version(place, name, program) for name, program in zip(names, builds(built))]
     for node in nodes:
         node.trust(*[other for other in nodes if other is not node])
     place.start(*nodes)
@@ -127,6 +128,29 @@ def three_builds(place):
     place.link(*nodes)
     share(nodes, "later")
     must(lambda: (verdict(nodes[2], old) or [1])[0] == OK, 60, "now it tells, and both hold the same", lambda: nodes[2]("verify", "--with", old.name))
+
+
+@story
+def all_releases(place):
+    """Both releases and this version share and recall in all directions. An upgraded node keeps all, and its former program refuses the store."""
+    nodes = mesh(place, ("first", "second", "current"), commits.RELEASES)
+    recall(nodes, share(nodes, "before"))
+    for node in nodes[:2]:
+        held, former = sorted(node.feed_ids()), node.program
+        node.stop()
+        node.program = COMITY
+        check_equal(node("ledger", "verify").code, OK, "this version reads the ledger of %s" % node.name)
+        node.program = former
+        check_equal(node("ledger", "verify").code, OK, "and leaves the store to its former program")
+        node.program = COMITY
+        node.start()
+        check_equal(sorted(node.feed_ids()), held, "upgraded, it has all its objects")
+        node.stop()
+        refused = comity("rebuild", "--dir", node.dir, program=former)
+        check(refused.code != OK and b"format 3" in refused.err, "now its former program refuses the store", refused)
+        node.start()
+        place.link(*nodes)
+        recall(nodes, share(nodes, "after-" + node.name))
 
 
 @story
