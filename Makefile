@@ -338,6 +338,7 @@ install: all
 	    $(call put,$$page,$(DOC)/policies/$${page##*/},-f deploy/man/installed.sed) || exit 1; done
 	for page in $(AUDIT_PAGES) $(wildcard deploy/audit/*.py); do \
 	    $(call put,$$page,$(DOC)/audit/$${page##*/},-f deploy/man/installed.sed) || exit 1; done
+	sh deploy/package/sbom.sh $(B)/comity $(VERSION) $(SOURCE_DATE_EPOCH) >$(DOC)/comity.cdx.json && chmod 0644 $(DOC)/comity.cdx.json
 	install -D -m 0644 -t $(DOC)/examples $(wildcard deploy/examples/*.example) deploy/demo/sample.json
 	for folder in deploy/examples/prometheus deploy/examples/clients; do \
 	    install -D -m 0644 -t $(DOC)/examples/$${folder##*/} $$folder/* || exit 1; done

@@ -1,13 +1,14 @@
 #!/usr/bin/python3
 """The Debian package and `make install`: what they hold, and their life on a machine (a throw-away copy of this one)."""
 import hashlib
+import json
 import os
 import re
 import shutil
 import subprocess
 
 from clone import Clone
-from lib import BUILD, NOT_RUNNING, PATIENCE, ROOT, check, check_equal, free_port, main, must, note, skip, story
+from lib import BUILD, COMITY, NOT_RUNNING, PATIENCE, ROOT, check, check_equal, free_port, main, must, note, skip, story
 
 with open(os.path.join(ROOT, "node/base/version.h"), encoding="utf-8") as _file:
     VERSION = re.search(r'COMITY_VERSION "(.*)"', _file.read()).group(1)
@@ -54,6 +55,29 @@ def below(folder):
     return {os.path.relpath(os.path.join(at, name), folder) for at, _, names in os.walk(folder) for name in names}
 
 
+def output(*words):
+    return subprocess.run(words, stdout=subprocess.PIPE, text=True, check=True).stdout
+
+
+def bill_of_materials(path, depends):
+    with open(path, encoding="utf-8") as file:
+        bill = json.load(file)
+    listed = {each["bom-ref"]: each for each in bill["components"]}
+    check_equal((bill["bomFormat"], bill["metadata"]["component"]["version"]), ("CycloneDX", VERSION), "its bill of materials is of this version")
+    libraries = {each.split()[0] for each in depends.split(", ") if each.startswith(("lib", "zlib"))}
+    check_equal(libraries - {each["name"] for each in listed.values()}, set(), "it has every library that the package depends on")
+    check_equal({name for each in bill["dependencies"] for name in each["dependsOn"]} - set(listed), set(), "and every one that those need")
+    check_equal(listed["libsodium.so.23"]["version"], output("dpkg-query", "-W", "-f", "${Version}", "libsodium23"), "with the installed versions")
+
+
+def cryptography(path):
+    with open(path, encoding="utf-8") as file:
+        named = tuple(re.findall(r"`(\w+)`", "".join(line.split("|")[-2] for line in file if line.startswith("|"))))
+    imported = re.findall(r" U ((?:crypto_|randombytes_|nettle_|gnutls_(?:hash|hmac|cipher|aead|privkey)_)\w+)", output("nm", "-D", COMITY))
+    check(len(imported) > 20, "the program imports cryptographic functions", imported)
+    check_equal([name for name in imported if not name.startswith(named)], [], "the list of its cryptography names them all")
+
+
 @story
 def contents(place):
     """The same tree makes the same package twice; it holds what `make install` installs, owned by root, under the machine's own paths."""
@@ -86,6 +110,8 @@ def contents(place):
                  "usr/share/bash-completion/completions/comity", doc + "examples/comity.yaml.example", doc + "policies/POLICY.md",
                  "usr/share/man/man8/comity.8.gz"):
         check(path in files, "it holds " + path)
+    bill_of_materials(os.path.join(place.path("files"), doc, "comity.cdx.json"), field("Depends"))
+    cryptography(os.path.join(place.path("files"), doc, "CRYPTOGRAPHY.md"))
 
 
 SUMS = "cd /var/lib/comity && find . -type f ! -name lock | sort | xargs sha256sum"
