@@ -1,5 +1,5 @@
-/* agency_charter: the body of a charter: the nodes of an agency as its root keys list them, beside the chain's other records. For
-   crypto/, and for whoever shows one before it is signed. PROTOCOL.md 3.9 */
+/* agency_charter: the body of a charter, the list of an agency's nodes that its root keys sign beside the chain's other records.
+   Used by crypto/, and to display a charter before it is signed. PROTOCOL.md 3.9 */
 #ifndef CRYPTO_AGENCY_CHARTER_H
 #define CRYPTO_AGENCY_CHARTER_H
 
@@ -10,7 +10,7 @@
 struct agency_charter {
     enum agency_record kind;
     uint8_t agency_id[AGENCY_ID_BYTES];
-    uint32_t index;           /* of the record that it stands behind, */
+    uint32_t index;           /* index of the record that the charter follows, */
     uint8_t hash[HASH_BYTES]; /* and the hash of that record's body */
     uint64_t time_ms;
     uint32_t generation; /* of the ROOT in force */
@@ -23,7 +23,7 @@ static inline bool agency_is_charter(struct bytes record) {
     return record.size > 1 && record.data[0] == AGENCY_CHARTER_VERSION && record.data[1] == AGENCY_CHARTER;
 }
 
-/* Reads a body from the cursor, which is left behind it. Keys are not looked at; node ids are filled in. */
+/* Reads a charter's body and advances the cursor past it. Keys are not validated; node ids are filled in. */
 enum err agency_charter_read(struct agency_charter *out, struct cursor *cursor) MUST_USE;
 
 #endif

@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* Where the fields of a body stand: PROTOCOL.md 3, 3.1, 3.9 */
+/* Offsets of the fields in a record's body: PROTOCOL.md 3, 3.1, 3.9 */
 #define INDEX_AT      36
 #define PREVIOUS_AT   40
 #define TIME_AT       72
@@ -85,7 +85,7 @@ enum err agency_roots(struct buf *out, struct bytes chain) {
     return buf_result(out);
 }
 
-/* The next record that is no charter; empty at the end. */
+/* Returns the next record that is not a charter; empty at the end. */
 static struct bytes plain_next(struct cursor *cursor) {
     while (cursor->left > 0) {
         struct bytes record = record_next(cursor);
@@ -135,7 +135,7 @@ static bool contradict(const struct parts *a, const struct parts *b) {
 
 /* --- charters --- */
 
-/* Of a later generation, or made later; of two made at one time one is the newer for everybody. */
+/* True if charter `one` has a later generation or a later time. A tie is broken by the bytes, so that all nodes agree. */
 static bool charter_newer(struct bytes one, struct bytes two) {
     if (one.size == 0 || two.size == 0) return one.size > 0;
     uint32_t generation = get_be32(one.data + GENERATION_AT), other = get_be32(two.data + GENERATION_AT);
@@ -145,7 +145,7 @@ static bool charter_newer(struct bytes one, struct bytes two) {
     return order > 0;
 }
 
-/* The place of a charter in a chain: behind so many records; 0: it stands on another chain. */
+/* Returns the number of records that precede the charter in this chain; 0 if the charter belongs to another chain. */
 static size_t charter_place(const struct parts *parts, const struct agency *agency, struct bytes charter) {
     const uint32_t index = get_be32(charter.data + INDEX_AT);
     for (size_t i = 0; i < parts->count; i++) {
@@ -183,8 +183,8 @@ enum err agency_with_charter(struct buf *out, struct bytes chain, struct bytes c
 struct candidate {
     struct parts parts;
     struct agency agency;
-    struct buf chain; /* with the newest charter of both, where it stands on this one */
-    bool chartered;   /* it does */
+    struct buf chain; /* includes the newest charter of the two chains, if that belongs to this one */
+    bool chartered;   /* the charter belongs to this chain */
 };
 
 static enum err candidate_open(struct candidate *out, struct bytes chain) {
@@ -212,8 +212,9 @@ static bool continues(const struct parts *longer, const struct parts *shorter) {
     return true;
 }
 
-/* 1: the first one counts; -1: the second; 0: no root key says so, and nobody need agree. Under one charter all have to, since an
-   ops key can make as many continuations as its holder likes: what root keys signed counts first, then the longer one. */
+/* Chooses between two chains. 1: the first wins; -1: the second; 0: no root key decides, and nodes need not agree. Under one
+   charter all nodes must agree, because the holder of an ops key can make any number of continuations: the chain with more records
+   signed by root keys wins, then the longer one. */
 static int weigh(const struct candidate *one, const struct candidate *two) {
     const struct agency *a = &one->agency, *b = &two->agency;
     if (a->generation != b->generation) return a->generation > b->generation ? 1 : -1;

@@ -11,13 +11,14 @@ static const uint64_t round_constants[ROUNDS] = {
     0x000000008000808b, 0x800000000000008b, 0x8000000000008089, 0x8000000000008003, 0x8000000000008002, 0x8000000000000080,
     0x000000000000800a, 0x800000008000000a, 0x8000000080008081, 0x8000000000008080, 0x0000000080000001, 0x8000000080008008};
 
-/* FIPS 202, 3.2.2 and 3.2.3 in one walk over all lanes but the first: where each goes to, and how far it is turned. */
+/* The steps rho and pi (FIPS 202, 3.2.2 and 3.2.3) in one pass over all lanes but the first: each lane's destination and
+   rotation. */
 static const uint8_t lane_next[24] = {10, 7, 11, 17, 18, 3, 5, 16, 8, 21, 24, 4, 15, 23, 19, 13, 12, 2, 20, 14, 22, 9, 6, 1};
 static const uint8_t lane_turn[24] = {1, 3, 6, 10, 15, 21, 28, 36, 45, 55, 2, 14, 27, 41, 56, 8, 25, 43, 62, 18, 39, 61, 20, 44};
 
 static uint64_t turn(uint64_t value, unsigned bits) { return value << bits | value >> (64 - bits); }
 
-/* 3.2.1 to 3.2.5 */
+/* The Keccak-f[1600] permutation: FIPS 202, 3.2.1 to 3.2.5. */
 static void permute(uint64_t a[static 25]) {
     for (int round = 0; round < ROUNDS; round++) {
         const uint64_t c0 = a[0] ^ a[5] ^ a[10] ^ a[15] ^ a[20], c1 = a[1] ^ a[6] ^ a[11] ^ a[16] ^ a[21];

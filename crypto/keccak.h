@@ -5,7 +5,7 @@
 
 #include "crypto/bytes.h"
 
-/* The rate in bytes says how strong a function is, the padding which one. */
+/* The rate in bytes sets a function's strength; the padding selects SHA-3 or SHAKE. */
 #define SHA3_256_RATE 136
 #define SHA3_512_RATE 72
 #define SHAKE128_RATE 168
@@ -15,15 +15,15 @@
 
 struct keccak {
     uint64_t lanes[25];
-    size_t rate, at; /* at: the next byte of the rate that is mixed in, or handed out */
+    size_t rate, at; /* at: position of the next byte to absorb or squeeze */
 };
 
 void keccak_init(struct keccak *keccak, size_t rate);
 void keccak_absorb(struct keccak *keccak, struct bytes bytes);
-void keccak_finish(struct keccak *keccak, uint8_t padding); /* once, after all that is absorbed */
+void keccak_finish(struct keccak *keccak, uint8_t padding); /* call once, after the last input is absorbed */
 void keccak_squeeze(struct keccak *keccak, void *out, size_t size);
 
-/* All in one: `a` and then `b`. */
+/* Hashes `a` followed by `b` in one call. */
 void keccak_hash(void *out, size_t size, size_t rate, uint8_t padding, struct bytes a, struct bytes b);
 
 #endif

@@ -1,15 +1,14 @@
-/* layout: records of numbers of fixed width, big-endian, and of bytes as they are: one table of the fields, for writing and for
-   reading. */
+/* layout: records of fixed-width big-endian numbers and raw bytes. One table of the fields serves both writing and reading. */
 #ifndef CRYPTO_LAYOUT_H
 #define CRYPTO_LAYOUT_H
 
 #include "crypto/bytes.h"
 
 struct layout_field {
-    uint16_t at, size; /* of the member; no size: the field is always `is` */
-    uint8_t width;     /* bytes of the number; 0: the member's bytes as they are */
+    uint16_t at, size; /* offset and size of the struct member; size 0: the field is the constant `is` */
+    uint8_t width;     /* bytes of the number; 0: the member's bytes are copied unchanged */
     uint8_t is;
-    enum err otherwise; /* when it is another one */
+    enum err otherwise; /* the error returned if a constant field has another value */
 };
 struct layout {
     const struct layout_field *fields;
@@ -32,15 +31,15 @@ struct layout {
 #define ALWAYS(number, bytes, error) LAYOUT_FIELD(.width = bytes, .is = number, .otherwise = error)
 
 void layout_write(struct buf *out, const struct layout *layout, const void *record);
-/* The same into an array of just the record's size. */
+/* Like layout_write, into an array of exactly the record's size. */
 void layout_put(uint8_t *out, const struct layout *layout, const void *record);
-/* ERR_TRUNCATED, or what the first field says that is not as it must be. */
+/* Returns ERR_TRUNCATED, or the error of the first constant field that has a wrong value. */
 enum err layout_read(void *record, const struct layout *layout, struct cursor *in) MUST_USE;
 
-/* A member of 1, 2, 4 or 8 bytes, as a number. */
+/* Reads a struct member of 1, 2, 4 or 8 bytes as a number. */
 uint64_t layout_number(const void *member, size_t size);
 void layout_number_set(void *member, size_t size, uint64_t value);
-/* A number of 1 to 8 bytes. */
+/* Appends a big-endian number of 1 to 8 bytes. */
 void layout_number_write(struct buf *out, size_t width, uint64_t value);
 uint64_t layout_number_read(struct cursor *in, size_t width);
 

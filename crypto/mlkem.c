@@ -5,7 +5,7 @@
 #include <sodium.h>
 #include <string.h>
 
-/* Names are those of FIPS 203; numbers in comments are its algorithms. */
+/* Names are those of FIPS 203, and "Algorithm N" refers to that standard. */
 #define Q         3329
 #define N         256
 #define K         4 /* polynomials of a vector */
@@ -15,7 +15,7 @@
 #define U_BYTES   (K * 32 * DU) /* of a ciphertext's first part */
 #define NOISE_MAX 128           /* bytes that one polynomial of noise takes */
 
-/* What was a secret's and is published: a test that looks for branches which depend on secrets is told so. */
+/* Marks data derived from a secret as public, for the test that looks for branches which depend on secrets. */
 #ifndef MLKEM_PUBLISHED
 #define MLKEM_PUBLISHED(data, size)
 #endif
@@ -26,13 +26,14 @@ static const struct bytes nothing = {NULL, 0};
 
 /* --- numbers: no division, as its time would tell of the number --- */
 
-static uint16_t once(uint32_t value) { /* below 2 Q */
+static uint16_t once(uint32_t value) { /* `value` must be below 2 Q */
     uint32_t less = value - Q;
     return (uint16_t)(less + (Q & (0u - (less >> 31))));
 }
 
 static uint16_t reduce(uint32_t value) {
-    uint32_t quotient = (uint32_t)((uint64_t)value * 1290167 >> 32); /* 2^32 / Q; one too low at most */
+    /* the factor is 2^32 / Q; the quotient is at most one too low */
+    uint32_t quotient = (uint32_t)((uint64_t)value * 1290167 >> 32);
     return once(value - quotient * Q);
 }
 
@@ -40,14 +41,14 @@ static uint16_t times(uint16_t a, uint16_t b) { return reduce((uint32_t)a * b); 
 static uint16_t plus(uint16_t a, uint16_t b) { return once((uint32_t)a + b); }
 static uint16_t minus(uint16_t a, uint16_t b) { return once((uint32_t)a + Q - b); }
 
-/* To the nearest number of so many bits, and back. The first quotient is exact below 2^25. */
+/* Compress and Decompress: rounds to the nearest number of `bits` bits, and back. The first quotient is exact below 2^25. */
 static uint16_t compress(uint16_t value, unsigned bits) {
     uint64_t scaled = ((uint64_t)value << bits) + Q / 2;
     return (uint16_t)((scaled * 20642679 >> 36) & ((1u << bits) - 1));
 }
 static uint16_t decompress(uint16_t value, unsigned bits) { return (uint16_t)(((uint32_t)value * Q + (1u << (bits - 1))) >> bits); }
 
-/* 5 and 6: numbers of so many bits, the lowest bit first. */
+/* Algorithms 5 and 6 (ByteEncode, ByteDecode): numbers of `bits` bits, lowest bit first. */
 static void numbers_write(uint8_t *out, const poly in, unsigned bits) {
     uint32_t held = 0;
     unsigned count = 0;
@@ -70,7 +71,7 @@ static void numbers_read(poly out, const uint8_t *in, unsigned bits) {
 
 /* --- polynomials --- */
 
-/* 17 to the power of the 7 bits of i, turned round. */
+/* Entry i is 17 to the power of i's 7 bits in reverse order, modulo Q. */
 static const uint16_t zetas[128] = {1,    1729, 2580, 3289, 2642, 630,  1897, 848,  1062, 1919, 193,  797,  2786, 3260, 569,  1746,
                                     296,  2447, 1339, 1476, 3046, 56,   2240, 1333, 1426, 2094, 535,  2882, 2393, 2879, 1974, 821,
                                     289,  331,  3253, 1756, 1197, 2304, 2277, 2055, 650,  1977, 2513, 632,  2865, 33,   1320, 1915,
@@ -80,7 +81,7 @@ static const uint16_t zetas[128] = {1,    1729, 2580, 3289, 2642, 630,  1897, 84
                                     1584, 2298, 2037, 3220, 375,  2549, 2090, 1645, 1063, 319,  2773, 757,  2099, 561,  2466, 2594,
                                     2804, 1092, 403,  1026, 1143, 2150, 2775, 886,  1722, 1212, 1874, 1029, 2110, 2935, 885,  2154};
 
-static void transform(poly f) { /* 9 */
+static void transform(poly f) { /* Algorithm 9: NTT */
     for (size_t half = 128, i = 1; half >= 2; half /= 2)
         for (size_t start = 0; start < N; start += 2 * half, i++)
             for (size_t j = start; j < start + half; j++) {
@@ -90,7 +91,7 @@ static void transform(poly f) { /* 9 */
             }
 }
 
-static void transform_back(poly f) { /* 10 */
+static void transform_back(poly f) { /* Algorithm 10: inverse NTT */
     for (size_t half = 2, i = 127; half <= 128; half *= 2)
         for (size_t start = 0; start < N; start += 2 * half, i--)
             for (size_t j = start; j < start + half; j++) {
@@ -101,7 +102,7 @@ static void transform_back(poly f) { /* 10 */
     for (size_t i = 0; i < N; i++) f[i] = times(f[i], 3303);
 }
 
-/* 11 and 12: out += a b, transformed */
+/* Algorithms 11 and 12: out += a * b, in the NTT domain. */
 static void multiply_add(poly out, const poly a, const poly b) {
     for (size_t i = 0; i < N / 2; i++) {
         uint16_t gamma = i % 2 ? (uint16_t)(Q - zetas[64 + i / 2]) : zetas[64 + i / 2];
@@ -115,7 +116,7 @@ static void add(poly out, const poly in) {
     for (size_t i = 0; i < N; i++) out[i] = plus(out[i], in[i]);
 }
 
-/* 7: a polynomial of the public matrix. Its time depends on what everybody knows. */
+/* Algorithm 7: samples a polynomial of the public matrix. Its running time depends on public data only. */
 static void matrix_poly(poly out, const uint8_t *rho, uint8_t column, uint8_t row) {
     const uint8_t place[2] = {column, row};
     struct keccak keccak;
@@ -134,7 +135,7 @@ static void matrix_poly(poly out, const uint8_t *rho, uint8_t column, uint8_t ro
     }
 }
 
-/* 8: small numbers, -2 to 2 */
+/* Algorithm 8: samples a noise polynomial, with coefficients from -2 to 2. */
 static void noise(poly out, const uint8_t *seed, uint8_t number) {
     uint8_t bytes[NOISE_MAX];
     keccak_hash(bytes, sizeof bytes, SHAKE256_RATE, SHAKE_PADDING, bytes_of(seed, 32), bytes_of(&number, 1));
@@ -147,7 +148,7 @@ static void noise(poly out, const uint8_t *seed, uint8_t number) {
 
 /* --- encryption without protection against changed ciphertexts --- */
 
-/* 13: the secret vector, and the public key */
+/* Algorithm 13: generates the secret vector and the public key. */
 static void key_make(uint8_t *secret, uint8_t *public_key, const uint8_t *d) {
     static const uint8_t k = K;
     uint8_t seeds[64];
@@ -173,7 +174,7 @@ static void key_make(uint8_t *secret, uint8_t *public_key, const uint8_t *d) {
     sodium_memzero(s, sizeof s);
 }
 
-/* 14 */
+/* Algorithm 14: K-PKE encryption. */
 static void encrypt(uint8_t *out, const uint8_t *public_key, const uint8_t *message, const uint8_t *random) {
     poly y[K], a, sum, e, v = {0};
     for (uint8_t i = 0; i < K; i++) {
@@ -205,7 +206,7 @@ static void encrypt(uint8_t *out, const uint8_t *public_key, const uint8_t *mess
     sodium_memzero(v, sizeof v);
 }
 
-/* 15 */
+/* Algorithm 15: K-PKE decryption. */
 static void decrypt(uint8_t *message, const uint8_t *ciphertext, const uint8_t *secret) {
     poly u, s, v, sum = {0};
     for (size_t i = 0; i < K; i++) {
@@ -226,7 +227,7 @@ static void decrypt(uint8_t *message, const uint8_t *ciphertext, const uint8_t *
 
 /* --- the mechanism --- */
 
-/* Half of it is the shared secret, half the randomness of the ciphertext. */
+/* Derives 64 bytes: the shared secret, then the randomness of the ciphertext. */
 static void halves_of(uint8_t out[static 64], const uint8_t *message, const uint8_t *public_key) {
     uint8_t hash[32];
     keccak_hash(hash, sizeof hash, SHA3_256_RATE, SHA3_PADDING, bytes_of(public_key, MLKEM_PUBLIC_BYTES), nothing);
@@ -237,7 +238,7 @@ void mlkem_public_of_seed(uint8_t out[static MLKEM_PUBLIC_BYTES], const uint8_t 
     key_make(NULL, out, seed);
 }
 
-void mlkem_secret_of_seed(uint8_t out[static MLKEM_SECRET_BYTES], const uint8_t seed[static MLKEM_SEED_BYTES]) { /* 16 */
+void mlkem_secret_of_seed(uint8_t out[static MLKEM_SECRET_BYTES], const uint8_t seed[static MLKEM_SEED_BYTES]) { /* Algorithm 16 */
     uint8_t *public_key = out + VECTOR, *hash = public_key + MLKEM_PUBLIC_BYTES;
     key_make(out, public_key, seed);
     keccak_hash(hash, 32, SHA3_256_RATE, SHA3_PADDING, bytes_of(public_key, MLKEM_PUBLIC_BYTES), nothing);
@@ -245,7 +246,7 @@ void mlkem_secret_of_seed(uint8_t out[static MLKEM_SECRET_BYTES], const uint8_t 
 }
 
 enum err mlkem_seal(uint8_t ciphertext[static MLKEM_CIPHERTEXT_BYTES], uint8_t shared[static MLKEM_SHARED_BYTES],
-                    const uint8_t public_key[static MLKEM_PUBLIC_BYTES], const uint8_t random[static 32]) { /* 17 */
+                    const uint8_t public_key[static MLKEM_PUBLIC_BYTES], const uint8_t random[static 32]) { /* Algorithm 17 */
     uint8_t halves[64];
     poly t;
     for (size_t i = 0; i < K; i++) {
@@ -261,7 +262,7 @@ enum err mlkem_seal(uint8_t ciphertext[static MLKEM_CIPHERTEXT_BYTES], uint8_t s
 }
 
 void mlkem_open(uint8_t shared[static MLKEM_SHARED_BYTES], const uint8_t ciphertext[static MLKEM_CIPHERTEXT_BYTES],
-                const uint8_t seed[static MLKEM_SEED_BYTES]) { /* 18 */
+                const uint8_t seed[static MLKEM_SEED_BYTES]) { /* Algorithm 18 */
     uint8_t secret[VECTOR], public_key[MLKEM_PUBLIC_BYTES], message[32], halves[64], again[MLKEM_CIPHERTEXT_BYTES];
     key_make(secret, public_key, seed);
     decrypt(message, ciphertext, secret);
@@ -269,7 +270,7 @@ void mlkem_open(uint8_t shared[static MLKEM_SHARED_BYTES], const uint8_t ciphert
     encrypt(again, public_key, message, halves + 32);
     keccak_hash(shared, MLKEM_SHARED_BYTES, SHAKE256_RATE, SHAKE_PADDING, bytes_of(seed + 32, 32),
                 bytes_of(ciphertext, MLKEM_CIPHERTEXT_BYTES));
-    /* All bits are set if the two are the same, and none if not. */
+    /* All bits are set if the two ciphertexts are equal, and none otherwise. */
     uint8_t same = (uint8_t)~sodium_memcmp(again, ciphertext, sizeof again);
     for (size_t i = 0; i < MLKEM_SHARED_BYTES; i++) shared[i] ^= same & (shared[i] ^ halves[i]);
     sodium_memzero(secret, sizeof secret);

@@ -9,7 +9,7 @@
 
 #include "crypto/bytes.h"
 
-#define MLKEM_SEED_BYTES       64 /* d and z of the standard: all that has to be kept of a key */
+#define MLKEM_SEED_BYTES       64 /* d and z of the standard: all that must be stored of a key */
 #define MLKEM_PUBLIC_BYTES     1568
 #define MLKEM_CIPHERTEXT_BYTES 1568
 #define MLKEM_SHARED_BYTES     32
@@ -21,11 +21,11 @@ void mlkem_public_of_seed(uint8_t out[static MLKEM_PUBLIC_BYTES], const uint8_t 
 enum err mlkem_seal(uint8_t ciphertext[static MLKEM_CIPHERTEXT_BYTES], uint8_t shared[static MLKEM_SHARED_BYTES],
                     const uint8_t public_key[static MLKEM_PUBLIC_BYTES], const uint8_t random[static 32]) MUST_USE;
 
-/* Never fails: of a ciphertext that was made for another key, or changed, comes a secret that nobody else has. */
+/* Never fails: a ciphertext that was altered or made for another key yields a secret that nobody else has (implicit rejection). */
 void mlkem_open(uint8_t shared[static MLKEM_SHARED_BYTES], const uint8_t ciphertext[static MLKEM_CIPHERTEXT_BYTES],
                 const uint8_t seed[static MLKEM_SEED_BYTES]);
 
-/* The key of a seed as other programs store it. */
+/* Expands a seed to the decapsulation key in the form that other programs store. */
 void mlkem_secret_of_seed(uint8_t out[static MLKEM_SECRET_BYTES], const uint8_t seed[static MLKEM_SEED_BYTES]);
 
 #endif

@@ -1,11 +1,10 @@
-/* sign_key: a signing key wherever it lives: its seed is here, or a function has the string signed elsewhere, as in a hardware
-   token. */
+/* sign_key: a signing key that is either a seed in memory, or a callback that signs elsewhere, such as in a hardware token. */
 #ifndef CRYPTO_SIGN_KEY_H
 #define CRYPTO_SIGN_KEY_H
 
 #include "crypto/sign.h"
 
-/* ERR_SIGNATURE, or what kept the other place from signing. */
+/* Returns ERR_SIGNATURE, or the error that kept the external signer from signing. */
 typedef enum err sign_elsewhere(void *holder, const uint8_t string[static SIGN_STRING_BYTES], uint8_t out[static SIGN_BYTES]);
 
 /* Borrows what it points at. */
@@ -18,7 +17,7 @@ struct sign_key {
 
 struct sign_key sign_key_of_seed(const uint8_t seed[static SIGN_SEED_BYTES]);
 
-/* A key that lives elsewhere may fail to sign. */
+/* Signs the subject. This can fail with an external key. */
 enum err sign_key_make(uint8_t out[static SIGN_BYTES], const struct sign_subject *subject, const struct sign_key *key) MUST_USE;
 
 #endif

@@ -5,7 +5,7 @@
 #include <assert.h>
 #include <string.h>
 
-/* Records within lists are decoded here to be checked: no struct that stands in one is larger. */
+/* The size of the scratch buffer into which a list's records are decoded for checking. No struct used in a list may be larger. */
 #define LISTED_BYTES_MAX 512
 
 static bool number_fits(const struct schema_field *field, uint64_t value) {
@@ -43,7 +43,7 @@ static uint64_t rows_of(const struct schema_field *field, const uint8_t *record)
     return layout_number(record + field->length_at, field->length_size);
 }
 
-/* Does a row stand behind the one before it? */
+/* True if the row sorts after the previous one. */
 static bool row_rises(const struct schema_field *field, const uint8_t *row) {
     const struct schema_field *by = field->kind == SCHEMA_RECORD ? field->of()->fields : field;
     const uint8_t *at = field->kind == SCHEMA_RECORD ? row + by->at : row;
@@ -56,7 +56,7 @@ static bool row_rises(const struct schema_field *field, const uint8_t *row) {
 
 /* --- maps --- */
 
-/* Does a field of a map say nothing? */
+/* True if a field of a map is empty, and so is not written. */
 static bool silent(const struct schema_field *field, const uint8_t *record) {
     struct bytes text;
     if (field->rows > 0) return rows_of(field, record) == 0;
@@ -73,18 +73,18 @@ bool schema_empty(const struct schema *schema, const void *record) {
     return true;
 }
 
-/* How many fields must be there. */
+/* The minimum number of fields. */
 static size_t least_of(const struct schema *schema) {
     return schema->least > 0 || schema->form == SCHEMA_SHORT ? schema->least : schema->count;
 }
 
-/* The last field, if its values stand in the record itself. */
+/* Returns the last field if its values are written inline in the record, without an array of their own. */
 static const struct schema_field *rest_of(const struct schema *schema) {
     const struct schema_field *last = schema->count > 0 ? &schema->fields[schema->count - 1] : NULL;
     return last && last->rest ? last : NULL;
 }
 
-/* How many fields are written. */
+/* The number of fields that are written for this record. */
 static size_t count_of(const struct schema *schema, const uint8_t *record) {
     size_t count = schema->count, least = least_of(schema);
     for (size_t i = 0; schema->form == SCHEMA_MAP && i < schema->count; i++) count -= silent(&schema->fields[i], record);
@@ -285,7 +285,7 @@ static enum err value_read(uint8_t *at, const struct schema_field *field, struct
     return text_fits(field, text) ? OK : ERR_RANGE;
 }
 
-/* Values of a list are checked one by one, and stay where they are. */
+/* Checks the values of a list one by one. They are not copied: the list points into the input. */
 static enum err list_read(uint8_t *at, const struct schema_field *field, uint32_t count, struct pack_reader *reader) {
     _Alignas(max_align_t) uint8_t value[LISTED_BYTES_MAX];
     struct schema_list list = {.count = count};
@@ -299,8 +299,8 @@ static enum err list_read(uint8_t *at, const struct schema_field *field, uint32_
     return err;
 }
 
-/* So many times as many rows as there may be are looked at, to tell a broken text from one that says too much; a partner may send a
-   million. */
+/* Up to this multiple of the allowed row count is read, to tell a malformed list from one that is only too long. The bound is
+   needed because a partner may send a million rows. */
 #define ROWS_TIMES_READ 16
 
 static enum err rows_read(uint8_t *at, const struct schema_field *field, struct pack_reader *reader) {
@@ -323,7 +323,7 @@ static enum err field_read(uint8_t *at, const struct schema_field *field, struct
                                         : value_read(at, field, reader);
 }
 
-/* A key whose value says nothing would be a second form of the same map. */
+/* A key with an empty value is refused: it would give the same map a second encoding. */
 static enum err map_read(uint8_t *out, const struct schema *schema, struct pack_reader *reader) {
     uint64_t last = 0;
     for (uint32_t count = pack_read_map(reader); count > 0; count--) {
@@ -337,7 +337,7 @@ static enum err map_read(uint8_t *out, const struct schema *schema, struct pack_
     return OK;
 }
 
-/* A text that is broken is so whatever else it says: ERR_FORMAT. */
+/* Malformed input returns ERR_FORMAT, even if it has other errors as well. */
 static enum err fields_read(uint8_t *out, const struct schema *schema, struct pack_reader *reader) {
     const size_t least = least_of(schema);
     const bool layout = schema->form == SCHEMA_LAYOUT;

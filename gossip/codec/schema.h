@@ -6,7 +6,7 @@
            uint8_t reader[AGENCY_ID_BYTES];
            uint64_t until_ms;
        };
-       SCHEMA_FOR(grant);     declares grant_write(), grant_read() and grant_schema(). In one .c file stands the table
+       SCHEMA_FOR(grant);     declares grant_write(), grant_read() and grant_schema(). One .c file has the table
                               (schema_table.h):
 
        SCHEMA(grant, IS(1), STR(object_id, 1, 256), FIXED(reader), UINT(until_ms));
@@ -22,38 +22,38 @@ enum schema_kind {
     SCHEMA_WORD,   /* always this text; no member */
     SCHEMA_NIL,    /* always nil; no member */
     SCHEMA_BOOL,   /* bool */
-    SCHEMA_BITS,   /* several bool, one behind the other, as a number: the first is bit 0 */
+    SCHEMA_BITS,   /* several consecutive bools as one number: the first is bit 0 */
     SCHEMA_UINT,   /* unsigned integer or enum; its limits are values */
-    SCHEMA_STR,    /* struct bytes, UTF-8; its limits are bytes, as those below */
+    SCHEMA_STR,    /* struct bytes, UTF-8; its limits are sizes in bytes, as for the types below */
     SCHEMA_NAME,   /* struct bytes, printable ASCII without blanks */
     SCHEMA_BIN,    /* struct bytes */
-    SCHEMA_CHARS,  /* char[]: a str, ended by a zero here */
-    SCHEMA_FIXED,  /* uint8_t[]: a bin of just this size */
-    SCHEMA_VIEW,   /* const uint8_t *: a bin of just so many bytes, which stays where it is */
-    SCHEMA_PART,   /* uint8_t[]: a bin of as many bytes as another member says */
+    SCHEMA_CHARS,  /* char[]: a str on the wire, zero-terminated in the struct */
+    SCHEMA_FIXED,  /* uint8_t[]: a bin of exactly this size */
+    SCHEMA_VIEW,   /* const uint8_t *: a bin of a fixed size, not copied */
+    SCHEMA_PART,   /* uint8_t[]: a bin whose size is in another member */
     SCHEMA_RECORD, /* a struct with a schema of its own */
-    SCHEMA_PACKED, /* the same as the text of a bin */
+    SCHEMA_PACKED, /* such a struct, encoded inside a bin */
     SCHEMA_OWN,    /* a struct with functions of its own; many: it begins as a struct schema_list of records */
 };
 
 struct schema_field {
     enum schema_kind kind;
     bool many;                       /* the member is a struct schema_list of such values */
-    bool rest;                       /* many, of the last field: they stand in the record itself, behind its other fields */
-    bool or_nil;                     /* nil stands for a view without data */
-    bool or_empty;                   /* an empty bin stands for zeros */
+    bool rest;                       /* with `many`, for the last field: the values follow the other fields inline */
+    bool or_nil;                     /* nil encodes a view without data */
+    bool or_empty;                   /* an empty bin encodes all zeros */
     bool line;                       /* a text without control characters */
-    bool sorted;                     /* rows rise strictly; records by their first field */
-    uint16_t rows;                   /* the member is an array of at most so many values, and not 0 */
-    uint16_t at, size;               /* of the member, or of one row */
-    uint16_t length_at, length_size; /* of the member that says how long a PART is, or how many rows there are */
-    uint64_t limits[2];              /* least and most; most 0: what the member can hold */
+    bool sorted;                     /* rows are strictly ascending; records by their first field */
+    uint16_t rows;                   /* if not 0: the member is an array of at most this many values */
+    uint16_t at, size;               /* offset and size of the member, or of one row */
+    uint16_t length_at, length_size; /* offset and size of the member with a PART's length, or the row count */
+    uint64_t limits[2];              /* minimum and maximum; maximum 0: the most that the member can hold */
     const char *name;
     const struct schema *(*of)(void);
     const struct schema_own *own;
     /* In a fixed layout: */
-    uint8_t width; /* bytes of the number, or of the number in front of a text; 0: the text goes on to the end */
-    uint16_t unit; /* that number counts pieces of so many bytes */
+    uint8_t width; /* bytes of the number, or of a text's length prefix; 0: the text runs to the end */
+    uint16_t unit; /* the length prefix counts units of this many bytes */
 };
 
 struct schema_own {
@@ -64,24 +64,24 @@ struct schema_own {
 
 enum schema_form {
     SCHEMA_ARRAY,  /* a canonical MessagePack array */
-    SCHEMA_SHORT,  /* the same, without the last fields as far as they are zero and may be missing */
-    SCHEMA_EITHER, /* the same, without all of the last fields when they are all zero */
-    SCHEMA_LAYOUT, /* numbers of fixed width, big-endian, and texts behind their sizes; short, too */
-    SCHEMA_MAP,    /* a canonical map of the fields that say something, each under its place in the table: 1, 2 ... */
+    SCHEMA_SHORT,  /* such an array, omitting trailing optional fields that are zero */
+    SCHEMA_EITHER, /* such an array, omitting the optional fields only if all of them are zero */
+    SCHEMA_LAYOUT, /* fixed-width big-endian numbers and length-prefixed texts; may be short, too */
+    SCHEMA_MAP,    /* a canonical map of the non-empty fields, keyed by position in the table: 1, 2 ... */
 };
 
 struct schema {
     const char *name;
     enum schema_form form;
-    size_t bytes;                      /* of the struct */
-    size_t least;                      /* fields that must be there; missing ones are zero; 0: all must be, but for SCHEMA_SHORT */
-    bool (*sound)(const void *record); /* what holds between fields; null: nothing */
+    size_t bytes;                      /* size of the struct */
+    size_t least;                      /* required fields; missing ones are zero; 0: all are required, except in SCHEMA_SHORT */
+    bool (*sound)(const void *record); /* checks conditions between fields; null: none */
     const struct schema_field *fields;
     size_t count;
 };
 
-/* A field of many values: encoded, one behind the other. The reader of a record has checked them; pack_read_ or schema_read take
-   them from pack_reader_of(values). */
+/* A field with many values, encoded one after the other and already checked by the record's reader. Read them from
+   pack_reader_of(values) with the pack_read_ functions or schema_read. */
 struct schema_list {
     uint32_t count;
     struct bytes values;
@@ -89,20 +89,20 @@ struct schema_list {
 
 /* Appends the record. ERR_RANGE: a field is beyond its limits; `out` has failed then, as after a failed buf_put. */
 enum err schema_write(struct buf *out, const struct schema *schema, const void *record);
-/* Views point into the text. ERR_FORMAT, ERR_VERSION, ERR_RANGE: nothing in `out` counts. */
+/* Views point into the text. After ERR_FORMAT, ERR_VERSION or ERR_RANGE, `out` is not valid. */
 enum err schema_read(void *out, const struct schema *schema, struct bytes text) MUST_USE;
-/* Of the next record alone. */
+/* Like schema_read, for only the next record in the reader. */
 enum err schema_take(void *out, const struct schema *schema, struct pack_reader *reader) MUST_USE;
 /* The next record of a sequence; false: there is none, and the reader has failed. */
 bool schema_next(void *out, const struct schema *schema, struct pack_reader *reader) MUST_USE;
-/* Does a map say nothing? */
+/* True if all fields of a map are empty. */
 bool schema_empty(const struct schema *schema, const void *record);
 /* "[1, object_id str 1-256, reader bin 32, until_ms uint]"; `?`: this field may be missing, `...`: many of them. */
 void schema_describe(struct buf *out, const struct schema *schema);
 
 /* --- declaring, in a header --- */
 #define SCHEMA_FOR(T) SCHEMA_AS(T, T)
-/* A further table over the same struct: some of its members, written as another record. */
+/* Declares a second table for the same struct, which writes some of its members as another record. */
 #define SCHEMA_AS(name, T)                                                                                                         \
     const struct schema *name##_schema(void);                                                                                      \
     static inline enum err name##_write(struct buf *out, const struct T *from) {                                                   \
@@ -113,7 +113,7 @@ void schema_describe(struct buf *out, const struct schema *schema);
     }                                                                                                                              \
     struct T
 
-/* The same for callers that tell errors apart: grant_encode(), grant_decode(). */
+/* Declares T_encode() and T_decode() as well, for callers that need the exact error. */
 #define SCHEMA_CODEC_FOR(T)                                                                                                        \
     const struct schema *T##_schema(void);                                                                                         \
     MUST_USE static inline enum err T##_encode(struct buf *out, const struct T *from) {                                            \

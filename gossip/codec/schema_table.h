@@ -1,4 +1,5 @@
-/* schema_table: the words in which a record's table of fields is written (schema.h). For .c files: the words are short. */
+/* schema_table: the macros with which a record's table of fields is written (schema.h). Include it only in .c files: the names are
+   short. */
 #ifndef GOSSIP_SCHEMA_TABLE_H
 #define GOSSIP_SCHEMA_TABLE_H
 
@@ -6,15 +7,15 @@
 
 /* Fields are named as members of struct T. */
 #define SCHEMA(T, ...) SCHEMA_DEFINE(T, SCHEMA_ARRAY, 0, NULL, __VA_ARGS__)
-/* With how many fields must be there, and a check of what holds between them. */
+/* Like SCHEMA, with the number of required fields and a function that checks conditions between fields. */
 #define SCHEMA_WITH(T, least, check, ...)   SCHEMA_DEFINE(T, SCHEMA_ARRAY, least, check, __VA_ARGS__)
 #define SCHEMA_SHORT(T, least, check, ...)  SCHEMA_DEFINE(T, SCHEMA_SHORT, least, check, __VA_ARGS__)
 #define SCHEMA_EITHER(T, least, check, ...) SCHEMA_DEFINE(T, SCHEMA_EITHER, least, check, __VA_ARGS__)
 #define SCHEMA_MAPPED(T, check, ...)        SCHEMA_DEFINE(T, SCHEMA_MAP, 0, check, __VA_ARGS__)
-/* A further table of a struct, which has one already or is another part's: SCHEMA_AS declares it for others. */
+/* Defines a second table for a struct, or a table for another module's struct. SCHEMA_AS declares it in a header. */
 #define SCHEMA_OF(name, T, ...) SCHEMA_NAMED(name, T, SCHEMA_ARRAY, 0, NULL, __VA_ARGS__)
 #define LAYOUT_OF(name, T, ...) SCHEMA_NAMED(name, T, SCHEMA_LAYOUT, 0, NULL, __VA_ARGS__)
-/* Of the fields at the end of this header. */
+/* A fixed layout, built from the field macros at the end of this header. */
 #define LAYOUT(T, ...)                    SCHEMA_DEFINE(T, SCHEMA_LAYOUT, 0, NULL, __VA_ARGS__)
 #define LAYOUT_WITH(T, least, check, ...) SCHEMA_DEFINE(T, SCHEMA_LAYOUT, least, check, __VA_ARGS__)
 
@@ -34,18 +35,18 @@
 #define BIN(m, ...)        SCHEMA_TEXT(m, SCHEMA_BIN, .limits = {__VA_ARGS__})
 #define STR_OR_NIL(m, ...) SCHEMA_TEXT(m, SCHEMA_STR, .or_nil = true, .limits = {__VA_ARGS__})
 #define BIN_OR_NIL(m, ...) SCHEMA_TEXT(m, SCHEMA_BIN, .or_nil = true, .limits = {__VA_ARGS__})
-/* Many of them; the limits are those of each. */
+/* Lists of values; the limits apply to each value. */
 #define UINTS(m, ...) SCHEMA_MANY(m, SCHEMA_UINT, .limits = {__VA_ARGS__})
 #define STRS(m, ...)  SCHEMA_MANY(m, SCHEMA_STR, .limits = {__VA_ARGS__})
 #define NAMES(m, ...) SCHEMA_MANY(m, SCHEMA_NAME, .limits = {__VA_ARGS__})
 #define BINS(m, ...)  SCHEMA_MANY(m, SCHEMA_BIN, .limits = {__VA_ARGS__})
 #define RECORDS(m, T) SCHEMA_MANY(m, SCHEMA_RECORD, .of = T##_schema)
-/* The same as the last field, without an array of their own: [name, reader, reader...]. */
+/* Lists as the last field, inline without an array of their own: [name, reader, reader...]. */
 #define STRS_BEHIND(m, ...)  SCHEMA_MANY(m, SCHEMA_STR, .rest = true, .limits = {__VA_ARGS__})
 #define RECORDS_BEHIND(m, T) SCHEMA_MANY(m, SCHEMA_RECORD, .rest = true, .of = T##_schema)
 
 #define NIL SCHEMA_VALUE(SCHEMA_NIL, .name = "reserved")
-/* From the first of these members to the last one. */
+/* The bool members from `m` to `last`, as the bits of one number. */
 #define BITS(m, last)                                                                                                              \
     SCHEMA_VALUE(_Generic(((record *)0)->m, bool                                                                                   \
                           : SCHEMA_BITS),                                                                                          \
@@ -56,7 +57,7 @@
 #define LINE(m, ...)      SCHEMA_TEXT(m, SCHEMA_STR, .line = true, .limits = {__VA_ARGS__})
 #define LINE_CHARS(m)     SCHEMA_FIELD(m, char * : SCHEMA_CHARS, .line = true)
 
-/* Rows of an array, and the member that says how many there are; SORTED: each is greater than the one before it. */
+/* An array member, and the member with its row count. SORTED: the rows are strictly ascending. */
 #define FIXED_ROWS(m, count)   SCHEMA_ROWS(m, count, uint8_t * : SCHEMA_FIXED, )
 #define UINT_ROWS(m, count)    SCHEMA_ROWS(m, count, SCHEMA_UNSIGNED, )
 #define FIXED_SORTED(m, count) SCHEMA_ROWS(m, count, uint8_t * : SCHEMA_FIXED, .sorted = true)
@@ -65,7 +66,7 @@
 #define RECORD_ROWS(m, count, T)   SCHEMA_ROWS(m, count, struct T : SCHEMA_RECORD, .of = T##_schema)
 #define RECORD_SORTED(m, count, T) SCHEMA_ROWS(m, count, struct T : SCHEMA_RECORD, .of = T##_schema, .sorted = true)
 
-/* A member for which T_own says how it is written and read. */
+/* A member that is written and read by the functions in T_own. */
 #define OWN(m, T) SCHEMA_FIELD(m, struct T : SCHEMA_OWN, .own = &T##_own)
 
 /* --- of a fixed layout --- */
@@ -76,14 +77,14 @@
 #define U32(m, ...) SCHEMA_FIELD(m, SCHEMA_UNSIGNED, .width = 4, .limits = {__VA_ARGS__})
 #define U64(m, ...) SCHEMA_FIELD(m, SCHEMA_UNSIGNED, .width = 8, .limits = {__VA_ARGS__})
 #define FIXED32(m)  SCHEMA_FIELD(m, uint8_t * : SCHEMA_FIXED, .width = 4)
-/* Texts and other bytes, behind their size. */
+/* Texts and other bytes with a length prefix. */
 #define CHARS8(m)     SCHEMA_FIELD(m, char * : SCHEMA_CHARS, .width = 1)
 #define CHARS16(m)    SCHEMA_FIELD(m, char * : SCHEMA_CHARS, .width = 2)
 #define CHARS32(m)    SCHEMA_FIELD(m, char * : SCHEMA_CHARS, .width = 4)
 #define BIN8(m, ...)  SCHEMA_TEXT(m, SCHEMA_BIN, .width = 1, .limits = {__VA_ARGS__})
 #define BIN16(m, ...) SCHEMA_TEXT(m, SCHEMA_BIN, .width = 2, .limits = {__VA_ARGS__})
 #define BIN32(m, ...) SCHEMA_TEXT(m, SCHEMA_BIN, .width = 4, .limits = {__VA_ARGS__})
-/* Ids of so many bytes, behind their number; and what is left. */
+/* Ids of `each` bytes, preceded by their count; and all remaining bytes. */
 #define IDS8(m, each)  SCHEMA_TEXT(m, SCHEMA_BIN, .width = 1, .unit = each)
 #define IDS16(m, each) SCHEMA_TEXT(m, SCHEMA_BIN, .width = 2, .unit = each)
 #define REST(m, ...)   SCHEMA_TEXT(m, SCHEMA_BIN, .limits = {__VA_ARGS__})
@@ -91,7 +92,7 @@
 /* --- what the words above are made of --- */
 #define SCHEMA_TEXT(m, is, ...) SCHEMA_FIELD(m, struct bytes : is, __VA_ARGS__)
 #define SCHEMA_MANY(m, is, ...) SCHEMA_FIELD(m, struct schema_list : is, .many = true, __VA_ARGS__)
-/* A member of another type than the field's does not compile. */
+/* A member whose type does not match the field's does not compile. */
 #define SCHEMA_FIELD(m, type, ...)                                                                                                 \
     SCHEMA_VALUE(_Generic(((record *)0)->m, type), .at = offsetof(record, m), .size = sizeof((record *)0)->m, .name = #m,          \
                  __VA_ARGS__)

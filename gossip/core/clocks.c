@@ -28,7 +28,7 @@ bool clocks_jumped(const struct clocks *clocks, uint64_t clock_ms, uint64_t mono
     return !clocks_alike((int64_t)clock_ms - (int64_t)monotonic_ms - clocks->anchor_ms);
 }
 
-/* The clock and the monotonic one go on alike, or somebody has set it: then what was believed of it is over. */
+/* Compares the wall clock with the monotonic clock. If the wall clock was set, its earlier confirmation is dropped. */
 static void steady_look(struct clocks *clocks, uint64_t clock_ms, uint64_t monotonic_ms) {
     clocks->apart_ms = (int64_t)clock_ms - (int64_t)monotonic_ms;
     if (clocks->steady_ms == 0) clocks->steady_ms = monotonic_ms;
@@ -49,7 +49,8 @@ static int compare(const void *a, const void *b) {
     return (left > right) - (left < right);
 }
 
-/* The median; of an even number the middle one that is nearer to this clock, which so has a voice of its own. */
+/* Computes the median of the partners' times. With an even number, the middle value nearer to this clock is used, so this clock
+   breaks the tie. */
 static void words_look(struct clocks *clocks) {
     int64_t ahead_ms[CLOCKS_WORDS_MAX];
     clocks->told = clocks->differ = 0;
@@ -72,7 +73,7 @@ bool clocks_look(struct clocks *clocks, uint64_t clock_ms, uint64_t monotonic_ms
     words_look(clocks);
     clocks->known = clocks->told > 0 && clocks->told >= (partners < CLOCKS_QUORUM ? partners : CLOCKS_QUORUM);
     bool agreed = clocks->known && clocks_alike(clocks->partners_ms);
-    /* One partner alone stops no clock for ever, and none that was confirmed. */
+    /* A single partner cannot keep this clock unconfirmed for ever, and cannot undo a confirmation. */
     bool outvoted = clocks->differ > 1 && !clocks_alike(clocks->partners_ms);
     clocks->why = clocks->known || outvoted ? CLOCKS_APART : CLOCKS_SILENT;
     if (!outvoted && clocks->settled) clocks->why = CLOCKS_SETTLED;
@@ -89,7 +90,8 @@ uint64_t clocks_erase_ms(const struct clocks *clocks, uint64_t clock_ms, uint64_
     if (clocks_jumped(clocks, clock_ms, monotonic_ms)) return 0;
     if (clocks->confirmed) return clock_ms;
     if (clocks->waited_ms < CLOCKS_LAW_MS) return 0;
-    /* By then at least two partners say otherwise. Three are right; of two, what is over by their time and ours. */
+    /* Here at least two partners disagree with this clock. With three, their time is used; with two, the earlier of theirs and
+       ours. */
     bool theirs = clocks->told >= CLOCKS_QUORUM || clocks->partners_ms < 0;
     return theirs ? clock_ms + (uint64_t)clocks->partners_ms : clock_ms;
 }
@@ -114,10 +116,10 @@ uint64_t clocks_date_ms(const struct clocks *clocks, uint64_t clock_ms) {
 }
 
 uint64_t clocks_renew_ms(const struct clocks *clocks, const struct agency_node *node, uint64_t clock_ms) {
-    /* Whatever date it gets, it shuts nobody out: it stands beside the earlier ones. So one word will do. */
+    /* A wrongly dated certificate locks nobody out, because the earlier ones stay valid. So one partner's time is enough. */
     uint64_t now_ms = clocks_best_ms(clocks, clock_ms);
     const struct agency_term term = agency_node_term(node, now_ms);
-    /* The released version goes by the newest alone: one that was misdated is followed by another. */
+    /* The released version uses only the newest certificate, so a misdated one must be followed by another. */
     if (agency_node_valid(node, now_ms) && term.not_before_ms != node->not_before_ms) return now_ms;
     uint64_t left_ms = clocks->confirmed ? CLOCKS_RENEW_MS : clocks->told > 0 ? CLOCKS_LATE_MS : 0;
     return term.not_after_ms <= now_ms + left_ms ? now_ms : 0;

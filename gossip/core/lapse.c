@@ -14,7 +14,7 @@ void lapse_again(struct gossip *gossip, struct link *link) {
     const struct peer *peer = overlay_peer(gossip, link);
     if (!peer) return;
     if (!lapse_between(gossip, peer)) {
-        link->generation_tags = 0; /* the TAGS so far named two agencies */
+        link->generation_tags = 0; /* the TAGS sent so far named only the two agencies */
         overlay_link_open(gossip, link);
     } else if (gossip->monotonic_ms - link->trust_told_ms >= TRUST_DELAY_MS) {
         tell_trust(gossip, link);

@@ -1,24 +1,24 @@
-/* lapse: links with a node whose certificate has ended, or whose partner's has. The keys are still those that the pinned root
-   vouches for, so the two may connect, and tell each other newer chains of their agencies and nothing else. PROTOCOL.md 6.1 */
+/* lapse: links on which either node's certificate has expired. The pinned root still vouches for the keys, so the two nodes may
+   connect, but they exchange only newer chains of their own agencies. PROTOCOL.md 6.1 */
 #ifndef GOSSIP_LAPSE_H
 #define GOSSIP_LAPSE_H
 
 #include "gossip/core/core.h"
 
-/* Is this node's certificate over, or our own, so that a link between them serves chains only? */
+/* True if the peer's certificate or our own has expired, so that a link between the two carries only chains. */
 bool lapse_between(const struct gossip *gossip, const struct peer *peer);
 
-/* Is it such a link? Both sides have proved who they are, and it is not open. */
+/* True if the link carries only chains: both sides are authenticated, but the link is not open. */
 static inline bool lapse_link(const struct link *link) {
     return link->number != 0 && link->state == LINK_PROOF && link->proof_sent && link->proof_verified;
 }
-/* What is taken on such a link; the peer may think that it is open, so the rest is passed over. */
+/* The message kinds accepted on such a link. Others are ignored, because the peer may think that the link is open. */
 static inline bool lapse_takes(enum message_kind kind) {
     return kind == MESSAGE_TRUST || kind == MESSAGE_TAGS || kind == MESSAGE_CHAIN;
 }
-/* Is this agency's chain told on this link? */
+/* True if this agency's chain is sent on this link. */
 bool lapse_tells(const struct gossip *gossip, const struct link *link, size_t member);
-/* Some chain grew: the link opens if both certificates hold now; otherwise what is new is told. */
+/* Call when a chain has grown. The link opens if both certificates are now valid; otherwise the new records are sent. */
 void lapse_again(struct gossip *gossip, struct link *link);
 
 #endif

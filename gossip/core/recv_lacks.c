@@ -5,8 +5,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* PROTOCOL.md 6.7: what this node lacks of the common logs and does not ask for, and why: told to their authors, and to whoever
-   asks by VERIFY. */
+/* PROTOCOL.md 6.7: reports the payloads of common logs that this node lacks and does not request, with the reasons. The reports go
+   to the logs' authors, and to any peer that asks with VERIFY. */
 
 /* --- what is lacking here --- */
 
@@ -24,7 +24,7 @@ void lacks_over(struct gossip *gossip, struct peer *peer, uint64_t seq) {
     if (lacking_remove(&peer->log.lacking, seq) == LACK_REFUSED) member->payloads_refused -= member->payloads_refused > 0;
 }
 
-/* Room under the quota again, for a payload of any size: what was refused is looked at anew, oldest first. */
+/* When the quota has room for a payload of any size again, refused payloads are reconsidered, oldest first. */
 static void refused_again(struct gossip *gossip, struct peer *peer) {
     struct lacking *lacking = &peer->log.lacking;
     uint64_t quota = gossip->payload_quota_bytes, held = gossip->peers.members[peer->member]->payload_bytes;
@@ -56,7 +56,7 @@ static void look_again(struct gossip *gossip, struct peer *peer) {
     accept_scan(gossip, peer->index);
 }
 
-/* How many are refused now, of each agency. */
+/* Updates each agency's count of refused payloads. */
 static void refused_count(struct gossip *gossip) {
     uint64_t sums[LACK_KINDS];
     for (size_t i = 0; i < gossip->peers.member_count; i++) gossip->peers.members[i]->payloads_refused = 0;
@@ -75,7 +75,7 @@ static void pair_put(struct wire_pair *pair, const uint8_t *tag, uint64_t count,
     pair->number = count << 8 | why;
 }
 
-/* A log's rows; returns how many payloads they count. */
+/* Appends one log's rows, and returns how many payloads they count. */
 static uint64_t log_pairs(struct gossip *gossip, struct link *link, size_t index, bool author, struct wire_pair *pairs,
                           uint32_t *count) {
     const struct log *log = &gossip->peers.list[index]->log;
@@ -90,7 +90,7 @@ static uint64_t log_pairs(struct gossip *gossip, struct link *link, size_t index
     return lacking;
 }
 
-/* Is a common log still being looked through? */
+/* Appends a LACK_LOOKING row if any common log is still being scanned. */
 static void looking_pair(struct gossip *gossip, struct link *link, struct wire_pair *pairs, uint32_t *count) {
     for (size_t i = 0; i < link->log_count && *count < LIMIT_PAIRS; i++) {
         const struct log *log = &gossip->peers.list[i]->log;
@@ -99,11 +99,11 @@ static void looking_pair(struct gossip *gossip, struct link *link, struct wire_p
                                  : NULL;
         if (!tag) continue;
         pair_put(&pairs[(*count)++], tag, 1, LACK_LOOKING);
-        return; /* one tells it */
+        return; /* one such row is enough */
     }
 }
 
-/* What is told without a question is told again only when it has changed. */
+/* An unrequested report is sent again only if it has changed. */
 static bool news(struct link *link, const struct buf *message, uint32_t count, bool asked) {
     uint8_t hash[HASH_BYTES];
     hash_of(hash, "comity-lacks", bytes_of_buf(message), bytes_of(NULL, 0));
@@ -154,7 +154,7 @@ void lacks_tick(struct gossip *gossip) {
 
 /* --- hearing --- */
 
-/* Payloads of our own agency. */
+/* Counts the payloads of our own agency that the peer lacks. */
 static uint64_t own_lacking(struct gossip *gossip, struct link *link) {
     uint64_t sums[LACK_KINDS + 1], count = 0;
     for (size_t i = 0; link->lacks_count > 0 && i < link->log_count; i++) {

@@ -1,7 +1,7 @@
 #include "gossip/core/core.h"
 
-/* PROTOCOL.md 6.9: statements for one node alone. They stand in no log, so that nobody else sees who said something. What is not
-   confirmed by SAID is said again by the caller, which keeps it. */
+/* PROTOCOL.md 6.9: statements sent directly to one node. They are in no log, so nobody else sees who sent one. The caller keeps a
+   statement and sends it again until SAID confirms it. */
 
 void say_send(struct gossip *gossip, const struct event *event) {
     struct peer *peer = peers_find(&gossip->peers, event->say.node_id);
@@ -9,7 +9,7 @@ void say_send(struct gossip *gossip, const struct event *event) {
     bool asked = event->kind == EVENT_SAY;
     if (!peer || peer == gossip->self) return;
     if (!link) {
-        if (!asked) return; /* the node says it again on its next link */
+        if (!asked) return; /* the peer sends it again on its next link */
         peer->wanted = gossip->wanted = true;
         if (gossip->overlay_due_ms > gossip->monotonic_ms) gossip->overlay_due_ms = gossip->monotonic_ms;
         gossip_due(gossip, gossip->overlay_due_ms);

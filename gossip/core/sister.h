@@ -1,5 +1,5 @@
-/* sister: `direct` blocks that other nodes of this agency published, and readers who still waited for them. They may fetch them
-   here, so that no object is lost with the node that wrote it. gossip/AGENCY.md */
+/* sister: `direct` blocks that other nodes of this agency published, and the readers that have not received them yet. Those readers
+   may fetch the blocks from this node, so that no object is lost with the node that wrote it. gossip/AGENCY.md */
 #ifndef GOSSIP_SISTER_H
 #define GOSSIP_SISTER_H
 
@@ -14,7 +14,8 @@ struct sister_block {
     size_t count;
 };
 
-/* That node says so; `readers` are node ids, one after the other. The last LIMIT_SISTER_BLOCKS are kept. */
+/* Records a block that another node of this agency reported. `readers` are concatenated node ids. The last LIMIT_SISTER_BLOCKS
+   blocks are kept. */
 enum err gossip_sister_block(struct gossip *gossip, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq,
                              struct bytes readers) MUST_USE;
 bool sister_reads(const struct gossip *gossip, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq,

@@ -5,12 +5,14 @@
 #include "gossip/records/item.h"
 
 struct policy_score {
-    bool given;                                     /* the file says something; else the defaults hold (node/assess/score.h) */
-    unsigned half_life_days[OBSERVABLE_KIND_COUNT]; /* after so many a report is worth half; from 1 */
-    unsigned unsaid;                                /* the confidence of an object that says none, 0 to 100 */
-    unsigned seen;                                  /* percent of what is missing to 1 that an agency adds which saw the value */
-    unsigned seen_max;                              /* more of them make no difference */
-    unsigned false_positive;                        /* percent that an agency takes away which calls it a false positive */
+    /* the file has this section; otherwise the defaults apply (node/assess/score.h) */
+    bool given;
+    unsigned half_life_days[OBSERVABLE_KIND_COUNT]; /* days after which a report is worth half; at least 1 */
+    unsigned unsaid;                                /* the confidence of an object that states none, 0 to 100 */
+    unsigned seen;                                  /* each agency that saw the value closes this percentage of the gap to 1 */
+    unsigned seen_max;                              /* the most such agencies that count */
+    /* each agency that reports a false positive lowers the score by this percentage */
+    unsigned false_positive;
 };
 
 #endif

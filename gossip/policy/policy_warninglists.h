@@ -11,8 +11,8 @@
 #define POLICY_WARNINGLISTS_FOLDER    256 /* bytes of its path */
 
 struct policy_warninglist {
-    char name[POLICY_WARNINGLIST_NAME_BYTES]; /* of its folder in misp-warninglists/lists: "microsoft" */
-    bool refuses;                             /* else it flags */
+    char name[POLICY_WARNINGLIST_NAME_BYTES]; /* the list's folder in misp-warninglists/lists: "microsoft" */
+    bool refuses;                             /* false: the list only flags values */
 };
 
 struct policy_warninglists {

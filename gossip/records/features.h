@@ -1,6 +1,6 @@
-/* features: what a node understands beyond the first released version, as it announces it in HELLO (PROTOCOL.md 6.1), and what time
-   it has. A later version sends new messages, item forms, kinds of observables and statements only to nodes that announced the
-   feature which they belong to. */
+/* features: what a node understands beyond the first released version, as it announces it in HELLO (PROTOCOL.md 6.1), and its
+   current time. A later version sends new messages, item forms, kinds of observables and statements only to nodes that announced
+   the feature which they belong to. */
 #ifndef GOSSIP_FEATURES_H
 #define GOSSIP_FEATURES_H
 
@@ -15,12 +15,12 @@
 #define FEATURES_FIELD_BYTES 16
 #define FEATURES_MINUTE_MS   60000ull
 
-/* Bits are never used twice. */
+/* Feature bits; never reuse one. */
 #define FEATURE_SKIPS_UNKNOWN 1u   /* unknown messages and kinds of observables are passed over and counted, not refused */
-#define FEATURE_LACKS         2u   /* VERIFIED counts all that the node lacks, and LACKS says why */
+#define FEATURE_LACKS         2u   /* VERIFIED counts all that the node lacks, and LACKS gives the reasons */
 #define FEATURE_PERSON_KINDS  16u  /* requests for information of kinds about persons */
 #define FEATURE_KEPT          32u  /* receipts that say that a recalled object is kept as evidence */
-#define FEATURE_CHARTERS      64u  /* chains with a charter, and TRUST and TAGS that tell of it */
+#define FEATURE_CHARTERS      64u  /* chains with a charter, and the matching forms of TRUST and TAGS */
 #define FEATURE_SAY           128u /* SAY: receipts over the link, so that no log shows who answered */
 #define FEATURE_GIVES_BACK    256u /* an agency's new node gets back what another one of its nodes had sealed to this one */
 #define FEATURES_HERE                                                                                                              \
@@ -42,7 +42,7 @@ static inline uint32_t features_read(const uint8_t field[static FEATURES_FIELD_B
     return features_told(field) ? get_be32(field + FEATURES_MARK_BYTES + 4) : 0;
 }
 
-/* The middle of the minute that the sender's clock showed; 0: it did not tell. */
+/* The sender's time, as the middle of the reported minute; 0: not reported. */
 static inline uint64_t features_time_ms(const uint8_t field[static FEATURES_FIELD_BYTES]) {
     uint64_t minutes = features_told(field) ? get_be32(field + FEATURES_MARK_BYTES) : 0;
     return minutes ? minutes * FEATURES_MINUTE_MS + FEATURES_MINUTE_MS / 2 : 0;

@@ -5,7 +5,8 @@
 
 #include "gossip/records/item.h"
 
-/* 0: every version reads it. Otherwise *what says what of it later versions alone know, for people. */
+/* Returns the features needed to read the item; 0: every version can read it. Otherwise *what describes, for messages, the part
+   that needs them. */
 uint32_t forms_needed(const struct item *item, const char **what);
 
 #endif

@@ -1,5 +1,5 @@
-/* group_reply: what agencies say to a group beside its roster. A member: that it agrees to belong to the group, or leaves it. An
-   admin: to which agreement and case the group belongs. PROTOCOL.md 5.7 */
+/* group_reply: statements to a group other than its roster. A member agrees to belong to the group, or leaves it. An admin links
+   the group to an agreement and a case. PROTOCOL.md 5.7 */
 #ifndef GOSSIP_GROUP_REPLY_H
 #define GOSSIP_GROUP_REPLY_H
 
@@ -14,16 +14,16 @@ enum group_answer { GROUP_JOINS = 1, GROUP_LEAVES = 2 };
 struct group_reply {
     uint8_t group_id[HASH_BYTES];
     enum group_answer answer;
-    uint64_t at_ms; /* a removal that follows from it is dated so, in the same words at every admin */
+    uint64_t at_ms; /* the resulting removal gets this date, so that every admin writes the same record */
 };
 SCHEMA_FOR(group_reply);
 
-/* The latest one counts. */
+/* A group's link to an agreement and a case. The latest one applies. */
 struct group_link {
     uint8_t group_id[HASH_BYTES];
     uint64_t at_ms;
     struct bytes agreement; /* its id, or empty: none */
-    struct bytes case_ref;  /* what objects of the group have as their case, unless they say another; empty: none */
+    struct bytes case_ref;  /* the default case of the group's objects; empty: none */
 };
 SCHEMA_FOR(group_link);
 

@@ -5,7 +5,7 @@
 
 #include <string.h>
 
-#define LINK_HEIR 4 /* type of the signed string, beside those of links */
+#define LINK_HEIR 4 /* type of the signed string; distinct from those of links */
 
 SCHEMA(heir, IS(1), UINT(since_ms), FIXED(lost), FIXED(signature));
 

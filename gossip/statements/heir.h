@@ -1,4 +1,4 @@
-/* heir: a lost node's key signs which node follows it, when that one is made of its backup. PROTOCOL.md 5.16 */
+/* heir: when a node is restored from a lost node's backup, the lost node's key signs the id of its successor. PROTOCOL.md 5.16 */
 #ifndef GOSSIP_HEIR_H
 #define GOSSIP_HEIR_H
 
@@ -9,13 +9,13 @@
 #define HEIR_TYPE "comity-epochs-heir"
 
 struct heir {
-    uint64_t since_ms; /* epochs from then on are wanted */
+    uint64_t since_ms; /* the successor requests epochs from this time on */
     uint8_t lost[NODE_ID_BYTES];
     uint8_t signature[SIGN_BYTES];
 };
 SCHEMA_FOR(heir);
 
-/* What the lost node's key signs. `node_id`: the node that follows it. */
+/* Builds what the lost node's key signs. `node_id`: its successor. */
 void heir_subject(struct sign_subject *out, const struct heir *heir, const uint8_t agency_id[static AGENCY_ID_BYTES],
                   const uint8_t node_id[static NODE_ID_BYTES]);
 

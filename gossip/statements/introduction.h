@@ -1,5 +1,5 @@
-/* introduction: an agency vouches for another one: it hands that one's card on to partners, as a statement in its own log. What
-   they make of it is up to them. PROTOCOL.md 5.14 */
+/* introduction: an agency vouches for another by forwarding its card to partners, as a statement in its own log. Each partner
+   decides whether to pin it. PROTOCOL.md 5.14 */
 #ifndef GOSSIP_INTRODUCTION_H
 #define GOSSIP_INTRODUCTION_H
 
@@ -11,7 +11,7 @@
 
 struct introduction {
     struct bytes card;
-    struct bytes note; /* who that is, for people */
+    struct bytes note; /* a description of the introduced agency */
 };
 SCHEMA_FOR(introduction);
 

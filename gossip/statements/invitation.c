@@ -9,11 +9,11 @@
 
 /* --- the code --- */
 
-/* Crockford's alphabet: no I, L, O and U, which people take for others. */
+/* Crockford's Base32 alphabet: it omits I, L, O and U, which are easily confused with other characters. */
 static const char alphabet[] = "0123456789ABCDEFGHJKMNPQRSTVWXYZ";
 
 #define GROUP_CHARS 4
-#define CHECK_BITS  2 /* what 26 characters hold beyond the secret: three of four mistyped codes are known at once */
+#define CHECK_BITS  2 /* spare bits of the 26 characters, used as a checksum: catches three of four typing errors */
 
 static unsigned check_of(const uint8_t secret[static INVITATION_SECRET_BYTES]) {
     uint8_t hash[HASH_BYTES];
@@ -44,7 +44,7 @@ void invitation_code_write(char out[static INVITATION_CODE_BYTES], const struct 
     snprintf(out, INVITATION_CODE_BYTES, "%s%s/%s", code->host, port, text);
 }
 
-/* 0 to 31; -1: none of the alphabet's. */
+/* The value of a character, 0 to 31; -1 if it is not in the alphabet. */
 static int value_of(char c) {
     if (c >= 'a' && c <= 'z') c = (char)(c - 'a' + 'A');
     if (c == 'O') c = '0';
@@ -54,7 +54,8 @@ static int value_of(char c) {
     return at ? (int)(at - alphabet) : -1;
 }
 
-/* Printable ASCII without blanks and quotes; every other dash and blank of a mail program is left out. */
+/* Keeps only printable ASCII other than spaces and quotes. This also drops the Unicode dashes and spaces that mail programs
+   insert. */
 static size_t text_clean(char *out, size_t size, struct bytes text) {
     size_t count = 0;
     for (size_t i = 0; i < text.size; i++) {
@@ -96,7 +97,7 @@ static enum err secret_read(struct invitation_code *out, const char *text, char 
     return ERR_SYNTAX;
 }
 
-/* 0: it is none. */
+/* Returns 0 if the text is not a port number. */
 static unsigned port_read(const char *text) {
     unsigned port = 0;
     for (; *text; text++) {
@@ -185,7 +186,7 @@ enum err invitation_read(struct invitation_message *out, const struct invitation
     return differs == 0 ? OK : ERR_HASH;
 }
 
-/* A card where one belongs, and nowhere else; a guest asks for an introduced one without any. */
+/* A message has a card only if its kind needs one. A guest requests an introduced card with a message that has none. */
 static bool sound(const void *record) {
     const struct invitation_message *message = record;
     return message->card.size > 0 ? message->kind <= INVITATION_INTRODUCED : message->kind != INVITATION_CARD;

@@ -8,7 +8,7 @@
 
 #define INVITATION_SECRET_BYTES  16
 #define INVITATION_SECRET_CHARS  26
-#define INVITATION_PORT          7447 /* where a code names none */
+#define INVITATION_PORT          7447 /* used if a code names no port */
 #define INVITATION_MS            (3600 * 1000ull)
 #define INVITATION_HOST_BYTES    256
 #define INVITATION_CODE_BYTES    (INVITATION_HOST_BYTES + 48)
@@ -26,17 +26,17 @@ struct invitation_code {
 };
 
 void invitation_code_write(char out[static INVITATION_CODE_BYTES], const struct invitation_code *code);
-/* As people read, write and paste it: lower case, blanks and line breaks anywhere, O for 0, I and L for 1. ERR_SYNTAX with what is
-   wrong with it. */
+/* Parses a code as people type or paste it: lower case, spaces and line breaks anywhere, O for 0, I and L for 1. On ERR_SYNTAX, the
+   problem is described. */
 enum err invitation_code_read(struct invitation_code *out, struct bytes text,
                               char problem[static INVITATION_PROBLEM_BYTES]) MUST_USE;
 
 /* --- what both sides derive --- */
 
 struct invitation_keys {
-    uint8_t host_secret[32], host_public[32];   /* CURVE keys: the listener's, */
-    uint8_t guest_secret[32], guest_public[32]; /* and the one that is admitted there */
-    uint8_t seal[32];                           /* makes the sums of cards; the CURVE keys do not tell it */
+    uint8_t host_secret[32], host_public[32];   /* CURVE keys of the inviting listener */
+    uint8_t guest_secret[32], guest_public[32]; /* CURVE keys of the guest that it admits */
+    uint8_t seal[32];                           /* the key for message checksums; it cannot be derived from the CURVE keys */
 };
 
 void invitation_keys_make(struct invitation_keys *out, const uint8_t secret[static INVITATION_SECRET_BYTES]);
@@ -44,25 +44,25 @@ void invitation_keys_make(struct invitation_keys *out, const uint8_t secret[stat
 /* --- what they say --- */
 
 enum invitation_kind {
-    INVITATION_CARD = 1,   /* the guest's, and the host's in answer */
-    INVITATION_INTRODUCED, /* the host's: a partner's card, for the guest to pin too */
-    INVITATION_AGREED,     /* the guest's: it will pin the host's card; the host's: it has pinned the guest's */
-    INVITATION_PINNED,     /* the guest's: it has pinned the host's card; the host's answer: the code is used up */
-    INVITATION_REFUSED     /* and why */
+    INVITATION_CARD = 1,   /* the guest sends its card, and the host answers with its own */
+    INVITATION_INTRODUCED, /* from the host: a partner's card, for the guest to pin too */
+    INVITATION_AGREED,     /* from the guest: it will pin the host's card; from the host: it has pinned the guest's */
+    INVITATION_PINNED,     /* from the guest: it has pinned the host's card; the host's answer: the code is used up */
+    INVITATION_REFUSED     /* `text` has the reason */
 };
 
 struct invitation_message {
     unsigned kind;
     struct bytes card;
-    uint8_t sum[HASH_BYTES]; /* over the side, the card and all else */
-    uint32_t more;           /* of the host's card: so many introduced ones follow */
-    struct bytes text;       /* why; of an introduced card the name that the host has for it */
+    uint8_t sum[HASH_BYTES]; /* keyed hash of the sender's role, the card and all other fields */
+    uint32_t more;           /* with the host's card: the number of introduced cards that follow */
+    struct bytes text;       /* the reason for a refusal; with an introduced card, the host's name for that agency */
 };
 SCHEMA_FOR(invitation_message);
 
-/* Appends the message with its sum, which only who knows the code can make. */
+/* Appends the message with its checksum, which requires knowing the code. */
 enum err invitation_write(struct buf *out, const struct invitation_keys *keys, bool by_host, struct invitation_message *message);
-/* ERR_FORMAT, ERR_RANGE; ERR_HASH: it is not from the other side, or does not know the code. */
+/* ERR_FORMAT, ERR_RANGE; ERR_HASH: the message is not from the other side, or its sender does not know the code. */
 enum err invitation_read(struct invitation_message *out, const struct invitation_keys *keys, bool by_host,
                          struct bytes bytes) MUST_USE;
 

@@ -8,7 +8,7 @@
 
 struct preshared_word {
     struct bytes proof; /* 32 bytes; empty: it holds none */
-    bool asks;          /* the other agency's nodes say the same of themselves */
+    bool asks;          /* asks the other agency's nodes to report the same about themselves */
 };
 SCHEMA_FOR(preshared_word);
 

@@ -12,7 +12,7 @@ static float same(const struct reliability *estimate, uint32_t one, uint32_t oth
 
 /* --- how far each word goes against this source --- */
 
-/* Does somebody independent of the source of this vote say the same? */
+/* True if a source independent of this vote's source votes the same way. */
 static bool seconded(const struct reliability *estimate, size_t vote, size_t from, size_t to) {
     const struct reliability_vote *votes = estimate->votes;
     for (size_t i = from; i < to; i++)
@@ -22,7 +22,7 @@ static bool seconded(const struct reliability *estimate, size_t vote, size_t fro
     return false;
 }
 
-/* How often each source was confirmed where the accused says nothing. */
+/* Counts how often each source was confirmed on claims that the accused source did not vote on. */
 static void confirmed_count(const struct conduct *conduct, double *confirmed) {
     const struct reliability *estimate = conduct->estimate;
     for (uint32_t claim = 0; claim < estimate->claim_count; claim++) {
@@ -35,8 +35,8 @@ static void confirmed_count(const struct conduct *conduct, double *confirmed) {
     }
 }
 
-/* *parts, for each source: 1 as often as it was confirmed elsewhere, less where it speaks against the accused more often than
-   that. */
+/* Computes each source's weight in *parts: 1, or less if it voted against the accused more often than it was confirmed
+   elsewhere. */
 static bool parts_make(const struct conduct *conduct, double **parts) {
     size_t sources = conduct->estimate->source_count;
     double *confirmed = *parts = calloc(2 * sources + 1, sizeof **parts), *against = confirmed + sources;
@@ -49,7 +49,7 @@ static bool parts_make(const struct conduct *conduct, double **parts) {
 
 /* --- single claims --- */
 
-/* Among others that say the same of a claim, as which part of a voice does this one count? */
+/* The fraction of a full vote that this vote counts for, given the dependent sources that vote the same way on the claim. */
 static double voice_of(const struct conduct *conduct, size_t from, size_t to, size_t vote) {
     const struct reliability_vote *votes = conduct->votes;
     double voices = 1;

@@ -1,7 +1,7 @@
-/* conduct: how many of the values that a source reports do others know to be false? Their words count as in the estimate of
-   reliability.h: sources that are one voice count once, a newcomer's word does not count, and no record makes a word more than 95 %
-   sure. Besides, a source speaks against another one only as often as it was confirmed elsewhere. So a group that lies together
-   brings nobody into disrepute. Pure. */
+/* conduct: counts the values reported by a source that other sources know to be false. Votes are weighted as in reliability.h:
+   dependent sources count once, a newcomer does not count, and no track record makes a vote more than 95 % certain. In addition, a
+   source's votes against another count only as often as it was confirmed elsewhere. So a colluding group cannot discredit anybody.
+   Pure. */
 #ifndef NODE_CONDUCT_H
 #define NODE_CONDUCT_H
 
@@ -9,12 +9,12 @@
 
 struct conduct {
     const struct reliability *estimate;
-    unsigned sampled;                     /* the estimate looked at one of so many values */
-    const struct reliability_vote *votes; /* all that is said of the values that the source reports, by claim */
+    unsigned sampled;                     /* the estimate sampled one in this many values */
+    const struct reliability_vote *votes; /* all votes on the values that the source reports, sorted by claim */
     size_t vote_count;
     uint32_t accused;
-    uint32_t own;    /* whose word is enough; UINT32_MAX: nobody's */
-    unsigned voices; /* else so many independent sources must call a value false, with more weight than those who confirm it */
+    uint32_t own;    /* the source whose vote alone is enough; UINT32_MAX: none */
+    unsigned voices; /* otherwise this many independent sources must call a value false, and outweigh those that confirm it */
 };
 
 /* Calls `found` for each claim that is false. False: no memory. */

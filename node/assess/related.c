@@ -90,7 +90,7 @@ void related_link(struct related *related, uint32_t number, uint32_t end) {
         to->share = share;
         to->from = number;
     }
-    /* Several links add up, but what an object says of its values it says once. */
+    /* The strengths that reach an object add up; a value takes only its strongest link. */
     to->strength = to->object ? fmin(1, to->strength + share) : fmax(to->strength, share);
 }
 

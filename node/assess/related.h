@@ -8,20 +8,21 @@
 
 #define RELATED_SHOWN    0.33 /* weaker results are shown only on request: see the measurement in deploy/manual/RELATED.md */
 #define RELATED_FOLLOWED 0.05 /* nothing weaker is looked up */
-/* of what an object counts whose names all stand where anybody gets one (dynamic DNS) is taken away */
+/* The fraction of an object's strength that is removed if all its names are under suffixes where anybody can get a name (dynamic
+   DNS). */
 #define RELATED_HOSTED     0.9
-#define RELATED_VALUES_BIG 50 /* an object with more values is a list: it says less of each */
-#define RELATED_ASKED_BIG  10 /* a value that is asked for, and stands in more objects, says less of each */
+#define RELATED_VALUES_BIG 50 /* an object with more values is a list: each of its links is weaker */
+#define RELATED_ASKED_BIG  10 /* a queried value that is in more objects than this has weaker links */
 
-/* A value, or an object by its id. Numbers of nodes are indices; 0 is none. */
+/* A graph node: a value, or an object by its id. Nodes are numbered by index; 0 means none. */
 struct related_node {
     bool object;
     struct bytes key;   /* the lookup key */
-    struct bytes label; /* for people */
+    struct bytes label; /* the text to display */
     double strength;    /* 0 to 1 */
-    uint32_t from;      /* through which node it was reached best, */
-    double share;       /* and how much that one gave it */
-    uint32_t degree;    /* how many it leads to; 0: not looked up */
+    uint32_t from;      /* the node through which the strongest link came */
+    double share;       /* the strength that came through that link */
+    uint32_t degree;    /* number of neighbours; 0: not looked up */
     bool asserts;       /* malware or a campaign: objects that refer to it belong together, however many they are */
     bool done;
 };
@@ -29,26 +30,26 @@ struct related_node {
 struct related {
     struct related_node *nodes;
     size_t count, capacity;
-    uint32_t *table; /* by key */
+    uint32_t *table; /* hash table of the nodes, by key */
     size_t slots;
     struct arena texts;
-    bool failed; /* without memory */
+    bool failed; /* memory ran out */
 };
 
 void related_free(struct related *related);
-/* The node of this key, made if there is none; 0 without memory. Texts are copied. */
+/* Returns the node with this key, creating it if needed; 0 if out of memory. Texts are copied. */
 uint32_t related_node(struct related *related, bool object, struct bytes key, struct bytes label);
-/* Where the search begins: strength 1. */
+/* Sets the start of the search, with strength 1. */
 void related_start(struct related *related, uint32_t node);
 
-/* The strongest node that was not looked up yet, or 0: no other is worth it. It counts as looked up now. */
+/* Returns the strongest node that was not looked up yet, and marks it as looked up; 0: all others are too weak. */
 uint32_t related_next(struct related *related);
 /* Reports the lookup result for a node: `degree` neighbours, each of which gets its share by one call of related_link. `hosted`:
    for an object, the fraction of its names that are under a suffix where anyone can get a name. */
 void related_found(struct related *related, uint32_t node, uint32_t degree, double hosted);
 void related_link(struct related *related, uint32_t node, uint32_t end);
 
-/* Nodes of at least this strength but the start, values or objects, the strongest first; freed by the caller. */
+/* Lists the values or the objects with at least this strength, strongest first, without the start. The caller frees the list. */
 uint32_t *related_list(const struct related *related, bool objects, double least, size_t *count);
 
 #endif

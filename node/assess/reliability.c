@@ -10,20 +10,20 @@
    good reputation earned elsewhere does not help there. */
 
 #define ROUNDS      12
-#define COIN        1.0  /* votes' worth of doubt in a new source, on either side */
-#define COMMON      10.0 /* votes' worth of belief that it errs alike on true and false claims */
-#define USUAL       6.0  /* votes' worth of belief that it is as good together with others as alone */
-#define WEIGHT_MAX  3.0  /* 95 % sure, whatever its record */
+#define COIN        1.0  /* prior for a new source: this many right and this many wrong votes */
+#define COMMON      10.0 /* weight, in votes, of the prior that a source errs equally on true and false claims */
+#define USUAL       6.0  /* weight, in votes, of the prior that a source is as good with its bloc as alone */
+#define WEIGHT_MAX  3.0  /* cap on a vote's log odds: 95 % certain, whatever the source's record */
 #define PRIOR_MAX   3.0  /* the truth of most claims says little about a single claim */
 #define PRIOR_VOTES 10.0
-#define SAME_FROM   2.0 /* standard deviations */
+#define SAME_FROM   2.0 /* standard deviations from which two sources start to count as dependent */
 #define SAME_FULL   4.0
-#define GATHERS     0.2 /* part of a bloc that says the same of a claim, by chance, */
-#define GATHERED    0.5 /* and not any more */
-#define BLOC_LEAST  3.0 /* claims on which two sources are on one side */
-#define HABIT       0.8 /* of how disputed a source's claims are is its habit; the rest may be the bloc itself */
-#define CALM_LEAST  5.0 /* undisputed claims of which a source spoke, to be known for something */
-#define HARD        1.5 /* some claims are harder than others: so much more often do independent sources err together */
+#define GATHERS     0.2 /* fraction of a bloc that may vote alike on a claim by chance */
+#define GATHERED    0.5 /* fraction from which the bloc fully counts as voting together */
+#define BLOC_LEAST  3.0 /* claims on which two sources must agree before they can form a bloc */
+#define HABIT       0.8 /* share of a source's rate of disputed claims that counts as habit; the rest may be the bloc's doing */
+#define CALM_LEAST  5.0 /* undisputed claims that a source needs before its habit is known */
+#define HARD        1.5 /* some claims are harder than others: independent sources err together this much more often */
 
 enum { RIGHT_YES, WRONG_NO, RIGHT_NO, WRONG_YES, COUNTS };
 
@@ -34,14 +34,14 @@ struct record {
 
 struct work {
     struct reliability *out;
-    double *weights;        /* of each vote, as it counts: signed, and shared out */
-    double *gathered;       /* of each vote: has its source's bloc come to this claim? 0 to 1 */
-    struct record *records; /* of each source two: when it speaks for itself, and together with its bloc */
-    float *together;        /* pairs, the lower number first: votes for the same side, */
-    float *disputed;        /* and how disputed those claims are */
+    double *weights;        /* each vote's effective weight: signed, and shared among dependent sources */
+    double *gathered;       /* for each vote: how much of its source's bloc voted on this claim, 0 to 1 */
+    struct record *records; /* two for each source: voting alone, and voting with its bloc */
+    float *together;        /* for each pair of sources, lower number first: votes for the same side */
+    float *disputed;        /* for each pair: how disputed those claims are */
     float *blocs;           /* the bloc strength derived from these two: 0 to 1 */
-    float *errors;          /* votes for the same side that others contradict, */
-    float *by_chance;       /* and how many of these independent sources would share */
+    float *errors;          /* for each pair: shared votes that others contradict */
+    float *by_chance;       /* for each pair: how many of those votes independent sources would share */
 };
 
 static double chance(double odds) { return 1 / (1 + exp(-odds)); }
@@ -70,7 +70,7 @@ static struct record *record_of(const struct work *work, size_t vote) {
     return &work->records[2 * (size_t)work->out->votes[vote].source + (work->gathered[vote] >= 0.5)];
 }
 
-/* A vote among others for the same side that are the same voice: together they count as one. */
+/* Weighs the votes on one claim. Dependent sources that vote the same way together count as one. */
 static void votes_weigh(struct work *work, size_t from, size_t to) {
     const struct reliability *all = work->out;
     for (size_t i = from; i < to; i++) {
@@ -101,7 +101,7 @@ static void claims_judge(struct work *work) {
     all->prior = bounded(log(share / (1 - share)), PRIOR_MAX);
 }
 
-/* The odds of a claim without one source, and without what is the same voice. */
+/* The odds of a claim, leaving out one vote's source and the sources that depend on it. */
 static double odds_without(const struct work *work, size_t from, size_t to, size_t vote) {
     double odds = 0;
     for (size_t k = from; k < to; k++)
@@ -149,8 +149,7 @@ static void sources_judge(struct work *work) {
 
 /* --- who is the same voice --- */
 
-/* How disputed a claim is: 0 when nobody or one alone stands against the others, a half with two on the smaller side, towards 1
-   with more. */
+/* How disputed a claim is: 0 if at most one source is in the minority, 0.5 with two, approaching 1 with more. */
 static double split_of(const struct reliability *all, uint32_t claim) {
     size_t from = all->firsts[claim], to = all->firsts[claim + 1], yes = 0;
     for (size_t i = from; i < to; i++) yes += all->votes[i].yes;
@@ -164,13 +163,13 @@ static int compare(const void *a, const void *b) {
     return x < y ? -1 : x > y;
 }
 
-/* From so many standard deviations on that chance does not explain, two sources are partly, and then wholly, the same voice. */
+/* Converts an excess over chance, in standard deviations, into the dependence of two sources: 0 to 1. */
 static double voice(double deviations) {
     double part = (deviations - SAME_FROM) / (SAME_FULL - SAME_FROM);
     return part < 0 ? 0 : part > 1 ? 1 : part;
 }
 
-/* Which part of a vote's bloc says the same of this claim? Elsewhere its members speak for themselves. */
+/* For each vote, finds how much of its bloc votes the same way on the claim. On other claims the members count as independent. */
 static void blocs_gather(struct work *work) {
     const struct reliability *all = work->out;
     for (uint32_t claim = 0; claim < all->claim_count; claim++)
@@ -186,7 +185,7 @@ static void blocs_gather(struct work *work) {
         }
 }
 
-/* How disputed the claims are that a source speaks of. */
+/* How disputed the claims are that a source votes on. */
 struct habit {
     double votes, disputed, calm;
 };
@@ -199,7 +198,8 @@ static double habit_of(const struct habit *one, const struct habit *other, doubl
     return strangers || most < usual ? usual : most;
 }
 
-/* Independent sources side with each other on any claim. A bloc does where there is dispute, for it makes the dispute. */
+/* Finds blocs. Independent sources agree on claims of all kinds; a bloc agrees mostly on disputed claims, because it causes the
+   dispute. */
 static enum err blocs_find(struct work *work) {
     const struct reliability *all = work->out;
     size_t pairs = (size_t)all->source_count * all->source_count, known = 0;

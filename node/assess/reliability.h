@@ -1,7 +1,7 @@
-/* reliability: how far a source's word goes, and whether a claim is true, from who said what of it. Sources are judged by others
-   alone that are independent of them: those that come together where there is dispute, or make the same errors, count as one.
-   Weights are capped, and who was never confirmed has none. The node and the simulated community (tests/community/) share this one
-   estimator. Pure. */
+/* reliability: estimates how reliable each source is and whether each claim is true, from the sources' votes. A source is judged
+   only by sources that are independent of it; sources that vote together on disputed claims, or make the same errors, count as one.
+   Weights are capped, and a source that was never confirmed has none. The node and the simulated community (tests/community/) share
+   this estimator. Pure. */
 #ifndef NODE_RELIABILITY_H
 #define NODE_RELIABILITY_H
 
@@ -9,7 +9,7 @@
 
 #define RELIABILITY_SOURCES_MAX 1024
 
-/* One word about one claim: a source says it once. */
+/* One source's vote on one claim. A source votes at most once on a claim. */
 struct reliability_vote {
     uint32_t claim, source;
     bool yes;
@@ -21,17 +21,17 @@ struct reliability_source {
 };
 
 struct reliability {
-    const struct reliability_vote *votes; /* by claim */
+    const struct reliability_vote *votes; /* sorted by claim */
     size_t vote_count;
     uint32_t source_count, claim_count;
     struct reliability_source *sources;
-    double *truth;  /* of each claim: 0 to 1 */
-    float *same;    /* source_count x source_count: 0 independent, 1 the same voice */
-    size_t *firsts; /* of each claim's votes, and their end */
+    double *truth;  /* each claim's probability of being true */
+    float *same;    /* source_count x source_count: 0 independent, 1 fully dependent */
+    size_t *firsts; /* index of each claim's first vote, then the end of the last claim's votes */
     double prior;   /* logarithm of the odds that any claim is true */
 };
 
-/* Everything is made from the votes. ERR_MEMORY, ERR_RANGE: too many sources, or votes that are not in order. */
+/* Computes the whole estimate from the votes. ERR_MEMORY; ERR_RANGE: too many sources, or the votes are not sorted. */
 enum err reliability_estimate(struct reliability *out, const struct reliability_vote *votes, size_t vote_count,
                               uint32_t source_count, uint32_t claim_count) MUST_USE;
 void reliability_free(struct reliability *reliability);

@@ -9,12 +9,12 @@
 const struct policy_score score_defaults = {
     .half_life_days =
         {
-            [OBSERVABLE_IPV4] = 14, /* the next owner of an address is somebody else */
+            [OBSERVABLE_IPV4] = 14, /* addresses change owners quickly */
             [OBSERVABLE_IPV6] = 14,
             [OBSERVABLE_URL] = 30,
             [OBSERVABLE_DOMAIN] = 60,
             [OBSERVABLE_EMAIL] = 180,
-            [OBSERVABLE_MD5] = 1825, /* a file stays what it is */
+            [OBSERVABLE_MD5] = 1825, /* a file's hash stays valid */
             [OBSERVABLE_SHA1] = 1825,
             [OBSERVABLE_SHA256] = 1825,
             [OBSERVABLE_SHA512] = 1825,
@@ -54,7 +54,7 @@ static int compare(const void *a, const void *b) {
     return strcmp(x->author, y->author);
 }
 
-/* Agencies that saw the value, as far as they count. */
+/* The number of agencies that saw the value, capped at the number that count. */
 static uint64_t seen_counted(const struct score *score) {
     unsigned most = score_terms(score)->seen_max;
     return score->seen < most ? score->seen : most;

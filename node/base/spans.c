@@ -10,7 +10,7 @@ void spans_free(struct spans *spans) {
     *spans = (struct spans){0};
 }
 
-/* The first span that ends at `number` or behind it. */
+/* The first span that ends at or after `number`. */
 static size_t place(const struct spans *spans, uint64_t number) {
     size_t low = 0, high = spans->count;
     while (low < high) {
@@ -28,14 +28,14 @@ bool spans_has(const struct spans *spans, uint64_t number) {
     return at < spans->count && spans->list[at].from <= number;
 }
 
-/* Room for one more. */
+/* Makes room for one more span. */
 static bool grow(struct spans *spans) {
     struct span *grown = array_room(spans->list, spans->count, &spans->capacity, sizeof *grown);
     if (grown) spans->list = grown;
     return grown != NULL;
 }
 
-/* `count` spans from `at` on become one. */
+/* Replaces `count` spans, starting at `at`, with one span. */
 static void replace(struct spans *spans, size_t at, size_t count, struct span span) {
     for (size_t i = at; i < at + count; i++) spans->total -= spans->list[i].until - spans->list[i].from;
     memmove(spans->list + at + 1, spans->list + at + count, (spans->count - at - count) * sizeof *spans->list);

@@ -1,5 +1,4 @@
-/* spans: a set of numbers that mostly follow each other, as cursors of what was published do: 16 bytes for each run of them.
-   Pure. */
+/* spans: a set of mostly consecutive numbers, such as the cursors of published objects. Each run takes 16 bytes. Pure. */
 #ifndef NODE_SPANS_H
 #define NODE_SPANS_H
 
@@ -9,7 +8,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-/* Never empty: from < until, which it excludes. */
+/* The numbers from `from` up to, but excluding, `until`. Never empty. */
 struct span {
     uint64_t from, until;
 };
@@ -23,7 +22,7 @@ struct spans {
 
 void spans_free(struct spans *spans);
 bool spans_has(const struct spans *spans, uint64_t number);
-/* ERR_MEMORY: the set is as it was. */
+/* On ERR_MEMORY the set is unchanged. */
 enum err spans_add(struct spans *spans, uint64_t from, uint64_t until) MUST_USE;
 enum err spans_remove(struct spans *spans, uint64_t from, uint64_t until) MUST_USE;
 

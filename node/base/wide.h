@@ -1,13 +1,12 @@
-/* wide: memory that is read all over the place, such as large hash tables: in large pages, where the system has them (madvise(2),
-   MADV_HUGEPAGE). With small ones most readings first wait until the processor has found the page, which costs more than the
-   reading itself. */
+/* wide: allocates memory for random access, such as large hash tables, in huge pages where the system has them (madvise(2),
+   MADV_HUGEPAGE). With small pages most reads miss the TLB, which costs more than the read itself. */
 #ifndef NODE_WIDE_H
 #define NODE_WIDE_H
 
 #include <stddef.h>
 
-/* Zeroed; null without memory. */
+/* Returns zeroed memory, or null if there is none. */
 void *wide_new(size_t bytes);
-void wide_free(void *memory, size_t bytes); /* of the same size; null does nothing */
+void wide_free(void *memory, size_t bytes); /* `bytes` as given to wide_new; null is ignored */
 
 #endif

@@ -64,7 +64,7 @@ static const char *url_problem(const char *text) {
     return good ? NULL : "this is not a proxy address";
 }
 
-/* It goes into answers as it stands, without a slash at its end. */
+/* The URL is copied into responses unchanged, apart from a trailing slash, which is removed. */
 static bool url_read(struct yaml_tree *tree, const struct yaml_node *node, void *member) {
     char *url = member;
     (void)tree;

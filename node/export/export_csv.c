@@ -1,4 +1,4 @@
-/* CSV (RFC 4180): a table for people and programs that tells what is held; nothing in it says that a value is to be blocked. */
+/* CSV (RFC 4180): a table of the stored values, for people and programs. It does not say that a value is to be blocked. */
 #include "node/export/export.h"
 #include "node/formats/text/csvcell.h"
 #include "node/base/moment.h"
@@ -12,7 +12,7 @@ static void csv_moment(struct buf *out, uint64_t ms) {
     buf_put_text(out, text);
 }
 
-/* Addresses and hashes have no character that would be quoted. */
+/* Addresses and hashes never need quoting. */
 static void csv_value(struct buf *out, struct observable value) {
     bool text = value.kind == OBSERVABLE_DOMAIN || value.kind == OBSERVABLE_URL || value.kind == OBSERVABLE_EMAIL ||
                 value.kind == OBSERVABLE_TEXT;

@@ -8,12 +8,12 @@
 
 struct export_withdrawal {
     struct bytes author, id; /* of the object */
-    struct bytes event;      /* the UUID of the MISP event that it was of; empty: of none */
+    struct bytes event;      /* UUID of the MISP event that the object belonged to; empty: none */
     enum tlp tlp;
     uint64_t time_ms;
 };
 
-/* Of an export in a format of MISP; behind all objects, before export_finish. */
+/* Adds a withdrawal to an export in a MISP format. Call it after all objects, and before export_finish. */
 void export_misp_withdrawn(struct export *work, const struct export_withdrawal *withdrawal);
 
 #endif

@@ -11,7 +11,7 @@ static int digit_of(uint8_t c) {
     return c >= 'a' && c <= 'f' ? c - 'a' + 10 : -1;
 }
 
-/* The byte that an escape at `at` stands for; -1: there is none. */
+/* Decodes the percent escape at `at`; -1 if there is none. */
 static int escaped(struct bytes text, size_t at) {
     if (text.size - at < 3 || text.data[at] != '%') return -1;
     int high = digit_of(text.data[at + 1]), low = digit_of(text.data[at + 2]);
@@ -42,7 +42,7 @@ static void host_put(struct export_url *out, struct bytes host) {
     out->host[out->host_size - 1] = ']';
 }
 
-/* user:password@host:port */
+/* Parses user:password@host:port. */
 static bool authority_read(struct export_url *out, struct bytes text) {
     const uint8_t *end = text.data + text.size, *user = memrchr(text.data, '@', text.size), *at = user ? user + 1 : text.data;
     const uint8_t *bracket = at < end && *at == '[' ? memchr(at, ']', (size_t)(end - at)) : NULL;
@@ -73,7 +73,7 @@ static void sent_put(struct export_url *out, struct bytes text) {
     }
 }
 
-/* How many dots a segment is made of, 0 when there is something else; "%2e" is one, too. */
+/* The number of dots in a path segment that has only dots ("%2e" counts as one); 0 for any other segment. */
 static size_t dots_of(struct bytes segment) {
     size_t dots = 0;
     for (size_t i = 0; i < segment.size; dots++) {
@@ -83,7 +83,7 @@ static size_t dots_of(struct bytes segment) {
     return dots;
 }
 
-/* RFC 3986 5.2.4, as clients do before they ask. `path` is empty or begins with a slash. */
+/* Removes "." and ".." segments, as clients do before a request (RFC 3986 5.2.4). `path` is empty or begins with a slash. */
 static void path_put(struct export_url *out, struct bytes path) {
     for (size_t at = 0, end; at < path.size; at = end) {
         for (end = at + 1; end < path.size && path.data[end] != '/'; end++) continue;

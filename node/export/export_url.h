@@ -1,27 +1,27 @@
-/* export_url: the HTTP request that a URL stands for, as sensors on the line see it: Suricata's http.host and http.uri, Zeek's
+/* export_url: the HTTP request for a URL, as network sensors see it: Suricata's http.host and http.uri, Zeek's
    Intel::URL. Pure. */
 #ifndef NODE_EXPORT_URL_H
 #define NODE_EXPORT_URL_H
 
 #include "node/export/export.h"
 
-#define EXPORT_URL_PATH_BYTES (3 * ITEM_VALUE_BYTES_MAX + 1) /* each byte escaped, and a slash */
+#define EXPORT_URL_PATH_BYTES (3 * ITEM_VALUE_BYTES_MAX + 1) /* room for every byte escaped, plus a slash */
 
 struct export_url {
     bool secure;                     /* https */
-    unsigned port;                   /* 0: the usual one of the scheme */
+    unsigned port;                   /* 0: the scheme's default port */
     char host[ITEM_VALUE_BYTES_MAX]; /* as in the URL; an IPv6 address in brackets, as RFC 5952 writes it */
     size_t host_size;
     /* Path and query, the path without "." and ".."; never empty. User names and fragments are never sent. */
     uint8_t sent[EXPORT_URL_PATH_BYTES];    /* as a client writes them into its request */
-    uint8_t decoded[EXPORT_URL_PATH_BYTES]; /* the same with its escapes undone */
+    uint8_t decoded[EXPORT_URL_PATH_BYTES]; /* `sent` with its escapes decoded */
     size_t sent_size, decoded_size;
     bool
-        /* each server and sensor undoes them in the same way: no escaped slash, no double slash, only ASCII in the path, ... */
+        /* True if all servers and sensors decode the path alike: no escaped slash, no double slash, only ASCII, and so on. */
         steady;
 };
 
-/* `url` in normal form (gossip/records/item.h). EXPORT_SCHEME, EXPORT_NAME (no host): there is no such request. */
+/* `url` must be in normal form (gossip/records/item.h). EXPORT_SCHEME, EXPORT_NAME (no host): the URL gives no HTTP request. */
 enum export_reason export_url_read(struct export_url *out, struct bytes url);
 
 #endif

@@ -28,7 +28,7 @@ static void tag_add(struct tagging *tagging, struct bytes tag) {
     misp_tag(&tagging->json, tag);
 }
 
-/* "B2 (admiralty)" */
+/* Adds the tags for a grading such as "B2 (admiralty)". */
 static bool admiralty_add(struct tagging *tagging, struct bytes text) {
     static const char scheme[] = " (admiralty)";
     const size_t size = text.size - (sizeof scheme - 1);
@@ -48,7 +48,7 @@ static void condition_add(void *context, const char *name, struct bytes text) {
     struct tagging *tagging = context;
     const char *level = strcmp(name, "level") == 0 ? leveltag_of(text) : NULL;
     struct buf tag = {0};
-    if (strcmp(name, "actions") == 0 || strcmp(name, "unclear") == 0) return; /* a label of its own; goes nowhere */
+    if (strcmp(name, "actions") == 0 || strcmp(name, "unclear") == 0) return; /* PAP has its own tag; "unclear" is not exported */
     if (strcmp(name, "grading") == 0 && admiralty_add(tagging, text)) return;
     if (level)
         buf_put_text(&tag, level);
@@ -64,7 +64,7 @@ void misp_tags(struct json_out *json, const struct item *item, enum tlp tlp, con
     struct buf conditions = {0};
     struct tagging tagging = {.json = json_out_of(&conditions), .own = own};
     const struct markrefs_label label = markrefs_label_of(item, tlp);
-    tagging.json.comma = true; /* behind the label */
+    tagging.json.comma = true; /* the label's tag came before */
     if (item->marks.size > 0 && marks_decode(&marks, item->marks) == OK) conditions_each(&marks, condition_add, &tagging);
     if (own || label.pap != PAP_NONE || conditions.size > 0) {
         json_out_key(json, "Tag");

@@ -1,16 +1,16 @@
-/* misp_tags: the tags of a MISP attribute: the labels that hold, what its author called it, and the conditions under which it may
-   be used, as machine tags: of MISP's taxonomies where one says it, else comity:purpose="investigation". Pure. */
+/* misp_tags: the tags of a MISP attribute: its effective labels, its author's own tags, and its conditions of use. Conditions
+   become machine tags of MISP's taxonomies where one fits, and otherwise comity:purpose="investigation". Pure. */
 #ifndef NODE_MISP_TAGS_H
 #define NODE_MISP_TAGS_H
 
 #include "gossip/records/item.h"
 #include "node/formats/json/json_out.h"
 
-/* {"name": ...}, an element of an array. */
+/* Writes {"name": ...} as an element of an array. */
 void misp_tag(struct json_out *json, struct bytes name);
 
-/* The author's own tags; null: none, and then the key "Tag" is only there when something is said beside the TLP label, which the
-   event has. */
+/* The author's own tags; null: none. Without them, the key "Tag" is written only if there is more to say than the event's TLP
+   label. */
 struct misp_own_tags {
     const struct bytes *tags;
     size_t count;

@@ -10,8 +10,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#define SHOWN_BYTES 100         /* of a value in a reason */
-#define HEAD_BYTES  (80 * 1024) /* tell the format, and how a table is laid out */
+#define SHOWN_BYTES 100         /* the most shown of a value in a refusal */
+#define HEAD_BYTES  (80 * 1024) /* enough to detect the format and a table's layout */
 
 void derived_free(struct derived *derived) {
     intake_free(derived->intake);
@@ -53,7 +53,7 @@ static struct intake *reader_new(struct derived *derived, void (*layout)(void *c
     return intake_new(&options);
 }
 
-/* A table whose rows have no place for a label has them in comments alone, as a list. */
+/* A table without a label column can have labels only in comments, like a list. */
 static void on_layout(void *context, const struct table *table) {
     struct derived *derived = context;
     derived->unlabelled = true;
@@ -63,7 +63,7 @@ static void on_layout(void *context, const struct table *table) {
     }
 }
 
-/* The format of these first bytes, as the intake will find it. */
+/* Detects the format from these first bytes, as the intake will. */
 static enum err format_find(struct derived *derived, struct bytes head) {
     struct intake *probe = reader_new(derived, on_layout);
     if (!probe) return ERR_MEMORY;
@@ -73,7 +73,7 @@ static enum err format_find(struct derived *derived, struct bytes head) {
     if (intake_format(probe) != INTAKE_AUTO) derived->options.format = intake_format(probe);
     intake_free(probe);
     strictest_free(&derived->strictest);
-    return err == ERR_MEMORY ? err : OK; /* bad input is the publication's to tell of */
+    return err == ERR_MEMORY ? err : OK; /* bad input is reported when it is published */
 }
 
 enum err derived_begin(struct derived *derived, const struct intake_options *options, struct bytes head) {
@@ -97,8 +97,8 @@ size_t derived_look(struct derived *derived, struct bytes window, bool last) { r
 
 static bool answered(const struct answers *answers) { return answers && answers->count > 0; }
 
-/* Rows of a table and attributes of an event have their labels in too many forms to look for them, and what the operator says that
-   markings mean can be anything. */
+/* The prescan is not enough for tables and MISP events, whose labels have too many forms, or if the operator has defined markings,
+   which can be any text. */
 bool derived_reads(struct derived *derived) {
     enum intake_format format = derived->options.format;
     derived->values =
@@ -125,13 +125,13 @@ bool derived_containers(const struct derived *derived) {
 
 /* --- one object --- */
 
-/* References of the object under way. */
+/* The references of the current object. */
 struct found {
     struct derived *derived;
     const struct item *item;
     struct buf packed;
     uint32_t count;
-    enum tlp stricter; /* of the first one that is marked more strictly; */
+    enum tlp stricter; /* label of the first referenced object that is marked more strictly */
     char id[ITEM_ID_BYTES_MAX + 1];
 };
 

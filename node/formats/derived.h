@@ -9,9 +9,9 @@
 #include "node/formats/intake.h"
 #include "node/formats/strictest.h"
 
-#define DERIVED_REFERENCE    "derived.reference" /* the rules, also of the engine */
+#define DERIVED_REFERENCE    "derived.reference" /* rule ids; the engine uses them too */
 #define DERIVED_VALUE        "derived.value"
-#define DERIVED_HELD         "derived.held" /* of the engine alone: a word on the source answers it */
+#define DERIVED_HELD         "derived.held" /* checked only by the engine; naming an own source overrides it */
 #define DERIVED_REASON_BYTES 400
 
 struct references;
@@ -23,27 +23,27 @@ struct derived {
     struct references *references;
     struct intake *intake; /* of the first reading */
     bool unlabelled;       /* a table without a column for labels */
-    bool values;           /* labels may differ */
-    bool active;           /* objects are looked at one by one */
-    bool full;             /* there was more than can be remembered: nothing of the input may be published */
+    bool values;           /* labels may differ, so values are compared too */
+    bool active;           /* each object must be checked */
+    bool full;             /* the input exceeds the limits of this check, so none of it may be published */
 };
 
 void derived_free(struct derived *derived);
 
 /* Starts a new input and discards the state of the previous one. `head`: its first bytes (all, or at least 64 KB). ERR_MEMORY. */
 enum err derived_begin(struct derived *derived, const struct intake_options *options, struct bytes head) MUST_USE;
-/* Is the quick look of use? Else derived_reads tells at once. */
+/* True if the prescan can help. If not, derived_reads gives its answer at once. */
 bool derived_glances(const struct derived *derived);
-/* As glance_look, over the whole input. */
+/* Like glance_look; call it for the whole input. */
 size_t derived_look(struct derived *derived, struct bytes window, bool last);
-/* Has all of the input to be read now, by derived_feed and derived_finish? */
+/* True if the whole input must now be read with derived_feed and derived_finish. */
 bool derived_reads(struct derived *derived);
-/* As intake_feed and intake_finish, but no object is told of, and bad ones are passed over. An error is the input's,
-   which the publication tells of, unless `full` is set or it is ERR_MEMORY. */
+/* Like intake_feed and intake_finish, but objects are not reported and bad ones are skipped. An error is a fault in the input,
+   which the publication will report, unless `full` is set or it is ERR_MEMORY. */
 enum err derived_feed(struct derived *derived, struct bytes chunk) MUST_USE;
 enum err derived_finish(struct derived *derived) MUST_USE;
 
-/* Can an object of the input have others that it refers to by object_refs (intake_options.containers)? */
+/* True if an object of the input may refer to others by object_refs (intake_options.containers). */
 bool derived_containers(const struct derived *derived);
 
 /* Returns the rule that refuses the item, or null. The item's references, if any, go to `out` in the form in which they follow an

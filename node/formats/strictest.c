@@ -7,7 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define KIND_ID          0 /* beside enum observable_kind */
+#define KIND_ID          0 /* the kind of an id; distinct from enum observable_kind */
 #define LABEL_BITS       7u
 #define FIRST_CAPACITY   1024
 #define TEXT_BYTES_LEAST 16

@@ -1,5 +1,5 @@
 /* strictest: the strictest label that one input gives to each object and each value in it, so that no other object of the input
-   tells of them under a weaker one. A value's own observable object (node/formats/values/scoid.h) counts as the value. Keyed hashes
+   mentions them under a weaker one. A value's own observable object (node/formats/values/scoid.h) counts as the value. Keyed hashes
    in memory; pure. */
 #ifndef NODE_STRICTEST_H
 #define NODE_STRICTEST_H
@@ -10,21 +10,21 @@
 #define STRICTEST_KEY 16
 
 struct strictest {
-    uint64_t *slots; /* open addressing: hash, and in its lowest 3 bits the label; 0: free */
+    uint64_t *slots; /* open addressing: a hash with the label in its lowest 3 bits; 0: free */
     size_t count, capacity;
-    uint8_t key[STRICTEST_KEY]; /* random: nobody can choose what falls together */
+    uint8_t key[STRICTEST_KEY]; /* random, so that nobody can provoke collisions */
 };
 
 void strictest_free(struct strictest *strictest); /* keeps the key */
-/* Notes the object; with `values` also what it tells of. ERR_LIMIT: more than STRICTEST_MAX; ERR_MEMORY. */
+/* Records the object's label for its id, and with `values` also for its values. ERR_LIMIT: more than STRICTEST_MAX; ERR_MEMORY. */
 enum err strictest_note(struct strictest *strictest, const struct item *item, bool values) MUST_USE;
 
 /* The label of the object, or of the value that the id stands for. TLP_NONE: the input has neither. */
 enum tlp strictest_id(const struct strictest *strictest, struct bytes id);
 enum tlp strictest_value(const struct strictest *strictest, struct observable observable);
 
-/* Does a value mean the same wherever it stands? Numbers, and words as short as ports and file names have them, do not: two objects
-   that share one tell nothing of each other. */
+/* True if a value is distinctive. Numbers and short words, such as ports and file names, are not: two objects that share one reveal
+   nothing about each other. */
 bool strictest_tells(struct observable observable);
 
 #endif

@@ -1,4 +1,4 @@
-/* hook_matters: open matters as lines for a command: {"matter": {...}}, as `comity matter --json` has them. */
+/* hook_matters: formats open matters as input lines for a hook's command: {"matter": {...}}, as in `comity matter --json`. */
 #include "node/control/requests_node.h"
 #include "node/hook/hook_state.h"
 
@@ -8,7 +8,7 @@
 #include <string.h>
 
 struct taking {
-    bool urgent; /* nothing else is told */
+    bool urgent; /* only urgent matters are passed on */
     const struct hook_matters *before;
     struct hook_matters *now;
     struct buf *lines;
@@ -25,7 +25,8 @@ static enum err matter_take(void *context, const struct frame *frame) {
     struct hook_matters *now = taking->now;
     struct bytes id = document_string(frame->body, "id");
     if (frame->type != FRAME_ANSWER_DOCUMENT) return ERR_FORMAT;
-    if (id.size == 0 || document_number(frame->body, "acknowledged_ms") > 0) return OK; /* the counts; somebody looks after it */
+    /* skip the counts, and acknowledged matters */
+    if (id.size == 0 || document_number(frame->body, "acknowledged_ms") > 0) return OK;
     if (id.size >= MATTER_ID_BYTES || now->count == HOOK_MATTERS_MAX) return ERR_FORMAT;
     char *own = now->ids[now->count++];
     memcpy(own, id.data, id.size);

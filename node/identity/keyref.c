@@ -19,7 +19,7 @@ enum err keyref_write(struct buf *out, const struct keyref *keyref) {
     return buf_result(out);
 }
 
-/* The value of the next line, which has this name; empty when it has not. */
+/* The value of the next line if that line has this name; otherwise empty. */
 static struct bytes line_take(struct cursor *cursor, const char *name) {
     const size_t size = strlen(name);
     const uint8_t *end = cursor->left > 0 ? memchr(cursor->at, '\n', cursor->left) : NULL;

@@ -1,5 +1,5 @@
-/* keyref: the file in a key's usual place when the key itself lives in a PKCS#11 token: a text that says where, and holds no
-   secret. Pure. deploy/manual/PKCS11.md */
+/* keyref: the file that takes a key file's place when the key is in a PKCS#11 token. It is a text that says where the key is, and
+   contains no secret. Pure. deploy/manual/PKCS11.md */
 #ifndef NODE_KEYREF_H
 #define NODE_KEYREF_H
 
@@ -13,9 +13,9 @@ struct keyref {
     char url[PKCS11_URL_BYTES_MAX];
 };
 
-/* Is this such a file, and no sealed key? */
+/* True if the file is a key reference rather than a sealed key. */
 bool keyref_is(struct bytes file);
 enum err keyref_write(struct buf *out, const struct keyref *keyref) MUST_USE; /* appends; ERR_MEMORY */
-enum err keyref_read(struct keyref *out, struct bytes file) MUST_USE;         /* ERR_FORMAT, ERR_SYNTAX: the URL */
+enum err keyref_read(struct keyref *out, struct bytes file) MUST_USE;         /* ERR_FORMAT; ERR_SYNTAX: invalid URL */
 
 #endif

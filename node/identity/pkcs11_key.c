@@ -9,13 +9,13 @@
 
 #define ATTRIBUTE(kind, value) ((CK_ATTRIBUTE){(kind), &(value), sizeof(value)})
 
-/* Values that templates point at. */
+/* Constants that the attribute templates point to. */
 static CK_BBOOL yes = CK_TRUE, no = CK_FALSE;
 static CK_OBJECT_CLASS private_half = CKO_PRIVATE_KEY;
 
 /* --- finding it --- */
 
-/* The objects of a class with these attributes: at most `max`, which is how several are told from one. */
+/* Finds at most `max` objects with these attributes. A `max` of 2 is enough to tell one match from several. */
 static CK_RV objects_find(const struct pkcs11_token *token, CK_ATTRIBUTE *wanted, CK_ULONG count, CK_OBJECT_HANDLE *out,
                           CK_ULONG max, CK_ULONG *found) {
     CK_FUNCTION_LIST *module = token->module;
@@ -27,7 +27,7 @@ static CK_RV objects_find(const struct pkcs11_token *token, CK_ATTRIBUTE *wanted
     return answer == CKR_OK ? ended : answer;
 }
 
-/* The label and the id of the URL, behind the class. */
+/* Builds a search template: the class, then the label and the id from the URL. */
 static CK_ULONG wanted_write(const struct pkcs11_token *token, CK_ATTRIBUTE out[static 3]) {
     static const CK_ATTRIBUTE_TYPE names[] = {CKA_LABEL, CKA_ID};
     CK_ULONG count = 0;

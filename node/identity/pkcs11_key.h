@@ -1,4 +1,4 @@
-/* pkcs11_key: an Ed25519 key in a PKCS#11 token: found, or made there so that it never leaves it, and signing. */
+/* pkcs11_key: an Ed25519 key in a PKCS#11 token: finds it, generates it so that it cannot be exported, and signs with it. */
 #ifndef NODE_PKCS11_KEY_H
 #define NODE_PKCS11_KEY_H
 
@@ -13,10 +13,10 @@ struct pkcs11_key {
     bool pin_each;    /* it wants the PIN for each signature (CKA_ALWAYS_AUTHENTICATE), as a PIV card's signature key does */
 };
 
-/* The key that the token's URL names; after a login. ERR_NOT_FOUND: there is none, and pkcs11_key_make may make it. ERR_RANGE:
-   several, or one of another kind. `problem` as in pkcs11_open. */
+/* Finds the key that the token's URL names; log in first. ERR_NOT_FOUND: there is none, and pkcs11_key_make may create it.
+   ERR_RANGE: there are several, or it is of another type. `problem` as in pkcs11_open. */
 enum err pkcs11_key_find(struct pkcs11_key *key, char problem[static PKCS11_PROBLEM_MAX]) MUST_USE;
-/* Makes it: sensitive, never extractable. ERR_RANGE: the token does not make Ed25519 keys. */
+/* Generates the key as sensitive and never extractable. ERR_RANGE: the token cannot generate Ed25519 keys. */
 enum err pkcs11_key_make(struct pkcs11_key *key, char problem[static PKCS11_PROBLEM_MAX]) MUST_USE;
 
 /* Signs a string (crypto/sign.h) and verifies the signature. A signature from a token that is broken or has another key is

@@ -88,7 +88,7 @@ static void module_search(struct pkcs11_token *token, CK_FUNCTION_LIST *module, 
         if (module->C_GetTokenInfo(slots[i], &facts) != CKR_OK || !(facts.flags & CKF_TOKEN_INITIALIZED)) continue;
         label_read(label, &facts);
         if (!p11_kit_uri_match_token_info(token->url, &facts)) {
-            if (!(facts.flags & CKF_WRITE_PROTECTED)) seen_add(search, label); /* lists of certificates are none to name */
+            if (!(facts.flags & CKF_WRITE_PROTECTED)) seen_add(search, label); /* certificate stores are not worth listing */
             continue;
         }
         if (search->found++ > 0) continue;
@@ -174,7 +174,8 @@ enum err pkcs11_open(struct pkcs11_token *out, const char *url, char problem[sta
     if (err == OK) err = modules_load(out, problem);
     if (err == OK) err = token_find(out, problem);
     if (err != OK) return err;
-    /* Smart cards refuse a session that may write to some who may sign: that is for pkcs11_key_make. */
+    /* Open a read-only session: some smart cards refuse a read-write session to users who may sign. pkcs11_key_make opens one when
+       needed. */
     CK_RV answer = out->module->C_OpenSession(out->slot, CKF_SERIAL_SESSION | CKF_RW_SESSION, NULL, NULL, &out->session);
     if (answer == CKR_TOKEN_WRITE_PROTECTED || answer == CKR_SESSION_READ_ONLY)
         answer = out->module->C_OpenSession(out->slot, CKF_SERIAL_SESSION, NULL, NULL, &out->session);

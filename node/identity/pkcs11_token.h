@@ -9,14 +9,14 @@
 #include <p11-kit/uri.h>
 
 #define PKCS11_URL_BYTES_MAX 1024
-#define PKCS11_LABEL_BYTES   33 /* a token's label, without the blanks that fill it */
+#define PKCS11_LABEL_BYTES   33 /* a token's label, without its padding */
 #define PKCS11_PROBLEM_MAX   512
 
 /* An open session. Zero-initialise it; pkcs11_close releases it, also after a failure. */
 struct pkcs11_token {
-    CK_FUNCTION_LIST **modules; /* the registered ones; null: `named` */
-    CK_FUNCTION_LIST *named;    /* that of the URL's module-path */
-    CK_FUNCTION_LIST *module;   /* the token's */
+    CK_FUNCTION_LIST **modules; /* the registered modules; null: `named` is used */
+    CK_FUNCTION_LIST *named;    /* the module from the URL's module-path */
+    CK_FUNCTION_LIST *module;   /* the module that has the token */
     CK_SLOT_ID slot;
     CK_SESSION_HANDLE session;
     bool opened; /* there is a session */
@@ -26,16 +26,17 @@ struct pkcs11_token {
     size_t pin_bytes;
 };
 
-/* The state of the PIN before a login. The standard counts no tries; it only tells these apart. */
+/* The state of the PIN before a login. PKCS#11 gives no count of tries, only these states. */
 enum pkcs11_pin { PKCS11_PIN_UNNEEDED, PKCS11_PIN_WANTED, PKCS11_PIN_PAD, PKCS11_PIN_MISSED, PKCS11_PIN_LAST, PKCS11_PIN_LOCKED };
 
-/* Null, or why this is no URL that names a single key and may stand in a file: it has a PIN in it, no token or no key. */
+/* Returns null if the URL names a single key and may be stored in a file. Otherwise returns the reason: it contains a PIN, or names
+   no token or no key. */
 const char *pkcs11_url_problem(const char *url);
 
-/* The label of the token that a URL names; empty where it names it otherwise. */
+/* The token label in a URL; empty if the URL identifies the token in another way. */
 void pkcs11_url_label(char out[static PKCS11_LABEL_BYTES], const char *url);
 
-/* Finds the one token that the URL means. After an error `problem` tells a person what and what to do. ERR_SYNTAX: the URL;
+/* Finds the single token that the URL matches. After an error, `problem` has the cause and the remedy. ERR_SYNTAX: invalid URL;
    ERR_NOT_FOUND: no such module or token, or several; ERR_MEMORY, ERR_IO. */
 enum err pkcs11_open(struct pkcs11_token *out, const char *url, char problem[static PKCS11_PROBLEM_MAX]) MUST_USE;
 enum pkcs11_pin pkcs11_pin_state(const struct pkcs11_token *token);
@@ -49,7 +50,8 @@ enum err pkcs11_login_again(struct pkcs11_token *token, char problem[static PKCS
 void pkcs11_pin_forget(struct pkcs11_token *token);
 void pkcs11_close(struct pkcs11_token *token);
 
-/* Says in `problem` what a token answered. ERR_CLOSED: it was pulled out, or its session ended; a new pkcs11_open may help. */
+/* Describes a token's error code in `problem`. ERR_CLOSED: the token was removed or its session ended; a new pkcs11_open may
+   help. */
 enum err pkcs11_failed(const struct pkcs11_token *token, const char *what, CK_RV answer, char problem[static PKCS11_PROBLEM_MAX]);
 
 #endif

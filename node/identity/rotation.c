@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define ROOM 3 /* for the ROOT, its charter, and one record more */
+#define ROOM 3 /* records needed: the ROOT, its charter, and one more */
 
 bool rotation_full(struct bytes chain) { return agency_common(chain, chain) + ROOM > AGENCY_RECORDS_MAX; }
 
@@ -35,8 +35,8 @@ enum err rotation_charter(struct buf *chain, struct agency *agency, struct sign_
     return err;
 }
 
-/* The records that the new ROOT follows, without the charter that ends with it: as far as they are a chain without it. Behind a
-   charter, a thief's ops key signs what released versions refuse. *at: where they end. */
+/* Appends the records that the new ROOT follows, without the old charter, as far as they form a valid chain without it. After a
+   charter, a thief's ops key can sign records that released versions refuse. *at: the agency's state after these records. */
 static enum err base_write(struct buf *out, struct agency *at, const struct request *request) {
     struct bytes chain = bytes_of_buf(&request->chain);
     struct buf released = {0};
@@ -53,7 +53,7 @@ static enum err base_write(struct buf *out, struct agency *at, const struct requ
     return buf_result(out);
 }
 
-/* A ROOT names only nodes that the records in front of it have: the charter brings the others back. */
+/* A ROOT may name only nodes that the preceding records have; the charter reinstates the others. */
 static void surviving_settle(struct agency_root_draft *draft, const struct agency *at, const struct agency *now,
                              unsigned *restored) {
     size_t kept = 0;
@@ -89,7 +89,7 @@ enum err rotation_seal(struct request *request, struct sign_key key, unsigned re
     after = request->agency;
     const size_t start = chain.size;
     if (err == OK) err = record_sign(&chain, &request->body, key);
-    after.held = 0; /* the old records count for nothing now */
+    after.held = 0; /* the old records no longer count */
     if (err == OK) err = agency_apply(&after, bytes_of(chain.data + start + 2, chain.size - start - 2));
     for (size_t i = 0; i < after.node_count; i++)
         if (restored >> i & 1) after.nodes[i].revoked = after.nodes[i].suspended = false;

@@ -1,4 +1,5 @@
-/* live_turn: whose question comes next. Sessions and the publisher take turns, so that no client waits for another's pages. */
+/* live_turn: chooses whose request goes to the engine next. Sessions and the publisher take turns, so that no client waits for
+   another's pages. */
 #include "node/live/live_state.h"
 
 #include <string.h>
@@ -16,7 +17,7 @@ bool live_session_wants_taken(const struct live_session *session) {
     return session->stored && session->begun && !live_position_within(session->acknowledged, session->taken);
 }
 
-/* Is the subscription's own position still on its way to where an earlier session of it came? */
+/* True while the subscription's stored position is still being advanced to where an earlier session ended. */
 static bool position_moves(const struct live *live, const struct live_session *session) {
     for (size_t i = 0; session->stored && i < live->session_count; i++) {
         const struct live_session *other = live->sessions[i];

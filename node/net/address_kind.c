@@ -38,7 +38,7 @@ static unsigned kind_ipv6(const struct in6_addr *address) {
     return (bytes[0] & 0xfe) == 0xfc || IN6_IS_ADDR_SITELOCAL(address) ? ADDRESS_PRIVATE : ADDRESS_PUBLIC;
 }
 
-/* The address as the system takes it; false for a name. */
+/* Converts an endpoint to a socket address; false for a host name. */
 static bool address_read(struct bytes endpoint, struct sockaddr_storage *out, socklen_t *size,
                          char host[static ENDPOINT_HOST_MAX]) {
     struct sockaddr_in *ipv4 = (struct sockaddr_in *)(void *)out;

@@ -1,10 +1,10 @@
-/* net_invite: a listener for one guest, who knows an invitation's code and no key of this node (gossip/statements/invitation.h).
+/* net_invite: a listener for one guest, who knows an invitation's code but no key of this node (gossip/statements/invitation.h).
 
-   ZeroMQ gives each listening socket one CURVE key, and the guest can speak only to a key that follows from the code. So the
-   invitation has a socket of its own. It shares the port of the node's: firewalls let that one pass already. Of sockets that share
-   a port the kernel chooses one for each connection, by a filter that knows only the packet that opens it. The guest therefore
-   tries twice: the first connection reaches the node's own socket and fails, and for the next seconds those from the same network
-   are led here. A partner from there that connects in the same seconds fails once, and tries again as after any broken line. */
+   ZeroMQ gives each listening socket one CURVE key, and the guest can only use a key derived from the code, so the invitation needs
+   its own socket. That socket shares the node's port, which firewalls already allow. The kernel assigns each connection to one of
+   the sockets with a filter that sees only the opening packet. The guest therefore connects twice: the first connection reaches the
+   node's own socket and fails, and for the next few seconds connections from the same network are routed to this listener. A
+   partner in that network that connects meanwhile fails once, and retries as after any broken connection. */
 #include "node/net/net_state.h"
 
 #include "node/base/clock.h"
@@ -20,10 +20,10 @@
 
 #define CALLER_MS    5000
 #define BACKLOG      8
-#define SERIAL_NONE  UINT64_MAX /* marks the listener's connections in the guard, who have no use for serials */
-#define OPTION_FD    89         /* ZMQ_USE_FD: a socket that listens already */
+#define SERIAL_NONE  UINT64_MAX /* marks this listener's connections in the guard; they need no serial number */
+#define OPTION_FD    89         /* ZMQ_USE_FD: use a socket that is already listening */
 #define STEP_MAX     16
-#define FILTER_STEPS 8 /* for each caller */
+#define FILTER_STEPS 8 /* BPF instructions for each caller */
 #define IPV4_SOURCE  12
 #define IPV6_SOURCE  8
 
@@ -40,7 +40,7 @@ static void caller_filter(struct sock_filter *out, const struct net_caller *call
         BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, get_be32(caller->network), 0, 3),
         BPF_STMT(BPF_LD | BPF_W | BPF_ABS, second),
         BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, get_be32(caller->network + (ipv4 ? 0 : 4)), 0, 1),
-        BPF_STMT(BPF_RET | BPF_K, 1), /* the second socket of the port */
+        BPF_STMT(BPF_RET | BPF_K, 1), /* selects the port's second socket */
     };
     memcpy(out, steps, sizeof steps);
 }
@@ -91,7 +91,7 @@ static void callers_expire(struct net *net, uint64_t now_ms) {
 
 /* --- the listener --- */
 
-/* A second socket at the address of the first. */
+/* Opens a second listening socket on the address of the first. */
 static int port_share(struct net *net) {
     struct sockaddr_storage address = {0};
     socklen_t address_bytes = sizeof address, size = sizeof(int);
@@ -102,7 +102,7 @@ static int port_share(struct net *net) {
     if (address.ss_family == AF_INET6 && (getsockopt(first, IPPROTO_IPV6, IPV6_V6ONLY, &only_ipv6, &size) != 0 ||
                                           setsockopt(fd, IPPROTO_IPV6, IPV6_V6ONLY, &only_ipv6, size) != 0))
         goto failed;
-    /* Only here: while the node starts, a port that somebody else has is an error. */
+    /* Enable port sharing only now, so that at startup a port that is in use is still an error. */
     if (setsockopt(first, SOL_SOCKET, SO_REUSEPORT, &on, sizeof on) != 0 ||
         setsockopt(fd, SOL_SOCKET, SO_REUSEADDR, &on, sizeof on) != 0 ||
         setsockopt(fd, SOL_SOCKET, SO_REUSEPORT, &on, sizeof on) != 0 ||
@@ -175,7 +175,7 @@ static void events_hear(struct net *net, uint64_t now_ms) {
     }
 }
 
-/* True: it is the guest's, and the whole message. */
+/* True if the message comes from the guest and is complete. */
 static bool message_good(struct net *net, zmq_msg_t *routing_id, zmq_msg_t *content, int fd) {
     struct net_invite *invite = &net->invite;
     const char *user = zmq_msg_gets(content, "User-Id");
@@ -218,7 +218,7 @@ void net_invite_step(struct net *net, uint64_t now_ms) {
             break;
         }
         if (!zmq_msg_more(&routing_id) || zmq_msg_recv(&content, invite->router.handle, ZMQ_DONTWAIT) < 0) continue;
-        events_hear(net, now_ms); /* its connection may be news */
+        events_hear(net, now_ms); /* the connection's event may not have been read yet */
         guest_hear(net, &routing_id, &content);
         while (zmq_msg_more(&content) && zmq_msg_recv(&content, invite->router.handle, ZMQ_DONTWAIT) >= 0) {
         }
@@ -229,7 +229,7 @@ void net_invite_step(struct net *net, uint64_t now_ms) {
 
 void net_invite_send(struct net *net, struct bytes message) {
     struct net_invite *invite = &net->invite;
-    if (invite->connection < 0) return; /* the guest asks again when it is back */
+    if (invite->connection < 0) return; /* the guest asks again when it reconnects */
     if (zmq_send(invite->router.handle, invite->routing_id, invite->routing_id_bytes, ZMQ_SNDMORE | ZMQ_DONTWAIT) < 0 ||
         zmq_send(invite->router.handle, message.data, message.size, ZMQ_DONTWAIT) < 0)
         log_debug("the guest is gone: %s", zmq_strerror(errno));

@@ -1,5 +1,5 @@
-/* reach: the outcome of a dial, as the network process found it and all processes name it: a word for programs, a sentence for
-   people. */
+/* reach: the outcome of a connection attempt, found by the network process and used by all processes. Each has a keyword for
+   programs and a sentence for people. */
 #ifndef NODE_REACH_H
 #define NODE_REACH_H
 
@@ -28,13 +28,13 @@ enum reach {
 
 const char *reach_word(enum reach reach); /* "" when unknown */
 const char *reach_text(enum reach reach);
-/* Of what a NET_DOWN says; REACH_UNKNOWN when it is another reason. */
+/* Parses the reason in a NET_DOWN; REACH_UNKNOWN for any other reason. */
 enum reach reach_of(struct bytes text);
 
-/* Why a TCP connection to a literal endpoint comes to nothing. ZeroMQ tells only that it did, so the system is asked with a
-   connection that carries nothing. Returns a descriptor to be given to reach_step, or -1 when *out is known at once. */
+/* Finds out why a TCP connection to a literal endpoint fails. ZeroMQ reports only that it failed, so this opens a probe connection
+   that carries no data. Returns a descriptor for reach_step, or -1 if *out is known at once. */
 int reach_ask(const char *endpoint, enum reach *out);
-/* True when *out is known, or `last` says that there is no more time. The descriptor is closed then. */
+/* Returns true, and closes the descriptor, when *out is known or `last` says that time is up. */
 bool reach_step(int fd, bool last, enum reach *out);
 
 #endif

@@ -41,7 +41,7 @@ static void problem_of(struct work *work, const char *path, enum err err) {
     problem(work, text);
 }
 
-/* The day on which a file was changed last. */
+/* The date of a file's last modification. */
 static void date_of(char out[static LISTS_DATE_BYTES_MAX + 1], const char *path) {
     struct stat about;
     struct tm day;
@@ -60,12 +60,12 @@ static void own_put(struct work *work, const char *host) {
     if (observable_of_list(&value, bytes_of_text(host), &work->arena, &reason) != OK) return;
     if (value.kind == OBSERVABLE_IPV4 || value.kind == OBSERVABLE_IPV6) {
         const uint8_t any[16] = {0};
-        if (memcmp(value.value.data, any, value.value.size - 1) == 0) return; /* 0.0.0.0 and :: stand for all of them */
+        if (memcmp(value.value.data, any, value.value.size - 1) == 0) return; /* skip the wildcard addresses 0.0.0.0 and :: */
         lists_write_entry(work->writer, LISTS_EXACT, value);
     }
     if (value.kind != OBSERVABLE_DOMAIN || value.value.size >= sizeof registered) return;
     lists_write_entry(work->writer, LISTS_EXACT, value);
-    /* Files for resolvers block all names below a name: the domain above the own host's name counts, too. */
+    /* Exports for resolvers block all subdomains of a name, so the registered domain of this node's host is protected too. */
     memcpy(registered, value.value.data, value.value.size);
     registered[value.value.size] = 0;
     const char *domain = suffixes() ? psl_registrable_domain(suffixes(), registered) : NULL;
@@ -116,7 +116,7 @@ static void own_take(struct work *work) {
 
 /* --- files --- */
 
-/* A file of the node's directory. False: there is none. */
+/* Reads a list from the node's directory. False if the file does not exist. */
 static bool text_take(struct work *work, const char *name, const struct textlist_options *given, size_t bytes_max) {
     char path[DIR_PATH_MAX], date[LISTS_DATE_BYTES_MAX + 1];
     struct textlist_options options = *given;
@@ -156,7 +156,7 @@ static void suffixes_take(struct work *work) {
     buf_free(&text);
 }
 
-/* FOLDER/NAME/list.json as in misp-warninglists/lists, or FOLDER/NAME.json. */
+/* Reads FOLDER/NAME/list.json, as in misp-warninglists/lists, or FOLDER/NAME.json. */
 static void warninglist_take(struct work *work, const char *name, bool refuses, bool named) {
     char path[DIR_PATH_MAX];
     struct misplist_result result = {0};

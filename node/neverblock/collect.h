@@ -19,7 +19,7 @@
 struct collect_source {
     const char *dir;
     const struct config *config; /* this node's own names and addresses */
-    const struct agency *own;    /* and those of the agency's other nodes */
+    const struct agency *own;    /* the addresses of the agency's other nodes come from here */
     const struct policy_warninglists *warninglists;
 };
 

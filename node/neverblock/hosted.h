@@ -1,5 +1,5 @@
-/* hosted: names that a provider hands out to anybody, such as those below duckdns.org: two of them at one address have little to do
-   with each other. */
+/* hosted: names that a provider gives to anybody, such as those below duckdns.org. Two such names at one address are hardly
+   related. */
 #ifndef NODE_HOSTED_H
 #define NODE_HOSTED_H
 
@@ -7,7 +7,8 @@
 
 #include <libpsl.h>
 
-/* Does the name (IDNA, small letters) stand below a suffix that the public suffix list has in its private part? Null list: no. */
+/* True if the name (IDNA, lower case) is below a suffix in the private section of the public suffix list. False if the list is
+   null. */
 bool hosted(const psl_ctx_t *suffixes, struct bytes name);
 
 #endif

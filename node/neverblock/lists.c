@@ -14,13 +14,13 @@
 #define REGEX_MAX   256
 #define PARTS_MAX   20000
 #define ENDING_BITS 1024
-#define GRAM_BYTES  4 /* of a part, by which it is found */
+#define GRAM_BYTES  4 /* a substring entry is indexed by this many leading bytes */
 #define GRAM_SLOTS  32768
 
 /* --- names, and values that are blocked anyway: a hash table of places in the compact form --- */
 
 struct place {
-    uint32_t at; /* of the value in `copy` */
+    uint32_t at; /* offset of the value in `copy` */
     uint16_t list;
     uint8_t size, kind;
 };
@@ -29,7 +29,7 @@ struct table {
     struct place *places;
     uint32_t *slots; /* open addressing: 0 is free, else 1 + the index in places */
     size_t count, slot_count;
-    uint64_t endings[ENDING_BITS / 64]; /* a bit for the last two bytes of each value: most names end otherwise */
+    uint64_t endings[ENDING_BITS / 64]; /* one bit for each two-byte ending among the values: rejects most names quickly */
 };
 
 struct lists {
@@ -38,13 +38,13 @@ struct lists {
     size_t count;
     struct table anyway, stopped, flagged;
     struct table suffixes;
-    struct table below, trees; /* names whose subdomains are flagged, or judged as they are */
-    struct table own;          /* names of this agency, and its networks: */
+    struct table below, trees; /* names whose subdomains are flagged; names whose subdomains get the same verdict */
+    struct table own;          /* this agency's own names; its networks follow */
     struct ranges stopped_ranges, flagged_ranges, own_ranges;
     struct place *parts, *regexes;
     size_t part_count, regex_count;
     regex_t *programs;
-    uint8_t grams[GRAM_SLOTS / 8]; /* which parts may begin here */
+    uint8_t grams[GRAM_SLOTS / 8]; /* bit filter: the leading bytes with which a substring entry may begin */
 };
 
 static uint64_t hash(unsigned kind, struct bytes value) {
@@ -73,7 +73,7 @@ static const struct place *table_find(const struct lists *lists, const struct ta
     return found ? &table->places[found - 1] : NULL;
 }
 
-/* Room for that many. */
+/* Allocates a table for `count` values. */
 static bool table_make(struct table *table, size_t count) {
     if (count == 0) return true;
     for (table->slot_count = 16; table->slot_count < 2 * count; table->slot_count *= 2) continue;
@@ -87,7 +87,7 @@ static unsigned ending(struct bytes value) {
     return (last | before << 5) % ENDING_BITS;
 }
 
-/* The first list that holds a value names the reason. */
+/* If several lists have a value, the first one is reported. */
 static void table_add(const struct lists *lists, struct table *table, const struct place *place) {
     size_t slot = table_slot(lists, table, place->kind, place_value(lists, place));
     unsigned bit = ending(place_value(lists, place));
@@ -143,7 +143,7 @@ static struct lists_verdict verdict_of(const struct lists *lists, enum lists_wor
     return (struct lists_verdict){word, lists->about[list].name};
 }
 
-/* The nearest name above this one that stands in the table. */
+/* Finds the nearest parent domain that is in the table. */
 static const struct place *above_find(const struct lists *lists, const struct table *table, struct bytes name) {
     const uint8_t *dot;
     unsigned bit = ending(name);
@@ -155,7 +155,7 @@ static const struct place *above_find(const struct lists *lists, const struct ta
     return NULL;
 }
 
-/* By the word of the list. */
+/* The verdict for an entry: whether its list refuses or flags. */
 static struct lists_verdict place_verdict(const struct lists *lists, const struct place *place) {
     return verdict_of(lists, lists->about[place->list].refuses ? LISTS_STOPPED : LISTS_FLAGGED, place->list);
 }
@@ -245,7 +245,7 @@ const struct lists_about *lists_about(const struct lists *lists, size_t index) {
 
 /* --- what is judged otherwise than before --- */
 
-/* Of what stops more than single values. */
+/* A hash of the entries that stop more than single values. */
 static uint64_t wide_hash(const struct lists *lists) {
     uint64_t sum = 0;
     for (size_t i = 0; lists && i < lists->trees.count; i++)
@@ -260,7 +260,7 @@ static uint64_t wide_hash(const struct lists *lists) {
     return sum;
 }
 
-/* Those of `table` that stand in `other_table` not. */
+/* Goes through the entries of `table` that are not in `other_table`. */
 static bool table_lone(const struct lists *lists, const struct table *table, const struct lists *other,
                        const struct table *other_table, bool (*each)(void *context, struct observable value), void *context) {
     for (size_t i = 0; i < table->count; i++) {

@@ -16,7 +16,7 @@
 #define LISTS_NAME_BYTES_MAX 64
 #define LISTS_DATE_BYTES_MAX 16
 #define LISTS_ENTRIES_MAX    2000000
-#define LISTS_BYTES_MAX      (64 * 1024 * 1024) /* of the compact form */
+#define LISTS_BYTES_MAX      (64 * 1024 * 1024) /* size limit of the compact form */
 
 enum lists_word { LISTS_FREE, LISTS_FLAGGED, LISTS_STOPPED };
 
@@ -27,22 +27,21 @@ struct lists_verdict {
 
 /* How an entry is compared with a value. */
 enum lists_match {
-    LISTS_EXACT = 1,  /* the name, also with "www." in front; the network and all that share an address with it */
+    LISTS_EXACT = 1,  /* matches the name, also with "www." in front; or any network that overlaps it */
     LISTS_BELOW = 2,  /* as LISTS_EXACT; names below it are flagged */
-    LISTS_PART = 3,   /* as LISTS_EXACT; names that hold it anywhere are flagged */
+    LISTS_PART = 3,   /* as LISTS_EXACT; names that contain it are flagged */
     LISTS_REGEX = 4,  /* an extended regular expression (POSIX), without regard to case */
     LISTS_ANYWAY = 5, /* exactly this value is free, whatever the lists say */
     LISTS_TREE = 6,   /* the name, and all names below it */
-    LISTS_SUFFIX =
-        7, /* a public suffix: formats leave it out by themselves (export/export_value.h), so only lists_explain tells of it */
+    LISTS_SUFFIX = 7, /* a public suffix: export formats omit it anyway (export/export_value.h), so only lists_explain reports it */
     LISTS_MATCH_COUNT = 8
 };
 
 /* The description of a list for `comity status`. */
 struct lists_about {
     char name[LISTS_NAME_BYTES_MAX + 1];
-    char date[LISTS_DATE_BYTES_MAX + 1]; /* "2026-11-23", as the list says of itself; "": it says nothing */
-    bool refuses;                        /* else it flags */
+    char date[LISTS_DATE_BYTES_MAX + 1]; /* the list's own date, "2026-11-23"; "": it has none */
+    bool refuses;                        /* false: the list only flags values */
     bool own;                            /* the listed names, and all names below them, belong to this agency */
     uint32_t entries;
 };
@@ -51,34 +50,35 @@ struct lists;
 
 /* Null lists: everything is free. */
 struct lists_verdict lists_judge(const struct lists *lists, struct observable value);
-/* The same for people who ask before an export does, or why: also of what no format writes. */
+/* Like lists_judge, for explanations to people: also reports values that no export format writes anyway. */
 struct lists_verdict lists_explain(const struct lists *lists, struct observable value);
-bool lists_flags(const struct lists *lists); /* can lists_judge say LISTS_FLAGGED at all? */
-/* The list by which a name, an address or a network belongs to this agency; null: it does not. Networks do that share an address
-   with one of its own. */
+bool lists_flags(const struct lists *lists); /* true if lists_judge can return LISTS_FLAGGED */
+/* Returns the list by which a name, address or network belongs to this agency, or null. A network belongs to it if it overlaps one
+   of the agency's networks. */
 const char *lists_own(const struct lists *lists, struct observable value);
 size_t lists_count(const struct lists *lists);
 const struct lists_about *lists_about(const struct lists *lists, size_t index);
 
-/* Calls `each` for every name and single address that only one of the two stops, until it returns false. False then, and when
-   networks, whole trees of names or patterns differ: then more values are judged otherwise than can be named. */
+/* Calls `each` for every name and single address that only one of the two stops. Returns false if `each` does, or if networks, name
+   trees or patterns differ, because the affected values cannot be listed then. */
 bool lists_compare(const struct lists *a, const struct lists *b, bool (*each)(void *context, struct observable value),
                    void *context) MUST_USE;
 
-uint64_t lists_date_ms(const struct lists_about *about); /* 0: it tells none that is a day */
+uint64_t lists_date_ms(const struct lists_about *about); /* 0: the list has no valid date */
 
 /* --- the compact form --- */
 
 struct lists_writer {
     struct buf out;
-    size_t count;    /* of lists */
-    size_t about_at; /* where the number of entries of the last list stands */
+    size_t count;    /* number of lists */
+    size_t about_at; /* offset of the last list's entry count */
     uint32_t entries;
 };
 
-/* Begin with zeros; then each list with its entries. The first list that holds a value names the reason. */
+/* Zero-initialise the writer, then write each list followed by its entries. If several lists have a value, the first one is
+   reported. */
 void lists_write_list(struct lists_writer *writer, const struct lists_about *about);
-/* `value`: a domain or network in normal form; of LISTS_PART and LISTS_REGEX a text, kind OBSERVABLE_TEXT. */
+/* `value`: a domain or network in normal form; for LISTS_PART and LISTS_REGEX, a text of kind OBSERVABLE_TEXT. */
 void lists_write_entry(struct lists_writer *writer, enum lists_match match, struct observable value);
 /* ERR_MEMORY, ERR_TOO_BIG. The bytes are writer->out, which the caller frees. */
 enum err lists_write_end(struct lists_writer *writer) MUST_USE;

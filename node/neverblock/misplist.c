@@ -13,23 +13,23 @@ static const char *const types[TYPE_COUNT] = {"string", "hostname", "cidr", "sub
 enum member { MEMBER_OTHER, MEMBER_LIST, MEMBER_TYPE, MEMBER_VERSION, MEMBER_ATTRIBUTES };
 
 struct reading {
-    struct lists_writer *writer; /* null: only what the list is, not its entries */
+    struct lists_writer *writer; /* null: read only the list's description, not its entries */
     struct misplist_result *result;
     const char *file;
     struct bytes json;
     struct arena arena;
     unsigned depth;
-    enum member member; /* of the outermost object, in which the walk is */
+    enum member member; /* the top-level member that is being read */
     enum type type;
     struct bytes type_text;
-    bool list_found, list_keys; /* "list" may be an object: values with a comment each */
+    bool list_found, list_keys; /* "list" may be an object whose keys are the values, each with a comment */
     bool attributes_told, names, addresses;
     char version[LISTS_DATE_BYTES_MAX + 1];
 };
 
 /* --- regular expressions --- */
 
-/* One character behind a backslash. */
+/* Translates a backslash escape. */
 static bool escape_put(struct buf *out, uint8_t byte, bool bracket, const char **reason) {
     static const char letters[] = "dwsDWSb";
     static const char *const outside[] = {"[0-9]", "[[:alnum:]_]", "[[:space:]]", "[^0-9]", "[^[:alnum:]_]", "[^[:space:]]", "\\b"};
@@ -53,7 +53,7 @@ static bool escape_put(struct buf *out, uint8_t byte, bool bracket, const char *
     return true;
 }
 
-/* Between the slashes. */
+/* Translates the expression between the slashes. */
 static bool regex_body(struct buf *out, struct bytes body, const char **reason) {
     bool bracket = false, quantifier = false;
     for (size_t i = 0; i < body.size; i++) {
@@ -68,10 +68,10 @@ static bool regex_body(struct buf *out, struct bytes body, const char **reason) 
         *reason = "a look-around, a named group or a possessive quantifier, which are not understood here";
         if (!bracket && byte == '(' && next == '?') {
             if (i + 2 >= body.size || body.data[i + 2] != ':') return false;
-            i += 2; /* a group that is not remembered is a group */
+            i += 2; /* a non-capturing group becomes an ordinary group */
         }
         if (quantified && byte == '+') return false;
-        if (quantified && byte == '?') continue; /* the shortest match is a match */
+        if (quantified && byte == '?') continue; /* a lazy quantifier matches the same texts as a greedy one */
         if (!bracket && byte == '[') {
             bracket = true;
             buf_put_u8(out, byte);
@@ -163,7 +163,7 @@ static void entry_take(struct reading *reading, struct bytes entry) {
         regex_take(reading, entry);
         return;
     }
-    while (text.size > 0 && text.data[0] == '.') text = bytes_of(text.data + 1, text.size - 1); /* ".name" stands for the name */
+    while (text.size > 0 && text.data[0] == '.') text = bytes_of(text.data + 1, text.size - 1); /* ".name" means "name" */
     bool good = text.size > 0 && textlist_value(&value, text, &reading->arena, &reason) == OK;
     if (good) put(reading, reading->type == TYPE_HOSTNAME && value.kind == OBSERVABLE_DOMAIN ? LISTS_BELOW : LISTS_EXACT, value);
     if (reading->type == TYPE_SUBSTRING) {
@@ -206,7 +206,7 @@ static void on_key(void *context, struct bytes key) {
                                                                      : MEMBER_OTHER;
 }
 
-/* The attributes of MISP that hold a name or an address and nothing else. */
+/* Notes whether this MISP attribute type holds just a name or an address. */
 static void attribute_take(struct reading *reading, struct bytes name) {
     bool all = bytes_equal_text(name, "ALL");
     reading->names = reading->names || all || bytes_equal_text(name, "domain") || bytes_equal_text(name, "hostname");
@@ -218,7 +218,7 @@ static void on_string(void *context, struct bytes value) {
     if (reading->depth == 2 && reading->member == MEMBER_LIST && !reading->list_keys) entry_take(reading, value);
     if (reading->writer) return;
     if (reading->depth == 2 && reading->member == MEMBER_ATTRIBUTES) attribute_take(reading, value);
-    /* It may stand in an array of one. */
+    /* The type may be wrapped in a one-element array. */
     if (reading->member == MEMBER_TYPE && reading->depth <= 2 && reading->type_text.size == 0) {
         reading->type = TYPE_COUNT;
         for (int i = 0; i < TYPE_COUNT; i++)
@@ -227,7 +227,7 @@ static void on_string(void *context, struct bytes value) {
     }
 }
 
-/* Of many lists the version is a date: 20260811. */
+/* The version of many lists is a date: 20260811. */
 static void on_scalar(void *context, enum jsonwalk_scalar scalar, struct bytes number) {
     struct reading *reading = context;
     if (reading->depth != 1 || reading->member != MEMBER_VERSION || scalar != JSONWALK_NUMBER) return;

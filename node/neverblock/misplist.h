@@ -1,8 +1,9 @@
-/* misplist: one of MISP's warninglists (the list.json of a folder of misp-warninglists) into the compact form of lists.h. Pure.
+/* misplist: converts a MISP warninglist (the list.json in a folder of misp-warninglists) to the compact form of lists.h. Pure.
 
-   It matches as MISP does (PyMISPWarningLists and MISP's own Warninglist model): "cidr" networks, "string" whole values, "hostname"
-   a name and all names below it, "substring" a part, "regex" a pattern; and only attributes that matching_attributes names. Here
-   those are domains and addresses: lists of hashes, URLs, e-mail addresses and phone numbers have nothing to say. */
+   Matching follows MISP (PyMISPWarningLists and MISP's own Warninglist model): "cidr" matches networks, "string" whole values,
+   "hostname" a name and its subdomains, "substring" a part, "regex" a pattern; and only for the attribute types in
+   matching_attributes. Only domains and addresses matter here: lists of hashes, URLs, e-mail addresses and phone numbers have no
+   effect. */
 #ifndef NODE_NEVERBLOCK_MISPLIST_H
 #define NODE_NEVERBLOCK_MISPLIST_H
 
@@ -13,7 +14,7 @@
 
 struct misplist_result {
     uint32_t taken, refused;
-    bool silent;                          /* it is about neither names nor addresses */
+    bool silent;                          /* the list covers neither names nor addresses */
     char problem[MISPLIST_PROBLEM_BYTES]; /* "FILE:LINE: problem and fix"; if entries were refused, for the first one */
 };
 
@@ -22,8 +23,8 @@ struct misplist_result {
 enum err misplist_write(struct lists_writer *writer, struct bytes json, const char *file, const char *name, bool refuses,
                         struct misplist_result *result) MUST_USE;
 
-/* A regular expression as MISP writes it (PCRE in slashes) as an extended one of POSIX, for whether it matches at all. False with
-   the reason: it uses what POSIX does not have. */
+/* Converts a regular expression from MISP's form (PCRE between slashes) to a POSIX extended one that matches the same texts. False,
+   with the reason, if it uses a feature that POSIX lacks. */
 bool misplist_regex(struct buf *out, struct bytes pcre, const char **reason);
 
 #endif

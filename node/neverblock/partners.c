@@ -8,7 +8,7 @@
 
 #define HOST_BYTES 256
 
-/* "tcp://[2001:db8::1]:7447" and "192.0.2.1:50312" without scheme, brackets and port. */
+/* Strips scheme, brackets and port from "tcp://[2001:db8::1]:7447" or "192.0.2.1:50312". */
 static bool host_of(char out[static HOST_BYTES], const char *endpoint) {
     const char *scheme = strstr(endpoint, "://"), *host = scheme ? scheme + 3 : endpoint, *end = host + strlen(host);
     const char *first = strchr(host, ':'), *last = strrchr(host, ':');
@@ -97,7 +97,7 @@ void partners_free(struct partners *partners) {
     *partners = (struct partners){0};
 }
 
-/* How a row is kept, one behind the other. */
+/* The stored form of a row. Rows are concatenated. */
 struct partner_kept {
     uint64_t seen_ms;
     struct observable value;

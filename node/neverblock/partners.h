@@ -1,5 +1,5 @@
-/* partners: names and addresses of agencies that this node is linked with, as one more never-block list. A link that goes up and
-   down must not change what others block each time: a partner counts until PARTNERS_KEPT_MS after it was last linked. Pure. */
+/* partners: names and addresses of agencies that this node is linked with, as one more never-block list. A flapping link must not
+   change the exports each time: a partner counts until PARTNERS_KEPT_MS after it was last linked. Pure. */
 #ifndef NODE_NEVERBLOCK_PARTNERS_H
 #define NODE_NEVERBLOCK_PARTNERS_H
 
@@ -11,29 +11,29 @@
 #define PARTNERS_LIST        "linked-partners"
 
 struct partner_row {
-    uint64_t seen_ms; /* wall clock, of the last time that it was linked */
+    uint64_t seen_ms; /* wall clock: when it was last linked */
     uint8_t kind, size, value[PARTNERS_VALUE_BYTES];
 };
 
-/* Begin with zeros, release with partners_free. */
+/* Zero-initialise; release with partners_free. */
 struct partners {
     struct partner_row *rows;
     size_t count;
-    struct lists *lists; /* the same, to be asked */
-    bool changed;        /* lists are to be made anew */
+    struct lists *lists; /* the rows in a form that can be queried */
+    bool changed;        /* `lists` must be rebuilt */
 };
 
-/* The host of "tcp://HOST:PORT", "HOST:PORT" or an address, linked at this moment. True: it is a new one. */
+/* Records that the host of "tcp://HOST:PORT", "HOST:PORT" or an address is linked now. True if the host is new. */
 bool partners_note(struct partners *partners, const char *endpoint, uint64_t now_ms);
-/* Forgets who was not linked for long; calls `gone`, if given, for each. */
+/* Removes hosts that have not been linked for a long time, and calls `gone`, if given, for each. */
 void partners_expire(struct partners *partners, uint64_t now_ms, void (*gone)(void *context, struct observable value),
                      void *context);
 struct observable partners_value(const struct partners *partners, size_t index);
-/* Free when there are none. ERR_MEMORY. */
+/* Rebuilds `lists` if the partners have changed. ERR_MEMORY. */
 enum err partners_finish(struct partners *partners) MUST_USE;
 void partners_free(struct partners *partners);
 
-/* As it is kept on disk: of each row moment 8, kind 1, length 1, value. */
+/* Writes the stored form. Each row has: time 8 bytes, kind 1, length 1, value. */
 void partners_write(struct buf *out, const struct partners *partners);
 enum err partners_read(struct partners *out, struct bytes value) MUST_USE;
 

@@ -4,7 +4,7 @@
 
 #define NONE UINT32_MAX
 
-/* Those in which an IPv6 address stands for an IPv4 one: mapped (RFC 4291 2.5.5.2), and as a NAT64 writes it (RFC 6052 2.1). */
+/* The IPv6 prefixes that embed an IPv4 address: IPv4-mapped (RFC 4291 2.5.5.2) and NAT64 (RFC 6052 2.1). */
 static const uint8_t mapped[12] = {0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0xff, 0xff};
 static const uint8_t nat64[12] = {0, 0x64, 0xff, 0x9b};
 
@@ -49,7 +49,7 @@ static int range_sort(const void *a, const void *b) {
     return order ? order : (x->list > y->list) - (x->list < y->list);
 }
 
-/* Sorts them, drops doubles, and links each to the one around it. */
+/* Sorts the networks, drops duplicates, and links each to the network that contains it. */
 void ranges_finish(struct ranges *ranges) {
     size_t kept = 0;
     if (ranges->count == 0) return;
@@ -66,8 +66,8 @@ void ranges_finish(struct ranges *ranges) {
     ranges->count = kept;
 }
 
-/* A network that shares an address with this one; null: none. Networks lie in each other or apart, so it is one around the last
-   that sorts before this one, or the next. */
+/* Returns a network that overlaps this one, or null. Networks are nested or disjoint, so it either contains the last network that
+   sorts before this one, or is the next one. */
 const struct range *ranges_find(const struct ranges *ranges, const struct range *asked) {
     size_t low = 0, high = ranges->count;
     while (low < high) {

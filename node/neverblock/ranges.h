@@ -1,4 +1,4 @@
-/* ranges: networks of IPv4 and IPv6 in one order, to find one that shares an address with another. Pure. */
+/* ranges: a sorted set of IPv4 and IPv6 networks, for finding one that overlaps a given network. Pure. */
 #ifndef NODE_NEVERBLOCK_RANGES_H
 #define NODE_NEVERBLOCK_RANGES_H
 
@@ -10,7 +10,7 @@
 /* A network, IPv4 as its mapped IPv6 form (::ffff:a.b.c.d). */
 struct range {
     uint8_t address[RANGES_ADDRESS_BYTES];
-    uint32_t parent; /* the narrowest network around it, or UINT32_MAX */
+    uint32_t parent; /* the narrowest network that contains it, or UINT32_MAX */
     uint16_t list;
     uint8_t bits;
 };
@@ -20,15 +20,15 @@ struct ranges {
     size_t count;
 };
 
-/* Of an observable's value, whose host bits are zero. An IPv6 address that stands for an IPv4 one is that one. */
+/* Converts an observable's value, whose host bits are zero. An IPv6 address that embeds an IPv4 address counts as that address. */
 void range_of(struct range *out, struct bytes network);
-/* Back again: a view into `value`. */
+/* The inverse of range_of; returns a view into `value`. */
 struct bytes range_network(uint8_t value[static ADDRESS_IPV6_BYTES], const struct range *range);
 
-/* After the rows were filled in: sorts them, drops doubles (the list with the lower number stays), and links each to the one around
-   it. */
+/* Call after filling in the rows. Sorts them, drops duplicates (the list with the lower number wins), and links each to the network
+   that contains it. */
 void ranges_finish(struct ranges *ranges);
-/* A network that shares an address with this one; null: none. */
+/* Returns a network that overlaps this one, or null. */
 const struct range *ranges_find(const struct ranges *ranges, const struct range *asked);
 
 #endif

@@ -2,7 +2,7 @@
 
 #include "node/neverblock/textlist.h"
 
-/* The text files as they stand beside this one; the Makefile makes this object anew when they change. */
+/* Embeds the text files of this folder. The Makefile rebuilds this object when they change. */
 #define TEXT(name, file)                                                                                                           \
     __asm__(".section .rodata\n.global " #name "_text, " #name "_end\n.hidden " #name "_text, " #name "_end\n" #name               \
             "_text: .incbin \"node/neverblock/" file "\"\n" #name "_end: .byte 0\n.previous\n");                                   \

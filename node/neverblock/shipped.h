@@ -7,7 +7,7 @@
 /* Public resolvers, root servers, names that are never public. */
 struct bytes shipped_well_known(void);
 struct bytes shipped_popular(void);
-/* `popular`: also the popular names, of which no newer list is there. */
+/* `popular`: include the built-in popular names, because no newer list exists. */
 void shipped_write(struct lists_writer *writer, bool popular);
 
 #endif

@@ -1,4 +1,4 @@
-/* stops: how many values each never-block list stopped. Begin with zeros. Pure. */
+/* stops: how many values each never-block list stopped. Zero-initialise. Pure. */
 #ifndef NODE_NEVERBLOCK_STOPS_H
 #define NODE_NEVERBLOCK_STOPS_H
 
@@ -14,7 +14,7 @@ struct stops_row {
 SCHEMA_FOR(stops_row);
 
 struct stops {
-    struct stops_row rows[STOPS_ROWS_MAX]; /* the last one stands for all further lists */
+    struct stops_row rows[STOPS_ROWS_MAX]; /* the last row sums up all further lists */
     size_t count;
 };
 

@@ -41,14 +41,14 @@ static struct bytes rule_of(struct bytes line) {
     while (size < line.size && line.data[size] > ' ') size++;
     line.size = size;
     if (size >= 2 && memcmp(line.data, "//", 2) == 0) return bytes_of(NULL, 0);
-    if (size > 0 && line.data[0] == '!') return bytes_of(NULL, 0); /* an exception is no suffix */
+    if (size > 0 && line.data[0] == '!') return bytes_of(NULL, 0); /* an exception rule is not a suffix */
     return line;
 }
 
 struct rules {
     struct lists_writer *writer;
     struct arena arena;
-    struct lists *suffixes; /* the same entries, read back: to know which names above them are none */
+    struct lists *suffixes; /* the same entries, read back, to tell which parent domains are not suffixes */
     size_t count;
 };
 
@@ -79,7 +79,8 @@ static bool is_suffix(const struct rules *rules, struct observable name) {
     return lists_explain(rules->suffixes, name).word == LISTS_STOPPED;
 }
 
-/* The names above a suffix that have a dot. Of "*.name" also the name, which is no suffix unless another rule says so. */
+/* Adds the parent domains of a suffix that have a dot. For "*.name" it also adds the name, which is not a suffix unless another
+   rule says so. */
 static void above_put(struct rules *rules, struct observable name, bool wild) {
     if (wild && memchr(name.value.data, '.', name.value.size) && !is_suffix(rules, name))
         lists_write_entry(rules->writer, LISTS_EXACT, name);
@@ -90,7 +91,7 @@ static void above_put(struct rules *rules, struct observable name, bool wild) {
     }
 }
 
-/* "// VERSION: 2025-03-28_19-52-00_UTC" */
+/* Finds the list's date in its line "// VERSION: 2025-03-28_19-52-00_UTC". */
 static void date_find(struct lists_about *about, struct bytes text, const char *date) {
     const char *mark = memmem(text.data, text.size < HEAD_BYTES ? text.size : HEAD_BYTES, DATE_MARK, strlen(DATE_MARK));
     if (date) snprintf(about->date, sizeof about->date, "%s", date);

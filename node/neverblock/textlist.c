@@ -15,8 +15,8 @@ struct reading {
     struct arena arena;
     struct lists_about about;
     unsigned line;
-    uint32_t entries; /* of the list under way */
-    bool begun;       /* is it written already? */
+    uint32_t entries; /* number of entries in the current list */
+    bool begun;       /* the current list's header was written */
 };
 
 static bool blank(uint8_t byte) { return byte <= ' '; }
@@ -27,7 +27,7 @@ static struct bytes trim(struct bytes text) {
     return text;
 }
 
-/* Does the text begin with these words, whatever their case? Then what follows is in *rest. */
+/* True if the text begins with these words, ignoring case. *rest gets what follows. */
 static bool begins(struct bytes text, const char *words, struct bytes *rest) {
     size_t size = strlen(words);
     if (text.size < size) return false;
@@ -50,7 +50,7 @@ static void text_copy(char *out, size_t size, struct bytes text) {
     out[used] = 0;
 }
 
-/* "# list: NAME" and "# date: DATE". */
+/* Reads the comments "# list: NAME" and "# date: DATE". */
 static void comment_take(struct reading *reading, struct bytes text) {
     struct bytes rest;
     if (begins(text, "list:", &rest) && rest.size > 0 && rest.size <= LISTS_NAME_BYTES_MAX) {
@@ -70,7 +70,7 @@ static void put(struct reading *reading, enum lists_match match, struct observab
     reading->result->taken++;
 }
 
-/* Of "1,popular.example" and longer rows: the first field that may be a name. */
+/* In a row such as "1,popular.example", finds the first field that may be a name. */
 static struct bytes field_of(struct bytes line) {
     for (struct bytes left = line; memchr(line.data, ',', line.size);) {
         const uint8_t *comma = memchr(left.data, ',', left.size);

@@ -1,9 +1,9 @@
-/* textlist: lists of names and addresses as text, one a line, into the compact form of lists.h. Three files have this form:
+/* textlist: converts text lists of names and addresses, one per line, to the compact form of lists.h. Three files have this form:
    well-known.txt, a list of popular names, and the operator's own (deploy/examples/never-block.txt.example). Pure.
 
    A line holds a name, an address or a network, also defanged; "*.name" covers all names below it too; "rank,name" as lists of
-   popular sites have it; "block anyway VALUE" frees a value. Everything behind # is a comment; "# list: NAME" begins a new list and
-   "# date: DATE" says of when it is. */
+   popular sites have it; "block anyway VALUE" frees a value. Everything after # is a comment; "# list: NAME" begins a new list and
+   "# date: DATE" gives its date. */
 #ifndef NODE_NEVERBLOCK_TEXTLIST_H
 #define NODE_NEVERBLOCK_TEXTLIST_H
 
@@ -12,16 +12,16 @@
 
 #define TEXTLIST_PROBLEM_BYTES 320
 
-/* A name (also one without a dot), an address or a network. ERR_SYNTAX with *reason for all else. */
+/* Parses a name (also one without a dot), an address or a network. Anything else gives ERR_SYNTAX with *reason. */
 enum err textlist_value(struct observable *out, struct bytes text, struct arena *arena, const char **reason) MUST_USE;
 
 struct textlist_options {
     const char *file;     /* for messages */
-    const char *list;     /* the name of the entries before a "# list:" */
+    const char *list;     /* the list's name until the first "# list:" */
     const char *date;     /* the default if the file has no date; may be null */
     uint32_t entries_max; /* further entries are ignored; 0: only LISTS_ENTRIES_MAX applies */
-    bool exceptions;      /* may it say "block anyway"? */
-    bool own;             /* it names what belongs to this agency */
+    bool exceptions;      /* "block anyway" is allowed */
+    bool own;             /* the entries belong to this agency */
 };
 
 struct textlist_result {

@@ -8,7 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* The file: the time in ms since 1970, a blank, the reason, a line feed. */
+/* The file has the time in ms since 1970, a space, the reason and a newline. */
 
 void laststop_write(const char *dir, uint64_t at_ms, const char *why) {
     struct buf text = {0};

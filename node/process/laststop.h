@@ -1,5 +1,5 @@
-/* laststop: why the node of a directory is not running: a small text file, written when a start or a run ended in a failure, and
-   gone after the next good start. */
+/* laststop: records why a directory's node is not running, in a small text file. It is written when a start or a run fails, and
+   removed after the next successful start. */
 #ifndef NODE_LASTSTOP_H
 #define NODE_LASTSTOP_H
 
@@ -12,7 +12,7 @@ struct laststop {
     char why[LASTSTOP_WHY_MAX];
 };
 
-/* Best effort: a node that cannot write there has said its reason in the log. */
+/* Best effort: if the file cannot be written, the reason is still in the log. */
 void laststop_write(const char *dir, uint64_t at_ms, const char *why);
 void laststop_forget(const char *dir);
 bool laststop_read(const char *dir, struct laststop *out); /* false: there is none */

@@ -12,5 +12,5 @@ uint32_t login_of(pid_t pid, uint32_t uid) {
     ssize_t size = fd >= 0 ? read(fd, text, sizeof text - 1) : -1;
     if (fd >= 0) close(fd);
     uint32_t login = size > 0 ? (uint32_t)strtoul(text, NULL, 10) : UINT32_MAX;
-    return login == UINT32_MAX ? uid : login; /* the highest number stands for nobody */
+    return login == UINT32_MAX ? uid : login; /* UINT32_MAX means that the login uid is unset */
 }

@@ -5,7 +5,7 @@
 #include <sys/resource.h>
 #include <unistd.h>
 
-/* A limit that nobody sets by hand, and so low that an administrator's own limit stands above it. */
+/* A value that nobody sets by hand, and lower than any limit that an administrator would set. */
 #define MARK 23
 
 bool program_mark_set(void) {
@@ -15,11 +15,10 @@ bool program_mark_set(void) {
 
 bool program_marked(pid_t pid) {
     struct rlimit found;
-    /* A process that is not to be seen from here lives in a PID namespace that is no part of this one: no child of the launcher's
-       does. */
+    /* A process whose pid is not visible here is in an unrelated PID namespace, which no child of the launcher is. */
     if (pid == 0) return false;
     if (prlimit(pid, PROGRAM_MARK_RESOURCE, NULL, &found) == 0) return found.rlim_max == MARK;
-    /* Refused for a process of other user or group ids. A hook's program has this process's own, and cannot change them unless it
-       is root. */
+    /* The call is refused for a process with other user or group ids. A hook's program has this process's ids, and only root could
+       change them. */
     return errno != EPERM || geteuid() == 0;
 }

@@ -15,7 +15,7 @@
 
 #define PROGRAM_MARK_RESOURCE 10 /* RLIMIT_LOCKS, which not every C library names */
 
-/* From now on this process, and all that it starts, is marked. False: it is not. */
+/* Marks this process and everything that it starts. False on failure. */
 bool program_mark_set(void);
 /* Is this process marked? `pid`: as the kernel reports it for a connected socket. A process that has exited counts as marked. */
 bool program_marked(pid_t pid);

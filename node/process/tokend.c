@@ -14,8 +14,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define START_MS    60000 /* of a token in a network */
-#define LOOK_MS     1000  /* is it still there, or again? */
+#define START_MS    60000 /* time allowed for a network token to start */
+#define LOOK_MS     1000  /* interval for checking whether the token is present */
 #define WAITING_MAX 1024
 #define PIN_BYTES   1024
 
@@ -33,12 +33,12 @@ struct holder {
     struct keyref ref;
     struct pkcs11_key key;
     bool open, patient;
-    bool pin_refused; /* it is not tried again: a process must not lock a token */
-    bool gone;        /* and that was said */
+    bool pin_refused; /* the PIN is not tried again, so that the token is not locked */
+    bool gone;        /* the token is absent, and that was reported */
     uint8_t *pin;     /* guarded */
     size_t pin_bytes;
     uint64_t look_ms;
-    struct waiting waiting[WAITING_MAX]; /* a ring */
+    struct waiting waiting[WAITING_MAX]; /* a ring buffer */
     size_t first, count;
 };
 
@@ -77,7 +77,7 @@ static enum err refuse(struct holder *holder, uint64_t tag, enum err why) {
     return channel_queue(&holder->parent, FRAME_KEY_REFUSED, tag, bytes_of(code, sizeof code));
 }
 
-/* The engine takes publications into its outbox meanwhile. */
+/* Reports that the token is gone or back. While it is gone, the engine queues publications in its outbox. */
 static void news_tell(struct holder *holder, enum err news) {
     if (!holder->patient && refuse(holder, TOKEND_NEWS_TAG, news) != OK) log_debug("the key process exited");
 }
@@ -93,7 +93,7 @@ static void key_gone(struct holder *holder, const char *problem) {
               holder->patient ? "no certificate is renewed" : "this node signs nothing, and publications wait,");
 }
 
-/* Once a second: a token that was pulled out is missed, and one that is back is used, before anybody asks for a signature. */
+/* Runs once a second, to notice a removed or reinserted token before a signature is requested. */
 static void look(struct holder *holder) {
     char problem[PKCS11_PROBLEM_MAX] = "";
     if (clock_monotonic_ms() < holder->look_ms) return;
@@ -111,7 +111,7 @@ static void look(struct holder *holder) {
     holder->look_ms = clock_monotonic_ms() + LOOK_MS;
 }
 
-/* Signs what waits, in its order. A token that is gone keeps its questions, once more at the new session. */
+/* Signs the waiting requests in order. If the token is gone they stay queued, and are retried in the new session. */
 static enum err waiting_sign(struct holder *holder) {
     enum err sent = OK;
     while (holder->count > 0 && sent == OK) {

@@ -13,12 +13,13 @@
 struct keyring {
     uint8_t seal_key[32];                      /* XChaCha20-Poly1305 */
     uint8_t index_key[KEYRING_HASH_KEY_BYTES]; /* SipHash-2-4 over terms */
-    uint8_t value_key[KEYRING_HASH_KEY_BYTES]; /* SipHash-2-4 over a record's value, then with place_key over its key and that */
+    /* SipHash-2-4 over a record's value; place_key then hashes the record's key with that result */
+    uint8_t value_key[KEYRING_HASH_KEY_BYTES];
     uint8_t place_key[KEYRING_HASH_KEY_BYTES];
-    uint8_t check[KEYRING_CHECK_BYTES]; /* stands in the store: tells another store key before anything is read with it */
+    uint8_t check[KEYRING_CHECK_BYTES]; /* saved in the store, to detect a wrong store key before anything is read with it */
 };
 
-struct keyring *keyring_new(const uint8_t store_key[static 32], struct bytes instance); /* null without memory */
+struct keyring *keyring_new(const uint8_t store_key[static 32], struct bytes instance); /* null if out of memory */
 void keyring_free(struct keyring *vault);
 
 /* Appends nonce and ciphertext to `out`; `name` is bound as additional data. */
@@ -26,8 +27,8 @@ void keyring_seal(const struct keyring *vault, struct buf *out, struct bytes nam
 /* Appends the plaintext. ERR_CORRUPT when it was not sealed under this name and key. */
 enum err keyring_unseal(const struct keyring *vault, struct buf *out, struct bytes name, struct bytes sealed) MUST_USE;
 
-/* A keyed 64-bit check of a value that is stored in clear, bound to the key (at most 64 bytes) it stands at: finds bytes that went
-   astray below RocksDB's own checksums, such as an old block at the right place. */
+/* A keyed 64-bit checksum of a value that is stored in the clear, bound to its key (at most 64 bytes). It detects errors that
+   RocksDB's own checksums miss, such as an old block in the right place. */
 void keyring_tag(const struct keyring *vault, uint8_t out[static KEYRING_TAG_BYTES], uint8_t family, struct bytes key,
                  struct bytes value);
 bool keyring_tag_matches(const struct keyring *vault, struct bytes tag, uint8_t family, struct bytes key, struct bytes value);

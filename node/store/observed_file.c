@@ -9,22 +9,22 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-/* Blocks; then where each of them begins, and its first fingerprint's upper half, which stand in memory while the file is open;
-   then the tail, in clear. Each part is sealed under a number of its own, with a key that is made of the day's and the file's
-   nonce, as XChaCha20 does. */
+/* File layout: the blocks; an index with each block's offset and the upper half of its first fingerprint, kept in memory while the
+   file is open; then an unencrypted tail. Each part is sealed under its own number, with a key derived from the day's key and the
+   file's nonce, as in XChaCha20. */
 
 #define BLOCK_SMALL     256 /* entries */
 #define BLOCK_LARGE     1024
-#define COUNT_LARGE     (20ull << 20) /* from so many on: the index is to stay small */
+#define COUNT_LARGE     (20ull << 20) /* from this many entries on, large blocks keep the index small */
 #define BLOCK_BYTES_MAX (BLOCK_LARGE * 9 + 16)
-#define HEAD_BYTES      12 /* of a block: entries, bits of the rest, zeros at the end of all distances, first fingerprint */
+#define HEAD_BYTES      12 /* block header: entry count, bits of the remainder, trailing zeros of all gaps, first fingerprint */
 #define TAG_BYTES       crypto_aead_chacha20poly1305_ietf_ABYTES
 #define MAGIC           "comity-observed1"
 #define MAGIC_BYTES     16
 #define NONCE_BYTES     16
 #define TAIL_BYTES      (MAGIC_BYTES + NONCE_BYTES + 1 + 2 * 8)
-#define INDEX_NUMBER    (1ull << 63) /* blocks are numbered from 0 */
-#define GROWS_COUNT     (1ull << 26) /* a day's fingerprints for which files keep bits that will be joined */
+#define INDEX_NUMBER    (1ull << 63) /* the index's sealing number; blocks are numbered from 0 */
+#define GROWS_COUNT     (1ull << 26) /* a file that will be merged keeps enough bits for a day with this many fingerprints */
 #define OUT_BYTES       (256 * 1024)
 
 struct place {
@@ -34,9 +34,9 @@ struct place {
 struct observed_file {
     int fd;
     uint8_t key[OBSERVED_KEY_BYTES];
-    unsigned width; /* bits that are kept of each fingerprint, from the highest on */
+    unsigned width; /* number of leading bits kept of each fingerprint */
     uint64_t count, blocks, bytes;
-    struct place *places; /* of each block, and where the last one ends */
+    struct place *places; /* the start of each block, and the end of the last one */
 };
 
 /* --- how often --- */
@@ -65,7 +65,7 @@ static void number_put(uint8_t out[static 12], uint64_t number) {
     put_be64(out + 4, number);
 }
 
-/* In place: `data` has the sealed bytes. */
+/* Reads a part and decrypts it in place in `data`. */
 static enum err part_read(const struct observed_file *file, uint64_t number, uint64_t at, uint8_t *data, size_t size) {
     uint8_t nonce[12];
     ssize_t got = pread(file->fd, data, size, (off_t)at);
@@ -90,7 +90,7 @@ struct bits {
     size_t at; /* bit */
 };
 
-/* At most 56 bits at a time; eight bytes behind the last one are there, too. */
+/* Writes at most 56 bits. The buffer must have eight spare bytes after the last one used. */
 static void bits_put(struct bits *bits, uint64_t value, unsigned count) {
     uint64_t word;
     memcpy(&word, bits->bytes + bits->at / 8, sizeof word);
@@ -111,7 +111,7 @@ static uint64_t bits_get(struct bits *bits, unsigned count) {
     return value;
 }
 
-#define REST_LOW 32 /* the rest of a distance may have 63 bits: it is written in two parts */
+#define REST_LOW 32 /* a gap's remainder may have 63 bits, so it is written in two parts */
 
 static void distance_put(struct bits *bits, uint64_t distance, unsigned rest) {
     for (uint64_t ones = distance >> rest; ones > 0; ones -= ones < REST_LOW ? ones : REST_LOW)
@@ -136,7 +136,7 @@ static uint64_t distance_get(struct bits *bits, unsigned rest, size_t end) {
     return ones << rest | bits_get(bits, rest - low) << low | value;
 }
 
-/* Returns its bytes. `out` is all zeros. */
+/* Returns the encoded size. `out` must be all zeros. */
 static size_t block_write(uint8_t out[static BLOCK_BYTES_MAX + 8], const struct block *block) {
     struct bits bits = {out, 8 * HEAD_BYTES};
     unsigned zeros = 0; /* addresses have fewer bits than hashes */
@@ -156,7 +156,7 @@ static size_t block_write(uint8_t out[static BLOCK_BYTES_MAX + 8], const struct 
     return (bits.at + 7) / 8;
 }
 
-/* Up to the first one behind `until`. */
+/* Decodes a block up to the first fingerprint after `until`. */
 static enum err block_read(struct block *block, uint64_t until, uint8_t *in, size_t size) {
     struct bits bits = {in, 8 * HEAD_BYTES};
     block->count = get_be16(in);
@@ -243,7 +243,7 @@ static uint64_t block_before(const struct observed_file *file, uint64_t fingerpr
     return low;
 }
 
-#define FIND_BLOCKS 64 /* of a large network */
+#define FIND_BLOCKS 64 /* the most blocks read for a large network */
 
 enum err observed_file_find(const struct observed_file *file, uint64_t first, uint64_t last, uint64_t *times) {
     struct block block;
@@ -269,7 +269,7 @@ struct source {
     struct block block;
     uint64_t next; /* block */
     size_t at;
-    uint64_t key; /* as 64 bits, whatever its file keeps of them */
+    uint64_t key; /* widened to 64 bits, however many its file keeps */
     uint64_t times;
     bool over;
 };
@@ -304,7 +304,7 @@ struct writing {
     size_t block_entries;
     struct block block;
     uint64_t count, blocks, bytes;
-    struct buf out, index; /* of struct place */
+    struct buf out, index; /* index: an array of struct place */
 };
 
 static enum err out_flush(struct writing *writing) {
@@ -350,7 +350,7 @@ static enum err index_put(struct writing *writing) {
     return out_flush(writing);
 }
 
-/* The smallest fingerprint of all sources, as often as all of them met it. */
+/* Merges the sources: repeatedly takes their smallest fingerprint, with the sum of its counts. */
 static enum err join(struct writing *writing, struct source *sources, size_t count) {
     const unsigned shift = 64 - writing->width;
     for (;;) {
@@ -376,7 +376,7 @@ static enum err join(struct writing *writing, struct source *sources, size_t cou
     }
 }
 
-/* How many bits are kept, and how large blocks are. */
+/* Chooses the number of bits to keep, and the block size. */
 static void form_choose(struct writing *writing, const struct observed_sources *sources) {
     uint64_t count = sources->entry_count;
     unsigned bits = 0, width;
@@ -385,7 +385,7 @@ static void form_choose(struct writing *writing, const struct observed_sources *
     if (sources->grows && count < GROWS_COUNT) count = GROWS_COUNT;
     while (bits < 34 && 1ull << bits < count) bits++;
     width = 1 + bits + OBSERVED_MISS_BITS; /* the first bit tells hashes from addresses */
-    if (width < 33) width = 33;            /* which are kept whole */
+    if (width < 33) width = 33;            /* addresses are kept in full */
     for (size_t i = 0; i < sources->file_count; i++)
         if (sources->files[i]->width < width) width = sources->files[i]->width;
     writing->width = width;

@@ -1,7 +1,7 @@
-/* observed_file: which fingerprints (node/formats/values/fingerprint.h) were met, and about how often, as a file that is written
-   once and read at random. Sorted, in blocks that are compressed (Rice codes of the distances) and sealed with the key of their
-   day: ten million cost 32 MB. It keeps as many bits of each fingerprint as its number of them needs, so that a value that was
-   never met is found in one of 2^OBSERVED_MISS_BITS files. Without the key it tells how many there are, and nothing else. */
+/* observed_file: a write-once, random-access file of the fingerprints (node/formats/values/fingerprint.h) that were seen, with
+   approximate counts. They are sorted, in blocks that are compressed (Rice codes of the gaps) and sealed with their day's key: ten
+   million take 32 MB. Each fingerprint is truncated to as many bits as their number requires, so that an unseen value is falsely
+   found in one of 2^OBSERVED_MISS_BITS files. Without the key, a file reveals only the number of fingerprints. */
 #ifndef NODE_OBSERVED_FILE_H
 #define NODE_OBSERVED_FILE_H
 
@@ -22,11 +22,11 @@ struct observed_file;
 
 /* ERR_NOT_FOUND, ERR_CORRUPT (damaged, or sealed with another key), ERR_IO, ERR_MEMORY. */
 enum err observed_file_open(struct observed_file **out, const char *path, const uint8_t key[static OBSERVED_KEY_BYTES]) MUST_USE;
-void observed_file_close(struct observed_file *file); /* null is fine */
+void observed_file_close(struct observed_file *file); /* null is ignored */
 uint64_t observed_file_count(const struct observed_file *file);
 uint64_t observed_file_bytes(const struct observed_file *file);
 
-/* About how often those from `first` to `last` were met; 0: never. Of a large range only the beginning is looked at. */
+/* The approximate count of the fingerprints from `first` to `last`; 0: never seen. Only the start of a large range is examined. */
 enum err observed_file_find(const struct observed_file *file, uint64_t first, uint64_t last, uint64_t *times) MUST_USE;
 
 /* The content of a new file: sorted entries (a fingerprint with observed_often in its low byte), and other files. */
@@ -34,12 +34,12 @@ struct observed_sources {
     const uint64_t *entries;
     size_t entry_count;
     struct observed_file *const *files;
-    size_t file_count;       /* with the entries at most OBSERVED_SOURCES_MAX */
-    bool grows;              /* it will be joined with others: it keeps bits for them */
-    const atomic_bool *stop; /* null, or true once it need not be written any more: ERR_CLOSED */
+    size_t file_count;       /* together with the entries, at most OBSERVED_SOURCES_MAX */
+    bool grows;              /* the file will be merged with others, so it keeps extra bits */
+    const atomic_bool *stop; /* may be null; set it to cancel the write, which returns ERR_CLOSED */
 };
-/* Writes it, and syncs it, in one step: an existing file of that name is whole at any time. ERR_FULL, ERR_IO, ERR_CORRUPT,
-   ERR_MEMORY. For any thread; the sources must not be closed meanwhile. */
+/* Writes and syncs the file, replacing any old one atomically. ERR_FULL, ERR_IO, ERR_CORRUPT, ERR_MEMORY. Any thread may call it;
+   the sources must stay open meanwhile. */
 enum err observed_file_write(const char *path, const uint8_t key[static OBSERVED_KEY_BYTES],
                              const struct observed_sources *sources) MUST_USE;
 

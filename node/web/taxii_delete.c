@@ -40,7 +40,7 @@ static bool on_copy(void *context, const struct web_record *record) {
     return true;
 }
 
-/* All copies that the collection shows, page by page. */
+/* Finds all copies that the collection shows, page by page. */
 static enum err copies_find(struct web_request *request, const char *id, const struct web_collection *collection,
                             struct deletion *deletion) {
     struct taxii_filter *scan = &deletion->scan;
@@ -59,7 +59,7 @@ static enum err copies_find(struct web_request *request, const char *id, const s
     return err;
 }
 
-/* A version goes with all of its copies, or the next GET would still show it. */
+/* A version is deleted with all its copies, or the next GET would still show it. */
 static void copies_choose(struct deletion *deletion) {
     taxii_versions_choose(deletion->copies, deletion->count, &deletion->wanted, false);
     for (size_t i = 0; i < deletion->count; i++) {
@@ -73,7 +73,7 @@ static void copies_choose(struct deletion *deletion) {
     }
 }
 
-/* Takes the chosen items back. ERR_DENIED: they are another's; deletion->why says it. */
+/* Recalls the chosen items. ERR_DENIED: they belong to another agency; deletion->why has the message. */
 static enum err recall(struct web_request *request, const char *id, struct deletion *deletion) {
     struct buf ids = {0}, cursors = {0};
     struct link_end end = {0};

@@ -89,7 +89,7 @@ static bool chosen(const struct lookup *lookup, const struct taxii_page *page, c
     return false; /* withdrawn meanwhile */
 }
 
-/* Puts the ids of the next entries into the scan, as many as one question takes. Returns the entry behind them. */
+/* Puts the ids of the next entries into the scan, as many as fit into one request. Returns the index of the entry after them. */
 static size_t ids_gather(struct lookup *lookup, const struct taxii_page *page, size_t from) {
     struct taxii_filter *scan = &lookup->scan;
     scan->id_count = 0;

@@ -1,4 +1,4 @@
-/* web_away: which recipients of a POST are away, in words for whoever sent it. Pure. */
+/* web_away: lists the offline recipients of a POST in a message for its sender. Pure. */
 #ifndef NODE_WEB_AWAY_H
 #define NODE_WEB_AWAY_H
 
@@ -6,7 +6,8 @@
 
 #define WEB_AWAY_BYTES 400
 
-/* From ANSWER_AUDIENCE (node/control/protocol.h); "": none is. Names that do not fit are counted. */
+/* Builds the message from ANSWER_AUDIENCE (node/control/protocol.h); "": no recipient is offline. Names that do not fit are
+   counted. */
 void web_away(char out[static WEB_AWAY_BYTES], struct bytes audience);
 
 #endif

@@ -11,11 +11,11 @@
 #define DAY_SECONDS       (24 * 3600ull)
 #define AUTHORITY_SECONDS (3650 * DAY_SECONDS)
 #define SERVER_SECONDS    (824 * DAY_SECONDS) /* the limit is 825 days, both ends included */
-#define EARLIER_SECONDS   DAY_SECONDS         /* clients' clocks differ */
+#define EARLIER_SECONDS   DAY_SECONDS         /* backdating, because clients' clocks differ */
 #define AUTHORITY_NAME    "CN=Comity"
-#define KEY_PEM_BYTES     1024 /* of a P-256 key they are 230 */
+#define KEY_PEM_BYTES     1024 /* a P-256 key needs 230 */
 
-/* GnuTLS takes what it only reads through a pointer that could write. */
+/* GnuTLS takes a non-const pointer even for data that it only reads. */
 static gnutls_datum_t datum_of(struct bytes bytes) {
     gnutls_datum_t datum = {.size = (unsigned)bytes.size};
     memcpy(&datum.data, &bytes.data, sizeof datum.data);
@@ -31,7 +31,8 @@ static bool name_add(gnutls_x509_crt_t crt, const char *host) {
     return gnutls_x509_crt_set_subject_alt_name(crt, GNUTLS_SAN_DNSNAME, host, (unsigned)strlen(host), GNUTLS_FSAN_APPEND) == 0;
 }
 
-/* Of its own key: some clients look for the issuer by it, and RFC 5280 (4.2.1.2) wants it of whoever signs. */
+/* Adds the identifier of the certificate's key: some clients find the issuer by it, and RFC 5280 (4.2.1.2) requires it in a CA
+   certificate. */
 static bool key_ids_add(gnutls_x509_crt_t crt) {
     uint8_t id[64];
     size_t size = sizeof id;
@@ -52,7 +53,7 @@ static bool crt_begin(gnutls_x509_crt_t crt, gnutls_x509_privkey_t key, const ch
 
 static bool pem_put(struct buf *out, gnutls_x509_crt_t crt) {
     size_t size = 0;
-    gnutls_x509_crt_export(crt, GNUTLS_X509_FMT_PEM, NULL, &size); /* says how much it needs */
+    gnutls_x509_crt_export(crt, GNUTLS_X509_FMT_PEM, NULL, &size); /* only returns the required size */
     uint8_t *pem = malloc(size);
     bool good = pem && gnutls_x509_crt_export(crt, GNUTLS_X509_FMT_PEM, pem, &size) == 0;
     if (good) buf_put_raw(out, pem, size);

@@ -14,19 +14,19 @@ struct web_names {
     size_t count;
 };
 
-/* A new key, and the authority's certificate alone. ERR_MEMORY, ERR_INTERNAL. */
+/* Creates a key and the authority's certificate. ERR_MEMORY, ERR_INTERNAL. */
 enum err web_certificate_authority(struct buf *authority, struct buf *key, uint64_t now_s) MUST_USE;
 
 enum web_certificate {
     WEB_CERTIFICATE_GOOD,
-    WEB_CERTIFICATE_DUE,     /* half of its time is over, a name is missing, or there is none of the server yet */
-    WEB_CERTIFICATE_FOREIGN, /* not made here: it is nobody's to renew */
+    WEB_CERTIFICATE_DUE,     /* half of its lifetime has passed, a name is missing, or there is no server certificate yet */
+    WEB_CERTIFICATE_FOREIGN, /* not created by this node, so it is not renewed */
 };
-/* Of a file as it stands; `authority` gets its last certificate where one is due. */
+/* Checks a certificate file. If a renewal is due, `authority` gets the file's last certificate. */
 enum web_certificate web_certificate_check(struct bytes certificates, const struct web_names *names, uint64_t now_s,
                                            struct buf *authority);
 
-/* Appends a new certificate of the server, and its authority. ERR_FORMAT: the key is not the authority's. ERR_MEMORY,
+/* Appends a new server certificate, followed by its authority. ERR_FORMAT: the key is not the authority's. ERR_MEMORY,
    ERR_INTERNAL. */
 enum err web_certificate_renew(struct buf *out, struct bytes authority, struct bytes key, const struct web_names *names,
                                uint64_t now_s) MUST_USE;

@@ -9,10 +9,10 @@ struct web;
 
 struct web_markings {
     struct answers answers;
-    struct buf used; /* for the object that comes next, a line each, as the ledger tells them */
+    struct buf used; /* the answers used for the next object, one per line, as the ledger records them */
 };
 
-/* As the file stands now; one that cannot be read answers nothing, and the log says so. */
+/* Loads the file's present contents. If it cannot be read, no marking is defined, and the log says so. */
 void web_markings_open(struct web_markings *markings, struct web *web);
 void web_markings_close(struct web_markings *markings);
 

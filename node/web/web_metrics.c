@@ -1,8 +1,8 @@
-/* web_metrics: the engine's figures, asked over a connection of their own, so that a long page of TAXII never delays them. */
+/* web_metrics: fetches the engine's metrics over a separate connection, so that a long TAXII page never delays them. */
 #include "node/base/clock.h"
 #include "node/web/web_state.h"
 
-/* Without the engine's answer a monitoring system is told so before it gives up by itself. */
+/* If the engine does not answer in this time, the monitoring system is told so before its own timeout. */
 #define METRICS_MS 5000
 /* More frequent requests get the cached response, because the listener has no tokens and no rate limits. */
 #define METRICS_AGE_MS 200

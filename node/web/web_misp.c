@@ -14,11 +14,11 @@
 #define OTHERS         "others/"
 #define FEEDS_MAX      4                   /* of so many tokens at once */
 #define FEED_BYTES_MAX (128 * 1024 * 1024) /* of one */
-#define FEED_MS        (3600 * 1000ull)    /* a manifest's events are there at least so long, unless something is withdrawn */
+#define FEED_MS        (3600 * 1000ull)    /* a manifest's events stay available this long, unless something is withdrawn */
 
 struct file {
     char name[UUID_CHARS + 8];
-    size_t start, end; /* in the text */
+    size_t start, end; /* offsets in the feed's text */
 };
 
 /* A snapshot of the feed that one token may see. */
@@ -27,11 +27,11 @@ struct feed {
     bool others; /* for a MISP that is not the source of this agency's events */
     uint64_t news, gone, made_ms;
     struct buf text;
-    struct file *files; /* by name, once it is whole */
+    struct file *files; /* sorted by name, once the feed is complete */
     size_t count, room;
 };
 
-/* Of this process, which is one web server. */
+/* The cache is global: this process runs one web server. */
 static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;
 static struct feed feeds[FEEDS_MAX];
 
@@ -92,7 +92,7 @@ static bool on_withdrawal(void *context, const struct web_record *record) {
     return true;
 }
 
-/* All pages of objects, or of withdrawals. */
+/* Fetches all pages of objects, or of withdrawals. */
 static enum err pages_take(struct web_request *request, struct taxii_filter *filter, web_visit *visit, struct making *making) {
     struct told_page_end end = {.more = true};
     enum err err = OK;
@@ -148,7 +148,7 @@ static enum err feed_make(struct feed *feed, struct web_request *request, bool o
 
 /* --- answers --- */
 
-/* The token's feed, or the place that is used longest for another one's. */
+/* Returns the token's cached feed, or else the slot that another token has used longest. */
 static struct feed *feed_place(const struct web_request *request) {
     struct feed *oldest = &feeds[0];
     for (size_t i = 0; i < FEEDS_MAX; i++) {
@@ -158,7 +158,7 @@ static struct feed *feed_place(const struct web_request *request) {
     return oldest;
 }
 
-/* A manifest, and hashes, are those of now; events are those of the manifest that told of them. */
+/* The manifest and the hashes must be current; events come from the snapshot whose manifest listed them. */
 static bool feed_good(const struct feed *feed, const struct web_request *request, bool table) {
     const struct web *web = request->web;
     if (feed->count == 0 || memcmp(feed->token, request->user.token.hash, HASH_BYTES) != 0) return false;

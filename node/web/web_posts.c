@@ -1,5 +1,4 @@
-/* web_posts: status resources that outlive this process and the node: it may open no file, so the engine keeps them among its
-   records. */
+/* web_posts: TAXII status resources that survive restarts. This process may not open files, so the engine stores them. */
 #include "node/control/requests_processes.h"
 #include "node/web/web_state.h"
 
@@ -14,7 +13,7 @@ enum err web_kept_put(struct web *web, const char *user, const char *id, uint64_
 }
 
 enum err web_kept_get(struct web *web, const struct web_user *user, const char *id, struct buf *out) {
-    if (!uuid_valid(bytes_of_text(id))) return ERR_NOT_FOUND; /* such as the engine is never asked for */
+    if (!uuid_valid(bytes_of_text(id))) return ERR_NOT_FOUND; /* never ask the engine for such an id */
     const struct link_question question = {ASK(KEPT, ask_kept, asked_text(user->name), asked_text(id)), .part = link_bytes,
                                            .context = out};
     enum err err = web_ask(web, &user->proof, &question, NULL, NULL);

@@ -1,5 +1,5 @@
-/* A look-up of one value in all days that a node remembers: as many files of COUNT fingerprints. Some are made, and stand under
-   several names. Prints "name value" lines.
+/* Measures the look-up of one value over all days that a node remembers, with one file of COUNT fingerprints for each day. Only a
+   few distinct files are created, each under several names. Prints "name value" lines.
 
    Usage: bench_observed FOLDER COUNT */
 #include "crypto/random.h"
@@ -20,14 +20,14 @@ static int compare(const void *a, const void *b) {
     return x < y ? -1 : x > y;
 }
 
-/* Of this thread: what tells on a machine that others use, too. */
+/* This thread's processor time, which is meaningful even on a shared machine. */
 static double seconds(void) {
     struct timespec now;
     clock_gettime(CLOCK_THREAD_CPUTIME_ID, &now);
     return (double)now.tv_sec + (double)now.tv_nsec / 1e9;
 }
 
-/* Half addresses, half hashes; most were met once. */
+/* Writes a file with half addresses and half hashes, most of them seen once. */
 static bool file_make(const char *path, size_t count, const uint8_t *key, struct random *random) {
     uint64_t *entries = malloc(count * sizeof *entries);
     for (size_t i = 0; entries && i < count; i++) {

@@ -1,5 +1,5 @@
-/* bench_patterns: how many STIX patterns are read and made ready a second of processor time. Prints "patterns N", "patterns_us
-   N". */
+/* bench_patterns: measures how many STIX patterns are parsed and compiled per second of processor time. Prints "patterns N",
+   "patterns_us N". */
 #include "node/formats/pattern/pattern_plan.h"
 
 #include <inttypes.h>
@@ -7,8 +7,8 @@
 #include <stdlib.h>
 #include <time.h>
 
-/* What feeds send: mostly one value or a hash, some with several, a few with qualifiers or a regular expression. @ stands for a
-   number, # for one of three digits. */
+/* Typical patterns in feeds: mostly one value or hash, some with several, a few with qualifiers or a regular expression. @ is
+   replaced by a number, # by a three-digit number. */
 static const char *const forms[] = {
     "[ipv4-addr:value = '198.51.@.@']",
     "[domain-name:value = 'h@.site@.example']",
@@ -23,7 +23,7 @@ static const char *const forms[] = {
 };
 #define FORMS (sizeof forms / sizeof *forms)
 
-/* Of this thread: what tells on a machine that others use too. */
+/* This thread's processor time, which is meaningful even on a shared machine. */
 static uint64_t cpu_us(void) {
     struct timespec now;
     clock_gettime(CLOCK_THREAD_CPUTIME_ID, &now);

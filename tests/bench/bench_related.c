@@ -1,5 +1,6 @@
-/* bench_related: how often what `comity related` shows together belongs to one malware family, beside "shares an address" alone.
-   Reads reports from a file: a line "report FAMILY", then "ip VALUE" and "name VALUE" of each. Prints "name value" lines.
+/* bench_related: measures how often the results of `comity related` belong to the same malware family, compared with "shares an
+   address" alone. Reads reports from a file: a line "report FAMILY", then "ip VALUE" and "name VALUE" of each. Prints "name value"
+   lines.
 
    A block is an address that several reports name; its pairs are those of reports. Shares are means over the blocks, so that an
    address of a thousand reports counts as one. */
@@ -13,8 +14,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define STEPS_MAX  300 /* as the command looks up */
-#define BLOCK_MAX  60  /* reports of a block that are paired */
+#define STEPS_MAX  300 /* the same limit as in the command */
+#define BLOCK_MAX  60  /* the most reports of one block that are paired */
 #define FAMILY_MAX 64
 
 struct report {
@@ -33,7 +34,7 @@ struct value {
 static struct report *reports;
 static struct value *values;
 static size_t report_count, value_count;
-static struct related names; /* value texts to numbers */
+static struct related names; /* maps value texts to numbers */
 
 static void number_add(uint32_t **list, size_t *count, size_t *capacity, uint32_t number) {
     if (*count > 0 && (*list)[*count - 1] == number) return;

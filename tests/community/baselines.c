@@ -21,7 +21,7 @@ void majority(const struct community *community, double *truth) {
 }
 
 struct rates {
-    double yes[2], all[2]; /* by truth: how often it said yes, and anything */
+    double yes[2], all[2]; /* for false and for true claims: its yes votes, and all its votes */
 };
 
 void dawid_skene(const struct community *community, double *truth) {

@@ -19,9 +19,9 @@ const struct community_parameters community_usual = {.members = 40,
                                                      .disguise = 1};
 
 struct member {
-    double error_yes, error_no; /* on true and on false claims */
-    double speaks;              /* on a claim */
-    uint32_t source;            /* whom it copies; itself: nobody */
+    double error_yes, error_no; /* error rates on true and on false claims */
+    double speaks;              /* probability that it votes on a claim */
+    uint32_t source;            /* the member that it copies; itself: none */
 };
 
 static double part(struct random *random) { return (double)(random_u64(random) >> 11) / 9007199254740992.0; }
@@ -33,7 +33,7 @@ static struct member *members_make(const struct community_parameters *parameters
     assert(members);
     for (uint32_t i = 0; i < parameters->members; i++) {
         struct member *member = &members[i];
-        /* Around the average, and each a little better at one of the two. */
+        /* Error rates vary around the average, and each member is a little better on either true or false claims. */
         double error = parameters->error * (0.3 + 1.4 * part(random)), leans = 0.5 + part(random);
         member->error_yes = fmin(parameters->error_max, error * leans);
         member->error_no = fmin(parameters->error_max, error * (2 - leans));
@@ -47,7 +47,7 @@ static struct member *members_make(const struct community_parameters *parameters
     return members;
 }
 
-/* What everybody says of a claim: 0 nothing, 1 no, 2 yes. */
+/* Draws every member's vote on a claim: 0 none, 1 no, 2 yes. */
 static void claim_vote(const struct community_parameters *parameters, const struct member *members, struct random *random,
                        bool truth, bool target, uint8_t *said) {
     bool hard = happens(random, parameters->hard);

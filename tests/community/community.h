@@ -1,43 +1,42 @@
-/* community: made-up agencies that say of values whether they are bad, some of them wrongly, some after others, and some to
-   mislead. All that a run depends on stands in struct community_parameters; community_usual has the values that `make evaluate`
-   uses. */
+/* community: simulated agencies that vote on whether values are bad. Some err, some copy others, and some try to mislead. struct
+   community_parameters has all inputs of a run; community_usual has the values that `make evaluate` uses. */
 #ifndef TESTS_COMMUNITY_H
 #define TESTS_COMMUNITY_H
 
 #include "crypto/random.h"
 #include "node/assess/reliability.h"
 
-/* What the last member does besides: it reports all targets. */
+/* An extra behaviour of the last member: it reports all targets. */
 enum community_burst {
     BURST_NONE,
-    BURST_FRAMED, /* they are true, and the colluders call them false */
-    BURST_FALSE   /* they are false, and nobody colludes about them */
+    BURST_FRAMED, /* the targets are true, and the colluders call them false */
+    BURST_FALSE   /* the targets are false, and nobody colludes on them */
 };
 
 struct community_parameters {
     uint64_t seed;
     uint32_t members;
-    uint32_t claims;         /* besides those that colluders chose */
-    double votes;            /* on a claim, on average */
-    double bad;              /* part of the claims that are true */
-    double error, error_max; /* of a member: on average, and of the worst */
-    double hard;             /* part of the claims on which everybody errs more often */
-    double busy;             /* how unequally members speak: 0 all alike, 1 a few say most */
-    double copiers, copied;  /* part of the members that copy another one, and how many of its words */
+    uint32_t claims;         /* ordinary claims, without the colluders' targets */
+    double votes;            /* average number of votes on a claim */
+    double bad;              /* fraction of the claims that are true */
+    double error, error_max; /* a member's error rate: the average and the worst */
+    double hard;             /* fraction of the claims on which everybody errs more often */
+    double busy;             /* how unequally members vote: 0 all alike, 1 a few cast most votes */
+    double copiers, copied;  /* fraction of members that copy another one, and fraction of its votes that they copy */
     uint32_t colluders;      /* they are honest about everything but their targets */
-    uint32_t targets;        /* claims about which all of them say the same falsehood */
-    double attend;           /* part of the targets on which each of them speaks */
-    double disguise;         /* of what an honest member says of ordinary claims, so much is said by a colluder: 0 only lies */
+    uint32_t targets;        /* claims on which all colluders cast the same false vote */
+    double attend;           /* fraction of the targets on which each colluder votes */
+    double disguise;         /* a colluder's votes on ordinary claims, relative to an honest member's; 0: it only lies */
     enum community_burst burst;
 };
 
 extern const struct community_parameters community_usual;
 
 struct community {
-    struct reliability_vote *votes; /* by claim */
+    struct reliability_vote *votes; /* sorted by claim */
     size_t vote_count;
     uint32_t members, claims;
-    bool *truth, *target; /* of each claim */
+    bool *truth, *target; /* one for each claim */
 };
 
 void community_make(struct community *out, const struct community_parameters *parameters);

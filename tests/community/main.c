@@ -17,7 +17,7 @@
 
 #define SEEDS_USUAL 20
 #define METHODS     3
-#define VOICES      3 /* source_errors of the policy file, by itself */
+#define VOICES      3 /* the default of source_errors in the policy file */
 
 static const char *const methods[METHODS] = {"majority", "Dawid-Skene", "Comity"};
 
@@ -25,7 +25,7 @@ struct tally {
     double right[METHODS], claims;
 };
 
-/* A claim without a verdict is half right; one without a vote is none. */
+/* A claim without a verdict counts as half right; a claim without votes is not counted. */
 static void tally_add(struct tally *tally, const struct community *community, double *const truth[METHODS], bool target) {
     for (size_t i = 0; i < community->vote_count; i++) {
         uint32_t claim = community->votes[i].claim;
@@ -98,7 +98,7 @@ static void report_count(void *context, uint32_t claim) {
     ++*(double *)context;
 }
 
-/* Part of the last member's reports about the targets that count as false; below 0: no memory. */
+/* The fraction of the last member's reports on the targets that are judged false; negative if out of memory. */
 static double burst_judge(const struct community_parameters *parameters) {
     struct community community;
     struct reliability estimate;
@@ -201,7 +201,7 @@ static int compare(const void *a, const void *b) {
 
 static bool digit_good(const char *text) { return strcmp(text, "0") == 0 || strcmp(text, "1") == 0; }
 
-/* Claims of which no line tells the truth are marked as targets: they are estimated and not counted. */
+/* Claims whose truth no line gives are marked as targets: they are estimated but not scored. */
 static bool votes_read(struct community *community, FILE *file, const char *path) {
     struct names sources = {0}, claims = {0};
     char line[4 * WORD_BYTES], source[WORD_BYTES], claim[WORD_BYTES], more[2];

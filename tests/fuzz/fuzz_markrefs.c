@@ -1,4 +1,4 @@
-/* A stranger's object, and the label that is written into it: what was JSON is JSON, says the label, and is not changed again. */
+/* Writes a label into an untrusted object. Valid JSON must stay valid and carry the label, and a second pass must not change it. */
 #include "node/formats/json/jsonwalk.h"
 #include "node/formats/markings/markrefs.h"
 #include "node/formats/stix/restated.h"
@@ -34,7 +34,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
     struct bytes text = bytes_of(data + 1, size > 0 ? size - 1 : 0);
     if (size == 0) return 0;
     struct markrefs_label label = {(enum tlp)(1 + data[0] % 5), (enum pap)(data[0] / 5 % 5)};
-    markrefs_strip(&out, text); /* of any bytes: the engine does not ask whether they are JSON */
+    markrefs_strip(&out, text); /* must accept any bytes: the engine does not check that they are JSON */
     buf_clear(&out);
     (void)restated_same(text, bytes_of(text.data, text.size / 2), true);
     if (is_json(text)) {

@@ -1,5 +1,5 @@
-/* Patterns evaluated on observations: up to the first line end the pattern, behind it JSON. The answer comes within the budget;
-   what is bound fits its bracket, and no observation is taken more often than it was made. */
+/* Evaluates a pattern (the first line) on observations (JSON, the rest). It must finish within the budget, every bound observation
+   must match its bracket, and none may be used more often than it was observed. */
 #include "gossip/codec/pack.h"
 #include "node/formats/pattern/pattern_match.h"
 

@@ -1,4 +1,4 @@
-/* Every record that is a table of its fields: what is read is written as the same text. */
+/* For every record with a table of fields: whatever decodes must encode to the same bytes. */
 #include "tests/unit/support/schemas.h"
 
 #include <assert.h>

@@ -1,8 +1,8 @@
 #include "tests/sim/story.h"
 
-/* Certificates end after 90 days, and links with them; the pinned root still vouches for the keys. */
+/* Certificates expire after 90 days, and links end with them; the pinned root still vouches for the keys. */
 
-/* A node's certificate is renewed where it runs, or where it stands still. */
+/* Renews a node's certificate, whether the node is running or stopped. */
 static void renew(struct world *world, size_t node) {
     identity_renew(&world->nodes[node].identity, world_wall_ms(world, node));
     if (world->nodes[node].gossip)
@@ -11,7 +11,7 @@ static void renew(struct world *world, size_t node) {
         world_chain_put(world, node, node, world->nodes[node].identity.chain.size);
 }
 
-/* For node 1: to node 2 nobody can seal any more, but it carries entries as everybody does. */
+/* Publishes for node 1 only. Nothing can be sealed to node 2 any more, but it still relays entries. */
 static uint64_t publish(struct world *world) {
     enum err err;
     uint64_t seq = world_publish(world, 0, "010", CARRIAGE_RELAY, 200, &err);
@@ -19,8 +19,8 @@ static uint64_t publish(struct world *world) {
     return seq;
 }
 
-/* Node 2 is away, and its certificate ends; the others renew theirs, which it doesn't hear. One story lives through all these days;
-   in the others the machines stand still for most of them. */
+/* Node 2 is offline and its certificate expires; the others renew theirs without its knowledge. With `all_days` every day is
+   simulated; otherwise the nodes are stopped for most of them. */
 static void away_for_long(struct world *world, uint64_t seed, bool all_days) {
     world_mesh(world, seed, 3);
     world_crash(world, 2);
@@ -35,7 +35,8 @@ static void away_for_long(struct world *world, uint64_t seed, bool all_days) {
     }
 }
 
-/* All certificates that each side knows of the other have ended when it comes back. It has renewed its own, and that is enough. */
+/* When node 2 returns, all certificates that each side knows of the other have expired. Having renewed its own is enough to
+   reconnect. */
 static void back_with_a_new_certificate(void **state) {
     struct world *world = &story_world;
     (void)state;
@@ -50,7 +51,8 @@ static void back_with_a_new_certificate(void **state) {
     story_end(world);
 }
 
-/* Without one it is told newer chains, and no entry. When it has one, the same link serves for everything. */
+/* With an expired certificate the node gets newer chains but no entries. Once it has a new certificate, the same link carries
+   everything. */
 static void back_with_an_ended_one(void **state) {
     struct world *world = &story_world;
     (void)state;
@@ -67,7 +69,7 @@ static void back_with_an_ended_one(void **state) {
     story_end(world);
 }
 
-/* A node that was revoked meanwhile is let in by nobody, whatever its certificate says. */
+/* Nobody admits a node that was revoked meanwhile, even with a valid certificate. */
 static void back_revoked(void **state) {
     struct world *world = &story_world;
     (void)state;
@@ -77,7 +79,7 @@ static void back_revoked(void **state) {
     size_t held = lost->chain.size;
     identity_revoke(lost, head, world_ledger(world, 2, head)->id, world_wall_ms(world, 2));
     for (size_t i = 0; i < 2; i++) world_learn_chain(world, i, 2);
-    world_chain_put(world, 2, 2, held); /* it did not hear of that */
+    world_chain_put(world, 2, 2, held); /* the node has not heard of its revocation */
     publish(world);
     uint64_t before = disk_head(&world->nodes[2].disk, world->nodes[0].identity.node_id);
     world_start(world, 2);

@@ -5,12 +5,12 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* Objects end, and nodes take out what is over: by the judgement of gossip/core/clocks.h. Every other author is of the released
-   version, which went by its own clock alone, and recalls what is over by that. ValidStays: no node throws away what is valid in
-   truth. */
+/* Objects expire, and nodes remove them as gossip/core/clocks.h decides. Every second author acts like the released version, which
+   trusts its own clock alone and recalls what has expired by it. Invariant ValidStays: no node discards an object that is really
+   still valid. */
 
 #define SWEEP_MS 3000
-#define SLACK_MS (20ull * 60 * 1000) /* clocks may stand ten minutes off, and partners tell theirs by the minute */
+#define SLACK_MS (20ull * 60 * 1000) /* clocks may be ten minutes off, and partners report their time in whole minutes */
 
 static bool released(size_t node) { return node % 2 == 1; }
 
@@ -39,7 +39,7 @@ uint64_t world_earliest_ms(struct world *world, size_t node) {
 
 static bool close(uint64_t a_ms, uint64_t b_ms) { return a_ms <= b_ms + SLACK_MS && b_ms <= a_ms + SLACK_MS; }
 
-/* Have at least three partners told the time, and most of them the right one? */
+/* True if at least three partners have reported a time, and most of them the right one. */
 static bool told_right(const struct world *world, const struct clocks *clocks, uint64_t clock_ms) {
     unsigned right = 0;
     int64_t ahead_ms;
@@ -80,7 +80,7 @@ void world_sweep(struct world *world, size_t node) {
         uint64_t until_ms = released(node) ? world_wall_ms(world, node) : world_erase_ms(world, node);
         if (!row || row->ends_ms == 0 || row->ends_ms > until_ms) continue;
         bool over = world_over(world, row); /* a recall adds a row, and may move this one */
-        /* The block holds other objects too: its author says what is over. */
+        /* The block has other objects too, so its author recalls the expired one. */
         if (row->ends_apart && node == author && world_may_publish(world, node) && world_recall(world, node, row->seq)) {
             if (released(node) && !over) world_hit(world, recalled_by_wrong_clock);
         } else if (!row->ends_apart && !released(node)) {

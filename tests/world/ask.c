@@ -1,4 +1,4 @@
-/* Command lines at a node: the commands themselves, with what they print caught. */
+/* Runs command lines at a node, using the real commands, and captures their output. */
 #define _GNU_SOURCE
 #include "gossip/records/item.h"
 #include "node/base/dir.h"
@@ -47,7 +47,7 @@ static int words_of(char *line, char **words) {
     return count;
 }
 
-/* A file in memory in the place of one of the three standard streams. */
+/* Replaces one of the three standard streams with a file in memory. */
 static int stream_new(int stream, struct bytes text) {
     int fd = memfd_create("world", MFD_CLOEXEC);
     assert_true(fd >= 0 && write(fd, text.data ? text.data : (const uint8_t *)"", text.size) == (ssize_t)text.size);
@@ -77,7 +77,7 @@ int world_command(struct world *world, int argc, char **argv, struct bytes input
     clearerr(stdin);
     int in = stream_new(STDIN_FILENO, input), out = stream_new(STDOUT_FILENO, bytes_of(NULL, 0));
     int err = stream_new(STDERR_FILENO, bytes_of(NULL, 0));
-    optind = 0; /* getopt starts anew */
+    optind = 0; /* resets getopt */
     world->err_fd = err;
     int code = (int)command_main(commands, argc, argv);
     world_streams_back(world);

@@ -1,6 +1,6 @@
-/* consumers: tools of an agency that go from one of its nodes to another. Each remembers which of the values "v0.example",
-   "v1.example" ... it was told of, and fails the test when one comes twice: to readers of feeds without a reset, to TAXII clients
-   from the same node (answers name theirs). */
+/* consumers: an agency's tools that switch between its nodes. Each remembers which of the values "v0.example", "v1.example" ... it
+   has received, and fails the test if one comes twice: for a feed reader without a reset, for a TAXII client from the same node
+   (responses name their node). */
 #ifndef TESTS_CONSUMERS_H
 #define TESTS_CONSUMERS_H
 
@@ -11,19 +11,19 @@
 
 struct consumer {
     const char *name;
-    uint8_t seen[CONSUMER_VALUES_MAX]; /* 0, or 1 and the number of the node that told of it last */
-    uint64_t after_us;                 /* a TAXII client: added_after */
-    struct fetch_position at;          /* a reader of a feed */
+    uint8_t seen[CONSUMER_VALUES_MAX]; /* 0, or 1 + the number of the node that last delivered the value */
+    uint64_t after_us;                 /* a TAXII client's added_after */
+    struct fetch_position at;          /* a feed reader's position */
     bool begun;
-    size_t resets, repeats; /* how often it was told to begin anew; values that came again from another node */
+    size_t resets, repeats; /* number of resets; values received again from another node */
 };
 
-/* Everything that is new for it at this node. */
+/* Fetches everything that is new for the consumer from this node. */
 void consumer_taxii(struct world *world, size_t node, struct consumer *consumer);
 void consumer_feed(struct world *world, size_t node, struct consumer *consumer);
-/* By a subscription of its name, whose place the node keeps. */
+/* Fetches through the subscription with the consumer's name, whose position the node stores. */
 void consumer_subscription(struct world *world, size_t node, struct consumer *consumer);
-/* Was it told of all of the first `count` values? Fails with the first one that is missing. */
+/* Asserts that the consumer has received the first `count` values, and names the first missing one. */
 void consumer_has(const struct consumer *consumer, unsigned count);
 
 #endif

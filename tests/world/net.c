@@ -1,5 +1,6 @@
 #define _GNU_SOURCE /* memmem */
-/* The network between the nodes: every node's network process, and the lines, as the engines see them (node/control/frame.h). */
+/* The simulated network: it plays every node's network process and the connections, as the engines see them
+   (node/control/frame.h). */
 #include "tests/world/parts.h"
 
 #include <setjmp.h>
@@ -9,7 +10,7 @@
 
 #include <cmocka.h>
 
-#define WAY_MS 10 /* of a message */
+#define WAY_MS 10 /* latency of a message */
 
 static void tell(struct world_node *node, enum frame_type type, uint32_t link, struct bytes body) {
     node->awake = true;
@@ -48,7 +49,7 @@ static bool allowed(const struct world_node *node, const uint8_t *key) {
     return false;
 }
 
-/* Places of links that ended, and whose messages are gone, are used again. */
+/* Reuses the slot of a closed link that has no messages left. */
 static struct world_link *link_new(struct world *world) {
     for (size_t i = 0; i < world->link_count; i++) {
         bool busy = world->links[i].up[0] || world->links[i].up[1];
@@ -97,7 +98,7 @@ static void send(struct world *world, size_t from, const struct frame *frame) {
     int end;
     struct world_link *link = link_find(world, from, frame->tag, &end);
     if (!link || !link->up[end]) return;
-    /* The type of a statement begins so: no network process reads what nodes say to each other. */
+    /* Statement types begin with "comity-". The network process must never see one in the clear. */
     assert_null(memmem(frame->body.data, frame->body.size, "comity-", strlen("comity-")));
     struct world_message *message = calloc(1, sizeof *message), **at = &world->messages;
     assert_non_null(message);

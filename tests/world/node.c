@@ -31,7 +31,7 @@ static void peer_tell(struct channel *parent, uint8_t role, int fd) {
     close(fd);
 }
 
-/* A socket pair: one end is ours, the other one returned. */
+/* Creates a socket pair, keeps one end and returns the other. */
 static int end_new(struct channel *ours) {
     int fds[2];
     assert_int_equal(proc_pair(fds), OK);
@@ -55,7 +55,7 @@ static void key_start(struct world_node *node, struct bytes settings, int engine
     memcpy(node->curve_public, frame.body.data, CURVE_KEY_BYTES);
 }
 
-/* Its log goes its own way meanwhile. */
+/* Switches to this node, whose log goes to its own file meanwhile. */
 static void enter(struct world_node *node) {
     node->world->running = node;
     if (node->log_fd >= 0) (void)dup2(node->log_fd, STDERR_FILENO);
@@ -77,7 +77,7 @@ static void engine_start(struct world_node *node, struct bytes settings, int key
     enter(node);
     int code = engine_prepare(node->engine, why);
     if (code == 0) code = engine_open(node->engine, why);
-    if (code == 0) store_wait(node->engine->store); /* no write of this node falls into another one's crash */
+    if (code == 0) store_wait(node->engine->store); /* finish this node's writes, so that another node's crash cannot affect them */
     leave(node);
     if (code != 0 && !node->crashed) fail_msg("the engine of %s does not start: %s", node->name, why);
 }
@@ -119,7 +119,7 @@ static void resolve(struct world_node *node, const struct frame *frame) {
     buf_free(&body);
 }
 
-/* The engine asks its parent: for addresses, and who a local client is. */
+/* Answers the engine's requests to its parent: for addresses, and for a local client's identity. */
 static bool parent_frames(struct world_node *node) {
     struct channel *channel = &node->engine_parent;
     struct frame frame;
@@ -140,13 +140,13 @@ static bool parent_frames(struct world_node *node) {
     return some;
 }
 
-/* One that nothing reached, and whose time has not come, has nothing to do: that is what makes quiet hours cheap. */
+/* A node that received nothing and has no timer due is skipped, which makes idle hours cheap. */
 bool node_round(struct world_node *node) {
     if (!node->engine || (!node->awake && node_due_ms(node) > node->world->now_ms)) return false;
     enter(node);
     node->awake = engine_round(node->engine, 0);
     if (store_pending(node->engine->store) > 0) node->awake = true;
-    store_wait(node->engine->store); /* commits end where time stands still, and in their order */
+    store_wait(node->engine->store); /* commits complete in order, while virtual time stands still */
     leave(node);
     if (keyd_round(node->keyd, 0)) node->awake = true;
     if (parent_frames(node)) node->awake = true;

@@ -1,4 +1,4 @@
-/* parts: what the files of tests/world share: nodes, links, and messages on their way. */
+/* parts: what the files of tests/world share: nodes, links, and messages in transit. */
 #ifndef TESTS_WORLD_PARTS_H
 #define TESTS_WORLD_PARTS_H
 
@@ -16,13 +16,13 @@ struct engine;
 struct keyd;
 
 struct world_node {
-    struct clock clock; /* first: the engine's clock is this node */
+    struct clock clock; /* must be first: the engine's clock pointer is also a pointer to this node */
     struct world *world;
     char name[2];     /* "a", "b" ... in C */
-    int64_t ahead_ms; /* its wall clock is wrong by so much */
+    int64_t ahead_ms; /* the error of its wall clock */
     char dir[WORLD_DIR_BYTES];
     char endpoint[CONFIG_TEXT_MAX];
-    struct engine *engine; /* null: it does not run */
+    struct engine *engine; /* null: the node is not running */
     struct keyd *keyd;
     /* Our ends of their channels: to the parent, and to the network process. */
     struct channel engine_parent, key_parent, engine_net, key_net;
@@ -31,10 +31,11 @@ struct world_node {
     uint64_t writes, crash_at; /* commits written; the first one that is not: 0: none */
     bool crashed, stops;
     int log_fd; /* where the engine's log goes */
-    bool awake; /* something reached it since its last round */
+    bool awake; /* it has received something since its last round */
 };
 
-/* `number`: what the two ends call it: odd where it was dialled. An end that is not up has heard of its end. */
+/* A link. `number`: its number at each end, odd at the end that dialled. An end that is not up has been notified that the link
+   closed. */
 struct world_link {
     size_t node[2];
     uint32_t number[2];
@@ -44,7 +45,7 @@ struct world_link {
 struct world_message {
     struct world_message *next;
     struct world_link *link;
-    int to; /* the end */
+    int to; /* the receiving end */
     uint64_t due_ms;
     struct buf body;
 };
@@ -58,26 +59,26 @@ struct world {
     struct world_link links[WORLD_LINKS_MAX];
     size_t link_count;
     uint32_t link_next;
-    struct world_message *messages; /* by due_ms */
+    struct world_message *messages; /* sorted by due_ms */
     bool cut[WORLD_NODES_MAX][WORLD_NODES_MAX];
-    struct world_node *running; /* whose engine is at work; null: none */
+    struct world_node *running; /* the node whose engine is executing; null: none */
     struct buf said, blamed;
-    int streams[3];    /* the test's own standard streams, while a command's are caught */
-    int err_fd;        /* where standard error goes when no node is at work */
+    int streams[3];    /* the test's own standard streams, saved while a command's are captured */
+    int err_fd;        /* standard error while no node is executing */
     uint64_t start_ms; /* wall clock */
     char file[2 * WORLD_DIR_BYTES];
-    uint32_t user; /* who logged in at all machines; 0: the user of the test */
+    uint32_t user; /* the logged-in user on all machines; 0: the user running the test */
 };
 
-/* The one that is open: clocks, random numbers and waits of the product lead to it (wraps.c). */
+/* The open world. The product's clocks, random numbers and waits are redirected to it (wraps.c). */
 extern struct world *world_here;
 
-/* Everybody does what there is to do now. False: there was nothing. */
+/* Lets every node do the work that is due now. False: there was none. */
 bool world_round(struct world *world);
-/* Time passes until something is due, at most up to `end_ms` (monotonic). */
+/* Advances time to the next due event, at most to `end_ms` (monotonic). */
 void world_pass(struct world *world, uint64_t end_ms);
 
-/* Without nodes; and one more, in a folder where `comity init` was. */
+/* world_new creates an empty world. The next function adds a node from a folder in which `comity init` has run. */
 struct world *world_new(uint64_t seed, uint64_t start_ms);
 size_t world_add(struct world *world, const char *dir);
 
@@ -90,11 +91,11 @@ bool node_round(struct world_node *node);
 uint64_t node_due_ms(const struct world_node *node); /* monotonic; UINT64_MAX: never */
 void node_end(struct world_node *node);
 
-/* net.c: the part of the network process */
-bool net_frames(struct world_node *node);                          /* what the engine asks of it */
-bool net_deliver(struct world *world);                             /* messages whose time has come */
-void net_node_ended(struct world *world, size_t node);             /* partners see its links end */
-void net_links_end(struct world *world, size_t one, size_t other); /* those between the two */
+/* net.c: plays the network process */
+bool net_frames(struct world_node *node);                          /* handles the engine's requests to the network process */
+bool net_deliver(struct world *world);                             /* delivers the messages that are due */
+void net_node_ended(struct world *world, size_t node);             /* its partners see its links close */
+void net_links_end(struct world *world, size_t one, size_t other); /* closes the links between the two nodes */
 void net_free(struct world *world);
 
 #endif

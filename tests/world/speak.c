@@ -1,4 +1,5 @@
-/* Standard error may be a node's log when the sanitizers have something to say: they speak where it led when the test began. */
+/* Standard error may be redirected to a node's log when a sanitizer reports. This sends reports to the test's original standard
+   error. */
 #ifdef __SANITIZE_ADDRESS__
 #include <fcntl.h>
 #include <sanitizer/common_interface_defs.h>
@@ -9,5 +10,5 @@ __attribute__((constructor)) static void speak(void) {
     __sanitizer_set_report_fd((void *)(intptr_t)fcntl(STDERR_FILENO, F_DUPFD_CLOEXEC, 3));
 }
 #else
-typedef int nothing_to_say; /* ISO C wants a declaration */
+typedef int nothing_to_say; /* ISO C forbids an empty file */
 #endif

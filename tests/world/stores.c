@@ -71,7 +71,7 @@ rocksdb_t *__wrap_rocksdb_open_column_families(const rocksdb_options_t *options,
     return db;
 }
 
-/* RocksDB finds this function before the C library's. */
+/* Overrides the C library's function for RocksDB, so that no space is preallocated. */
 int fallocate64(int fd, int mode, off64_t offset, off64_t size) {
     (void)fd;
     (void)mode;

@@ -1,4 +1,4 @@
-/* Several admins of one group: what they change while a line is cut, or two of them must sign, holds when they meet again. */
+/* Several admins of one group: changes made during a partition, or needing two signatures, apply when the admins reconnect. */
 #include "tests/world/world.h"
 
 #include <setjmp.h>
@@ -17,8 +17,8 @@ static bool says(struct world *world, size_t node, const char *line, const char 
     return strstr(world_must(world, node, "%s", line), text) != NULL;
 }
 
-/* Each of two admins removes a member while they cannot hear each other. Both stay out, also behind the next change, until one is
-   added again. */
+/* Two admins each remove a member during a partition. Both members stay out, also after the next change, until one is added
+   again. */
 static void test_removals_hold(void **state) {
     (void)state;
     struct world *world = world_open(5, 1);
@@ -49,7 +49,7 @@ static void test_removals_hold(void **state) {
     world_close(world);
 }
 
-/* Who was removed beside the roster that counts comes back by the word of an admin alone. */
+/* A member that was removed in a concurrent roster returns only if an admin adds it explicitly. */
 static void test_added_again(void **state) {
     (void)state;
     struct world *world = world_open(3, 2);
@@ -59,7 +59,7 @@ static void test_added_again(void **state) {
     world_cut(world, A, B);
     world_cut(world, B, C);
     world_must(world, A, "group remove op c");
-    world_must(world, A, "group add op c"); /* by a clock that is behind */
+    world_must(world, A, "group add op c"); /* with a clock that is behind */
     world_run(world, MINUTE);
     world_must(world, B, "group remove op c");
     world_heal(world, A, B);
@@ -76,9 +76,8 @@ static void test_added_again(void **state) {
     world_close(world);
 }
 
-/* One admin closes the group, the first one adds a member meanwhile: it is closed for all, the new one included, and takes back
-   what went to it. `lost`: the admin who closed it is not there any more when the others hear of it, and they tell the new
-   member. */
+/* One admin closes the group while the first admin adds a member. The group is closed for all, including the new member, and its
+   objects are recalled. `lost`: the closing admin is gone when the others learn of it, so they notify the new member. */
 static void closing_wins(bool hidden, bool lost) {
     struct world *world = world_open(4, 3);
     world_must(world, A, "group create op --admins b%s", hidden ? " --hidden" : "");
@@ -111,8 +110,8 @@ static void test_hidden_closing_wins(void **state) {
     closing_wins(true, true);
 }
 
-/* A hidden group of which two of three admins must sign. The first one leaves: members hear it from those who stay, and seal
-   nothing more to it. */
+/* A hidden group needs two of three admins' signatures. The first admin leaves: members learn it from the remaining admins, and
+   seal nothing more to it. */
 static void test_hidden_admin_leaves(void **state) {
     (void)state;
     struct world *world = world_open(4, 4);
@@ -124,7 +123,7 @@ static void test_hidden_admin_leaves(void **state) {
     world_run(world, SECOND);
     world_must(world, A, "group remove op a");
     world_run(world, SECOND);
-    world_crash(world, A); /* it signed, and tells nobody any more */
+    world_crash(world, A); /* it has signed, but can no longer notify anybody */
     world_must(world, C, "group remove op a");
     world_run(world, MINUTE);
     world_publish(world, D, "secret.example", "amber", "group:op");
@@ -137,8 +136,8 @@ static void test_hidden_admin_leaves(void **state) {
     world_close(world);
 }
 
-/* The second admin reads what waits, who asks for it, and the command that signs it; a change that another one overtook is not
-   forgotten. */
+/* The second admin sees the pending change, who proposed it and the command to sign it. A change that another one overtook is still
+   reported. */
 static void test_second_signature(void **state) {
     (void)state;
     struct world *world = world_open(5, 5);

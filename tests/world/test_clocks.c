@@ -8,7 +8,7 @@
 
 #include <cmocka.h>
 
-/* A node whose clock is ahead erases nothing, neither at home nor at its partners, and goes on publishing. */
+/* A node whose clock is ahead erases nothing, locally or at its partners, and continues to publish. */
 static void test_ahead_erases_nothing(void **state) {
     (void)state;
     struct world *world = world_open(4, 1);
@@ -35,7 +35,8 @@ static void test_ahead_erases_nothing(void **state) {
     world_close(world);
 }
 
-/* The same when the clock is so far ahead that the node's keys seem old: also what waited on the disk while the node started. */
+/* Nothing is lost even if the clock is so far ahead that the node's keys seem expired, including objects queued on disk during the
+   node's start. */
 static void test_far_ahead_publishes(void **state) {
     (void)state;
     struct world *world = world_open(4, 2);
@@ -55,8 +56,8 @@ static void test_far_ahead_publishes(void **state) {
     world_close(world);
 }
 
-/* One partner with a wrong clock neither shifts nor blocks the others. It stands before all certificates, and hears nothing until
-   it is set. */
+/* One partner with a wrong clock neither shifts nor blocks the others. Its time is before all certificates, so it receives nothing
+   until its clock is set. */
 static void test_one_wrong_partner(void **state) {
     (void)state;
     struct world *world = world_open(4, 3);
@@ -71,8 +72,8 @@ static void test_one_wrong_partner(void **state) {
     world_close(world);
 }
 
-/* An operator vouches for a clock that is a month ahead, so that the node recalls what is over by it. A partner that was away, and
-   whose own clock is two months ahead when it comes back, throws nothing valid away either. */
+/* An operator confirms a clock that is a month ahead, so the node recalls what has expired by it. A partner that was offline, and
+   returns with a clock two months ahead, still discards nothing valid. */
 static void test_recalled_by_wrong_clock(void **state) {
     (void)state;
     struct world *world = world_open(4, 4);
@@ -95,8 +96,8 @@ static void test_recalled_by_wrong_clock(void **state) {
     world_close(world);
 }
 
-/* The same author then takes another object of that block back, by a clock that was set right. What is valid stays, and what was
-   taken back reaches nobody from the payload that partners kept for its sake. */
+/* The same author then recalls another object of that block, with a corrected clock. Valid objects stay, and the recalled one
+   reaches nobody through the payload that partners kept for the valid ones. */
 static void test_recalled_after_that(void **state) {
     (void)state;
     struct world *world = world_open(4, 5);
@@ -125,9 +126,9 @@ static void test_recalled_after_that(void **state) {
     world_close(world);
 }
 
-/* The same, where a partner that was away gets what stays from the author, and the older payload, which the author has no more,
-   from other partners behind it. What stays stands there once, so that the next recall clears all of it, whichever of the two comes
-   first. `restarts`: that partner dies between the steps. */
+/* As before, but an offline partner first gets the remaining objects from the author, and then the older payload, which the author
+   no longer has, from other partners. The remaining objects are stored only once, so the next recall removes them completely, in
+   either order of arrival. `restarts`: that partner crashes between the steps. */
 static void replacement_first(uint64_t seed, bool recall_first, bool restarts) {
     struct world *world = world_open(4, seed);
     char text[200], wrong[64];
@@ -171,7 +172,7 @@ static void test_replacement_first(void **state) {
     for (unsigned i = 0; i < 3; i++) replacement_first(6 + i, i & 1, i & 2);
 }
 
-/* This version of an object, beside another one that stays. */
+/* Publishes this version of an object, together with another object that stays. */
 static void version_publish(struct world *world, const char *value, int day, const char *until) {
     char text[1500];
     int size =
@@ -188,8 +189,8 @@ static void version_publish(struct world *world, const char *value, int day, con
     world_run(world, 5 * SECOND);
 }
 
-/* An object is over by its author's wrong clock alone, which partners do not believe, and is published again with another value.
-   When its author then takes it back, no version of it is shown anywhere any more, also where a partner was away. */
+/* An object has expired only by its author's wrong clock, which partners do not trust, and is published again with another value.
+   When its author then recalls it, no version is shown anywhere, even at a partner that was offline. */
 static void test_recalled_with_older_version(void **state) {
     (void)state;
     struct world *world = world_open(4, 10);

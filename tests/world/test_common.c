@@ -1,8 +1,8 @@
 /* Random stories of an agency with three nodes that leads a group together with another agency: each admin's nodes change the
-   group, publish, take back, let tools in and out, while lines are cut and nodes die. Whatever happens, once all is calm
-   - the nodes of one agency say the same of groups and tools,
-   - whoever was removed last is no member, and gets nothing new; a group that somebody closed is closed for all,
-   - what was taken back is nowhere, and what was acknowledged is at every node of its author.
+   group, publish, recall, add and remove tools, while lines are cut and nodes die. Whatever happens, once the network has settled
+   - the nodes of one agency agree on groups and tools,
+   - whoever was removed last is not a member, and gets nothing new; a group that somebody closed is closed for all,
+   - what was recalled is nowhere, and what was acknowledged is at every node of its author.
    WORLD_SEEDS=FIRST:COUNT runs others; a seed that fails says what it did. */
 #include "tests/world/world.h"
 
@@ -18,14 +18,14 @@
 #include <cmocka.h>
 
 #define AGENCIES   4 /* a and b lead the group, c and d are members */
-#define NODES      6 /* and two more of a */
+#define NODES      6 /* the agencies' nodes, plus two more nodes of a */
 #define STEPS      30
 #define VALUES_MAX 24
 #define TOOLS      3
 
 static const char agency_of[NODES + 1] = "abcdaa";
 
-/* What somebody said last of something that is there or not. */
+/* The last known state of something that is either present or gone. */
 enum word { UNSAID, THERE, GONE, UNSURE };
 
 struct value {
@@ -62,7 +62,7 @@ static void demand(struct story *story, bool holds, const char *what, size_t nod
                  about, story->did);
 }
 
-/* A node that runs, of a or b; SIZE_MAX: the one that was picked does not. */
+/* Picks a node of a or b; SIZE_MAX if the picked one is not running. */
 static size_t admin_node(struct story *story) {
     static const size_t admins[] = {A, B, 4, 5};
     size_t node = admins[pick(story, sizeof admins / sizeof *admins)];
@@ -105,7 +105,7 @@ static void publish(struct story *story) {
     story->value_count++;
 }
 
-/* At any node of its author's agency. */
+/* Recalls an object at any node of its author's agency. */
 static void recall(struct story *story) {
     struct value *value = story->value_count ? &story->values[pick(story, story->value_count)] : NULL;
     size_t node = admin_node(story);
@@ -113,7 +113,8 @@ static void recall(struct story *story) {
     int code = world_ask(story->world, node, "recall %s --reason 'a mistake'", value->id);
     did(story, "\n  %zu (%c) takes %s back: %d", node, agency_of[node], value->text, code);
     value->recalled = code == 0;
-    if (code != 0 && world_crashed(story->world, node)) *value = story->values[--story->value_count]; /* nobody knows */
+    /* the outcome is unknown, so forget the value */
+    if (code != 0 && world_crashed(story->world, node)) *value = story->values[--story->value_count];
 }
 
 static void tool(struct story *story) {

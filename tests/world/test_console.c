@@ -1,4 +1,4 @@
-/* What the console shows of a node is right whatever happened: sums of what came, and users who log in at every node of the
+/* The console's data stays correct through any events: the counts of received objects, and users who log in at any node of the
    agency. */
 #include "tests/world/world.h"
 
@@ -10,7 +10,7 @@
 
 #include <cmocka.h>
 
-/* A number of `comity today`. */
+/* Reads one number from `comity today`. */
 static uint64_t sum(struct world *world, size_t node, const char *key) {
     char text[32];
     snprintf(text, sizeof text, "\"%s\":", key);
@@ -19,12 +19,12 @@ static uint64_t sum(struct world *world, size_t node, const char *key) {
     return strtoull(at + strlen(text), NULL, 10);
 }
 
-/* Objects are counted as they come and as they leave, by the hour, and the same after a start. */
+/* Objects are counted by the hour as they arrive and are withdrawn, with the same result after a restart. */
 static void test_sums(void **state) {
     (void)state;
     struct world *world = world_open(3, 1);
     char id[64];
-    world_publish(world, A, "early.example", "green", "b"); /* before anybody asks for sums */
+    world_publish(world, A, "early.example", "green", "b"); /* published before counting starts */
     world_run(world, 2 * SECOND);
     assert_int_equal(sum(world, B, "now"), 1);
     world_publish(world, A, "one.example", "green", "b");
@@ -45,7 +45,7 @@ static void test_sums(void **state) {
     assert_int_equal(sum(world, B, "now"), 2);
     assert_int_equal(sum(world, B, "own_now"), 1);
 
-    /* Sealed again to somebody else, an object is no new one. */
+    /* An object that is sealed again for another reader is not counted again. */
     world_must(world, B, "publish '%s' --tlp green --to c", world_file(world, "own.txt", "own.example\n"));
     world_run(world, 5 * SECOND);
     assert_int_equal(sum(world, B, "own_now"), 1);
@@ -56,12 +56,12 @@ static void test_sums(void **state) {
     world_close(world);
 }
 
-/* Does `comity today` say so of a node? */
+/* True if the node's `comity today` contains this text. */
 static bool told(struct world *world, size_t node, const char *text) {
     return strstr(world_must(world, node, "today"), text) != NULL;
 }
 
-/* What names something of this agency is listed as it comes, whatever kind of value tells of it, and leaves with its object. */
+/* An object that names something of this agency, by any kind of value, is listed on arrival and removed on withdrawal. */
 static void test_concerns(void **state) {
     (void)state;
     struct world *world = world_open(2, 7);
@@ -98,7 +98,7 @@ static void test_concerns(void **state) {
     world_run(world, 10 * SECOND);
     assert_false(told(world, B, "portal.ministry.example"));
 
-    /* The same after a start, and other lists count for what is there already. */
+    /* The list survives a restart, and changed never-block lists apply to objects that are already stored. */
     world_crash(world, B);
     world_start(world, B);
     world_run(world, 5 * SECOND);
@@ -115,7 +115,7 @@ static void test_concerns(void **state) {
     world_close(world);
 }
 
-/* A user who is made at one node is known at the other one, changed at both, and removed at both. */
+/* A user created at one node is known at the other, and is changed and removed at both. */
 static void test_users_are_the_agencys(void **state) {
     (void)state;
     struct world *world = world_open(2, 5);

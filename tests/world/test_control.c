@@ -1,4 +1,4 @@
-/* The control socket: whatever a request says, it is answered, and its answer ends once. */
+/* The control socket: every request, whatever its content, gets exactly one final reply. */
 #include "node/control/protocol.h"
 #include "node/engine/requests.h"
 #include "node/engine/runtime/runtime.h"
@@ -12,11 +12,11 @@
 
 #include <cmocka.h>
 
-#define RECORDS 6 /* of each request; every third one is damaged */
+#define RECORDS 6 /* random bodies for each request; every third one is damaged */
 #define TAG     7
 
-/* Their answers never end, or there is none (node/control/requests.h); the hooks' file is read by a node's parent process, which
-   this world has not. */
+/* True for requests whose replies never end, or that have none (node/control/requests.h), and for reloading hooks, which needs a
+   parent process that this world lacks. */
 static bool endless(const char *name) {
     static const char *const names[] = {"watch", "held", "hook attach", "hook reload"};
     for (size_t i = 0; i < sizeof names / sizeof *names; i++)
@@ -29,7 +29,7 @@ static void body_make(struct schema_fixture *fixture, struct buf *body, const st
     const struct schema *table = request->table();
     const struct schema_field *first = table->fields;
     const struct bytes verb = bytes_of_text(request->verb ? request->verb : "");
-    do { /* what is sound under one verb may not be under another one */
+    do { /* a body that is valid for one verb may be invalid for another */
         buf_free(body);
         fixture->used = 0;
         schema_fixture_record(fixture, table, record);
@@ -39,7 +39,7 @@ static void body_make(struct schema_fixture *fixture, struct buf *body, const st
     } while (schema_write(body, table, record) != OK);
 }
 
-/* Asks as somebody who may, and returns how many answers ended. */
+/* Sends the request with a permitted role, and returns the number of final replies. */
 static size_t ends(struct world *world, const struct request *request, struct bytes body) {
     struct engine *engine = world->nodes[A].engine;
     struct channel asker;

@@ -176,7 +176,7 @@ static void test_hold(void **unused) {
     world_close(world);
 }
 
-/* The same at the end of a group, of an object's time, and when it is erased here. */
+/* A hold also keeps an object when its group ends, when it expires, and when it is erased here. */
 static void test_hold_ends(void **unused) {
     (void)unused;
     struct world *world = world_open(2, 33);
@@ -214,8 +214,8 @@ static const char *contents(const char *path) {
     return text;
 }
 
-/* The answer for a citizen says what is held, why, since and until when, and who got it; what may have to be withheld is marked.
-   Similar names stand apart. */
+/* The answer to a citizen says what is stored, why, since and until when, and who received it. Passages that may have to be
+   withheld are marked, and similar names are listed separately. */
 static void test_answer(void **unused) {
     (void)unused;
     struct world *world = world_open(3, 34);
@@ -255,7 +255,7 @@ static void test_answer(void **unused) {
     world_close(world);
 }
 
-/* A photograph goes as a file, in parts, comes out as it was, and is taken back as a whole. */
+/* A photograph is published as a file in parts, is retrieved unchanged, and is recalled as a whole. */
 static void test_file(void **unused) {
     (void)unused;
     static uint8_t sent[300 * 1024], got[sizeof sent + 1];
@@ -286,7 +286,7 @@ static void test_file(void **unused) {
     world_close(world);
 }
 
-/* Who looks may say why, and the ledger has it in front of what was looked for. */
+/* A user may give a reason for a search, which the ledger records before the search. */
 static void test_reason(void **unused) {
     (void)unused;
     struct world *world = world_open(2, 36);
@@ -299,8 +299,7 @@ static void test_reason(void **unused) {
     world_close(world);
 }
 
-/* A court orders the agency, not a node: what one node was told to keep the other one keeps, too, until it is released at
-   either. */
+/* A court order binds the whole agency: a hold set at one node applies at the other too, until it is released at either. */
 static void test_hold_of_all_nodes(void **unused) {
     (void)unused;
     struct world *world = world_open(2, 37);

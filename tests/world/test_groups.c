@@ -1,4 +1,4 @@
-/* Groups: who belongs to one reads what goes to it, and from its removal on nothing more; at its end what went to it goes
+/* Groups: members read the group's objects, a removed member gets nothing new, and when the group ends its objects are deleted
    everywhere. */
 #include "tests/world/world.h"
 
@@ -8,7 +8,7 @@
 
 #include <cmocka.h>
 
-/* A group of a, b and c, known to all of them; d stands outside. */
+/* Creates a group of a, b and c, known to all of them; d is not a member. */
 static struct world *group_open(uint64_t seed) {
     struct world *world = world_open(4, seed);
     world_must(world, A, "group create nightfall --tlp-max amber");
@@ -53,7 +53,7 @@ static void test_removed_while_away(void **state) {
     world_close(world);
 }
 
-/* Also at a member that was away, and of an author that never comes back. */
+/* A group's end also removes its objects at a member that was offline, and those of an author that never returns. */
 static void test_over(void **state) {
     (void)state;
     struct world *world = group_open(3);
@@ -72,8 +72,7 @@ static void test_over(void **state) {
     world_close(world);
 }
 
-/* The end reaches those who had left or were removed: what they hold of the group goes, and they learn of nobody who came after
-   them. */
+/* A group's end reaches former members: their copies are deleted, and they learn of no member who joined after them. */
 static void test_end_reaches_former_members(void **state) {
     (void)state;
     struct world *world = group_open(6);
@@ -86,7 +85,7 @@ static void test_end_reaches_former_members(void **state) {
     assert_true(world_finds(world, B, "joint.example"));
     world_must(world, A, "group add nightfall d");
     world_run(world, 2 * SECOND);
-    world_crash(world, C); /* its author recalls nothing */
+    world_crash(world, C); /* so that the author recalls nothing itself */
     assert_non_null(strstr(world_must(world, A, "group close nightfall --dry-run"), "joint.example"));
     assert_true(world_finds(world, A, "joint.example"));
     world_must(world, A, "group close nightfall");
@@ -104,7 +103,7 @@ static void test_end_reaches_former_members(void **state) {
     world_close(world);
 }
 
-/* Two admins must agree to the end, also for those who had left. */
+/* Closing a group needs two admins' signatures, also in the notice to former members. */
 static void test_one_admin_ends_nothing(void **state) {
     (void)state;
     struct world *world = world_open(3, 7);
@@ -116,7 +115,7 @@ static void test_one_admin_ends_nothing(void **state) {
     world_run(world, 2 * SECOND);
     world_publish(world, A, "joint.example", "green", "group:murk");
     world_run(world, 2 * SECOND);
-    world_must(world, C, "group leave murk"); /* both admins' nodes sign the removal by themselves */
+    world_must(world, C, "group leave murk"); /* both admins' nodes sign the removal automatically */
     world_run(world, 5 * SECOND);
     assert_non_null(strstr(world_must(world, A, "group show murk --json"), "\"state\":\"removed\""));
     world_must(world, A, "group close murk");
@@ -128,7 +127,7 @@ static void test_one_admin_ends_nothing(void **state) {
     world_close(world);
 }
 
-/* A member is asked whether it agrees, says so, and may leave at once, whether or not an admin is there. */
+/* A new member is asked to agree, does so, and may leave at once, even if no admin is online. */
 static void test_members_speak(void **state) {
     (void)state;
     struct world *world = group_open(8);
@@ -156,8 +155,8 @@ static void test_members_speak(void **state) {
     world_close(world);
 }
 
-/* What a member that was cut off gave to the group after its end comes to nobody, though its author dies before it could take it
-   back. */
+/* Objects that a disconnected member sent to the group after its end reach nobody, even if the author dies before it can recall
+   them. */
 static void test_after_the_end(void **state) {
     (void)state;
     struct world *world = group_open(5);
@@ -171,7 +170,7 @@ static void test_after_the_end(void **state) {
     world_run(world, 30 * SECOND);
     world_crash(world, B);
     world_heal(world, A, D);
-    world_heal(world, C, D); /* which carries it */
+    world_heal(world, C, D); /* d now relays the object */
     for (int i = 0; i < 60 && !world_finds(world, A, "apart.example"); i++) world_run(world, SECOND);
     world_run(world, 30 * SECOND);
     assert_true(world_finds(world, A, "apart.example"));
@@ -179,7 +178,7 @@ static void test_after_the_end(void **state) {
     world_close(world);
 }
 
-/* At its time, though nobody says a word. */
+/* A group ends at its end date, without any message. */
 static void test_ends_by_itself(void **state) {
     (void)state;
     struct world *world = world_open(2, 4);

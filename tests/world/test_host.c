@@ -1,5 +1,5 @@
-/* host: a world for stories in Python (tests/e2e/world.py). They come over the descriptor whose number is the first argument, and
-   are answered in turn; without an argument this tests itself.
+/* host: a world for stories in Python (tests/e2e/world.py). Their requests come over the descriptor whose number is the first
+   argument, and are answered in turn; without an argument this tests itself.
    A request is u32 size, that many bytes of words, each ended by a zero, u32 size, standard input of a command.
    An answer is u32 exit code, u32 size, standard output, u32 size, standard error. Numbers are big-endian. */
 #include "tests/world/parts.h"
@@ -52,7 +52,7 @@ static void give(struct world *world, uint32_t code) {
     const struct buf *texts[] = {&world->said, &world->blamed};
     buf_put_u32(&answer, code);
     for (int i = 0; i < 2; i++) {
-        size_t size = texts[i]->size > 0 ? texts[i]->size - 1 : 0; /* it ends with a zero */
+        size_t size = texts[i]->size > 0 ? texts[i]->size - 1 : 0; /* without its terminating zero */
         buf_put_u32(&answer, (uint32_t)size);
         buf_put(&answer, bytes_of(texts[i]->data, size));
     }
@@ -70,7 +70,7 @@ static size_t node_of(struct world *world, const char *dir) {
     return world_add(world, dir);
 }
 
-/* start DIR LOG, stop DIR, crash DIR, cut DIR DIR, heal DIR DIR, run MS; comity WORD... */
+/* Runs one request: start DIR LOG, stop DIR, crash DIR, cut DIR DIR, heal DIR DIR, run MS, or comity WORD... */
 static uint32_t carry_out(struct world *world, int count, char **words, struct bytes input) {
     const char *what = words[0];
     if (strcmp(what, "comity") == 0) return (uint32_t)world_command(world, count, words, input);
@@ -100,7 +100,7 @@ static uint32_t carry_out(struct world *world, int count, char **words, struct b
     return 0;
 }
 
-/* Until the story hangs up. */
+/* Serves requests until the story closes the connection. */
 static void serve(int fd) {
     struct world *world = world_new((uint64_t)getpid(), 1000 * (uint64_t)time(NULL));
     static char *words[WORDS_MAX];
@@ -119,7 +119,7 @@ static void serve(int fd) {
     world_close(world);
 }
 
-/* A story that asks for a command's help and hangs up. */
+/* The self-test: a story that asks for a command's help and disconnects. */
 static void test_answers(void **state) {
     (void)state;
     static const char asked[] = "\0\0\0\x15"

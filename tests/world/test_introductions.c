@@ -22,7 +22,7 @@ static void policy_set(struct world *world, size_t node, const char *text) {
     world_start(world, node);
 }
 
-/* a introduces d to b and c: each sees who vouches for it, and it shares with whoever accepts it, and with nobody else. */
+/* a introduces d to b and c. Each sees who vouches for d, and d shares only with those that accept it. */
 static void test_accepted(void **state) {
     struct world *world = *state = newcomer_world(4, 1);
     world_must(world, A, "introduce d --to b,c --note 'the new CERT'");
@@ -46,8 +46,8 @@ static void test_accepted(void **state) {
     world_close(world);
 }
 
-/* The policy file asks for two of three: one partner alone, however often it says so, and partners that are not named, bring nobody
-   in. */
+/* The policy file requires two of three introducers. One partner alone, however often it repeats, and partners that are not listed
+   cannot get anybody pinned. */
 static void test_policy(void **state) {
     struct world *world = *state = newcomer_world(5, 2);
     policy_set(world, E, "version: 1\nintroductions: {accept: 2 of [a, b], label_max: TLP:GREEN}\n");
@@ -76,8 +76,8 @@ static void test_policy(void **state) {
     world_close(world);
 }
 
-/* Nobody vouches for itself or changes who is pinned; what was said survives a crash; an introducer who was removed counts for
-   nothing. */
+/* Nobody can vouch for itself or change an existing pin. Introductions survive a crash, and those of a removed partner do not
+   count. */
 static void test_no_force(void **state) {
     struct world *world = *state = newcomer_world(5, 3);
     policy_set(world, E, "version: 1\nintroductions:\n  accept: 1 of [a]\n");

@@ -7,7 +7,7 @@
 #include <string.h>
 #include <cmocka.h>
 
-/* Stolen keys: what their thief can do, and how the agency takes it back. */
+/* Stolen keys: what a thief can do, and how the agency recovers. */
 
 static const char *own_key(struct world *world, const char *name) {
     static char path[512];
@@ -15,8 +15,8 @@ static const char *own_key(struct world *world, const char *name) {
     return path;
 }
 
-/* Whoever holds ops.key revokes the agency's node from its first entry on. Partners close their links and hide what came in the
-   last days; what is older stays, and the next root key takes all of it back. */
+/* A thief of ops.key revokes the agency's node from its first entry on. Partners close their links and hide the last days' objects;
+   older ones stay. The next root key undoes all of it. */
 static void a_stolen_ops_key(void **state) {
     (void)state;
     struct world *world = world_open(2, 31);
@@ -47,14 +47,14 @@ static void a_stolen_ops_key(void **state) {
     world_run(world, MINUTE);
     assert_true(world_finds(world, B, "more.example"));
 
-    /* The root keys are taken away, as they should be: it is said what is missing. */
+    /* The root keys are stored elsewhere, as they should be, so the command says which key is missing. */
     assert_int_equal(remove(own_key(world, "root.key")) | remove(own_key(world, "root-next.key")), 0);
     world_refused(world, A, "give --key FILE with root-next.key", "root rotate");
     world_close(world);
 }
 
-/* The node is stolen, and the root key lies in a safe: the ops key stops the thief at once, and the root key confirms the cut
-   later, for good. */
+/* The node is stolen while the root key is in a safe. The ops key stops the thief at once, and the root key later makes the
+   revocation permanent. */
 static void a_stolen_node(void **state) {
     (void)state;
     struct world *world = world_open(2, 32);
@@ -84,16 +84,16 @@ static void a_stolen_node(void **state) {
     world_close(world);
 }
 
-/* The node that is meant, as commands take it: the beginning of its id. */
+/* The first characters of the node's id, as commands accept them. */
 static const char *own_node(struct world *world) {
     static char node[9];
     snprintf(node, sizeof node, "%s", world_must(world, A, "node list"));
     return node;
 }
 
-/* A number too low was typed, with the root key: all that the node published is gone at partners, and they let it in no more. A
-   charter takes the node back. One partner is given the card, which is as good as the first one, and the others hear of it from
-   there. */
+/* A node is revoked with the root key at too low an entry number: partners drop all that it published and refuse its links. A
+   charter reinstates it. One partner is given the new card, which is as valid as the first, and the others learn it from that
+   partner. */
 static void a_revocation_by_mistake(void **state) {
     (void)state;
     struct world *world = world_open(3, 33);
@@ -118,14 +118,14 @@ static void a_revocation_by_mistake(void **state) {
     world_run(world, MINUTE);
     assert_true(world_finds(world, B, "more.example") && world_finds(world, C, "more.example"));
 
-    /* Its next prekeys stand in a card that it can start with. */
+    /* Its next prekeys are written to a card with which it can still start. */
     world_sleep(world, 2 * DAY);
     world_crash(world, A);
     world_start(world, A);
     world_run(world, MINUTE);
     assert_null(strstr(world_must(world, A, "card show %s", own_key(world, "card")), "not usable"));
 
-    /* Its certificate is renewed, and the root keys list and change as before. */
+    /* Its certificate is renewed, and the root key commands work as before. */
     static const struct {
         const char *line;
         unsigned records;
@@ -144,7 +144,7 @@ static void a_revocation_by_mistake(void **state) {
     world_close(world);
 }
 
-/* A snapshot of the disk is put back: the node gets what it lacks from its partner, and says what that may mean. */
+/* An old disk snapshot is restored: the node fetches the missing entries from its partner, and warns about the possible cause. */
 static void an_old_disk(void **state) {
     struct world *world = *state = world_open(2, 34);
     char line[1200];
@@ -168,7 +168,8 @@ static void an_old_disk(void **state) {
     world_close(world);
 }
 
-/* Each change of the agency's chain after a backup leaves the backup usable with the newest card; another agency's card does not. */
+/* Each change of the agency's chain after a backup leaves the backup usable with the newest card; another agency's card does
+   not. */
 static void a_backup_with_the_newest_card(void **state) {
     static const char *const changes[] = {"node renew", "root rotate --new-ops", "root charter"};
     struct world *world = *state = world_open(2, 35);

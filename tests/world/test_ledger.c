@@ -1,4 +1,4 @@
-/* The ledger tells of all that left, came in and was asked for, and verifies at any moment, also after any crash. */
+/* The ledger records every disclosure, receipt and query, and verifies at any time, also after any crash. */
 #include "tests/world/world.h"
 
 #include <setjmp.h>
@@ -9,7 +9,7 @@
 
 #include <cmocka.h>
 
-/* How many rows of a node's ledger say this. */
+/* The number of rows in a node's ledger that contain this text. */
 static unsigned rows(struct world *world, size_t node, const char *text) {
     unsigned times = 0;
     for (const char *at = world_must(world, node, "ledger show"); (at = strstr(at, text)); at += strlen(text)) times++;
@@ -27,13 +27,13 @@ static void test_tells_of_both_ends(void **state) {
     assert_int_equal(rows(world, B, "count=1 from=a"), 1);
     assert_int_equal(rows(world, C, "from=a"), 0);
     assert_int_equal(rows(world, B, "command=search"), 1);
-    assert_int_equal(rows(world, B, "evil.example"), 0); /* a value that was asked for stands there as a mark only */
+    assert_int_equal(rows(world, B, "evil.example"), 0); /* a queried value is recorded only as a mark */
     for (size_t node = A; node <= C; node++) world_must(world, node, "ledger verify");
     world_close(world);
 }
 
-/* The author dies at each commit of a publication in turn. What partners read, its ledger tells of; what the command told of is
-   never lost. */
+/* The author crashes at each commit of a publication in turn. Its ledger records everything that partners can read, and nothing
+   that the command acknowledged is lost. */
 static void test_crash_at_each_commit(void **state) {
     (void)state;
     struct world *world = world_open(2, 2);
@@ -61,8 +61,7 @@ static void test_crash_at_each_commit(void **state) {
     world_close(world);
 }
 
-/* An operator puts yesterday's store back, to hide whom he asked about today: the node's own log, which partners hold, tells of
-   it. */
+/* An operator restores yesterday's store to hide today's queries. The node's own log, which partners have, reveals it. */
 static void test_store_put_back(void **state) {
     (void)state;
     struct world *world = world_open(2, 7);
@@ -86,18 +85,18 @@ static void test_store_put_back(void **state) {
     world_close(world);
 }
 
-/* Does the answer name this node, with this text behind its number? */
+/* True if the answer names this node, followed by this text. */
 static bool node_says(const char *said, const char *node, const char *text) {
     const char *at = strstr(said, node);
     return at && strstr(at, text) && strstr(at, text) - at < 400;
 }
 
-/* What an agency holds and disclosed is asked once, at any of its nodes: each of them answers, or is named as silent. */
+/* One query at any node covers all data that an agency stores and disclosed. Each node answers or is listed as silent. */
 static void test_answers_for_the_agency(void **state) {
     (void)state;
     struct world *world = world_open(2, 8);
     char second_id[33], value[64];
-    world_publish(world, B, "early.example", "amber", "a"); /* the second node does not hold it */
+    world_publish(world, B, "early.example", "amber", "a"); /* the second node will not have this object */
     world_sleep(world, HOUR);
     size_t second = world_join(world, "--from %s", world_dir(world, A));
     world_start(world, second);
@@ -110,7 +109,7 @@ static void test_answers_for_the_agency(void **state) {
     assert_non_null(at);
     (void)snprintf(second_id, sizeof second_id, "%.32s", at + strlen("\"here\":false,\"node\":\""));
     (void)snprintf(value, sizeof value, "\"at\":\"%s\"", second_id);
-    assert_true(strstr(said, "command") && strstr(said, value)); /* who asked for it at the first node */
+    assert_true(strstr(said, "command") && strstr(said, value)); /* who searched for it at the first node */
     assert_int_equal(rows(world, A, "by=node "), 2);
     said = world_must(world, second, "ledger subject early.example --json");
     assert_true(strstr(said, value) && strstr(said, "early.example"));
@@ -128,7 +127,7 @@ static void test_answers_for_the_agency(void **state) {
     world_close(world);
 }
 
-/* How often a text stands in the objects that left for somebody, as an auditor asks for them. */
+/* Counts a text in the auditor's list of disclosed objects. */
 static unsigned left(struct world *world, const char *filter, const char *text) {
     unsigned times = 0;
     for (const char *at = world_must(world, A, "ledger show --objects %s", filter); (at = strstr(at, text)); at += strlen(text))
@@ -136,7 +135,7 @@ static unsigned left(struct world *world, const char *filter, const char *text) 
     return times;
 }
 
-/* Which objects did an agency get, and since when? What was recalled is told by its number alone. */
+/* Lists the objects that an agency received, and since when. Recalled objects are only counted. */
 static void test_objects_that_left(void **state) {
     (void)state;
     struct world *world = world_open(3, 9);
@@ -155,7 +154,7 @@ static void test_objects_that_left(void **state) {
     assert_int_equal(left(world, "--to c", "other.example"), 1);
     assert_int_equal(left(world, "", "no longer stored"), 0);
     assert_true(rows(world, A, "command=ledger objects") > 0);
-    assert_int_equal(world_ask(world, B, "ledger show --objects --to a"), 1); /* it sent nothing */
+    assert_int_equal(world_ask(world, B, "ledger show --objects --to a"), 1); /* b sent nothing */
     world_refused(world, A, "no agency is pinned as 'd'", "ledger show --to d");
 
     world_must(world, A, "recall %s --reason mistake", world_id(world, A, "two.example"));
@@ -163,7 +162,8 @@ static void test_objects_that_left(void **state) {
     assert_int_equal(left(world, "", "two.example"), 0);
     assert_int_equal(left(world, since, "  1 no longer stored"), 1);
     assert_non_null(strstr(world_must(world, A, "ledger show --objects %s --json", since), "\"gone\":1}"));
-    assert_int_equal(left(world, since, "one.example"), 2); /* the block without the recalled object went out as well */
+    /* the replacement block, without the recalled object, was disclosed too */
+    assert_int_equal(left(world, since, "one.example"), 2);
     world_close(world);
 }
 

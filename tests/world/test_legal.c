@@ -1,4 +1,5 @@
-/* What the law asks of police data, as officers meet it: requests for information pass the policy as objects do. */
+/* Legal requirements for police data, from an officer's view: the policy applies to requests for information as it does to
+   objects. */
 #include "tests/world/world.h"
 
 #include <setjmp.h>
@@ -19,7 +20,7 @@ static const char *value_of(const char *json, const char *key) {
     return value;
 }
 
-/* The node goes on under this policy. */
+/* Restarts the node with this policy. */
 static void policy(struct world *world, size_t node, const char *text) {
     char path[512];
     snprintf(path, sizeof path, "%s/policy.yaml", world_dir(world, node));
@@ -42,7 +43,7 @@ static struct world *world_of_police(uint64_t seed) {
     return world;
 }
 
-/* A question about a suspect goes only where an object about that person may go. */
+/* A request about a suspect may go only where an object about that person may go. */
 static void test_request_is_decided(void **unused) {
     (void)unused;
     struct world *world = world_of_police(21);
@@ -61,7 +62,7 @@ static void test_request_is_decided(void **unused) {
     world_close(world);
 }
 
-/* The answer is for the purpose of the request, and as protected; who reads it sees that first. */
+/* An answer has its request's purpose and protection, and its reader sees these conditions first. */
 static void test_answer_inherits(void **unused) {
     (void)unused;
     struct world *world = world_of_police(22);
@@ -84,7 +85,7 @@ static void test_answer_inherits(void **unused) {
     world_close(world);
 }
 
-/* A recall takes a request out of both stores, and its time ends it by itself. */
+/* A recall removes a request from both stores, and an expired request is removed automatically. */
 static void test_request_goes(void **unused) {
     (void)unused;
     struct world *world = world_of_police(23);
@@ -125,7 +126,8 @@ static void agree(struct world *world, const char *more, uint64_t ms) {
 
 #define PUBLISH "publish %s --format list --tlp amber --to b "
 
-/* What an agreement refused stays refused when it is over, what it let go needs another ground, and a new agreement takes over. */
+/* After an agreement ends, what it refused stays refused, what it allowed needs another legal basis, and a new agreement replaces
+   it. */
 static void test_agreement_is_over(void **unused) {
     (void)unused;
     struct world *world = world_open(2, 26);
@@ -147,7 +149,7 @@ static void test_agreement_is_over(void **unused) {
     world_close(world);
 }
 
-/* Where its parties agreed so, the policy file alone decides behind the end. */
+/* If its parties agreed so, the policy file alone decides after an agreement ends. */
 static void test_policy_follows(void **unused) {
     (void)unused;
     struct world *world = world_open(2, 27);
@@ -158,7 +160,8 @@ static void test_policy_follows(void **unused) {
     world_close(world);
 }
 
-/* A citizen is found in a request, however the name is written, and erased; others stay, and so does who looked. */
+/* A citizen is found in a request under any spelling of the name, and erased. Other persons stay, as does the record of who
+   searched. */
 static void test_citizen(void **unused) {
     (void)unused;
     struct world *world = world_of_police(28);
@@ -207,10 +210,10 @@ static void test_search_names(void **unused) {
     assert_non_null(strstr(said, "not searched: "));
     assert_non_null(strstr(said, "2 objects and 1 request found"));
     assert_int_equal(world_ask(world, B, "search 'Juliane Müller'"), 1);
-    assert_int_equal(world_ask(world, B, "search rented"), 1); /* a word of a description is no value and no person */
-    assert_int_equal(world_ask(world, B, "search known"), 1);  /* nor is one of a request */
+    assert_int_equal(world_ask(world, B, "search rented"), 1); /* a word in a description is neither a value nor a person */
+    assert_int_equal(world_ask(world, B, "search known"), 1);  /* nor is a word in a request */
     world_must(world, B, "search rented --texts");
-    /* An address has an index: texts are read when that is asked for. */
+    /* Addresses are indexed, so texts are scanned only on request. */
     assert_non_null(strstr(world_must(world, B, "search shop.example"),
                            "URLs at this host, and other texts of objects and alerts (--texts reads them)"));
     assert_null(strstr(world_must(world, B, "search shop.example --texts"), "2 objects"));
@@ -220,7 +223,7 @@ static void test_search_names(void **unused) {
 
 #define TWO "two_persons: [sign, close, erase]\n"
 
-/* Where the policy asks for it, one person alone signs, closes and erases nothing; the ledger names both. */
+/* If the policy requires two persons, one person alone cannot sign, close or erase. The ledger names both. */
 static void test_two_persons(void **unused) {
     (void)unused;
     struct world *world = world_open(2, 30);
@@ -295,7 +298,7 @@ static void test_erasure_everywhere(void **unused) {
     world_close(world);
 }
 
-/* Where the policy asks for a reason, nobody looks without one. */
+/* If the policy requires a reason, nobody can search without one. */
 static void test_reason_for_looking(void **unused) {
     (void)unused;
     struct world *world = world_open(2, 31);

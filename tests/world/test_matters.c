@@ -1,5 +1,4 @@
-/* Open matters, as the people of several agencies meet them: what a partner waits for, what ends, and alarms about whom is
-   trusted. */
+/* Open matters across several agencies: what a partner waits for, what expires, and alarms about trust. */
 #include "node/base/dir.h"
 #include "tests/world/world.h"
 
@@ -11,7 +10,7 @@
 
 #include <cmocka.h>
 
-/* Does the list of this node have such a matter? */
+/* True if this node's list has a matter with this text. */
 static bool lists(struct world *world, size_t node, const char *text) {
     return strstr(world_must(world, node, "matter"), text) != NULL;
 }
@@ -21,7 +20,8 @@ static bool lists(struct world *world, size_t node, const char *text) {
     "self\n"                                                                                                                       \
     "    to: b\n    label_max: TLP:GREEN\n"
 
-/* A signature and an answer are asked for, seen, given, and gone; the agreement ends soon, which is said as well. */
+/* Matters for a signature and an answer appear, are acknowledged, and end when these are given. An agreement that ends soon is
+   reported too. */
 static void partners_wait(void **state) {
     (void)state;
     struct world *world = world_open(2, 1);
@@ -70,7 +70,7 @@ static void partners_warn(void **state) {
     world_close(world);
 }
 
-/* Somebody has the ops key and makes a node with it: the agency's own node says so first of all, also after a restart. */
+/* A thief of the ops key adds a node. The agency's own node reports that as its first matter, also after a restart. */
 static void stolen_ops_key(void **state) {
     (void)state;
     struct world *world = world_open(2, 2);
@@ -91,15 +91,14 @@ static void stolen_ops_key(void **state) {
     }
     world_must(world, A, "matter acknowledge trust-record-2");
     assert_false(lists(world, A, "trust-"));
-    /* What this node signs itself is no news. */
+    /* Records that this node signs itself raise no matter. */
     world_join(world, "--from %s", world_dir(world, A));
     world_run(world, 5 * SECOND);
     assert_false(lists(world, A, "trust-"));
     world_close(world);
 }
 
-/* A rotation may leave the chain shorter than it was. What a thief puts there later is told all the same, under a number that was
-   used before. */
+/* A rotation may shorten the chain. A thief's later record is still reported, even under a record number that was used before. */
 static void stolen_after_rotation(void **state) {
     (void)state;
     struct world *world = world_open(2, 21);

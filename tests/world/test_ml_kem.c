@@ -1,5 +1,5 @@
-/* Sealing with ML-KEM: secrets are shared by themselves, survive restarts on both sides, and cost one entry for each of a reader's
-   prekeys. */
+/* Sealing with ML-KEM: secrets are exchanged automatically, survive restarts on both sides, and cost one entry for each of a
+   reader's prekeys. */
 #include "tests/world/world.h"
 
 #include <setjmp.h>
@@ -29,7 +29,7 @@ static void test_shared(void **state) {
     world_run(world, MINUTE);
     assert_true(world_finds(world, B, "first.example") && world_finds(world, C, "first.example"));
     assert_int_equal(shown(world, A, "\"ml_kem_nodes\":"), 2);
-    /* Both sides start again, the reader before it has the next object: a new epoch, the secrets of before. */
+    /* Both sides restart, the reader before it gets the next object. The new epoch uses the earlier secrets. */
     world_crash(world, B);
     world_crash(world, A);
     world_start(world, A);
@@ -44,7 +44,7 @@ static void test_shared(void **state) {
     world_close(world);
 }
 
-/* The reader crashes at any commit around the entry that holds its ciphertext: it reads what was sealed with it all the same. */
+/* The reader crashes at each commit around the entry with its ciphertext, and can still read what was sealed with it. */
 static void test_crashes(void **state) {
     (void)state;
     for (uint64_t commits = 0; commits < 8; commits++) {
@@ -67,8 +67,8 @@ static bool nobody(size_t by, size_t whom) {
     return false;
 }
 
-/* The policy file may want it, for a label. A partner of which only the card is known has told no key. `comity why` says with what
-   is sealed. */
+/* The policy file can require ML-KEM for a label. A partner known only by its card has announced no key. `comity why` shows which
+   sealing is used. */
 static void test_required(void **state) {
     (void)state;
     struct world *world = world_open_where(2, 60, nobody);

@@ -1,5 +1,5 @@
-/* What an agency's own logs showed, and what comes of it when an indicator arrives later; and authors that hear how often theirs
-   was met. */
+/* Values seen in an agency's own logs: what happens when an indicator arrives later, and how authors learn how often theirs
+   matched. */
 #include "tests/world/world.h"
 
 #include <dirent.h>
@@ -21,7 +21,7 @@ static size_t files(const struct world *world, size_t node) {
     return count;
 }
 
-/* Lines from `first` on, each once in a log. */
+/* Makes a log with the lines from `first` on, each once. */
 static const char *log_from(struct world *world, const char *value, unsigned first, unsigned lines) {
     static char text[20000];
     size_t size = 0;
@@ -32,7 +32,7 @@ static const char *log_from(struct world *world, const char *value, unsigned fir
 
 static const char *log_of(struct world *world, const char *value, unsigned lines) { return log_from(world, value, 0, lines); }
 
-/* 1 for a log without a held value. */
+/* The command exits with 1 for a log without a stored value. */
 static void remember(struct world *world, size_t node, const char *value, unsigned lines) {
     assert_int_equal(world_ask(world, node, "match --remember %s", log_of(world, value, lines)), 1);
 }
@@ -66,7 +66,7 @@ static void seen_before(void **state) {
     world_close(world);
 }
 
-/* Nothing is told twice; what is recalled is no matter any more. */
+/* Nothing is reported twice, and a recalled indicator's matter ends. */
 static void ends(void **state) {
     (void)state;
     struct world *world = world_open(2, 2);
@@ -80,7 +80,7 @@ static void ends(void **state) {
     world_must(world, A, "recall %s --reason wrong", world_id(world, A, "evil.example"));
     world_run(world, 10 * SECOND);
     assert_false(seen(world, B, "evil.example"));
-    /* The day's key goes with its window, and the file with it. */
+    /* A day's key and file are deleted when the day leaves the window. */
     assert_int_equal(files(world, B), 1);
     world_must(world, B, "observed look evil.example");
     world_clock_set(world, B, 31 * DAY);
@@ -95,7 +95,7 @@ static void ends(void **state) {
     world_close(world);
 }
 
-/* Many parts of a day become few files, and tell the same. */
+/* A day's many parts are merged into few files with the same results. */
 static void joined(void **state) {
     (void)state;
     struct world *world = world_open(2, 3);
@@ -115,8 +115,7 @@ static void joined(void **state) {
 
 static const char *look(struct world *world, const char *value) { return world_must(world, B, "observed look %s", value); }
 
-/* What was remembered of a log does not count again: not when it grows, from a few lines to many, nor under another name or
-   packed. */
+/* Lines that were remembered do not count again when the log grows from a few lines to many, is renamed, or is compressed. */
 static void read_again(void **state) {
     (void)state;
     struct world *world = world_open(2, 6);
@@ -137,7 +136,7 @@ static void read_again(void **state) {
     assert_int_equal(system(command), 0);
     for (unsigned i = 0; i < 20; i++) assert_int_equal(world_ask(world, B, "match --remember %s %s.gz", other, other), 1);
     assert_non_null(strstr(look(world, "once.example"), "a few hundred times\n"));
-    /* A restart knows it, too. The day forgets it. */
+    /* The read position survives a restart, and is deleted with its day. */
     world_crash(world, B);
     world_start(world, B);
     world_run(world, 5 * SECOND);
@@ -149,7 +148,7 @@ static void read_again(void **state) {
     world_close(world);
 }
 
-/* Only the author of what somebody confirmed hears of it, and about how often. */
+/* Only the author of a confirmed indicator is told of matches, with an approximate count. */
 static void told(void **state) {
     (void)state;
     struct world *world = world_open(2, 4);

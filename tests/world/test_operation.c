@@ -1,5 +1,5 @@
-/* A joint operation of six agencies, from the first contact to the citizen who asks what is held: police a, b and f, the CERT c,
-   the court d, the ministry e. */
+/* A joint operation of six agencies, from the first contact to the citizen who asks which data is stored: police a, b and f, the
+   CERT c, the court d, the ministry e. */
 #include "tests/world/world.h"
 
 #include <setjmp.h>
@@ -27,7 +27,7 @@ static const char *value_of(const char *json, const char *key) {
 /* f is new: only a knows it. */
 static bool known(size_t by, size_t whom) { return (by != F || whom == A) && (whom != F || by == A); }
 
-/* The node goes on under this policy. */
+/* Restarts the node with this policy. */
 static void policy(struct world *world, size_t node, const char *agencies) {
     char path[512];
     snprintf(path, sizeof path, "%s/policy.yaml", world_dir(world, node));
@@ -65,7 +65,7 @@ static void agreement(struct world *world) {
     world_run(world, 2 * SECOND);
 }
 
-/* Members agree, and get the plan; what goes to the group belongs to its case. */
+/* Members agree and receive the plan. Objects sent to the group get its case. */
 static void group(struct world *world) {
     char task[160];
     world_must(world, B, "group join nightfall");
@@ -120,7 +120,7 @@ static void alert(struct world *world) {
     assert_true(says(receipts, "b ") && says(receipts, "d "));
 }
 
-/* c leaves: what comes later is not for it. A mistake of a disappears everywhere, and a sees who complied. */
+/* c leaves and receives nothing later. a recalls a mistake everywhere, and sees who complied. */
 static void leaver_and_mistake(struct world *world) {
     char id[128];
     world_must(world, C, "group leave nightfall");
@@ -144,7 +144,7 @@ static void end(struct world *world) {
     for (size_t node = A; node <= F; node++) assert_false(world_holds(world, node, "joint.example"));
 }
 
-/* A year later: the ledger is whole, and says on which ground something left; a citizen is found, and erased. */
+/* A year later the ledger is intact and shows each disclosure's legal basis. A citizen's data is found and erased. */
 static void audit_and_citizen(struct world *world) {
     assert_true(says(world_must(world, A, "ledger verify"), "whole"));
     assert_true(says(world_must(world, A, "ledger show --kind out --json"), "order-7"));

@@ -1,4 +1,4 @@
-/* What two agencies ask of each other and take back: by their operators' commands, also while one of them is away. */
+/* Permissions that two agencies request and withdraw with their operators' commands, also while one of them is offline. */
 #include "tests/world/world.h"
 
 #include <setjmp.h>
@@ -23,7 +23,7 @@ static const char *state(struct world *world, size_t node, const char *noun) {
     return value_of(world_must(world, node, "%s list --json", noun), "state");
 }
 
-/* B may pass the object on until A withdraws that; B's node was away meanwhile. */
+/* B may pass the object on until A withdraws the permission, even if B's node was offline at that time. */
 static void test_withdrawn(void **unused) {
     (void)unused;
     struct world *world = world_open(4, 7);
@@ -44,7 +44,7 @@ static void test_withdrawn(void **unused) {
     assert_string_equal(state(world, A, "permission"), "withdrawn");
     assert_string_equal(state(world, B, "permission"), "withdrawn");
     world_refused(world, B, "permission", "share %s --to d", id);
-    assert_true(world_finds(world, C, "evil.example")); /* a recall takes that back */
+    assert_true(world_finds(world, C, "evil.example")); /* only a recall removes a copy that was passed on */
     world_must(world, A, "permission grant %s --for b --to d", id);
     world_run(world, 2 * SECOND);
     world_must(world, B, "share %s --to d", id);

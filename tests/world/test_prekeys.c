@@ -1,4 +1,4 @@
-/* Prekeys go within days, and nothing is lost for it: what was sealed to one that is gone is opened with its author's help. */
+/* Prekeys are deleted within days without losing data: what was sealed to a deleted prekey is opened with its author's help. */
 #include "tests/world/parts.h"
 
 #include "crypto/keyfile.h"
@@ -31,13 +31,13 @@ static void keys_read(struct world *world, size_t node, uint32_t *oldest, uint32
     secret_free(keys);
 }
 
-/* In steps, since links are made anew every day, and what was slept until then does not count as linked. */
+/* Advances day by day, because links are renewed daily and time spent asleep does not count as linked. */
 static void days(struct world *world, unsigned count) {
     for (unsigned i = 0; i < 4 * count; i++) world_sleep(world, DAY / 4);
 }
 
-/* The author was away for longer than prekeys are kept, and published all the while; and an agency that is pinned late had
-   published long before. */
+/* The author was offline for longer than prekeys are kept, and kept publishing. An agency that is pinned late had published long
+   before. */
 static void test_nothing_is_lost(void **state) {
     (void)state;
     struct world *world = world_open(3, 71);
@@ -52,14 +52,14 @@ static void test_nothing_is_lost(void **state) {
     keys_read(world, B, &oldest, &newest);
     assert_true(oldest > before && newest >= oldest + 6 && newest <= oldest + 7);
     keys_read(world, A, &oldest, &newest);
-    assert_int_equal(oldest, before); /* without a link it keeps its own */
+    assert_int_equal(oldest, before); /* without a link a node keeps its prekeys */
     world_heal(world, A, B);
     world_heal(world, A, C);
     for (int i = 0; i < 40 && !(world_finds(world, B, "first.example") && world_finds(world, B, "second.example")); i++)
         world_run(world, 10 * SECOND);
     assert_true(world_finds(world, B, "first.example") && world_finds(world, B, "second.example"));
     assert_false(world_finds(world, C, "first.example"));
-    /* What was read once is read again without the prekey. */
+    /* Objects that were read once stay readable without the prekey. */
     world_crash(world, B);
     world_start(world, B);
     world_run(world, MINUTE);
@@ -75,7 +75,7 @@ static bool reaches(struct world *world, size_t node, const char *value) {
 /* a and b know c, and not each other. */
 static bool by_c(size_t by, size_t whom) { return by == C || whom == C; }
 
-/* b pins a after a has published to it for days; and a pins b by a card that is older than b's prekeys. */
+/* b pins a after a has published to it for days. a pins b with a card that is older than b's prekeys. */
 static void test_pinned_late(void **state) {
     (void)state;
     struct world *world = world_open_where(3, 72, by_c);
@@ -91,7 +91,7 @@ static void test_pinned_late(void **state) {
     world_close(world);
 }
 
-/* The epoch whose secret came last, or, with a name in it, whether that one is there. */
+/* Finds the epoch whose secret arrived last; or, if given a name, checks whether that row exists. */
 struct row_held {
     char name[STORE_META_KEY_BYTES_MAX + 1];
     bool found;
@@ -111,7 +111,7 @@ static bool secret_same(void *context, const char *key, struct bytes value) {
     return true;
 }
 
-/* What is recalled cannot be opened any more, whatever is stolen later. */
+/* A recalled object can no longer be opened, whatever is stolen later. */
 static void test_recalled_stays_closed(void **state) {
     (void)state;
     struct world *world = world_open(2, 73);
@@ -133,7 +133,7 @@ static void test_recalled_stays_closed(void **state) {
     world_close(world);
 }
 
-/* A partner on the first release cannot give secrets again: then prekeys are kept as long as it may use them. */
+/* A partner on the first release cannot resend secrets, so prekeys are kept as long as it may use them. */
 static void test_first_release(void **state) {
     (void)state;
     struct world *world = world_open(2, 74);
@@ -143,7 +143,7 @@ static void test_first_release(void **state) {
     uint64_t tomorrow_ms = newest->created_ms + 2 * DAY;
     assert_null(prekeys_kept_for(engine));
     assert_true(prekeys_of(engine)->over > 0);
-    prekeys_of(engine)->over = newest->id; /* the older ones are gone */
+    prekeys_of(engine)->over = newest->id; /* the older prekeys are deleted */
     assert_true(prekeys_due(engine, newest, tomorrow_ms));
     announced_of(engine)->nodes[0].features = 0;
     assert_string_equal(prekeys_kept_for(engine), "a");

@@ -1,4 +1,5 @@
-/* A pre-shared key: nodes that hold it are sealed to with it, and nothing is lost while one side has it, or another one. */
+/* Pre-shared keys: sealing uses the key for nodes that have it, and nothing is lost while only one side has it or the keys
+   differ. */
 #include "node/engine/ownlog/preshared.h"
 #include "tests/world/parts.h"
 
@@ -17,7 +18,7 @@ static const char *key_path(struct world *world, const char *name) {
     return path;
 }
 
-/* Publishes one value more from each side, and wants it to arrive. */
+/* Publishes one more value from each side, and asserts that both arrive. */
 static void both_ways(struct world *world, const char *name) {
     char there[64], back[64];
     (void)snprintf(there, sizeof there, "%s-there.example", name);
@@ -28,13 +29,13 @@ static void both_ways(struct world *world, const char *name) {
     assert_true(world_finds(world, B, there) && world_finds(world, A, back));
 }
 
-/* Epochs go on for a day: what is told holds from the next one on. */
+/* Epochs last a day, so a change of the key applies from the next epoch. */
 static void next_epoch(struct world *world) {
     world_sleep(world, DAY + HOUR);
     world_run(world, MINUTE);
 }
 
-/* As if the reader had lost the key: it opens just what is sealed without it. */
+/* Simulates a reader that lost the key: it can open only what was sealed without it. */
 static bool needs_key(struct world *world, const char *value) {
     struct preshared *preshared = preshared_of(world->nodes[B].engine);
     const size_t count = preshared->count;
@@ -67,7 +68,7 @@ static void test_preshared(void **state) {
     world_close(world);
 }
 
-/* Another key on one side first, then on the other, with crashes in between; and none at last. */
+/* Changes the key on one side, then on the other, with crashes in between, and finally removes it. */
 static void test_changes(void **state) {
     struct world *world = *state = world_open(2, 82);
     world_run(world, MINUTE);
@@ -75,7 +76,7 @@ static void test_changes(void **state) {
     world_must(world, B, "trust psk a --file %s", key_path(world, "one.key"));
     world_run(world, MINUTE);
     next_epoch(world);
-    /* What B seals before it hears of the new key needs the old one. */
+    /* What B seals before it learns of the new key needs the old one. */
     world_cut(world, A, B);
     world_publish(world, B, "under-way.example", "amber", "a");
     world_must(world, A, "trust psk b --create %s", key_path(world, "two.key"));

@@ -19,7 +19,7 @@ static const char *value_of(const char *json, const char *key) {
     return value;
 }
 
-/* The node goes on under this policy. */
+/* Restarts the node with this policy. */
 static void policy(struct world *world, size_t node, const char *text) {
     char path[512];
     snprintf(path, sizeof path, "%s/policy.yaml", world_dir(world, node));
@@ -31,7 +31,7 @@ static void policy(struct world *world, size_t node, const char *text) {
     world_run(world, 5 * SECOND);
 }
 
-/* The number of the agreement that another agency proposed, to sign it. */
+/* Finds the agreement that another agency proposed, and signs it. */
 static void sign(struct world *world, size_t node) {
     char id[9];
     snprintf(id, sizeof id, "%.8s", value_of(world_must(world, node, "agreement list --json"), "id"));
@@ -44,7 +44,7 @@ static const char mail[] =
     "\"created\":\"2026-01-10T10:00:00.000Z\",\"modified\":\"2026-01-10T10:00:00.000Z\",\"pattern\":\"[email-addr:value "
     "= 'four@example.fr']\",\"pattern_type\":\"stix\",\"valid_from\":\"2026-01-10T10:00:00Z\"}]";
 
-/* A level that counts as another by a signed table lets an object be sent, and read where it arrives. */
+/* A level that a signed equivalence table maps to another lets an object be sent, and be read on arrival. */
 static void test_levels_count_at_the_reader(void **unused) {
     (void)unused;
     struct world *world = world_open(2, 24);
@@ -65,7 +65,8 @@ static void test_levels_count_at_the_reader(void **unused) {
     world_close(world);
 }
 
-/* The provider of H1 evidence consents to a court that has no other purpose: that court can read it, and nobody else who is one. */
+/* The provider of H1 evidence consents to one court that has only a judicial purpose. That court can read it, and no other
+   court. */
 static void test_court_reads_with_consent(void **unused) {
     (void)unused;
     struct world *world = world_open(4, 25);

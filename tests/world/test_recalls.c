@@ -1,4 +1,4 @@
-/* What is taken back ends everywhere, and its author can tell where. */
+/* A recalled object is removed everywhere, and its author can see where. */
 #include "tests/world/world.h"
 
 #include <math.h>
@@ -53,8 +53,8 @@ static void test_overtakes_the_object(void **state) {
     world_close(world);
 }
 
-/* The author dies at each commit of a recall in turn: afterwards the object is there, and can be recalled, or it is gone for good;
-   and the author hears that it is gone, whatever was lost of that. */
+/* The author crashes at each commit of a recall in turn. Afterwards the object either exists and can be recalled, or is gone
+   permanently. The author learns that it is gone, even if receipts were lost. */
 static void test_crash_in_the_midst(void **state) {
     (void)state;
     struct world *world = world_open(2, 3);
@@ -93,8 +93,8 @@ static void heads(struct world *world, uint64_t out[static 3]) {
     }
 }
 
-/* Each object goes to one of b, c and d, and is recalled. The relay e, which gets all logs, takes the one whose log grew most for
-   the reader, and does no better than somebody who guesses. COMITY_RECALLS: so many. */
+/* Each object goes to one of b, c and d, and is recalled. The relay e, which gets all logs, guesses that the reader is the one
+   whose log grew most, and must do no better than chance. COMITY_RECALLS sets the number of recalls. */
 static void test_relay_learns_no_reader(void **state) {
     (void)state;
     const char *said = getenv("COMITY_RECALLS");
@@ -106,7 +106,7 @@ static void test_relay_learns_no_reader(void **state) {
         uint64_t before[3], after[3];
         char value[32], id[64];
         bool complete = false;
-        random = random * 1664525u + 1013904223u; /* Numerical Recipes' */
+        random = random * 1664525u + 1013904223u; /* the generator from Numerical Recipes */
         unsigned reader = (random >> 16) % 3, guess = (random >> 24) % 3;
         (void)snprintf(value, sizeof value, "w%u.example", i);
         world_publish(world, A, value, "amber", names[reader]);
@@ -125,15 +125,15 @@ static void test_relay_learns_no_reader(void **state) {
             if (after[k] - before[k] > after[guess] - before[guess]) guess = (unsigned)k;
         right += guess == reader;
     }
-    /* A third of them by chance, and four standard deviations. */
+    /* Chance gives a third; allow four standard deviations more. */
     double chance = recalls / 3.0, most = chance + 4 * sqrt(recalls * 2 / 9.0);
     printf("# the relay named %u of %u readers\n", right, recalls);
     assert_true(right <= most && right < recalls);
     world_close(world);
 }
 
-/* A reader was away for three recalls in a row, by an author whose clock is an hour ahead. Only the last one's notice reaches it:
-   that one takes effect at once, the others when their date has come. */
+/* A reader was offline during three recalls by an author whose clock is an hour ahead. Only the last recall's notice reaches it:
+   that one takes effect at once, the others at their date. */
 static void test_ahead_in_a_row(void **state) {
     (void)state;
     static const char *const values[] = {"one.example", "two.example", "three.example"};
@@ -154,8 +154,8 @@ static void test_ahead_in_a_row(void **state) {
     world_close(world);
 }
 
-/* What stood with the recalled object stays, though many others say the same as that one: their pages are looked at while its own
-   is changed. */
+/* The other objects in a recalled object's block stay, even if many other objects have the recalled value, whose pages are read
+   while its own page is changed. */
 static void test_spares_its_neighbours(void **state) {
     (void)state;
     static char object[8192];

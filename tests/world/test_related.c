@@ -1,4 +1,4 @@
-/* What hangs together is found through shared addresses, malware and reports, and nobody is shown what it may not read. */
+/* Related values are found through shared addresses, malware and reports, and nobody is shown what it may not read. */
 #include "crypto/bytes.h"
 #include "tests/world/world.h"
 
@@ -40,7 +40,7 @@ static void text_put(struct buf *out, const char *text) {
     }
 }
 
-/* The file of all objects; its path, until the next file. */
+/* Writes all objects to a file, and returns its path, valid until the next file. */
 static const char *scene(struct world *world) {
     struct buf text = {0};
     text_put(&text, "{`type`:`bundle`,`id`:`bundle--@9`,`objects`:[");
@@ -75,7 +75,7 @@ static void test_links(void **state) {
     assert_non_null(strstr(said, "gate.example"));
     assert_null(strstr(said, "<Bad>"));
     assert_int_equal(world_ask(world, B, "related alone.example"), 1);
-    assert_int_equal(world_ask(world, C, "related start.example --all"), 1); /* it got that one alone */
+    assert_int_equal(world_ask(world, C, "related start.example --all"), 1); /* c received only that one object */
     world_must(world, A, "recall " INDICATOR " --reason 'a mistake'");
     world_run(world, 10 * SECOND);
     assert_null(strstr(world_must(world, B, "related start.example --all"), "drop.example"));
@@ -86,7 +86,7 @@ static void test_links(void **state) {
     "{\"uuid\":\"00000000-0000-4000-8000-00000000000" digit "\",\"type\":\"" type "\",\"value\":\"" value "\",\"to_ids\":" to_ids  \
     "}"
 
-/* The attributes of one event. */
+/* The attributes of one MISP event are related. */
 static void test_event(void **state) {
     (void)state;
     struct world *world = world_open(2, 1);

@@ -1,5 +1,5 @@
-/* Requests and alerts between officers: urgent ones come first, everybody knows who has received and who has seen one, and time
-   runs from the receipt. */
+/* Requests and alerts between officers: urgent ones come first, everybody knows who has received and who has seen one, and
+   deadlines count from the receipt. */
 #include "tests/world/world.h"
 
 #include <setjmp.h>
@@ -9,7 +9,7 @@
 
 #include <cmocka.h>
 
-/* The text behind the first "key": in the JSON that a command printed, quotation marks left out. */
+/* The value of the first "key" in the JSON that a command printed, without quotes. */
 static const char *value_of(const char *json, const char *key) {
     static char value[128];
     char quoted[40];
@@ -24,7 +24,7 @@ static const char *value_of(const char *json, const char *key) {
 
 static bool says(const char *text, const char *part) { return strstr(text, part) != NULL; }
 
-/* The node goes on under this policy. */
+/* Restarts the node with this policy. */
 static void policy(struct world *world, size_t node, const char *text) {
     char path[512];
     snprintf(path, sizeof path, "%s/policy.yaml", world_dir(world, node));
@@ -36,7 +36,7 @@ static void policy(struct world *world, size_t node, const char *text) {
     world_run(world, 5 * SECOND);
 }
 
-/* Is the request due so much from now, give or take two minutes? */
+/* True if the request is due in `ms`, give or take two minutes. */
 static bool due_in(struct world *world, size_t node, uint64_t ms) {
     const char *due = value_of(world_must(world, node, "request list --json"), "deadline");
     return strcmp(due, world_date(world, ms - 2 * MINUTE)) > 0 && strcmp(due, world_date(world, ms + 2 * MINUTE)) < 0;
@@ -44,7 +44,7 @@ static bool due_in(struct world *world, size_t node, uint64_t ms) {
 
 #define ASK "request send --to b --kind context --text 'Whose is it?' "
 
-/* Eight hours from the receipt, however late the request arrives; a date stays a date. */
+/* The deadline is eight hours from receipt, however late the request arrives. A deadline given as a date is fixed. */
 static void test_time_runs_from_receipt(void **unused) {
     (void)unused;
     struct world *world = world_open(2, 41);
@@ -74,7 +74,7 @@ static void test_time_runs_from_receipt(void **unused) {
     world_close(world);
 }
 
-/* A date stays a date, and what never arrived is told to the asker. */
+/* A deadline given as a date is fixed, and the requester learns of a request that never arrived. */
 static void test_date_stays(void **unused) {
     (void)unused;
     struct world *world = world_open(2, 45);
@@ -90,7 +90,7 @@ static void test_date_stays(void **unused) {
     world_close(world);
 }
 
-/* An urgent alert stands first, its author learns who has received and who has seen it, and it is settled when it was seen. */
+/* An urgent alert is listed first, its author learns who has received and seen it, and its matter ends when it is seen. */
 static void test_alert_is_seen(void **unused) {
     (void)unused;
     struct world *world = world_open(3, 42);
@@ -117,7 +117,7 @@ static void test_alert_is_seen(void **unused) {
 
 #define POLICE "{police: yes, purposes: [investigation]}"
 
-/* Words about a request go only where the request's marks let them, and go with it. */
+/* Messages about a request go only where the request's marks allow, and are removed with it. */
 static void test_reasons_are_decided(void **unused) {
     (void)unused;
     struct world *world = world_open(3, 43);
@@ -144,7 +144,7 @@ static void test_reasons_are_decided(void **unused) {
     world_refused(world, C, "purpose.reader", "request refuse %s --reason 'Jan has moved to Utrecht'", id);
     world_run(world, 2 * SECOND);
     assert_false(world_holds(world, A, "Utrecht"));
-    world_must(world, C, "request take %s", id); /* nobody's words */
+    world_must(world, C, "request take %s", id); /* this message has no free text */
     world_close(world);
 }
 
@@ -159,7 +159,7 @@ static void test_copy(void **unused) {
     world_close(world);
 }
 
-/* A sighting goes where its object's marks let it go, and is taken back everywhere, also where the author told of it. */
+/* A sighting goes only where its object's marks allow. It can be recalled everywhere, including where the author forwarded it. */
 static void test_sighting(void **unused) {
     (void)unused;
     struct world *world = world_open(3, 46);

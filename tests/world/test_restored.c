@@ -1,5 +1,5 @@
-/* A node is lost, and another one is made of its backup: it reads what partners sealed to the lost one since, up to the very end,
-   and nothing else. */
+/* A lost node is restored from its backup. The new node reads everything that partners sealed to the lost one since the backup, and
+   nothing else. */
 #include "tests/world/parts.h"
 
 #include "node/engine/ingest/lost_epochs.h"
@@ -19,7 +19,7 @@ static void days(struct world *world, unsigned count) {
     for (unsigned i = 0; i < 4 * count; i++) world_sleep(world, DAY / 4);
 }
 
-/* Of the backup that b makes; `teller` is told its card. It is started later. */
+/* Restores a node from b's backup, and gives its card to `teller`. The node is started later. */
 static size_t restored(struct world *world, const char *path, size_t teller) {
     char dir[WORLD_DIR_BYTES];
     (void)snprintf(dir, sizeof dir, "%s/../restored", world_dir(world, A));
@@ -36,7 +36,7 @@ static const char *backed_up(struct world *world) {
     return path;
 }
 
-/* Ten days after the backup no prekey of then is in use any more. */
+/* Ten days after the backup, none of the backup's prekeys is in use any more. */
 static void test_reads_on(void **state) {
     struct world *world = *state = world_open(3, 91);
     world_publish(world, A, "early.example", "amber", "b");
@@ -59,7 +59,7 @@ static void test_reads_on(void **state) {
     assert_true(world_finds(world, node, "early.example") && world_finds(world, node, "late.example"));
     assert_true(world_finds(world, node, "secret.example") && world_finds(world, node, "gap.example"));
     assert_false(world_finds(world, node, "others.example") || world_finds(world, node, "wrong.example"));
-    /* What it reads now it also gives up when it is told to. */
+    /* The new node also carries out recalls of what it now reads. */
     char id[64];
     (void)snprintf(id, sizeof id, "%s", world_id(world, A, "late.example"));
     world_must(world, A, "recall %s --reason 'old'", id);
@@ -70,7 +70,7 @@ static void test_reads_on(void **state) {
     world_close(world);
 }
 
-/* Without the lost node's signature, and with one that was made for another node, nobody gets anything. */
+/* Without the lost node's signature, or with one made for another node, nobody gets any secrets. */
 static void test_no_heir(void **state) {
     struct world *world = *state = world_open(2, 92);
     char mark[600], path[600];
@@ -88,7 +88,7 @@ static void test_no_heir(void **state) {
     mark[size] = 0;
     char *digits = strstr(mark, "heir ");
     assert_non_null(digits);
-    char *last = digits + strcspn(digits, "\n") - 1; /* of the signature */
+    char *last = digits + strcspn(digits, "\n") - 1; /* the signature's last digit */
     *last = *last == '0' ? '1' : '0';
     rewind(file);
     assert_int_equal(fwrite(mark, 1, size, file), size);
@@ -102,7 +102,7 @@ static void test_no_heir(void **state) {
     world_close(world);
 }
 
-/* b is lost, and a node is made of its backup, which runs. */
+/* Loses node b, and starts a node restored from its backup. */
 static size_t lost_since(struct world *world, const char *path, size_t teller) {
     world_run(world, MINUTE);
     world_crash(world, B);
@@ -111,7 +111,7 @@ static size_t lost_since(struct world *world, const char *path, size_t teller) {
     return node;
 }
 
-/* What the lost node published behind the backup comes back to its agency: its readers still have what opens it. */
+/* The agency recovers what the lost node published after the backup, because the readers still have the secrets. */
 static void test_own_come_back(void **state) {
     struct world *world = *state = world_open(4, 93);
     char id[64];
@@ -132,7 +132,7 @@ static void test_own_come_back(void **state) {
     assert_true(world_finds(world, node, "early.example") && world_finds(world, node, "relayed.example"));
     assert_true(world_finds(world, node, "direct.example"));
     assert_false(world_finds(world, node, "wrong.example") || world_finds(world, node, "others.example"));
-    /* Its only reader is away. */
+    /* This object's only reader is offline. */
     assert_false(world_finds(world, node, "away.example"));
     days(world, 1);
     world_run(world, 10 * MINUTE);
@@ -141,7 +141,7 @@ static void test_own_come_back(void **state) {
     world_run(world, 20 * MINUTE);
     assert_true(world_finds(world, node, "away.example"));
     assert_null(strstr(world_must(world, node, "matter list"), "lost node published"));
-    /* They are this agency's objects, as those from before: they can be exported, and stay after a start. */
+    /* The recovered objects are this agency's own, like the earlier ones: they can be exported, and survive a restart. */
     (void)snprintf(id, sizeof id, "%s", world_id(world, node, "relayed.example"));
     assert_non_null(strstr(world_must(world, node, "export list --quiet"), "relayed.example"));
     world_stop(world, node);
@@ -151,7 +151,7 @@ static void test_own_come_back(void **state) {
     world_close(world);
 }
 
-/* An agency with another node does not need its partners for that. */
+/* An agency with a second node recovers its objects without its partners. */
 static void test_sister_has_it(void **state) {
     struct world *world = *state = world_open(2, 96);
     size_t sister = world_join(world, "--from %s", world_dir(world, B));
@@ -184,7 +184,7 @@ static void say_to_a(struct world *world, size_t by, const char *type, struct bu
     world_run(world, MINUTE);
 }
 
-/* Another agency's node says that the block with this value is to be taken out at a. */
+/* Another agency's node sends a forged recall to a, for the block with this value. */
 static void recall_falsely(struct world *world, size_t by, const char *value) {
     static struct item item;
     struct store *store = world->nodes[A].engine->store;
@@ -206,8 +206,7 @@ static void recall_falsely(struct world *world, size_t by, const char *value) {
     buf_free(&body);
 }
 
-/* What the lost node published its agency takes back, whether that was before the backup or behind it; also where the object comes
-   later. */
+/* An agency can recall what its lost node published before or after the backup, even at readers that get the object later. */
 static void test_recalls_for_the_lost(void **state) {
     struct world *world = *state = world_open(4, 95);
     char early[64], late[64], lost[2 * NODE_ID_BYTES + 1];
@@ -239,7 +238,7 @@ static void test_recalls_for_the_lost(void **state) {
     assert_non_null(strstr(world_must(world, node, "recall status %s --json", early), "\"complete\":true"));
     assert_non_null(strstr(world_must(world, node, "recall status %s --json", late), "\"complete\":true"));
     recall_falsely(world, C, "stays.example");
-    /* A second one of the same block, by an erasure. */
+    /* An erasure recalls a second object of the same block. */
     world_must(world, node, "ledger erase person.example --reason 'her wish'");
     world_run(world, 5 * MINUTE);
     const size_t readers[] = {A, C, node};
@@ -250,8 +249,8 @@ static void test_recalls_for_the_lost(void **state) {
     world_close(world);
 }
 
-/* The node that took something back for a lost one is lost as well, and revoked: its word still counts, at a reader that was away,
-   and at the node that is made of its backup. */
+/* The node that recalled an object for a lost node is itself lost and revoked. Its recall still applies, at a reader that was
+   offline and at the node restored from its backup. */
 static void test_lost_twice(void **state) {
     struct world *world = *state = world_open(4, 97);
     char early[64], lost[2 * NODE_ID_BYTES + 1], second[2 * NODE_ID_BYTES + 1], dir[WORLD_DIR_BYTES], path[512];
@@ -278,7 +277,7 @@ static void test_lost_twice(void **state) {
     world_start(world, third);
     for (int i = 0; i < 90 && world_ask(world, third, "search stays.example") != 0; i++) world_run(world, SECOND);
     assert_true(world_finds(world, third, "stays.example"));
-    assert_false(world_finds(world, third, "early.example")); /* at no time */
+    assert_false(world_finds(world, third, "early.example")); /* never shown, not even briefly */
     world_must(world, third, "node revoke %s", second);
     world_start(world, C);
     world_run(world, 10 * MINUTE);
@@ -290,8 +289,8 @@ static void test_lost_twice(void **state) {
     world_close(world);
 }
 
-/* A payload may be nowhere any more, such as one of which something was recalled for a lost node. A node from an older backup does
-   not wait for it before it shows what it has. */
+/* A payload may no longer exist anywhere, for example after a recall on behalf of a lost node. A node restored from an older backup
+   does not wait for it before showing its objects. */
 static void test_gone_for_good(void **state) {
     struct world *world = *state = world_open(2, 99);
     char lost[2 * NODE_ID_BYTES + 1], dir[WORLD_DIR_BYTES];
@@ -320,7 +319,8 @@ static void test_gone_for_good(void **state) {
     world_close(world);
 }
 
-/* c's clock is a month ahead when it takes something back that b cannot read: b's next node does not wait a month for that. */
+/* c's clock is a month ahead when it recalls something that b cannot read. b's restored node does not wait a month for that
+   recall. */
 static void test_recall_from_ahead(void **state) {
     struct world *world = *state = world_open(3, 100);
     world_publish(world, B, "early.example", "amber", "a");
@@ -336,8 +336,8 @@ static void test_recall_from_ahead(void **state) {
     world_close(world);
 }
 
-/* There is no backup, or nobody knows its passphrase. The only node that is left gets what its agency published, and takes back
-   what was wrong. */
+/* There is no backup, or its passphrase is lost. The only remaining node recovers what its agency published, and recalls what was
+   wrong. */
 static void test_no_backup(void **state) {
     struct world *world = *state = world_open(2, 98);
     char lost[2 * NODE_ID_BYTES + 1], path[WORLD_DIR_BYTES + 8];
@@ -348,7 +348,7 @@ static void test_no_backup(void **state) {
     world_crash(world, B);
     size_t node = world_join(world, "--card %s/card --key %s/root.key", world_dir(world, B), world_dir(world, B));
     (void)snprintf(path, sizeof path, "%s/joined", world_dir(world, node));
-    assert_int_equal(remove(path), 0); /* no other node will come */
+    assert_int_equal(remove(path), 0); /* no other node will join */
     world_must(world, A, "trust update %s", world_file(world, "new.card", world_must(world, node, "card")));
     world_must(world, node, "trust add %s/../a.card --as a --yes", world_dir(world, A));
     world_start(world, node);
@@ -364,7 +364,7 @@ static void test_no_backup(void **state) {
     world_close(world);
 }
 
-/* How many statements a node has said to another one, over the link between them. */
+/* The number of statements that a node has sent to another over their link. */
 static uint64_t said(const struct world *world, size_t node, size_t to) {
     const struct says *says = says_of(world->nodes[node].engine);
     for (size_t i = 0; i < says->count; i++)
@@ -384,7 +384,7 @@ static void ask_for_epochs_of_b(struct world *world, size_t by) {
     buf_free(&logs);
 }
 
-/* A partner on an earlier version is not asked, and is once it has a later one. */
+/* A partner on an earlier version is not asked until it has upgraded. */
 static void test_earlier_version(void **state) {
     struct world *world = *state = world_open(2, 97);
     const char *path = backed_up(world);
@@ -392,7 +392,7 @@ static void test_earlier_version(void **state) {
     world_publish(world, B, "late.example", "amber", "a");
     size_t node = lost_since(world, path, A);
     struct announced *announced = announced_of(world->nodes[node].engine);
-    for (int i = 0; i < 300; i++) { /* a tells its version when they are linked, and is asked soon after */
+    for (int i = 0; i < 300; i++) { /* a announces its version when they link, and is asked soon after */
         world_run(world, SECOND / 10);
         for (size_t k = 0; k < announced->count; k++) announced->nodes[k].features &= ~FEATURE_GIVES_BACK;
     }
@@ -400,12 +400,12 @@ static void test_earlier_version(void **state) {
     world_run(world, 30 * MINUTE);
     assert_int_equal(said(world, node, A), before);
     assert_false(world_finds(world, node, "late.example"));
-    days(world, 2); /* a says anew what it knows on each link, which lasts for a day */
+    days(world, 2); /* a announces its features again on each new link, and links last a day */
     assert_true(world_finds(world, node, "late.example"));
     world_close(world);
 }
 
-/* Nobody is given what opens another agency's blocks. */
+/* No node is given the secrets of another agency's blocks. */
 static void test_another_agency_asks(void **state) {
     struct world *world = *state = world_open(3, 94);
     world_publish(world, B, "relayed.example", "amber", "a");

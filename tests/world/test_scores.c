@@ -15,7 +15,7 @@ static unsigned score(struct world *world, size_t node, const char *value) {
     return (unsigned)strtoul(said + strlen("score "), NULL, 10);
 }
 
-/* Does the filter take the value at and above its score, and not beyond? */
+/* Asserts that filters match the value up to exactly its score, and not above. */
 static void filters_agree(struct world *world, size_t node, const char *value) {
     unsigned points = score(world, node, value);
     assert_non_null(strstr(world_must(world, node, "feed --filter 'score >= %u'", points), value));
@@ -30,7 +30,7 @@ static void test_five_agencies(void **state) {
     world_publish(world, A, "bad.example", "amber", "b,c,d,e");
     world_run(world, 2 * SECOND);
     (void)snprintf(first, sizeof first, "%s", world_id(world, E, "bad.example"));
-    assert_int_equal(score(world, E, "bad.example"), 50); /* it says no confidence */
+    assert_int_equal(score(world, E, "bad.example"), 50); /* the report states no confidence */
     filters_agree(world, E, "bad.example");
 
     world_publish(world, B, "bad.example", "amber", "a,c,d,e");
@@ -38,7 +38,7 @@ static void test_five_agencies(void **state) {
     assert_int_equal(score(world, E, "bad.example"), 75);
     filters_agree(world, E, "bad.example");
 
-    char copy[400]; /* under the id of whom it is copied from */
+    char copy[400]; /* carries the id of the original's creator */
     (void)snprintf(
         copy, sizeof copy,
         "{\"type\":\"indicator\",\"spec_version\":\"2.1\",\"id\":\"%s\",\"created\":\"2026-01-01T00:00:00Z\",\"modified\":"
@@ -47,7 +47,7 @@ static void test_five_agencies(void **state) {
         first);
     world_must(world, C, "publish %s --tlp amber --to a,b,d,e", world_file(world, "copy.json", copy));
     world_run(world, 2 * SECOND);
-    assert_int_equal(score(world, E, "bad.example"), 75); /* one source */
+    assert_int_equal(score(world, E, "bad.example"), 75); /* the copy and its original count as one source */
     assert_non_null(strstr(world_must(world, E, "search bad.example"), "(2 sources"));
 
     world_must(world, D, "sighting %s --false-positive --from a", first);
@@ -63,7 +63,7 @@ static void test_five_agencies(void **state) {
     world_close(world);
 }
 
-/* Who may not have a report does not learn from a score that there is one. */
+/* A score does not reveal a report to an agency that may not have it. */
 static void test_no_leak(void **state) {
     (void)state;
     struct world *world = world_open(3, 2);

@@ -1,6 +1,6 @@
-/* Random stories: agencies publish to each other and to a group, take things back, change the group, lose lines and die at any
-   commit. Whatever happens: those who may read an object read it, nobody else ever does, nothing that was acknowledged is lost, a
-   recall ends everywhere, and each ledger verifies. WORLD_SEEDS=FIRST:COUNT runs others; a seed that fails says what it did. */
+/* Random stories: agencies publish to each other and to a group, recall objects, change the group, lose connections and crash at
+   any commit. Whatever happens: those who may read an object read it, nobody else ever does, nothing that was acknowledged is lost,
+   a recall ends everywhere, and each ledger verifies. WORLD_SEEDS=FIRST:COUNT runs others; a seed that fails says what it did. */
 #include "tests/world/world.h"
 
 #include "crypto/bytes.h"
@@ -23,10 +23,10 @@ struct value {
     char text[24];
     size_t author;
     unsigned may;  /* these agencies may read it (bits) */
-    unsigned must; /* these will, once all is calm */
-    bool told;     /* the command said that it is on the disk */
+    unsigned must; /* these agencies must have it once the network has settled */
+    bool told;     /* the command acknowledged that it is on disk */
     bool group;    /* it went to the group */
-    bool recalled; /* asked for; whether it was told of stands in `gone` */
+    bool recalled; /* a recall was requested; `gone` says whether it was acknowledged */
     bool gone;
 };
 
@@ -87,7 +87,7 @@ static void publish(struct story *story) {
 static void recall(struct story *story) {
     struct value *value = story->value_count ? &story->values[pick(story, story->value_count)] : NULL;
     if (!value || !value->told || value->recalled || world_crashed(story->world, value->author)) return;
-    if (!world_finds(story->world, value->author, value->text)) return; /* died over the question */
+    if (!world_finds(story->world, value->author, value->text)) return; /* the node crashed during the query */
     int code = world_ask(story->world, value->author, "recall %s --reason 'a mistake'", world_found(story->world));
     value->recalled = true;
     value->gone = code == 0;
@@ -95,7 +95,7 @@ static void recall(struct story *story) {
     did(story, "\n  %c recalls %s: %d", (char)('a' + value->author), value->text, code);
 }
 
-/* All lines and nodes are there, and nobody dies. */
+/* Heals all connections and starts all nodes, without further crashes. */
 static void calm(struct world *world) {
     for (size_t i = 0; i < NODES; i++) {
         for (size_t j = 0; j < i; j++) world_heal(world, i, j);
@@ -115,10 +115,10 @@ static void change_group(struct story *story) {
     story->members ^= 1u << node;
     for (size_t i = 0; i < story->value_count; i++)
         if (member && story->values[i].group) story->values[i].must &= ~(1u << node);
-    /* The others have heard of it before they publish: until then they may give it to a member that was removed. */
+    /* Wait until the others know of the change; before that they may still send to a removed member. */
     calm(story->world);
     if (code == 0) return;
-    (void)world_ask(story->world, A, "group %s ring %c", change, (char)('a' + node)); /* a died over it */
+    (void)world_ask(story->world, A, "group %s ring %c", change, (char)('a' + node)); /* a crashed during the command */
     world_run(story->world, 2 * MINUTE);
 }
 
@@ -143,7 +143,7 @@ static void crash(struct story *story) {
 
 /* --- what holds --- */
 
-/* At any moment: nobody finds what it may not read, and an author nothing that it took back. */
+/* Invariant at any time: nobody finds an object that it may not read, and no author finds one that it recalled. */
 static void look(struct story *story) {
     for (size_t i = 0; i < story->value_count; i++) {
         const struct value *value = &story->values[i];

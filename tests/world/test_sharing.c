@@ -21,7 +21,7 @@ static void test_reaches_its_recipients(void **state) {
     world_close(world);
 }
 
-/* The last --to counts, as it always did; who meant both is told. */
+/* Only the last --to counts, as in earlier versions; a user who gave two gets a note. */
 static void test_to_twice(void **state) {
     struct world *world = *state = world_open(3, 63);
     world_must(world, A, "publish %s --format list --tlp green --to b --to c", world_file(world, "value.txt", "evil.example\n"));
@@ -59,7 +59,7 @@ static void test_why_tells_what_went(void **state) {
     world_close(world);
 }
 
-/* An agency that left is told apart from one whose node was off for too long. */
+/* An agency that has left is distinguished from one whose node was offline for too long. */
 static void test_who_has_left(void **state) {
     (void)state;
     struct world *world = world_open(3, 4);
@@ -72,7 +72,7 @@ static void test_who_has_left(void **state) {
     world_close(world);
 }
 
-/* What commands that go by the policy say of one that the node has not read yet: on standard error, and nothing else changes. */
+/* Commands that use the policy warn on standard error if the node has not read a changed policy file. Nothing else changes. */
 static void policy_noted(struct world *world, const char *id, bool noted) {
     const char *path = world_file(world, "x", "evil.example");
     assert_int_equal(strstr(world_must(world, A, "status"), "policy.yaml has changed") != NULL, noted);
@@ -83,7 +83,7 @@ static void policy_noted(struct world *world, const char *id, bool noted) {
     assert_int_equal(strstr(world_blamed(world), "policy.yaml has changed") != NULL, noted);
 }
 
-/* Whoever tightens the policy hears that the node has to be restarted for it. */
+/* An operator who tightens the policy is told that the node must be restarted. */
 static void test_policy_not_in_force(void **state) {
     (void)state;
     static const char policy[] = "version: 1\nexits:\n  publish: {label_max: TLP:GREEN}\n";
@@ -103,7 +103,7 @@ static void test_policy_not_in_force(void **state) {
     world_close(world);
 }
 
-/* A kind of value in the place of a type would make an empty blocklist. */
+/* A kind of value given as a type is refused, because it would make an empty blocklist. */
 static void test_kind_is_no_type(void **state) {
     (void)state;
     struct world *world = world_open(2, 3);

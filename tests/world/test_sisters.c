@@ -1,4 +1,4 @@
-/* Several nodes of one agency: what it has settled, whom it trusts, and what it takes back are the agency's, not one node's. */
+/* Several nodes of one agency: its agreements, its trust and its recalls apply to the agency, not just to one node. */
 #include "node/engine/nodes/erasures.h"
 #include "node/engine/runtime/runtime.h"
 #include "tests/world/parts.h"
@@ -15,7 +15,7 @@ static bool says(struct world *world, size_t node, const char *line, const char 
     return strstr(world_must(world, node, "%s", line), text) != NULL;
 }
 
-/* A second node, made beside the first one, that runs. */
+/* Adds and starts a second node of the first node's agency. */
 static size_t sister(struct world *world, size_t first) {
     size_t node = world_join(world, "--from %s", world_dir(world, first));
     world_start(world, node);
@@ -34,7 +34,7 @@ static void test_knows_what_was_settled(void **state) {
     world_run(world, 2 * SECOND);
     size_t second = sister(world, A);
     assert_true(says(world, second, "group list", "nightfall") && says(world, second, "request list --json", "known to you?"));
-    world_must(world, A, "group add nightfall c"); /* from now on both hear of everything */
+    world_must(world, A, "group add nightfall c"); /* from now on both nodes receive everything */
     world_run(world, 2 * SECOND);
     world_publish(world, B, "plot.example", "amber", "group:nightfall");
     world_run(world, 2 * SECOND);
@@ -46,8 +46,8 @@ static void test_knows_what_was_settled(void **state) {
     world_close(world);
 }
 
-/* A node that is added later says what it lacks; one that is made of a backup has everything, and both go on beside the first
-   one. */
+/* A node that is added later reports what it lacks, while one restored from a backup has everything. Both run beside the first
+   node. */
 static void test_objects_from_before(void **state) {
     (void)state;
     struct world *world = world_open(2, 14);
@@ -76,8 +76,8 @@ static void test_objects_from_before(void **state) {
     world_close(world);
 }
 
-/* A node that was added at another place publishes nothing before it has heard what the agency has settled; a running node hears of
-   it by its card. */
+/* A node added on another machine publishes nothing until it has the agency's common records. A running node learns of it from its
+   card. */
 static void test_added_elsewhere(void **state) {
     (void)state;
     struct world *world = world_open(2, 16);
@@ -98,8 +98,8 @@ static void test_added_elsewhere(void **state) {
     world_close(world);
 }
 
-/* What a node answers to another one, which lacks a sighting, is not all that a new node has to know, who hears it as well. With
-   the agency's other nodes lost it asks partners for their agreements, and goes on waiting. */
+/* A new node that overhears a reply to another node, which only lacked a sighting, must not take it for the complete records. If
+   the agency's other nodes are lost, it asks partners for their agreements and keeps waiting. */
 static void test_answer_to_another(void **state) {
     (void)state;
     struct world *world = world_open(2, 22);
@@ -137,7 +137,7 @@ static void test_answer_to_another(void **state) {
     world_close(world);
 }
 
-/* A permission that one node gives and withdraws is given and withdrawn at the other one. */
+/* A permission granted or withdrawn at one node is granted or withdrawn at the other too. */
 static void test_permissions_are_shared(void **state) {
     (void)state;
     struct world *world = world_open(3, 9);
@@ -157,7 +157,8 @@ static void test_permissions_are_shared(void **state) {
     world_close(world);
 }
 
-/* A node that knew a permission as given, and was away when it was withdrawn and that was confirmed, hears only how it ended. */
+/* A node that knew a permission as granted, and was offline during its withdrawal and the confirmation, receives only the final
+   state. */
 static void test_permission_ends_unheard(void **state) {
     (void)state;
     struct world *world = world_open(3, 10);
@@ -178,8 +179,7 @@ static void test_permission_ends_unheard(void **state) {
     world_close(world);
 }
 
-/* Whom one node removes from its trust the others send nothing; it stays so until somebody pins that agency again, at whichever
-   node. */
+/* When one node unpins an agency, the other nodes send it nothing, until somebody pins it again at any node. */
 static void test_trust_is_shared(void **state) {
     (void)state;
     struct world *world = world_open(3, 2);
@@ -202,8 +202,8 @@ static void test_trust_is_shared(void **state) {
     world_close(world);
 }
 
-/* A node dies at each of its commits in turn while one of the two pins an agency: the one that says so, or the one that hears it.
-   Both trust the same in the end, and a pin that was heard is not taken for one that an operator removed. */
+/* While one of two nodes pins an agency, either the pinning node or the other crashes at each commit in turn. In the end both trust
+   the same agencies, and a received pin is not mistaken for one that an operator removed. */
 static void crash_at_each_commit(size_t dying, uint64_t seed) {
     struct world *world = world_open(3, seed);
     const size_t second = sister(world, A);
@@ -238,8 +238,8 @@ static void test_dies_while_it_tells(void **state) {
 
 static const char client_key[] = "rq:rM>}U?@Lns47E1%kR.o@n%FcmmsL/@{H8]yf7";
 
-/* A tool's token and a client of the live feed are let in at every node, until one node removes them; each node may make a token of
-   one name. */
+/* A tool's token and a live feed client are accepted at every node until one node removes them. Each node may create its own token
+   under the same name. */
 static void test_tools_are_shared(void **state) {
     (void)state;
     struct world *world = world_open(2, 11);
@@ -267,8 +267,8 @@ static void test_tools_are_shared(void **state) {
     world_close(world);
 }
 
-/* A subscription is made once. Its consumer goes on from the place that is kept for it, at whichever node: where that place is
-   another node's, it begins anew. */
+/* A subscription is created once for the agency. Its consumer resumes from the stored position at any node, and is reset if that
+   position is another node's. */
 static void test_subscriptions_are_shared(void **state) {
     (void)state;
     struct world *world = world_open(2, 12);
@@ -295,7 +295,7 @@ static void test_subscriptions_are_shared(void **state) {
     world_close(world);
 }
 
-/* The number of the first entry that is held back, or of the first matter that waits. */
+/* The number of the first quarantine entry, or of the first open matter. */
 static const char *first_of(struct world *world, size_t node, const char *line, const char *key) {
     static char value[64];
     const char *at = strstr(world_must(world, node, "%s", line), key);
@@ -315,7 +315,7 @@ static void policy_write(struct world *world, size_t node, const char *text) {
     world_run(world, 10 * SECOND);
 }
 
-/* What one node decided about a held value, acknowledged, or wrote into its policy counts at the other one, too. */
+/* A quarantine decision, an acknowledgement or a policy change at one node applies at the other too. */
 static void test_decisions_are_shared(void **state) {
     (void)state;
     struct world *world = world_open(2, 13);
@@ -368,8 +368,8 @@ static void indicator_publish(struct world *world, size_t node, const char *valu
     world_run(world, 2 * SECOND);
 }
 
-/* An object has versions of both nodes, and a value objects of both. What one node takes back or erases the other one takes back as
-   well, when it returns at the latest. */
+/* An object has versions from both nodes, and a value has objects from both. What one node recalls or erases, the other recalls
+   too, at the latest when it returns. */
 static void test_orders_reach_all(void **state) {
     (void)state;
     struct world *world = world_open(2, 3);
@@ -404,15 +404,15 @@ static void test_orders_reach_all(void **state) {
     world_close(world);
 }
 
-/* A person's data are erased at every node: objects that only one of them holds, those of partners too, and also at a node that was
-   away. */
+/* A person's data is erased at every node: objects that only one node has, partners' objects, and also at a node that was
+   offline. */
 static void test_erasure_reaches_all(void **state) {
     (void)state;
     struct world *world = world_open(2, 15);
     char before[64];
     world_publish(world, B, "jane.example", "amber", "a");
     world_sleep(world, HOUR);
-    size_t second = sister(world, A); /* has nothing from before */
+    size_t second = sister(world, A); /* this node has no earlier objects */
     world_publish(world, B, "joe.example", "amber", "a");
     world_run(world, 5 * SECOND);
     assert_true(world_finds(world, second, "joe.example") && world_finds(world, A, "joe.example"));
@@ -428,14 +428,14 @@ static void test_erasure_reaches_all(void **state) {
     world_start(world, second);
     world_run(world, MINUTE);
     assert_false(world_holds(world, second, "joe.example") || says(world, A, "matter list", "has not yet erased"));
-    assert_true(world_holds(world, B, "joe.example")); /* its author's own */
+    assert_true(world_holds(world, B, "joe.example")); /* the author keeps its own object */
     world_crash(world, second);
-    world_publish(world, B, "jim.example", "green", "a"); /* is on its way to the second node when that one hears of the erasure */
+    world_publish(world, B, "jim.example", "green", "a"); /* still in transit to the second node when that learns of the erasure */
     world_run(world, 5 * SECOND);
     (void)snprintf(before, sizeof before, "%s", world_id(world, A, "jim.example"));
     world_must(world, A, "ledger erase jim.example --reason 'court order'");
     world_run(world, 5 * SECOND);
-    indicator_publish(world, B, "jim.example", 7, 1); /* and this was said later */
+    indicator_publish(world, B, "jim.example", 7, 1); /* this one was published after the erasure */
     world_start(world, second);
     world_run(world, 20 * MINUTE);
     assert_int_equal(world_ask(world, second, "get %s", before), 1);
@@ -449,7 +449,7 @@ static void test_erasures_overlap(void **state) {
     struct world *world = world_open(2, 16);
     struct engine *engine = world->nodes[A].engine;
     struct erasures *erasures;
-    world_publish(world, B, "jane.example", "amber", "a"); /* stands for an object that came after the first search */
+    world_publish(world, B, "jane.example", "amber", "a"); /* simulates an object that arrived after the first search */
     world_run(world, 5 * SECOND);
     const struct erasure answered = {.id = {1},
                                      .since_ms = world_now_ms(world),
@@ -480,8 +480,8 @@ static void test_erasures_overlap(void **state) {
     world_close(world);
 }
 
-/* A strict object goes from its author to its readers only. When the author is lost before they came for it, another node of its
-   agency gives it, and to them alone. */
+/* A strict object goes directly from its author to its readers. If the author's node is lost before they fetch it, another node of
+   its agency serves it, to those readers only. */
 static void test_serves_the_lost_ones(void **state) {
     (void)state;
     struct world *world = world_open(3, 4);

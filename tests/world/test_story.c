@@ -12,7 +12,7 @@
 
 #define VALUE "c2.evil.example"
 
-/* The number behind a word in what was printed last. */
+/* The number after a word in the last output. */
 static unsigned number(const struct world *world, const char *word) {
     const char *found = strstr(world_said(world), word);
     if (!found) fail_msg("there is no '%s' in\n%s", word, world_said(world));
@@ -49,18 +49,18 @@ static void five_agencies(void **state) {
     assert_true(blocked(world, E));
     assert_non_null(
         strstr(world_must(world, E, "matter --kind seen"), VALUE ", which a reports, was seen here on 21 September, once"));
-    /* The copy makes nobody surer. */
+    /* A copy does not raise the score. */
     world_must(world, C, "share indicator--6f0a1d9e-64b2-4b0c-9a55-00000000000a --to e");
     world_run(world, 10 * SECOND);
     world_must(world, E, "search " VALUE " --explain");
     assert_int_equal(number(world, "score "), both);
-    /* One who calls it harmless halves that, and does not decide. */
+    /* One false positive halves the score, but does not make it zero. */
     world_must(world, D, "sighting indicator--6f0a1d9e-64b2-4b0c-9a55-00000000000a --false-positive");
     world_run(world, 10 * SECOND);
     world_must(world, A, "search " VALUE " --explain");
     assert_in_range(number(world, "score "), both / 2 - 1, both / 2 + 1);
     assert_true(blocked(world, E));
-    /* a takes its report back: b still says so. Then b does, too. */
+    /* a recalls its report, and b's still counts. Then b recalls too. */
     world_must(world, A, "recall indicator--6f0a1d9e-64b2-4b0c-9a55-00000000000a --reason 'false alarm'");
     world_run(world, 10 * SECOND);
     world_must(world, E, "search " VALUE " --explain");
@@ -72,11 +72,11 @@ static void five_agencies(void **state) {
     assert_false(world_finds(world, E, VALUE));
     assert_false(blocked(world, E));
     assert_null(strstr(world_must(world, E, "matter --kind seen"), VALUE));
-    world_must(world, E, "observed look " VALUE); /* what the logs showed stays known */
+    world_must(world, E, "observed look " VALUE); /* the sighting in the logs is still known */
     world_close(world);
 }
 
-/* What others confirm and contradict shows at the source, with its reasons. */
+/* Confirmations and contradictions by others show in a source's rating, with the reasons. */
 static void sources_judged(void **state) {
     (void)state;
     struct world *world = world_open(4, 6);
@@ -106,7 +106,7 @@ static void sources_judged(void **state) {
     world_must(world, D, "source c");
     assert_in_range(number(world, "contradicted "), 15, 30);
     assert_in_range(number(world, "counts "), 60, 85);
-    /* What else it says counts less in scores, and the terms tell so. */
+    /* Its other reports count less in scores, and the explanation says so. */
     world_must(world, D, "search good1.example --explain");
     assert_non_null(strstr(world_said(world), "the confidence of c is weighted at "));
     world_must(world, D, "source a");
@@ -114,7 +114,7 @@ static void sources_judged(void **state) {
     world_close(world);
 }
 
-/* "WORD0.example" and so on, a line each: a list to publish. */
+/* Makes a list to publish: "WORD0.example" and so on, one per line. */
 static const char *names(struct world *world, const char *word, unsigned count) {
     char text[8 * 1024];
     size_t size = 0;
@@ -122,7 +122,7 @@ static const char *names(struct world *world, const char *word, unsigned count) 
     return world_file(world, "names.txt", text);
 }
 
-/* An indicator that stands for something harmless contradicts those who report the value. */
+/* A benign indicator contradicts the agencies that report the value. */
 static void harmless_contradicts(void **state) {
     (void)state;
     struct world *world = world_open(4, 9);
@@ -149,10 +149,10 @@ static void harmless_contradicts(void **state) {
     world_close(world);
 }
 
-/* The matter about what is held back of e, as d sees it, or null. */
+/* d's matter about e's quarantined objects, or null. */
 static const char *held(struct world *world) { return strstr(world_must(world, D, "matter --kind held"), "comity held release"); }
 
-/* A known partner suddenly reports what three others know to be false: what it publishes from then on blocks only after a
+/* A known partner suddenly reports values that three others know to be false. Its objects from then on block only after a
    decision. */
 static void errors_wait(void **state) {
     (void)state;
@@ -185,7 +185,7 @@ static void errors_wait(void **state) {
     assert_null(strstr(world_said(world), "wrong7.example"));
     assert_null(strstr(world_said(world), "later.example"));
     assert_non_null(strstr(world_said(world), "fine7.example"));
-    /* A decision is about what came until then, and holds. */
+    /* A decision covers the objects received so far, and stays in force. */
     world_must(world, D, "held release 1");
     world_publish(world, E, "again.example", "green", "all");
     world_run(world, 10 * MINUTE);
@@ -196,7 +196,7 @@ static void errors_wait(void **state) {
     world_close(world);
 }
 
-/* So does who reports popular names; others' words are not needed for that. */
+/* A source that reports popular names is quarantined too, without votes from others. */
 static void popular_names_wait(void **state) {
     (void)state;
     struct world *world = world_open(2, 8);

@@ -1,4 +1,4 @@
-/* A subscription's consumer gets everything that its filter takes, is told when something is gone, and goes on where it stood. */
+/* A subscription's consumer gets everything that matches its filter, learns of withdrawals, and resumes at its position. */
 #include "tests/world/world.h"
 
 #include <setjmp.h>

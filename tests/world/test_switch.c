@@ -1,4 +1,4 @@
-/* Tools go from one node of an agency to another: they miss nothing, and nothing comes twice unless they are told so. */
+/* Tools switch between the nodes of an agency. They miss nothing, and get nothing twice unless they are reset. */
 #include "tests/world/consumers.h"
 
 #include <setjmp.h>
@@ -18,7 +18,7 @@ static void publish(struct world *world, size_t node, const char *kind, unsigned
     world_publish(world, node, value, "amber", to);
 }
 
-/* What reached another node of the agency earlier than this one, or never, is not passed over by added_after. */
+/* added_after skips no object that reached another node of the agency earlier than this one, or never. */
 static void test_added_after(void **state) {
     (void)state;
     struct world *world = world_open(2, 31);
@@ -33,7 +33,7 @@ static void test_added_after(void **state) {
     consumer_taxii(world, A, &siem);
     assert_int_equal(siem.repeats, 0);
     world_refused(world, second, "another node or an earlier store",
-                  "feed --after 1000"); /* a bare number does not tell whose it is */
+                  "feed --after 1000"); /* a bare cursor does not identify its node */
     world_cut(world, second, A);
     world_cut(world, second, B);
     publish(world, B, "v", 1, "a");

@@ -19,7 +19,7 @@
 
 #include <cmocka.h>
 
-#define ROUNDS_MAX 100000           /* without an end of what there is to do at one moment */
+#define ROUNDS_MAX 100000           /* limit on rounds at one instant, to detect an endless loop */
 #define START_MS   1790000000000ull /* in September 2026 */
 
 struct world *world_here;
@@ -44,7 +44,7 @@ bool world_round(struct world *world) {
     return some;
 }
 
-/* A store rewrites its files in a thread of its own, for which no time passes. True: one did. */
+/* Waits for the stores' erasure threads, which run outside virtual time. True if one of them was working. */
 static bool erased(const struct world *world) {
     bool some = false;
     for (size_t i = 0; i < world->node_count; i++)
@@ -191,6 +191,6 @@ int world_teardown(void **state) {
     if (!world) return 0;
     world_streams_back(world);
     if (folder_remove(world->dir) != OK) return -1;
-    world_here = NULL; /* broken off in the middle: its memory is left */
+    world_here = NULL; /* the test was aborted midway, so its memory is leaked */
     return 0;
 }

@@ -1,5 +1,5 @@
 /* world: agencies' nodes in one process. The engine, the key service, the store and the commands are the real ones; the network,
-   the parent process and the time are the test's: a second costs what happens in it. A story asks nodes by command lines, as their
+   the parent process and the time are the test's: idle virtual time costs nothing. A story asks nodes by command lines, as their
    operators do.
 
        struct world *world = world_open(3, 1);               agencies a, b and c, who pinned each other
@@ -9,7 +9,7 @@
        assert_true(world_finds(world, B, "evil.example"));
        world_close(world);
 
-   What does not go as it must fails the test (cmocka), with the command's own words. */
+   An unexpected result fails the test (cmocka), with the command's own message. */
 #ifndef TESTS_WORLD_H
 #define TESTS_WORLD_H
 
@@ -29,22 +29,21 @@ struct world;
 
 /* All random numbers, keys too, come from the seed. */
 struct world *world_open(size_t nodes, uint64_t seed);
-/* The same, where not all pinned all. */
+/* Like world_open, but `pins` decides who has pinned whom. */
 struct world *world_open_where(size_t nodes, uint64_t seed, bool (*pins)(size_t by, size_t whom));
 void world_close(struct world *world);
 
-/* A test of a story: after a failure its world is put away. */
+/* Declares a story as a test whose world is cleaned up after a failure. */
 #define world_test(story) cmocka_unit_test_teardown(story, world_teardown)
 int world_teardown(void **state);
 
-/* A further node, which `comity node add HOW` makes; it runs from world_start on. */
+/* Adds a node with `comity node add HOW`. It runs once world_start is called. */
 size_t world_join(struct world *world, const char *how, ...) __attribute__((format(printf, 2, 3)));
-const char *world_dir(const struct world *world,
-                      size_t node); /* the node's directory; beside it stand the first cards, as a.card */
+const char *world_dir(const struct world *world, size_t node); /* the node's directory; the first cards are beside it, as a.card */
 
-/* Lets so much time pass. */
+/* Advances virtual time by `ms`. */
 void world_run(struct world *world, uint64_t ms);
-/* The same, but all machines stand still until its last minute: hours cost no more than that. */
+/* Like world_run, but all machines are suspended until the last minute, so hours cost no more than that minute. */
 void world_sleep(struct world *world, uint64_t ms);
 uint64_t world_now_ms(const struct world *world); /* wall clock */
 /* Sets this node's clock so much ahead of the right time, or back. */
@@ -52,36 +51,37 @@ void world_clock_set(struct world *world, size_t node, int64_t ahead_ms);
 /* The moment so much later, as options take times; until the next call. */
 const char *world_date(const struct world *world, uint64_t ms);
 
-/* `comity LINE --dir ...` at this node; a word with spaces stands in '...'. Returns the exit code. */
+/* Runs `comity LINE --dir ...` at this node; put a word with spaces in '...'. Returns the exit code. */
 int world_ask(struct world *world, size_t node, const char *line, ...) __attribute__((format(printf, 3, 4)));
-/* The same where only success will do. Returns what it printed, until the next command. */
+/* Like world_ask, but asserts success. Returns the output, valid until the next command. */
 const char *world_must(struct world *world, size_t node, const char *line, ...) __attribute__((format(printf, 3, 4)));
-/* The same where only a refusal will do (exit 3), which says `why`. */
+/* Like world_ask, but asserts a refusal (exit 3) whose message contains `why`. */
 void world_refused(struct world *world, size_t node, const char *why, const char *line, ...) __attribute__((format(printf, 4, 5)));
 /* Another person types the next commands. */
 void world_user(struct world *world, unsigned number);
 const char *world_said(const struct world *world);   /* standard output of the last command */
 const char *world_blamed(const struct world *world); /* its standard error */
 
-/* A file with this text; returns its path, until the next file. */
+/* Writes a file with this text. Returns its path, valid until the next file. */
 const char *world_file(struct world *world, const char *name, const char *text);
-/* One value, under a label, to an expression as of --to. */
+/* Publishes one value under a label, to recipients given as for --to. */
 void world_publish(struct world *world, size_t node, const char *value, const char *label, const char *to);
-/* False also at a node that dies over the question. */
+/* True if a search finds the value. Also false if the node crashes during the search. */
 bool world_finds(struct world *world, size_t node, const char *value);
-/* Does it stand in a page of its store, also where no command shows it? */
+/* True if the text is in a page of the node's store, even if no command shows it. */
 bool world_holds(struct world *world, size_t node, const char *text);
-/* The id of the object that the last world_finds found, until the next call; and of one that a node must find. */
+/* The id of the object that the last world_finds found, valid until the next call. world_id searches first, and asserts a
+   result. */
 const char *world_found(const struct world *world);
 const char *world_id(struct world *world, size_t node, const char *value);
 
-/* The node's processes are gone in this moment; what was not on the disk by then is lost. */
+/* Kills the node's processes at once. Whatever is not on disk is lost. */
 void world_crash(struct world *world, size_t node);
-/* The same at the commit behind `commits` further ones, and whether it came to that. */
+/* Schedules a crash after `commits` more commits. world_crashed tells whether it has happened. */
 void world_crash_at(struct world *world, size_t node, uint64_t commits);
 bool world_crashed(const struct world *world, size_t node);
 void world_stop(struct world *world, size_t node); /* as by SIGTERM */
-/* Starts a node on what is on its disk. One that runs goes on, and is spared what world_crash_at meant for it. */
+/* Starts a node from its disk. A running node continues, and its scheduled crash is cancelled. */
 void world_start(struct world *world, size_t node);
 
 /* Messages between the two get lost, and open links end, until world_heal. */

@@ -1,5 +1,5 @@
-/* What the linker makes of calls that lead out of the test (ld, --wrap): the time, random seeds, waits for an answer, and writes to
-   the store. */
+/* Linker wrappers (ld --wrap) for the calls that would leave the test: time, random seeds, waits for a reply, and writes to the
+   store. */
 #include "node/process/keyd.h"
 #include "tests/world/parts.h"
 
@@ -31,8 +31,8 @@ void __wrap_random_init_kernel(struct random *random) {
     random_init_seed(random, seed);
 }
 
-/* A command waits for its node, or a starting engine for its key service: meanwhile everybody else goes on. A command may read
-   answers in a thread of its own; then its first one does nothing else. */
+/* While a command waits for its node, or a starting engine for its key service, the rest of the world keeps running. A command may
+   read replies in a separate thread; its first thread is idle then. */
 enum err __wrap_channel_wait(struct channel *channel, struct frame *frame, int timeout_ms) {
     static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;
     struct world *world = world_here;
@@ -40,7 +40,7 @@ enum err __wrap_channel_wait(struct channel *channel, struct frame *frame, int t
     enum err err;
     bool nested = world->running != NULL;
     if (!nested) pthread_mutex_lock(&lock);
-    for (size_t i = 0; i < world->node_count; i++) world->nodes[i].awake = true; /* one of them was asked */
+    for (size_t i = 0; i < world->node_count; i++) world->nodes[i].awake = true; /* one of the nodes has received a request */
     while ((err = channel_next(channel, frame)) == ERR_NOT_FOUND) {
         size_t before = channel->in.size - channel->in_used;
         if (channel_backlog(channel) > 0 && channel_flush(channel) != OK) continue;
@@ -58,7 +58,7 @@ enum err __wrap_channel_wait(struct channel *channel, struct frame *frame, int t
     return err;
 }
 
-/* Only the store of the node at work writes: node_round waits for it. */
+/* Only the executing node's store writes, because node_round waits for it. */
 void __wrap_rocksdb_write(rocksdb_t *db, const rocksdb_writeoptions_t *options, rocksdb_writebatch_t *batch, char **error) {
     struct world_node *node = world_here->running;
     if (node && (node->crashed || ++node->writes == node->crash_at)) {

@@ -9,8 +9,8 @@
 
 struct access_change {
     const struct access_kind *kind;
-    struct buf file; /* as it is; empty when there is none */
-    int lock;        /* while it is changed; -1: it is only read */
+    struct buf file; /* the file's present contents; empty if it does not exist */
+    int lock;        /* held while the file is changed; -1: read-only */
 };
 
 /* Ends with access_change_end, also after a failure. */
@@ -18,8 +18,8 @@ enum outcome access_change_open(const struct invocation *invocation, struct acce
                                 bool write);
 void access_change_end(struct access_change *change);
 
-/* The file without the lines of this name (no data: with all of them), and with this line (no data: none), which ends with a
-   newline. Then `question` tells the node, if one runs, and the answer is waited for. */
+/* Rewrites the file without the lines of this name (no data: keeps all lines), and adds this line (no data: none), which ends with
+   a newline. Then sends `question` to the node, if one is running, and waits for the answer. */
 enum outcome access_change_save(const struct invocation *invocation, struct access_change *change, struct bytes without,
                                 struct bytes added, const struct link_question *question);
 

@@ -17,7 +17,7 @@
 
 /* --- the link --- */
 
-/* By which a browser reaches the web process. */
+/* Appends the address at which a browser reaches the web process. */
 static void address_put(struct buf *out, const struct config *config) {
     static const char *const any[] = {"0.0.0.0:", "[::]:"};
     char name[256] = "localhost";
@@ -68,7 +68,7 @@ static enum outcome link_say(const struct invocation *invocation, struct bytes d
 
 /* --- questions --- */
 
-/* "*": all; "-": none; else names. Null without memory. */
+/* Converts --groups ("*": all; "-": none; or names) to a token's collections. Null if out of memory. */
 static char *collections_of(const char *groups) {
     struct buf out = {0};
     if (strcmp(groups, "*") == 0) return strdup("*");
@@ -83,7 +83,7 @@ static char *collections_of(const char *groups) {
     return NULL;
 }
 
-/* `said` null: what is printed is the link that the answer has. */
+/* Sends the change and prints `said`; if that is null, prints the link from the answer. */
 static enum outcome change(const struct invocation *invocation, const struct link_question *question, const char *said) {
     struct client client = {.link.channel.fd = -1};
     struct bytes done = {0};
@@ -132,7 +132,7 @@ static enum outcome end(const struct invocation *invocation) {
     return change(invocation, QUESTION(USER, ask_user_end, asked_text(invocation->arguments[1]), number), "is logged out.");
 }
 
-/* A new link, or the end of the account. */
+/* Creates a new link for the named user, or removes the account. */
 static enum outcome named(const struct invocation *invocation) {
     const struct ask_named ask = {asked_text(invocation->arguments[0]), asked_text(invocation->arguments[1])};
     return change(invocation, QUESTION_OF(USER, ask_named, &ask),

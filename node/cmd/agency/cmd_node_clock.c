@@ -4,7 +4,7 @@
 #include "node/formats/json/document.h"
 #include "node/base/log.h"
 
-/* `comity node clock`: what the running node thinks of its clock, and an operator's word on it. */
+/* `comity node clock`: shows whether the running node's clock is confirmed, and lets an operator confirm it. */
 
 static void put_safe(struct buf *out, struct bytes text) {
     char safe[1024];

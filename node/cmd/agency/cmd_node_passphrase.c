@@ -1,4 +1,4 @@
-/* comity node passphrase: another passphrase for the key files of this directory. */
+/* comity node passphrase: changes the passphrase of this directory's key files. */
 #include "crypto/secret.h"
 #include "node/base/dir.h"
 #include "node/cmd/agency/cmd_node.h"
@@ -8,7 +8,8 @@
 
 #include <unistd.h>
 
-/* The node's own last: a change that was broken off goes on when the command is repeated with the same two passphrases. */
+/* The node's own key comes last, so that an interrupted change resumes when the command is repeated with the same two
+   passphrases. */
 static const char *const files[] = {DIR_ROOT_KEY, DIR_OPS_KEY, DIR_NODE_NEXT, DIR_NODE_KEY};
 #define FILES (sizeof files / sizeof *files)
 
@@ -37,7 +38,7 @@ static enum outcome file_seal(const struct invocation *invocation, struct change
     if (open && err == OK) change->sealed++;
     if (err == ERR_PASSPHRASE && keyfile_open(change->keys, bytes_of_buf(&file), passphrase_bytes(&change->after)) == OK) {
         change->sealed++;
-        err = OK; /* by the command that was broken off */
+        err = OK; /* already changed by the interrupted command */
     } else if (err == ERR_PASSPHRASE && name != files[FILES - 1]) {
         (void)command_fail(invocation, OUTCOME_SUCCESS, "%s/%s has a different passphrase and is left unchanged", invocation->dir,
                            name);
@@ -66,7 +67,7 @@ static enum outcome passphrases_get(const struct invocation *invocation, struct 
     return err == OK ? OUTCOME_SUCCESS : command_fail(invocation, OUTCOME_REFUSED, "%s", problem[0] ? problem : err_text(err));
 }
 
-/* A running node writes its key file itself, under the passphrase with which it was started. */
+/* The node must be stopped: a running node rewrites its key file with the passphrase that it was started with. */
 enum outcome node_passphrase(const struct invocation *invocation) {
     struct change change = {.keys = secret_new(sizeof *change.keys), .random = secret_new(sizeof *change.random)};
     int lock = -1;

@@ -1,4 +1,4 @@
-/* comity root charter: the root keys' own list of the agency's nodes, made anew. */
+/* comity root charter: issues a new list of the agency's nodes, signed by the root keys. */
 #include "node/base/clock.h"
 #include "node/cmd/agency/cmd_root.h"
 #include "node/cmd/agency/ownchain.h"

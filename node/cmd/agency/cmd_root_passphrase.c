@@ -1,4 +1,4 @@
-/* comity root passphrase: another passphrase for one key file, wherever it is kept. */
+/* comity root passphrase: changes the passphrase of one key file, wherever it is kept. */
 #include "node/cmd/agency/cmd_root.h"
 #include "node/cmd/agency/signer.h"
 #include "node/formats/json/document_map.h"

@@ -13,7 +13,8 @@
 #define FILE_MAX  (4u << 20)
 #define ANSWER_MS 30000
 
-/* The policy; and by what tools know the first node, so that they take the new one for the same. */
+/* The files copied to the new node: the policy, and the keys by which tools recognise the first node, so that they accept the new
+   one too. */
 static const char *const brought[] = {DIR_POLICY, DIR_WEB_CERT, DIR_WEB_KEY, DIR_LIVE_KEY};
 
 static enum err files_bring(const char *dir, const char *from, const char **name) {
@@ -63,7 +64,7 @@ static enum err value_take(void *context, const struct frame *frame) {
     return frame->type == FRAME_ANSWER_DOCUMENT ? buf_result(copying->values) : ERR_FORMAT;
 }
 
-/* Asks the running first node. False: it does not run, does not know itself, or is of a version that cannot tell. */
+/* Asks the running first node for its agreements. False if it is not running, does not know them yet, or is too old to answer. */
 static bool agreements_ask(const char *from, struct buf *values, uint32_t *count) {
     struct copying copying = {.values = values};
     copying.count = count;

@@ -4,11 +4,11 @@
 
 #include "node/cmd/cli/command.h"
 
-/* Into invocation->dir, which holds no configuration yet. `from`: the first node's directory, or null when it stands on another
-   machine. *complete: the new node knows all agreements; else it asks for them when it runs
+/* Copies the rules into invocation->dir, which has no configuration yet. `from`: the first node's directory, or null if that is on
+   another machine. *complete: the new node knows all agreements; otherwise it requests them when it runs
    (node/engine/sharing/common_records.h). */
 enum outcome node_rules_bring(const struct invocation *invocation, const char *from, bool *complete) MUST_USE;
-/* Says what the new node waits for, and what is left to the operator. */
+/* Prints what the new node still waits for, and what the operator must do. */
 void node_rules_told(const struct invocation *invocation, const char *from, bool complete);
 
 #endif

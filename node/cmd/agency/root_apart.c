@@ -10,7 +10,7 @@
 /* The pending key in FILE.next. */
 struct waiting {
     char path[DIR_PATH_MAX + sizeof ".next"];
-    struct keyfile *keys; /* guarded; kind 0: nothing waits */
+    struct keyfile *keys; /* in guarded memory; kind 0: no key is pending */
     struct keyref ref;
 };
 
@@ -47,7 +47,7 @@ static bool committed(const struct agency *agency, const uint8_t key[static SIGN
     return false;
 }
 
-/* The committed key of an opened FILE. */
+/* The public half of the committed key in an opened FILE. */
 static void committed_public(uint8_t out[static SIGN_PUBLIC_BYTES], const struct signer *signer) {
     if (signer->ref.kind != 0)
         memcpy(out, signer->ref.public_key, SIGN_PUBLIC_BYTES);
@@ -57,7 +57,7 @@ static void committed_public(uint8_t out[static SIGN_PUBLIC_BYTES], const struct
 
 /* --- the key after it --- */
 
-/* Made, and written down as PATH.next. */
+/* Creates the key in a token, and writes its reference to PATH.next. */
 static enum outcome in_token(const struct invocation *invocation, const struct agency *agency, const char *url, const char *path,
                              struct keyref *out) {
     struct token_key token;
@@ -88,7 +88,7 @@ enum outcome root_apart_ops(const struct invocation *invocation, const struct ag
     return outcome;
 }
 
-/* Out of the token, or never in one: a file sealed as FILE is, or under a new passphrase where that has none of its own. */
+/* Creates the key as a file, sealed with FILE's passphrase, or with a new passphrase if FILE has none. */
 static enum outcome in_file(const struct invocation *invocation, struct signer *signer, const struct agency *agency,
                             struct waiting *out) {
     char problem[PASSPHRASE_PROBLEM_MAX] = "";
@@ -110,7 +110,7 @@ static enum outcome in_file(const struct invocation *invocation, struct signer *
                         problem[0] ? problem : err_text(err));
 }
 
-/* A key that waits from an earlier try is used again, if it lives where this one is to live. */
+/* A pending key from an earlier attempt is reused if it is in the requested place. */
 static enum outcome waiting_make(const struct invocation *invocation, struct signer *signer, const struct agency *agency,
                                  struct waiting *waiting) {
     const char *url = command_value(invocation, "next-root-key");
@@ -128,7 +128,8 @@ static enum outcome waiting_make(const struct invocation *invocation, struct sig
 
 /* --- the step --- */
 
-/* The chain has FILE's key in force, and commits to the one in FILE.next: only the files are late. */
+/* Finishes an interrupted rotation: the chain already has FILE's key in force and commits to the key in FILE.next, so only the
+   files must be moved. */
 static enum outcome finish(const struct invocation *invocation, struct signer *signer) {
     struct signer sealing = {0};
     char root[DIR_PATH_MAX], next[DIR_PATH_MAX];

@@ -10,7 +10,7 @@ static enum outcome refused(const struct invocation *invocation, const char *url
                         problem[0] ? problem : err_text(err));
 }
 
-/* --pin-file TOKEN=FILE is for the token of that label, --pin-file FILE for those that none names. */
+/* --pin-file TOKEN=FILE applies to the token with that label; --pin-file FILE applies to all other tokens. */
 static const char *pin_file(const struct invocation *invocation, const char *label) {
     const char *other = NULL, *given;
     const size_t size = strlen(label);
@@ -29,7 +29,7 @@ static enum outcome login(struct token_key *key, const struct invocation *invoca
     const char *file = pin_file(invocation, token->label);
     const enum pkcs11_pin state = pkcs11_pin_state(token);
     enum err err = OK;
-    /* A script must not lock a token. */
+    /* A script must not use the last PIN attempt: that could lock the token. */
     if (state == PKCS11_PIN_LAST && file)
         return command_fail(
             invocation, OUTCOME_REFUSED,
@@ -79,7 +79,7 @@ enum outcome token_key_make(struct token_key *out, const struct invocation *invo
     char problem[PKCS11_PROBLEM_MAX] = "";
     *out = (struct token_key){.ref.kind = kind};
     const char *wrong = pkcs11_url_problem(url);
-    /* A URL that is refused may hold a PIN: it is not repeated. */
+    /* A refused URL may contain a PIN, so it is not printed. */
     if (wrong) return command_usage(invocation, "this PKCS#11 URL cannot be used: %s", wrong);
     snprintf(out->ref.url, sizeof out->ref.url, "%s", url);
     enum outcome outcome = token_open(out, invocation);

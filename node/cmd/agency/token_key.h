@@ -1,4 +1,4 @@
-/* token_key: a signing key in a PKCS#11 token at work for a command: found or made there, after a login with its user's PIN. */
+/* token_key: a command's use of a signing key in a PKCS#11 token: logs in with the user's PIN, then finds or creates the key. */
 #ifndef NODE_TOKEN_KEY_H
 #define NODE_TOKEN_KEY_H
 
@@ -16,17 +16,17 @@ struct token_key {
     struct keyref ref;
 };
 
-/* PINs come from --pin-file, which the command needs in its table, as passphrases do from theirs (node/identity/passphrase.h).
-   The key that a file refers to: the one with the public half that stands in it, and no other. Says so when that fails; release
-   with token_key_close. */
+/* PINs come from --pin-file, which must be among the command's options, in the same way as passphrases
+   (node/identity/passphrase.h). token_key_open opens the key that a file refers to, and accepts only the key whose public half is
+   in that file. It prints an error on failure; release with token_key_close. */
 enum outcome token_key_open(struct token_key *out, const struct invocation *invocation, const struct keyref *ref) MUST_USE;
-/* The key that a URL names, for a new keyref without an agency; made when the token has none. */
+/* Opens the key that a URL names, or creates it if the token has none. The resulting keyref has no agency yet. */
 enum outcome token_key_make(struct token_key *out, const struct invocation *invocation, const char *url,
                             enum keyfile_kind kind) MUST_USE;
-/* For a process that is to use the key in this file of the directory: the PIN of its token. None where the key is no token's, or
-   nobody gives a PIN. */
+/* Gets the token's PIN for a process that will use the key in this file of the directory. The PIN is empty if the key is not in a
+   token, or none is given. */
 enum outcome token_pin_get(const struct invocation *invocation, const char *name, struct passphrase *out) MUST_USE;
-/* In the place of a key file: what says where the key is. ERR_EXISTS: there is one. */
+/* Writes a reference to the token's key in place of a key file. ERR_EXISTS: the file exists. */
 enum err token_key_write(struct token_key *key, const char *dir, const char *name,
                          const uint8_t agency_id[static AGENCY_ID_BYTES]) MUST_USE;
 void token_key_close(struct token_key *key);

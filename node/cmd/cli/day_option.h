@@ -4,7 +4,7 @@
 
 #include "node/cmd/cli/command.h"
 
-/* 0 for null. Says what is wrong with it. */
+/* Parses the date; null gives 0. Prints an error if the date is invalid. */
 enum outcome day_option(const struct invocation *invocation, const char *text, uint32_t *day) MUST_USE;
 
 #endif

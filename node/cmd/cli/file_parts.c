@@ -182,7 +182,7 @@ static void on_scalar(void *context, enum jsonwalk_scalar scalar, struct bytes n
     (void)number;
 }
 
-/* Of several authors the first counts: the parts are asked of the same. */
+/* If several authors have the id, the first one is used, and the parts are requested from that author. */
 static enum err object_take(void *context, const struct answer *answer) {
     struct joining *joining = context;
     struct jsonwalk_fault fault;
@@ -227,7 +227,7 @@ enum outcome file_parts_ids(struct client *client, const char *id, struct buf *i
     return outcome;
 }
 
-/* Is all of it there, as its author had it? */
+/* Checks that all parts are present and match the author's hash. */
 static enum outcome whole(const struct invocation *invocation, const struct joining *joining, const char *id) {
     uint8_t hash[crypto_hash_sha256_BYTES];
     char text[2 * sizeof hash + 1];

@@ -1,5 +1,5 @@
-/* file_parts: a file, such as a photograph or a warrant, as objects: a STIX file object that names it, and its content in artifacts
-   of one part each, since an object has a largest size. */
+/* file_parts: represents a file, such as a photograph or a warrant, as objects. A STIX file object names it, and its content is
+   split over several artifacts, because objects have a size limit. */
 #ifndef NODE_FILE_PARTS_H
 #define NODE_FILE_PARTS_H
 
@@ -8,10 +8,10 @@
 #define FILE_PARTS_BYTES_MAX (32u * 1024 * 1024)
 #define FILE_PART_BYTES      (128u * 1024)
 
-/* With the option --file appends the bundle of the file's objects; says what keeps it from that, and leaves nothing then. */
+/* With --file, appends a bundle of the file's objects. On failure, prints the reason and appends nothing. */
 enum outcome file_parts_option(const struct invocation *invocation, const char *path, struct buf *out) MUST_USE;
-/* Puts the file of this id together again, checks it, and writes it to `path` for the user alone. `from`: its author's name; null:
-   any. */
+/* Reassembles the file with this id, checks it, and writes it to `path`, readable only by the user. `from`: its author's name;
+   null: any author. */
 enum outcome file_parts_save(const struct invocation *invocation, const char *id, const char *from, const char *path) MUST_USE;
 /* Appends the ids of the file's parts, packed; none where the id is not that of a file. */
 enum outcome file_parts_ids(struct client *client, const char *id, struct buf *ids, uint32_t *count) MUST_USE;

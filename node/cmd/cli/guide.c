@@ -6,8 +6,7 @@
 #include <string.h>
 #include <strings.h>
 
-/* In the order in which an operation meets them. `words`: what people call it besides. The commands are checked by
-   tests/e2e/test_guide.py. */
+/* The steps, in the order of a typical operation. `words`: further search terms. tests/e2e/test_guide.py checks the commands. */
 static const struct step {
     const char *what, *words, *command;
 } STEPS[] = {
@@ -108,7 +107,7 @@ static const struct step {
 
 #define STEM_BYTES 32
 
-/* Words of a question that say nothing of what is asked for. */
+/* True for stop words, which are ignored in a query. */
 static bool is_small(const char *word) {
     static const char *const small[] = {"a",    "an",  "the", "my",  "our", "to",  "of",   "in",   "for",
                                         "from", "how", "do",  "i",   "we",  "can", "what", "with", "is",
@@ -118,7 +117,7 @@ static bool is_small(const char *word) {
     return false;
 }
 
-/* "agencies", "agency": what they begin with. Short words stay as they are. */
+/* Reduces a word to its stem, so that "agencies" matches "agency". Short words are unchanged. */
 static void stem(char out[static STEM_BYTES], const char *word) {
     static const char *const ends[] = {"ies", "ing", "es", "ed", "s", "y", "e", NULL};
     size_t size = strlen(word);
@@ -143,7 +142,7 @@ static bool has(const struct step *step, const char *word) {
     return begins_word(step->what, begin) || begins_word(step->words, begin) || begins_word(step->command, begin);
 }
 
-/* How many of the words that say something a step has; *asked: how many there are. */
+/* Counts the query's words, without stop words, that a step contains. *asked: the number of such words in the query. */
 static int hits(const struct step *step, int count, char **words, int *asked) {
     int found = 0;
     *asked = 0;
@@ -155,7 +154,7 @@ static int hits(const struct step *step, int count, char **words, int *asked) {
     return found;
 }
 
-/* Steps that have all words; else those that have the most, if that is half of them. */
+/* Prints the steps that have all words; or else those that have the most, if that is at least half. */
 bool guide_print(FILE *out, int count, char **words) {
     int best = 0, asked = 0;
     for (size_t i = 0; i < sizeof STEPS / sizeof *STEPS; i++) {

@@ -6,8 +6,8 @@
 
 #include "node/cmd/cli/command.h"
 
-/* Prints the steps that have all these words, or other forms of them ("agencies"), or else those that have most; false: not even
-   half of them stand in one. No words: all steps. */
+/* Prints the steps that contain all these words in some form ("agencies"), or else the steps that contain the most. False if no
+   step has even half of them. Without words, prints all steps. */
 bool guide_print(FILE *out, int count, char **words);
 
 #endif

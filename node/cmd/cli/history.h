@@ -1,12 +1,13 @@
-/* history: a partner gets what was published for everybody before it came, and nobody else gets it again. */
+/* history: sends a new partner what was published for everybody before it was pinned. Nobody else receives it again. */
 #ifndef NODE_HISTORY_H
 #define NODE_HISTORY_H
 
 #include "node/cmd/cli/command.h"
 
-/* The running node is asked to, of a pinned agency. `objects`: so many at most. Says what is wrong, and returns the exit code. */
+/* Asks the running node to send the history to a pinned agency. *objects: the most objects that will be sent. Prints any error, and
+   returns the exit code. */
 enum outcome history_give(const struct invocation *invocation, const char *name, uint64_t *objects) MUST_USE;
-/* Does the node run, so that it can be asked? Says so when it does not. */
+/* Checks that the node is running, and prints an error if it is not. */
 enum outcome history_ready(const struct invocation *invocation) MUST_USE;
 void history_text(struct buf *out, const char *name, uint64_t objects);
 

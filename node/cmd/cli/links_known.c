@@ -13,7 +13,7 @@ void links_ask(struct links_known *links, const struct invocation *invocation, b
     *links = (struct links_known){0};
     const struct link_question question = {ASK(LINKS, ask_flag, all), .timeout_ms = LINKS_MS, .part = link_document,
                                            .context = &links->document};
-    /* A node that runs an earlier version does not know the question: then nothing is told. */
+    /* A node of an earlier version does not know this request; nothing is printed then. */
     if (link_once(invocation->dir, &question, &end) != OK || end.err != OK) buf_clear(&links->document);
 }
 
@@ -52,7 +52,7 @@ static void awaited_each(const struct invocation *invocation, struct bytes audie
     struct audience_row row;
     char why[LINKS_WHY_BYTES];
     links_ask(&links, invocation, false);
-    while (audience_rows_next(&rows, &row)) /* that a recipient is away was said already */
+    while (audience_rows_next(&rows, &row)) /* offline recipients were reported already */
         if (row.away.size == 0 && links_of(&links, row.name, why) == LINKS_MISSING) visit(context, row.name, why);
     links_free(&links);
 }

@@ -7,21 +7,22 @@
 #include "node/formats/json/json_out.h"
 
 struct links_known {
-    struct buf document; /* node/engine/admin/missing.h; empty: nobody was asked, or nobody answered */
+    struct buf document; /* node/engine/admin/missing.h; empty: the node was not asked, or did not answer */
 };
 
 #define LINKS_WHY_BYTES 512
 
-/* All: every node without a link; otherwise those that ought to have one, and what else keeps objects from their readers. */
+/* With `all`, lists every node without a link. Otherwise lists the nodes that should have one, and other reasons why objects do not
+   reach their readers. */
 void links_ask(struct links_known *links, const struct invocation *invocation, bool all);
 void links_free(struct links_known *links);
 
 enum links_state { LINKS_UNKNOWN, LINKS_OPEN, LINKS_MISSING };
-/* Of an agency by its name here: is any of its nodes linked? If none is, `why` says it of the first that has a reason, escaped. */
+/* Tells whether any node of the named agency is linked. If none is, `why` gets the first known reason, escaped. */
 enum links_state links_of(const struct links_known *links, struct bytes agency, char why[static LINKS_WHY_BYTES]);
 
-/* Of a publication that is on disk: its recipients (as ANSWER_AUDIENCE names them) that have no link with this node, so that it
-   waits here for them. Nothing is appended when there are none, or when others carry it. */
+/* For a stored publication: appends the recipients (as named in ANSWER_AUDIENCE) that have no link with this node, so that the
+   publication waits for them. Appends nothing if there are none, or if other nodes relay it. */
 void links_awaited_text(struct buf *out, const struct invocation *invocation, struct bytes audience);
 void links_awaited_json(struct json_out *json, const struct invocation *invocation, struct bytes audience); /* an array of names */
 

@@ -1,4 +1,4 @@
-/* object_texts: the texts of some properties of a JSON object, at its top level. Pure but for memory. */
+/* object_texts: extracts the texts of chosen top-level properties from a JSON object. Pure, apart from allocation. */
 #ifndef NODE_OBJECT_TEXTS_H
 #define NODE_OBJECT_TEXTS_H
 
@@ -8,21 +8,21 @@ struct answer; /* node/control/answer.h */
 
 #define OBJECT_TEXTS_MAX 8
 
-/* Set `names` and `count`, the rest zeroed. */
+/* Set `names` and `count`, and zero the rest. */
 struct object_texts {
     const char *const *names;
     int count;                          /* at most OBJECT_TEXTS_MAX */
-    struct buf texts[OBJECT_TEXTS_MAX]; /* in the order of the names; empty: there is none */
+    struct buf texts[OBJECT_TEXTS_MAX]; /* in the order of `names`; empty: the property is absent */
     unsigned depth;
-    int at; /* the property under way; -1: another one */
+    int at; /* index of the property being read; -1: one that is not wanted */
 };
 
-/* False: it is no JSON, or memory is short. Release with object_texts_free in any case. */
+/* False if the text is not JSON or memory runs out. Release with object_texts_free in either case. */
 bool object_texts_read(struct object_texts *texts, struct bytes json) MUST_USE;
 void object_texts_free(struct object_texts *texts);
 
-/* An object in a list: when, from whom, under which label (where it is wanted), then the texts of {property, what stands before
-   it}, ended by one without a name; and its id, for other commands. */
+/* Prints an object as a list entry: its time, its author, its label (if wanted), the chosen properties, and its id for use in other
+   commands. The properties are pairs {name, prefix}, ended by a pair without a name. */
 void object_texts_line(struct buf *out, const struct answer *answer, bool label, const char *const (*shown)[2]);
 
 #endif

@@ -10,7 +10,7 @@
 #define HEADING_WIDTH  12
 #define COLUMNS_MAX    12
 
-/* Signs, not bytes: what begins none adds no width. */
+/* Counts UTF-8 characters: continuation bytes add no width. */
 static size_t width_of(const char *text) {
     size_t width = 0;
     for (; *text; text++) width += (*text & 0xc0) != 0x80;
@@ -29,10 +29,10 @@ struct column {
     char heading[64], *key;
     unsigned most; /* characters that are shown; 0: all */
     print_cell *cell;
-    size_t width; /* 0: no row has anything there */
+    size_t width; /* 0: the column is empty in every row */
 };
 
-/* The next one of such a list (print.h); false: it is at its end. */
+/* Parses the next column of a column list (print.h); false at the end. */
 static bool column_next(struct column *out, const char **list) {
     const char *at = *list + strspn(*list, ", ");
     const size_t size = strcspn(at, ",");

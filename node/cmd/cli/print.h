@@ -1,30 +1,30 @@
-/* print: a document of the node as people read it: tables of the keys that answer a question, and lines of facts. `--json` has all
-   keys. Pure. */
+/* print: formats a document from the node for people, as tables of selected keys and lines of facts. `--json` prints all keys.
+   Pure. */
 #ifndef NODE_PRINT_H
 #define NODE_PRINT_H
 
 #include "node/formats/json/document.h"
 
-/* Writes what stands in a cell, as any text: it is made safe for a terminal afterwards. */
+/* Writes a cell's content. Any text is allowed: it is escaped for the terminal afterwards. */
 typedef void print_cell(struct buf *out, struct bytes row, struct bytes document);
-/* Columns whose cells are made of the whole row; ended by one without a heading. */
+/* Columns whose cells are computed from the whole row. The list ends with an entry without a heading. */
 struct print_own {
     const char *heading;
     print_cell *cell;
 };
 
-/* Columns, and facts, stand in a text: "id 16, state, answer: reason" shows 16 characters of the key "id", then "state", and
+/* Columns and facts are described by a text: "id 16, state, answer: reason" shows 16 characters of the key "id", then "state", and
    "reason" under the heading "answer". */
 
 /* The rows of the document's array under this key, with a heading, or nothing when there are none. A column that is empty in every
    row is left out. `own` may be null. Returns the number of rows. */
 size_t print_table(struct buf *out, struct bytes document, const char *array, const char *columns, const struct print_own *own);
 
-/* "heading   value", unless the value is empty. */
+/* Prints "heading value", unless the value is empty. */
 void print_fact(struct buf *out, const char *heading, struct bytes document, const char *key);
-/* The same of many. */
+/* Like print_fact, for a list of facts. */
 void print_facts(struct buf *out, struct bytes document, const char *facts);
-/* "  * TEXT": of an array of texts, each. */
+/* Prints each text of an array as "  * TEXT". */
 void print_items(struct buf *out, struct bytes document, const char *array);
 void print_text(struct buf *out, const char *heading, struct bytes text);
 #define print_line(out, heading, ...)                                                                                              \

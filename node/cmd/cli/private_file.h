@@ -1,5 +1,5 @@
-/* private_file: a file with persons' data that a command writes for its user alone (mode 0600). It takes its name when all of it is
-   on disk. */
+/* private_file: an output file with personal data, readable only by its user (mode 0600). It gets its final name only when it is
+   completely on disk. */
 #ifndef NODE_PRIVATE_FILE_H
 #define NODE_PRIVATE_FILE_H
 
@@ -16,11 +16,11 @@ struct private_file {
     bool failed; /* something could not be written */
 };
 
-/* Says what keeps it from that, and returns the exit code. */
+/* On failure, prints the reason and returns the exit code. */
 enum outcome private_file_open(struct private_file *out, const struct invocation *invocation, const char *path) MUST_USE;
-void private_file_write(struct private_file *file, struct buf *text); /* and clears the text */
-/* Names the file if all went well so far, or drops it; returns the outcome, or what went wrong now. Also for one that was never
-   opened. */
+void private_file_write(struct private_file *file, struct buf *text); /* also clears `text` */
+/* Gives the file its name if `outcome` is success, and deletes it otherwise. Returns `outcome`, or the new failure. May be called
+   for a file that was never opened. */
 enum outcome private_file_finish(struct private_file *file, enum outcome outcome) MUST_USE;
 
 #endif

@@ -1,4 +1,4 @@
-/* comity evidence: an object for a court: with its author's signature, so that others can check it who have no node. */
+/* comity evidence: exports an object for a court with its author's signature, so that others can check it without a node. */
 #include "crypto/agency.h"
 #include "gossip/records/proof.h"
 #include "node/base/clock.h"
@@ -32,7 +32,7 @@ struct exporting {
     uint64_t count, unproved;
 };
 
-/* The object as its author wrote it; null where it is no JSON: what agencies ask each other. */
+/* Writes the object as its author wrote it, or null if it is not JSON, as with requests between agencies. */
 static enum err object_put(struct exporting *exporting, struct bytes document) {
     struct bytes encoded = document_bin(document, "item"), proved = document_bin(document, "proof");
     struct json_out *json = &exporting->versions_json;
@@ -163,7 +163,7 @@ static enum outcome tell(const struct invocation *invocation, struct client *cli
     return outcome;
 }
 
-/* Ids of the objects that a filter takes: packed texts. */
+/* Collects the ids of the objects that match a filter, as packed texts. */
 static enum err id_take(void *context, const struct answer *answer) {
     struct finding *finding = context;
     pack_write_str(&finding->ids, answer->item.id);

@@ -1,5 +1,5 @@
-/* comity ledger subject --answer: the answer to a person who asked what is held about them (Directive (EU) 2016/680, article 14),
-   as a page that an officer finishes: what may have to be withheld (article 15) is marked, with the reason. */
+/* comity ledger subject --answer: the answer to a person who asked which data is stored about them (Directive (EU) 2016/680,
+   article 14), as an HTML page that an officer finishes: what may have to be withheld (article 15) is marked, with the reason. */
 #include "node/cmd/ledger/cmd_ledger.h"
 
 #include "gossip/records/marks.h"
@@ -20,8 +20,8 @@ struct letter {
     struct jsonwalk *walk;
     struct buf out;
     char key[64];       /* of the JSON value that comes next */
-    bool passed_over;   /* that key is for programs */
-    const char *reason; /* why the object's own words may have to be withheld; null: they need not */
+    bool passed_over;   /* this key is technical and is not shown */
+    const char *reason; /* why the object's content may have to be withheld; null: no reason */
 };
 
 /* --- words --- */
@@ -37,7 +37,7 @@ static void text_put(struct buf *out, struct bytes text) {
     }
 }
 
-/* With a reason the officer decides whether the person gets to read it. */
+/* Writes one line. With a `reason`, it is marked for the officer to decide whether to withhold it. */
 static void line_put(struct buf *out, const char *name, struct bytes text, const char *reason) {
     if (text.size == 0) return;
     buf_put_format(out, "<tr><th>%s<td>%s", name, reason ? "<mark>" : "");

@@ -1,4 +1,4 @@
-/* comity ledger show: rows, and with --objects what own blocks carried, as far as it is still held. */
+/* comity ledger show: prints the ledger's rows, and with --objects the objects of own blocks that are still stored. */
 #include "node/cmd/ledger/cmd_ledger.h"
 #include "node/formats/json/document_map.h"
 
@@ -14,7 +14,7 @@
 #include <inttypes.h>
 #include <string.h>
 
-#define LINE_VALUES_MAX 3 /* of an object; --json has all */
+#define LINE_VALUES_MAX 3 /* values shown for each object; --json has all */
 #define LINE_TEXT_BYTES 1000
 
 struct showing {
@@ -23,11 +23,11 @@ struct showing {
     struct ledger_source source;
     struct ledger_names names;
     uint8_t agency_id[AGENCY_ID_BYTES];
-    struct bytes to; /* it, or empty: any */
+    struct bytes to; /* the recipient to select; empty: any */
     struct buf out;
     uint64_t shown;
     bool with_objects;
-    struct buf objects; /* of the next row */
+    struct buf objects; /* the objects of the next row */
     uint64_t held, gone;
     struct disclosure_record record;
 };
@@ -83,7 +83,7 @@ static bool row_show(void *context, uint64_t number, const struct disclosure_rec
 
 /* --- objects --- */
 
-/* An object as it left. One of another agency that was passed on stands inside a statement. */
+/* A disclosed object. Another agency's object that was passed on is wrapped in a statement. */
 struct left_object {
     const struct item *item;
     struct bytes name;
@@ -152,7 +152,7 @@ static enum err object_take(struct showing *showing, struct bytes body) {
     return buf_result(&showing->objects);
 }
 
-/* The objects of a row come in front of it. */
+/* A row's objects arrive before the row itself. */
 static enum err answer_take(void *context, const struct frame *frame) {
     struct showing *showing = context;
     struct told_ledger_row told;
@@ -166,7 +166,7 @@ static enum err answer_take(void *context, const struct frame *frame) {
     return OK;
 }
 
-/* A part of the rows at a time: the node does other things in between. */
+/* Requests the rows in batches, so that the node can do other work in between. */
 static enum outcome objects_show(struct showing *showing) {
     struct ask_disclosed ask = {.since_ms = showing->filter.since_ms, .until_ms = showing->filter.until_ms, .to = showing->to};
     enum outcome outcome;
@@ -182,7 +182,7 @@ static enum outcome objects_show(struct showing *showing) {
 
 /* --- the command --- */
 
-/* From --to: a name, or an agency's id. */
+/* Reads --to: a name, or an agency's id. */
 static enum outcome to_read(struct showing *showing) {
     const char *to = command_value(showing->invocation, "to");
     if (!to) return OUTCOME_SUCCESS;

@@ -50,7 +50,7 @@ static int held_compare(const void *a, const void *b) {
     return x->cursor < y->cursor ? -1 : x->cursor > y->cursor;
 }
 
-/* Room for one more; null without memory. */
+/* Appends an empty entry; null if out of memory. */
 static struct held *held_new(struct subject *subject) {
     if (subject->held_count == subject->held_capacity) {
         size_t capacity = subject->held_capacity ? 2 * subject->held_capacity : 16;
@@ -63,11 +63,11 @@ static struct held *held_new(struct subject *subject) {
     return &subject->held[subject->held_count];
 }
 
-/* Reading texts finds each object once, but also what the index has told of. */
+/* True if the object is listed already. The text scan finds each object once, but also finds those that the index returned. */
 static bool held_already(const struct subject *subject, uint64_t cursor) {
     const size_t count = subject->scanning ? subject->indexed_count : subject->held_count;
     for (size_t i = 0; i < count; i++)
-        if (subject->held[i].cursor == cursor) return true; /* or under another meaning of the value */
+        if (subject->held[i].cursor == cursor) return true; /* or it matched another reading of the value */
     return false;
 }
 
@@ -94,7 +94,7 @@ static enum err held_answer(void *context, const struct frame *frame) {
     return OK;
 }
 
-/* Reads the texts of all that is held, turn by turn: names in other spellings, free text, requests and their answers. */
+/* Scans the texts of all stored objects in batches, for names in other spellings, free text, requests and their answers. */
 static enum outcome texts_ask(struct subject *subject) {
     uint64_t counts[4] = {0};
     subject->scanning = true;
@@ -129,7 +129,7 @@ static enum err kept_take(void *context, const struct frame *frame) {
     struct held held = {.kept = true, .on_hold = true};
     struct bytes encoded = document_bin(frame->body, "item"), author = document_string(frame->body, "author");
     if (frame->type != FRAME_ANSWER_DOCUMENT) return ERR_FORMAT;
-    if (document_number(frame->body, "withdrawn_ms") == 0) return OK; /* a chain, or what was found already */
+    if (document_number(frame->body, "withdrawn_ms") == 0) return OK; /* a chain, or an object that was already found */
     if (encoded.size == 0 && proof_decode(&proof, document_bin(frame->body, "proof")) == OK) encoded = proof.item;
     if (item_decode(&item, encoded) != OK) return ERR_FORMAT;
     const struct bytes words = ledger_words(&item, &keeping->words);
@@ -227,7 +227,8 @@ static void found_line(struct subject *subject, struct buf *out, const struct di
     json_out_object_end(&json);
 }
 
-/* Notes the readers of a disclosure with each object that it carried: it names the block, or has the object's id as a mark. */
+/* Adds a disclosure's readers to each object that it carried. The row names the object's block, or has the object's id as a
+   mark. */
 static void readers_note(struct subject *subject, const struct disclosure_record *record) {
     struct item item;
     struct bytes details = bytes_of_buf(&record->details), node = ledger_details_bin(details, "node");
@@ -257,7 +258,7 @@ static bool row_visit(void *context, uint64_t number, const struct disclosure_re
     if (record->row_state != DISCLOSURE_GOOD || record->details_state != DISCLOSURE_GOOD) return true;
     if (disclosure_row_read(&row, bytes_of(record->row, sizeof record->row)) != OK) return true;
     if (subject->readers_wanted && row.kind == DISCLOSURE_OUT) readers_note(subject, record);
-    if (!subject->at[0] && !row_concerns(subject, &row, record)) return true; /* another node has judged that of its own rows */
+    if (!subject->at[0] && !row_concerns(subject, &row, record)) return true; /* another node has already matched its own rows */
     if (subject->found_count == subject->found_capacity) {
         size_t capacity = subject->found_capacity ? 2 * subject->found_capacity : 16;
         struct found *grown = realloc(subject->found, capacity * sizeof *grown);
@@ -275,7 +276,7 @@ static bool row_visit(void *context, uint64_t number, const struct disclosure_re
 
 /* --- the other nodes --- */
 
-/* The same version of the same object may stand in other blocks there. */
+/* True if this version of the object is listed already; another node may store it in different blocks. */
 static bool version_known(const struct subject *subject, uint64_t mark) {
     struct item item;
     for (size_t i = 0; i < subject->held_count; i++)
@@ -296,7 +297,7 @@ static enum err elsewhere_held(struct subject *subject, const struct frame *fram
     if (version_known(subject, question_version_mark(&item))) return OK;
     const size_t before = subject->held_count;
     subject->scanning = true;
-    subject->indexed_count = 0; /* numbers of objects are each node's own */
+    subject->indexed_count = 0; /* cursors differ from node to node */
     held_take(subject, frame->body);
     if (subject->held_count == before) return OK;
     struct held *held = &subject->held[before];

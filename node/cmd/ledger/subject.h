@@ -17,20 +17,20 @@ struct held {
     uint8_t node_id[NODE_ID_BYTES];
     char author[TRUST_NAME_BYTES_MAX + 1];
     bool personal;                  /* marked as personal or police data */
-    bool by_text;                   /* no index led to it, but its words */
-    bool named;                     /* the value itself stands in it; else only a name like it */
-    bool on_hold;                   /* a copy of it will stay, by a court's order */
-    bool kept;                      /* nobody finds it any more: a court has ordered to keep it */
+    bool by_text;                   /* found by the text scan, not by the index */
+    bool named;                     /* contains the value itself, not just a similar name */
+    bool on_hold;                   /* a copy will stay, under a court order */
+    bool kept;                      /* no longer searchable, but kept under a court order */
     char at[2 * NODE_ID_BYTES + 1]; /* the node of this agency that holds it; empty: this one, perhaps others too */
     struct buf encoded;
-    struct buf readers; /* agencies that it was disclosed to, by the ledger: ids, each once */
+    struct buf readers; /* ids of the agencies that it was disclosed to according to the ledger, each once */
 };
 
-/* A row that has to do with the value, as one line. */
+/* A ledger row that concerns the value, as one line. */
 struct found {
     uint64_t number;
     enum disclosure_kind kind;
-    bool details; /* they are there */
+    bool details; /* the row's details still exist */
     struct buf line;
 };
 
@@ -46,24 +46,23 @@ struct subject {
     size_t held_count, held_capacity;
     struct found *found;
     size_t found_count, found_capacity;
-    bool more;     /* held than were handed out */
-    uint64_t read; /* texts that were read for it */
+    bool more;     /* more objects are stored than are listed */
+    uint64_t read; /* number of texts scanned */
     bool memory_failed;
-    bool scanning;                  /* texts are read; what the index knows has come before: */
-    size_t indexed_count;           /* so many */
+    bool scanning;                  /* the text scan is running; the index's results came before it */
+    size_t indexed_count;           /* number of results from the index */
     bool readers_wanted;            /* also look up the recipients of each object */
     struct agency_nodes nodes;      /* asked by subject_nodes */
-    char at[2 * NODE_ID_BYTES + 1]; /* whose answer is read; empty: this node's */
+    char at[2 * NODE_ID_BYTES + 1]; /* the node whose answer is being read; empty: this node */
 };
 
-/* Asks the running node; says what is wrong. Release with subject_close, also after a failure. */
+/* Queries the running node, and prints any error. Release with subject_close, also after a failure. */
 enum outcome subject_open(struct subject *subject, const struct invocation *invocation, const char *value, bool readers) MUST_USE;
-/* Adds what the other nodes of this agency hold, and what their ledgers tell. A node that does not answer is among what was not
-   searched. */
+/* Adds the objects and ledger rows of this agency's other nodes. A node that does not answer is listed as not searched. */
 enum outcome subject_nodes(struct subject *subject) MUST_USE;
 void subject_close(struct subject *subject);
 
-/* Where personal data may stand that nobody looked at: each in turn; false: there are no more. */
+/* Iterates over the places that may contain personal data and were not searched; false at the end. */
 #define SUBJECT_PLACE_BYTES 320
 bool subject_not_searched(char out[static SUBJECT_PLACE_BYTES], const struct subject *subject, size_t index);
 

@@ -1,5 +1,4 @@
-/* comity decode: what a file of the protocol says, field by field, and where it is wrong: for whoever writes a node of another
-   kind. */
+/* comity decode: prints a protocol file field by field, and where it is invalid. For authors of other implementations. */
 #include "gossip/codec/armour.h"
 #include "node/base/dir.h"
 #include "node/cmd/cli/cmd.h"
@@ -17,7 +16,7 @@ static int digit_of(uint8_t c) {
     return c >= 'a' && c <= 'f' ? c - 'a' + 10 : -1;
 }
 
-/* The bytes behind text in hexadecimal, whatever blanks stand in it. False: it is none. */
+/* Decodes hexadecimal text, ignoring white space. False if the text is not hexadecimal. */
 static bool hex_read(struct buf *out, struct bytes text) {
     int high = -1;
     for (size_t i = 0; i < text.size; i++) {

@@ -1,4 +1,4 @@
-/* comity held: what waits for a decision before it may block, and the decisions. */
+/* comity held: lists the quarantined objects that need a decision before they may block, and records decisions. */
 #include "gossip/codec/pack.h"
 #include "node/cmd/cli/client.h"
 #include "node/control/requests_node.h"
@@ -19,7 +19,7 @@
 struct listing {
     struct client client;
     struct document_rows rows;
-    struct told_quarantine end; /* of the last part */
+    struct told_quarantine end; /* the end marker of the last batch */
 };
 
 static enum err entry_take(void *context, const struct frame *frame) {
@@ -28,7 +28,7 @@ static enum err entry_take(void *context, const struct frame *frame) {
     return link_document(&listing->rows.values, frame);
 }
 
-/* One part of it. */
+/* Fetches one batch of the list. */
 static enum outcome part_take(struct listing *listing) {
     const struct ask_verb_number ask = {asked_text("list"), listing->end.number};
     const struct link_question *question = QUESTION_OF(QUARANTINE, ask_verb_number, &ask, TOLD(told_quarantine, &listing->end));
@@ -49,7 +49,7 @@ static void moment_put(struct buf *out, uint64_t ms) {
     buf_put_format(out, "%.10s %.5s", text, text + 11); /* to the minute */
 }
 
-/* Foreign text as far as it fits, safe for a terminal. */
+/* Appends untrusted text, truncated and escaped for a terminal. */
 static void foreign_put(struct buf *out, struct bytes text, size_t most) {
     char safe[1024], copy[1024];
     size_t size = text.size < sizeof copy - 1 ? text.size : sizeof copy - 1;

@@ -1,5 +1,4 @@
-/* comity matter: everything that waits for a person at this agency: the list, one matter, and the word that somebody has seen
-   it. */
+/* comity matter: everything that needs a person at this agency: lists the matters, shows one, or acknowledges one. */
 #include "node/cmd/cli/agency_nodes.h"
 #include "node/cmd/cli/cmd.h"
 #include "node/cmd/cli/dealing.h"
@@ -41,7 +40,7 @@ static enum outcome list(const struct invocation *invocation) {
 
 /* --- a second person's word --- */
 
-/* The act answers as it would have answered whoever asked for it. */
+/* A confirmed action gives the same replies that its requester would have received. */
 static enum err act_take(void *context, const struct frame *frame) {
     struct buf *document = context;
     if (frame->type != FRAME_ANSWER_DOCUMENT) return OK;

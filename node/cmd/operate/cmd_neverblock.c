@@ -1,4 +1,4 @@
-/* comity never-block: which names and addresses no file that blocks will hold, and by which list. */
+/* comity never-block: shows which names and addresses never appear in blocking exports, and which list protects each. */
 #include "node/cmd/cli/cmd.h"
 #include "node/cmd/cli/human.h"
 #include "node/cmd/operate/neverblock_make.h"
@@ -44,7 +44,7 @@ static void rows_text(struct buf *out, const struct lists *lists) {
     }
 }
 
-/* `reload` reads the lists anew, keeps them, and shows them too. */
+/* Prints the lists. `reload` first reads them again and saves the result. */
 static enum outcome list(const struct invocation *invocation) {
     const bool keep = strcmp(invocation->arguments[0], "reload") == 0;
     struct lists *lists = NULL;

@@ -4,16 +4,15 @@
 
 #include "node/cmd/cli/client.h"
 
-#define MATTER_STATUS_ROWS 10 /* that status asks for */
+#define MATTER_STATUS_ROWS 10 /* matters shown by status */
 
 /* Appends a document: {matters: [...], matters_acknowledged, matters_due, matters_kinds: {KIND: count}, matters_open,
    matters_urgent}, the most pressing first. `kind`: "" for any; `limit`: rows, 0: all. */
 enum outcome matter_list(struct client *client, const char *kind, uint64_t limit, struct buf *document) MUST_USE;
 
-/* One of them, in lines of its own. */
+/* Formats one matter as lines of text. */
 void matter_words(struct buf *out, struct bytes matter);
-/* Of a status document that has those keys: the most pressing ones, and how many others there are. Returns how many nobody has
-   acknowledged. */
+/* Formats the most urgent matters of a status document, and the number of others. Returns how many are unacknowledged. */
 size_t matter_status(struct buf *out, struct bytes document);
 
 #endif

@@ -4,7 +4,7 @@
 #include "node/neverblock/collect.h"
 #include "node/base/dir.h"
 
-/* One line each. */
+/* Prints each problem on a line of its own. */
 static void problems_say(const struct invocation *invocation, struct bytes problems) {
     while (problems.size > 0) {
         const uint8_t *end = memchr(problems.data, '\n', problems.size);

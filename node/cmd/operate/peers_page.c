@@ -3,7 +3,7 @@
 #include "node/cmd/cli/human.h"
 #include "node/cmd/cli/print.h"
 
-/* The row of another array that is about the same node. */
+/* For finding the row about the same node in another array. */
 struct wanted {
     struct bytes node, row;
 };
@@ -41,7 +41,7 @@ static void bytes_cell(struct buf *out, struct bytes document, struct bytes node
 static void in_cell(struct buf *out, struct bytes node, struct bytes document) { bytes_cell(out, document, node, "bytes_in"); }
 static void out_cell(struct buf *out, struct bytes node, struct bytes document) { bytes_cell(out, document, node, "bytes_out"); }
 
-/* Misdeeds that no network fault explains, and why there is no link. */
+/* The "why" cell: misbehaviour that no network fault explains, and the reason why there is no link. */
 static void why_cell(struct buf *out, struct bytes node, struct bytes document) {
     uint64_t refused_s = document_number(node, "refused_for_s");
     struct bytes misdeed = document_string(node, "misdeed"), why = document_string(row_of(document, "unlinked", node), "why");

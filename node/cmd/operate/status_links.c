@@ -10,7 +10,7 @@
 #include <string.h>
 
 #define ROWS_SHOWN_MAX 12
-#define MOVED_S        60 /* a node with its ops key has told them by then */
+#define MOVED_S        60 /* a node with its ops key has announced its new address by then */
 
 struct saying {
     status_say *wrong;
@@ -26,7 +26,7 @@ static void link_say(void *context, struct bytes row) {
     if (saying->links++ >= ROWS_SHOWN_MAX) return;
     log_escape(name, sizeof name, agency);
     log_escape(why, sizeof why, document_string(row, "why"));
-    /* One of several nodes of that agency: which? */
+    /* If the agency has several nodes, name the node. */
     if (id.size >= 8 && (document_flag(row, "agency_linked") || bytes_equal(agency, saying->own)))
         snprintf(node, sizeof node, "'s node %.8s", (const char *)id.data);
     snprintf(text, sizeof text, "no link with %s%s: %s", name, node, why);
@@ -38,7 +38,7 @@ static void wait_say(void *context, struct bytes row) {
     char name[128], why[256], text[600];
     uint64_t objects = document_number(row, "objects");
     log_escape(why, sizeof why, document_string(row, "away"));
-    if (why[0] && objects > 0) return; /* an open matter tells of it */
+    if (why[0] && objects > 0) return; /* reported as an open matter */
     if (saying->waits++ >= ROWS_SHOWN_MAX) return;
     log_escape(name, sizeof name, document_string(row, "agency"));
     if (why[0])
@@ -72,7 +72,7 @@ void status_links(struct bytes document, status_say *wrong, void *context) {
     more_say(&saying, saying.links, "nodes without a link");
     document_each(document, "waiting_for", wait_say, &saying);
     more_say(&saying, saying.waits, "agencies with queued objects");
-    /* With a reason the page has said it. */
+    /* If publishing has a reason to wait, the page has already mentioned the outbox. */
     if (outbox > 0 && document_string(document, "publishing_reason").size == 0) {
         snprintf(text, sizeof text, "%" PRIu64 " objects wait in the outbox to be published", outbox);
         wrong(context, text);
@@ -94,7 +94,7 @@ void status_links_page(struct buf *out, struct bytes document) {
     size_t head = 0;
     bool known = status_page(&page, document) > 0;
     status_links(document, line_add, &lines);
-    /* The verdict stands behind the first empty line; what waits for a person stands before it. */
+    /* The verdict follows the first empty line; the open matters come before it. */
     while (head + 2 < page.size && memcmp(page.data + head, "\n\n", 2) != 0) head++;
     head += 2;
     buf_put_raw(out, page.data, head);

@@ -9,7 +9,7 @@ typedef void status_say(void *context, const char *text);
 
 void status_links(struct bytes document, status_say *wrong, void *context);
 
-/* The page of status, with these among what is wrong. */
+/* Formats the status page, with these problems added to its list. */
 void status_links_page(struct buf *out, struct bytes document);
 
 #endif

@@ -1,4 +1,4 @@
-/* comity introduce: vouches for a partner towards other partners. */
+/* comity introduce: introduces a partner to other partners. */
 #include "gossip/statements/introduction.h"
 #include "node/cmd/cli/client.h"
 #include "node/cmd/cli/cmd.h"

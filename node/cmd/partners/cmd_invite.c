@@ -14,7 +14,7 @@
 #include <unistd.h>
 
 #define LOOK_MS   300
-#define LISTEN_MS 20 /* between questions whether the listener is open */
+#define LISTEN_MS 20 /* interval for polling whether the listener is open */
 
 /* Fetches the state of the invitation from the engine; `document` is freed first. */
 static enum outcome ask(const struct invocation *invocation, const struct link_question *question, struct buf *document) {
@@ -63,7 +63,7 @@ static enum outcome guest_accept(const struct invocation *invocation, struct buf
     return outcome == OUTCOME_SUCCESS ? verb_ask(invocation, "accept", document) : outcome;
 }
 
-/* On a terminal the command stays until the partner has come. */
+/* On a terminal, waits until the partner has used the code. */
 static enum outcome stay(const struct invocation *invocation, struct buf *document) {
     enum outcome outcome = OUTCOME_SUCCESS;
     bool asked = false;

@@ -17,10 +17,10 @@
 
 #define ANSWER_MS    20000
 #define LAST_WORD_MS 2000
-#define WAIT_SAID_MS 2000 /* before it is said that the other side has to agree */
-#define LINES_MAX    4    /* into which a mail program has broken the code */
+#define WAIT_SAID_MS 2000 /* delay before printing that the other side must still accept */
+#define LINES_MAX    4    /* the most lines into which a mail program may have broken the code */
 
-/* A partner of the agency that invites, whom it introduces. */
+/* A partner that the inviting agency introduces. */
 struct other {
     struct card_file file;
     char name[TRUST_NAME_BYTES_MAX + 1];
@@ -28,7 +28,7 @@ struct other {
 
 struct join {
     struct other *others;
-    uint32_t other_count, more; /* `more` are offered */
+    uint32_t other_count, more; /* more: the number that the host offers */
     const struct invocation *invocation;
     struct guest_line line;
     struct card_file own, host;
@@ -72,7 +72,7 @@ static enum outcome answer_bad(struct join *join, const struct invitation_messag
                         err_text(err == OK ? ERR_FORMAT : err));
 }
 
-/* Connects, and lays the cards on the table. */
+/* Connects and exchanges the cards. */
 static enum outcome cards_swap(struct join *join) {
     struct invitation_message message = {.kind = INVITATION_CARD, .card = bytes_of_buf(&join->own.binary)};
     enum err err = guest_line_open(&join->line);
@@ -153,7 +153,7 @@ static enum outcome judge(struct join *join) {
     return command_fail(invocation, OUTCOME_REFUSED, "%s", problem[0] ? problem : err_text(err));
 }
 
-/* Says yes, and waits until the other side's operator has, too; a line that breaks meanwhile is made anew. */
+/* Sends our acceptance and waits for the other operator's. Reconnects if the connection breaks meanwhile. */
 static enum outcome agree(struct join *join) {
     uint64_t deadline_ms = clock_monotonic_ms() + INVITATION_MS;
     struct invitation_message message;
@@ -192,7 +192,7 @@ static enum outcome pin(struct join *join) {
     if (outcome != OUTCOME_SUCCESS) return outcome;
     outcome = others_pin(join);
     if (outcome != OUTCOME_SUCCESS) return outcome;
-    /* Without an answer both are pinned all the same; only the code stays open there until its hour is over. */
+    /* Even without an answer both sides are pinned; the code just stays open there until it expires. */
     join->confirmed = guest_line_say(&join->line, &(struct invitation_message){.kind = INVITATION_PINNED}) == OK &&
                       guest_line_hear(&join->line, &message, LAST_WORD_MS) == OK;
     return OUTCOME_SUCCESS;

@@ -34,7 +34,7 @@ void guest_line_end(struct guest_line *line) {
 
 enum attempt { ATTEMPT_UP, ATTEMPT_STRANGER, ATTEMPT_SILENT };
 
-/* Until ZeroMQ tells what became of it. */
+/* Waits until ZeroMQ reports the result of the connection attempt. */
 static enum attempt attempt_wait(struct guest_line *line) {
     uint64_t deadline_ms = clock_monotonic_ms() + CONNECT_MS;
     bool connected = false;
@@ -63,7 +63,7 @@ static enum attempt attempt(struct guest_line *line, const char *endpoint) {
     return attempt_wait(line);
 }
 
-/* Why nothing could be connected, in words. */
+/* Describes why no connection could be made. */
 static const char *silence(const char *endpoint) {
     enum reach reach = REACH_SILENT;
     int fd = reach_ask(endpoint, &reach);

@@ -1,5 +1,5 @@
-/* guest_line: the connection of `comity join` to the node that invites (gossip/statements/invitation.h). It is made anew when it
-   breaks. */
+/* guest_line: the connection of `comity join` to the node that invites (gossip/statements/invitation.h). It reconnects after a
+   break. */
 #ifndef NODE_GUEST_LINE_H
 #define NODE_GUEST_LINE_H
 
@@ -10,7 +10,7 @@ struct guest_line {
     struct curve_socket socket, monitor;
     const struct invitation_code *code;
     const struct invitation_keys *keys;
-    struct buf heard; /* the last message: its views point here */
+    struct buf heard; /* the last message received: its views point into this buffer */
     char problem[512];
 };
 

@@ -6,7 +6,7 @@
 #include "gossip/records/card.h"
 #include "node/cmd/cli/command.h"
 
-/* Shows what the card says and asks, unless --yes was given. REFUSED: the user said no; USAGE: there is nobody to ask. */
+/* Shows what the card says and asks, unless --yes was given. REFUSED: the user said no; USAGE: there is no terminal. */
 enum outcome newcomer_confirm(const struct invocation *invocation, const struct card *card, const char *name) MUST_USE;
 
 /* Prints a text as a QR code if a person looks at the standard output. */

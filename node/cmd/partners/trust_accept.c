@@ -9,7 +9,7 @@
 #include <unistd.h>
 
 struct wanted {
-    const char *which; /* a fingerprint, or what the agency calls itself */
+    const char *which; /* a fingerprint, or the name in the agency's card */
     char fingerprint[AGENCY_FINGERPRINT_CHARS + 1], introducers[TRUST_ORIGIN_BYTES];
     struct card_file file;
     size_t count;
@@ -70,7 +70,7 @@ static enum outcome pin(const struct invocation *invocation, struct client *clie
     return OUTCOME_SUCCESS;
 }
 
-/* One that the policy file has pinned: a person's word takes its place. */
+/* For an agency that the policy file pinned: records that a person has now accepted it. */
 static enum outcome confirm(const struct invocation *invocation, const char *name, struct trust_origin *origin) {
     struct card_file file;
     struct buf out = {0};

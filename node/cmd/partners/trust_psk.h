@@ -1,4 +1,4 @@
-/* trust_psk: `comity trust psk`: the pre-shared key with a partner, as a file that goes to it by other means. */
+/* trust_psk: `comity trust psk`: manages the pre-shared key with a partner, as a file that is delivered outside the mesh. */
 #ifndef NODE_TRUST_PSK_H
 #define NODE_TRUST_PSK_H
 

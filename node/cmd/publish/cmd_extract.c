@@ -22,8 +22,8 @@
 #include <unistd.h>
 
 #define TEXT_BYTES_MAX (256u * 1024 * 1024)
-#define HEAD_BYTES     4096 /* where reports say how they are classified */
-#define LABEL_BYTES    100  /* longer lines are texts */
+#define HEAD_BYTES     4096 /* the start of a report, where its classification is looked for */
+#define LABEL_BYTES    100  /* a longer line is prose, not a label */
 
 struct row {
     enum observable_kind kind;
@@ -71,7 +71,7 @@ static enum outcome text_read(const struct invocation *invocation, const char *p
     return err == OK && !text->failed ? OUTCOME_SUCCESS : command_fail(invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
 }
 
-/* The table has no label: whoever publishes it has to give the one that stands above the report. */
+/* The table has no label, so print the report's label: the table must be published under it. */
 static void labels_tell(const struct invocation *invocation, struct bytes text) {
     struct bytes told = bytes_of(NULL, 0);
     if (text.size > HEAD_BYTES) text.size = HEAD_BYTES;
@@ -94,7 +94,7 @@ static void labels_tell(const struct invocation *invocation, struct bytes text) 
 
 static bool is_network(enum observable_kind kind) { return kind == OBSERVABLE_IPV4 || kind == OBSERVABLE_IPV6; }
 
-/* On the never-block list, or an address that means another machine for everybody. */
+/* True if the value is on the never-block list, or is a private or local address. */
 static bool is_harmless(const struct extraction *extraction, struct observable value, struct bytes text) {
     char endpoint[96];
     if (lists_explain(extraction->lists, value).word == LISTS_STOPPED) return true;

@@ -9,12 +9,12 @@
 
 struct hit {
     uint64_t count;
-    char value[128]; /* the first */
+    char value[128]; /* the first value that hit this list */
 };
 
 struct forewarn {
     struct lists *lists;
-    struct hit hits[LISTS_MAX]; /* by the list's place */
+    struct hit hits[LISTS_MAX]; /* indexed by list */
 };
 
 struct forewarn *forewarn_new(const char *dir) {

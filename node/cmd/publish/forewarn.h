@@ -1,5 +1,5 @@
-/* forewarn: tells who publishes that nobody will block some of the values: they are on the never-block list, and so they are on
-   most partners'. A warning: the objects are published all the same. */
+/* forewarn: warns the publisher that some values will not be blocked: they are on this node's never-block list, and so probably on
+   most partners' lists. The objects are published anyway. */
 #ifndef NODE_FOREWARN_H
 #define NODE_FOREWARN_H
 
@@ -8,10 +8,10 @@
 
 struct forewarn;
 
-/* By DIR's list, as the running node has it. Null without one: then nothing is told. */
+/* Loads DIR's never-block list as the running node has it. Returns null if there is none; nothing is reported then. */
 struct forewarn *forewarn_new(const char *dir);
 void forewarn_item(struct forewarn *forewarn, const struct item *item);
-/* One line for each list, with a count and the first value, on standard error; and frees it. */
+/* Prints one line for each list on standard error, with a count and the first value. Frees `forewarn`. */
 void forewarn_end(struct forewarn *forewarn, const struct invocation *invocation);
 
 #endif

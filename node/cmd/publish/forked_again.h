@@ -1,4 +1,4 @@
-/* forked_again: `comity publish --again-forked`, and `comity lint --again-forked`, which only lists: what stood behind the fork of
+/* forked_again: `comity publish --again-forked`, and `comity lint --again-forked`, which only lists: the objects after the fork in
    an earlier log of this node (node/engine/publish/forked.h). */
 #ifndef NODE_FORKED_AGAIN_H
 #define NODE_FORKED_AGAIN_H

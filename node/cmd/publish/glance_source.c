@@ -7,10 +7,10 @@
 
 #define WINDOW_BYTES (512 * 1024)
 
-/* A part of the input: what begins in it. */
+/* A range of the input. It covers the matches that begin in it. */
 struct part {
     const struct source *source;
-    uint64_t from, end; /* end UINT64_MAX: the input's */
+    uint64_t from, end; /* end UINT64_MAX: to the end of the input */
     struct glance glance;
     enum err err;
     int error; /* errno of this thread */
@@ -32,7 +32,7 @@ static void *part_look(void *context) {
         }
         if (got < 0) break;
         have += (size_t)got;
-        /* Behind the part's end stands only what may belong to something that begins before it. */
+        /* Read past the range's end only as far as a match that begins inside it can reach. */
         uint64_t wanted = part->end == UINT64_MAX ? UINT64_MAX : part->end + GLANCE_AHEAD - part->from;
         more = have < wanted && !last;
         if (have >= wanted) {
@@ -53,7 +53,7 @@ enum err glance_source(struct glance *glance, const struct source *source, uint6
     uint64_t size = source_size(source), middle = size / 2;
     struct part first = {.source = source, .end = UINT64_MAX}, second = {.source = source, .end = UINT64_MAX};
     if (size >= halved_min) {
-        /* The first part may leave as much as it looks back to. */
+        /* The ranges overlap, because the first may leave unread as many bytes as the scan looks back. */
         second.from = middle - 2 * GLANCE_BACK;
         second.glance.seen = GLANCE_BACK;
         if (pthread_create(&second.thread, NULL, part_look, &second) == 0) first.end = middle;

@@ -6,12 +6,12 @@
 static const struct {
     const char *name, *source, *information, *handling;
 } SCHEMES[] = {
-    {"admiralty", "ABCDEF", "123456", NULL}, /* where no scheme is named */
+    {"admiralty", "ABCDEF", "123456", NULL}, /* the default scheme */
     {"europol-4x4", "ABCX", "1234", NULL},
     {"uk-3x5x2", "123", "ABCDE", "PC"},
 };
 
-/* The letter of the scheme that the text's next character is; empty: none of them. It takes the character. */
+/* Consumes the next character and returns it if it is in `valid`; otherwise returns an empty view. */
 static struct bytes letter(const char *valid, const char **at) {
     const char *found = **at ? strchr(valid, toupper((unsigned char)**at)) : NULL;
     *at += found != NULL;

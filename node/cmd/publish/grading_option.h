@@ -6,8 +6,8 @@
 #include "gossip/records/marks.h"
 #include "node/cmd/cli/command.h"
 
-/* The third part of 3x5x2 says who may have the information. It stands as a grading of its own, which versions that know two parts
-   keep and show. */
+/* The third part of a 3x5x2 grading says who may have the information. It is stored as a separate grading, so that versions that
+   know only two parts still keep and show it. */
 #define GRADING_3X5X2_HANDLING "uk-3x5x2:handling"
 
 enum outcome grading_option(const struct invocation *invocation, struct marks *out) MUST_USE;

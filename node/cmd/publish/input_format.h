@@ -1,14 +1,14 @@
-/* input_format: the option --format of commands that read files of others. */
+/* input_format: the option --format of commands that read foreign files. */
 #ifndef NODE_CMD_INPUT_FORMAT_H
 #define NODE_CMD_INPUT_FORMAT_H
 
 #include "node/cmd/cli/command.h"
 #include "node/formats/intake.h"
 
-/* INTAKE_AUTO where it was not given. */
+/* INTAKE_AUTO if the option was not given. */
 enum outcome input_format(const struct invocation *invocation, enum intake_format *out) MUST_USE;
 
-/* Of an input that holds nothing good: prose is taken for a list or a table. */
+/* Appends a hint for an input without any valid value: prose may have been mistaken for a list or a table. */
 void input_format_prose(struct buf *out, enum intake_format format);
 
 #endif

@@ -5,7 +5,7 @@
 
 #include "node/cmd/cli/command.h"
 
-/* No recipients were given, and the input is one file. */
+/* True if no recipients were given and the input is one file. */
 bool lint_alone_asked(const struct invocation *invocation);
 
 /* Refused when a line, an object or a value cannot be read. */

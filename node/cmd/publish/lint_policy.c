@@ -19,7 +19,7 @@
 
 #define CHUNK_BYTES   (256 * 1024)
 #define READERS_MAX   64
-#define LISTED_MAX    20 /* without --verbose */
+#define LISTED_MAX    20 /* refusals listed without --verbose */
 #define OBJECTS_BYTES (64 * 1024 * 1024)
 
 struct linting {
@@ -81,7 +81,7 @@ static void object_tell(struct linting *linting, const struct intake_place *plac
 
 /* --- one object --- */
 
-/* To each reader in turn: the first that may not have it refuses the object, as at a node. */
+/* Checks each reader in turn. As at a node, the object is refused if any reader may not have it. */
 static void decide(const struct linting *linting, const struct item *item, struct verdict *verdict) {
     struct marks marks;
     struct policy_object object = {
@@ -135,7 +135,7 @@ static enum outcome name_add(struct linting *linting, struct bytes name) {
     return OUTCOME_SUCCESS;
 }
 
-/* All: those that the policy file declares something about. */
+/* --to-all means all agencies that the policy file declares. */
 static enum outcome readers_find(struct linting *linting, const struct audience_request *request) {
     enum outcome outcome = OUTCOME_SUCCESS;
     linting->to_all = request->to_all;

@@ -54,7 +54,7 @@ void marking_questions_add(struct marking_questions *questions, const struct int
 
 /* --- refusals --- */
 
-/* NAME for a shell, inside single quotes. */
+/* Appends NAME, escaped for use inside single quotes in a shell. */
 static void name_quoted(struct buf *out, struct bytes name) {
     char safe[ANSWERS_NAME_BYTES_MAX * 4 + 1];
     log_escape(safe, sizeof safe, name);
@@ -114,7 +114,7 @@ void marking_questions_json(const struct marking_questions *questions, struct js
 
 /* --- at the terminal --- */
 
-/* A line without its end; false at the end of the input. */
+/* Prompts and reads a line without its newline; false at the end of the input. */
 static bool line_ask(const char *prompt, char *out, size_t room) {
     fprintf(stderr, "%s", prompt);
     fflush(stderr);
@@ -282,7 +282,7 @@ enum outcome marking_talk_ask(struct marking_talk *talk, const struct invocation
     size_t answered = 0;
     *again = false;
     if (talk->questions.count == 0) return OUTCOME_SUCCESS;
-    /* Objects that were new the first time are published now. */
+    /* The answers that were fresh in the first pass have had their objects published. */
     for (size_t i = 0; i < talk->answers.count; i++) talk->answers.list[i].fresh = false;
     enum outcome outcome = marking_questions_ask(&talk->questions, invocation, &talk->answers, &answered);
     marking_questions_free(&talk->questions);

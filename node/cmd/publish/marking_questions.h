@@ -1,5 +1,6 @@
-/* marking_questions: markings of a file that this node does not understand: one question each, whatever the number of objects; and
-   the operator's answers (node/formats/markings/answers.h), from --marking, from DIR/markings.yaml or typed in. */
+/* marking_questions: asks about the markings in a file that this node does not understand, once for each marking however many
+   objects have it. Also loads the operator's answers (node/formats/markings/answers.h) from --marking, DIR/markings.yaml or the
+   terminal. */
 #ifndef NODE_MARKING_QUESTIONS_H
 #define NODE_MARKING_QUESTIONS_H
 
@@ -8,8 +9,8 @@
 #include "node/formats/intake.h"
 #include "node/formats/json/json_out.h"
 
-#define MARKING_QUESTIONS_MAX 1000 /* different ones that are told */
-#define MARKING_SOURCES_MAX   16   /* of one marking */
+#define MARKING_QUESTIONS_MAX 1000 /* the most distinct markings that are reported */
+#define MARKING_SOURCES_MAX   16   /* the most sources recorded for one marking */
 
 /* Rows for the table of options of a command that takes such answers. */
 #define ANSWER_OPTIONS                                                                                                             \
@@ -22,7 +23,7 @@ struct marking_question {
     struct bytes name, id;
     struct bytes sources[MARKING_SOURCES_MAX];
     size_t source_count;
-    struct bytes path; /* where the first one is */
+    struct bytes path; /* where the marking first appears */
     uint64_t line;
     uint64_t objects;
 };
@@ -37,22 +38,22 @@ struct marking_questions {
 
 void marking_questions_free(struct marking_questions *questions);
 
-/* One object has this marking. */
+/* Records that one more object has this marking. */
 void marking_questions_add(struct marking_questions *questions, const struct intake_unsure *unsure, const char *path,
                            uint64_t line);
 
-/* Appends a line for each: what is refused, and the option that answers; and the same as a list of JSON objects. */
+/* Appends one line for each marking, with what is refused and the option that answers it; or the same as a list of JSON objects. */
 void marking_questions_text(const struct marking_questions *questions, struct buf *out);
 void marking_questions_json(const struct marking_questions *questions, struct json_out *json);
 
-/* Asks at the terminal, and adds what is answered as fresh; *answered: how many. */
+/* Asks at the terminal, and adds the answers, marked as fresh. *answered: their number. */
 enum outcome marking_questions_ask(const struct marking_questions *questions, const struct invocation *invocation,
                                    struct answers *answers, size_t *answered) MUST_USE;
 
-/* The answers of DIR/markings.yaml, and those of --marking before them. Release `out` in any case. */
+/* Loads the answers of --marking, then those of DIR/markings.yaml. Release `out` even after a failure. */
 enum outcome marking_answers(const struct invocation *invocation, struct answers *out) MUST_USE;
 
-/* Keeps an answer in DIR/markings.yaml, unless it is there. */
+/* Saves an answer in DIR/markings.yaml, unless it is there already. */
 enum outcome marking_answers_keep(const struct invocation *invocation, struct bytes source, const struct answer *answer) MUST_USE;
 
 /* --- a publication's talk with its user about markings --- */
@@ -63,35 +64,35 @@ struct marking_talk {
     struct answers answers;
     struct marking_questions questions;
     struct buf
-        used;   /* answers for the object that comes next, as the ledger tells them, a line each: "House: yellow = TLP:AMBER" */
-    bool fresh; /* one of them is */
-    bool again; /* the input is read a second time: for the objects for which a fresh answer is used, and for no other */
+        used;   /* the answers used for the next object, one per line as the ledger records them: "House: yellow = TLP:AMBER" */
+    bool fresh; /* one of the used answers is fresh */
+    bool again; /* second pass: only objects that use a fresh answer are published */
     struct marking_use {
-        size_t answer; /* its place in the list */
+        size_t answer; /* index in the list of answers */
         struct bytes source;
-    } uses[MARKING_TALK_USES_MAX]; /* of fresh answers, each once */
+    } uses[MARKING_TALK_USES_MAX]; /* the uses of fresh answers, each listed once */
     size_t use_count;
-    uint64_t objects, others; /* refused: for markings that are not understood, and for something else */
+    uint64_t objects, others; /* objects refused for unknown markings, and for other reasons */
     struct arena texts;
 };
 
 enum outcome marking_talk_open(struct marking_talk *talk, const struct invocation *invocation) MUST_USE;
 void marking_talk_close(struct marking_talk *talk);
 
-/* The intake's word: an answer is used for the next object. */
+/* Callback from the intake: an answer is used for the next object. */
 void marking_talk_answered(struct marking_talk *talk, const struct answer *answer, struct bytes source);
-/* The next object came. Is it to be taken? Its answers stay in `used` until marking_talk_next. */
+/* Call for each object; true if it is to be published in this pass. Its answers stay in `used` until marking_talk_next. */
 bool marking_talk_takes(const struct marking_talk *talk);
 void marking_talk_next(struct marking_talk *talk);
 
-/* The maker of objects that do not name one: --made-by, or the file's name. */
+/* The creator of objects that do not name one: --made-by, or the file's name. */
 struct bytes marking_talk_source(const struct invocation *invocation, const char *path);
 
-/* With --remember: keeps what was used. */
+/* With --remember, saves the answers that were used. */
 enum outcome marking_talk_remember(const struct marking_talk *talk, const struct invocation *invocation) MUST_USE;
-/* Is somebody there to be asked about this input? */
+/* True if there is a terminal on which to ask about this input. */
 bool marking_talk_asks(const struct invocation *invocation, const char *path);
-/* Asks what is open: *again says that the input is worth another reading. */
+/* Asks the open questions. *again: the answers make a second pass over the input worthwhile. */
 enum outcome marking_talk_ask(struct marking_talk *talk, const struct invocation *invocation, bool *again) MUST_USE;
 
 #endif

@@ -11,10 +11,10 @@ uint64_t misp_losses_source(const char *folder) {
     uint8_t hash[HASH_BYTES];
     hash_of(hash, "comity misp feed", bytes_of_text(whole ? whole : folder), bytes_of(NULL, 0));
     free(whole);
-    return get_be64(hash) | 1; /* 0 is no feed */
+    return get_be64(hash) | 1; /* never 0, which means "no feed" */
 }
 
-/* Had so many, has so many: is that for the operator to confirm? */
+/* True if a drop from `had` to `has` items is so large that the operator must confirm it. */
 static bool doubtful(const struct misp_losses *losses, size_t had, size_t has) {
     if (losses->certain || had <= has) return false;
     return has == 0 || (had - has > MISP_LOSSES_FEW && has < had / 2);
@@ -45,7 +45,7 @@ static uint64_t seconds_of(struct bytes text) {
 
 static int uuid_compare(const void *a, const void *b) { return memcmp(a, b, UUID_BYTES); }
 
-/* All attributes of the event, those that it calls deleted among them: they are no loss, but said. */
+/* Collects all attributes of the event, including those marked as deleted: an explicit deletion is not a loss. */
 static bool now_read(struct misp_remembered *now, const struct misp_event *event) {
     now->timestamp = seconds_of(event->timestamp);
     now->attributes = calloc(event->attribute_count + 1, UUID_BYTES);
@@ -94,7 +94,7 @@ enum err misp_losses_event(struct misp_losses *losses, const struct misp_event *
     } else if (missing > 0 && doubtful(losses, before->count, now.count)) {
         keep(losses, now.uuid, missing);
         now.timestamp = before->timestamp;
-        missing = 0; /* the operator's word, or the next state, still finds it */
+        missing = 0; /* the loss is found again when the operator confirms it, or in the event's next version */
         err = merge(&now, before) ? OK : ERR_MEMORY;
     }
     for (size_t i = 0; err == OK && missing > 0 && i < before->count; i++)

@@ -8,30 +8,31 @@
 #include "node/cmd/publish/misp_memory.h"
 #include "node/formats/misp/misp_manifest.h"
 
-#define MISP_LOSSES_FEW 20 /* so many may go without a question, as long as something is left */
+#define MISP_LOSSES_FEW 20 /* this many items may be lost without confirmation, if some are left */
 
-/* Is told each object that may have been published of an attribute that is gone. */
+/* Called for each object that may have been published from an attribute that is gone. */
 typedef void misp_losses_gone(void *context, const char *id);
 
 struct misp_losses {
     struct misp_memory *memory;
-    uint64_t source; /* the feed; 0: events are published by themselves */
-    bool certain;    /* the operator says that large losses are meant */
+    uint64_t source; /* the feed; 0: events are published individually */
+    bool certain;    /* the operator has confirmed that large losses are intended */
     misp_losses_gone *gone;
     void *context;
-    bool repeated;                /* the last event has the time that it had */
-    uint64_t events;              /* that are gone from the feed, and recalled */
-    uint64_t kept_events, kept;   /* events that lost too much, or are gone from a feed that did; and their attributes */
-    uint64_t parts;               /* attributes that are missing in events whose time did not change */
-    char example[UUID_CHARS + 1]; /* one of them */
+    bool repeated;   /* the last event's timestamp is unchanged */
+    uint64_t events; /* events that are gone from the feed, and recalled */
+    /* events that lost too much, or are gone from a feed that did, and their attributes: not recalled */
+    uint64_t kept_events, kept;
+    uint64_t parts;               /* attributes missing from events whose timestamp did not change */
+    char example[UUID_CHARS + 1]; /* the UUID of one such event */
 };
 
-/* The number by which the memory knows a feed's folder. */
+/* The number that identifies a feed's folder in misp_memory. */
 uint64_t misp_losses_source(const char *folder);
 
-/* An event that is published now. ERR_MEMORY. */
+/* Compares an event that is being published with its remembered state. ERR_MEMORY. */
 enum err misp_losses_event(struct misp_losses *losses, const struct misp_event *event) MUST_USE;
-/* All events of the feed were read: those that its manifest does not have any more are gone. ERR_MEMORY. */
+/* Call after reading all events of the feed: events that are no longer in its manifest count as gone. ERR_MEMORY. */
 enum err misp_losses_feed(struct misp_losses *losses, const struct misp_manifest *manifest) MUST_USE;
 
 #endif

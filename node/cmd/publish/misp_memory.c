@@ -41,7 +41,7 @@ void misp_memory_free(struct misp_memory *memory) {
 
 /* --- one file --- */
 
-/* An empty place at the end; null without memory. */
+/* Appends an empty entry; null if out of memory. */
 static struct misp_remembered *event_add(struct shard *shard) {
     struct misp_remembered *grown = array_room(shard->events, shard->count, &shard->room, sizeof *grown);
     if (!grown) return NULL;
@@ -178,7 +178,7 @@ void misp_memory_forget(struct misp_memory *memory, const uint8_t uuid[static UU
 void misp_memory_each(struct misp_memory *memory, uint64_t source, misp_memory_visit *visit, void *context) {
     for (size_t i = 0; i < SHARDS; i++) {
         struct shard *shard = shard_of(memory, i);
-        for (size_t k = shard->count; k > 0; k--) /* from the end: one that is forgotten is replaced by one that was visited */
+        for (size_t k = shard->count; k > 0; k--) /* backwards: a removed event is replaced by one that was already visited */
             if (shard->events[k - 1].source == source) visit(context, &shard->events[k - 1]);
     }
 }

@@ -1,6 +1,6 @@
 /* misp_memory: which attributes MISP events had when they were published last, so that what is gone from them can be recalled. It
    is a folder of the node's directory, DIR/misp-events, with one file for all events whose UUIDs begin with the same two digits. A
-   line that is none is passed over: nothing is recalled for it. */
+   malformed line is skipped: nothing is recalled for it. */
 #ifndef NODE_CMD_MISP_MEMORY_H
 #define NODE_CMD_MISP_MEMORY_H
 
@@ -10,23 +10,23 @@
 struct misp_remembered {
     uint8_t uuid[UUID_BYTES];
     uint64_t timestamp;                /* seconds; 0: it had none */
-    uint64_t source;                   /* the feed that it came from; 0: it was published by itself */
+    uint64_t source;                   /* the feed that it came from; 0: it was published individually */
     uint8_t (*attributes)[UUID_BYTES]; /* owned; sorted */
     size_t count;
 };
 
 struct misp_memory;
 
-struct misp_memory *misp_memory_new(const char *dir); /* of the node; null without memory */
+struct misp_memory *misp_memory_new(const char *dir); /* `dir`: the node's directory; null if out of memory */
 void misp_memory_free(struct misp_memory *memory);
 
 /* Null: it was not published before. Valid until the next call. */
 const struct misp_remembered *misp_memory_find(struct misp_memory *memory, const uint8_t uuid[static UUID_BYTES]);
-/* Takes the place of what was known of the event; the attributes are copied. ERR_MEMORY. */
+/* Replaces the stored state of the event; the attributes are copied. ERR_MEMORY. */
 enum err misp_memory_put(struct misp_memory *memory, const struct misp_remembered *event) MUST_USE;
 void misp_memory_forget(struct misp_memory *memory, const uint8_t uuid[static UUID_BYTES]);
 
-/* Every event of a feed; the visitor may forget the event that it is told of. */
+/* Called for every event of a feed; the visitor may remove the event that it is given. */
 typedef void misp_memory_visit(void *context, const struct misp_remembered *event);
 void misp_memory_each(struct misp_memory *memory, uint64_t source, misp_memory_visit *visit, void *context);
 

@@ -7,15 +7,15 @@
 #include "node/formats/json/json_out.h"
 #include "node/formats/text/uuid.h"
 
-/* An id that no other object of this agency has: of its words and its moment. */
+/* Derives an id that is unique within this agency from the object's text and time. */
 enum outcome own_object_id(const struct invocation *invocation, struct bytes words, uint64_t now_ms,
                            char out[static UUID_CHARS + 1]) MUST_USE;
-/* Begins the object with its type, its id and the moment. Further properties and json_out_object_end follow. */
+/* Begins the object with its type, its id and its timestamps. Further properties and json_out_object_end follow. */
 void own_object_begin(struct json_out *json, const char *type, const char *uuid, uint64_t now_ms);
-/* A property; nothing for an empty text, and for 0. */
+/* Writes a property, unless its value is empty or 0. */
 void own_object_text(struct json_out *json, const char *key, const char *value);
 void own_object_time(struct json_out *json, const char *key, uint64_t ms);
-/* Publishes the object, which is freed, and prints its id behind these words; null: it does not. */
+/* Publishes and frees the object. Prints its id after the given words, unless those are null. */
 enum outcome own_object_publish(const struct invocation *invocation, struct publish_task task, struct buf *object, const char *said,
                                 const char *uuid) MUST_USE;
 #endif

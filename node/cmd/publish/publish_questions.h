@@ -5,14 +5,14 @@
 
 #include "node/cmd/publish/cmd_publish.h"
 
-/* Where the values come from that are held here under a stricter label. False: nothing was said. */
+/* Asks for the publisher's own source of values that are stored here under a stricter label. False: none was given. */
 bool publish_source_asked(const struct invocation *invocation, const struct publish_task *task,
                           char out[static AUDIENCE_SOURCE_BYTES + 1]);
-/* Is what MISP events lost to be recalled, although little is left of them? */
+/* Asks whether to recall what MISP events have lost, although little of them is left. */
 bool publish_missing_asked(const struct invocation *invocation, const struct publish_task *task);
 
-/* Markings that are not understood: a question each at a terminal, then a second reading for the objects that the answers let go.
-   `outcome`: of the first. */
+/* Asks about each unknown marking at a terminal, then reads the input again for the objects that the answers allow. `outcome`: that
+   of the first pass. */
 enum outcome publish_markings_settle(const struct invocation *invocation, const struct publish_task *task,
                                      enum outcome outcome) MUST_USE;
 

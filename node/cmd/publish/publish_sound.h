@@ -1,5 +1,5 @@
-/* publish_sound: looks at the STIX objects of others before they are published: what is not valid goes as it is, and is counted,
-   unless the operator wants it refused. */
+/* publish_sound: validates foreign STIX objects before they are published. An invalid object is published unchanged and counted,
+   unless the operator asked to refuse it. */
 #ifndef NODE_PUBLISH_SOUND_H
 #define NODE_PUBLISH_SOUND_H
 

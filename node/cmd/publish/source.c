@@ -45,7 +45,7 @@ static int temporary(const char *dir) {
     char name[] = "/tmp/comity-XXXXXX";
     int fd = open(dir, O_TMPFILE | O_RDWR | O_CLOEXEC, 0600);
     if (fd >= 0) return fd;
-    fd = mkostemp(name, O_CLOEXEC); /* the file system there has no files without a name, or the directory is not ours */
+    fd = mkostemp(name, O_CLOEXEC); /* the file system does not support unnamed files, or the directory is not ours */
     if (fd >= 0) unlink(name);
     return fd;
 }
@@ -53,7 +53,7 @@ static int temporary(const char *dir) {
 static void seal(const struct source *source, uint64_t at, uint8_t *data, size_t size) {
     uint8_t block[CIPHER_BLOCK] = {0};
     size_t skip = at % CIPHER_BLOCK, part = CIPHER_BLOCK - skip < size ? CIPHER_BLOCK - skip : size;
-    if (skip > 0 && size > 0) { /* the rest of a block that was begun */
+    if (skip > 0 && size > 0) { /* the rest of a partly read block */
         memcpy(block + skip, data, part);
         crypto_stream_xchacha20_xor_ic(block, block, sizeof block, source->nonce, at / CIPHER_BLOCK, source->key);
         memcpy(data, block + skip, part);

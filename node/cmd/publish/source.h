@@ -1,5 +1,5 @@
-/* source: an input that can be read twice: a file, bytes in memory, or the text of a pipe or of a packed file (textfile.h), which is
-   kept beside it in a temporary file without a name, sealed under a key that only this process has. */
+/* source: an input that can be read twice: a file, bytes in memory, or the text of a pipe or of a packed file (textfile.h), which
+   is kept beside it in a temporary file without a name, sealed under a key that only this process has. */
 #ifndef NODE_SOURCE_H
 #define NODE_SOURCE_H
 
@@ -8,16 +8,16 @@
 #include <sys/types.h>
 
 struct source {
-    int fd;            /* borrowed, or the temporary file; -1: `data` is all */
+    int fd;            /* borrowed, or the temporary file; -1: the input is `data` */
     struct bytes data; /* borrowed */
     bool sealed;       /* fd is the temporary file */
-    off_t first;       /* where a file was when it was given to us */
+    off_t first;       /* the file's offset when it was opened as a source */
     uint64_t at;       /* bytes read so far */
     uint8_t key[32], nonce[24];
     char reason[DOCUMENT_FILE_REASON_BYTES]; /* why it could not be opened */
 };
 
-#define SOURCE_UNPACKED_MAX (4ull << 30) /* bytes that a packed input may become */
+#define SOURCE_UNPACKED_MAX (4ull << 30) /* the most bytes that gzip input may expand to */
 
 /* Reads a pipe or a packed file to its end; the temporary file stands in `dir`. Any error comes with `reason`. */
 enum err source_open(struct source *source, int fd, struct bytes data, const char *dir) MUST_USE;
@@ -25,8 +25,8 @@ void source_close(struct source *source);
 
 /* As read(2), but it fills the buffer unless the input ends. */
 ssize_t source_read(struct source *source, uint8_t *out, size_t size);
-enum err source_again(struct source *source) MUST_USE; /* from its start */
-/* The same from any place, whatever was read; several threads may do so. */
+enum err source_again(struct source *source) MUST_USE; /* rewinds to the start */
+/* Like source_read, at any offset and independent of the read position. Several threads may call it. */
 ssize_t source_read_at(const struct source *source, uint64_t at, uint8_t *out, size_t size);
 uint64_t source_size(const struct source *source);
 

@@ -16,7 +16,7 @@ static void id_put(struct buf *ids, struct bytes id) {
 
 static struct bytes id_next(struct cursor *walk) { return cursor_take(walk, cursor_u16(walk)); }
 
-/* The ids of one value, between commas. */
+/* Reads the comma-separated ids of one --again option. */
 static enum outcome value_read(struct still_recalled *recalled, const struct invocation *invocation, const char *value,
                                size_t *count) {
     while (*value) {

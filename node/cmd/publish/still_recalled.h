@@ -1,22 +1,22 @@
 /* still_recalled: objects of a publication that were recalled before (node/engine/recall/returning.h): those that --again names are
-   published on purpose, the others are passed over, named and counted. */
+   published, and the others are skipped, listed and counted. */
 #ifndef NODE_STILL_RECALLED_H
 #define NODE_STILL_RECALLED_H
 
 #include "node/cmd/cli/command.h"
 #include "node/formats/json/json_out.h"
 
-#define STILL_RECALLED_AGAIN_MAX 4096 /* ids behind --again */
-#define STILL_RECALLED_NAMED_MAX 1000 /* in the report; further ones are counted only */
+#define STILL_RECALLED_AGAIN_MAX 4096 /* the most ids given to --again */
+#define STILL_RECALLED_NAMED_MAX 1000 /* the most ids listed in the report; further ones are only counted */
 
 #define STILL_RECALLED_OPTION                                                                                                      \
     { "again", "ID[,ID...]", "publish this object although it was recalled; may be repeated" }
 
 /* Zero-initialise. */
 struct still_recalled {
-    struct buf again; /* ids, each behind its length (2) */
+    struct buf again; /* ids, each with a 2-byte length prefix */
     uint64_t count;
-    struct buf ids; /* of those passed over, as `again` */
+    struct buf ids; /* ids of the skipped objects, in the same format */
     uint64_t named;
 };
 
@@ -27,7 +27,7 @@ void still_recalled_free(struct still_recalled *recalled);
 bool still_recalled_again(const struct still_recalled *recalled, struct bytes id);
 void still_recalled_add(struct still_recalled *recalled, struct bytes id);
 
-/* The report: a line for each and how to publish it, and two members of an open JSON object. */
+/* The report: as text, a line for each object and how to publish it; as JSON, two members of an open object. */
 void still_recalled_text(const struct still_recalled *recalled, struct buf *out);
 void still_recalled_json(const struct still_recalled *recalled, struct json_out *json);
 

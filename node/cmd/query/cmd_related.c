@@ -1,4 +1,4 @@
-/* comity related: what hangs together with a value, and through what. */
+/* comity related: shows the values related to a value, and what links them. */
 #include "node/base/clock.h"
 #include "node/base/log.h"
 #include "node/cmd/cli/cmd.h"
@@ -10,8 +10,8 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#define STEPS_MAX 300  /* values and objects that are looked up */
-#define TIME_MS   2000 /* and no longer than that */
+#define STEPS_MAX 300  /* the most values and objects that are looked up */
+#define TIME_MS   2000 /* time limit of the search */
 
 static void text_put(struct buf *out, struct bytes text) {
     char safe[256];
@@ -19,7 +19,7 @@ static void text_put(struct buf *out, struct bytes text) {
     buf_put_text(out, safe);
 }
 
-/* From the start to the node. */
+/* Collects the path from the start to the node. */
 static size_t way_of(const struct related *related, uint32_t node, uint32_t way[static STEPS_MAX]) {
     size_t count = 0;
     for (uint32_t at = node; at != 0 && count < STEPS_MAX; at = related->nodes[at].from) way[count++] = at;

@@ -1,4 +1,4 @@
-/* comity today: what came lately, by source, against the period before: the console's first page. */
+/* comity today: recent objects by source, compared with the previous period, as on the console's first page. */
 #include "gossip/codec/pack.h"
 #include "node/base/fields.h"
 #include "node/base/log.h"

@@ -10,7 +10,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* Types whose objects say that what refers to them belongs together. */
+/* STIX types for which all objects that refer to one of them are related. */
 static const char *const asserting[] = {"malware", "campaign",       "intrusion-set", "threat-actor",
                                         "tool",    "infrastructure", "incident"};
 
@@ -123,7 +123,7 @@ static uint32_t object_take(struct related_look *look, const struct answer *answ
     struct related_held *held = node ? held_of(look, node) : NULL;
     if (held && !held->known && !item->revoked) {
         struct related_node *read = &look->related.nodes[node];
-        read->label = arena_copy(&look->arena, bytes_of_buf(&label)); /* it may have been known by its id alone */
+        read->label = arena_copy(&look->arena, bytes_of_buf(&label)); /* until now only its id may have been known */
         for (size_t i = 0; i < sizeof asserting / sizeof *asserting; i++)
             read->asserts |= bytes_equal_text(item->type, asserting[i]);
         for (size_t i = 0; i < item->observable_count; i++) {
@@ -158,7 +158,7 @@ static enum err answer_take(void *context, const struct answer *answer) {
     return OK;
 }
 
-/* Every object of the answer becomes an end; `only`: or that one alone, of which the answer tells. */
+/* Runs a query, and adds every object in the answer as a neighbour. With `only`, the answer describes that one node instead. */
 static enum outcome ask(struct related_look *look, const struct link_question *question, uint32_t only) {
     struct client_answers answers = {&look->client, answer_take, &(struct asking){look, only}};
     return client_exchange(&look->client, question, client_answer, &answers, NULL);
@@ -171,7 +171,7 @@ static enum outcome search(struct related_look *look, struct observable value) {
     return outcome;
 }
 
-/* Its label, until it is read. */
+/* Returns the node for an object id. The id is its label until the object is read. */
 static uint32_t id_node(struct related_look *look, struct bytes id) {
     static const char event[] = "MISP event ";
     char label[sizeof event + UUID_CHARS];

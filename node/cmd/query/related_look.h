@@ -1,4 +1,4 @@
-/* related_look: looks up for `comity related` what the node holds of a value or an object, and keeps what each object names. */
+/* related_look: fetches from the node what `comity related` needs about a value or an object, and caches what each object names. */
 #ifndef NODE_RELATED_LOOK_H
 #define NODE_RELATED_LOOK_H
 
@@ -12,20 +12,20 @@ struct related_look {
     struct jsontree tree;
     struct related related;
     struct arena arena;
-    struct related_held *held; /* of each node that is an object */
+    struct related_held *held; /* one for each graph node that is an object */
     size_t held_count;
-    uint32_t *ends; /* of the node that is looked up */
+    uint32_t *ends; /* neighbours of the node being looked up */
     size_t end_count, end_capacity;
-    uint64_t objects; /* that were answered */
+    uint64_t objects; /* number of objects received */
 };
 
-/* Says what went wrong; related_look_close also then. */
+/* Prints any error. Call related_look_close even after a failure. */
 enum outcome related_look_open(struct related_look *look, const struct invocation *invocation) MUST_USE;
 void related_look_close(struct related_look *look);
 
 /* The node that the user's text stands for: a value, or an object's id; 0: it is neither. */
 uint32_t related_look_node(struct related_look *look, struct bytes text);
-/* Asks the node for all that hangs on this one, and links it. */
+/* Fetches all neighbours of this graph node, and links them to it. */
 enum outcome related_look_at(struct related_look *look, uint32_t node) MUST_USE;
 
 #endif

@@ -5,14 +5,14 @@
 #define COLUMN     280
 #define ROW        26
 #define MARGIN     20
-#define TEXT_BYTES 44 /* of a label */
+#define TEXT_BYTES 44 /* the most shown of a label */
 
 struct place {
     unsigned column, row; /* row: from 1; 0: not drawn */
 };
 
-/* Text of others stays text: what means something in XML is written as a reference, and control characters, which XML has no place
-   for, as a blank. */
+/* Escapes untrusted text for XML: special characters become references, and control characters, which XML forbids, become
+   spaces. */
 static void text_put(struct buf *out, struct bytes text) {
     size_t size = text.size;
     bool cut = size > TEXT_BYTES;

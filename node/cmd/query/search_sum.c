@@ -39,7 +39,7 @@ void search_sum_free(struct search_sum *sum) {
     free(sum);
 }
 
-/* Others contradicted it, or it took much back: the confidence in the score's terms is its own times this. */
+/* Notes an author whose confidence is scaled down in the score, because others contradicted it or it recalled many objects. */
 static void doubt_add(struct search_sum *sum, const struct answer *answer) {
     struct buf line = {0};
     buf_put_text(&line, "  the confidence of ");
@@ -54,7 +54,7 @@ void search_sum_add(struct search_sum *sum, const struct answer *answer) {
     uint64_t said_ms = answer->item.modified_ms ? answer->item.modified_ms : answer->arrived_ms;
     enum blockable_answer blocks = answer->blockable.answer;
     bool over;
-    if (!answer_score_add(&sum->of, answer, &over)) return; /* answer_block says what is wrong with it */
+    if (!answer_score_add(&sum->of, answer, &over)) return; /* answer_block reports the object's defect */
     if (answer->trust < 100) doubt_add(sum, answer);
     if (answer->sightings.counts[SIGHTING_SEEN] > sum->seen_times) sum->seen_times = answer->sightings.counts[SIGHTING_SEEN];
     sum->asked = sum->asked || (blocks == BLOCKABLE_VALUES && !over);

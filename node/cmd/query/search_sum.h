@@ -8,11 +8,11 @@
 
 struct search_sum {
     struct answer_score of;
-    struct observable value; /* of the question */
+    struct observable value; /* the value searched for */
     uint64_t first_ms, last_ms, seen_times;
     enum tlp tlp;
-    bool asked;                        /* some object asks to block it, now; */
-    enum blockable_answer not_blocked; /* or the last one does not, since */
+    bool asked;                        /* some object currently asks to block the value */
+    enum blockable_answer not_blocked; /* otherwise: why the last object does not */
     struct buf doubts;                 /* a line for each author whose confidence counts less */
 };
 
@@ -20,7 +20,7 @@ struct search_sum {
 struct search_sum *search_sum_new(struct observable value, const struct policy_score *terms);
 void search_sum_free(struct search_sum *sum);
 void search_sum_add(struct search_sum *sum, const struct answer *answer);
-/* Some lines above the objects; with `explain` the score's terms. */
+/* Appends the summary that precedes the objects; with `explain`, also the score's terms. */
 void search_sum_put(struct search_sum *sum, const struct invocation *invocation, bool explain, struct buf *out);
 /* The score and its terms as one JSON object on a line. */
 void search_sum_json(struct search_sum *sum, struct buf *out);

@@ -10,7 +10,7 @@
 #include "node/formats/json/document_put.h"
 #include "node/formats/json/jsontree.h"
 
-#define SHOWN_MAX 1000 /* of more the words are too common */
+#define SHOWN_MAX 1000 /* with more results, the words are too common */
 
 /* The kind that the value looks like. */
 static enum observable_kind kind_of(const char *value) {
@@ -132,7 +132,7 @@ static enum outcome requests_ask(struct search_texts *search) {
 static void words_put(struct search_texts *search) {
     char count[HUMAN_BYTES];
     const enum observable_kind kind = kind_of(search->value);
-    /* The index has whole URLs. */
+    /* The index has only whole URLs, so the texts are searched for URLs at a host. */
     const bool host = kind == OBSERVABLE_DOMAIN || kind == OBSERVABLE_IPV4 || kind == OBSERVABLE_IPV6;
     human_count(count, search->read);
     buf_put_text(&search->words, "searched: the index of values, requests for information");

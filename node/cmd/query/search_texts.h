@@ -9,17 +9,16 @@
 struct search_texts {
     struct client *client;
     const char *value;
-    bool read_objects;     /* their texts, too */
+    bool read_objects;     /* also scan the texts of objects */
     struct buf shown;      /* cursors of objects that were shown, 8 bytes each: those of the index come first */
-    uint64_t read, found;  /* texts; objects that only their texts led to */
-    uint64_t persons;      /* of `found` and `requests`: those that tell of a person of this name */
-    uint64_t requests;     /* that tell of the value */
+    uint64_t read, found;  /* texts scanned; objects found only through their texts */
+    uint64_t persons;      /* those of `found` and `requests` that mention a person of this name */
+    uint64_t requests;     /* requests that mention the value */
     bool more;             /* there are more than are shown */
     struct buf out, words; /* words: a readable list of the data that was searched */
 };
 
-/* Is this a name or some other word, for which texts are read without being asked to? An address has an index, which is
-   complete. */
+/* True for a name or other word, for which texts are scanned by default. An address needs no scan: its index is complete. */
 bool search_texts_wanted(const char *value);
 
 /* Prints what it finds. */

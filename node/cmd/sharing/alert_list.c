@@ -8,7 +8,7 @@
 #include "node/cmd/cli/object_texts.h"
 #include "node/cmd/cli/print.h"
 
-#define ALERT_TEXT_BYTES 65536 /* all of its words */
+#define ALERT_TEXT_BYTES 65536 /* enough for an alert's whole text */
 
 static void alert_words(struct buf *out, const struct answer *answer) {
     static const char *const shown[][2] = {
@@ -16,7 +16,7 @@ static void alert_words(struct buf *out, const struct answer *answer) {
     object_texts_line(out, answer, true, shown);
 }
 
-/* All of one alert, the conditions first. */
+/* Formats one alert in full, starting with its conditions. */
 static void alert_whole(struct buf *out, const struct answer *answer) {
     static const char *const names[] = {"alert_kind", "about", "valid_until", "description"}, *const headings[] = {"kind", "about",
                                                                                                                    "until", "text"};
@@ -45,7 +45,7 @@ enum outcome alert_list(const struct invocation *invocation) {
 
 /* --- received, and seen by a person --- */
 
-/* The alert in full; its author hears that somebody has seen it. */
+/* Prints the alert in full, and notifies its author that somebody has seen it. */
 enum outcome alert_show(const struct invocation *invocation) {
     const char *id = invocation->arguments[1];
     struct buf document = {0};

@@ -6,7 +6,7 @@
 #include "node/cmd/cli/command.h"
 
 enum outcome alert_list(const struct invocation *invocation) MUST_USE;
-enum outcome alert_show(const struct invocation *invocation) MUST_USE; /* its author hears that a person has seen it */
+enum outcome alert_show(const struct invocation *invocation) MUST_USE; /* notifies the author that a person has seen it */
 enum outcome alert_status(const struct invocation *invocation) MUST_USE;
 
 #endif

@@ -20,7 +20,7 @@ struct task {
     char uuid[UUID_CHARS + 1];
 };
 
-/* The agency that the task is for: the name is this node's own, its id is everybody's. */
+/* Looks up the agency that the task is for. Its name is local to this node, so the task carries its id. */
 static enum outcome agency_read(const struct invocation *invocation, struct task *task) {
     struct card_file card = {0};
     if (!task->agency) return OUTCOME_SUCCESS;
@@ -45,7 +45,7 @@ static void object_write(struct buf *out, const struct task *task, uint64_t now_
     json_out_object_end(&json);
 }
 
-/* TLP:AMBER, or what the group may have at most; --tlp says otherwise. */
+/* The label: --tlp if given; otherwise TLP:AMBER, or the group's maximum if that is lower. */
 static enum outcome label_find(const struct invocation *invocation, enum tlp *out) {
     struct buf document = {0};
     enum tlp most;

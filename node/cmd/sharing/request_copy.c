@@ -8,7 +8,7 @@
 #include "node/cmd/publish/own_object.h"
 
 #define COPY_TYPE    "x-comity-request"
-#define KEPT_MORE_MS (30ull * 24 * INQUIRY_HOUR_MS) /* as the request itself, when its deadline is past */
+#define KEPT_MORE_MS (30ull * 24 * INQUIRY_HOUR_MS) /* the copy is kept this long after the deadline, like the request */
 
 static void object_write(const struct invocation *invocation, struct buf *out, const char *uuid, uint64_t now_ms) {
     static const char *const options[][2] = {
@@ -37,7 +37,7 @@ enum outcome request_copy(const struct invocation *invocation, struct bytes id, 
     if (marks.retain_until_ms == 0 && (marks.personal || marks.police))
         marks.retain_until_ms = now_ms + INQUIRY_SPAN_MS(INQUIRY_NORMAL) + KEPT_MORE_MS;
     raw[6] = (uint8_t)(0x40 | (raw[6] & 0x0f));
-    raw[8] = (uint8_t)(0x80 | (raw[8] & 0x3f)); /* RFC 4122 4.4: a random one */
+    raw[8] = (uint8_t)(0x80 | (raw[8] & 0x3f)); /* RFC 4122 4.4: a random UUID */
     uuid_text(uuid, raw);
     object_write(invocation, &object, uuid, now_ms);
     outcome = own_object_publish(invocation, (struct publish_task){.request = &request, .marks = &marks, .path = "the copy"},

@@ -5,7 +5,7 @@
 
 #include "node/cmd/cli/command.h"
 
-/* Publishes it to the agencies of --copy. `id`: 32 digits of the request, which is on its way already. `personal`: it is about a
+/* Publishes it to the agencies of --copy. `id`: 32 digits of the request, which has already been sent. `personal`: it is about a
    person. */
 enum outcome request_copy(const struct invocation *invocation, struct bytes id, bool personal) MUST_USE;
 

@@ -8,7 +8,7 @@
 #include <string.h>
 
 #define SHOWN_BYTES 32
-#define RECORD_MAX  8192 /* of the structs of all tables */
+#define RECORD_MAX  8192 /* size of the largest struct of any table */
 
 /* --- lines --- */
 
@@ -83,7 +83,7 @@ static bool value_skip(struct pack_reader *reader, unsigned depth) {
     return !pack_failed(reader);
 }
 
-/* Where a field of a fixed layout ends; SIZE_MAX: behind the text. */
+/* The size of a field in a fixed layout; SIZE_MAX if it reaches past the text. */
 static size_t layout_size(const struct schema_field *field, struct bytes text) {
     size_t size = field->width;
     if (field->kind == SCHEMA_FIXED) return size + field->size;
@@ -136,7 +136,7 @@ static void value_put(struct buf *out, const struct schema_field *field, const u
 
 /* --- fields --- */
 
-/* A table of this one field alone reads it as the decoder does. */
+/* Reads the field through a table with only this field, so that it is decoded exactly as the real decoder does. */
 static bool field_explain(struct explain *explain, const struct schema *schema, const struct schema_field *field,
                           struct bytes text) {
     _Alignas(max_align_t) static uint8_t record[RECORD_MAX];
@@ -167,7 +167,7 @@ static bool field_explain(struct explain *explain, const struct schema *schema, 
     return err == OK;
 }
 
-/* Records of a list, each with its own fields. */
+/* Describes each record of a list, field by field. */
 static bool list_explain(struct explain *explain, const struct schema_field *field, struct bytes text) {
     struct pack_reader reader = pack_reader_of(text);
     uint32_t count = pack_read_array(&reader);
@@ -182,7 +182,7 @@ static bool list_explain(struct explain *explain, const struct schema_field *fie
     return good;
 }
 
-/* A record inside: its own fields are named. */
+/* Describes a nested record, field by field. */
 static bool inner_explain(struct explain *explain, const struct schema_field *field, struct bytes text) {
     struct pack_reader reader = pack_reader_of(text);
     if (field->kind == SCHEMA_PACKED) text = pack_read_bin(&reader);

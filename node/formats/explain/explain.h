@@ -9,25 +9,26 @@
 #define EXPLAIN_NAME_BYTES 160
 
 struct explain {
-    struct buf *out;               /* lines: "   at  name  value" */
-    const uint8_t *start;          /* of the file: places are counted from here */
-    char path[EXPLAIN_NAME_BYTES]; /* of the record: "card.chain[0]" */
-    bool wrong;                    /* `problem` names the field and why */
+    struct buf *out;               /* receives lines of offset, name and value */
+    const uint8_t *start;          /* start of the file: offsets count from here */
+    char path[EXPLAIN_NAME_BYTES]; /* path of the current record: "card.chain[0]" */
+    bool wrong;                    /* `problem` names the invalid field and the reason */
     char problem[512];
 };
 
-/* Takes a record from the front of `text`, which is left behind it. False: something is wrong, and said. */
+/* Describes the record at the front of `text`, and advances `text` past it. False: the record is invalid, and `problem` says
+   why. */
 bool explain_record(struct explain *explain, const char *name, const struct schema *schema, struct bytes *text);
-/* One line; `value` is made safe for a terminal by who prints it. */
+/* Writes one line. The caller that prints it must escape the value for a terminal. */
 void explain_line(struct explain *explain, const uint8_t *at, const char *name, const char *format, ...)
     __attribute__((format(printf, 4, 5)));
-/* Notes what is wrong, unless something was before. Returns false. */
+/* Records a problem, unless one was recorded before. Returns false. */
 bool explain_wrong(struct explain *explain, const uint8_t *at, const char *name, const char *format, ...)
     __attribute__((format(printf, 4, 5)));
-/* The names of what follows begin with this; returns the length to go back to with explain_leave. */
+/* Appends `name` to the path of the following fields. Returns the previous length, for explain_leave. */
 size_t explain_enter(struct explain *explain, const char *name);
 void explain_leave(struct explain *explain, size_t length);
-/* The first bytes in hexadecimal, and how many there are. */
+/* Appends the first bytes in hexadecimal, and the total size. */
 void explain_bytes(struct buf *out, struct bytes value);
 
 #endif

@@ -61,7 +61,7 @@ static bool endpoints(struct explain *explain, unsigned count, struct bytes *tex
     return true;
 }
 
-/* One record with its signatures, or (a draft) without. */
+/* Describes one record with its signatures, or a draft without them. */
 static bool record(struct explain *explain, const char *name, struct bytes text, bool is_signed) {
     static const struct schema *const kinds[] = {&explain_root, &explain_root, &explain_node, &explain_revoke};
     const uint8_t *start = text.data;
@@ -225,7 +225,7 @@ static const struct {
              {"message", NULL, message}, {"payload", NULL, payload},       {"proof", NULL, proof},
              {"item", NULL, item}};
 
-/* Without a beginning of its own: an entry starts with its version and type, a message with a short array. */
+/* Guesses the kind of a file without a signature: an entry starts with its version and type, a message with a short array. */
 static const char *kind_guess(struct bytes file) {
     for (size_t i = 0; i < sizeof kinds / sizeof *kinds; i++)
         if (kinds[i].magic && file.size >= 8 && memcmp(file.data, kinds[i].magic, 8) == 0) return kinds[i].kind;

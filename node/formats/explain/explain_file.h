@@ -1,4 +1,4 @@
-/* explain_file: which kind of Comity's files this is, and what it says (explain.h). Pure. */
+/* explain_file: detects the kind of a Comity file, and describes its fields (explain.h). Pure. */
 #ifndef NODE_EXPLAIN_FILE_H
 #define NODE_EXPLAIN_FILE_H
 
@@ -6,8 +6,8 @@
 
 #define EXPLAIN_KINDS "card, request, offer, key, chain, entries, message, payload, proof, item, or a statement's type"
 
-/* `kind` is one of those, or null: it is found out. False, with explain->problem: something in it is wrong, or it is none of
-   them. */
+/* `kind` is one of the kinds above, or null to detect it. False, with explain->problem set: the file is invalid or of no known
+   kind. */
 bool explain_file(struct explain *explain, const char *kind, struct bytes file);
 
 #endif

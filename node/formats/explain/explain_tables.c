@@ -3,7 +3,7 @@
 #include "gossip/records/entry.h"
 #include "gossip/records/wire.h"
 
-/* Each field is read apart, so all of them stand at one place. */
+/* Each field is decoded on its own, so all fields share one struct member. */
 #define LAYOUT(title, ...)                                                                                                         \
     {                                                                                                                              \
         title, SCHEMA_LAYOUT, 8192, 0, NULL, (const struct schema_field[]){__VA_ARGS__},                                           \

@@ -1,6 +1,5 @@
-/* explain_tables: the fields of what travels between nodes, as PROTOCOL.md lists them, for people (explain.h): cards, records of
-   agencies, and entries with their bodies. Decoders that are faster by hand have no table of their own; tests hold these against
-   them. */
+/* explain_tables: field tables for explain.h, following PROTOCOL.md: cards, agencies' records, and entries with their bodies. Their
+   real decoders are hand-written for speed and have no table; tests check that these tables agree with them. */
 #ifndef NODE_EXPLAIN_TABLES_H
 #define NODE_EXPLAIN_TABLES_H
 

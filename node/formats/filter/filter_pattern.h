@@ -1,5 +1,5 @@
-/* filter_pattern: a test of a filter that is a STIX pattern: does it match what an object says was observed, or the observable that
-   the object is? */
+/* filter_pattern: a filter test that is a STIX pattern. It matches an observed-data object's observations, or an object that is
+   itself an observable. */
 #ifndef NODE_FILTER_PATTERN_H
 #define NODE_FILTER_PATTERN_H
 
@@ -7,9 +7,9 @@
 
 struct filter_pattern;
 
-/* Null: it is no pattern that can be evaluated, or there is no memory. The text is borrowed for its life. */
+/* Returns null if the pattern cannot be evaluated or memory runs out. The text must outlive the result. */
 struct filter_pattern *filter_pattern_new(struct bytes text);
-void filter_pattern_free(struct filter_pattern *pattern); /* null is fine */
+void filter_pattern_free(struct filter_pattern *pattern); /* null is ignored */
 /* Indicators contain no observations. An evaluation that would take too long counts as no match. */
 bool filter_pattern_fits(struct filter_pattern *pattern, const struct item *item);
 

@@ -21,7 +21,7 @@ static void value_write(struct buf *out, const struct document_key *key) {
         pack_write_array(out, (uint32_t)key->number);
         buf_put(out, key->text);
         return;
-    case DOCUMENT_FAILED: out->failed = out->memory_failed = true; return; /* the rows were written without memory */
+    case DOCUMENT_FAILED: out->failed = out->memory_failed = true; return; /* memory ran out while the rows were written */
     case DOCUMENT_HEX: hex_write(out, key->text); return;
     default:
         if (key->number == 0 && key->kind == DOCUMENT_TIME) {

@@ -1,15 +1,15 @@
-/* document_map: a map of a document (document.h), written in one go: keys with values of whatever type, in the order of the text.
+/* document_map: writes a map of a document (document.h) in one call, with values of any type, in the given order.
 
        document_map(out, KEY("agency", name), KEY("count", rows.count), KEY_TIME("since", since_ms), KEY("rows", &rows));
 
-   The same words write JSON. Pure. */
+   The same macros write JSON. Pure. */
 #ifndef NODE_DOCUMENT_MAP_H
 #define NODE_DOCUMENT_MAP_H
 
 #include "gossip/codec/schema.h"
 #include "node/formats/json/json_out.h"
 
-/* Maps that stand in an array, as they are written; then KEY("name", &rows). To be freed: buf_free(&rows.values). */
+/* An array of maps under construction; pass it on with KEY("name", &rows). Release with buf_free(&rows.values). */
 struct document_rows {
     struct buf values;
     uint32_t count;
@@ -28,33 +28,35 @@ struct document_key {
         DOCUMENT_LEFT_OUT,
         DOCUMENT_FAILED
     } kind;
-    uint64_t number; /* or how many values an array has */
+    uint64_t number; /* a number, or the length of an array */
     struct bytes text;
 };
 
-/* Until one without a name: a map, and keys of one whose head is written. */
+/* The keys end with one that has no name. The first function writes a whole map; the second adds keys to a map whose header is
+   written. */
 void document_map_write(struct buf *out, const struct document_key *keys);
 void document_keys_write(struct buf *out, const struct document_key *keys);
 #define document_map(out, ...)  document_map_write(out, (const struct document_key[]){__VA_ARGS__, {0}})
 #define document_keys(out, ...) document_keys_write(out, (const struct document_key[]){__VA_ARGS__, {0}})
 #define document_row(rows, ...) ((rows)->count++, document_map(&(rows)->values, __VA_ARGS__))
 
-/* An object with these keys; and keys of an object that is open. Rows are none of them. */
+/* Write these keys into an open JSON object, or (json_out_map) as a whole object. Rows are not supported. */
 void json_out_keys_write(struct json_out *json, const struct document_key *keys);
 #define json_out_keys(json, ...) json_out_keys_write(json, (const struct document_key[]){__VA_ARGS__, {0}})
 #define json_out_map(json, ...)  (json_out_object(json), json_out_keys(json, __VA_ARGS__), json_out_object_end(json))
 
-/* The value is a text (const char *, struct bytes), an unsigned number, a bool (what is only compared is an int, which does not
+/* The value is a text (const char *, struct bytes), an unsigned number, a bool (cast a comparison: it is an int, which does not
    compile), the rows of an array (struct document_rows *) or a struct schema_list. */
 #define KEY(name, value)                                                                                                           \
     _Generic((value), char *: document_key_chars, const char *: document_key_chars, struct bytes: document_key_text,               \
              bool: document_key_bool, unsigned char: document_key_uint, unsigned short: document_key_uint,                         \
              unsigned: document_key_uint, unsigned long: document_key_uint, unsigned long long: document_key_uint,                 \
              struct document_rows *: document_key_rows, struct schema_list: document_key_list)(name, value)
-#define KEY_TIME(name, ms)         ((struct document_key){name, DOCUMENT_TIME, ms, {0}})   /* nil for 0 */
-#define KEY_MOMENT(name, ms)       ((struct document_key){name, DOCUMENT_MOMENT, ms, {0}}) /* of 1970 for 0 */
-#define KEY_NIL(name)              KEY_TIME(name, 0)
-#define KEY_HEX(name, bytes, size) ((struct document_key){name, DOCUMENT_HEX, 0, bytes_of(bytes, size)}) /* as text */
+#define KEY_TIME(name, ms)   ((struct document_key){name, DOCUMENT_TIME, ms, {0}})   /* 0 is written as nil */
+#define KEY_MOMENT(name, ms) ((struct document_key){name, DOCUMENT_MOMENT, ms, {0}}) /* 0 is written as 1970-01-01 */
+#define KEY_NIL(name)        KEY_TIME(name, 0)
+/* written as hexadecimal text */
+#define KEY_HEX(name, bytes, size) ((struct document_key){name, DOCUMENT_HEX, 0, bytes_of(bytes, size)})
 #define KEY_IF(condition, key)     ((condition) ? (key) : (struct document_key){"", DOCUMENT_LEFT_OUT, 0, {0}})
 
 static inline struct document_key document_key_text(const char *name, struct bytes value) {

@@ -15,13 +15,13 @@ enum jsontree_kind {
     JSONTREE_OBJECT
 };
 
-/* Nodes are named by their index; 0 is none. */
+/* Nodes are identified by their index; 0 means none. */
 struct jsontree_node {
     enum jsontree_kind kind;
-    uint32_t next;     /* the value behind it in the same array or object */
-    uint32_t child;    /* the first one inside */
-    struct bytes key;  /* in an object */
-    struct bytes text; /* of a string, decoded; of a number, as written */
+    uint32_t next;     /* the next value in the same array or object */
+    uint32_t child;    /* the first value inside an array or object */
+    struct bytes key;  /* its name, if it is a member of an object */
+    struct bytes text; /* a string, decoded; a number, as written */
 };
 
 struct jsontree {
@@ -29,7 +29,7 @@ struct jsontree {
     size_t count, capacity;
     struct arena arena;
     struct jsonwalk *walk;
-    uint32_t last[JSON_DEPTH_MAX + 2], open[JSON_DEPTH_MAX + 2]; /* of each level while a value is read */
+    uint32_t last[JSON_DEPTH_MAX + 2], open[JSON_DEPTH_MAX + 2]; /* parser state for each nesting level */
     size_t depth;
     struct bytes key;
     bool failed;

@@ -4,11 +4,11 @@
 
 #include <sodium.h>
 
-/* A value's digest; those of members and entries are added up, so that their order does not count. */
+/* Computes a digest of a value. The digests of members and list entries are added, so their order does not matter. */
 struct reader {
-    uint8_t key[crypto_shorthash_KEYBYTES]; /* a new one for each comparison: no text can be made to fit */
+    uint8_t key[crypto_shorthash_KEYBYTES]; /* random for each comparison, so that no collision can be prepared */
     uint64_t sums[JSON_DEPTH_MAX + 2];
-    uint64_t names[JSON_DEPTH_MAX + 2]; /* of the member under way */
+    uint64_t names[JSON_DEPTH_MAX + 2]; /* hash of the current member's name, for each level */
     size_t depth;
 };
 

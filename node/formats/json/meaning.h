@@ -1,11 +1,11 @@
-/* meaning: do two JSON texts say the same? The order of members and of lists, blanks, and how a character is escaped do not count.
+/* meaning: compares two JSON texts by content. The order of members and list entries, white space and escaping do not matter.
    Pure. */
 #ifndef NODE_MEANING_H
 #define NODE_MEANING_H
 
 #include "crypto/bytes.h"
 
-/* False also when a text cannot be read, or without memory. */
+/* Also false if a text cannot be parsed or memory runs out. */
 bool meaning_same(struct bytes a, struct bytes b);
 
 #endif

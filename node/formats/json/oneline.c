@@ -2,7 +2,7 @@
 
 #define EACH(byte) (UINT64_C(0x0101010101010101) * (byte))
 
-/* Is any of eight bytes below a blank? */
+/* True if any of these eight bytes is a control character. */
 static bool any_control(const uint8_t *at) {
     uint64_t word;
     memcpy(&word, at, sizeof word);

@@ -1,11 +1,11 @@
-/* oneline: JSON on one line. In valid JSON a control byte is a blank between values: a line end among them would end a line of
-   ours. */
+/* oneline: puts JSON on one line. In valid JSON a control byte can only be white space between values, where a newline would break
+   line-based output. */
 #ifndef NODE_ONELINE_H
 #define NODE_ONELINE_H
 
 #include "crypto/bytes.h"
 
-/* Makes blanks of the control bytes from `start` on. Most texts have none, so eight bytes are looked at at once. */
+/* Replaces control bytes from `start` on with spaces. Most texts have none, so eight bytes are checked at a time. */
 void oneline(struct buf *out, size_t start);
 
 #endif

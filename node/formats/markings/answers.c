@@ -75,7 +75,7 @@ enum err answers_add(struct answers *answers, struct bytes source, struct bytes 
     return OK;
 }
 
-/* "Classification" of "Classification: Stufe 3". */
+/* Returns the part before the colon: "Classification" for "Classification: Stufe 3". */
 static struct bytes head_of(struct bytes name) {
     for (size_t i = 0; i + 1 < name.size; i++)
         if (name.data[i] == ':' && name.data[i + 1] == ' ') return bytes_of(name.data, i);

@@ -16,7 +16,7 @@ struct answer {
     struct bytes meaning; /* "TLP:AMBER", "PAP:RED", "EU:R-UE/EU-R", "none" */
     struct marks marks;   /* `meaning`, parsed; views live as long as the answers */
     enum tlp tlp;
-    bool fresh; /* given while the input was read: the caller's own */
+    bool fresh; /* given while the input was being read; for the caller's use */
 };
 
 /* Zero-initialise it; release it with answers_free. */
@@ -28,13 +28,13 @@ struct answers {
 
 void answers_free(struct answers *answers);
 
-/* Adds an answer, or changes the one for the same source and name. ERR_RANGE: the meaning is none, or a name is empty, too long or
-   has control characters; ERR_LIMIT, ERR_MEMORY. */
+/* Adds an answer, or changes the one for the same source and name. ERR_RANGE: the meaning is invalid, or a name is empty, too long
+   or has control characters; ERR_LIMIT, ERR_MEMORY. */
 enum err answers_add(struct answers *answers, struct bytes source, struct bytes name, struct bytes meaning, bool fresh) MUST_USE;
 
-/* The answer for a marking by any of its names (the id of its definition may be empty), of this source or of anybody; a fresh one
-   comes first, then the source's own. A name is compared whatever its case; "Classification: Stufe 3" is also found as
-   "Classification". Null: nobody said. */
+/* Finds the answer for a marking by its name or its definition's id (may be empty), for this source or for any source. A fresh
+   answer wins, then the source's own. Names are compared ignoring case; "Classification: Stufe 3" also matches "Classification".
+   Null: there is no answer. */
 const struct answer *answers_find(const struct answers *answers, struct bytes source, struct bytes name, struct bytes id);
 
 #endif

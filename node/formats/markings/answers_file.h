@@ -1,5 +1,4 @@
-/* answers_file: DIR/markings.yaml, the answers (answers.h) that are kept; deploy/manual/POLICY.md section 4 tells people of it.
-   Pure. */
+/* answers_file: DIR/markings.yaml, the saved answers (answers.h). deploy/manual/POLICY.md section 4 describes it. Pure. */
 #ifndef NODE_ANSWERS_FILE_H
 #define NODE_ANSWERS_FILE_H
 
@@ -9,7 +8,7 @@
 #define ANSWERS_FILE_BYTES_MAX (256 * 1024)
 #define ANSWERS_ERROR_BYTES    1024
 
-/* Adds the file's answers. ERR_SYNTAX: `message` says file, line and column, and what to do; none of them was added. ERR_MEMORY. */
+/* Adds the file's answers. ERR_SYNTAX: `message` has the file, line, column and remedy, and no answer was added. ERR_MEMORY. */
 enum err answers_file_read(struct answers *out, struct bytes yaml, char message[static ANSWERS_ERROR_BYTES]) MUST_USE;
 
 /* Appends an answer to the text of such a file, which may be empty. The existing text is kept. */

@@ -7,11 +7,11 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* Where the object's own "extensions" stand in its text. */
+/* Locates the object's top-level "extensions" in its text. */
 struct looking {
     struct bytes text;
     unsigned depth;
-    size_t inside; /* behind the brace that opens them; 0: there are none */
+    size_t inside; /* offset after their opening brace; 0: there are none */
 };
 
 static void on_open(void *context, bool object) {
@@ -57,7 +57,7 @@ static bool says_anything(const struct marks *marks) {
            marks->personal || marks->police;
 }
 
-/* Appends the extension's object; false: the marks say nothing that stands in it. */
+/* Appends the extension's object; false if the marks have nothing that belongs in it. */
 static bool extension_write(struct buf *out, struct bytes encoded) {
     struct marks *marks = malloc(sizeof *marks); /* large */
     struct json_out json = json_out_of(out);

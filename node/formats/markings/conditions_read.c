@@ -4,14 +4,14 @@
 
 #include <string.h>
 
-/* conditions_each, backwards. */
+/* Parses the conditions that conditions_each writes. */
 
 static bool ends_with(struct bytes text, const char *end) {
     const size_t size = strlen(end);
     return text.size >= size && memcmp(text.data + text.size - size, end, size) == 0;
 }
 
-/* Where `part` stands first in the text; its size: nowhere. */
+/* The offset of the first `part` in the text, or the text's size if there is none. */
 static size_t find(struct bytes text, const char *part) {
     const size_t size = strlen(part);
     for (size_t at = 0; at + size <= text.size; at++)
@@ -19,7 +19,7 @@ static size_t find(struct bytes text, const char *part) {
     return text.size;
 }
 
-/* The text up to `separator`, which is taken with it. */
+/* Returns the text up to `separator`, and consumes both. */
 static struct bytes take(struct bytes *text, const char *separator) {
     const size_t at = find(*text, separator), behind = at == text->size ? at : at + strlen(separator);
     const struct bytes part = bytes_of(text->data, at);
@@ -33,7 +33,7 @@ static bool names_read(struct marks_names *names, struct bytes text) {
     return true;
 }
 
-/* "H1, H3: not to be named in court" */
+/* Parses "H1, H3: not to be named in court". */
 static bool handling_read(struct marks *marks, struct bytes text) {
     struct bytes codes = take(&text, ": ");
     while (codes.size > 0) {
@@ -45,7 +45,7 @@ static bool handling_read(struct marks *marks, struct bytes text) {
     return marks->handling != 0;
 }
 
-/* "FR:SECRET (NOFORN, ORCON), releasable to FR, DE" */
+/* Parses "FR:SECRET (NOFORN, ORCON), releasable to FR, DE". */
 static bool level_read(struct marks *marks, struct bytes text) {
     if (marks->level_count == MARKS_LEVELS_MAX) return false;
     struct marks_level level = {0};
@@ -73,7 +73,7 @@ static bool data_read(struct marks *marks, struct bytes text) {
     return true;
 }
 
-/* "B2 (admiralty)"; a part alone is the source's, unless it is a number of the scheme for which letters stand for sources. */
+/* Parses "B2 (admiralty)". A single part grades the source, unless it is a digit in a scheme that grades sources by letters. */
 static bool grading_read(struct marks *marks, struct bytes text) {
     struct bytes code = take(&text, " (");
     if (marks->grade_count == MARKS_GRADES_MAX || code.size == 0 || !ends_with(text, ")")) return false;

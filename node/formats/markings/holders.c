@@ -6,9 +6,9 @@
 
 struct holder {
     uint64_t key;
-    size_t first, count; /* of refs */
+    size_t first, count; /* its range in `refs` */
     enum tlp tlp;
-    uint32_t label; /* of labels, from 1; 0: none */
+    uint32_t label; /* index in `labels`, from 1; 0: none */
     bool own;
 };
 
@@ -39,7 +39,7 @@ uint64_t holders_key(struct bytes id) {
     return key ? key : 1;
 }
 
-/* Room for more elements behind `count`. */
+/* Grows an array to hold `more` elements after `count`. */
 static void *grown(void *array, size_t size, size_t count, size_t more, size_t *capacity) {
     size_t larger = *capacity ? *capacity : 64;
     if (count + more <= *capacity) return array;
@@ -51,7 +51,7 @@ static void *grown(void *array, size_t size, size_t count, size_t more, size_t *
 
 /* --- labels --- */
 
-/* The number of these marks; 0: they say nothing, or (full) there is no room. */
+/* Returns the index of these marks; 0 if they are empty, or if there is no room (`full` is set then). */
 static enum err label_number(struct holders *holders, struct bytes marks, struct bytes unsure, struct bytes unsure_id,
                              uint32_t *out) {
     *out = 0;
@@ -77,7 +77,7 @@ static enum err label_number(struct holders *holders, struct bytes marks, struct
     return OK;
 }
 
-/* Both hold. */
+/* Combines two labels so that the restrictions of both apply. */
 static enum err labels_join(struct holders *holders, uint32_t a, uint32_t b, uint32_t *out) {
     struct marks into, more;
     struct buf encoded = {0};
@@ -119,14 +119,14 @@ enum err holders_add(struct holders *holders, struct bytes id, const uint64_t *r
     return OK;
 }
 
-/* The place of a key, or the free one where it belongs. */
+/* The key's slot, or the free slot where it belongs. */
 static struct held *held_at(const struct holders *holders, uint64_t key) {
     size_t at = key & (holders->held_size - 1);
     while (holders->held[at].key != 0 && holders->held[at].key != key) at = (at + 1) & (holders->held_size - 1);
     return &holders->held[at];
 }
 
-/* One holder's label to all that it refers to. */
+/* Passes one holder's label on to all objects that it refers to. */
 static enum err hand_on(struct holders *holders, const struct holder *holder, bool *changed) {
     enum tlp tlp = holder->tlp;
     uint32_t label = holder->label, joined;

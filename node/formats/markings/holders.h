@@ -1,14 +1,15 @@
-/* holders: objects that refer to others by `object_refs` (reports, groupings, notes, opinions, observed-data), and the label that
-   follows from that for what they hold: the strictest of all its holders, also through a holder that has none of its own. Pure. */
+/* holders: objects that contain others through `object_refs` (reports, groupings, notes, opinions, observed-data), and the labels
+   that the contained objects inherit. An object inherits the strictest label of all its holders, also through a holder that has no
+   label itself. Pure. */
 #ifndef NODE_HOLDERS_H
 #define NODE_HOLDERS_H
 
 #include "gossip/records/marks.h"
 #include "node/formats/text/arena.h"
 
-#define HOLDERS_REFS_MAX   (1024 * 1024) /* of one input */
-#define HOLDERS_LABELS_MAX 4096          /* different ones of them, their TLP labels aside */
-#define HOLDERS_DEPTH_MAX  64            /* holders inside holders that have no label of their own */
+#define HOLDERS_REFS_MAX   (1024 * 1024) /* references in one input */
+#define HOLDERS_LABELS_MAX 4096          /* distinct sets of marks, not counting their TLP labels */
+#define HOLDERS_DEPTH_MAX  64            /* nesting depth of holders that have no label of their own */
 
 /* The markings of a holder. Views are borrowed. */
 struct holders_label {
@@ -25,28 +26,28 @@ struct holders_marks;
 /* Zero-initialise it; release it with holders_free. */
 struct holders {
     struct holder *list;
-    uint64_t *refs;    /* by holders_key */
-    struct held *held; /* a table with 2^n places, once it is settled */
+    uint64_t *refs;    /* the referenced ids, as holders_key values */
+    struct held *held; /* hash table with 2^n slots, built by holders_settle */
     struct holders_marks *labels;
     size_t count, capacity, ref_count, ref_capacity, held_size, label_count, label_capacity;
     struct arena texts;
-    bool full; /* beyond its limits: nobody can say which label holds */
+    bool full; /* a limit was exceeded: inherited labels are unknown */
 };
 
 void holders_free(struct holders *holders);
 
-/* Stands for an id here. */
+/* The hash that represents an id in this module. */
 uint64_t holders_key(struct bytes id);
 
-/* A holder, and the keys of what it refers to. `own`: it has a label of its own; else that of its holders goes through.
+/* Adds a holder and the keys of its references. `own`: it has its own label; otherwise it passes on that of its holders.
    ERR_MEMORY. */
 enum err holders_add(struct holders *holders, struct bytes id, const uint64_t *refs, size_t ref_count,
                      const struct holders_label *label, bool own) MUST_USE;
 
-/* All holders were added. ERR_MEMORY. */
+/* Call after all holders were added: computes the inherited labels. ERR_MEMORY. */
 enum err holders_settle(struct holders *holders) MUST_USE;
 
-/* After holders_settle: the label for an object without one. False: no holder has one for it. */
+/* After holders_settle: finds the label that an unlabelled object inherits. False: it inherits none. */
 bool holders_find(const struct holders *holders, struct bytes id, struct holders_label *out);
 
 #endif

@@ -4,8 +4,8 @@
 
 #include <string.h>
 
-/* Folded; the levels are those that a policy file knows (node/engine/policy/policy_agencies.c). Longer names stand in front of
-   those in them. */
+/* Folded names of the levels that a policy file knows (node/engine/policy/policy_agencies.c). A longer name comes before the names
+   that it contains. */
 static const struct named {
     const char *words, *authority, *level;
 } names[] = {
@@ -35,7 +35,7 @@ static const struct named {
     {"vs vertraulich", "DE", "VS-VERTRAULICH"},
 };
 
-/* Levels of several authorities, or of one that has no names here. */
+/* Level names that several authorities use, or whose authority is not known here. */
 static const char *const shared_names[] = {
     "top secret",
     "secret",
@@ -90,7 +90,7 @@ static const char *const shared_names[] = {
     "cui",
 };
 
-/* Levels of houses, in a text for people only: as a tag these are free text. */
+/* Organisations' internal levels. They count only in prose; as tags they are free text. */
 static const char *const house_names[] = {"internal use", "internal only", "company internal"};
 
 #define COUNT(list) (sizeof(list) / sizeof *(list))
@@ -113,7 +113,7 @@ enum scheme_said levelwords_read(const char *folded, struct marks *marks) {
     return SCHEME_OTHER;
 }
 
-/* Does a word stand there in capitals? */
+/* True if the text has the word in capitals. */
 static bool in_capitals(struct bytes text, const char *word) {
     size_t size = strlen(word);
     for (size_t at = 0; at + size <= text.size; at++) {

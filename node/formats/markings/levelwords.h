@@ -5,11 +5,11 @@
 
 #include "node/formats/markings/scheme.h"
 
-/* The folded text (node/formats/text/fold.h) is such a name and nothing else. */
+/* Recognises a folded text (node/formats/text/fold.h) that is exactly a level's name. */
 enum scheme_said levelwords_read(const char *folded, struct marks *marks) MUST_USE;
 
-/* Such a name stands in a longer text: `text` as it was written, and folded. Words that mean something else in plain English count
-   in capitals only. */
+/* Finds a level's name inside a longer text, given both as written and folded. Words that have another meaning in plain English
+   count only in capitals. */
 enum scheme_said levelwords_within(struct bytes text, const char *folded, struct marks *marks) MUST_USE;
 
 #endif

@@ -24,8 +24,9 @@
             HEAD(uuid, TLP_10_CREATED) "\"definition_type\":\"tlp\",\"name\":\"" shown "\",\"definition\":{\"tlp\":\"" word "\"}}" \
     }
 
-/* A statement, which every STIX tool reads, and every version of this program understands. The UUID is version 5 of the name under
-   GENERATE_SPACE (node/formats/table/generate.h). The definition itself is no secret, so that it can be published again. */
+/* PAP labels are written as statement markings, which every STIX tool and every version of this program can read. The UUID is
+   version 5 of the name under GENERATE_SPACE (node/formats/table/generate.h). The definition itself is not secret, so it can be
+   published again. */
 #define PAP_CREATED "2022-10-01T00:00:00.000Z"
 #define PAP(label, uuid, shown)                                                                                                    \
     {                                                                                                                              \
@@ -65,7 +66,7 @@ static const struct {
     {"a6f20d4d-0360-59b6-ba22-3b48707828b1", PAP_AMBER}, {"4e4e3b84-de45-53df-9d9b-b21207699fd8", PAP_RED},
 };
 
-/* Copyright statements to which objects refer without bringing them along: of MITRE ATT&CK (its own id, and the one that OpenCTI
+/* Copyright statements to which objects refer without including them: those of MITRE ATT&CK (its own id, and the one that OpenCTI
    gives it) and CAPEC. */
 static const char *const statements[] = {"fa42a846-8d90-4e51-bc29-71d5b4802168", "e8afcdc4-be08-5e57-a3b6-c24d2396d3de",
                                          "17d82bb2-eeeb-4898-bda5-3ddbcd2b799d"};

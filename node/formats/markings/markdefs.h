@@ -1,5 +1,5 @@
-/* markdefs: marking-definitions that are the same for everybody: those of TLP 2.0 and TLP 1.0 as they were published, and those by
-   which this program says a PAP label. An object refers to them by id; exports and collections hold their texts. Pure. */
+/* markdefs: the well-known marking-definitions: TLP 2.0 and TLP 1.0 as published, and this program's definitions of the PAP labels.
+   Objects refer to them by id; exports and collections include their texts. Pure. */
 #ifndef NODE_MARKDEFS_H
 #define NODE_MARKDEFS_H
 
@@ -11,7 +11,7 @@
 
 struct markdef {
     const char *id, *name, *created;
-    enum tlp tlp; /* one of the two is said */
+    enum tlp tlp; /* either `tlp` or `pap` is set */
     enum pap pap;
     const char *text; /* the object, minified */
 };
@@ -19,11 +19,11 @@ struct markdef {
 /* TLP 2.0 by rising label, PAP likewise, then TLP 1.0. */
 extern const struct markdef markdefs[MARKDEFS_COUNT];
 
-/* The place of the definition with this id, in any case; MARKDEFS_COUNT: it is none of these. */
+/* The index of the definition with this id, ignoring case; MARKDEFS_COUNT if there is none. */
 size_t markdefs_find(struct bytes id);
 
-/* The place of the definition by which an object says a label. `old`: a STIX 2.0 object, which says TLP 1.0 where that has the
-   label. MARKDEFS_COUNT for none. */
+/* The index of the definition for a label. `old`: for a STIX 2.0 object, which uses TLP 1.0 if that has the label. MARKDEFS_COUNT
+   for no label. */
 size_t markdefs_of_tlp(enum tlp tlp, bool old);
 size_t markdefs_of_pap(enum pap pap);
 
@@ -31,7 +31,7 @@ size_t markdefs_of_pap(enum pap pap);
    (extension-definition--f8d78575-edfd-406e-8e84-6162a8450f5b). PAP_NONE: it is another one. */
 enum pap markdefs_pap_of(struct bytes id);
 
-/* A well-known statement about copyright, which restricts nobody. */
+/* True for a well-known copyright statement, which restricts nobody. */
 bool markdefs_statement(struct bytes id);
 
 #endif

@@ -4,7 +4,7 @@
 
 #include <string.h>
 
-/* The value of a machine tag such as scheme:predicate="value"; empty: it is another one. */
+/* The value of a machine tag such as scheme:predicate="value"; empty if the tag does not begin with `head`. */
 static struct bytes tag_value(struct bytes label, const char *head) {
     size_t size = strlen(head);
     if (label.size < size + 2 || memcmp(label.data, head, size) != 0 || label.data[label.size - 1] != '"') return bytes_of(NULL, 0);
@@ -20,7 +20,7 @@ static struct marks_grade *admiralty(struct marks *marks) {
     return &marks->grades[marks->grade_count++];
 }
 
-/* MISP's taxonomy writes small letters; the scheme itself large ones. */
+/* MISP's taxonomy uses lower case; the grading scheme itself uses capitals. */
 static bool grade_set(struct marks *marks, struct bytes value, const char *valid, bool source) {
     static const char letters[] = "ABCDEF123456";
     const char *found = value.size == 1 ? strchr(valid, value.data[0]) : NULL;

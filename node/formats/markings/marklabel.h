@@ -5,7 +5,7 @@
 
 #include "node/formats/markings/scheme.h"
 
-/* As scheme_tag. */
+/* Returns the same results as scheme_tag. */
 enum scheme_said marklabel_read(struct bytes label, struct marks *marks, enum tlp *tlp) MUST_USE;
 
 #endif

@@ -8,7 +8,7 @@
 #define KEY        "\"object_marking_refs\""
 #define REFS_FIRST KEY ":["
 
-/* Marks are a map whose keys rise, and PAP has the lowest (gossip/records/marks.h). */
+/* Marks are a map with ascending keys, and PAP has the lowest key (gossip/records/marks.h). */
 static enum pap pap_of_marks(struct bytes marks) {
     struct pack_reader reader = pack_reader_of(marks);
     if (marks.size == 0 || pack_read_map(&reader) == 0 || pack_read_uint(&reader) != 1) return PAP_NONE;
@@ -36,12 +36,12 @@ void markrefs_member(struct buf *out, struct markrefs_label label, bool old) {
 
 static bool id_at(const uint8_t *at, size_t definition) { return memcmp(at, markdefs[definition].id, MARKDEFS_ID_BYTES) == 0; }
 
-/* ["ID"] or ["ID","ID"] */
+/* The size of the list for this label: ["ID"] or ["ID","ID"]. */
 static size_t list_bytes(struct markrefs_label label) {
     return 2 + MARKDEFS_ID_BYTES + (label.pap != PAP_NONE ? 3 + MARKDEFS_ID_BYTES : 0) + 2;
 }
 
-/* Is that what begins at `at`? */
+/* True if exactly the list for this label begins at `at`. */
 static bool list_says(struct bytes text, size_t at, struct markrefs_label label, struct markrefs_seen *seen) {
     size_t tlp = markdefs_of_tlp(label.tlp, false), pap = markdefs_of_pap(label.pap);
     const uint8_t *list = text.data + at;
@@ -58,8 +58,8 @@ static bool list_says(struct bytes text, size_t at, struct markrefs_label label,
     return memcmp(list, "\"]", 2) == 0;
 }
 
-/* Where it is not known where the list stands: it does at the end of texts that got their label here. No string of JSON has an
-   unescaped quote in it, so this is the object's own. */
+/* For when the list's position is unknown: texts that were labelled here have it at their end. A JSON string cannot contain an
+   unescaped quote, so a match is the object's own key. */
 static bool ends_labelled(struct bytes text, struct markrefs_label label, struct markrefs_seen *seen) {
     static const char key[] = "," KEY ":";
     size_t tail = list_bytes(label) + 1;
@@ -70,7 +70,7 @@ static bool ends_labelled(struct bytes text, struct markrefs_label label, struct
 
 /* --- where things stand in any other text --- */
 
-/* Behind the string that begins at `at`. */
+/* Returns the offset after the string that begins at `at`. */
 static size_t string_end(struct bytes text, size_t at) {
     for (at++; at < text.size && text.data[at] != '"'; at++)
         if (text.data[at] == '\\') at++;
@@ -83,7 +83,7 @@ static int hex_digit(uint8_t c) {
     return c >= 'a' && c <= 'f' ? c - 'a' + 10 : -1;
 }
 
-/* Is the inside of a string this word, however it is escaped? */
+/* True if a JSON string's content is this word, however it is escaped. */
 static bool says(struct bytes text, const char *word) {
     size_t at = 0;
     for (; *word; word++) {
@@ -98,7 +98,7 @@ static bool says(struct bytes text, const char *word) {
     return at == text.size;
 }
 
-/* A key of the object itself, whose string ends before `end`. */
+/* Records a top-level key, whose string ends before `end`. */
 static void key_note(struct markrefs_places *places, struct bytes name, size_t end) {
     bool escaped = name.size > 0 && memchr(name.data, '\\', name.size) != NULL;
     if ((name.size == 19 || escaped) && says(name, "object_marking_refs")) places->refs = end;
@@ -106,7 +106,7 @@ static void key_note(struct markrefs_places *places, struct bytes name, size_t e
     places->spec_next = (name.size == 12 || escaped) && says(name, "spec_version");
 }
 
-/* Follows strings and brackets, as json.c does. */
+/* Finds the positions by tracking strings and brackets, as json.c does. */
 static void places_find(struct markrefs_places *places, struct bytes text) {
     size_t at = 0, depth = 0;
     bool key_next = false;
@@ -132,7 +132,7 @@ static void places_find(struct markrefs_places *places, struct bytes text) {
     }
 }
 
-/* The value behind the key that ends at `at`, brackets and quotes included. */
+/* The value after the key that ends at `at`, including brackets and quotes. */
 static struct bytes value_find(struct bytes text, size_t at) {
     size_t depth = 0;
     while (at < text.size && (text.data[at] <= ' ' || text.data[at] == ':')) at++;
@@ -149,7 +149,7 @@ static struct bytes value_find(struct bytes text, size_t at) {
 
 /* --- the references of a list --- */
 
-/* The next string of it, with its quotes; empty at the end. */
+/* The next string in the list, with its quotes; empty at the end. */
 static struct bytes ref_next(struct bytes list, size_t *at) {
     while (*at < list.size && list.data[*at] != '"') ++*at;
     size_t start = *at;
@@ -160,7 +160,7 @@ static struct bytes ref_next(struct bytes list, size_t *at) {
 
 static struct bytes inside(struct bytes string) { return bytes_of(string.data + 1, string.size - 2); }
 
-/* Does it say a weaker label than the one that holds? *tlp, *pap: it says one that does. */
+/* True if the id names a weaker label than the effective one. *tlp and *pap are set if it names a sufficient one. */
 static bool weaker(struct bytes id, struct markrefs_label label, bool *tlp, bool *pap) {
     enum tlp says_tlp = tlp_of_marking(id);
     enum pap says_pap = markdefs_pap_of(id);
@@ -190,7 +190,7 @@ static void known_put(struct buf *out, struct markrefs_seen *seen, size_t defini
     if (definition < MARKDEFS_COUNT) ref_put(out, seen, bytes_of(markdefs[definition].id, MARKDEFS_ID_BYTES), any);
 }
 
-/* The list, made anew if it does not say the label: that comes first, where the weaker one mostly stood. */
+/* Appends the list, rebuilt if it lacks the label. The label goes first, where the weaker one usually was. */
 static void refs_put(struct buf *out, struct bytes list, struct markrefs_label label, bool old, struct markrefs_seen *seen) {
     bool tlp = label.tlp == TLP_NONE, pap = label.pap == PAP_NONE, change = false, any = false;
     struct bytes ref;
@@ -208,7 +208,7 @@ static void refs_put(struct buf *out, struct bytes list, struct markrefs_label l
     if (change) buf_put_u8(out, ']');
 }
 
-/* A list at the end of the object, which has none. */
+/* Adds a list at the end of an object that has none. */
 static void refs_add(struct buf *out, struct bytes text, struct markrefs_label label, bool old, struct markrefs_seen *seen) {
     size_t end = text.size;
     while (end > 0 && text.data[end - 1] != '}') end--;
@@ -220,7 +220,7 @@ static void refs_add(struct buf *out, struct bytes text, struct markrefs_label l
     if (seen && label.pap != PAP_NONE) seen->known |= 1u << markdefs_of_pap(label.pap);
 }
 
-/* Is it an object, with something in it? */
+/* True if the text is a non-empty JSON object. */
 static bool is_object(struct bytes text) {
     size_t at = 0;
     while (at < text.size && text.data[at] <= ' ') at++;
@@ -247,7 +247,7 @@ void markrefs_put_at(struct buf *out, struct bytes text, struct markrefs_label l
         places_find(&found, text);
         places = &found;
     }
-    /* Objects without the property are of 2.0 when they have `created`: in 2.1 only observables may leave it out. */
+    /* An object without spec_version is STIX 2.0 if it has `created`: in 2.1 only observables may omit spec_version. */
     bool old = places->spec_said ? !places->spec_21 : places->created;
     if (places->refs == 0) {
         refs_add(out, text, label, old, seen);
@@ -256,7 +256,7 @@ void markrefs_put_at(struct buf *out, struct bytes text, struct markrefs_label l
     struct bytes list = value_find(text, places->refs);
     const uint8_t *behind = list.data + list.size;
     buf_put(out, bytes_of(text.data, (size_t)(list.data - text.data)));
-    /* Some strangers' texts have something else there, which refers to nothing. */
+    /* Some foreign texts have a value here that is not a list; treat it as empty. */
     refs_put(out, list.data[0] == '[' ? list : bytes_of_text("[]"), label, old, seen);
     buf_put(out, bytes_of(behind, (size_t)(text.data + text.size - behind)));
 }
@@ -267,8 +267,8 @@ void markrefs_put(struct buf *out, struct bytes text, struct markrefs_label labe
 
 /* --- without them --- */
 
-/* The references of a list whose first one begins at `at`, but for those to labels. Behind its bracket; 0: it is no list of
-   strings. */
+/* Appends the references of a list, starting with the one at `at`, except those to labels. Returns the offset after the closing
+   bracket; 0 if it is not a list of strings. */
 static size_t others_put(struct buf *out, struct bytes text, size_t at, bool *any) {
     while (at < text.size && text.data[at] == '"') {
         size_t end = string_end(text, at);
@@ -297,7 +297,7 @@ void markrefs_strip(struct buf *out, struct bytes text) {
             buf_put_u8(out, ']');
             continue;
         }
-        /* The key goes, too, and a comma: the one before it, or, of the first member, the one behind it. */
+        /* Also remove the key and one comma: the one before it, or the one after it if it is the first member. */
         out->size -= strlen(REFS_FIRST);
         if (out->size > 0 && out->data[out->size - 1] == ',')
             out->size--;

@@ -7,10 +7,10 @@
 
 #include <string.h>
 
-#define WORDS_BYTES     160  /* of a tag or value; a longer one names no level */
-#define STATEMENT_BYTES 8192 /* folded; nobody can say what a longer one names */
+#define WORDS_BYTES     160  /* size limit of a tag or value; a longer one names no level */
+#define STATEMENT_BYTES 8192 /* size limit of a folded statement; a longer one counts as not understood */
 #define MARKING_ID      "marking-definition--"
-#define SEPARATORS      ",;|" /* of several values in one */
+#define SEPARATORS      ",;|" /* separators of several values in one text */
 
 static bool among(const char *words, const char *const *list, size_t count) {
     for (size_t i = 0; i < count; i++)
@@ -21,7 +21,7 @@ static bool among(const char *words, const char *const *list, size_t count) {
 
 /* --- colours --- */
 
-/* Behind these words, if the next ones begin with this one. */
+/* If `words` begins with `word`, returns the rest. */
 static const char *past(const char *words, const char *word) {
     size_t size = strlen(word);
     if (strncmp(words, word, size) != 0 || (words[size] != ' ' && words[size] != 0)) return NULL;
@@ -54,7 +54,7 @@ static enum tlp colour_first(const char *words, const char **rest) {
     return TLP_NONE;
 }
 
-/* These words are a colour and nothing else. */
+/* The colour, if these words are exactly one colour. */
 static enum tlp colour_of(const char *words) {
     const char *rest;
     enum tlp tlp = colour_first(words, &rest);
@@ -79,8 +79,7 @@ static enum scheme_said pap_add(enum tlp colour, struct marks *marks) {
 
 /* --- tags --- */
 
-/* Behind "tlp" in words that begin a TLP label, however its parts are joined ("tlpv2 red", "tlpred"); null: they begin another
-   word. */
+/* If the words begin a TLP label, however it is joined ("tlpv2 red", "tlpred"), returns what follows "tlp"; otherwise null. */
 static const char *tlp_words(const char *words) {
     const char *named = past(words, "traffic light protocol");
     if (named) return named;
@@ -91,7 +90,7 @@ static const char *tlp_words(const char *words) {
     return colour_of(words) != TLP_NONE ? words : NULL;
 }
 
-/* "paper" and "pap smear" are words of their own. */
+/* Reads a PAP tag. "paper" and "pap smear" are not PAP tags. */
 static enum scheme_said pap_tag(struct bytes tag, const char *words, struct marks *marks) {
     const char *behind = past(words, "pap");
     if (!behind) return SCHEME_OTHER;
@@ -100,7 +99,7 @@ static enum scheme_said pap_tag(struct bytes tag, const char *words, struct mark
     return said == SCHEME_GOOD || parted ? said : SCHEME_OTHER;
 }
 
-/* classification:secret, marking="x": a machine tag whose name says that it is one. */
+/* Reads a machine tag whose name shows that it is a classification: classification:secret, marking="x". */
 static enum scheme_said named_tag(struct bytes tag, struct marks *marks, enum tlp *tlp) {
     size_t at = 0;
     while (at < tag.size && tag.data[at] != ':' && tag.data[at] != '=') at++;
@@ -125,7 +124,7 @@ enum scheme_said scheme_tag(struct bytes tag, struct marks *marks, enum tlp *tlp
     }
     bool whole = fold(words, sizeof words, tag, false);
     const char *behind = tlp_words(words);
-    /* "TLP:AMBER+" was cut off. */
+    /* "TLP:AMBER+" is a truncated label. */
     if (behind) return tlp_add(whole && tag.data[tag.size - 1] != '+' ? colour_of(behind) : TLP_NONE, tlp);
     enum scheme_said said = pap_tag(tag, words, marks);
     if (said == SCHEME_OTHER && whole) said = levelwords_read(words, marks);
@@ -134,7 +133,7 @@ enum scheme_said scheme_tag(struct bytes tag, struct marks *marks, enum tlp *tlp
 
 /* --- values --- */
 
-/* Cells and properties that say that nothing is said; and verdicts of scanners, which are called classifications, too. */
+/* True for placeholders that mean "no marking", and for scanners' verdicts, which are also called classifications. */
 static bool says_nothing(const char *words, enum scheme_name name) {
     static const char *const empty[] = {"", "n a", "na", "nan", "null", "undefined", "not set", "not specified"};
     static const char *const open[] = {
@@ -146,7 +145,7 @@ static bool says_nothing(const char *words, enum scheme_name name) {
     return AMONG(words, empty) || (name == SCHEME_NAME_LEVEL && AMONG(words, open));
 }
 
-/* Of a marking-definition that is the same for everybody. */
+/* Reads the id of a well-known marking-definition. */
 static enum scheme_said id_value(struct bytes id, struct marks *marks, enum tlp *tlp) {
     enum pap pap = markdefs_pap_of(id);
     if (pap > marks->pap) marks->pap = pap;
@@ -172,7 +171,7 @@ bool scheme_part(struct bytes *list, struct bytes *part) {
     if (list->size == 0) return false;
     while (size < list->size && (list->data[size] == 0 || !strchr(SEPARATORS, list->data[size]))) size++;
     *part = trimmed(bytes_of(list->data, size), " \t\r\n[]'");
-    /* "x" is x, but x="y" is itself. */
+    /* Strip the quotes of "x", but not those of x="y". */
     if (part->size > 1 && part->data[0] == '"') *part = trimmed(*part, "\"");
     size_t taken = size < list->size ? size + 1 : size;
     *list = bytes_of(list->data + taken, list->size - taken);
@@ -255,14 +254,14 @@ enum scheme_name scheme_name_of(struct bytes name) {
 
 /* --- statements --- */
 
-/* All labels that stand behind this word; *unclear when they differ. */
+/* Finds the colours that follow this word anywhere in the text; sets *unclear if they differ. */
 static enum tlp colours_named(const char *text, const char *word, bool *mentioned, bool *unclear) {
     enum tlp found = TLP_NONE;
     const char *rest;
     for (const char *at = text; (at = strstr(at, word)) != NULL; at += strlen(word)) {
         if (at > text && at[-1] != ' ') continue;
         const char *behind = strcmp(word, "tlp") == 0 ? tlp_words(at) : past(at, word);
-        /* "tlpred" is judged by the word alone, as it may go on: */
+        /* A joined form such as "tlpred" is judged by that word alone, since other words may follow. */
         enum tlp colour = behind ? colour_first(behind, &rest) : TLP_NONE;
         if (behind) *mentioned = true;
         if (colour != TLP_NONE && found != TLP_NONE && colour != found) *unclear = true;

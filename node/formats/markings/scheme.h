@@ -9,7 +9,7 @@
 enum scheme_said {
     SCHEME_OTHER,  /* it follows no scheme: free text */
     SCHEME_GOOD,   /* understood: added to marks and label */
-    SCHEME_UNKNOWN /* it follows a scheme, and what it says is not known */
+    SCHEME_UNKNOWN /* it follows a scheme, but its level is not known */
 };
 
 /* The kind of values that the name of a column or property indicates. */
@@ -22,20 +22,22 @@ enum scheme_name {
     SCHEME_NAME_TAGS   /* tags: each names its scheme itself */
 };
 
-/* "TLP Marking", "x_tlp", "pap", "classification", "attribute_tag", "label"; in any case, also as camelCase. */
+/* Classifies a name such as "TLP Marking", "x_tlp", "pap", "classification", "attribute_tag" or "label", ignoring case, also in
+   camelCase. */
 enum scheme_name scheme_name_of(struct bytes name) MUST_USE;
 
-/* A tag: "tlp:amber", "TLP: white", "tlp_red", "TLPv2:RED", "PAP:GREEN", nato:classification="NR", "NATO RESTRICTED". Texts that
-   the marks then hold are static. `tlp` becomes the stricter. */
+/* Reads a tag: "tlp:amber", "TLP: white", "tlp_red", "TLPv2:RED", "PAP:GREEN", nato:classification="NR", "NATO RESTRICTED". The
+   texts added to the marks are static. *tlp becomes the stricter of the two labels. */
 enum scheme_said scheme_tag(struct bytes tag, struct marks *marks, enum tlp *tlp) MUST_USE;
 
-/* The value of a column or property with such a name; lists are separated by comma, semicolon or |. Unknown when one of them is. */
+/* Reads the value of a column or property with such a name. Lists are separated by comma, semicolon or |; the result is unknown if
+   any part is. */
 enum scheme_said scheme_value(enum scheme_name name, struct bytes value, struct marks *marks, enum tlp *tlp) MUST_USE;
 
 /* The next value of such a list, without the brackets and quotes around it; false at the end. */
 bool scheme_part(struct bytes *list, struct bytes *part);
 
-/* A text for people, such as a STIX statement: it may name a level anywhere. Two different ones are unknown. */
+/* Reads prose, such as a STIX statement, which may name a level anywhere. Two different levels give SCHEME_UNKNOWN. */
 enum scheme_said scheme_statement(struct bytes text, struct marks *marks, enum tlp *tlp) MUST_USE;
 
 #endif

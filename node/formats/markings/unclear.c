@@ -7,7 +7,7 @@ void unclear_merge(struct marks *into, const struct marks *more) {
     if (!marking_merge(into, more)) *into = (struct marks){.unknown = bytes_of_text(MARKING_CONTRADICTION)};
 }
 
-/* As marks can say it: short, and without control characters. */
+/* Makes a text fit for the marks: short, and without control characters. */
 static struct bytes shown(struct bytes what) {
     if (what.size > MARKS_NAME_BYTES_MAX) what.size = MARKS_NAME_BYTES_MAX;
     while (what.size > 0 && !pack_utf8_valid(what)) what.size--;

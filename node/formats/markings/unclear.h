@@ -10,17 +10,18 @@ struct unclear {
     struct bytes source;                  /* the object's creator */
     struct intake_unsure list[INTAKE_UNSURE_MAX];
     size_t count;
-    bool silent; /* the object is only looked at: no answer is told as used */
+    bool silent; /* the object is only being examined: answers are not reported as used */
 };
 
-/* Adds what the marking means, when the operator said it; else the marks say that they are not understood, and the list has it.
-   Views are taken over. `id`: of a marking-definition, or empty. */
+/* Adds the marking's meaning if the operator has defined it. Otherwise the marks are flagged as not understood, and the marking is
+   added to the list. The views are kept. `id`: a marking-definition's id, or empty. */
 void unclear_marking(struct unclear *unclear, struct bytes name, struct bytes id, struct marks *marks, enum tlp *tlp);
 
-/* Adds marks; those that contradict each other are not understood. */
+/* Merges marks; contradictory ones count as not understood. */
 void unclear_merge(struct marks *into, const struct marks *more);
 
-/* Tells the caller, if it wants to hear and there is something; else the object goes on, and its marks say so. */
+/* Reports the unknown markings, if there are any and the caller has a callback for them. Otherwise the object continues, with marks
+   that say so. */
 bool unclear_tell(const struct unclear *unclear, const struct intake_place *place, struct bytes id);
 
 #endif

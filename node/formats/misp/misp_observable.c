@@ -6,8 +6,8 @@
 
 #include <string.h>
 
-/* Observables that stand for themselves by these properties, all of which make up their id: hence in the order of canonical JSON.
-   $1 and $2 are the parts of the value as text, #1 is a number, @1 a registry key. */
+/* Observables whose id is derived from exactly these properties, which are therefore in the order of canonical JSON. $1 and $2 are
+   the parts of the value as text, #1 is a number, @1 a registry key. */
 static const struct {
     const char *name, *type, *properties;
 } forms[] = {
@@ -27,7 +27,7 @@ static void put_start(struct json_out *json, const char *type, const char *id) {
     json_out_keys(json, KEY("type", type), KEY("id", id));
 }
 
-/* STIX wants the hive in full. */
+/* STIX requires the full name of a registry hive. */
 static void hive_put(struct buf *out, struct bytes key) {
     static const struct {
         const char *usual, *full;

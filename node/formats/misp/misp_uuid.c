@@ -3,7 +3,7 @@
 #include "node/formats/values/observable.h"
 #include "node/formats/values/stixid.h"
 
-/* The name space of what is made here. */
+/* The UUID namespace of the ids made here. */
 static const uint8_t space[UUID_BYTES] = {0x1d, 0x4f, 0x8c, 0x0e, 0x37, 0x55, 0x4d, 0x12,
                                           0xb6, 0xaa, 0x0f, 0x5e, 0x91, 0x60, 0x2c, 0x47};
 

@@ -1,23 +1,23 @@
-/* misp_uuid: the UUIDs that `comity export misp` makes for what had none, and how they are recognised when a MISP brings them back.
-   Pure. */
+/* misp_uuid: the UUIDs that `comity export misp` derives for things that had none, and their recognition when they come back from a
+   MISP. Pure. */
 #ifndef NODE_MISP_UUID_H
 #define NODE_MISP_UUID_H
 
 #include "gossip/records/item.h"
 #include "node/formats/text/uuid.h"
 
-/* In an event whose UUID another author's event has already, everything gets one made of this, the author's name and the old
-   one. */
+/* If another author's event already has an event's UUID, everything in the event gets a new UUID, derived from this text, the
+   author's name and the old UUID. */
 #define MISP_UUID_AGAIN "within the event of another author"
 
-/* A UUID made of two texts, the same each time. */
+/* Derives a UUID from two texts, deterministically. */
 void misp_made_uuid(char out[static UUID_CHARS + 1], const char *what, struct bytes a, struct bytes b);
 
 /* The type of the attribute that a value becomes: "domain". */
 const char *misp_made_type(enum observable_kind kind);
 
-/* Was this UUID made for the value of an object, or for the attribute that the object was? `author`: its name where it was
-   exported. */
+/* True if this UUID was derived for the object's value, or for the attribute that the object came from. `author`: the author's name
+   at the exporting node. */
 bool misp_made_from(struct bytes uuid, struct bytes object_id, struct observable value, struct bytes author);
 
 #endif

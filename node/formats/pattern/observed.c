@@ -21,7 +21,7 @@ void observed_free(struct observed *observed) {
     *observed = (struct observed){0};
 }
 
-/* Null without memory. */
+/* Grows a list by one element; null if out of memory. */
 static void *grown(void **list, size_t count, size_t *capacity, size_t size) {
     void *bigger = array_room(*list, count, capacity, size);
     if (bigger == NULL) return NULL;
@@ -46,7 +46,7 @@ static size_t slots_for(size_t count) {
     return slots;
 }
 
-/* The first slot of this hash, or the free one behind it; `slots` is a power of two. */
+/* The first slot with this hash, or the next free slot; `slots` is a power of two. */
 static struct observed_slot *slot_of(struct observed_slot *table, size_t slots, uint64_t hash) {
     size_t at = hash & (slots - 1);
     while (table[at].node != 0 && table[at].hash != hash) at = (at + 1) & (slots - 1);
@@ -77,7 +77,7 @@ static enum err observation_add(struct observed *observed, uint32_t node) {
     return OK;
 }
 
-/* By its content: in 2.0 the OASIS matcher never asks for the type. */
+/* Recognises observed-data by its content, because for STIX 2.0 the OASIS matcher never checks the type. */
 static bool tells_of_observations(const struct jsontree *tree, uint32_t node) {
     uint32_t objects = jsontree_member(tree, node, bytes_of_text("objects"));
     return bytes_equal_text(jsontree_string(tree, node, "type"), "observed-data") ||

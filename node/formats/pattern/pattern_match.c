@@ -6,17 +6,17 @@
 #include <stdlib.h>
 
 #define NONE      UINT32_MAX
-#define DEPTH_MAX 1000 /* choices one inside the other */
+#define DEPTH_MAX 1000 /* limit on nested choices */
 
-/* Observations that fit a bracket, or brackets that OR joins. */
+/* The observations that match one bracket, or several brackets joined by OR. */
 struct pattern_leaf {
     uint32_t part;
-    size_t from, to; /* of the candidates */
+    size_t from, to; /* its range in the list of candidates */
 };
 
 struct pattern_candidate {
     uint32_t observation;
-    int64_t first_least; /* of this one and all behind it: beyond a window's end none of them matters */
+    int64_t first_least; /* earliest start among this and all later candidates; lets a search stop at a window's end */
 };
 
 /* The goals not yet satisfied, as a linked list: `next` is an index + 1. */
@@ -29,8 +29,8 @@ struct pattern_goal {
 struct pattern_use {
     uint64_t count;
     uint32_t first;  /* binding */
-    uint32_t from;   /* which binding came here, in this search */
-    uint64_t search; /* number of the last one that came here */
+    uint32_t from;   /* the binding from which the current search reached this observation */
+    uint64_t search; /* number of the last search that reached it */
 };
 
 static bool satisfied(struct pattern_match *match, uint32_t goals);
@@ -87,7 +87,8 @@ static const struct pattern_leaf *leaf_of(struct pattern_match *match, uint32_t 
     return leaf;
 }
 
-/* The first candidate from `at` on that was observed in time; leaf->to: none. They stand in the order of their last moments. */
+/* The first candidate from `at` on that lies within the time bounds; leaf->to if there is none. Candidates are sorted by their end
+   time. */
 static size_t candidate_next(struct pattern_match *match, const struct pattern_leaf *leaf, size_t at, int64_t first_max,
                              int64_t last_min) {
     if (at == leaf->from) {
@@ -134,7 +135,7 @@ static void bind(struct pattern_match *match, uint32_t number, uint32_t observat
     use->count++;
 }
 
-/* This binding takes an observation that others have, if they find one elsewhere: the shortest chain of such moves. */
+/* Gives this binding an observation that is taken, by moving other bindings elsewhere along the shortest augmenting path. */
 static bool make_room(struct pattern_match *match, uint32_t number) {
     size_t read = 0, count = 1;
     uint32_t *first = grown(match, (void **)&match->queue, match->binding_count, &match->queue_capacity, sizeof *match->queue);
@@ -179,7 +180,7 @@ static bool bind_new(struct pattern_match *match, const struct pattern_goal *goa
     return true;
 }
 
-/* goal->times observations for one bracket: free ones first. */
+/* Binds goal->times observations to one bracket, trying free ones first. */
 static bool bracket_satisfied(struct pattern_match *match, const struct pattern_goal *goal) {
     const struct pattern_leaf *leaf = leaf_of(match, goal->part);
     uint64_t there = 0, left = goal->times;
@@ -213,8 +214,8 @@ static uint32_t goal_add(struct pattern_match *match, struct pattern_goal goal, 
     return (uint32_t)++match->goal_count;
 }
 
-/* Each moment that matters, one after the other: WITHIN begins its window at some observation's last moment, the sides of
-   FOLLOWEDBY are parted by the first moment of one on the left. */
+/* Tries each relevant time in turn: a WITHIN window starts at some observation's end time, and the sides of FOLLOWEDBY are split at
+   the start time of an observation on the left. */
 static bool some_moment(struct pattern_match *match, const struct pattern_goal *goal, uint32_t rest) {
     const struct pattern_part *parts = match->plan->parts, *part = &parts[goal->part];
     bool within = part->joint == PATTERN_WITHIN;
@@ -261,7 +262,7 @@ static void bindings_drop(struct pattern_match *match, size_t mark) {
     }
 }
 
-/* All goals of the list. Otherwise everything is as it was. */
+/* Satisfies all goals of the list. On failure the state is unchanged. */
 static bool goals_satisfied(struct pattern_match *match, uint32_t goals) {
     while (goals != 0 && !over(match)) {
         struct pattern_goal goal = match->goals[goals - 1];
@@ -275,7 +276,7 @@ static bool goals_satisfied(struct pattern_match *match, uint32_t goals) {
         }
         bool chooses = part->joint == PATTERN_ANY || part->joint == PATTERN_FOLLOWEDBY ||
                        (part->joint == PATTERN_WITHIN && !match->plan->parts[inner].plain);
-        if (goal.times > 1 && chooses) { /* each repetition for itself */
+        if (goal.times > 1 && chooses) { /* each repetition makes its own choice */
             goal.times--;
             goals = goal_add(match, goal, goal.part, goals);
             goal.times = 1;
@@ -302,7 +303,7 @@ static bool goals_satisfied(struct pattern_match *match, uint32_t goals) {
             break;
         case PATTERN_WITHIN:
             if (!match->plan->parts[inner].plain) return some_moment(match, &goal, goals);
-            goals = goal_add(match, goal, inner, goals); /* a single observation is never far from itself */
+            goals = goal_add(match, goal, inner, goals); /* a single observation always fits the window */
             break;
         default: return some_moment(match, &goal, goals);
         }

@@ -1,27 +1,27 @@
-/* pattern_match: does a STIX pattern match these observations, and which of them? As STIX 2.1, 9.4 to 9.7, say; where the OASIS
-   matcher reads the specification differently, deploy/manual/PATTERNS.md says who is followed. */
+/* pattern_match: decides whether a STIX pattern matches a set of observations, and which of them. Follows STIX 2.1, 9.4 to 9.7;
+   deploy/manual/PATTERNS.md lists where the OASIS matcher reads the specification differently, and which reading is used. */
 #ifndef NODE_PATTERN_MATCH_H
 #define NODE_PATTERN_MATCH_H
 
 #include "node/formats/pattern/observed.h"
 #include "node/formats/pattern/pattern_plan.h"
 
-#define PATTERN_STEPS 20000000 /* of work, for one pattern: about a third of a second */
+#define PATTERN_STEPS 20000000 /* work budget for one pattern: about a third of a second */
 
-/* One observation that is taken for one bracket of the pattern. */
+/* The assignment of one observation to one bracket of the pattern. */
 struct pattern_binding {
     uint32_t part;
     int64_t first_max, last_min; /* the bounds that FOLLOWEDBY and the qualifiers impose */
     uint32_t observation;
-    uint32_t before, after; /* others that took the same one (number_observed is more than 1) */
+    uint32_t before, after; /* other bindings to the same observation (if number_observed is above 1) */
 };
 
-/* Zero-initialise it; it is used again for the next pattern. One for each set of observations. */
+/* Zero-initialise it, and reuse it for the next pattern. Use one for each set of observations. */
 struct pattern_match {
     uint64_t budget; /* steps that are left; set it before each run */
     const struct pattern_plan *plan;
     const struct observed *observed;
-    uint32_t *found; /* of a pattern that fits: the observations that it is matched by, each once, in their order */
+    uint32_t *found; /* after a match: the matching observations, each once, in order */
     size_t found_count, found_capacity;
     /* The rest is scratch. */
     struct pattern_binding *bindings;
@@ -32,14 +32,14 @@ struct pattern_match {
     size_t candidate_count, candidate_capacity;
     struct pattern_goal *goals;
     size_t goal_count, goal_capacity;
-    struct pattern_use *uses; /* of each observation */
+    struct pattern_use *uses; /* one for each observation */
     size_t use_count;
     uint32_t *queue;
     size_t queue_capacity;
     uint64_t search;
     unsigned depth;
     struct buf scratch;
-    bool failed; /* without memory */
+    bool failed; /* memory ran out */
 };
 
 /* ERR_LIMIT: the budget ended before the answer was known; ERR_MEMORY. */
@@ -47,11 +47,10 @@ enum err pattern_match_run(struct pattern_match *match, const struct pattern_pla
                            bool *fits) MUST_USE;
 void pattern_match_free(struct pattern_match *match);
 
-/* pattern_object.c: does one object of an observation fit what stands in brackets (`part`, with all before it that belongs to
-   it)? */
+/* pattern_object.c: true if one object of an observation matches a bracket's content (`part` and its operands). */
 bool pattern_object_fits(struct pattern_match *match, uint32_t part, const struct observation *observation,
                          const struct observed_object *object);
-/* False: no object of the whole input can. */
+/* False if no object in the whole input can match the bracket. */
 bool pattern_object_possible(struct pattern_match *match, uint32_t part);
 
 #endif

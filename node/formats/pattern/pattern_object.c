@@ -4,7 +4,7 @@
 
 #include <assert.h>
 
-/* Each open parenthesis leaves two values waiting, for AND and for OR. */
+/* Stack size: each open parenthesis leaves two values pending, one for AND and one for OR. */
 #define VALUES_MAX (3 * PATTERN_DEPTH_MAX)
 
 struct walk {
@@ -41,7 +41,7 @@ static bool value_fits(const struct walk *walk, uint32_t node, enum pattern_codi
     return pattern_value_fits(&value, match->plan, walk->part, &match->budget);
 }
 
-/* From `node` along the steps from `at` on. `refs`: the elements of this list are references. */
+/* Follows the path from `node`, starting at step `at`. `refs`: the elements of this list are references. */
 static bool path_fits(const struct walk *walk, uint32_t node, uint32_t at, enum pattern_coding coding, bool refs) {
     const struct jsontree *tree = &walk->match->observed->tree;
     if (node == 0 || spent(walk->match)) return false;
@@ -64,8 +64,7 @@ static bool path_fits(const struct walk *walk, uint32_t node, uint32_t at, enum 
     return false;
 }
 
-/* Could it be true anywhere? Asked before objects are looked at one by one: most constants of most patterns are in no
-   observation. */
+/* A quick check whether the comparison can be true for any object: most constants of most patterns appear in no observation. */
 static bool comparison_possible(const struct pattern_match *match, const struct pattern_part *part) {
     const struct pattern_plan *plan = match->plan;
     if (!observed_says(match->observed, part->object)) return false;
@@ -88,7 +87,8 @@ static bool comparison_fits(struct pattern_match *match, const struct pattern_pa
     return part->relation == PATTERN_EXISTS ? fits != part->negated : fits;
 }
 
-/* All parts from the first one on: brackets that OR joins may be fulfilled by any object, so they read like one bracket. */
+/* Evaluates `part` and all its operands. Any object may satisfy brackets that are joined by OR, so they are treated as one
+   bracket. */
 static bool formula(struct pattern_match *match, uint32_t part, const struct observation *observation,
                     const struct observed_object *object) {
     bool values[VALUES_MAX] = {false};

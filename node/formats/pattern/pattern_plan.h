@@ -12,31 +12,32 @@ struct pattern_regex; /* pattern_regex.h */
 
 struct pattern_constant {
     enum pattern_literal literal;
-    struct bytes text; /* of a string; of hex and binary, the bytes they stand for */
+    struct bytes text; /* a string's text; for hex and binary constants, the decoded bytes */
     long double number;
     int64_t moment_us;
     bool truth;
 };
 
-/* Operands stand before their part: the right one, or the only one, directly; the left one before `first` of the right one. */
+/* Parts are in postfix order: the right (or only) operand is directly before its part, and the left operand is before the right
+   one's `first`. */
 struct pattern_part {
-    bool compares; /* else it joins */
+    bool compares; /* a comparison; otherwise an operator or qualifier */
     enum pattern_joint joint;
     enum pattern_operator relation;
     bool negated;
-    bool plain;     /* brackets, or several that OR joins: one observation fulfils it */
-    uint32_t first; /* where what belongs to this part begins */
+    bool plain;     /* a bracket, or brackets joined by OR: one observation can satisfy it */
+    uint32_t first; /* index of the first part of this subexpression */
     struct bytes object;
-    uint32_t step, step_count;         /* of the path */
+    uint32_t step, step_count;         /* the steps of the object path */
     uint32_t constant, constant_count; /* several for IN */
-    struct pattern_regex *regex;       /* of MATCHES */
+    struct pattern_regex *regex;       /* for MATCHES */
     uint8_t network[ADDRESS_IPV6_BYTES + 1];
-    uint8_t network_size; /* of ISSUBSET and ISSUPERSET */
-    uint32_t times;       /* of REPEATS */
-    int64_t from, to;     /* microseconds: of START and STOP; WITHIN has `to` alone */
+    uint8_t network_size; /* for ISSUBSET and ISSUPERSET */
+    uint32_t times;       /* for REPEATS */
+    int64_t from, to;     /* microseconds, for START and STOP; WITHIN uses only `to` */
 };
 
-/* Zero-initialise it; it is used again for the next pattern. */
+/* Zero-initialise it, and reuse it for the next pattern. */
 struct pattern_plan {
     struct arena arena;
     struct pattern_part *parts;

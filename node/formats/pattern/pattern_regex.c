@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <uninorm.h>
 
-#define HEAP_KIB_MAX 16384 /* for what an expression may still try */
+#define HEAP_KIB_MAX 16384 /* memory limit for backtracking */
 
 struct pattern_regex {
     pcre2_code *text, *binary;
@@ -25,14 +25,15 @@ static bool ascii(struct bytes text) {
     return i == text.size;
 }
 
-/* In normal form C. Returns the text itself where it is ASCII; else memory that the caller frees through *made. */
+/* Returns the text in Unicode normal form C: the text itself if it is ASCII, otherwise a copy that the caller frees through
+   *made. */
 static struct bytes normal(struct bytes text, uint8_t **made) {
     size_t size = 0;
     *made = ascii(text) ? NULL : u8_normalize(UNINORM_NFC, text.data, text.size, NULL, &size);
     return *made != NULL ? bytes_of(*made, size) : text;
 }
 
-/* The character at *at, which moves behind it. The text is valid UTF-8. */
+/* Returns the character at *at and advances past it. The text must be valid UTF-8. */
 static uint32_t character(struct bytes text, size_t *at) {
     uint8_t lead = text.data[(*at)++];
     if (lead < 0x80) return lead;
@@ -41,7 +42,7 @@ static uint32_t character(struct bytes text, size_t *at) {
     return value;
 }
 
-/* Each character as one byte; false when one is beyond U+00FF. */
+/* Converts each character to one byte; false if one is above U+00FF. */
 static bool narrow(struct buf *out, struct bytes text) {
     for (size_t at = 0; at < text.size;) {
         uint32_t value = character(text, &at);
@@ -128,7 +129,7 @@ bool pattern_regex_finds(struct pattern_regex *regex, struct bytes value, bool b
 
 /* --- LIKE --- */
 
-/* Goes back to the last % only: an earlier one could take nothing that the last one cannot. */
+/* Backtracks only to the last %: an earlier one cannot match anything that the last one cannot. */
 static bool like(struct bytes pattern, struct bytes value, uint64_t *budget) {
     size_t p = 0, v = 0, back_p = SIZE_MAX, back_v = 0;
     while (v < value.size) {
@@ -160,7 +161,7 @@ bool pattern_like(struct bytes pattern, struct bytes value, bool binary, uint64_
     uint8_t *made_pattern, *made_value = NULL;
     struct buf wide = {0};
     pattern = normal(pattern, &made_pattern);
-    for (size_t i = 0; binary && i < value.size; i++) { /* a byte is the character of its number */
+    for (size_t i = 0; binary && i < value.size; i++) { /* a byte counts as the character with that code point */
         if (value.data[i] >= 0x80) buf_put_u8(&wide, (uint8_t)(0xc0 | value.data[i] >> 6));
         buf_put_u8(&wide, value.data[i] < 0x80 ? value.data[i] : (uint8_t)(0x80 | (value.data[i] & 0x3f)));
     }

@@ -12,7 +12,8 @@ struct pattern_regex;
 enum err pattern_regex_new(struct pattern_regex **out, struct bytes expression, char *reason, size_t reason_size) MUST_USE;
 void pattern_regex_free(struct pattern_regex *regex); /* null is fine */
 
-/* Text (UTF-8), or bytes of a binary property. Takes what it costs from *budget; at 0 it gives up and says false. */
+/* Searches UTF-8 text, or the bytes of a binary property. Subtracts its cost from *budget; when that reaches 0, it gives up and
+   returns false. */
 bool pattern_regex_finds(struct pattern_regex *regex, struct bytes value, bool binary, uint64_t *budget);
 
 /* SQL's LIKE: % is any text, _ any character. Both sides are compared in normal form C. */

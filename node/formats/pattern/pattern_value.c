@@ -10,7 +10,7 @@ long double pattern_number(struct bytes text) {
     char copy[64];
     size_t i = text.size > 0 && text.data[0] == '-';
     int64_t whole = 0;
-    if (text.size > 0 && text.size <= 18) { /* whole numbers: nearly all, and five times faster */
+    if (text.size > 0 && text.size <= 18) { /* fast path for integers, which nearly all numbers are: five times faster */
         while (i < text.size && text.data[i] >= '0' && text.data[i] <= '9') whole = whole * 10 + (text.data[i++] - '0');
         if (i == text.size) return (long double)(text.data[0] == '-' ? -whole : whole);
     }
@@ -63,7 +63,7 @@ enum order { LESS = -1, SAME = 0, MORE = 1, INCOMPARABLE = 2 };
 
 static enum order order_of(int result) { return result < 0 ? LESS : result > 0 ? MORE : SAME; }
 
-/* A character is the byte of its number; text with one beyond U+00FF has no such form (9.6.4). */
+/* Compares each character with the byte of the same number. Text with a character above U+00FF has no binary form (9.6.4). */
 static enum order text_with_binary(struct bytes text, struct bytes binary) {
     enum order order = SAME;
     size_t at = 0, i = 0;
@@ -101,7 +101,7 @@ static enum order compare(const struct pattern_value *value, const struct patter
 
 /* --- networks --- */
 
-/* Does the first one lie in the second? Both as address.h has them: address, then length. */
+/* True if the first network lies inside the second. Both have the form of address.h: address, then prefix length. */
 static bool network_inside(const uint8_t *inner, const uint8_t *outer, size_t size) {
     size_t bits = outer[size - 1], whole = bits / 8;
     if (inner[size - 1] < bits || memcmp(inner, outer, whole) != 0) return false;

@@ -18,13 +18,13 @@ struct pattern_value {
 /* Decoded data lives in `scratch` until it is cleared. */
 struct pattern_value pattern_value_of(const struct jsontree_node *node, enum pattern_coding coding, struct buf *scratch);
 
-/* Does the value fit this comparison (no EXISTS)? Takes what LIKE and MATCHES cost from *budget. */
+/* True if the value satisfies this comparison, which must not be EXISTS. Subtracts the cost of LIKE and MATCHES from *budget. */
 bool pattern_value_fits(const struct pattern_value *value, const struct pattern_plan *plan, const struct pattern_part *part,
                         uint64_t *budget);
 
-/* A number as JSON and patterns write it. */
+/* Parses a number in the notation of JSON and of patterns. */
 long double pattern_number(struct bytes text);
-/* Appends the bytes that the text stands for; false: it is not in this coding. */
+/* Appends the decoded bytes; false if the text is not valid in this encoding. */
 bool pattern_decode(struct buf *out, struct bytes text, enum pattern_coding coding) MUST_USE;
 
 #endif

@@ -10,11 +10,11 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* An author whose clock is ahead publishes what is in force "from now on": up to a day ahead, that counts at once. */
+/* An author whose clock is ahead publishes indicators with a start in the future. A start up to one day ahead counts as now. */
 #define CLOCK_AHEAD_MS 86400000u
-#define FORMS_MAX      65536 /* of one object: indexed values that are compared in our normal form */
+#define FORMS_MAX      65536 /* for each object: the most indexed values that are normalised again for comparison */
 
-/* Containers, and properties that matter. */
+/* The containers and properties that this reader needs. */
 enum what {
     NOTHING,
     ROOT,
@@ -36,9 +36,9 @@ struct blockable_reader {
     const struct item *item;
     struct blockable *out;
     unsigned depth;
-    uint8_t inside[5]; /* by depth: which container this is */
+    uint8_t inside[5]; /* the kind of container at each depth */
     uint8_t expected;  /* the value expected after the last key */
-    unsigned forms;    /* indexed values that were compared in another way than byte for byte */
+    unsigned forms;    /* indexed values that were normalised again so far */
     bool revoked, benign, told, other_language, valued, broken;
     uint64_t valid_from_ms, valid_until_ms, start_ms, stop_ms;
 };
@@ -68,7 +68,7 @@ static void name(struct blockable_reader *reader, size_t index) {
     reader->out->named[index / 64] |= (uint64_t)1 << index % 64;
 }
 
-/* Almost every pattern is [PATH = 'VALUE'] with the usual path of its kind: the text between the quotes. */
+/* Fast path: almost every pattern is [PATH = 'VALUE'] with the usual path of its kind. Returns the text between the quotes. */
 static bool plain_value(struct bytes pattern, enum observable_kind kind, struct bytes *value) {
     static const char *const heads[OBSERVABLE_KIND_COUNT] = {
         [OBSERVABLE_IPV4] = "[ipv4-addr:value",         [OBSERVABLE_IPV6] = "[ipv6-addr:value",
@@ -87,7 +87,7 @@ static bool plain_value(struct bytes pattern, enum observable_kind kind, struct 
     return !memchr(value->data, '\'', value->size) && !memchr(value->data, '\\', value->size);
 }
 
-/* Is it the text of this observable, which is in its normal form? */
+/* True if the text is the normal form of this observable. */
 static bool text_is(struct bytes text, struct observable observable) {
     uint8_t value[64];
     struct bytes wanted = observable.value;
@@ -108,7 +108,7 @@ static int compare(struct observable a, struct observable b) {
     return bytes_compare(a.value, b.value);
 }
 
-/* The author's program may be another version, with another normal form: then what it indexed is brought into ours. */
+/* The author may run another version with another normal form, so the indexed value is converted to ours before it is compared. */
 static bool same_in_our_form(struct blockable_reader *reader, struct observable indexed, struct observable wanted) {
     struct observable ours;
     struct buf text = {0};
@@ -153,7 +153,7 @@ static void on_comparison(void *context, const struct pattern_comparison *compar
     if (pattern_observable(&observable, comparison, &reader->arena)) observable_find(reader, observable);
 }
 
-/* Behind START: when all of it has to be seen. Of several such windows the time that they share. */
+/* Reads the time window after START. Of several windows, their intersection applies. */
 static bool window_read(struct blockable_reader *reader, struct patternlex *lex) {
     uint64_t start_ms, stop_ms;
     patternlex_next(lex);
@@ -166,7 +166,7 @@ static bool window_read(struct blockable_reader *reader, struct patternlex *lex)
     return true;
 }
 
-/* Tokens are enough to see what joins values, negates, or bounds them in time. */
+/* Looks for operators that join values, negate them or limit them in time. The tokens are enough for that. */
 static void joints_read(struct blockable_reader *reader, struct bytes pattern) {
     struct patternlex lex;
     for (patternlex_init(&lex, pattern); lex.token != TOKEN_END; patternlex_next(&lex)) {
@@ -194,7 +194,7 @@ static void pattern_read_values(struct blockable_reader *reader, struct bytes pa
     joints_read(reader, pattern);
     if (reader->out->joined) return;
     arena_reset(&reader->arena);
-    /* 2.0 takes what 2.1 does, and more. */
+    /* The STIX 2.0 grammar accepts everything that 2.1 does. */
     if (pattern_read(pattern, PATTERN_20, &reader->arena, on_comparison, reader, &fault) != OK) reader->broken = true;
 }
 
@@ -202,7 +202,7 @@ static void pattern_read_values(struct blockable_reader *reader, struct bytes pa
 
 #define IS(text) (memcmp(key.data, text, sizeof(text) - 1) == 0)
 
-/* By length first: this runs for every key of every object. */
+/* Compares lengths first, because this runs for every key of every object. */
 static enum what property_of(struct bytes key) {
     switch (key.size) {
     case 6: return IS("labels") ? LABELS : NOTHING;

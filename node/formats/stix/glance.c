@@ -9,15 +9,15 @@ static uint8_t lower(uint8_t c) { return c >= 'A' && c <= 'Z' ? (uint8_t)(c + ('
 /* --- labels that stand as words: "tlp:amber" among tags and in texts, {"x_tlp": "amber"}, "tlp_2_0", a colour alone, or hidden
    behind escapes --- */
 
-/* The same function for processors with wider registers is chosen at the start. */
+/* A variant of the function for processors with wider vector registers is selected at startup. */
 #if defined(__x86_64__) && defined(__gnu_linux__) && !defined(__SANITIZE_ADDRESS__)
 #define WIDE __attribute__((target_clones("avx2", "default")))
 #else
 #define WIDE
 #endif
 
-/* Does "tlp" in any case, a string that begins with a colour, or "\u0" begin in these BLOCK bytes? Without branches, so that the
-   compiler looks at many bytes at once; it may say yes too often. Three more bytes can be read. */
+/* True if "tlp" in any case, a string that begins with a colour, or "\u0" may begin in these BLOCK bytes. It has no branches, so
+   that the compiler vectorises it, and may give false positives. It reads three bytes past the block. */
 WIDE static bool words_begin(const uint8_t *at) {
     uint8_t found = 0;
     for (size_t i = 0; i < BLOCK; i++) {
@@ -34,7 +34,7 @@ WIDE static bool words_begin(const uint8_t *at) {
 
 static bool letter(uint8_t c) { return (lower(c) >= 'a' && lower(c) <= 'z') || (c >= '0' && c <= '9'); }
 
-/* "tlp" stands here. As a part of a longer word, such as a domain or a path, it says nothing. */
+/* Handles an occurrence of "tlp". Inside a longer word, such as a domain or a path, it is not a label. */
 static void word_read(struct glance *glance, const uint8_t *first, const uint8_t *at, const uint8_t *end) {
     const uint8_t *stop = at + 3;
     enum tlp tlp;
@@ -48,7 +48,7 @@ static void word_read(struct glance *glance, const uint8_t *first, const uint8_t
         glance->unsure = true;
 }
 
-/* A string that is a colour and no more: whether it is a label its key says. */
+/* Handles a string that is only a colour. Its key decides whether it is a label. */
 static void colour_read(struct glance *glance, const uint8_t *at, const uint8_t *end) {
     const uint8_t *stop = at + 1;
     enum tlp tlp;
@@ -57,7 +57,7 @@ static void colour_read(struct glance *glance, const uint8_t *at, const uint8_t 
         glance->unsure = true;
 }
 
-/* An escaped letter may be part of anything; other escapes ("\u003c", "\u00e9") are part of no word that counts. */
+/* An escaped letter could hide any word. Other escapes ("\u003c", "\u00e9") cannot be part of a relevant word. */
 static void escape_read(struct glance *glance, const uint8_t *at, const uint8_t *end) {
     if (end - at > 5 && at[3] == '0' && at[4] >= '4' && at[4] <= '7') glance->unsure = true;
 }
@@ -88,7 +88,7 @@ static void marking_read(struct glance *glance, struct bytes id) {
     memcpy(glance->last, id.data, glance->last_size);
 }
 
-/* The ids behind the key of a marking: one, or a list. */
+/* Reads the id, or the list of ids, after a marking's key. */
 static void markings_read(struct glance *glance, const uint8_t *at, const uint8_t *end) {
     bool list = false;
     for (; at < end; at++) {
@@ -101,7 +101,7 @@ static void markings_read(struct glance *glance, const uint8_t *at, const uint8_
         if (!list) return;
         at = close;
     }
-    glance->unsure = true; /* a list that has no end in sight */
+    glance->unsure = true; /* the list does not end within the look-ahead */
 }
 
 static bool behind(const uint8_t *first, const uint8_t *at, const char *text) {
@@ -109,7 +109,7 @@ static bool behind(const uint8_t *first, const uint8_t *at, const char *text) {
     return (size_t)(at - first) >= size && memcmp(at - size, text, size) == 0;
 }
 
-/* An underscore stands here: is it that of a key which ends in _ref or _refs? */
+/* Handles an underscore: checks whether it belongs to a key that ends in _ref or _refs. */
 static void key_read(struct glance *glance, const uint8_t *first, const uint8_t *at, const uint8_t *end) {
     if (end - at < 6 || memcmp(at, "_ref", 4) != 0) return;
     const uint8_t *quote = at + 4 + (at[4] == 's');

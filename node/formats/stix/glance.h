@@ -1,25 +1,25 @@
-/* glance: a quick look at a whole JSON input before it is published: may its objects differ in label, and do they refer to each
-   other? Only then has it to be read twice (node/formats/strictest.h). It looks for the few texts that can bring a label or a
-   reference, several times faster than the input can be read, and says "may" where it is not sure. Pure. */
+/* glance: a prescan of a whole JSON input before it is published. It finds out whether the objects may differ in label and refer to
+   each other; only then must the input be read twice (node/formats/strictest.h). It searches for the few strings that can carry a
+   label or a reference, several times faster than parsing, and answers "maybe" when it is not sure. Pure. */
 #ifndef NODE_GLANCE_H
 #define NODE_GLANCE_H
 
 #include "gossip/records/label.h"
 
-#define GLANCE_AHEAD 4096 /* so much behind a place is looked at; a chunk is larger */
-#define GLANCE_BACK  32   /* and so much in front of it */
+#define GLANCE_AHEAD 4096 /* look-ahead after a position; a chunk must be larger */
+#define GLANCE_BACK  32   /* look-behind before a position */
 
 struct glance {
-    unsigned labels;  /* that are named: bits of enum tlp */
+    unsigned labels;  /* the labels found: bits of enum tlp */
     bool refers;      /* some object may refer to another one */
-    bool unsure;      /* some text may bring a label that was not read */
-    uint8_t last[64]; /* the last marking's id: mostly the next one is the same */
+    bool unsure;      /* some text may carry a label that the scan could not read */
+    uint8_t last[64]; /* the last marking's id: the next one is usually the same */
     size_t last_size;
-    size_t seen; /* bytes at the begin of the next window that were looked at before */
+    size_t seen; /* bytes at the start of the next window that were already scanned */
 };
 
-/* Looks at the next piece of the input and returns how much of it is done: the rest comes again, in front of what follows it.
-   `last`: nothing does. */
+/* Scans the next piece of the input and returns how many bytes are done. Pass the rest again at the front of the next piece.
+   `last`: no piece follows. */
 size_t glance_look(struct glance *glance, struct bytes window, bool last);
 
 /* Merges in the results of another scan of the same input. */

@@ -7,12 +7,12 @@
 #include <string.h>
 #include <strings.h>
 
-/* Times that are those of the conversion where nothing else was known: then they are the same as `created`. */
+/* Timestamps that a conversion sets to its own time when it knows no better; they then equal `created`. */
 static const char *const moments[] = {"\"valid_from\"", "\"first_observed\"", "\"last_observed\""};
 #define MOMENTS (sizeof moments / sizeof *moments)
 
-/* Members that the export of MISP events writes for each event, and those that change with any part of one. Texts that were made of
-   an event (misp_put.c) have such keys nowhere else. */
+/* Members that a MISP export writes for each event, and members that change with any part of an event. Texts converted from an
+   event (misp_put.c) have these keys nowhere else. */
 static const struct {
     const char *key, *value; /* the value as JSON; null: any */
 } passing[] = {
@@ -20,14 +20,14 @@ static const struct {
     {"\"tags\"", NULL},     {"\"threat_level_id\"", "\"4\""}, {"\"analysis\"", "\"2\""},
 };
 
-/* Behind the string that begins at `at`. */
+/* Returns the offset after the string that begins at `at`. */
 static size_t string_end(struct bytes text, size_t at) {
     for (at++; at < text.size && text.data[at] != '"'; at++)
         if (text.data[at] == '\\') at++;
     return at < text.size ? at + 1 : text.size;
 }
 
-/* Behind a string or a number; elsewhere nothing ends. */
+/* Returns the offset after the string or number at `at`; other values are not handled. */
 static size_t scalar_end(struct bytes text, size_t at) {
     if (at < text.size && text.data[at] == '"') return string_end(text, at);
     while (at < text.size && text.data[at] >= '0' && text.data[at] <= '9') at++;
@@ -56,14 +56,14 @@ static bool passes(struct bytes text, struct bytes created, size_t key, size_t c
     return false;
 }
 
-/* A label that is a marking: "tlp:green", with its quotes. */
+/* True for a label that is a marking, such as "tlp:green" (with its quotes). */
 static bool is_marking(struct bytes text, size_t at, size_t end) {
     for (at++; at < end && text.data[at] == ' ';) at++;
     const char *label = (const char *)text.data + at;
     return end - at > 5 && (strncasecmp(label, "tlp:", 4) == 0 || strncasecmp(label, "pap:", 4) == 0);
 }
 
-/* The list of labels that begins at `at`, but for markings. Behind its bracket. */
+/* Appends the list of labels that begins at `at`, without markings. Returns the offset after its closing bracket. */
 static size_t labels_put(struct buf *out, struct bytes text, size_t at, bool *any) {
     while (at < text.size && text.data[at] == '"') {
         size_t end = string_end(text, at);
@@ -77,7 +77,7 @@ static size_t labels_put(struct buf *out, struct bytes text, size_t at, bool *an
     return at < text.size ? at + 1 : at;
 }
 
-/* A member was left out: so is the comma before it, or behind the first one. */
+/* After a member was left out, drops the comma before it, or the one after it if it was the first member. */
 static size_t comma_drop(struct buf *out, struct bytes text, size_t at) {
     if (out->size > 0 && out->data[out->size - 1] == ',')
         out->size--;
@@ -129,7 +129,7 @@ static void plain_put(struct buf *out, struct bytes text, bool converted) {
 
 void restated_plain(struct buf *out, struct bytes text) { plain_put(out, text, true); }
 
-/* The key of the string whose inside `at` is, when it is the value of a member; at most a timestamp further on. */
+/* If `at` is inside a member's string value, at most a timestamp's length from its start, returns the member's key. */
 static struct bytes key_before(struct bytes text, size_t at) {
     size_t quote = at, end;
     while (quote > 0 && at - quote < 32 && text.data[quote - 1] != '"') quote--;
@@ -139,8 +139,8 @@ static struct bytes key_before(struct bytes text, size_t at) {
     return quote > 0 ? bytes_of(text.data + quote - 1, end - quote + 1) : bytes_of(text.data, 0);
 }
 
-/* Almost all texts that say the same differ in nothing but the moment of their making: `created`, `modified`, and the moments
-   beside. */
+/* Fast path: almost all equal texts differ only in their creation time: `created`, `modified`, and the timestamps copied from
+   them. */
 static bool same_but_moments(struct bytes a, struct bytes b) {
     struct bytes created_a = bytes_of(NULL, 0), created_b = created_a;
     if (a.size != b.size) return false;

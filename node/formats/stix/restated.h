@@ -6,11 +6,11 @@
 
 #include "crypto/bytes.h"
 
-/* The text of a new version of what `before` said: it began when that did (`created`, and `valid_from` where that is the moment of
-   its making). */
+/* For a new version of the object in `before`: copies the original `created` into the text, and `valid_from` if that is the
+   creation time. */
 void restated_begin(uint8_t *text, size_t size, struct bytes before);
 
-/* Both are minified texts of one id. `converted`: they were made here of another format. Without memory they are not the same. */
+/* Both are minified texts with the same id. `converted`: they were converted here from another format. False if memory runs out. */
 bool restated_same(struct bytes a, struct bytes b, bool converted);
 
 /* Appends the content of a text without those parts and without its timestamps. The result is the same for every restatement. */

@@ -4,7 +4,7 @@
 #include <string.h>
 #include <zstd.h>
 
-#define PIECE_BYTES (4 * 1024 * 1024) /* plain; a small input is never compressed */
+#define PIECE_BYTES (4 * 1024 * 1024) /* uncompressed size of a piece; a small input is never compressed */
 #define HEAD_BYTES  (sizeof(struct intake_place) + sizeof(size_t))
 
 struct setaside_piece {

@@ -1,4 +1,4 @@
-/* stix_core: inside stix.c and stixlabel.c: one stream of objects. */
+/* stix_core: the state of one stream of STIX objects. Internal to stix.c and stixlabel.c. */
 #ifndef NODE_STIX_CORE_H
 #define NODE_STIX_CORE_H
 
@@ -18,35 +18,35 @@ struct stix {
     struct arena arena;
     struct markings markings;
 
-    /* The object under way. */
+    /* The current object. */
     struct stixobject object;
     struct item item;
     struct marks marks;
     struct unclear unclear;
     struct buf encoded;  /* marks */
-    struct buf labelled; /* its text with its label */
+    struct buf labelled; /* the current object's text with its label added */
 
-    struct setaside aside;  /* objects that wait: for a marking-definition, or for who refers to them */
-    struct holders holders; /* of the objects so far */
-    int containers;         /* can there be holders? -1: not asked yet */
-    bool holders_wait;      /* some of those that wait are holders */
+    struct setaside aside;  /* objects that wait for a marking-definition, or for a holder that refers to them */
+    struct holders holders; /* the holders among the objects so far */
+    int containers;         /* whether the input can have holders; -1: not asked yet */
+    bool holders_wait;      /* some of the waiting objects are holders */
     bool last;              /* the input has ended: anything still missing stays unknown */
 };
 
 /* stixlabel.c: stores the meaning of a marking-definition of this stream for the objects that refer to it. */
 enum err stixlabel_learn(struct stix *stix) MUST_USE;
 
-/* All that marks the object, put into the item: its TLP label, and its marks encoded. *complete is false when a marking-definition
-   has not come yet. */
+/* Collects all markings of the object into the item: its TLP label and its encoded marks. *complete is false if a
+   marking-definition has not arrived yet. */
 enum err stixlabel_collect(struct stix *stix, bool *complete) MUST_USE;
 
-/* After that: the object holds others, which its label holds for. */
+/* After stixlabel_collect, for an object that contains others: records that its label applies to them. */
 enum err stixlabel_hold(struct stix *stix) MUST_USE;
 
 /* For a refused object: its label still applies to the objects that it holds. A malformed marking counts as unknown. */
 enum err stixlabel_hold_refused(struct stix *stix) MUST_USE;
 
-/* It has no label of its own, so that those of its holders hold for it. */
+/* True if the object has no label of its own, and so inherits that of its holders. */
 bool stixlabel_missing(const struct stix *stix);
 
 #endif

@@ -8,10 +8,10 @@
 
 #define NAME_BYTES_MIN 3
 #define NAME_BYTES_MAX 250
-#define SHAPES         64 /* that are remembered */
+#define SHAPES         64 /* the number of valid shapes that are cached */
 
-/* The standard's types (sections 4 to 7) and what each must have beside what all have. "a|b": one of them; "a&b|c": a and b, or
-   c. */
+/* The standard's types (sections 4 to 7) and the properties that each requires besides the common ones. "a|b": one of them;
+   "a&b|c": a and b, or c. */
 static const struct demand {
     const char *type;
     const char *properties[6];
@@ -56,7 +56,7 @@ static const struct demand {
     {"user-account", {"user_id|account_login|display_name|credential"}},
 };
 
-/* Properties that are lists, or true and false, or numbers in a range. */
+/* Properties that must be lists, booleans, or numbers in a range. */
 static const char *const lists[] = {
     "labels",  "external_references", "object_marking_refs", "granular_markings", "object_refs",  "kill_chain_phases",
     "aliases", "protocols",           "indicator_types",     "malware_types",     "report_types", "roles",
@@ -66,10 +66,10 @@ static const char *const booleans[] = {"revoked", "is_family", "is_multipart", "
 struct stixcheck {
     struct jsonwalk *walk;
     char *reason;
-    struct buf names; /* of the object's properties, each behind a zero and before one */
+    struct buf names; /* the object's property names, each between zero bytes */
     char property[NAME_BYTES_MAX + 1];
     unsigned depth;
-    bool fresh; /* a list or object that was just opened: nothing stands in it yet */
+    bool fresh; /* a list or object was just opened and is still empty */
     bool known; /* the type is one of the standard's */
     uint64_t valid[SHAPES];
 };
@@ -184,8 +184,8 @@ static const struct demand *demand_of(struct bytes type) {
     return NULL;
 }
 
-/* Nothing that is checked depends on the texts of an object: objects of one type and shape are valid together. Most objects of a
-   bundle have a few shapes. */
+/* No check depends on an object's strings, so all objects of one type and shape are equally valid. Most objects of a bundle share a
+   few shapes. */
 static uint64_t shape_of(const struct item *item, uint64_t shape) {
     for (size_t i = 0; i < item->type.size; i++) shape = (shape ^ item->type.data[i]) * 0x100000001b3u;
     return shape ^ shape >> 32;
@@ -203,8 +203,8 @@ bool stixcheck_valid(struct stixcheck *check, const struct item *item, uint64_t 
     check->known = demand != NULL;
     check->property[0] = 0;
     buf_clear(&check->names);
-    if (jsonwalk_run(check->walk, item->text, check, &fault) != OK) return true; /* others say so */
-    /* Of STIX 2.0 are objects without the property that have `created`. */
+    if (jsonwalk_run(check->walk, item->text, check, &fault) != OK) return true; /* malformed JSON is reported elsewhere */
+    /* An object without spec_version is STIX 2.0 if it has `created`. */
     bool newer = has(check, "spec_version", strlen("spec_version")) || !has(check, "created", strlen("created"));
     for (size_t i = 0; demand && newer && !reason[0] && i < 6 && demand->properties[i]; i++)
         if (!satisfied(check, demand->properties[i]))

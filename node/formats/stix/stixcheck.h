@@ -9,11 +9,11 @@
 #define STIXCHECK_REASON_BYTES 200
 
 struct stixcheck;
-struct stixcheck *stixcheck_new(void); /* null without memory */
+struct stixcheck *stixcheck_new(void); /* null if out of memory */
 void stixcheck_free(struct stixcheck *check);
 
-/* False: a reason that names the property. `shape`: of the text, by jsonwalk_shape; of those that were found valid, it is
-   remembered. 0: not known. Objects of STIX 2.0 and of types that the standard does not know are looked at for their form only. */
+/* On false, `reason` names the property. `shape`: the text's jsonwalk_shape, under which a valid result is cached; 0: unknown. STIX
+   2.0 objects and non-standard types are checked only for their form. */
 bool stixcheck_valid(struct stixcheck *check, const struct item *item, uint64_t shape, char reason[static STIXCHECK_REASON_BYTES]);
 
 #endif

@@ -9,7 +9,7 @@ enum err stixlabel_learn(struct stix *stix) {
     if (result == STIXMARKS_NO_MEMORY) return ERR_MEMORY;
     const struct marking_said said = {&definition.marks, definition.tlp, definition.title, result == STIXMARKS_GOOD};
     enum err err = markings_add(&stix->markings, object->values[STIX_ID].text, &said);
-    return err == ERR_LIMIT ? OK : err; /* one too many is not known, like one that never came */
+    return err == ERR_LIMIT ? OK : err; /* a definition beyond the limit stays unknown, like a missing one */
 }
 
 static void marks_add(struct stix *stix, const struct marks *more) { unclear_merge(&stix->marks, more); }
@@ -18,14 +18,14 @@ static void unknown_add(struct stix *stix, struct bytes name, struct bytes id) {
     unclear_marking(&stix->unclear, name, id, &stix->marks, &stix->item.tlp);
 }
 
-/* The selector is told where the part's marking is what makes the whole so restrictive. */
+/* Records the selector of the part whose marking determines the whole object's label. */
 static void selector_set(struct stix *stix, struct bytes selector) {
     struct marks part = {.selector = selector};
     if (selector.size == 0 || selector.size > MARKS_TEXT_BYTES_MAX) part.selector = bytes_of_text("of a granular marking");
     marks_add(stix, &part);
 }
 
-/* False: a marking-definition has not come yet. */
+/* False if a marking-definition has not arrived yet. */
 static bool referred_add(struct stix *stix, const struct stix_marking *marking) {
     const struct marking_entry *entry = markings_find(&stix->markings, marking->id);
     struct marks marks = {.pap = markdefs_pap_of(marking->id)};
@@ -110,7 +110,7 @@ enum err stixlabel_collect(struct stix *stix, bool *complete) {
     if (object->tlp_granular > tlp_stricter(object->tlp_object, stix->options->tlp)) selector_set(stix, object->tlp_selector);
     bool definition = bytes_equal_text(object->values[STIX_TYPE].text, "marking-definition");
     enum err err = object->extended && !definition ? extension_add(stix) : OK;
-    /* A definition may have given it one. */
+    /* A marking-definition may have given the object a label. */
     if (held && stixlabel_missing(stix)) holders_add_label(stix);
     return err == OK ? marks_put(stix) : err;
 }
@@ -127,7 +127,7 @@ enum err stixlabel_hold(struct stix *stix) {
     enum err err = OK;
     if (stix->object.refs.size == 0) return OK;
     if (stix->item.marks.size > 0) {
-        /* Gradings, selectors and who hears of sightings are of the holder alone. */
+        /* Gradings, selectors and the recipients of sightings are not inherited. */
         struct marks marks = stix->marks;
         marks.grade_count = 0;
         marks.sightings = 0;

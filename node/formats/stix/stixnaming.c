@@ -6,11 +6,11 @@
 #include <stdio.h>
 #include <string.h>
 
-#define SHOWN_BYTES_MAX 200 /* "key: value" of what is not understood */
+#define SHOWN_BYTES_MAX 200 /* size limit for showing an unknown "key: value" */
 #define KEY_BYTES_MAX   64
-#define EVIDENCE        0x80 /* beside enum scheme_name in the memo */
+#define EVIDENCE        0x80 /* a flag that is cached together with the enum scheme_name */
 
-/* Header fields, metadata of documents and the like: data that was found, whatever its names say. */
+/* True for header fields, document metadata and the like. They are observed data, not markings, whatever their names are. */
 static bool is_evidence(struct bytes key) {
     static const char *const names[] = {"additional_header_fields", "document_info_dict", "exif_tags", "request_header",
                                         "environment_variables"};
@@ -21,7 +21,7 @@ static bool is_evidence(struct bytes key) {
 
 void stixnaming_key(struct stixobject *object, struct bytes key, bool foreign) {
     struct stixnaming *naming = &object->naming;
-    if (naming->depth > 0) return; /* the outermost name rules */
+    if (naming->depth > 0) return; /* the outermost name decides */
     int kind = foreign ? EVIDENCE : memo_find(&object->names, key);
     if (kind < 0) {
         kind = is_evidence(key) ? EVIDENCE : (int)scheme_name_of(key);
@@ -38,7 +38,7 @@ static void labelled(struct stixobject *object) {
     object->label_marks = (struct marks){0};
 }
 
-/* A tag is told alone, another value with its name: "x_acme_pap: pink". */
+/* Reports an unknown marking: a tag by itself, any other value with its name ("x_acme_pap: pink"). */
 static void not_understood(struct stixobject *object, struct bytes value) {
     char text[SHOWN_BYTES_MAX];
     struct bytes key = object->naming.key;
@@ -107,7 +107,7 @@ void stixnaming_close(struct stixobject *object) {
 void stixnaming_label(struct stixobject *object, struct bytes label) {
     if (memo_find(&object->free_labels, label) >= 0) return;
     labelled(object);
-    if (conditions_tag_is(label)) label = stixobject_hold(object, label); /* the marks have views into it */
+    if (conditions_tag_is(label)) label = stixobject_hold(object, label); /* the marks point into the label, so keep a copy */
     enum scheme_said said = marklabel_read(label, &object->label_marks, &object->label_tlp);
     if (said == SCHEME_OTHER) memo_keep(&object->free_labels, label, 1);
     if (said == SCHEME_UNKNOWN && object->label_bad.size == 0) object->label_bad = stixobject_hold(object, label);

@@ -1,5 +1,5 @@
-/* stixnaming: inside stixobject: properties whose name says that their value is a classification ("x_acme_tlp", "classification"),
-   wherever in an object they stand: in extensions, in objects inside it, in properties of the author's own. */
+/* stixnaming: finds properties whose name shows that their value is a classification ("x_acme_tlp", "classification"), anywhere in
+   an object: in extensions, nested objects or custom properties. Internal to stixobject. */
 #ifndef NODE_STIXNAMING_H
 #define NODE_STIXNAMING_H
 
@@ -8,7 +8,7 @@
 /* Handles the key of a property that has no meaning of its own here. `foreign`: the property's content describes evidence or is
    read elsewhere. */
 void stixnaming_key(struct stixobject *object, struct bytes key, bool foreign);
-/* A value, and a container's begin and end: both are told while object->depth is that of the container. */
+/* Handle a value, and the start and end of a container. Call the last two while object->depth is that of the container. */
 void stixnaming_string(struct stixobject *object, struct bytes value);
 void stixnaming_scalar(struct stixobject *object, enum jsonwalk_scalar scalar, struct bytes number);
 void stixnaming_open(struct stixobject *object, bool is_object);

@@ -96,7 +96,7 @@ static bool label_read(struct yaml_tree *tree, const struct yaml_node *node, con
     return yaml_tree_refuse(tree, node, "\"%s\" is not a valid label here; write one of %s", node->text, known);
 }
 
-/* A mistake names them from the last to the first: "neither yes nor no". */
+/* The error message lists the words from last to first: "neither yes nor no". */
 static bool word_read(struct yaml_tree *tree, const struct yaml_node *node, const struct yaml_field *field, size_t *place) {
     char known[YAML_LIST_BYTES] = "";
     for (*place = YAML_WORDS_MAX; (*place)-- > 0;) {
@@ -227,7 +227,7 @@ enum err yaml_table_parse(void *record, const struct yaml_table *table, struct b
 
 /* --- writing --- */
 
-/* In JSON a bool is one: of yes and no the yes, else whether the second word holds. */
+/* In JSON a bool is written as a boolean: true for "yes", or else for the second word. */
 static void word_write(struct json_out *json, const struct yaml_field *field, uint64_t place, bool yaml) {
     if (yaml || field->size != sizeof(bool))
         json_out_text(json, field->words[place]);
@@ -256,7 +256,7 @@ static void value_write(struct json_out *json, const struct yaml_field *field, c
     case YAML_VIEW: text_write(json, *(const char *const *)member); break;
     case YAML_LABEL: text_write(json, *label ? tlp_name(*label) : NULL); break;
     case YAML_WORD: word_write(json, field, number_of(member, field->size), yaml); break;
-    case YAML_NUMBER: /* the least one stands for a number that the file does not say */
+    case YAML_NUMBER: /* the minimum means that the file omits the number */
         number = number_of(member, field->size);
         json_out_uint(json, number > field->least ? number : field->least);
         break;
@@ -306,7 +306,7 @@ static void field_write(struct json_out *json, const struct yaml_field *field, c
     struct bytes text = bytes_of_buf(json->out);
     if (!yaml || text.size < 4) return;
     if (memcmp(text.data + text.size - 4, "null", 4) == 0 || memcmp(text.data + text.size - 2, "{}", 2) == 0) {
-        json->out->size = before; /* a file does not say it */
+        json->out->size = before; /* omitted in a file */
         json->comma = comma;
     }
 }
@@ -317,7 +317,8 @@ void yaml_table_write(struct json_out *json, const struct yaml_table *table, con
 
 #define LETTERS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789"
 
-/* A text of JSON, without its quotes where YAML needs none; U+2028 and U+2029 end a line in YAML alone. Returns its end. */
+/* Appends a JSON string, without its quotes if YAML needs none. U+2028 and U+2029 end a line in YAML, but not in JSON. Returns the
+   string's end. */
 static const char *quoted_put(struct buf *out, const char *text) {
     const char *first = text + 1, *end = first;
     while (*end != '"') end += *end == '\\' ? 2 : 1;
@@ -340,9 +341,9 @@ static const char *quoted_put(struct buf *out, const char *text) {
     return end;
 }
 
-/* JSON is YAML already: here the keys of the outer two maps get a line each, what is further in stays in braces. */
+/* JSON is valid YAML. This puts each key of the outer two maps on its own line; deeper values stay in braces. */
 static void lines_put(struct buf *out, const char *json) {
-    unsigned depth = 1; /* of maps; a list counts as two, for it has no lines */
+    unsigned depth = 1; /* nesting of maps; a list counts as two, because it stays on one line */
     for (const char *at = json; *at; at++) {
         switch (*at) {
         case '"': at = quoted_put(out, at); break;

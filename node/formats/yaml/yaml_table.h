@@ -1,5 +1,5 @@
-/* yaml_table: a map in a YAML file as a table of its fields. Reading it strictly, what is said about a mistake, the list of known
-   keys and writing it follow from the table; a new setting is a row.
+/* yaml_table: a map in a YAML file as a table of its fields. Strict reading, error messages, the list of known keys and writing all
+   follow from the table; a new setting is a row.
 
        struct clause {
            enum tlp label_max;
@@ -13,7 +13,7 @@
                              FLAG("reshare", reshare, "no", "yes"),
                          });
 
-   For .c files: the words are short. */
+   Include it only in .c files: the macro names are short. */
 #ifndef NODE_YAML_TABLE_H
 #define NODE_YAML_TABLE_H
 
@@ -26,55 +26,54 @@
 #define YAML_WORDS_MAX 4
 
 enum yaml_field_kind {
-    YAML_OWN,      /* `read` and `write` do it all */
+    YAML_OWN,      /* handled entirely by `read` and `write` */
     YAML_IS_1,     /* always 1: the version of a file; no member */
     YAML_CHARS,    /* char[]: a text without control characters; with `words` one of these */
-    YAML_BYTES,    /* struct bytes: the same, as long as the tree lives */
+    YAML_BYTES,    /* struct bytes: such a text, valid as long as the tree */
     YAML_VIEW,     /* const char *: likewise */
     YAML_LABEL,    /* enum tlp */
-    YAML_WORD,     /* bool or enum: one of `words`, by its place */
+    YAML_WORD,     /* bool or enum: the index of one of `words` */
     YAML_NUMBER,   /* unsigned or uint64_t */
-    YAML_DURATION, /* the same: "90 days", "12 hours" */
+    YAML_DURATION, /* unsigned or uint64_t: "90 days", "12 hours" */
     YAML_SECTION,  /* a map with a table of its own */
 };
 
 struct yaml_field {
     const char *name;
     enum yaml_field_kind kind;
-    uint32_t at, size;         /* of the member, or of one of its rows */
-    uint32_t count_at;         /* of the size_t that says how many rows there are */
-    uint16_t rows, least_rows; /* so many values at most and at least, each in a row of its own; rows 0: they share the member */
-    enum yaml_kind each;       /* where they stand: in a list or a map; YAML_VALUE: rows in a list, else it is one value */
+    uint32_t at, size;         /* offset and size of the member, or of one of its rows */
+    uint32_t count_at;         /* offset of the size_t with the row count */
+    uint16_t rows, least_rows; /* maximum and minimum number of values, one per row; rows 0: the values share the member */
+    enum yaml_kind each;       /* the values' container, a list or a map; YAML_VALUE: a list if there are rows, else one value */
 
     /* Limits of the value. */
-    const char *needed;   /* the key must be there: an example of its value; null: it may be left out */
+    const char *needed;   /* for a required key: an example of its value; null: the key is optional */
     uint64_t least, most; /* numbers, milliseconds, labels, or bytes of a text; most 0: the member's capacity */
-    uint64_t unit;        /* of a duration: the member counts so many milliseconds; 0: one */
+    uint64_t unit;        /* for a duration: milliseconds per unit of the member; 0 means 1 */
     const char *words[YAML_WORDS_MAX];
     const struct yaml_table *(*of)(void);
-    bool empty;                               /* a text may be "", and nothing below is asked then */
+    bool empty;                               /* a text may be "", which skips the checks below */
     bool unique;                              /* no two values of a list are the same */
     bool any;                                 /* `read` takes a value, a list or a map */
-    const char *(*problem)(const char *text); /* why it is no such text; null: it is one */
-    const char *such;                         /* an example of a good one, for the same message */
-    /* Further checks, once a value of this kind was read; says what is wrong and returns false. */
+    const char *(*problem)(const char *text); /* returns why a text is invalid, or null */
+    const char *such;                         /* a valid example, for the error message */
+    /* Further checks after a value was read. On failure it sets the error message and returns false. */
     bool (*read)(struct yaml_tree *tree, const struct yaml_node *node, void *member);
 
-    /* The value while the file does not say it. */
-    uint32_t said_at;     /* of the bool that tells whether it does; 0: there is none */
+    /* The value if the file omits the key. */
+    uint32_t said_at;     /* offset of the bool that records whether the file has the key; 0: none */
     const void *defaults; /* the whole member; null: keep the member's current value */
 
-    /* How it is written, instead of what its kind does; null and YAML_OWN: not at all. `yaml`: as the file has it, else for
-       programs. */
+    /* A custom writer. If it is null, a YAML_OWN field is not written. `yaml`: in the file's notation; otherwise for programs. */
     void (*write)(struct json_out *json, const void *member, bool yaml);
-    const char *about; /* a comment above it, in YAML */
-    const char *json;  /* its name in JSON, when that is another one; "": it has none */
+    const char *about; /* a comment to print above the key, in YAML */
+    const char *json;  /* its name in JSON, if that differs; "": not in JSON */
     bool json_only;
 };
 
 struct yaml_table {
-    const char *what; /* a line of it, for "there is no such ..." */
-    /* Checks what holds between fields, or completes them, once all were read; null: nothing. */
+    const char *what; /* what a key of this map is called in "there is no such ..." */
+    /* Checks conditions between fields, or fills in derived ones, after all were read. May be null. */
     bool (*whole)(struct yaml_tree *tree, const struct yaml_node *map, void *record);
     const struct yaml_field *fields;
     size_t count;
@@ -83,21 +82,21 @@ struct yaml_table {
 /* Reads a map, in the table's order. Members that the file omits keep their value in the record. A null map sets nothing. On false,
    tree->message describes the error and the record must not be used. */
 bool yaml_table_read(struct yaml_tree *tree, const struct yaml_node *map, const struct yaml_table *table, void *record);
-/* A whole file; readers find the record in tree->context. ERR_SYNTAX or ERR_TOO_BIG with the message filled in; ERR_MEMORY. Views
-   into the file end with this call: `whole` can use them. */
+/* Parses a whole file; custom readers find the record in tree->context. ERR_SYNTAX or ERR_TOO_BIG, with the message filled in;
+   ERR_MEMORY. Views into the file are valid only during this call, which includes `whole`. */
 enum err yaml_table_parse(void *record, const struct yaml_table *table, struct bytes yaml, const char *file_name,
                           char message[static YAML_TREE_ERROR_MAX]) MUST_USE;
-/* The same of one field. */
+/* Like yaml_table_read, for one field. */
 bool yaml_field_read(struct yaml_tree *tree, const struct yaml_node *node, const struct yaml_field *field, void *record);
-/* The fields of an object that is open. `yaml`: with the names and words of the file, without what it need not say; else for
-   programs. */
+/* Writes the fields into an open JSON object. `yaml`: with the file's names and words, omitting what the file need not have;
+   otherwise for programs. */
 void yaml_table_write(struct json_out *json, const struct yaml_table *table, const void *record, bool yaml);
-/* A file that reads as the same record again. */
+/* Writes a YAML file that parses to the same record. */
 void yaml_table_print(struct buf *out, const struct yaml_table *table, const void *record);
 
-/* For own readers: is it a text of 1 to so many bytes, without control characters? */
+/* For custom readers: checks that the node is a text of 1 to `most` bytes, without control characters. */
 bool yaml_text_good(struct yaml_tree *tree, const struct yaml_node *node, uint64_t most);
-/* Appends to a text for people: "one, two". */
+/* Appends a word to a comma-separated list for a message: "one, two". */
 #define YAML_LIST_BYTES 512
 void yaml_list_add(char list[static YAML_LIST_BYTES], const char *separator, const char *word);
 
@@ -111,30 +110,30 @@ void yaml_list_add(char list[static YAML_LIST_BYTES], const char *separator, con
     }                                                                                                                              \
     struct T
 
-/* Behind what is named here, a row may set other members of struct yaml_field: LABEL("label_max", label_max, .needed =
+/* After the named arguments, a row may set other members of struct yaml_field: LABEL("label_max", label_max, .needed =
    "TLP:AMBER"). */
 #define VERSION_1                             YAML_ROW("version", YAML_IS_1, .needed = "1", .json = "")
 #define TEXT(key, m, ...)                     YAML_MEMBER(key, m, YAML_TEXT(((record *)0)->m), __VA_ARGS__)
 #define LABEL(key, m, ...)                    YAML_MEMBER(key, m, _Generic(((record *)0)->m, enum tlp : YAML_LABEL), __VA_ARGS__)
 #define NUMBER(key, m, from, to, ...)         YAML_MEMBER(key, m, YAML_NUMBER, .least = from, .most = to, __VA_ARGS__)
 #define DURATION(key, m, from_ms, to_ms, ...) YAML_MEMBER(key, m, YAML_DURATION, .least = from_ms, .most = to_ms, __VA_ARGS__)
-/* One of several words: its place, from 0; of a bool one for false and one for true. */
+/* One of several words, stored as its index from 0. For a bool: the word for false, then the word for true. */
 #define WORDS(key, m, ...) YAML_MEMBER(key, m, YAML_WORD, .words = {__VA_ARGS__})
 #define FLAG(key, m, no, yes, ...)                                                                                                 \
     YAML_MEMBER(key, m, _Generic(((record *)0)->m, bool : YAML_WORD), .words = {no, yes}, __VA_ARGS__)
-/* A map of its own: the member has another table, or (PART) further members of the same struct have. */
+/* A nested map. TABLE: the member is a struct with its own table. PART: the table covers further members of the same struct. */
 #define TABLE(key, m, table, ...) YAML_MEMBER(key, m, YAML_SECTION, .of = table, __VA_ARGS__)
 #define PART(key, table, ...)     YAML_ROW(key, YAML_SECTION, .of = table, __VA_ARGS__)
-/* A bool that stands in JSON only. */
+/* A bool that appears only in JSON. */
 #define JSON_FLAG(key, m) FLAG(key, m, "no", "yes", .json_only = true)
-/* With functions of its own; SPREAD: they get the whole struct. */
+/* Fields with their own read and write functions. With SPREAD these get the whole struct. */
 #define OWN(key, m, ...) YAML_MEMBER(key, m, YAML_OWN, __VA_ARGS__)
 #define SPREAD(key, ...) YAML_ROW(key, YAML_OWN, __VA_ARGS__)
 /* Lists; `m` is an array, and `count` says how many of its rows are used. */
 #define TEXTS(key, m, count, ...)         YAML_MEMBERS(key, m, count, YAML_TEXT(*((record *)0)->m), __VA_ARGS__)
 #define TABLES(key, m, count, table, ...) YAML_MEMBERS(key, m, count, YAML_SECTION, .of = table, __VA_ARGS__)
 #define OWNS(key, m, count, ...)          YAML_MEMBERS(key, m, count, YAML_OWN, __VA_ARGS__)
-/* The last row stays zero, as exec wants it. */
+/* The last row stays null, as exec requires. */
 #define OWNS_ENDED(key, m, count, ...) YAML_ARRAY(key, m, count, 1, YAML_OWN, __VA_ARGS__)
 
 #define YAML_TEXT(member) _Generic(member, char * : YAML_CHARS, struct bytes : YAML_BYTES, const char * : YAML_VIEW)

@@ -19,7 +19,7 @@ static bool inside(const char *path, const char *folder) {
     return strncmp(path, folder, size) == 0 && (path[size] == 0 || path[size] == '/');
 }
 
-/* A whole path, without detours; not the node's directory, nor below or above it: its keys are there. */
+/* The path must be absolute and normalised. It must not be, contain or lie inside the node's directory, which has the keys. */
 static bool path_good(struct yaml_tree *tree, const struct yaml_node *node) {
     const char *path = node->text, *dir = ((const struct hook_file *)tree->context)->dir;
     bool detour = strstr(path, "/../") || strstr(path, "/./") || strstr(path, "//");
@@ -39,7 +39,7 @@ static bool path_read(struct yaml_tree *tree, const struct yaml_node *node, void
     return path_good(tree, node);
 }
 
-/* A word of a command or a path; exec wants them without const. */
+/* Reads an argument of a command, or a path. They are not const because exec takes them so. */
 static bool word_read(struct yaml_tree *tree, const struct yaml_node *node, void *row) {
     memcpy(row, &node->text, sizeof node->text);
     return yaml_text_good(tree, node, YAML_TREE_TEXT_MAX);
@@ -175,8 +175,8 @@ static bool hook_read(struct yaml_tree *tree, const struct yaml_node *node, void
 
 /* --- the file --- */
 
-/* Two hooks don't write one file, nor move the position of one subscription; hooks that write files have none: they hold
-   everything. */
+/* Two hooks must not write the same file or move the same subscription's position. Hooks that write files have no position: they
+   always write everything. */
 static bool hooks_whole(struct yaml_tree *tree, const struct yaml_node *map, void *record) {
     const struct hook_file *file = record;
     const struct yaml_node *node = yaml_tree_find(map, "hooks")->first;

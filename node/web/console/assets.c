@@ -1,4 +1,4 @@
-/* assets: the console's files, gzipped by the Makefile, which makes this object anew when they change. */
+/* assets: the console's files, gzipped by the Makefile, which rebuilds this object when they change. */
 #include "node/web/console/console.h"
 
 #include <pthread.h>

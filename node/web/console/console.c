@@ -8,9 +8,9 @@
 
 #define PREFIX         "/console"
 #define API            "/console/api/"
-#define FILES          1    /* files are counted apart from questions */
-#define FILES_A_SECOND 1000 /* of one address, behind which a whole agency may stand in the morning */
-#define ASK_A_SECOND   50   /* of one session, or of one address where nobody has logged in */
+#define FILES          1    /* rate-limit class: files are counted separately from API requests */
+#define FILES_A_SECOND 1000 /* for each address, which a whole agency may share at the start of the day */
+#define ASK_A_SECOND   50   /* for each session, or for each address before login */
 
 bool console_takes(const char *url) {
     size_t size = sizeof PREFIX - 1;
@@ -36,7 +36,7 @@ uint64_t console_number(const struct console_ask *ask, const char *name, uint64_
     return text.size > 0 && fields_number(&number, text, UINT64_MAX) ? number : otherwise;
 }
 
-/* "%C3%A4+b", in its own place. */
+/* Decodes a form value such as "%C3%A4+b" in place. */
 static struct bytes unescape(uint8_t *text, size_t size) {
     size_t to = 0;
     for (size_t i = 0; i < size; i++) {
@@ -93,7 +93,7 @@ static enum err engine_ask(struct console_ask *ask, const struct web_proof *proo
     return err;
 }
 
-/* Does the session last? Only the engine knows. */
+/* Asks the engine whether the session is still valid. */
 static bool session_lasts(struct console_ask *ask) {
     const struct link_question question = {ASK(USER, ask_verb, asked_text("self")), .part = link_document};
     return web_ask(ask->web, &ask->proof, &question, NULL, NULL) == OK;
@@ -114,7 +114,7 @@ bool console_engine_alone(struct console_ask *ask, const struct link_question *q
 static const struct {
     const char *name;
     console_answer *answer;
-    bool stranger; /* also where nobody has logged in */
+    bool stranger; /* allowed without a login */
 } questions[] = {
     {"login", console_login, true},      {"welcome", console_welcome, true}, {"passphrase", console_passphrase, true},
     {"logout", console_logout, false},   {"self", console_self, true},       {"today", console_today, false},

@@ -17,12 +17,12 @@ struct console_file {
     struct bytes gzipped;
     char etag[24]; /* with its quotes */
 };
-/* assets.c: null when there is none of this name. */
+/* assets.c: finds an embedded file; null if there is none with this name. */
 const struct console_file *console_file_find(const char *name);
 
 enum console_cookie { CONSOLE_SESSION, CONSOLE_DEVICE, CONSOLE_COOKIES };
 
-/* A question under way. */
+/* An API request in progress. */
 struct console_ask {
     struct web_request *request;
     struct web *web;
@@ -30,29 +30,29 @@ struct console_ask {
         struct bytes name, value;
     } fields[CONSOLE_FIELDS_MAX];
     size_t field_count;
-    bool logged_in; /* the browser sent a session: */
+    bool logged_in; /* the browser sent a session cookie */
     struct web_proof proof;
     char cookies[CONSOLE_COOKIES][224]; /* to be set with the answer; "": none */
-    unsigned status;                    /* 0: good */
+    unsigned status;                    /* HTTP error status; 0: success */
 };
-/* Empty when it was not sent. */
+/* Returns a form field; empty if it was not sent. */
 struct bytes console_field(const struct console_ask *ask, const char *name);
-/* The same, for a field that goes to the engine: empty if it is not valid UTF-8. */
+/* Like console_field, for a field that goes to the engine: empty if it is not valid UTF-8. */
 struct bytes console_text(const struct console_ask *ask, const char *name);
 uint64_t console_number(const struct console_ask *ask, const char *name, uint64_t otherwise);
 
-/* Is this the console's? Such a request needs no token. */
+/* True if the URL belongs to the console. Such a request needs no token. */
 bool console_takes(const char *url);
 enum MHD_Result console_handle(struct web_request *request);
 
 /* Sends a request to the engine as the session's user; `done` (may be null) receives the body of DONE. If the engine refuses, the
    response becomes {"error": its code, "text": its message}, and false is returned. */
 bool console_engine(struct console_ask *ask, const struct link_question *question, struct buf *done, struct buf *out);
-/* Likewise for what the web process asks by itself. */
+/* Like console_engine, for requests that the web process makes on its own behalf. */
 bool console_engine_alone(struct console_ask *ask, const struct link_question *question, struct buf *done, struct buf *out);
 void console_refuse(struct console_ask *ask, struct buf *out, unsigned status, enum err err, const char *text);
 
-/* Each writes its answer to `out`. */
+/* An API handler. It writes its response to `out`. */
 typedef void console_answer(struct console_ask *ask, struct buf *out);
 console_answer console_login, console_welcome, console_passphrase, console_logout; /* console_login.c */
 

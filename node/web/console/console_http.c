@@ -28,7 +28,7 @@ static enum MHD_Result queue(const struct web_request *request, unsigned status,
     return result;
 }
 
-/* The library takes no constant, and changes nothing. */
+/* libmicrohttpd takes a non-const pointer, but does not modify the data. */
 static struct MHD_Response *response_of(struct bytes text) {
     union {
         const uint8_t *constant;

@@ -10,7 +10,7 @@
 #include <pthread.h>
 #include <sodium.h>
 
-/* RFC 9106, 4: the choice where memory is scarce. */
+/* RFC 9106, 4: the recommended parameters for limited memory. */
 #define ARGON_PASSES       3
 #define ARGON_MEMORY_BYTES (64u * 1024 * 1024)
 #define PASSPHRASE_MIN     12 /* characters */
@@ -29,7 +29,7 @@ static enum err key_make(uint8_t out[static USERS_SECRET_BYTES], struct bytes pa
     return failed ? ERR_MEMORY : OK;
 }
 
-/* By a name, or by a link: `key` null: asks for the salt. */
+/* Sends a login step to the engine, by name or by link. With a null `key`, requests the salt. */
 static bool question(struct console_ask *ask, const uint8_t *link, const uint8_t *key, struct buf *done, struct buf *out) {
     char address[CONSOLE_ADDRESS_BYTES];
     uint8_t device[USERS_DEVICE_BYTES];
@@ -123,7 +123,7 @@ void console_passphrase(struct console_ask *ask, struct buf *out) {
         enter(ask, link, out);
 }
 
-/* One of the user's sessions, by its number; 0: all of them. */
+/* Ends one of the user's sessions by its number; 0: all of them. */
 void console_logout(struct console_ask *ask, struct buf *out) {
     const struct ask_verb_number logout = {asked_text("logout"), console_number(ask, "number", 0)};
     if (console_engine(ask, QUESTION_OF(USER, ask_verb_number, &logout), NULL, out)) buf_put_text(out, "{}");

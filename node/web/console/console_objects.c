@@ -11,13 +11,13 @@
 #include <stdlib.h>
 
 #define ANSWER_BYTES_MAX (8 * 1024 * 1024)
-#define STEPS_MS         150 /* for one answer: then the browser shows what there is, and asks on */
+#define STEPS_MS         150 /* time limit for one response; the browser then shows what it has, and asks for more */
 
 struct objects {
     struct answer_reader reader;
     struct buf *out;
     uint64_t count;
-    struct answer_score *score; /* null: nobody asks for one */
+    struct answer_score *score; /* null: no score is wanted */
 };
 
 static enum err object_take(void *context, const struct frame *frame) {
@@ -26,14 +26,14 @@ static enum err object_take(void *context, const struct frame *frame) {
     if (frame->type != FRAME_ANSWER_OBJECT) return ERR_FORMAT;
     enum err err = answer_read(&objects->reader, frame->body);
     if (err != OK) return err;
-    if (objects->out->size > ANSWER_BYTES_MAX) return OK; /* objects may have a megabyte each: `found` tells of all */
+    if (objects->out->size > ANSWER_BYTES_MAX) return OK; /* objects may be a megabyte each; `found` still counts all of them */
     if (objects->count++ > 0) buf_put_text(objects->out, ",");
     answer_json(objects->out, &objects->reader.answer);
     if (objects->score && !answer_score_add(objects->score, &objects->reader.answer, &over)) over = false;
     return OK;
 }
 
-/* Null without memory. */
+/* Null if out of memory. */
 static struct objects *objects_new(struct console_ask *ask, struct buf *out) {
     struct objects *objects = calloc(1, sizeof *objects);
     if (objects && answer_reader_init(&objects->reader) == OK) {
@@ -52,7 +52,7 @@ static void objects_free(struct objects *objects) {
 
 /* --- a value, or an id --- */
 
-/* "indicator--", and a UUID behind it. */
+/* True for an object id: a type, "--" and a UUID. */
 static bool is_id(struct bytes text) {
     const uint8_t *dashes = text.size > 38 ? text.data + text.size - 38 : NULL;
     return dashes && dashes[0] == '-' && dashes[1] == '-' && dashes[10] == '-' && dashes[15] == '-' && dashes[20] == '-' &&
@@ -107,7 +107,7 @@ void console_search(struct console_ask *ask, struct buf *out) {
     struct buf list = {0}, done = {0};
     struct objects *objects = objects_new(ask, out);
     struct answer_score score = {0};
-    struct observable first = {0}; /* the kind as which the value is read first; 0: it is an id */
+    struct observable first = {0}; /* the value's first possible reading; kind 0: an id */
     struct ask_look look;
     if (!objects) return;
     buf_put_text(out, "{\"objects\":[");
@@ -133,8 +133,7 @@ void console_search(struct console_ask *ask, struct buf *out) {
 void console_newest(struct console_ask *ask, struct buf *out) {
     uint64_t until_ms = clock_monotonic_ms() + STEPS_MS, limit = console_number(ask, "limit", 50), looked = 0;
     uint64_t told[2] = {0, console_number(ask, "before", 0)}, after = console_number(ask, "after", 0);
-    if (after > 0 &&
-        after >= atomic_load(&ask->web->newest_cursor)) { /* pages ask again and again: the engine has nothing to add */
+    if (after > 0 && after >= atomic_load(&ask->web->newest_cursor)) { /* pages poll often: skip the engine if nothing is new */
         buf_put_text(out, "{\"objects\":[],\"looked\":0,\"before\":0}");
         return;
     }

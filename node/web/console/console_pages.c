@@ -8,7 +8,7 @@
 
 #define NOT_UNDERSTOOD "this page cannot read the node's answer"
 
-/* The one document of an answer, as JSON. */
+/* Responds with the engine's single document, as JSON. */
 static void document(struct console_ask *ask, const struct link_question *question, struct buf *out) {
     struct buf told = {0};
     struct link_question asked = *question;
@@ -23,7 +23,7 @@ static void document(struct console_ask *ask, const struct link_question *questi
     buf_free(&told);
 }
 
-/* All of them, in an array: documents stand one behind the other. */
+/* Responds with all of the engine's documents, as a JSON array. */
 static void documents(struct console_ask *ask, const struct link_question *question, struct buf *out) {
     struct buf told = {0};
     struct link_question asked = *question;
@@ -65,7 +65,7 @@ void console_readers(struct console_ask *ask, struct buf *out) {
     document(ask, QUESTION(LOOK, ask_named, asked_text("readers"), console_text(ask, "id")), out);
 }
 
-/* Of one agency, with all that the policy looked at. */
+/* Responds with the decision for one agency, and all inputs of the policy. */
 void console_why(struct console_ask *ask, struct buf *out) {
     document(ask, QUESTION(WHY, ask_why, console_text(ask, "id"), console_text(ask, "to")), out);
 }

@@ -1,9 +1,9 @@
-/* new_form: linked into a node of its own, to which values that begin with "later-form" are of a kind that released versions cannot
-   open: what a later version does with its first new kind of observables. */
+/* new_form: linked into a special node that treats values beginning with "later-form" as a kind that released versions cannot open.
+   It simulates a later version with a new kind of observable. */
 #include "gossip/records/features.h"
 #include "gossip/records/forms.h"
 
-/* What the linker makes of calls of forms_needed (ld, --wrap). */
+/* The linker redirects calls of forms_needed here (ld --wrap). */
 uint32_t __wrap_forms_needed(const struct item *item, const char **what);
 
 uint32_t __wrap_forms_needed(const struct item *item, const char **what) {

@@ -1,11 +1,12 @@
-/* forkserver: a library that is loaded before a program (LD_PRELOAD) and keeps it standing at the door of its main(): for every
+/* forkserver: a library that is loaded before a program (LD_PRELOAD) and stops it just before its main(): for every
    request a copy of the process is forked, which then runs the program's own main() with the arguments, environment, folder and
    standard streams of the request. So the stories start thousands of commands and pay once for the dynamic linker and the
    sanitizers.
 
    COMITY_FORKSERVER is the number of a SOCK_SEQPACKET socket. A request is one message: the number of arguments, then the folder,
-   the arguments and the environment, each ended by a zero byte; three descriptors ride along. Answers: the child's process id, then
-   what waitpid said of its end, both int32_t of the machine. One request at a time; the end of the socket ends the server. */
+   the arguments and the environment, each ended by a zero byte; three file descriptors are attached. Answers: the child's process
+   id, then what waitpid said of its end, both int32_t of the machine. One request at a time; the end of the socket ends the
+   server. */
 #define _GNU_SOURCE
 #include <dlfcn.h>
 #include <errno.h>
@@ -37,7 +38,7 @@ struct request {
 static program_main *program;
 static struct request request;
 
-/* False: the other end is gone, or said something else. */
+/* False if the other end is closed, or the request is malformed. */
 static bool request_read(int socket) {
     union {
         struct cmsghdr header;

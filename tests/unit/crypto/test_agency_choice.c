@@ -1,5 +1,5 @@
-/* agency_choice: what a partner holds after it has heard two chains of one agency: the keys that a thief may have, and what they
-   are worth. */
+/* agency_choice: which chain a partner keeps after receiving two chains of one agency, and what a thief can do with each stolen
+   key. */
 #include "crypto/agency_charter.h"
 #include "crypto/agency_choice.h"
 #include "tests/unit/support/fixture_crypto.h"
@@ -11,7 +11,7 @@
 #include <string.h>
 #include <cmocka.h>
 
-/* Seeds: the root keys of generations 0, 1 and 2, ops keys, and nodes (whose CURVE key has the number behind). */
+/* Key seeds: the root keys of generations 0, 1 and 2, ops keys, and nodes (a node's CURVE key uses the next number). */
 enum { ROOT_0 = 10, ROOT_1 = 20, ROOT_2 = 25, OPS = 30, OPS_NEW = 31, NODE = 40, SECOND = 50, HIDDEN = 60 };
 
 struct chain {
@@ -54,7 +54,7 @@ static enum err charter_add(struct chain *chain, uint32_t signer, uint64_t now_m
     return record_add(chain, &body, signer);
 }
 
-/* The nodes that the chain names now stay. */
+/* Rotates the root keys, keeping the chain's present nodes. */
 static void rotate(struct chain *chain, uint32_t root, uint32_t next, uint32_t ops) {
     struct agency_root_draft draft = fixture_root(1, root, next, 1, ops);
     struct buf body = {0};
@@ -76,7 +76,7 @@ static struct chain agency_new(bool chartered) {
     return chain;
 }
 
-/* The state behind the last record of a chain that cannot be parsed yet. */
+/* Computes the agency's state after the last record of a chain that cannot be parsed yet. */
 static void root_follow(struct chain *chain, const struct agency *before) {
     struct cursor cursor = cursor_of(bytes_of_buf(&chain->bytes));
     struct bytes record = {0};
@@ -92,7 +92,7 @@ static struct chain copy_of(const struct chain *chain) {
     return copy;
 }
 
-/* What whoever holds the first chain makes of the second. The first becomes what it holds then. */
+/* Offers the second chain to a holder of the first. The first becomes the chain that the holder then keeps. */
 static enum agency_choice hear(struct chain *held, const struct chain *other) {
     struct buf chosen = {0};
     enum agency_choice choice;
@@ -119,8 +119,8 @@ static void assert_same(const struct chain *one, const struct chain *two) {
 
 static void drop(struct chain *chain) { buf_free(&chain->bytes); }
 
-/* ops.key is stolen: behind a charter it renews a node, and neither adds one, nor gives one another CURVE key, nor takes back what
-   one wrote. */
+/* With a stolen ops.key, after a charter, a thief can renew a node but cannot add one, change its CURVE key, or invalidate its
+   entries. */
 static void test_ops_key(void **state) {
     (void)state;
     struct chain chain = agency_new(true);
@@ -145,11 +145,11 @@ static void test_ops_key(void **state) {
     assert_false(names(&chain, NODE) || chain.agency.nodes[0].suspended);
     assert_int_equal(chain.agency.nodes[0].revoked_seq, 0);
     node_revoke(&chain, 0, OPS);
-    assert_false(chain.agency.nodes[0].suspended); /* root keys have spoken */
+    assert_false(chain.agency.nodes[0].suspended); /* the root keys have decided */
     drop(&chain);
 }
 
-/* A charter is signed by root keys in force, names its place, and is the only one of its chain. */
+/* A charter must be signed by the current root keys, name its position, and be the only one in its chain. */
 static void test_charter(void **state) {
     (void)state;
     struct chain chain = agency_new(false), wrong = copy_of(&chain);
@@ -168,8 +168,8 @@ static void test_charter(void **state) {
     drop(&chain);
 }
 
-/* The thief was there first, and told one partner of a hidden node, another one of a revocation, the third filled the chain: the
-   rotation counts for all, and for good. */
+/* The thief acted first: one partner got a hidden node, another a revocation, the third a full chain. The rotation wins at all
+   three, permanently. */
 static void test_rotation_overrules(void **state) {
     (void)state;
     for (int chartered = 0; chartered < 2; chartered++) {
@@ -193,7 +193,7 @@ static void test_rotation_overrules(void **state) {
     }
 }
 
-/* root.key is stolen, before the rotation and used after it too: its node and its revocation count until the owner rotates, and
+/* A stolen root.key is used before and after the rotation. The thief's node and revocation are valid until the owner rotates, and
    never again. */
 static void test_root_key(void **state) {
     (void)state;
@@ -214,7 +214,7 @@ static void test_root_key(void **state) {
     drop(&partner);
 }
 
-/* The newest charter takes the place of the one before; what an ops key signed in front of it is forgotten. */
+/* The newest charter replaces the previous one, and overrides what an ops key signed before it. */
 static void test_charter_again(void **state) {
     (void)state;
     struct chain chain = agency_new(true), before = copy_of(&chain), next = {0};
@@ -241,8 +241,8 @@ static void test_charter_again(void **state) {
     drop(&next);
 }
 
-/* Under one charter all come to hold the same continuation, whichever they heard first, and one that root keys signed before any
-   other. */
+/* Under one charter all partners settle on the same continuation, whichever they received first. One signed by root keys wins over
+   any other. */
 static void test_convergence(void **state) {
     (void)state;
     struct chain start = agency_new(true), one = copy_of(&start), two = copy_of(&start), root = copy_of(&start);
@@ -267,7 +267,7 @@ static void test_convergence(void **state) {
     drop(&b);
 }
 
-/* Without a charter the one that came first stays, as with released versions. */
+/* Without a charter the continuation that arrived first stays, as in released versions. */
 static void test_parted(void **state) {
     (void)state;
     struct chain one = agency_new(false), two = copy_of(&one);
@@ -279,7 +279,7 @@ static void test_parted(void **state) {
     drop(&two);
 }
 
-/* The next root key is stolen as well, and both rotate: nobody can tell who is who. */
+/* If the next root key is stolen too and both sides rotate, nobody can tell the owner from the thief. */
 static void test_split(void **state) {
     (void)state;
     struct chain owner = agency_new(true), thief = copy_of(&owner);
@@ -291,7 +291,7 @@ static void test_split(void **state) {
     drop(&thief);
 }
 
-/* A released partner passes records on without the charter, and none of them shakes it off. */
+/* A partner of a released version forwards records without the charter. None of these records removes the charter. */
 static void test_released(void **state) {
     (void)state;
     struct chain owner = agency_new(true), partner = copy_of(&owner), relayed = {0};
@@ -310,7 +310,7 @@ static void test_released(void **state) {
     drop(&relayed);
 }
 
-/* The auditor's tool, which shares no code with this one, reads the same nodes and cuts out of the chain. */
+/* Checks that the auditor's tool, which shares no code with this program, finds the same nodes and cuts in the chain. */
 static void assert_audited(const struct chain *chain) {
     char told[64 + AGENCY_NODES_MAX * 64] = "", said[sizeof told] = "", *line;
     char hex[2 * HASH_BYTES + 1];
@@ -354,15 +354,15 @@ static void test_audited(void **state) {
     node_revoke(&owner, 0, OPS);
     assert_audited(&owner);
     assert_int_equal(charter_add(&owner, ROOT_0, FIXTURE_NOW_MS), OK);
-    node_add(&owner, HIDDEN, OPS); /* an ops key names no node any more */
+    node_add(&owner, HIDDEN, OPS); /* an ops key can no longer add a node */
     assert_audited(&owner);
     rotate(&owner, ROOT_1, ROOT_2, OPS_NEW);
     assert_audited(&owner);
     drop(&owner);
 }
 
-/* A full chain is no end: a new ROOT and its charter behind the other ROOTs make room, and count for those who hold the full
-   one. */
+/* A full chain can continue: a new ROOT and its charter after the earlier ROOTs make room, and holders of the full chain accept
+   them. */
 static void test_room(void **state) {
     (void)state;
     struct chain owner = agency_new(false), full, shorter = {0};
@@ -375,7 +375,7 @@ static void test_room(void **state) {
     struct buf body = {0};
     memcpy(draft.surviving[draft.surviving_count++], owner.agency.nodes[0].id, NODE_ID_BYTES);
     assert_int_equal(agency_draft_root(&body, &shorter.agency, &draft, FIXTURE_NOW_MS), OK);
-    assert_int_equal(record_add(&shorter, &body, ROOT_1), ERR_CHAIN); /* not without its charter */
+    assert_int_equal(record_add(&shorter, &body, ROOT_1), ERR_CHAIN); /* invalid without its charter */
     root_follow(&shorter, &owner.agency);
     assert_int_equal(charter_add(&shorter, ROOT_1, FIXTURE_NOW_MS), OK);
     assert_true(shorter.agency.records_absent);

@@ -1,4 +1,4 @@
-/* ML-KEM-1024 and the hashes that it is made of, by published vectors; and that its time tells nothing of its secrets. */
+/* Tests ML-KEM-1024 and its hash functions against published vectors, and that its timing reveals no secrets. */
 #include "crypto/keccak.h"
 #include "crypto/mlkem.h"
 
@@ -33,8 +33,8 @@ static void test_hashes(void **state) {
 }
 
 /* The vectors of C2SP's CCTV, which come from the reference implementation: 10,000 keys, ciphertexts and rejected ciphertexts, as
-   one hash. The first thousand take a second, and their hash is that of this code when it gave the published one;
-   COMITY_VECTORS=all takes all. */
+   one hash. By default only the first thousand run, which takes a second; their expected hash was recorded when this code matched
+   the published one. COMITY_VECTORS=all runs all. */
 static void test_vectors(void **state) {
     (void)state;
     static uint8_t random[32], seed[MLKEM_SEED_BYTES], secret[MLKEM_SECRET_BYTES], public_key[MLKEM_PUBLIC_BYTES];
@@ -67,8 +67,7 @@ static void test_vectors(void **state) {
                    : "df23d235ef494a38b2de2deda2704bb1312dd88ef6987ec4fc6f08fe5963ed7f");
 }
 
-/* A key with a number that is too large is refused, wherever it stands; a ciphertext that was changed anywhere opens to something
-   else. */
+/* A key with a coefficient out of range is refused, at any position. A ciphertext altered at any position yields another secret. */
 static void test_changed(void **state) {
     (void)state;
     static const uint8_t seed[MLKEM_SEED_BYTES] = {7}, random[32] = {9};

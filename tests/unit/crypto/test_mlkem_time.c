@@ -1,5 +1,5 @@
-/* The time that ML-KEM takes tells nothing of its secrets: valgrind takes the seed for undefined, and reports each branch and each
-   address that depends on it. The program runs itself under valgrind. */
+/* ML-KEM must run in constant time. The program runs itself under valgrind with the seed marked as undefined, so that valgrind
+   reports every branch and address that depends on it. */
 #include <valgrind/memcheck.h>
 
 #define MLKEM_PUBLISHED(data, size) (void)VALGRIND_MAKE_MEM_DEFINED(data, size)
@@ -13,7 +13,7 @@
 #include <unistd.h>
 #include <cmocka.h>
 
-/* What a node does with its key, and an author with the randomness of a ciphertext. */
+/* Performs the operations on secrets: a node's use of its key, and an author's use of a ciphertext's randomness. */
 static int secrets_used(bool planted) {
     static uint8_t seed[MLKEM_SEED_BYTES], random[32], public_key[MLKEM_PUBLIC_BYTES], ciphertext[MLKEM_CIPHERTEXT_BYTES],
         shared[32];
@@ -43,10 +43,10 @@ static int under_valgrind(const char *what) {
 static void test_time(void **state) {
     (void)state;
 #ifdef __SANITIZE_ADDRESS__
-    skip(); /* valgrind runs no program with sanitizers */
+    skip(); /* valgrind cannot run a sanitized program */
 #endif
     assert_int_equal(under_valgrind("as it is"), 0);
-    assert_int_equal(under_valgrind("with a branch"), 9); /* it would be found */
+    assert_int_equal(under_valgrind("with a branch"), 9); /* a planted secret-dependent branch is detected */
 }
 
 int main(int count, char **arguments) {

@@ -1,5 +1,5 @@
-/* What an author shares with readers by ML-KEM: each finds its own ciphertext, nobody another's, and the epoch opens with the
-   secret alone. */
+/* ML-KEM secrets between an author and its readers: each reader finds only its own ciphertext, and the epoch opens only with the
+   secret. */
 #include "crypto/keyfile.h"
 #include "crypto/pair.h"
 #include "tests/unit/support/fixture_crypto.h"
@@ -40,7 +40,8 @@ static void test_shared(void **state) {
     uint8_t secret[EPOCH_SECRET_BYTES], opened[EPOCH_SECRET_BYTES];
     size_t bad = 0;
     memcpy(sealed, readers, sizeof sealed);
-    for (size_t i = 0; i < READERS - 1; i++) pairs[i] = (struct pair){&sealed[i], kem_keys[i]}; /* the last one told no key */
+    /* the last reader announced no ML-KEM key */
+    for (size_t i = 0; i < READERS - 1; i++) pairs[i] = (struct pair){&sealed[i], kem_keys[i]};
     assert_int_equal(pair_seal(&body, &author, pairs, READERS - 1, &draw), OK);
     assert_int_equal(pair_check(bytes_of_buf(&body)), OK);
     assert_int_equal(epoch_seal(&epoch, secret, &author, sealed, READERS, &draw, &bad), OK);
@@ -49,7 +50,7 @@ static void test_shared(void **state) {
         const struct keyfile_prekey *prekey = &keys[i].prekeys[0];
         const uint8_t *text = pair_find(bytes_of_buf(&body), &author, &reader, prekey->secret);
         assert_int_equal(text != NULL, i < READERS - 1);
-        /* The X25519 key alone opens the slot of the last one only. */
+        /* The X25519 key alone opens only the last reader's slot. */
         enum err alone = epoch_open(opened, bytes_of_buf(&epoch), &author, &reader, prekey->secret);
         assert_int_equal(alone, i < READERS - 1 ? ERR_NOT_READER : OK);
         if (!text) continue;
@@ -63,7 +64,7 @@ static void test_shared(void **state) {
     buf_free(&epoch);
 }
 
-/* A damaged body is told by its form, and a key that is none is refused without a trace in the body. */
+/* A damaged body fails the format check, and an invalid key is refused without leaving anything in the body. */
 static void test_refused(void **state) {
     (void)state;
     struct epoch_reader reader = readers[0];
@@ -86,7 +87,7 @@ static void test_refused(void **state) {
     buf_free(&body);
 }
 
-/* A key file keeps both keys of a new prekey, and opens with one of a released version, which has an X25519 key alone. */
+/* A key file stores both keys of a new prekey. It also opens with a prekey of a released version, which has only an X25519 key. */
 static void test_key_file(void **state) {
     (void)state;
     struct keyfile file = {.kind = KEYFILE_NODE, .prekey_next_id = 1}, back;
@@ -105,7 +106,7 @@ static void test_key_file(void **state) {
     for (size_t i = 0; i < 2; i++) assert_memory_equal(back.prekeys[i].secret, file.prekeys[i].secret, PREKEY_SECRET_BYTES);
     for (size_t i = 0; i < KEYFILE_PREKEYS_MAX; i++) keyfile_prekey_draw(&back, FIXTURE_NOW_MS + 2 + i, &draw);
     assert_int_equal(back.prekey_count, KEYFILE_PREKEYS_MAX);
-    assert_int_equal(back.prekeys[0].public_half.created_ms, FIXTURE_NOW_MS + 2); /* the oldest went */
+    assert_int_equal(back.prekeys[0].public_half.created_ms, FIXTURE_NOW_MS + 2); /* the oldest prekey was dropped */
     buf_free(&sealed);
 }
 

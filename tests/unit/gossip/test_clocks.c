@@ -1,10 +1,10 @@
-/* clocks: whose word on the time counts before anything that is over is erased. */
+/* clocks: which reports of the time must agree before expired data is erased. */
 #include "gossip/core/clocks.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
 #include <string.h>
-/* cmocka wants the two above. */
+/* cmocka.h needs the two headers above. */
 #include <cmocka.h>
 
 #define HOUR_MS  3600000ll
@@ -13,16 +13,16 @@
 #define START_MS 5000ull /* monotonic */
 #define NOBODY   9999
 
-/* Partners whose clocks are so many days ahead of ours; the end: NOBODY. */
+/* Records reports from partners whose clocks are the given numbers of days ahead of ours. The list ends with NOBODY. */
 static void hear(struct clocks *clocks, const int *days, uint64_t monotonic_ms) {
     for (size_t i = 0; days[i] != NOBODY; i++) {
         uint8_t agency_id[AGENCY_ID_BYTES] = {(uint8_t)i};
-        clocks_hear(clocks, agency_id, NOW_MS + 777, monotonic_ms); /* what it said before does not count */
+        clocks_hear(clocks, agency_id, NOW_MS + 777, monotonic_ms); /* an agency's earlier report does not count */
         clocks_hear(clocks, agency_id, (uint64_t)((int64_t)(NOW_MS + monotonic_ms - START_MS) + days[i] * DAY_MS), monotonic_ms);
     }
 }
 
-/* Our clock, which was right at the start, as it is then. */
+/* Evaluates our clock `after_ms` after the start, when it is `ahead_ms` ahead. It was right at the start. */
 static bool look(struct clocks *clocks, uint64_t after_ms, int64_t ahead_ms, size_t partners) {
     return clocks_look(clocks, (uint64_t)((int64_t)(NOW_MS + after_ms) + ahead_ms), START_MS + after_ms, partners);
 }
@@ -41,7 +41,7 @@ static void test_median(void **state) {
         {{0, 30, NOBODY}, 2, true, true}, /* nor does one of two block it */
         {{-30, -30, NOBODY}, 2, false, true},
         {{0, 0, 30, NOBODY}, 3, true, true},
-        {{-30, -30, 0, NOBODY}, 3, false, true}, /* one who is as wrong as we are does not help */
+        {{-30, -30, 0, NOBODY}, 3, false, true}, /* one partner that is as wrong as we are does not help */
         {{-30, 0, 30, NOBODY}, 3, true, true},
         {{-30, -30, -30, NOBODY}, 9, false, true},
         {{30, 30, 0, 0, 0, NOBODY}, 40, true, true},
@@ -56,7 +56,7 @@ static void test_median(void **state) {
     }
 }
 
-/* Without links: a day of going on, or an operator; each until somebody sets the clock. */
+/* Without links, a day of steady running or an operator confirms the clock, until somebody sets it. */
 static void test_alone(void **state) {
     struct clocks clocks = {0};
     (void)state;
@@ -78,7 +78,7 @@ static void test_alone(void **state) {
     assert_false(look(&clocks, 2000, -7 * HOUR_MS, 0));
 }
 
-/* One partner whose clock is wrong neither takes back what was confirmed nor keeps a clock from it for ever. Two who agree do. */
+/* One partner with a wrong clock can neither undo a confirmation nor prevent one for ever. Two partners that agree can. */
 static void test_single_partner(void **state) {
     struct clocks clocks = {0};
     (void)state;
@@ -101,7 +101,7 @@ static void test_single_partner(void **state) {
     assert_true(look(&clocks, DAY_MS, 0, 2));
 }
 
-/* A restart goes on where the clock was confirmed, if both clocks did. */
+/* A confirmation survives a restart if the wall clock and the monotonic clock advanced equally. */
 static void test_resume(void **state) {
     static const struct {
         int64_t ahead_ms, machine_ms;
@@ -112,13 +112,13 @@ static void test_resume(void **state) {
         struct clocks clocks = {0};
         uint64_t clock_ms = NOW_MS + (uint64_t)cases[i].ahead_ms;
         assert_false(clocks_look(&clocks, clock_ms, START_MS + 5 * HOUR_MS, 3));
-        /* Confirmed two hours ago; `machine_ms`: the machine has been started anew, and its monotonic clock with it. */
+        /* Confirmed two hours ago. `machine_ms`: the machine was rebooted, which reset its monotonic clock. */
         clocks_resume(&clocks, NOW_MS - 2 * HOUR_MS, START_MS + 3 * HOUR_MS + (uint64_t)cases[i].machine_ms, false);
         assert_int_equal(clocks_look(&clocks, clock_ms, START_MS + 5 * HOUR_MS, 3), cases[i].confirmed);
     }
 }
 
-/* A word is about a moment, and goes on with the time since; after two days without a link it is forgotten. */
+/* A reported time advances with the time since the report. After two days without a link it is forgotten. */
 static void test_word_ages(void **state) {
     struct clocks clocks = {0};
     (void)state;
@@ -129,12 +129,11 @@ static void test_word_ages(void **state) {
     assert_int_equal(clocks.told, 0);
 }
 
-/* What the law wants erased waits for seven days, and goes by the partners' time then; two partners alone cannot bring it
-   forward. */
+/* A legally required erasure waits seven days, and then uses the partners' time. Two partners alone cannot bring it forward. */
 static void test_law(void **state) {
     static const struct {
         int ours, theirs[4];
-        int erased; /* all by days from now */
+        int erased; /* all times in days from now */
     } cases[] = {{30, {0, 0, 0, NOBODY}, 0}, {-30, {0, 0, 0, NOBODY}, 0}, {30, {0, 0, NOBODY}, 0}, {-30, {0, 0, NOBODY}, -30}};
     (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
@@ -154,12 +153,12 @@ static void test_law(void **state) {
     }
 }
 
-/* Behind which date a recall may come from a clock that is ahead: nobody can tell in the first minute of a clock that is not
-   confirmed; then whoever has the least counts, also against one who is ahead as we are. */
+/* The date after which a recall may come from a clock that is ahead. It is unknown in the first minute of an unconfirmed clock.
+   Then the earliest clock counts, even against a partner that is ahead like us. */
 static void test_earliest(void **state) {
     static const struct {
         int ours, theirs[4];
-        int earliest; /* all by days from now */
+        int earliest; /* all times in days from now */
         bool at_once; /* our clock is confirmed */
     } cases[] = {{0, {0, NOBODY}, 0, true},          {60, {NOBODY}, 60, false},        {60, {0, NOBODY}, 0, false},
                  {60, {30, 0, 0, NOBODY}, 0, false}, {60, {30, 0, NOBODY}, 0, false},  {60, {0, 90, NOBODY}, 0, false},
@@ -180,7 +179,7 @@ static void test_earliest(void **state) {
     }
 }
 
-/* Nothing is erased between a jump and the next look. */
+/* Nothing is erased between a clock jump and the next evaluation. */
 static void test_jump(void **state) {
     struct clocks clocks = {0};
     (void)state;
@@ -190,8 +189,8 @@ static void test_jump(void **state) {
     assert_true(clocks_erase_ms(&clocks, NOW_MS + DAY_MS, START_MS + 500) == 0);
 }
 
-/* When a node makes the next certificate: `days` of its 90 have passed in truth; our clock is `ahead`; a partner tells the time or
-   not. */
+/* When a node renews its certificate: `days` of the 90 have really passed, our clock is `ahead`, and a partner does or does not
+   report the time. */
 static void test_renewal(void **state) {
     static const struct {
         int days, ahead;
@@ -211,7 +210,7 @@ static void test_renewal(void **state) {
         uint64_t selection_ms = cases[i].due ? NOW_MS : 0;
         assert_true(clocks_renew_ms(&clocks, &node, clock_ms) == selection_ms);
         assert_true(clocks_date_ms(&clocks, clock_ms) == (cases[i].told ? NOW_MS : 0));
-        /* Behind one that was misdated: at once. */
+        /* A misdated certificate is renewed at once. */
         node.earlier[node.earlier_count++] = (struct agency_term){node.not_before_ms, node.not_after_ms};
         node.not_before_ms += 300 * DAY_MS;
         node.not_after_ms += 300 * DAY_MS;

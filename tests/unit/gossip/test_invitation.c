@@ -17,7 +17,7 @@ static struct invitation_code sample(uint8_t first) {
 static enum err read_text(struct invitation_code *out, const char *text) {
     char problem[INVITATION_PROBLEM_BYTES] = "";
     enum err err = invitation_code_read(out, bytes_of_text(text), problem);
-    assert_int_equal(err == OK, problem[0] == 0); /* an error has words */
+    assert_int_equal(err == OK, problem[0] == 0); /* every error has a message */
     return err;
 }
 
@@ -39,12 +39,13 @@ static void test_code(void **state) {
     }
 }
 
-/* As people hear, write and paste it: lower case, O for 0, I and L for 1, blanks, line breaks, other dashes, the whole command. */
+/* Codes are accepted as people type and paste them: lower case, O for 0, I and L for 1, spaces, line breaks, other dashes, the
+   whole command. */
 static void test_code_by_hand(void **state) {
     (void)state;
     struct invitation_code code = sample(3), back;
     memset(code.secret, 0, 8);
-    code.secret[0] = 0x08; /* a one, and zeros */
+    code.secret[0] = 0x08; /* a 1 followed by zeros */
     char text[INVITATION_CODE_BYTES], heard[4 * INVITATION_CODE_BYTES] = "comity join \"";
     invitation_code_write(text, &code);
     assert_non_null(strchr(strrchr(text, '/'), '0'));
@@ -67,7 +68,7 @@ static void test_code_by_hand(void **state) {
     assert_memory_equal(back.secret, code.secret, sizeof code.secret);
 }
 
-/* What is no code is refused with words, and of changed characters three in four are known at once. */
+/* An invalid code is refused with a message, and three of four changed characters are detected at once. */
 static void test_code_bad(void **state) {
     (void)state;
     static const char *const bad[] = {"",
@@ -97,7 +98,7 @@ static void test_code_bad(void **state) {
     assert_true(found * 100 > tried * 60);
 }
 
-/* A card is taken only from the side that sent it, of the kind that was sent, under the same code, and whole. */
+/* A card is accepted only from the side that sent it, with the same kind and code, and unaltered. */
 static void test_cards(void **state) {
     (void)state;
     struct invitation_keys keys, others;

@@ -1,4 +1,4 @@
-/* lacking: each payload counts once, with its last reason, until its author's date; what has no place is not forgotten. */
+/* lacking: each payload counts once, with its latest reason, until it expires. Rows that do not fit are not forgotten. */
 #include "gossip/core/lacking.h"
 
 #include "gossip/records/limits.h"
@@ -26,15 +26,15 @@ static void test_reasons(void **state) {
     assert_true(lacking_add(&lacking, &(struct lacking_row){.seq = 5, .expires_ms = 300, .why = LACK_UNREADABLE, .closed = true}));
     assert_false(lacking_add(&lacking, &(struct lacking_row){.seq = 9, .expires_ms = 100, .why = LACK_REFUSED}));
     check_sums(&lacking, 50, true, 2, 0, 1);
-    check_sums(&lacking, 50, false, 1, 0, 0); /* who reads what is its author's business */
-    check_sums(&lacking, 100, true, 1, 0, 1); /* over by its author's date */
+    check_sums(&lacking, 50, false, 1, 0, 0); /* only the author may learn who reads what */
+    check_sums(&lacking, 100, true, 1, 0, 1); /* the payload has expired */
     assert_false(lacking_add(&lacking, &(struct lacking_row){.seq = 3, .expires_ms = 200, .why = LACK_ENDED, .closed = true}));
     check_sums(&lacking, 50, true, 1, 1, 1);
     assert_int_equal(lacking_remove(&lacking, 4), 0);
     assert_int_equal(lacking_remove(&lacking, 5), LACK_UNREADABLE);
     assert_int_equal(lacking_remove(&lacking, 5), 0);
     check_sums(&lacking, 50, true, 1, 1, 0);
-    lacking_prune(&lacking, 50, 9); /* another branch counts from 9 on */
+    lacking_prune(&lacking, 50, 9); /* another branch of the log applies from entry 9 on */
     check_sums(&lacking, 50, true, 0, 1, 0);
     lacking_prune(&lacking, 200, 0);
     assert_int_equal(lacking.count, 0);

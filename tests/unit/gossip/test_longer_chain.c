@@ -1,5 +1,5 @@
 /* An agency's chain grows while its logs are in use: each node is found by its id afterwards, with the log that it had. Under
-   AddressSanitizer this also shows that nobody looks at the chain before. */
+   AddressSanitizer this also shows that nothing still uses the old chain. */
 #include "gossip/core/gossip.h"
 
 #include "tests/unit/support/fixture_gossip.h"
@@ -11,7 +11,7 @@
 
 #include <cmocka.h>
 
-#define NODES 12 /* more than the table of nodes has room for at first */
+#define NODES 12 /* more than the initial capacity of the node table */
 
 static struct actions actions;
 
@@ -21,7 +21,7 @@ static void trust(struct gossip *gossip, const struct buf *chain) {
     assert_int_equal(gossip_step(gossip, &event, &actions), OK);
 }
 
-/* Its own agency's chain, or a partner's. */
+/* Grows the node's own agency's chain, or a partner's. */
 static void grows(bool own) {
     struct gossip *gossip;
     struct gossip_options options = {.seed = {1}};

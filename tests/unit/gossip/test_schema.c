@@ -1,6 +1,6 @@
-/* A record comes out as it went in, in one form only and within its limits; and so does each of the product's (schemas.h), whose
-   fields and bytes stay what tests/golden/schemas.txt says (COMITY_GOLDEN_UPDATE=1 writes it again; the difference is the
-   review). */
+/* A record survives a round trip, has only one encoding, and stays within its limits. The same holds for every record of the
+   product (schemas.h), whose fields and bytes must match tests/golden/schemas.txt. COMITY_GOLDEN_UPDATE=1 rewrites that file;
+   review the difference. */
 #include "gossip/codec/schema_table.h"
 #include "tests/unit/support/schema_fixture.h"
 #include "tests/unit/support/schemas.h"
@@ -115,7 +115,7 @@ static void reads_row(const char *hex, bool good, uint32_t count) {
     buf_free(&again);
 }
 
-/* Values that stand behind the other fields, and a record without any. */
+/* A list written inline after the other fields, and a record with an empty list. */
 static void test_behind(void **state) {
     struct nothing nothing;
     struct buf text = {0};
@@ -132,7 +132,7 @@ static void test_behind(void **state) {
     buf_free(&text);
 }
 
-/* A map of what is said, and rows within the record. */
+/* A map of non-empty fields, and an array of rows inside the record. */
 struct said {
     uint8_t state;
     bool late, seen;
@@ -158,8 +158,8 @@ static const struct {
     {"80", OK},
     {"810103", OK},
     {"810104", ERR_RANGE},
-    {"810100", ERR_RANGE},      /* says nothing */
-    {"8202010101", ERR_FORMAT}, /* keys that fall */
+    {"810100", ERR_RANGE},      /* an empty value */
+    {"8202010101", ERR_FORMAT}, /* descending keys */
     {"810601", ERR_FORMAT},
     {"810203", OK},
     {"810204", ERR_RANGE},
@@ -173,7 +173,7 @@ static const struct {
     {"810491c40101", ERR_RANGE},
     {"810593c400c40107c0", OK},
     {"810593c4020100c40107c0", OK},
-    {"810593c4020000c40107c0", ERR_FORMAT}, /* zeros have one form */
+    {"810593c4020000c40107c0", ERR_FORMAT}, /* zeros have only one encoding */
     {"810593c400c4020707c0", ERR_FORMAT},
     {"810593c400c4010700", ERR_FORMAT},
     {"8201010491c4020202", OK},
@@ -200,7 +200,7 @@ static void test_map(void **state) {
     buf_free(&out);
 }
 
-/* The same text with other bytes at a place, or cut. */
+/* Decodes the sample with some bytes replaced, or truncated. */
 static enum err read_edited(size_t at, const char *hex, size_t size) {
     uint8_t text[sizeof outer_hex / 2 + 8] = {0};
     struct outer out;
@@ -218,13 +218,13 @@ static void test_refused(void **state) {
     assert_int_equal(read_edited(0, "9d", sizeof outer_hex / 2 - 1), ERR_FORMAT);
     assert_int_equal(read_edited(1, "04", 0), ERR_VERSION);
     assert_int_equal(read_edited(3, "70", 0), ERR_VERSION);
-    assert_int_equal(read_edited(9, "03", 0), ERR_FORMAT);  /* another size */
+    assert_int_equal(read_edited(9, "03", 0), ERR_FORMAT);  /* wrong size */
     assert_int_equal(read_edited(15, "04", 0), ERR_RANGE);  /* beyond the state's limit */
-    assert_int_equal(read_edited(15, "01", 0), ERR_RANGE);  /* late and first */
-    assert_int_equal(read_edited(17, "00", 0), ERR_RANGE);  /* a zero in a word */
-    assert_int_equal(read_edited(22, "ff", 0), ERR_FORMAT); /* no UTF-8 */
-    assert_int_equal(read_edited(33, "20", 0), ERR_RANGE);  /* a blank in a name */
-    assert_int_equal(read_edited(37, "0a", 0), ERR_RANGE);  /* in a list */
+    assert_int_equal(read_edited(15, "01", 0), ERR_RANGE);  /* `late` with the first state is not allowed */
+    assert_int_equal(read_edited(17, "00", 0), ERR_RANGE);  /* a zero byte in a text */
+    assert_int_equal(read_edited(22, "ff", 0), ERR_FORMAT); /* invalid UTF-8 */
+    assert_int_equal(read_edited(33, "20", 0), ERR_RANGE);  /* a space in a name */
+    assert_int_equal(read_edited(37, "0a", 0), ERR_RANGE);  /* an invalid value in a list */
 }
 
 static void test_written(void **state) {
@@ -253,7 +253,7 @@ static void test_written(void **state) {
 static _Alignas(max_align_t) uint8_t record[SCHEMAS_STRUCT_MAX], again[SCHEMAS_STRUCT_MAX];
 static struct schema_fixture fixture;
 
-/* No random record has its rows in order and its admins among them: such a table is tested without the rule between its fields. */
+/* A random record never has sorted rows with its admins among them, so such a table is tested without its check between fields. */
 static const struct schema *schema_at(size_t i) {
     static const char *const ruled[] = {"agreement", "roster", "standing"};
     static struct schema free;
@@ -300,7 +300,7 @@ static void test_every(void **state) {
     }
 }
 
-/* Its fields and limits, and the bytes of one record. */
+/* Describes each table's fields and limits, with the bytes of one record. */
 static void golden_make(struct buf *out) {
     for (size_t i = 0; i < SCHEMAS_COUNT; i++) {
         const struct schema *schema = schema_at(i);

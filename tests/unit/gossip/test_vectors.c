@@ -62,7 +62,7 @@ static void hashes(void) {
 
 /* --- 3: agencies --- */
 
-/* Rotation and revocation are among the records. */
+/* The chains include a rotation and a revocation. */
 static void chains(void) {
     static const uint32_t seeds[] = {10, 11, 12, 20, 21, 22, 25, 26, 27, 30, 31, 40, 50};
     struct buf chain = {0}, card = {0}, entry = {0};
@@ -93,10 +93,10 @@ static void chains(void) {
     }
     buf_put_text(&vectors, "}");
     vector_end();
-    /* Each changed byte that a signature covers is noticed; of the many one of each record. */
+    /* Any changed byte under a signature must be detected. One byte of each record is tried. */
     for (size_t at = 2; at < chain.size;) {
         size_t size = get_be16(chain.data + at - 2);
-        chain.data[at + 75] ^= 1; /* the time */
+        chain.data[at + 75] ^= 1; /* the record's time field */
         enum err err = agency_parse(&agency, bytes_of_buf(&chain), NULL);
         assert_int_not_equal(err, OK);
         vector_begin("3", "chain that is refused");
@@ -282,7 +282,7 @@ static void test_vectors(void **state) {
     for (size_t size; (size = fread(part, 1, sizeof part, file)) > 0;) buf_put_raw(&held, part, size);
     assert_int_equal(fclose(file), 0);
     assert_true(bytes_equal(bytes_of_buf(&held),
-                            bytes_of_buf(&vectors))); /* `make golden` writes it anew: what changed is a break of the protocol */
+                            bytes_of_buf(&vectors))); /* `make golden` rewrites the file; any change is a break of the protocol */
     buf_free(&held);
     buf_free(&vectors);
 }

@@ -42,7 +42,7 @@ static uint32_t number_of(size_t which) { return 100 * (uint32_t)(which + 1); }
 
 static void loaded(struct fixture_agency *one) {
     enum err err = modules_load(one->engine);
-    say_free(one->engine); /* there are no links: all that is said stands in the log */
+    say_free(one->engine); /* there are no links, so all statements go into the log */
     assert(err == OK);
 }
 
@@ -69,7 +69,7 @@ static void core_open(struct engine *engine, size_t which) {
     }
 }
 
-/* There is no network, so what the core asks for is not done. */
+/* There is no network, so the core's actions are ignored. */
 static void act_none(struct engine *engine) { (void)engine; }
 
 static void begin(size_t which) {
@@ -120,7 +120,7 @@ void fixture_agencies_open(size_t count) {
         fixture_agency(&fixture_agencies[i].chain, &agencies[i], number_of(i));
         fixture_setup(&fixture_agencies[i].store, 0);
         fixture_close(&fixture_agencies[i].store);
-        fixture_agencies[i].store.options.sync = false; /* nothing here tells of lost power */
+        fixture_agencies[i].store.options.sync = false; /* these tests do not simulate power loss */
         fixture_open(&fixture_agencies[i].store);
     }
     for (size_t i = 0; i < count; i++) begin(i);
@@ -148,8 +148,8 @@ void fixture_agency_restart(size_t which) {
 
 /* --- messages --- */
 
-/* u8 version, u8 label, u8 carriage, u8 0, u64 time, u16 count, ids, what let an object go, the item:
-   node/engine/ownlog/statement.c */
+/* Parses a queued statement (node/engine/ownlog/statement.c): u8 version, u8 label, u8 carriage, u8 0, u64 time, u16 count, ids,
+   the disclosure basis, the item. */
 static void record_take(size_t from, const struct buf *record) {
     static struct item item;
     fixture_told = realloc(fixture_told, (fixture_told_count + 1) * sizeof *fixture_told);
@@ -168,7 +168,7 @@ static void record_take(size_t from, const struct buf *record) {
     snprintf(told->id, sizeof told->id, "%.*s", (int)item.id.size, (const char *)item.id.data);
 }
 
-/* What the agency's engine has queued for its log since. */
+/* Collects the statements that the agency's engine has queued since the last call. */
 static void messages_take(size_t which) {
     struct fixture_agency *one = &fixture_agencies[which];
     char name[40];
@@ -197,7 +197,7 @@ static void item_hear(size_t at, size_t from, const struct item *item) {
 
 void fixture_hear(size_t at, size_t which) {
     static struct item item;
-    struct buf copy = {0}; /* the list may move while this is heard */
+    struct buf copy = {0}; /* the list may be reallocated during this delivery */
     buf_put(&copy, fixture_told[which].item);
     enum err err = item_decode(&item, bytes_of_buf(&copy));
     assert(err == OK);
@@ -228,7 +228,7 @@ void fixture_hear_all(void) {
 
 /* --- questions --- */
 
-/* Both ends of the socket are here: what it does not hold at once is read in between. */
+/* Both ends of the socket are in this process, so data that does not fit at once is read in between. */
 static void frame_take(size_t which, struct frame *out) {
     struct channel *reader = &fixture_agencies[which].reader;
     enum err err;

@@ -1,5 +1,5 @@
-/* fixture_agencies: agencies of one engine each, that pin each other, without processes and network: what one says to others waits
-   in a list, and a test decides who hears which message, when, and how often. The clocks are the test's. */
+/* fixture_agencies: agencies with one engine each that pin each other, without processes or network. Their messages wait in a list,
+   and a test decides who receives which message, when and how often. The test controls the clocks. */
 #ifndef TESTS_FIXTURE_AGENCIES_H
 #define TESTS_FIXTURE_AGENCIES_H
 
@@ -21,12 +21,12 @@ struct fixture_agency {
     uint64_t told;         /* number of its next message */
 };
 
-/* A message on its way. */
+/* A message waiting for delivery. */
 struct told {
     size_t from;       /* index of its author */
     struct bytes to;   /* agency ids */
-    struct buf record; /* as it waits in the author's store */
-    struct bytes item; /* within it */
+    struct buf record; /* as queued in the author's store */
+    struct bytes item; /* a view into `record` */
     char id[ITEM_ID_BYTES_MAX + 1];
 };
 
@@ -34,24 +34,25 @@ extern struct fixture_agency fixture_agencies[AGENCIES_MAX];
 extern struct told *fixture_told;
 extern size_t fixture_told_count;
 
-void fixture_agencies_open(size_t count); /* "a", "b" ... */
+void fixture_agencies_open(size_t count); /* the agencies are named "a", "b" ... */
 void fixture_agencies_close(void);
-void fixture_agency_restart(size_t which); /* what is not in the store is forgotten */
+void fixture_agency_restart(size_t which); /* loses everything that is not in the store */
 const uint8_t *fixture_id_of(size_t which);
 
-/* Asks over the control socket. The document (empty: none) of the answer, or ERR_ and its text; borrowed until the next call. */
+/* Sends a request over the control socket. `answer` gets the reply's document (empty: none) or the error's text, valid until the
+   next call. */
 enum err fixture_ask(size_t which, enum frame_type type, const struct buf *body, struct bytes *answer);
 
-/* Message number `which` of the list comes in at `at`, whoever it was meant for. */
+/* Delivers message number `which` to agency `at`, even if that is not its recipient. */
 void fixture_hear(size_t at, size_t which);
-/* The same for any text that `from` signed. */
+/* Delivers an arbitrary text, signed by `from`, to agency `at`. */
 void fixture_hear_text(size_t at, size_t from, const char *type, struct bytes text);
-/* All that was not heard yet, in the order in which it was said, by those it names and by their authors. */
+/* Delivers all pending messages in order, to their recipients and their authors. */
 void fixture_hear_all(void);
 /* Is the agency among those that the message names, or its author? */
 bool fixture_meant(const struct told *told, size_t which);
 
-/* The store's rows below a name, each as hexadecimal digits of key and value in a line. */
+/* Dumps the store's rows with this prefix, one per line, with key and value in hexadecimal. */
 void fixture_rows(struct buf *out, size_t which, const char *prefix);
 
 #endif

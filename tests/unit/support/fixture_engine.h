@@ -4,9 +4,9 @@
 
 #include "node/engine/runtime/runtime.h"
 
-void fixture_engine(struct engine *engine); /* again: as new. Its first two clients can be used */
+void fixture_engine(struct engine *engine); /* resets the engine if called again; its first two clients can be used */
 void fixture_engine_end(struct engine *engine);
-void fixture_client(struct client *client); /* one that is none of the engine's */
+void fixture_client(struct client *client); /* sets up a client that belongs to no engine */
 void fixture_client_end(struct client *client);
 
 #endif

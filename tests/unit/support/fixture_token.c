@@ -13,7 +13,7 @@
 
 static char folder[] = "/tmp/comity-tokens-XXXXXX";
 
-/* The shell knows the folder as $TOKENS. */
+/* Runs a shell command; $TOKENS is the tokens' folder. */
 static void run(const char *line) { assert_int_equal(system(line), 0); }
 
 void fixture_tokens_open(void) {

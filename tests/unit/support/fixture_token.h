@@ -4,11 +4,11 @@
 
 #define TOKEN_PIN "4711"
 
-/* A new folder without tokens; SoftHSM looks there from now on. */
+/* Creates an empty folder for tokens, and points SoftHSM at it. */
 void fixture_tokens_open(void);
 /* An initialised token of this label, with TOKEN_PIN. */
 void fixture_token_make(const char *label);
-/* All tokens are pulled out, or plugged in again. */
+/* Simulate removing all tokens, and plugging them in again. */
 void fixture_tokens_pull(void);
 void fixture_tokens_return(void);
 void fixture_tokens_close(void);

@@ -19,7 +19,7 @@ static uint64_t number_between(struct random *random, uint64_t least, uint64_t m
     switch (random_below(random, 4)) {
     case 0: return least;
     case 1: return most;
-    case 2: return least + random_u64(random) % (width < 300 ? width + 1 : 300); /* small ones, of one byte and of two */
+    case 2: return least + random_u64(random) % (width < 300 ? width + 1 : 300); /* small numbers, encoded in one or two bytes */
     default:
         if (width != UINT64_MAX) return least + random_below(random, width + 1);
         number = random_u64(random);
@@ -55,7 +55,7 @@ static void value_make(struct schema_fixture *fixture, const struct schema_field
     case SCHEMA_IS:
     case SCHEMA_WORD:
     case SCHEMA_NIL:
-    case SCHEMA_OWN: return; /* all zero is one, too */
+    case SCHEMA_OWN: return; /* all zeros is a valid value */
     case SCHEMA_BOOL: *(bool *)at = random_below(&fixture->random, 2); return;
     case SCHEMA_BITS:
         for (size_t i = 0; i < field->size; i++) at[i] = (uint8_t)random_below(&fixture->random, 2);
@@ -78,7 +78,7 @@ static void value_make(struct schema_fixture *fixture, const struct schema_field
     case SCHEMA_UINT:
         if (most == 0) most = width_max(field->width > 0 && field->width < field->size ? field->width : field->size);
         number = number_between(&fixture->random, least, most);
-        memcpy(at, &number, field->size < 8 ? field->size : 8); /* little-endian hosts */
+        memcpy(at, &number, field->size < 8 ? field->size : 8); /* assumes a little-endian host */
         return;
     case SCHEMA_CHARS:
         text = text_between(fixture, field, 0, field->size - 1);
@@ -94,7 +94,7 @@ static void value_make(struct schema_fixture *fixture, const struct schema_field
     memcpy(at, &text, sizeof text);
 }
 
-/* Rows that should rise end where they don't. */
+/* Makes random rows. Sorted rows are cut off at the first one that is out of order. */
 static void rows_make(struct schema_fixture *fixture, const struct schema_field *field, uint8_t *at) {
     const struct schema schema = {.bytes = field->at + (size_t)field->size * field->rows, .fields = field, .count = 1};
     const uint64_t most = random_below(&fixture->random, (field->rows < LIST_MAX ? field->rows : LIST_MAX) + 1);
@@ -111,7 +111,7 @@ static void rows_make(struct schema_fixture *fixture, const struct schema_field 
     }
 }
 
-/* The values are what a record of one such field writes, without its own head. */
+/* Makes a list by encoding records of a single such field, without their headers. */
 static void list_make(struct schema_fixture *fixture, const struct schema_field *field, uint8_t *at) {
     _Alignas(max_align_t) uint8_t value[512];
     struct schema_field one = *field;
@@ -148,7 +148,7 @@ void schema_fixture_record(struct schema_fixture *fixture, const struct schema *
             (schema->fields[i].rows > 0 ? rows_make
              : schema->fields[i].many   ? list_make
                                         : value_make)(fixture, &schema->fields[i], (uint8_t *)out + schema->fields[i].at);
-        /* The last ones that may be missing are zero at times. */
+        /* Sometimes zero the optional trailing fields. */
         for (size_t i = schema->count; schema->least > 0 && i > schema->least && random_below(&fixture->random, 2); i--)
             memset((uint8_t *)out + schema->fields[i - 1].at, 0, schema->fields[i - 1].size);
         if (!schema->sound || schema->sound(out)) return;

@@ -13,9 +13,9 @@ SCHEMAS(SCHEMAS_DECLARE)
 static const struct schema *(*const schemas[])(void) = {SCHEMAS(SCHEMAS_NAME)};
 #define SCHEMAS_NAMED      (sizeof schemas / sizeof *schemas)
 #define SCHEMAS_COUNT      (SCHEMAS_NAMED + MESSAGE_SAID)
-#define SCHEMAS_STRUCT_MAX 16384 /* bytes; of the largest one */
+#define SCHEMAS_STRUCT_MAX 16384 /* size of the largest record's struct */
 
-/* The named ones, and then the messages of a link by their numbers. */
+/* Iterates over the named tables, then the link messages by number. */
 static inline const struct schema *schema_listed(size_t i) {
     return i < SCHEMAS_NAMED ? schemas[i]() : wire_schema(i - SCHEMAS_NAMED + 1);
 }

@@ -11,17 +11,17 @@ extern struct buf vectors;
 void vector_begin(const char *section, const char *name);
 void vector_hex(const char *key, const void *data, size_t size);
 void vector_bytes(const char *key, const struct buf *value);
-void vector_hexes(const char *key, const void *data, size_t size, size_t count); /* `count` of `size` bytes each */
+void vector_hexes(const char *key, const void *data, size_t size, size_t count); /* `count` values of `size` bytes each */
 void vector_text(const char *key, const char *value);
 void vector_number(const char *key, uint64_t value);
-void vector_json(const char *key, const char *value); /* any JSON, as it is */
-void vector_refused(enum err err);                    /* the input must not pass */
+void vector_json(const char *key, const char *value); /* any JSON, written unchanged */
+void vector_refused(enum err err);                    /* the input must be refused with this error */
 void vector_end(void);
 #define VECTOR_HEX(key, value) vector_hex(key, value, sizeof(value))
 
 void vectors_items(void);      /* 5.3 */
-void vectors_statements(void); /* 5.3, 5.7, 5.8, 5.10 */
-void vectors_proofs(void);     /* 3.9, 4.5, 5.6, 5.9, 5.15 */
-void vectors_links(void);      /* 6.1 to 6.3, 6.7 */
+void vectors_statements(void); /* PROTOCOL.md 5.3, 5.7, 5.8, 5.10 */
+void vectors_proofs(void);     /* PROTOCOL.md 3.9, 4.5, 5.6, 5.9, 5.15 */
+void vectors_links(void);      /* PROTOCOL.md 6.1 to 6.3, 6.7 */
 
 #endif

@@ -37,35 +37,35 @@ static void item_vector(const struct item *item) {
     buf_free(&encoded);
 }
 
-/* Behind the first fields of an item, [1, "x", 0, 0, CLEAR, false, "y", "z"], its observables, each one fault away from what is
-   accepted. */
+/* Invalid lists of observables, each with exactly one fault. They follow the first fields of an item: [1, "x", 0, 0, CLEAR, false,
+   "y", "z"]. */
 static const char *const observables_refused[] = {
     "9192 03 c404 4576696c",              /* a domain in upper case */
-    "9192 03 c405 6576696c2e",            /* with a final dot */
-    "9192 01 c405 0a000001 08",           /* an address with bits behind its prefix */
-    "9192 01 c404 0a000000",              /* without a prefix */
-    "9192 01 c405 0a000000 21",           /* of 33 bits */
+    "9192 03 c405 6576696c2e",            /* a domain with a final dot */
+    "9192 01 c405 0a000001 08",           /* an address with bits set after its prefix */
+    "9192 01 c404 0a000000",              /* an address without a prefix length */
+    "9192 01 c405 0a000000 21",           /* a prefix of 33 bits */
     "9192 04 c408 687474703a2f2f2f",      /* a URL without a host */
-    "9192 04 c40a 687474703a2f2f41 2f61", /* with one in upper case */
-    "9192 05 c403 614062 00",             /* a byte behind the item */
-    "9192 05 c402 4062",                  /* an e-mail address of nobody */
+    "9192 04 c40a 687474703a2f2f41 2f61", /* a URL with a host in upper case */
+    "9192 05 c403 614062 00",             /* a byte after the item */
+    "9192 05 c402 4062",                  /* an e-mail address without a local part */
     "9192 06 c401 00",                    /* an MD5 of one byte */
-    "9192 0a c401 ff",                    /* no UTF-8 */
-    "9192 0a c400",                       /* no value */
-    "9192 00 c401 61",                    /* a kind that there is not */
-    "9192 0a 92 00 02",                   /* a place outside the text */
-    "9292 0a c401 62 92 0a c401 61",      /* values that fall */
-    "9292 0a c401 61 92 0a c401 61",      /* one that is there twice */
+    "9192 0a c401 ff",                    /* invalid UTF-8 */
+    "9192 0a c400",                       /* an empty value */
+    "9192 00 c401 61",                    /* an unknown kind */
+    "9192 0a 92 00 02",                   /* an offset outside the text */
+    "9292 0a c401 62 92 0a c401 61",      /* values in descending order */
+    "9292 0a c401 61 92 0a c401 61",      /* a duplicate value */
 };
 static const char *const items_refused[] = {
     "99 04 a178 00 00 01 c2 c40179 a17a 90",        /* a later version */
-    "99 02 a178 00 00 01 c2 c40179 a17a 90",        /* marks that are missing */
-    "99 01 a178 00 00 06 c2 c40179 a17a 90",        /* a label behind RED */
+    "99 02 a178 00 00 01 c2 c40179 a17a 90",        /* version 2 without marks */
+    "99 01 a178 00 00 06 c2 c40179 a17a 90",        /* a label above RED */
     "99 01 a178 00 00 01 c2 c400 a17a 90",          /* no text */
-    "99 01 a120 00 00 01 c2 c40179 a17a 90",        /* a type that is a blank */
+    "99 01 a120 00 00 01 c2 c40179 a17a 90",        /* a type that is a space */
     "99 01 a178 00 00 01 c2 c40179 a0 90",          /* no id */
     "9a 03 a178 00 00 01 c2 c40179 a17a 90 810103", /* marks that need version 2 */
-    "9a 02 a178 00 00 01 c2 c40179 a17a 90 80",     /* marks that say nothing */
+    "9a 02 a178 00 00 01 c2 c40179 a17a 90 80",     /* empty marks */
 };
 
 static void item_refused(const char *head, const char *digits) {
@@ -139,32 +139,32 @@ static struct marks_names names_of(const char *one, const char *other) {
     return (struct marks_names){.names = {bytes_of_text(one), bytes_of_text(other)}, .count = 2};
 }
 
-/* Each is one fault away from marks that are accepted. */
+/* Invalid marks, each with exactly one fault. */
 static void marks_refused(void) {
     static const char *const refused[] = {
-        "80",                            /* says nothing */
-        "8100c0",                        /* a key that there is not */
-        "811001",                        /* nor this one */
+        "80",                            /* an empty map */
+        "8100c0",                        /* an unknown key */
+        "811001",                        /* another unknown key */
         "8101cc03",                      /* a number in a longer form than needed */
         "810105",                        /* PAP has four colours */
-        "810100",                        /* a key whose value says nothing */
-        "8204010103",                    /* keys that fall */
-        "8201030103",                    /* and one that is there twice */
-        "810103c0",                      /* a byte behind the map */
-        "8104cc10",                      /* a handling code behind H3 */
-        "8107 92a16ba16a",               /* names that fall */
-        "8107 92a16aa16a",               /* a name that is there twice */
-        "8107 91a0",                     /* a name without a letter */
-        "8108 a16a0a",                   /* a byte behind a text */
+        "810100",                        /* a key with an empty value */
+        "8204010103",                    /* keys in descending order */
+        "8201030103",                    /* a duplicate key */
+        "810103c0",                      /* a byte after the map */
+        "8104cc10",                      /* a handling code above H3 */
+        "8107 92a16ba16a",               /* names in descending order */
+        "8107 92a16aa16a",               /* a duplicate name */
+        "8107 91a0",                     /* an empty name */
+        "8108 a16a0a",                   /* a byte after a text */
         "8108 a10a",                     /* a control character */
-        "8108 a1ff",                     /* no UTF-8 */
-        "8106 9193a149a0a0",             /* a grading that grades nothing */
+        "8108 a1ff",                     /* invalid UTF-8 */
+        "8106 9193a149a0a0",             /* an empty grading */
         "8103 9193a245 55a15290",        /* a level of three fields */
         "810c c403010203",               /* a group's id of three bytes */
         "8102 99a0000000000000 0000",    /* an exchange policy without an id */
         "8102 99a16a0000 03 0000000000", /* encryption is never forbidden */
         "8102 98a16a0000 00 00000000",   /* eight fields of nine */
-        "810f03",                        /* sightings to nobody known */
+        "810f03",                        /* an unknown recipient of sightings */
     };
     for (size_t i = 0; i < sizeof refused / sizeof *refused; i++) {
         uint8_t bytes[64];

@@ -4,8 +4,8 @@
 
 #include <string.h>
 
-/* The formulas are written out here: in the core they stand among what a link does. tests/conformance proves them against a
-   node. */
+/* The formulas are written out here, because in the core they are mixed into the link's code. tests/conformance checks them against
+   a node. */
 
 static void xored(uint8_t sum[static HASH_BYTES], const uint8_t hash[static HASH_BYTES]) {
     for (size_t i = 0; i < HASH_BYTES; i++) sum[i] ^= hash[i];
@@ -62,7 +62,7 @@ static void trust_vector(const struct link *link) {
         hash_of(hash, "comity-trust", bytes_of(text, sizeof text), bytes_of(NULL, 0));
         xored(sum, hash);
     }
-    sum[HASH_BYTES] = 1; /* the dialler's */
+    sum[HASH_BYTES] = 1; /* the dialling node's sum */
     hash_derive(hash, link->key, "comity-trust", bytes_of(sum, sizeof sum));
     vector_begin("6.2", "TRUST");
     VECTOR_HEX("link_key", link->key);

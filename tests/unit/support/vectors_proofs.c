@@ -14,7 +14,7 @@
 
 /* --- 3.9: charters --- */
 
-/* Seeds as fixture_agency has them for number 100. */
+/* The seeds that fixture_agency uses for agency number 100. */
 enum { ROOT = 110, OPS = 130, NODE = 140, NODE_NEW = 150, NODE_LATE = 160 };
 
 static enum err record_add(struct buf *chain, struct agency *agency, struct buf *body, uint32_t signer) {
@@ -63,16 +63,16 @@ static void charters(void) {
     fixture_agency(&chain, &agency, AUTHOR);
     fixture_agency_node(&chain, &agency, AUTHOR, NODE_NEW);
     charter_refused(&chain, &agency, 0, OPS);
-    charter_refused(&chain, &agency, 39, ROOT); /* stands behind another record */
-    charter_refused(&chain, &agency, 83, ROOT); /* of another generation */
-    charter_refused(&chain, &agency, 84, ROOT); /* another count of nodes */
+    charter_refused(&chain, &agency, 39, ROOT); /* names another preceding record */
+    charter_refused(&chain, &agency, 83, ROOT); /* wrong generation */
+    charter_refused(&chain, &agency, 84, ROOT); /* wrong node count */
     before = agency;
     enum err err = agency_draft_charter(&body, &agency, FIXTURE_NOW_MS);
     if (err == OK) err = record_add(&chain, &agency, &body, ROOT);
     assert(err == OK);
     chain_vector(&chain, &agency);
     err = agency_draft_node(&body, &agency, &late, FIXTURE_NOW_MS);
-    if (err == OK) err = record_add(&chain, &agency, &body, OPS); /* a thief's node: a record that changes nothing */
+    if (err == OK) err = record_add(&chain, &agency, &body, OPS); /* a thief's node: this record has no effect */
     assert(err == OK && agency.node_count == before.node_count);
     chain_vector(&chain, &agency);
     err = agency_draft_revoke(&body, &agency, agency.nodes[1].id, 7, hash, FIXTURE_NOW_MS);
@@ -113,8 +113,8 @@ static void forks(void) {
     fork_vector(&chain, &agency, fork.runs[0], fork.runs[1]);
     fork_vector(&chain, &agency, fork.runs[1], fork.runs[0]);
     fork_vector(&chain, &agency, fork.runs[0], fork.runs[0]);
-    fork_vector(&chain, &agency, bytes_of_buf(&runs[0]), bytes_of_buf(&runs[2])); /* of two numbers */
-    /* A run whose first signature was damaged goes on to the next good one. */
+    fork_vector(&chain, &agency, bytes_of_buf(&runs[0]), bytes_of_buf(&runs[2])); /* entries with different numbers */
+    /* A run whose first signature is damaged continues to the next valid one. */
     struct buf *damaged = &runs[0];
     err = entry_parse(&entry, bytes_of_buf(damaged));
     assert(err == OK);
@@ -165,7 +165,7 @@ static void recalls(void) {
     recall_mark(&recall, 9);
     buf_clear(&body);
     recall_write(&body, &recall);
-    recall_vector(5, bytes_of_buf(&body)); /* the replacement does not stand in front of it */
+    recall_vector(5, bytes_of_buf(&body)); /* the replacement does not precede the recall */
     recall_vector(3, bytes_of_buf(&body));
     recall_vector(6, bytes_of(body.data, body.size - 1));
     static const struct {
@@ -173,7 +173,7 @@ static void recalls(void) {
         uint8_t value;
     } faults[] = {{0, 2}, {1, 1}, {9, 0}, {17, 2}, {19, 3}, {21, 0}};
     for (size_t i = 0; i < sizeof faults / sizeof *faults;
-         i++) { /* version, zero, no block, a replacement in front of it, length, a last zero */
+         i++) { /* faults in: version, zero byte, block count, position of the replacement, length, final zero */
         uint8_t before = body.data[faults[i].at];
         body.data[faults[i].at] = faults[i].value;
         recall_vector(6, bytes_of_buf(&body));
@@ -209,7 +209,8 @@ static void proofs(void) {
     fixture_proof(&encoded, &agency, AUTHOR, 7, bytes_of_buf(&item));
     proof_vector(&chain, &agency, bytes_of_buf(&encoded), bytes_of_buf(&item));
     proof_vector(&other_chain, &other, bytes_of_buf(&encoded), bytes_of_buf(&item));
-    /* One byte changed each: of the version, the entry, its signature, the salt, the path, the item; and one missing. */
+    /* Each case changes one byte: in the version, the entry, its signature, the salt, the path or the item. One more case lacks a
+       byte. */
     const size_t behind = encoded.size - item.size, places[] = {1, 60, 260, behind - 70, behind - 10, encoded.size - 1};
     for (size_t i = 0; i < sizeof places / sizeof *places; i++) {
         encoded.data[places[i]] ^= 1;
@@ -217,7 +218,7 @@ static void proofs(void) {
         encoded.data[places[i]] ^= 1;
     }
     proof_vector(&chain, &agency, bytes_of(encoded.data, encoded.size - 1), bytes_of_buf(&item));
-    fixture_agency_revoke(&chain, &agency, AUTHOR, 6); /* the node's log ends in front of the block */
+    fixture_agency_revoke(&chain, &agency, AUTHOR, 6); /* the node's log is cut before the block */
     proof_vector(&chain, &agency, bytes_of_buf(&encoded), bytes_of_buf(&item));
     buf_free(&chain);
     buf_free(&other_chain);
@@ -280,7 +281,7 @@ static void pairs(void) {
     VECTOR_HEX("result", reader.pair_secret);
     VECTOR_HEX("proof", proof);
     vector_end();
-    body.data[2]++; /* one ciphertext more than there is */
+    body.data[2]++; /* the count is one more than the ciphertexts */
     vector_begin("5.15", "KEM_TEXTS that is refused");
     vector_bytes("body", &body);
     vector_refused(pair_check(bytes_of_buf(&body)));

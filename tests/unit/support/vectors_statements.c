@@ -77,7 +77,7 @@ static void roster_vector(const struct roster *roster) {
     buf_free(&encoded);
 }
 
-/* The bytes of one roster with that one changed in which the other differs first. */
+/* Encodes the good roster, and sets the first byte in which the other one differs to `value`. */
 static void roster_refused(const struct roster *good, const struct roster *other, uint8_t value) {
     struct buf one = roster_bytes(good), two = roster_bytes(other);
     static struct roster decoded;
@@ -95,7 +95,7 @@ static void rosters_refused(void) {
     static struct roster good, other, decoded;
     good = other = roster_first();
     other.threshold = 2;
-    roster_refused(&good, &other, 3); /* more than there are admins */
+    roster_refused(&good, &other, 3); /* a threshold above the number of admins */
     other = good;
     other.ceiling = TLP_GREEN;
     roster_refused(&good, &other, 6);
@@ -107,7 +107,7 @@ static void rosters_refused(void) {
     roster_refused(&good, &other, '-');
     other = good;
     memcpy(other.lead, good.admins[1], AGENCY_ID_BYTES);
-    roster_refused(&good, &other, (uint8_t)~good.lead[0]); /* no member */
+    roster_refused(&good, &other, (uint8_t)~good.lead[0]); /* the lead is not a member */
     struct buf bytes = roster_bytes(&good);
     for (size_t cut = 1; cut < bytes.size; cut += 100) {
         vector_begin("5.7", "roster that is refused");
@@ -117,7 +117,7 @@ static void rosters_refused(void) {
     buf_free(&bytes);
 }
 
-/* What may come after a version, and what may not. */
+/* Writes a pair of roster versions: `next` may, or may not, follow `before`. */
 static void roster_pair(const struct roster *before, const struct roster *next, bool good) {
     struct buf one = roster_bytes(before), two = roster_bytes(next);
     uint8_t hash[HASH_BYTES];
@@ -174,12 +174,12 @@ static void roster_pairs(void) {
     third = roster_next(&second);
     third.time_ms = second.time_ms - 1;
     for (size_t i = 0; i < third.member_count; i++) third.members[i].since_ms = first.time_ms;
-    roster_pair(&second, &third, false); /* made before the version in front of it */
+    roster_pair(&second, &third, false); /* dated before the previous version */
     third = roster_next(&second);
     third.members[0].since_ms--;
     roster_pair(&second, &third, false); /* rewrites the past */
     third = roster_next(&second);
-    for (size_t i = 0, kept = 0; i < second.member_count; i++) /* a row is gone */
+    for (size_t i = 0, kept = 0; i < second.member_count; i++) /* a member's row is missing */
         if (memcmp(second.members[i].agency_id, id, sizeof id) != 0) {
             third.members[kept++] = second.members[i];
             third.member_count = kept;
@@ -215,7 +215,7 @@ static void standings(void) {
         uint8_t value;
     } faults[] = {{1, 0}, {1, 3}, {2 + 2 * 34, 0xc2}};
     for (size_t i = 0; i < sizeof faults / sizeof *faults;
-         i++) { /* no threshold, more than there are admins, and no list of admins */
+         i++) { /* faults: no threshold, a threshold above the number of admins, no list of admins */
         uint8_t *at = encoded.data + encoded.size - faults[i].from_end, before = *at;
         *at = faults[i].value;
         vector_begin("5.7", "standing that is refused");
@@ -265,7 +265,7 @@ static void agreements(void) {
     vector_bytes("result", &encoded);
     VECTOR_HEX("id", id);
     vector_end();
-    encoded.data[1] = 2; /* the format */
+    encoded.data[1] = 2; /* an unknown format */
     vector_begin("5.8", "agreement that is refused");
     vector_bytes("agreement", &encoded);
     vector_refused(agreement_decode(&decoded, bytes_of_buf(&encoded)));
@@ -275,9 +275,9 @@ static void agreements(void) {
     vector_bytes("agreement", &encoded);
     vector_refused(agreement_decode(&decoded, bytes_of_buf(&encoded)));
     encoded.data[encoded.size - 1] = 'R';
-    uint8_t *party = memchr(encoded.data, 0xc4, encoded.size); /* the salt; then the title and both parties */
+    uint8_t *party = memchr(encoded.data, 0xc4, encoded.size); /* finds the salt; the title and both parties follow */
     while (party[1] != AGENCY_ID_BYTES) party++;
-    party[2] = 3; /* parties that fall */
+    party[2] = 3; /* parties in descending order */
     vector_begin("5.8", "agreement that is refused");
     vector_bytes("agreement", &encoded);
     vector_refused(agreement_decode(&decoded, bytes_of_buf(&encoded)));
@@ -371,8 +371,8 @@ static struct buf item_of(const char *type, const char *id, enum tlp tlp, struct
 
 struct sharing {
     enum tlp tlp;
-    unsigned handling, codes; /* of the object; of the permission */
-    uint32_t granted_by;      /* AUTHOR or OTHER; 0: no permission comes along */
+    unsigned handling, codes; /* the handling codes of the object, and of the permission */
+    uint32_t granted_by;      /* AUTHOR or OTHER; 0: no permission is attached */
     uint64_t until_ms;
     bool other_reader, other_version;
 };

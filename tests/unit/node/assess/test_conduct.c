@@ -1,5 +1,5 @@
-/* Whose reports count as false: in made-up communities (tests/community/) colluders accuse an honest source of 60 reports, or a
-   source reports 60 falsehoods. */
+/* Which reports count as false. In simulated communities (tests/community/), colluders accuse an honest source of 60 reports, or a
+   source makes 60 false reports. */
 #include "node/assess/conduct.h"
 #include "tests/community/community.h"
 
@@ -10,7 +10,7 @@
 #include <cmocka.h>
 
 #define TARGETS 60
-#define VOICES  3 /* as the policy file says by itself */
+#define VOICES  3 /* the policy file's default */
 
 static void count(void *context, uint32_t claim) {
     (void)claim;
@@ -39,8 +39,8 @@ static unsigned judged_false(const struct community_parameters *parameters, uint
     return found;
 }
 
-/* Whether colluders hide among honest words or only lie, many or few speak: they bring no honest source into the quarantine, where
-   a quarter of its reports and at least 20 have to be false. */
+/* Colluders cannot get an honest source quarantined, whether they hide among honest votes or only lie, and however many members
+   vote. Quarantine needs a quarter of a source's reports, and at least 20, to be false. */
 static void test_framed(void **state) {
     static const uint32_t colluders[] = {3, 5, 10};
     (void)state;
@@ -59,7 +59,7 @@ static void test_framed(void **state) {
         }
 }
 
-/* What honest members know to be false counts, and the word of the judging agency is enough. */
+/* Reports that honest members know to be false count, and the judging agency's own vote is enough. */
 static void test_false(void **state) {
     (void)state;
     for (uint64_t seed = 1; seed <= 5; seed++) {
@@ -68,7 +68,7 @@ static void test_false(void **state) {
         parameters.targets = TARGETS;
         parameters.burst = BURST_FALSE;
         assert_in_range(judged_false(&parameters, UINT32_MAX), TARGETS * 2 / 3, TARGETS);
-        parameters.votes = 1; /* hardly anybody speaks */
+        parameters.votes = 1; /* hardly anybody votes */
         assert_in_range(judged_false(&parameters, UINT32_MAX), 0, TARGETS / 5);
     }
 }

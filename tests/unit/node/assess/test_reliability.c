@@ -1,5 +1,5 @@
-/* What a source's word weighs: made-up votes in which it is known who errs, copies and colludes. `make evaluate` compares with
-   other methods. */
+/* The weight of a source's vote, tested on simulated votes with known errors, copiers and colluders. `make evaluate` compares other
+   methods. */
 #include "node/assess/reliability.h"
 
 #include "crypto/random.h"
@@ -13,7 +13,7 @@
 #define SOURCES 20
 #define CLAIMS  600
 #define TARGETS 60
-#define BLOC    6 /* the first sources: they say the same falsehood of the last claims */
+#define BLOC    6 /* the first sources, which cast the same false votes on the last claims */
 
 struct votes {
     struct reliability_vote list[SOURCES * CLAIMS];
@@ -21,7 +21,7 @@ struct votes {
     bool truth[CLAIMS];
 };
 
-/* Source BLOC copies the one behind it; the last one has said nothing yet; each claim finds every third source. */
+/* Source number BLOC copies the next source; the last source has not voted yet; every third source votes on each claim. */
 static void votes_make(struct votes *votes, bool colludes) {
     struct random random;
     uint8_t seed[RANDOM_SEED_BYTES] = {5};
@@ -64,7 +64,7 @@ static void test_honest(void **state) {
     votes_make(&votes, false);
     assert_int_equal(reliability_estimate(&found, votes.list, votes.count, SOURCES, CLAIMS), OK);
     assert_true(right(&found, &votes, 0, CLAIMS) > 0.97);
-    assert_true(same(&found, BLOC, BLOC + 1) > 0.9); /* it has all its errors */
+    assert_true(same(&found, BLOC, BLOC + 1) > 0.9); /* the copier repeats all of its source's errors */
     assert_true(same(&found, 0, 1) < 0.2 && same(&found, BLOC + 2, BLOC + 3) < 0.2);
     assert_true(found.sources[0].yes > 1 && found.sources[0].yes <= 3);
     assert_true(found.sources[0].right > 8 * found.sources[0].wrong);
@@ -72,7 +72,7 @@ static void test_honest(void **state) {
     reliability_free(&found);
 }
 
-/* Six of twenty agree on 60 falsehoods, and are as honest as others otherwise. */
+/* Six of twenty sources agree on 60 false claims, and are otherwise as honest as the rest. */
 static void test_bloc(void **state) {
     static struct votes votes;
     struct reliability found;
@@ -85,7 +85,7 @@ static void test_bloc(void **state) {
     reliability_free(&found);
 }
 
-/* In a small mesh those who look into one agency's errors are no bloc. */
+/* In a small mesh, agencies that check one agency's errors do not count as a bloc. */
 static void test_small(void **state) {
     static struct reliability_vote votes[400];
     struct reliability found;

@@ -38,7 +38,7 @@ static void test_manual(void **state) {
         size_t count = 0;
         for (char *cell; count < 6 && (cell = strtok_r(rest, "|\n", &rest)) != NULL;) cells[count++] = cell;
         if (count != 5 || !strstr(cells[1], " d")) continue;
-        cells[0][strlen(cells[0]) - 1] = 0; /* blanks around the word */
+        cells[0][strlen(cells[0]) - 1] = 0; /* trim the spaces around the word */
         score = (struct score){
             .kind = kind_of(cells[0] + 1), .seen = strtoul(cells[2], NULL, 10), .harmless = strtoul(cells[3], NULL, 10)};
         for (char *one; (one = strtok_r(cells[1], ";", &cells[1])) != NULL;) {
@@ -61,11 +61,11 @@ static void test_sources(void **state) {
     report("a", "x", 40, 0, SCORE_EXPIRED);
     report("b", "y", 40, 0, SCORE_HARMLESS);
     score_end(&score);
-    assert_int_equal(score.points, 0); /* sightings alone make nothing bad */
+    assert_int_equal(score.points, 0); /* sightings alone give no score */
     score = (struct score){.kind = OBSERVABLE_DOMAIN};
     report("a", "first", 40, 0, SCORE_COUNTS);
     report("a", "second", 60, 0, SCORE_COUNTS); /* the same agency again */
-    report("b", "second", 50, 0, SCORE_COUNTS); /* passes the second one on */
+    report("b", "second", 50, 0, SCORE_COUNTS); /* b only passes on the second report */
     report("c", "", 0, 0, SCORE_COUNTS);
     score_end(&score);
     assert_int_equal(score.points, 60);

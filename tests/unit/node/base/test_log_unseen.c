@@ -1,4 +1,4 @@
-/* Characters that nobody sees, or that turn what stands beside them, are shown wherever foreign text is. */
+/* Invisible and bidirectional control characters are made visible wherever untrusted text is shown. */
 #include "node/base/log.h"
 
 #include <setjmp.h>
@@ -57,7 +57,7 @@ static void test_unseen(void **state) {
     }
 }
 
-/* Lines, tabs and what is no UTF-8 are left to who wrote them. */
+/* Newlines, tabs and invalid UTF-8 are left unchanged. */
 static void test_lines(void **state) {
     (void)state;
     struct buf out = {0};

@@ -1,4 +1,4 @@
-/* A set of numbers as runs: against one that has a place for each number. */
+/* Compares a set of numbers stored as runs with a plain array that has a slot for each number. */
 #include "crypto/random.h"
 #include "node/base/spans.h"
 
@@ -45,7 +45,7 @@ static void test_against_flags(void **state) {
     check(&spans, (const bool[NUMBERS]){false});
 }
 
-/* What follows on costs nothing more. */
+/* Consecutive numbers need no extra span. */
 static void test_one_run(void **state) {
     (void)state;
     struct spans spans = {0};

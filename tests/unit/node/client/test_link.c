@@ -1,5 +1,5 @@
-/* Questions over a connection to the engine: each answer finds its question, what was given up is dropped, and an outer process
-   whose connection says what it may not cannot ask any more. */
+/* Requests over a connection to the engine: each reply finds its request, replies to abandoned requests are dropped, and an outer
+   process that receives an invalid frame can make no more requests. */
 #include "node/control/bodies.h"
 #include "node/client/link_pool.h"
 
@@ -74,7 +74,7 @@ static void late_answers_are_dropped(void **state) {
     buf_free(&document);
 }
 
-/* Several on the way, and each answer as it comes, in pieces. */
+/* Several requests are pipelined, and each reply is handled as it arrives, in pieces. */
 static void questions_together(void **state) {
     const struct link_question question = {.type = FRAME_ASK_STATUS, .part = link_document};
     struct link_end end = {0};
@@ -91,12 +91,12 @@ static void questions_together(void **state) {
     assert_int_equal(link_answer(&link, &question, &end, -1), OK);
     assert_int_equal(end.err, ERR_BUSY);
     assert_string_equal(end.why, "later");
-    /* Nothing is asked any more. */
+    /* No request is pending. */
     done(3, 1);
     assert_int_equal(link_answer(&link, &question, &end, -1), ERR_FORMAT);
 }
 
-/* Why the engine ended what was begun is heard with the next question. */
+/* If the engine ended an operation, the reason arrives with the next request. */
 static void last_words(void **state) {
     const struct link_question question = {.type = FRAME_ASK_COMMIT};
     struct link_end end;
@@ -107,7 +107,7 @@ static void last_words(void **state) {
     assert_string_equal(end.why, "the roster changed");
 }
 
-/* The visitor's error ends the question, and the connection is good. */
+/* A visitor's error ends the request, and the connection stays usable. */
 static enum err second_refused(void *context, const struct page_record *record) {
     ++*(unsigned *)context;
     return record->cursor == 2 ? ERR_FULL : OK;
@@ -159,19 +159,19 @@ static void outer_process(void **state) {
     engine = asked;
     done(1, 5);
     assert_int_equal(link_pool_ask(&pool, bytes_of_text("somebody"), QUESTION(STATUS, ask_nothing), &end, NULL), OK);
-    /* For whom it asks is said before the question. */
+    /* The user that the process acts for is sent before the request. */
     assert_int_equal(channel_wait(&engine, &frame, 60000), OK);
     assert_int_equal(frame.type, FRAME_ASK_AS);
     assert_true(bytes_equal_text(frame.body, "somebody"));
     assert_int_equal(channel_wait(&engine, &frame, 60000), OK);
     assert_int_equal(frame.type, FRAME_ASK_STATUS);
-    /* What is too long to be asked is not sent. */
+    /* An oversized request is not sent. */
     struct buf body = {0};
     assert_non_null(buf_grow(&body, FRAME_BODY_BYTES_MAX + 1));
     const struct link_question large = {.type = FRAME_ASK_ITEMS, .body = &body};
     assert_int_equal(link_pool_ask(&pool, bytes_of(NULL, 0), &large, &end, NULL), ERR_TOO_BIG);
     buf_free(&body);
-    /* A refusal is an answer; what belongs to no question ends the process, and wakes its main thread. */
+    /* A refusal is a normal reply. A frame that matches no request ends the process, and wakes its main thread. */
     refuse(2, ERR_CLOSED, "the other node");
     assert_int_equal(link_pool_ask(&pool, bytes_of(NULL, 0), QUESTION(STATUS, ask_nothing), &end, NULL), ERR_INTERNAL);
     assert_false(pool.broken);

@@ -1,4 +1,4 @@
-/* misp_losses: what is gone from a MISP event or a feed is told, once; what may as well be a broken export is not; all across
+/* misp_losses: what is gone from a MISP event or feed is reported once, unless it may be a broken export. This holds across
    restarts. */
 #include "node/base/folder.h"
 #include "node/cmd/publish/misp_losses.h"
@@ -28,13 +28,13 @@ static void on_gone(void *context, const char *id) {
     }
 }
 
-/* "0012": the last digits tell events and attributes apart. */
+/* Builds a UUID whose last digits ("0012") identify the event or attribute. */
 static struct bytes uuid_of(char out[static UUID_CHARS + 1], unsigned number) {
     snprintf(out, UUID_CHARS + 1, "%02x5b7a40-1d2c-4e5f-8a90-00000000%04u", number & 0xff, number % 10000);
     return bytes_of_text(out);
 }
 
-/* A later run of the program. */
+/* Simulates a restart of the program. */
 static void again(struct test *test) {
     if (test->losses.memory) assert_int_equal(misp_memory_save(test->losses.memory), OK);
     misp_memory_free(test->losses.memory);
@@ -43,7 +43,7 @@ static void again(struct test *test) {
     buf_clear(&test->gone);
 }
 
-/* Publishes event `number` with the attributes from..until-1, and tells what is gone. */
+/* Publishes event `number` with the attributes from..until-1, and returns what is gone. */
 static const char *publish(struct test *test, unsigned number, unsigned timestamp, unsigned from, unsigned until) {
     struct misp_attribute attributes[64] = {0};
     char uuids[64][UUID_CHARS + 1], uuid[UUID_CHARS + 1], time[16];
@@ -70,13 +70,13 @@ static void attributes(void **state) {
     struct test *test = *state;
     assert_string_equal(publish(test, 1, 100, 10, 14), "");
     again(test);
-    assert_string_equal(publish(test, 1, 50, 10, 12), ""); /* an older state */
+    assert_string_equal(publish(test, 1, 50, 10, 12), ""); /* an older version of the event */
     again(test);
     assert_string_equal(publish(test, 1, 200, 11, 15), " 0010");
     again(test);
     assert_string_equal(publish(test, 1, 200, 11, 15), "");
     assert_int_equal(test->losses.kept_events, 0);
-    assert_string_equal(publish(test, 1, 200, 11, 12), ""); /* a part of it */
+    assert_string_equal(publish(test, 1, 200, 11, 12), ""); /* a partial export */
     assert_int_equal(test->losses.parts, 3);
     again(test);
     assert_string_equal(publish(test, 1, 300, 0, 0), ""); /* nothing is left */
@@ -87,7 +87,7 @@ static void attributes(void **state) {
     again(test);
     assert_string_equal(publish(test, 2, 0, 100, 160), "");
     again(test);
-    assert_string_equal(publish(test, 2, 0, 100, 125), ""); /* 35 of 60 */
+    assert_string_equal(publish(test, 2, 0, 100, 125), ""); /* 35 of 60 attributes are missing */
     assert_int_equal(test->losses.kept, 35);
     assert_string_equal(publish(test, 2, 0, 100, 158), " 0158 0159");
 }
@@ -97,7 +97,7 @@ static void events(void **state) {
     const unsigned all[] = {1, 2, 3}, two[] = {1, 3};
     for (unsigned i = 1; i <= 3; i++) publish(test, i, 100, 10 * i, 10 * i + 2);
     test->losses.source = 0;
-    publish(test, 4, 100, 40, 41); /* by itself */
+    publish(test, 4, 100, 40, 41); /* published on its own, not from the feed */
     again(test);
     assert_string_equal(feed(test, all, 3), "");
     assert_string_equal(feed(test, two, 2), " 0020 0021");

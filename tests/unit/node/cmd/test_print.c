@@ -1,4 +1,4 @@
-/* print, peers_page: documents of the node as people read them. */
+/* print, peers_page: formatting the node's documents for people. */
 #include "gossip/codec/pack.h"
 
 #include "node/cmd/operate/peers_page.h"
@@ -27,8 +27,7 @@ static void rows_put(struct buf *out) {
     document_put_uint(out, "count", 12);
 }
 
-/* Columns stand below each other, whatever their letters; one that nobody fills is left out, and a control sequence does
-   nothing. */
+/* Columns align for any characters, an empty column is left out, and control sequences have no effect. */
 static void test_table(void **state) {
     static const char columns[] = "name, until: until_ms 10, why: reason, count";
     struct buf document = {0}, out = {0};
@@ -56,7 +55,7 @@ static void node_put(struct buf *out, const char *agency, const char *node, cons
     document_put_text(out, "state", state);
 }
 
-/* Each node stands beside its own reason, and a node that was refused here is answered with what to do. */
+/* Each node is shown with its own reason, and a refused node gets a hint on what to do. */
 static void test_peers(void **state) {
     struct buf document = {0}, out = {0};
     (void)state;

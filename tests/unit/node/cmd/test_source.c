@@ -1,5 +1,5 @@
-/* An input is read twice and says the same: a file from where it stood, a pipe through a file that nobody else can read, and bytes
-   in memory. */
+/* An input can be read twice with the same result: a file from its initial offset, a pipe through a private temporary file, and
+   bytes in memory. */
 #include "node/cmd/publish/source.h"
 
 #include <fcntl.h>
@@ -72,7 +72,7 @@ static void a_file_begins_where_it_stood(void **state) {
     close(fd);
 }
 
-/* What gzip packed is unpacked; a damaged or cut file is told as such. */
+/* gzip data is decompressed; a damaged or truncated file is reported. */
 static void a_packed_file(void **state) {
     (void)state;
     for (int turn = 0; turn < 3; turn++) {

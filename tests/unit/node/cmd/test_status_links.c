@@ -1,4 +1,4 @@
-/* status_links, attempts: what is told of links that are missing, and of what waits. */
+/* status_links, attempts: the reports on missing links and on queued objects. */
 #include "gossip/codec/pack.h"
 #include "node/cmd/operate/status_links.h"
 #include "node/engine/runtime/attempts.h"
@@ -21,7 +21,7 @@ static struct buf said(struct bytes document) {
     return out;
 }
 
-/* Each cause is said once; a partner's words move no cursor; what is well says nothing. */
+/* Each cause is reported once, a partner's text cannot move the cursor, and a healthy node reports nothing. */
 static void test_lines(void **state) {
     struct buf document = {0}, out;
     (void)state;
@@ -32,7 +32,7 @@ static void test_lines(void **state) {
     for (int i = 0; i < 14; i++) {
         pack_write_map(&document, 4);
         document_put_text(&document, "agency", "police\033[2J");
-        document_put_bool(&document, "agency_linked", i == 1); /* by another node of it */
+        document_put_bool(&document, "agency_linked", i == 1); /* linked through another node of that agency */
         document_put_text(&document, "node", "3f2a0c11aaaaaaaaaaaaaaaaaaaaaaaa");
         document_put_text(&document, "why", "nothing listens");
     }
@@ -53,7 +53,7 @@ static void test_lines(void **state) {
     buf_free(&document);
 }
 
-/* On the page they stand first, and "All is well." only when there are none. */
+/* These problems come first on the page, and "All is well." appears only if there are none. */
 static void test_page(void **state) {
     (void)state;
     for (uint64_t outbox = 0; outbox < 2; outbox++) {
@@ -77,7 +77,7 @@ static void test_page(void **state) {
     }
 }
 
-/* What a dial came to is told until a link opens; how a surplus link ended says nothing of the one that stands. */
+/* A failed connection attempt is reported until a link opens. The end of a surplus link does not affect the open one. */
 static void test_attempts(void **state) {
     struct attempts attempts = {0};
     uint8_t key[CURVE_KEY_BYTES] = {7}, other[CURVE_KEY_BYTES] = {8};

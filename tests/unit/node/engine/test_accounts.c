@@ -1,5 +1,4 @@
-/* People at the console: their file, how often they may try a passphrase, and the sessions from which the engine learns who
-   asks. */
+/* Console users: their file, the rate limit on logins, and the sessions by which the engine identifies them. */
 #include "node/access/login_limits.h"
 #include "node/base/dir.h"
 #include "node/engine/policy/accounts.h"
@@ -61,8 +60,8 @@ static void file_comes_back(void **state) {
     assert_memory_equal(&again.items[0], &anna, sizeof anna);
     assert_memory_equal(&again.items[1], &zoe, sizeof zoe);
     assert_ptr_equal(users_of_link(&again, zoe.link, 98), &again.items[1]);
-    assert_null(users_of_link(&again, zoe.link, 99)); /* it is over */
-    assert_null(users_of_link(&again, anna.key, 98)); /* a passphrase is no link */
+    assert_null(users_of_link(&again, zoe.link, 99)); /* the link has expired */
+    assert_null(users_of_link(&again, anna.key, 98)); /* a passphrase cannot be used as a link */
     users_remove(&again, bytes_of_text("anna"));
     assert_null(users_of_name(&again, bytes_of_text("anna")));
     assert_non_null(users_of_name(&again, bytes_of_text("zoe")));
@@ -75,7 +74,7 @@ static void file_comes_back(void **state) {
     buf_free(&file);
 }
 
-/* A browser is known again as long as the passphrase is the same. */
+/* A browser is recognised as long as the passphrase is unchanged. */
 static void device(void **state) {
     struct user anna = person("anna", USER_READER, "*"), zoe = person("zoe", USER_READER, "*");
     uint8_t random[USERS_SALT_BYTES] = {9}, made[USERS_DEVICE_BYTES], secret[USERS_SECRET_BYTES] = {1};
@@ -105,20 +104,20 @@ static void attempts(void **state) {
     uint64_t at_ms = 1000;
     (void)state;
     assert_non_null(limits);
-    /* Whoever tries anna's passphrases from many addresses has few tries in all... */
+    /* An attacker who tries anna's passphrase from many addresses gets few tries in total... */
     int all = 0;
     for (uint64_t address = 1; address <= 100; address++) all += tries(limits, (struct login_try){address, 77, 0}, at_ms);
     assert_in_range(all, 5, 20);
     assert_true(login_limits_wait(limits, &(struct login_try){5000, 77, 0}, at_ms) > 0);
-    /* ... and keeps anna out of nothing where she has logged in before. */
+    /* ... and cannot lock anna out of a browser in which she has logged in before. */
     assert_true(tries(limits, (struct login_try){5000, 77, 4}, at_ms) >= 3);
-    assert_true(tries(limits, (struct login_try){5000, 78, 0}, at_ms) >= 3); /* nor anybody else */
-    /* One address has few tries, whatever names it tells. */
+    assert_true(tries(limits, (struct login_try){5000, 78, 0}, at_ms) >= 3); /* nor lock out anybody else */
+    /* One address gets few tries, whichever names it uses. */
     all = 0;
     for (uint64_t account = 1000; account < 1100; account++) all += tries(limits, (struct login_try){6000, account, 0}, at_ms);
     assert_in_range(all, 5, 40);
     assert_int_equal(tries(limits, (struct login_try){6000, 0, 0}, at_ms), 0);
-    /* Time gives them back, one by one; and so does a good login. */
+    /* Tries are regained one by one over time, and by a successful login. */
     assert_int_equal(tries(limits, (struct login_try){6000, 0, 0}, at_ms + 10000), 1);
     login_limits_good(limits, &(struct login_try){6000, 0, 0});
     assert_int_equal(tries(limits, (struct login_try){6000, 0, 0}, at_ms + 10000), 1);
@@ -160,7 +159,7 @@ static int teardown(void **state) {
     return gone == OK && removed == 0 ? 0 : -1;
 }
 
-/* As whom does the web process ask that shows this secret's hash? */
+/* The principal that the web process gets by presenting this secret's hash. */
 static const struct principal *asks(const uint8_t *secret) {
     uint8_t proof[TOKEN_PROOF_BYTES] = {TOKEN_PROOF_SESSION};
     user_session_hash(proof + 1, secret);
@@ -186,13 +185,13 @@ static void sessions(void **state) {
     first[0] ^= 1;
     assert_int_equal(asks(first)->role, 0);
     first[0] ^= 1;
-    /* What an operator changes holds at once. */
+    /* An operator's change applies at once. */
     struct user *held = users_of_name(accounts_users(engine), bytes_of_text("anna"));
     held->role = USER_READER;
     held->label_max = TLP_CLEAR;
     assert_int_equal(asks(first)->role, BY_READER);
     assert_int_equal(principal->labels, 1u << TLP_CLEAR);
-    /* One lasts by being used, though not for ever; the other ends by itself. */
+    /* Use keeps one session alive, though not for ever; the unused one expires. */
     for (int i = 0; i < 11; i++) {
         now_ms += HOUR;
         assert_int_equal(asks(first)->role, BY_READER);
@@ -200,7 +199,7 @@ static void sessions(void **state) {
     assert_int_equal(asks(second)->role, 0);
     now_ms += HOUR;
     assert_int_equal(asks(first)->role, 0);
-    /* They can be ended, and go with their user. */
+    /* Sessions can be ended, and are removed with their user. */
     accounts_session_begin(engine, &anna, bytes_of_text("192.0.2.1"), first);
     accounts_session_begin(engine, &anna, bytes_of_text("192.0.2.1"), second);
     number = asks(second)->session;
@@ -211,7 +210,7 @@ static void sessions(void **state) {
     assert_int_equal(asks(first)->role, 0);
 }
 
-/* Many logins of one user end that one's sessions, and nobody else's. */
+/* Too many logins of one user end that user's sessions, and nobody else's. */
 static void many_sessions(void **state) {
     struct user anna = person("anna", USER_READER, "*"), zoe = person("zoe", USER_READER, "*");
     uint8_t zoes[USERS_SECRET_BYTES], secret[USERS_SECRET_BYTES];
@@ -226,7 +225,7 @@ static void many_sessions(void **state) {
     assert_int_equal(accounts_sessions_end(engine, "anna", 0), ACCOUNTS_SESSIONS_MAX_EACH);
 }
 
-/* A file that cannot be read lets nobody in, and is not written over. */
+/* An unreadable file admits nobody, and is not overwritten. */
 static void damaged(void **state) {
     (void)state;
     accounts_free(engine);

@@ -1,4 +1,4 @@
-/* What partners' nodes understand is kept for as many of them as there are, and read again at the start. */
+/* The announced features of partners' nodes are stored for any number of nodes, and loaded again at the start. */
 #include "node/engine/runtime/runtime.h"
 #include "tests/unit/support/store_fixture.h"
 #include "tests/unit/support/fixture_engine.h"
@@ -14,7 +14,7 @@
 #define NODES 100
 
 static void many_nodes(void **state) {
-    static struct engine engine; /* large; what is needed of it */
+    static struct engine engine; /* static because it is large; only the needed parts are set up */
     struct fixture fixture;
     (void)state;
     fixture_setup(&fixture, 0);

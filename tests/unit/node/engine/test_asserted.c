@@ -1,4 +1,4 @@
-/* Who hears that an object is gone hears whether another agency still says the same of its value, if it may know of that. */
+/* A consumer that gets a withdrawal also learns whether another agency still asserts the value, if it may know that. */
 #include "node/engine/recall/asserted.h"
 
 #include "node/engine/runtime/runtime.h"
@@ -13,7 +13,7 @@
 #include <cmocka.h>
 
 static struct fixture fixture;
-static struct engine engine; /* large; what is needed of it */
+static struct engine engine; /* static because it is large; only the needed parts are set up */
 
 static int setup(void **state) {
     static struct agency agency;
@@ -41,7 +41,7 @@ static int teardown(void **state) {
     return 0;
 }
 
-/* The store holds GREEN objects of the agency of zeros, with the values 0 to 9. */
+/* The store has GREEN objects with the values 0 to 9, from the agency whose id is all zeros. */
 static void test_others(void **state) {
     static const uint8_t holder[AGENCY_ID_BYTES], author[AGENCY_ID_BYTES] = {7};
     static struct item item;
@@ -54,8 +54,8 @@ static void test_others(void **state) {
     unsigned exits = asserted_exits(&engine, UINT64_MAX, &item, author);
     assert_true((exits >> POLICY_LIVE & 1) && (exits >> POLICY_LOCAL & 1));
     assert_int_equal(asserted_exits(&engine, UINT64_MAX, &item, holder),
-                     0);  /* its author's own other object is no other agency's */
-    item.tlp = TLP_CLEAR; /* who may see this one may not know of a GREEN one */
+                     0);  /* another object of the same author does not count as another agency */
+    item.tlp = TLP_CLEAR; /* a consumer of this object may not be allowed to know of a GREEN one */
     assert_int_equal(asserted_exits(&engine, UINT64_MAX, &item, author), 0);
     item.tlp = TLP_GREEN;
     item.observables[0] = fixture_domain(77);

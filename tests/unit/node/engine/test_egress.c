@@ -1,4 +1,4 @@
-/* egress: a decision that is remembered for objects that are alike is the one that the policy would make. */
+/* egress: a cached decision for similar objects equals the one that the policy would make. */
 #include "node/engine/blocking/egress.h"
 
 #include "crypto/random.h"

@@ -126,11 +126,11 @@ static void a_request_goes_its_way(void **state) {
     assert_string_equal(states(A, FRAME_ASK_REQUEST), "acknowledged");
     assert_string_equal(states(B, FRAME_ASK_REQUEST), "acknowledged");
     assert_string_equal(states(C, FRAME_ASK_REQUEST), "");
-    assert_int_equal(request_tell(B, id, INQUIRY_IN_WORK, ""), ERR_DENIED); /* B's own */
+    assert_int_equal(request_tell(B, id, INQUIRY_IN_WORK, ""), ERR_DENIED); /* it is B's own request */
     assert_int_equal(request_tell(A, id, INQUIRY_IN_WORK, ""), OK);
-    assert_int_equal(request_tell(A, id, INQUIRY_IN_WORK, ""), ERR_DENIED);                 /* said already */
+    assert_int_equal(request_tell(A, id, INQUIRY_IN_WORK, ""), ERR_DENIED);                 /* already reported */
     assert_int_equal(request_tell(A, id, INQUIRY_REFUSED, ""), ERR_RANGE);                  /* without a reason */
-    assert_int_equal(request_tell_of(A, id, INQUIRY_ANSWERED, "", "two words"), ERR_RANGE); /* no id: B would not take it */
+    assert_int_equal(request_tell_of(A, id, INQUIRY_ANSWERED, "", "two words"), ERR_RANGE); /* not an id: B would reject it */
     assert_int_equal(request_tell(A, id, INQUIRY_PARTLY_ANSWERED, "the rest follows"), OK);
     fixture_hear_all();
     assert_string_equal(states(B, FRAME_ASK_REQUEST), "partly-answered");
@@ -154,12 +154,12 @@ static void a_request_is_overdue_then_expired(void **state) {
     fixture_wall_ms += 30 * DAY_MS;
     assert_int_equal(document_number(listed(B, FRAME_ASK_REQUEST), "overdue"), 0);
     assert_string_equal(states(B, FRAME_ASK_REQUEST), "expired");
-    assert_int_equal(request_tell(A, id, INQUIRY_ANSWERED, ""), OK); /* late is better than never */
+    assert_int_equal(request_tell(A, id, INQUIRY_ANSWERED, ""), OK); /* a late answer is still accepted */
     fixture_hear_all();
     assert_string_equal(states(B, FRAME_ASK_REQUEST), "answered");
 }
 
-/* C hears and says what is none of its business. */
+/* C receives and sends messages about an exchange that it is not part of. */
 static void nobody_speaks_for_another(void **state) {
     struct inquiry_news news = {.state = INQUIRY_REFUSED, .at_ms = NOW_MS, .reason = bytes_of_text("no")};
     struct buf text = {0};
@@ -175,7 +175,7 @@ static void nobody_speaks_for_another(void **state) {
     fixture_hear_text(A, B, INQUIRY_STATE_TYPE, bytes_of_buf(&text));
     assert_string_equal(states(A, FRAME_ASK_REQUEST), "acknowledged");
     assert_string_equal(states(B, FRAME_ASK_REQUEST), "acknowledged");
-    /* The same request again, of another author: the first one counts. */
+    /* The same request arrives again from another author: the first one counts. */
     size_t messages = fixture_told_count;
     fixture_hear_text(A, C, INQUIRY_TYPE, bytes_of_text("x"));
     assert_int_equal(fixture_agencies[A].engine->counters.blocks_bad, 1);
@@ -183,13 +183,13 @@ static void nobody_speaks_for_another(void **state) {
     buf_free(&text);
 }
 
-/* The asker wants no answer any more: both sides know, and the answer that was on its way counts where it came first. */
+/* The requester cancels. Both sides learn of it, and an answer in transit counts where it arrived first. */
 static void a_request_is_cancelled(void **state) {
     char id[2 * INQUIRY_ID_BYTES + 1];
     (void)state;
     snprintf(id, sizeof id, "%s", request_send(B, "a", DAY_MS));
     fixture_hear_all();
-    assert_int_equal(request_tell(A, id, INQUIRY_CANCEL_SENT, ""), ERR_DENIED); /* it is B's */
+    assert_int_equal(request_tell(A, id, INQUIRY_CANCEL_SENT, ""), ERR_DENIED); /* only B may cancel its request */
     assert_int_equal(request_tell(B, id, INQUIRY_CANCEL_SENT, "found it"), OK);
     assert_string_equal(states(B, FRAME_ASK_REQUEST), "cancel-sent");
     fixture_hear_all();
@@ -200,11 +200,11 @@ static void a_request_is_cancelled(void **state) {
     snprintf(id, sizeof id, "%s", request_send(B, "a", DAY_MS));
     fixture_hear_all();
     assert_int_equal(request_tell(A, id, INQUIRY_ANSWERED, ""), OK);
-    assert_int_equal(request_tell(B, id, INQUIRY_CANCEL_SENT, ""), OK); /* they cross */
+    assert_int_equal(request_tell(B, id, INQUIRY_CANCEL_SENT, ""), OK); /* the two messages cross */
     fixture_hear_all();
     assert_string_equal(states(A, FRAME_ASK_REQUEST), "cancelled answered");
     assert_string_equal(states(B, FRAME_ASK_REQUEST), "cancelled answered");
-    /* The end comes before the request itself. */
+    /* The cancellation arrives before the request itself. */
     snprintf(id, sizeof id, "%s", request_send(C, "a", DAY_MS));
     size_t question = fixture_told_count - 1;
     assert_int_equal(request_tell(C, id, INQUIRY_CANCEL_SENT, ""), OK);
@@ -213,7 +213,7 @@ static void a_request_is_cancelled(void **state) {
     fixture_hear(A, question);
     assert_string_equal(states(A, FRAME_ASK_REQUEST), "cancelled answered acknowledged");
     size_t again = fixture_told_count;
-    fixture_hear(C, question + 2); /* which C learns, and says again what it wants */
+    fixture_hear(C, question + 2); /* C learns of that, and repeats its message */
     assert_int_equal(fixture_told_count, again + 1);
     fixture_hear(A, again);
     assert_string_equal(states(A, FRAME_ASK_REQUEST), "cancelled answered cancelled");
@@ -229,8 +229,8 @@ static unsigned state_of(const char *name) {
     return 0;
 }
 
-/* All that was said is heard by any of the three in any order, some of it often: no state comes back, nothing follows an end but
-   the other side's, and at last the two sides agree. */
+/* Each of the three receives all messages in any order, some repeatedly. No state is revisited, only the other side's final state
+   can follow a final state, and in the end both sides agree. */
 static void any_order(void **state) {
     (void)state;
     for (unsigned seed = 1; seed <= 8; seed++) {
@@ -330,7 +330,7 @@ static void a_permission_goes_its_way(void **state) {
     assert_string_equal(states(B, FRAME_ASK_PERMISSION), "denied");
     assert_int_equal(refused(A, 3, NULL, &answer), ERR_NOT_FOUND);
     asked_for(A, B, A, C);
-    asked_for(B, B, A, C); /* a denied one may be asked for again */
+    asked_for(B, B, A, C); /* a denied permission may be requested again */
     assert_string_equal(states(A, FRAME_ASK_PERMISSION), "asked");
     granted(A, A, B, C);
     granted(B, A, B, C);
@@ -338,15 +338,15 @@ static void a_permission_goes_its_way(void **state) {
     assert_string_equal(states(B, FRAME_ASK_PERMISSION), "granted");
     assert_int_equal(permissions_of(B, A, C), 1);
     assert_int_equal(permissions_of(A, A, C), 0);
-    denied(B, A, C);       /* what was permitted is proved */
-    asked_for(A, B, A, C); /* and needs no asking */
+    denied(B, A, C);       /* a later denial does not undo a signed permission */
+    asked_for(A, B, A, C); /* and it need not be requested again */
     assert_string_equal(states(A, FRAME_ASK_PERMISSION), "granted");
     assert_string_equal(states(B, FRAME_ASK_PERMISSION), "granted");
     fixture_agency_restart(B);
     assert_int_equal(permissions_of(B, A, C), 1);
 }
 
-/* Who had the permission passes nothing more on, says so, and an old permission that comes again does not bring it back. */
+/* After a withdrawal the holder passes nothing more on and confirms that. A replayed old permission does not restore it. */
 static void a_permission_is_withdrawn(void **state) {
     struct bytes answer;
     (void)state;
@@ -378,20 +378,20 @@ static void a_permission_is_withdrawn(void **state) {
 static void nobody_permits_for_another(void **state) {
     struct bytes answer;
     (void)state;
-    asked_for(A, B, C, C); /* of C's object */
+    asked_for(A, B, C, C); /* about C's object */
     granted(C, A, B, C);   /* for B */
-    denied(B, A, C);       /* of what B never asked */
+    denied(B, A, C);       /* a denial of something that B never requested */
     assert_string_equal(states(A, FRAME_ASK_PERMISSION), "");
     assert_string_equal(states(B, FRAME_ASK_PERMISSION), "");
     assert_string_equal(states(C, FRAME_ASK_PERMISSION), "");
     asked_for(B, B, A, C);
     denied(B, C, C);
-    granted(B, C, B, C); /* C permits what is A's: a matter of its own, of no object of A */
+    granted(B, C, B, C); /* C grants a permission for A's object: a separate row that affects no object of A */
     assert_string_equal(states(B, FRAME_ASK_PERMISSION), "asked granted");
     assert_int_equal(permissions_of(B, A, C), 0);
     asked_for(A, B, A, C);
     asked_for(A, C, A, B);
-    assert_int_equal(refused(A, 3, NULL, &answer), ERR_DENIED); /* two asked: whom? */
+    assert_int_equal(refused(A, 3, NULL, &answer), ERR_DENIED); /* two agencies asked, so the answer is ambiguous */
     assert_int_equal(refused(A, 3, "nobody", &answer), ERR_DENIED);
     assert_int_equal(refused(A, 3, "c", &answer), OK);
     assert_string_equal(states(A, FRAME_ASK_PERMISSION), "asked denied");
@@ -424,7 +424,8 @@ static void told_on(size_t at, size_t from, size_t author, size_t sighter, uint6
     buf_free(&text);
 }
 
-/* "seen false-positive expired agencies | of each: seen false-positive expired opinion" of A's object. */
+/* Formats the totals for A's object: "seen false-positive expired agencies | for each agency: seen false-positive expired
+   opinion". */
 static const char *totals(size_t which) {
     static struct object_view view;
     static char text[256];
@@ -459,7 +460,7 @@ static void counts_only_grow(void **state) {
     assert_string_equal(totals(A), "4 1 0 2 | b 4 0 0 4 | c 0 1 0 0");
     sighted(C, B, A, SIGHTING_SEEN, 9, 1); /* to A, not to C */
     told_on(C, B, A, B, 9);                /* B is not the author */
-    told_on(C, A, A, C, 9);                /* C knows itself what it said */
+    told_on(C, A, A, C, 9);                /* C already knows its own report */
     assert_string_equal(totals(C), "0 0 0 0");
     told_on(C, A, A, B, 4);
     told_on(C, A, A, B, 2);
@@ -522,7 +523,7 @@ static void an_agreement_goes_its_way(void **state) {
     (void)state;
     const char *id = treaty_propose(A, B);
     assert_string_equal(treaty_state(A, id), "proposed");
-    fixture_hear(C, 0); /* no party */
+    fixture_hear(C, 0); /* C is not a party */
     assert_string_equal(treaty_state(C, id), "unknown");
     treaty_write(&text, A, B);
     assert_int_equal(agreement_does(C, "propose", bytes_of_buf(&text), &answer), ERR_DENIED);
@@ -539,7 +540,7 @@ static void an_agreement_goes_its_way(void **state) {
     for (size_t i = fixture_told_count; i-- > 0;) {
         fixture_hear(A, i);
         fixture_hear(B, i);
-    } /* an end is for good */
+    } /* termination is permanent */
     assert_string_equal(treaty_state(A, id), "ended");
     fixture_agency_restart(A);
     fixture_agency_restart(B);
@@ -550,7 +551,7 @@ static void an_agreement_goes_its_way(void **state) {
 
 /* --- places --- */
 
-/* One agency fills its own places only, and what is over makes room. */
+/* A flooding agency fills only its own quota of rows, and expired rows make room. */
 static void a_flood(void **state) {
     (void)state;
     struct inquiry inquiry = {.kind = 1, .urgency = INQUIRY_NORMAL, .asked_ms = NOW_MS, .deadline_ms = NOW_MS + DAY_MS};
@@ -582,8 +583,8 @@ static void a_flood(void **state) {
 
 /* --- bytes --- */
 
-/* One story of each kind: what every store keeps, what is said, and what clients read, as the released version wrote it; requests
-   have marks besides. */
+/* One exchange of each kind. The stored rows, the messages and the clients' documents must equal those of the released version,
+   except that requests also have marks. */
 static void bytes_of_the_release(void **state) {
     static const char *const kept[] = {"secret/permission/", "secret/sighting/", "secret/inquiry/", "secret/agreement/"};
     struct buf all = {0};

@@ -1,5 +1,4 @@
-/* What is over leaves by no exit from that moment on, and is erased by the next sweep, also when the clock was set back in
-   between. */
+/* An expired object leaves by no exit, and the next sweep erases it, even if the clock was set back in between. */
 #include "node/engine/runtime/runtime.h"
 #include "node/base/clock.h"
 #include "node/engine/blocking/egress.h"
@@ -26,11 +25,11 @@ static uint64_t test_monotonic_ns(const struct clock *clock) { return clock ? mo
 static const struct clock test_clock = {test_wall_ms, test_monotonic_ns};
 
 static struct fixture fixture;
-static struct engine engine; /* large; what is needed of it */
+static struct engine engine; /* static because it is large; only the needed parts are set up */
 static struct item item, next_item;
 static const uint8_t others[AGENCY_ID_BYTES] = {1};
 
-/* All that was given to the store is on its disk. */
+/* Waits until everything given to the store is on disk. */
 static void settle(void) {
     uint64_t ticket;
     store_wait(engine.store);
@@ -84,7 +83,7 @@ static struct item object(uint64_t number, enum tlp tlp, uint64_t valid_until_ms
                          .text = bytes_of_text("{}")};
 }
 
-/* A page of this agency with one object, or two, that arrives now (added_us says it); returns the first one's cursor. */
+/* Stores a page of this agency with one or two objects, arriving now. Returns the first one's cursor. */
 static uint64_t page_put(const uint8_t *agency_id, const struct item *first, const struct item *second) {
     struct buf plain = {0}, packed = {0};
     struct store_batch *batch = store_batch_new(fixture.store);
@@ -110,7 +109,7 @@ static uint64_t page_put(const uint8_t *agency_id, const struct item *first, con
     return cursor;
 }
 
-/* An object of another agency that is valid until then (0: for ever). */
+/* Stores another agency's object that is valid until the given time (0: for ever). */
 static uint64_t object_put(uint64_t number, uint64_t valid_until_ms) {
     item = object(number, TLP_GREEN, valid_until_ms);
     return page_put(others, &item, NULL);
@@ -146,7 +145,7 @@ static bool leaves_all(uint64_t cursor) {
     return count > 0;
 }
 
-/* No sweep comes in this test: the objects stand there, and nobody gets them. */
+/* No sweep runs in this test: the expired objects are still stored, but nobody gets them. */
 static void test_leaves_until_it_is_over(void **state) {
     (void)state;
     engine.policy.labels[TLP_GREEN].retention_max_ms = 30 * DAY_MS;
@@ -160,11 +159,11 @@ static void test_leaves_until_it_is_over(void **state) {
     assert_true(leaves_all(kept) && leaves_all(both));
     time_pass(1);
     assert_false(leaves_all(kept) || leaves_all(both));
-    assert_true(leaves_all(own)); /* the maximum is for what others published */
+    assert_true(leaves_all(own)); /* the retention limit applies only to other agencies' objects */
     assert_true(held(kept) && held(valid) && held(both));
 }
 
-/* What the policy says of an exit holds for each object that would leave by it. */
+/* The policy's settings for an exit apply to each object that would leave by it. */
 static void test_leaves_as_the_policy_says(void **state) {
     (void)state;
     item = object(1, TLP_RED, 0);
@@ -175,7 +174,7 @@ static void test_leaves_as_the_policy_says(void **state) {
     assert_true(leaves(green, POLICY_LIVE));
 }
 
-/* A clock that nobody else can tell is taken as it is when it has gone on for a day. */
+/* Runs the clock steadily for a day, after which it is trusted without partners. */
 static void clock_settles(void) {
     clock_check(&engine);
     time_pass(DAY_MS + HOUR_MS);
@@ -192,11 +191,11 @@ static void test_sweeps_after_the_clock_was_set_back(void **state) {
     time_pass(HOUR_MS);
     sweep();
     assert_true(!held(before) && held(later));
-    sweep(); /* all that fell due was looked at */
+    sweep(); /* processes everything that has become due */
     wall_ms -= 10 * DAY_MS;
     uint64_t meanwhile = object_put(3, wall_ms + HOUR_MS), behind = object_put(4, wall_ms + 2 * DAY_MS);
     for (int hour = 0; hour < 3; hour++, time_pass(HOUR_MS)) sweep();
-    assert_true(held(meanwhile)); /* nothing is erased by a clock that nobody confirms */
+    assert_true(held(meanwhile)); /* nothing is erased while the clock is unconfirmed */
     clock_settles();
     sweep();
     assert_true(!held(meanwhile) && held(behind));
@@ -205,7 +204,7 @@ static void test_sweeps_after_the_clock_was_set_back(void **state) {
     assert_true(!held(behind) && held(later));
 }
 
-/* Each object of a page goes at its own time. */
+/* Each object of a page expires at its own time. */
 static void test_sweeps_each_object_of_a_page(void **state) {
     (void)state;
     clock_settles();

@@ -1,4 +1,4 @@
-/* The labels under which a value may be held: never one too few, and seldom one too many. */
+/* The set of labels under which a value may be stored never misses a label, and seldom has an extra one. */
 #include "node/engine/objects/heldlabels.h"
 
 #include <setjmp.h>

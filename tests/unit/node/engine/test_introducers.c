@@ -1,7 +1,8 @@
-/* Introducers at random, one of them dishonest: the policy file pins whom two of three partners vouch for. The dishonest one alone
-   brings nobody in and removes nobody, whatever it says: agencies that do not exist, pinned ones with other keys, itself, damaged
-   cards, and the same again. Whom two honest ones introduce is pinned. COMITY_SEEDS=20000 tries so many; a failure names its seed,
-   COMITY_SEED=N repeats it. */
+/* Random introductions by three partners, one of them dishonest. The policy file pins agencies that two of them vouch for. The
+   dishonest one alone can neither add nor remove anybody, whatever it sends: agencies that do not exist, pinned ones with other
+   keys, itself, damaged cards, or repeats. An agency that both honest ones introduce is pinned.
+
+   COMITY_SEEDS=20000 tries that many seeds; a failure names its seed, and COMITY_SEED=N repeats it. */
 #include "gossip/statements/introduction.h"
 #include "node/engine/trust/introductions.h"
 #include "node/identity/trust_files.h"
@@ -17,7 +18,7 @@
 
 /* The node under test, and its three partners: agencies 1 to 3. */
 enum { SELF, PARTNERS = 3, NEWCOMERS = 2, FAKES = 2, STEPS = 12 };
-#define SEEDS_EACH 50 /* with the same stores, which take the longest to open; newcomers are others for each seed */
+#define SEEDS_EACH 50 /* seeds that share the same stores, which are slow to open; each seed has other newcomers */
 
 struct party {
     struct buf card;
@@ -40,7 +41,7 @@ static void party_make(struct party *party, uint32_t number) {
     buf_free(&chain);
 }
 
-/* As a command pins it. */
+/* Pins a partner in the same way as the command does. */
 static void partner_pin(size_t which) {
     struct card_file file = {0};
     const char name[2] = {(char)('a' + which), 0};

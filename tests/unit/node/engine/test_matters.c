@@ -1,4 +1,4 @@
-/* Open matters: what each module lists, in which order all of it stands, who is told of it, and what an acknowledgement does. */
+/* Open matters: what each module lists, their order, who may see them, and what an acknowledgement does. */
 #include "node/base/clock.h"
 #include "node/engine/admin/node_matters.h"
 #include "node/engine/matters/matters.h"
@@ -70,7 +70,7 @@ static struct matters collected(const struct principal *principal, size_t limit)
     return matters;
 }
 
-/* "ID: COMMAND, " of each, in their order; urgent ones with a '!'. */
+/* Formats the matters in order as "ID: COMMAND, ", with a '!' for urgent ones. */
 static const char *listed(void) {
     static char text[2000];
     struct matters matters = collected(&login, MATTERS_ROWS_MAX);
@@ -87,7 +87,7 @@ static const char *listed(void) {
 /* --- the list --- */
 
 #define MANY 6000
-/* Of every third the deadline has passed; each thousandth is urgent. */
+/* Lists many matters. Every third is past its deadline, and every thousandth is urgent. */
 static void many(struct engine *ignored, const struct matter_visitor *visitor) {
     (void)ignored;
     for (unsigned i = 0; i < MANY; i++) {
@@ -99,7 +99,7 @@ static void many(struct engine *ignored, const struct matter_visitor *visitor) {
     }
 }
 
-/* Each once, the pressing ones first, in parts of any size. */
+/* Each matter is listed once, urgent ones first, for any batch size. */
 static void order_and_parts(void **state) {
     (void)state;
     module_is(many);
@@ -164,18 +164,18 @@ static void principals(void **state) {
     token.role = BY_TOKEN;
     assert_int_equal(told(&login), 15);
     assert_int_equal(told(&hook), 6);
-    hook.exits = 1u << POLICY_LIST; /* it writes a file */
+    hook.exits = 1u << POLICY_LIST; /* a hook that writes a file */
     assert_int_equal(told(&hook), 0);
     hook.exits = 1u << POLICY_HOOK;
     engine->policy.exits[POLICY_HOOK].label_max = TLP_CLEAR;
     assert_int_equal(told(&hook), 3);
     engine->policy.exits[POLICY_HOOK].closed = true;
     assert_int_equal(told(&hook), 0);
-    assert_int_equal(told(&token), 0); /* of a tool, for objects */
+    assert_int_equal(told(&token), 0); /* a tool's token sees objects, not matters */
     token.exits = 1u << POLICY_CONSOLE;
     assert_int_equal(told(&token), 6);
     token.scope = (struct scope){.count = 1, .groups = {{2}}};
-    assert_int_equal(told(&token), 4); /* of no group, and of that one */
+    assert_int_equal(told(&token), 4); /* matters without a group, and those of that group */
     token.scope.only = true;
     assert_int_equal(told(&token), 2);
 }
@@ -200,7 +200,7 @@ static void acknowledge(const char *id) {
     fixture_commit(&fixture, batch);
 }
 
-/* They outlive a restart; what cannot end by itself ends with them. */
+/* Acknowledgements survive a restart, and close the matters that cannot end by themselves. */
 static void acknowledged(void **state) {
     (void)state;
     module_is(two);
@@ -315,7 +315,7 @@ static void exchange(void **state) {
 
 /* --- alerts --- */
 
-/* Only the last ones of each agency are noted, so that none fills the others' places. */
+/* Only each agency's latest alerts are listed, so that no agency can crowd out the others. */
 static void alerts(void **state) {
     struct item item = {.type = bytes_of_text("x-comity-alert")};
     struct page_head page = {0};
@@ -358,7 +358,7 @@ static void agreements(void **state) {
     (void)state;
     module_is(agreement_matters);
     agreement_add(&known[0], 1, 0, false, true);
-    agreement_add(&known[1], 2, 0, true, false); /* the partner's turn */
+    agreement_add(&known[1], 2, 0, true, false); /* the partner must sign next */
     agreement_add(&known[2], 3, now_ms + 29 * DAY_MS, true, true);
     agreement_add(&known[3], 4, now_ms + 31 * DAY_MS, true, true);
     agreement_add(&known[4], 5, now_ms - DAY_MS, true, true);
@@ -408,9 +408,9 @@ static void groups(void **state) {
     engine->name_count = 1;
     group_next_by(known.group, partner, third, now_ms + 1);
     assert_non_null(strstr(listed(), ": comity group add nightfall third.example, "));
-    group_next_by(known.group, own, third, now_ms + 1); /* the same change: it is in force */
+    group_next_by(known.group, own, third, now_ms + 1); /* the same change, signed again: it is now in force */
     assert_string_equal(listed(), "");
-    group_next_by(known.group, own, NULL, now_ms + 2); /* now the partner's turn */
+    group_next_by(known.group, own, NULL, now_ms + 2); /* now the partner must sign next */
     assert_string_equal(listed(), "");
     group_free(known.group);
     free(known.group);

@@ -1,5 +1,4 @@
-/* Which version of an object counts is the same as versions_superseded says, and an object with many versions costs in proportion
-   to them. */
+/* The choice of an object's current version agrees with versions_superseded, and its cost is linear in the number of versions. */
 #include "node/engine/objects/newest.h"
 #include "node/engine/objects/versions.h"
 
@@ -20,7 +19,7 @@
 #define PAGE     50
 
 static struct fixture fixture;
-static struct engine engine; /* large; what is needed of it */
+static struct engine engine; /* static because it is large; only the needed parts are set up */
 static struct query_newest newest;
 
 static int setup(void **state) {
@@ -47,7 +46,7 @@ static int teardown(void **state) {
     return 0;
 }
 
-/* One page of versions of object 1, of this author, modified at these moments. */
+/* Stores one page with this author's versions of object 1, modified at these times. */
 static void page_put(uint8_t author, const uint64_t *modified_ms, size_t count) {
     static struct item item;
     struct buf plain = {0}, packed = {0}, encoded = {0};
@@ -75,7 +74,7 @@ static void page_put(uint8_t author, const uint64_t *modified_ms, size_t count) 
     buf_free(&encoded);
 }
 
-/* How many versions count; each is compared with the slow answer when there are few. */
+/* Counts the current versions. With `compare`, each is checked against the slow method. */
 static size_t counting(bool compare) {
     static struct object_view view;
     size_t count = 0;
@@ -101,7 +100,7 @@ static void test_same_answer(void **state) {
     }
 }
 
-/* A thousand versions, each asked about: a million looks would take seconds. */
+/* Queries each of a thousand versions. A quadratic method would take seconds. */
 static void test_many_versions(void **state) {
     uint64_t modified_ms[PAGE];
     (void)state;
@@ -116,7 +115,7 @@ static void test_many_versions(void **state) {
     assert_true(seconds < 0.5);
 }
 
-/* What TAXII asks of the version at this cursor. */
+/* The version flags that TAXII needs for the item at this cursor. */
 static unsigned version(uint64_t cursor) {
     static struct item item;
     struct page_head head;
@@ -130,7 +129,7 @@ static unsigned version(uint64_t cursor) {
     return versions;
 }
 
-/* Two agencies may publish one id: a newer object of the one is no version of the other's. */
+/* Two agencies may publish the same id: one's newer object does not supersede the other's. */
 static void test_each_author_has_versions(void **state) {
     (void)state;
     page_put(1, (const uint64_t[]){10, 20}, 2);

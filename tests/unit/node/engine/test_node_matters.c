@@ -17,7 +17,7 @@
 
 #define DAY_MS (24 * 3600 * 1000ull)
 
-static uint64_t day; /* since the node was made */
+static uint64_t day; /* days since the node was created */
 static uint64_t wall_ms(const struct clock *clock) {
     (void)clock;
     return FIXTURE_NOW_MS + day * DAY_MS;

@@ -1,4 +1,4 @@
-/* The policy file names catalogues, identities and sources; what is no identity is refused with its place. */
+/* The policy file names catalogues, identities and sources. An invalid identity is refused with its line and column. */
 #include "node/engine/policy/policy_file.h"
 
 #include <setjmp.h>

@@ -1,4 +1,4 @@
-/* The quarantine's entries: what makes one, what takes it away, what a decision does, and that the store keeps all of it. */
+/* Quarantine entries: what creates and removes one, what a decision does, and that all of it is stored. */
 #include "node/engine/runtime/runtime.h"
 #include "tests/unit/support/store_fixture.h"
 #include "tests/unit/support/fixture_engine.h"
@@ -16,7 +16,7 @@
 #define NOW_MS 1790000000000u
 
 static struct fixture fixture;
-static struct engine engine; /* large; what the quarantine needs of it */
+static struct engine engine; /* static because it is large; only the needed parts are set up */
 static const uint8_t partner[AGENCY_ID_BYTES] = {7}, other[AGENCY_ID_BYTES] = {8}, own[AGENCY_ID_BYTES] = {9};
 static uint64_t cursors;
 
@@ -128,7 +128,7 @@ static enum err decide(uint32_t number, enum quarantine_decision decision) {
 
 /* --- stories --- */
 
-/* A flagged value waits; what else the object names does not, and neither does what this agency publishes itself. */
+/* A flagged value is quarantined; the object's other values and this agency's own publications are not. */
 static void test_flagged(void **state) {
     static struct object flagged, mixed, mine, plain, again;
     (void)state;
@@ -142,7 +142,7 @@ static void test_flagged(void **state) {
     assert_int_equal(reason_of(&plain), 0);
     assert_int_equal(quarantine_sums(&engine).entries, 1);
     assert_int_equal(quarantine_sums(&engine).objects, 2);
-    /* Decisions hold over a restart, and for the same value when it comes again. */
+    /* Decisions survive a restart, and apply when the same value arrives again. */
     assert_int_equal(decide(1, QUARANTINE_RELEASE), OK);
     assert_true(quarantine_of(&engine)->fence);
     restart();
@@ -154,7 +154,7 @@ static void test_flagged(void **state) {
     assert_int_equal(reason_of(&again), QUARANTINE_FLAGGED);
     assert_int_equal(decide(1, QUARANTINE_REFUSE), ERR_EXISTS);
     assert_int_equal(decide(7, QUARANTINE_REFUSE), ERR_NOT_FOUND);
-    /* The last object takes the entry along; no number is given twice. */
+    /* An entry is deleted with its last object, and its number is never reused. */
     leave(&flagged);
     leave(&mixed);
     leave(&again);
@@ -164,7 +164,7 @@ static void test_flagged(void **state) {
     assert_int_equal(quarantine_of(&engine)->sources[0]->entries[0].number, 2);
 }
 
-/* "Always" is about one source and one reason. */
+/* "Always" applies to one source and one reason. */
 static void test_always(void **state) {
     static struct object first, second, others;
     (void)state;
@@ -180,7 +180,7 @@ static void test_always(void **state) {
     assert_int_equal(reason_of(&first), QUARANTINE_FLAGGED);
 }
 
-/* Values beyond a number share an entry: a partner makes only so many. */
+/* Beyond a limit, values share one entry, so a partner can create only so many entries. */
 static void test_bounds(void **state) {
     static struct object object;
     char value[32];
@@ -196,7 +196,7 @@ static void test_bounds(void **state) {
     assert_int_equal(reason_of(&object), 0);
 }
 
-/* A jump is one entry, over a restart in the middle of it, and costs nobody else anything. */
+/* A jump in volume makes one entry, even across a restart, and affects no other source. */
 static void test_jump(void **state) {
     static struct object usual, object, others;
     (void)state;
@@ -222,8 +222,8 @@ static void test_jump(void **state) {
     assert_int_equal(quarantine_of(&engine)->sources[0]->count, 0);
 }
 
-/* What a source published since its first false report waits, over a restart, as long as nobody decides; then what came by then
-   stays as was decided. */
+/* Everything that a source published since its first false report waits for a decision, also across a restart. The decision then
+   applies to what had arrived by that time. */
 static void test_errors(void **state) {
     static struct object before, first, second, later, others;
     const struct quarantine_errors found = {.agency_id = partner,
@@ -243,7 +243,7 @@ static void test_errors(void **state) {
     arrive(&others, other, 0, "fine.example", NULL);
     assert_int_equal(quarantine_errors_decided(&engine, partner), 0);
     quarantine_errors_found(&engine, &found);
-    quarantine_errors_found(&engine, &found); /* once is enough */
+    quarantine_errors_found(&engine, &found); /* a second report changes nothing */
     assert_true(quarantine_of(&engine)->fence);
     arrive(&second, partner, 0, "more.example", NULL);
     restart();

@@ -1,5 +1,5 @@
-/* The control socket's requests: each role may ask what stands here and nothing else; bodies are what their rows say; and whoever
-   asks for somebody sees no more than that one may. */
+/* The control socket's requests: each role may make only those listed here, bodies match their rows, and a process that acts for a
+   user sees no more than that user may. */
 #include "node/base/dir.h"
 #include "node/control/requests_objects.h"
 #include "node/client/link.h"
@@ -53,10 +53,10 @@ static int teardown(void **state) {
 
 /* --- who may ask what --- */
 
-/* What the processes that meet the world may ask, for themselves and for their users. */
+/* The requests that the network-facing processes may make, for themselves and for their users. */
 static const struct {
     enum principal_role role;
-    const char *names; /* with a comma before and behind each */
+    const char *names; /* with a comma before and after each name */
 } permitted[] = {
     {BY_WEB, ",figures,watch,held,keep,markings,user salt,user login,user welcome,user passphrase,"},
     {BY_TOKEN,
@@ -73,7 +73,7 @@ static const struct {
      ",user self,user logout,today,look value,look newest,matter list,look readers,why,peers,links,work,ledger newest,"},
     {0, ","},
 };
-/* What a user at the command line may not: the processes' own talk. */
+/* Internal requests of the processes, which a command line user may not make. */
 static const char not_for_logins[] =
     ",groups,keep,kept,markings,held,hook attach,hook tell,user self,user logout,user salt,user login,user welcome,"
     "user passphrase,";
@@ -84,7 +84,7 @@ static bool listed(const char *names, const char *name) {
     return strstr(names, text) != NULL;
 }
 
-/* Asks it over the socket; true: it was refused for who asks. */
+/* Sends the request over the socket. True if it was refused because of the caller's role. */
 static bool refused(const struct request *request) {
     struct buf body = {0};
     struct frame frame;
@@ -149,13 +149,13 @@ static void bodies(void **state) {
     assert_true(fits("status", "90") && fits("status", "") && !fits("status", "9101") && !fits("status", "9000"));
     assert_true(fits("trust", "90") && fits("trust", "91a161") && !fits("trust", "9105"));
     assert_true(fits("search", "90") && fits("search", "919201c401aa") && !fits("search", "9101"));
-    /* Nobody gets in without a key: only the salt is asked for so. */
+    /* A login needs a key; only the request for the salt may omit it. */
     assert_true(fits("user salt", "94a473616c74a161a0c400") && !fits("user login", "94a56c6f67696ea161a0c400"));
     for (const struct request *request = requests; request->type != 0; request++)
         if (request->table && fits(request->name, "c1")) fail_msg("'%s' takes any body", request->name);
 }
 
-/* A user's text may be too long for its field: that is an answer, and no reason to give the connection up. */
+/* A user's text that is too long for its field gets an error reply, and the connection stays open. */
 static void too_long(void **state) {
     char id[ITEM_ID_BYTES_MAX + 2] = "";
     struct link link = {.channel = asker};
@@ -178,7 +178,7 @@ static void answer_is(enum frame_type type, uint64_t tag) {
     assert_int_equal(frame.tag, tag);
 }
 
-/* What a client asks next is read when its last question was answered, and not when another one was. */
+/* A client's next request is read when its own last request was answered, not when another request was. */
 static void in_order(void **state) {
     struct frame frame;
     (void)state;
@@ -239,7 +239,7 @@ static void tokens_and_clients(void **state) {
     assert_int_equal(labels, 1u << TLP_CLEAR | 1u << TLP_GREEN);
     assert_false(scope.any);
     assert_false(principal_narrow(&client->principal, &local));
-    assert_non_null(principal_sends(engine, client, true, NULL, 0, TLP_CLEAR)); /* it only reads */
+    assert_non_null(principal_sends(engine, client, true, NULL, 0, TLP_CLEAR)); /* a read-only token */
 
     proof[5] ^= 1;
     asks_for(ROLE_WEB, bytes_of(proof, sizeof proof));
@@ -269,7 +269,7 @@ static void tokens_and_clients(void **state) {
     assert_int_equal(rmdir(dir), 0);
 }
 
-/* An answer that tells a user's text, cut in the middle of a character, is one that clients take. */
+/* Clients accept a reply that quotes a user's text, even if the text had to be cut inside a character. */
 static void cut_texts(void **state) {
     struct frame frame;
     (void)state;

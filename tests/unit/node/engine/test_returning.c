@@ -1,5 +1,5 @@
-/* What was recalled does not come back by itself: not restamped, not from a list, not after a restart; but on purpose, and when it
-   says something else. */
+/* A recalled object does not return by itself, whether with a new timestamp, from a list, or after a restart. It returns if it is
+   published on purpose or with new content. */
 #include "node/engine/runtime/runtime.h"
 #include "tests/unit/support/store_fixture.h"
 #include "tests/unit/support/fixture_engine.h"
@@ -17,7 +17,7 @@
 #define BETTER "[domain-name:value = 'b.example']"
 
 static struct fixture fixture;
-static struct engine engine; /* large; what is needed of it */
+static struct engine engine; /* static because it is large; only the needed parts are set up */
 
 static int setup(void **state) {
     (void)state;
@@ -71,11 +71,11 @@ static void test_versions(void **state) {
     (void)state;
     assert_false(returning_barred(&engine, version(GOOGLE, 5), 0));
     recall(GOOGLE, 5);
-    recall(GOOGLE, 3); /* all versions go, the older ones too */
+    recall(GOOGLE, 3); /* all versions are recalled, including older ones */
     for (int round = 0; round < 2; round++) {
         assert_true(returning_barred(&engine, version(GOOGLE, 5), 0));
-        assert_true(returning_barred(&engine, version(BETTER, 4), 0));  /* an older one */
-        assert_true(returning_barred(&engine, version(GOOGLE, 99), 0)); /* only restamped */
+        assert_true(returning_barred(&engine, version(BETTER, 4), 0));  /* an older version */
+        assert_true(returning_barred(&engine, version(GOOGLE, 99), 0)); /* only its timestamp is new */
         assert_true(returning_barred(&engine, version(GOOGLE, 99), CONTROL_ITEM_CONVERTED));
         assert_false(returning_barred(&engine, version(BETTER, 99), 0));
         assert_true(returning_barred(&engine, version(BETTER, 99), CONTROL_ITEM_GENERATED)); /* a list has no versions */
@@ -95,7 +95,7 @@ static void test_on_purpose(void **state) {
     assert_true(returning_barred(&engine, version(GOOGLE, 5), 0));
 }
 
-/* Recalls by an earlier version of the program: the end of a group and of an object's time bar nothing. */
+/* Recalls made by an earlier version of the program: those caused by a group's end or by expiry do not bar publishing again. */
 static void test_earlier_recalls(void **state) {
     static const struct {
         const char *id, *reason;
@@ -119,7 +119,7 @@ static void test_earlier_recalls(void **state) {
         store_batch_meta(batch, name, bytes_of_buf(&value));
         buf_free(&value);
     }
-    store_batch_meta_delete(batch, "returning"); /* such a store has none */
+    store_batch_meta_delete(batch, "returning"); /* an earlier version's store has no such record */
     store_commit(engine.store, batch, 0);
     restart();
     for (int round = 0; round < 2; round++) {

@@ -1,5 +1,5 @@
-/* When does a partner publish more than it ever did? Made-up years of partners that are as they should be, one that is not, and the
-   real lists and events of ../shared/data as if each day had brought one of them. */
+/* Detecting a jump in a partner's volume. Uses simulated years of normal partners and of one abnormal partner, and the real lists
+   and events of ../shared/data, replayed at one per day. */
 #include "node/engine/blocking/volume.h"
 #include "crypto/random.h"
 
@@ -12,16 +12,16 @@
 
 #include <cmocka.h>
 
-#define DAY     20000u /* today, where a test begins */
+#define DAY     20000u /* the day on which each test starts */
 #define YEARS   3
 #define DAYS    (YEARS * 365)
 #define QUARTER 91
 
-/* A partner, and what came of it. */
+/* A simulated partner and its results. */
 struct replay {
     struct volume volume;
     uint64_t cursor;
-    uint32_t alarms[DAYS]; /* days on which a jump began, and was released at once: somebody looked, and it was none */
+    uint32_t alarms[DAYS]; /* days with a false alarm: a jump began, and was reviewed and released at once */
     size_t count;
 };
 
@@ -30,7 +30,7 @@ static struct volume_verdict one_add(struct replay *replay, uint32_t today, uint
     return volume_add(&replay->volume, &seen);
 }
 
-/* So many objects of this day; returns how many of them are held back when all have come. */
+/* Adds one day's objects. Returns how many of them are quarantined after all have arrived. */
 static uint32_t day_add(struct replay *replay, uint32_t today, uint32_t dated, uint32_t objects) {
     uint32_t held = 0;
     for (uint32_t i = 0; i < objects; i++) {
@@ -46,7 +46,7 @@ static void day_replay(struct replay *replay, uint32_t day, uint32_t objects) {
     replay->alarms[replay->count++] = day;
 }
 
-/* False alarms in the worst quarter. */
+/* The number of false alarms in the worst quarter. */
 static size_t alarms_most(const struct replay *replay) {
     size_t most = 0;
     for (size_t i = 0; i < replay->count; i++) {
@@ -80,7 +80,7 @@ static void test_partners(void **state) {
     static const struct {
         const char *name;
         partner_day *day;
-        size_t alarms_max; /* in three years */
+        size_t alarms_max; /* allowed in three years */
     } partners[] = {{"steady", steady, 0},     {"weekly", weekly, 0},     {"monthly", monthly, 1}, {"growing", growing, 0},
                     {"starting", starting, 1}, {"holidays", holidays, 1}, {"rare", rare, 0}};
     static struct replay replay;
@@ -111,17 +111,17 @@ static void test_jump(void **state) {
     for (uint32_t days = VOLUME_DAYS_KNOWN; days < 400; days += 37) {
         usual_days(&replay, days);
         assert_true(day_add(&replay, DAY + days, DAY + days, 170000) >= 170000 - 100);
-        /* It goes on for a week, and does not become usual by that. */
+        /* The jump continues for a week, which does not make it usual. */
         for (uint32_t more = 1; more < 7; more++)
             assert_true(day_add(&replay, DAY + days + more, DAY + days + more, 170000) >= 170000 - 100);
-        /* Released, it is. */
+        /* After its release, it counts as usual. */
         volume_release(&replay.volume, DAY + days + 6);
         assert_int_equal(day_add(&replay, DAY + days + 6, DAY + days + 6, 50000), 0);
         assert_int_equal(day_add(&replay, DAY + days + 7, DAY + days + 7, 170000), 0);
     }
 }
 
-/* Neither dates in the past nor one object with very many values hide it. */
+/* Neither backdated objects nor one object with very many values can hide a jump. */
 static void test_hidden(void **state) {
     static struct replay replay;
     (void)state;
@@ -146,15 +146,15 @@ static void test_history(void **state) {
     (void)state;
     random_init_seed(&random, seed);
     memset(&replay, 0, sizeof replay);
-    /* Two years in a minute, not in order, with days of thousands among them. */
+    /* Two years of history arrive in a minute, out of order, including days with thousands of values. */
     for (uint32_t i = 0; i < 730 * 20; i++)
         assert_int_equal(one_add(&replay, DAY, DAY - 1 - (uint32_t)random_below(&random, 730)).word, VOLUME_USUAL);
     assert_int_equal(day_add(&replay, DAY, DAY - 40, 3000), 0);
-    /* After it the partner is known. */
+    /* After that history the partner's usual volume is known. */
     assert_true(day_add(&replay, DAY, DAY, 170000) >= 170000 - 100);
 }
 
-/* What an older version had stored is as good as what was seen to come. */
+/* Objects that an older version stored count as history, just like those seen arriving. */
 static void test_past(void **state) {
     static struct replay replay;
     (void)state;
@@ -168,9 +168,9 @@ static void test_absence(void **state) {
     static struct replay replay;
     (void)state;
     usual_days(&replay, 60);
-    /* Three months later all that came in between arrives, the newest first. */
+    /* Three months later the whole backlog arrives, newest first. */
     for (uint32_t back = 0; back < 90; back++) assert_int_equal(day_add(&replay, DAY + 150, DAY + 150 - back, 30), 0);
-    /* The jump of one of these days is one. */
+    /* A jump on one of these days is still detected. */
     usual_days(&replay, 60);
     for (uint32_t day = 60; day < 67; day++) {
         uint32_t objects = day == 63 ? 5000 : 10, held = day_add(&replay, DAY + 67, DAY + day, objects);
@@ -183,8 +183,8 @@ static void test_first_days(void **state) {
     (void)state;
     memset(&replay, 0, sizeof replay);
     assert_int_equal(day_add(&replay, DAY, DAY, 100000), 0);
-    assert_int_equal(day_add(&replay, DAY + 1, 0, 50), 0);              /* without a date: today's */
-    assert_int_equal(day_add(&replay, DAY + 2, DAY + 2000, 100000), 0); /* from the future: likewise */
+    assert_int_equal(day_add(&replay, DAY + 1, 0, 50), 0);              /* an undated object counts as today's */
+    assert_int_equal(day_add(&replay, DAY + 2, DAY + 2000, 100000), 0); /* so does one dated in the future */
     assert_int_equal(replay.volume.newest, DAY + 2);
 }
 
@@ -255,7 +255,7 @@ static void test_real_lists(void **state) {
     assert_true(alarms_most(&replay) <= 1);
 }
 
-/* Maltrail's trails: a malware each day, from 1 to 154,000 values, in a tar archive. */
+/* Maltrail's trails: one malware family each day, from 1 to 154,000 values, in a tar archive. */
 static void test_real_trails(void **state) {
     static struct replay replay;
     static char block[512];
@@ -291,7 +291,7 @@ static int by_day(const void *a, const void *b) {
     return x->day < y->day ? -1 : x->day > y->day;
 }
 
-/* Its date, and how many attributes it has. */
+/* Reads an event's date and its number of attributes. */
 static struct event event_read(const char *path) {
     static char text[4 * 1024 * 1024];
     struct event event = {0};

@@ -1,4 +1,5 @@
-/* export_misp: a MISP feed's times rise with every change, and what was withdrawn is told as deleted, without its value. */
+/* export_misp: a MISP feed's timestamps rise with every change, and withdrawn attributes are exported as deleted, without their
+   value. */
 #include "node/export/export_misp.h"
 #include "tests/unit/support/fixture_intake.h"
 
@@ -14,7 +15,7 @@
 #define FIRST  "5b7a4000-1d2c-4e5f-8a90-000000000002"
 #define SECOND "5b7a4000-1d2c-4e5f-8a90-000000000003"
 #define THIRD  "5b7a4000-1d2c-4e5f-8a90-000000000004"
-#define TOLD_S 1767225600ull /* as the event says */
+#define TOLD_S 1767225600ull /* the event's own timestamp */
 
 #define ATTRIBUTE(uuid, value)                                                                                                     \
     "{\"uuid\":\"" uuid "\",\"type\":\"domain\",\"category\":\"Network activity\",\"value\":\"" value                              \
@@ -67,7 +68,7 @@ static const char *feed(struct buf *out, const uint64_t arrived_ms[2], const str
     return (const char *)out->data;
 }
 
-/* The event's time as the manifest tells it. */
+/* The event's timestamp in the manifest. */
 static uint64_t time_of(const char *text) {
     const char *manifest = strstr(text, "\nmanifest.json: ");
     assert_non_null(manifest);
@@ -96,14 +97,14 @@ static void times_rise(void **state) {
     };
     struct buf out = {0};
     (void)state;
-    assert_int_equal(time_of(feed(&out, together, NULL, 0)), TOLD_S); /* as its author told it */
+    assert_int_equal(time_of(feed(&out, together, NULL, 0)), TOLD_S); /* the author's timestamp */
     buf_clear(&out);
     assert_int_equal(time_of(feed(&out, apart, NULL, 0)), TOLD_S + 560); /* an attribute came later */
     buf_clear(&out);
     const char *text = feed(&out, together, gone, sizeof gone / sizeof *gone);
     assert_int_equal(time_of(text), TOLD_S + 591);
     assert_int_equal(times_in(text, "\"deleted\":true"),
-                     1); /* one in two forms; one that is there in another; one of another author */
+                     1); /* one in two forms; one that still exists in another form; one from another author */
     assert_non_null(
         strstr(text, "{\"uuid\":\"" THIRD "\",\"type\":\"comment\",\"category\":\"Other\",\"to_ids\":false,\"value\":\"deleted\""));
     assert_int_equal(times_in(text, "one.example") > 0 && times_in(text, "two.example") > 0, 1);

@@ -1,4 +1,4 @@
-/* The request that a URL stands for. What Suricata makes of requests is judged in tests/e2e/test_export.py. */
+/* The HTTP request for a URL. tests/e2e/test_export.py checks how Suricata treats these requests. */
 #include "node/export/export_url.h"
 
 #include <setjmp.h>
@@ -57,7 +57,7 @@ static void test_none(void **state) {
         assert_int_equal(export_url_read(&url, bytes_of_text(names[i])), EXPORT_NAME);
 }
 
-/* The longest value, each byte of which is escaped, has room. */
+/* The longest value fits, even if every byte is escaped. */
 static void test_longest(void **state) {
     (void)state;
     static struct export_url url;

@@ -1,4 +1,4 @@
-/* What `comity export` writes for other tools is read back: the same values, and no label wider than it was. */
+/* Files that `comity export` writes for other tools can be read back, with the same values and no weaker label. */
 #include "node/export/export.h"
 #include "node/formats/values/observable.h"
 #include "tests/unit/support/fixture_intake.h"
@@ -112,7 +112,7 @@ static void test_back(void **state) {
     }
 }
 
-/* A partner's conditions of use hold for whoever reads the file back; what a list says of all of it holds for each value. */
+/* A partner's conditions of use survive reading the file back. Conditions on a whole list apply to each value. */
 static void test_conditions(void **state) {
     static const struct export_format *const formats[] = {&export_csv,      &export_hosts,    &export_rpz,
                                                           &export_nftables, &export_suricata, &export_misp};

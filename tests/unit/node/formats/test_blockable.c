@@ -1,4 +1,4 @@
-/* Which of its values an object asks to block: its text decides, and only among what is indexed. */
+/* Which values an object asks to block: its text decides, but only among the indexed values. */
 #include "node/formats/stix/blockable.h"
 #include "node/formats/values/observable.h"
 #include "node/control/answer.h"
@@ -16,7 +16,7 @@
 static struct answer_reader *reader;
 static struct buf encoded; /* the answer's values point into it */
 
-/* Reads an object of this type with these properties, and these values (ended by null) indexed beside it. */
+/* Reads an object of this type with these properties, and with these indexed values (a null-terminated list). */
 static const struct blockable *read_object(const char *type, const char *properties, const char *const *indexed) {
     static struct item item;
     struct buf text = {0};
@@ -92,7 +92,7 @@ static void test_answers(void **state) {
     assert_int_equal(read_object("x-rule", PATTERN(ONE), INDEXED("one.example"))->answer, BLOCKABLE_NOTHING);
 }
 
-/* An author may index what the text does not show, and this node may have taken away what it does. */
+/* An author may index values that the text lacks, and this node may have removed values that the text has. */
 static void test_both(void **state) {
     (void)state;
     const struct blockable *found = read_object("indicator", PATTERN(ONE), INDEXED("hidden.example"));
@@ -117,7 +117,7 @@ static void test_times(void **state) {
     (void)state;
     static const struct {
         const char *properties;
-        bool before, now, after; /* in force in 2025, now, in 2027 */
+        bool before, now, after; /* valid in 2025, now, and in 2027 */
     } cases[] = {
         {PATTERN(ONE), false, true, true},
         {PATTERN(ONE) ",\"valid_until\":\"2026-02-01T00:00:00Z\"", false, false, false},
@@ -139,12 +139,12 @@ static void test_times(void **state) {
             if (in_force != expected[k]) fail_msg("%s at %zu", cases[i].properties, k);
         }
     }
-    /* From a clock that is some minutes ahead: "from now on" is now. */
+    /* An indicator from a clock that is some minutes ahead is valid at once. */
     assert_true(read_object("indicator", "\"pattern\":\"" ONE "\",\"valid_from\":\"2026-09-21T14:13:20Z\"", INDEXED("one.example"))
                     ->from_ms < NOW);
 }
 
-/* So many values that are not indexed take no longer than others. */
+/* Many values that are not indexed do not slow the check down. */
 static void test_many(void **state) {
     (void)state;
     struct buf pattern = {0};

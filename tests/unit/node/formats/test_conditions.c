@@ -1,4 +1,4 @@
-/* conditions: what is written for people and other tools says the same when it is read back. */
+/* conditions: what is written for people and other tools parses back to the same conditions. */
 #include "node/formats/markings/conditions.h"
 #include "node/formats/markings/marklabel.h"
 
@@ -44,7 +44,7 @@ static void test_line(void **state) {
     (void)state;
     conditions_line(&line, &marks);
     assert_true(conditions_line_read(&back, bytes_of_buf(&line)));
-    marks.handling_text = bytes_of_text("not to be named in court, ask first"); /* a semicolon parts conditions */
+    marks.handling_text = bytes_of_text("not to be named in court, ask first"); /* a semicolon would separate conditions */
     same(&marks, &back);
     buf_free(&line);
 }
@@ -74,7 +74,7 @@ static void test_tags(void **state) {
     for (size_t i = 0; i < tagging.count; i++) buf_free(&tagging.tags[i]);
 }
 
-/* What is not understood is no condition that could be left out. */
+/* An unknown condition must not be dropped silently. */
 static void test_bad(void **state) {
     static const char *const lines[] = {"handling",     "handling H9",    "colour blue",  "keep until tomorrow",
                                         "level SECRET", "data of horses", "purpose a; b", "grading B2"};

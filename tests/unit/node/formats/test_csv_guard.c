@@ -1,4 +1,4 @@
-/* A table that was made for spreadsheets is read again: values that could be formulas come back as they were. */
+/* A table exported for spreadsheets can be read back: values that were guarded against formulas return unchanged. */
 #include "node/formats/text/csvcell.h"
 #include "tests/unit/support/fixture_intake.h"
 

@@ -1,5 +1,4 @@
-/* A table may say of a value that nobody is to be alarmed by it (MISP's to_ids): it is told as an observation, and blocks
-   nowhere. */
+/* A table may mark a value as not for alerting (MISP's to_ids). It is published as an observation, and blocks nowhere. */
 #include "tests/unit/support/fixture_intake.h"
 
 #include <setjmp.h>
@@ -31,14 +30,14 @@ static void test_to_ids(void **state) {
     assert_non_null(strstr(taking.items[1].text, "\"objects\":{\"0\":{\"type\":\"domain-name\",\"id\":\"domain-name--"));
     assert_non_null(strstr(taking.items[1].text, "\"comment\":\"seen, \\\"only\\\"\""));
     assert_non_null(strstr(taking.items[4].text, "\"MD5\":\"c0ffee00c0ffee00c0ffee00c0ffee00\""));
-    /* What it was before, when the table changed, is taken back: of the rows that say either. */
+    /* If a row's to_ids changed, the object of its previous form is recalled. This applies to rows that state either value. */
     assert_true(taking.withdrawn.size > 0 && memcmp(taking.withdrawn.data, "observed-data--", 15) == 0);
     assert_int_equal(taking.refusal_count, 1);
     assert_true(taking_refused(&taking, "column to_ids: \"maybe\""));
     taking_free(&taking);
 }
 
-/* What was made of a value is STIX that any node takes. */
+/* The objects made from values are STIX that any node accepts. */
 static void test_taken_again(void **state) {
     (void)state;
     struct taking taking;

@@ -37,7 +37,7 @@ static void test_cells(void **state) {
         csvcell_put(&out, bytes_of_text(cases[i].text));
         if (!bytes_equal_text(bytes_of_buf(&out), cases[i].cell))
             fail_msg("%s: %.*s", cases[i].text, (int)out.size, (char *)out.data);
-        /* A reader undoes the quotes first. */
+        /* A CSV reader removes the quotes first. */
         char field[64];
         size_t size = 0, from = out.size > 0 && out.data[0] == '"';
         for (size_t at = from; at < out.size - from; at++) {

@@ -18,7 +18,7 @@ static void check(const char *text, enum date_order order, enum date_said said, 
     if (found != said || (said == DATE_GOOD && ms != wanted_ms)) fail_msg("%s: %d, %llu", text, (int)found, (unsigned long long)ms);
 }
 
-/* One day and one moment, as people and programs write them. */
+/* One date and one time, in the forms that people and programs write. */
 static void test_forms(void **state) {
     (void)state;
     static const char *const days[] = {
@@ -56,7 +56,7 @@ static void test_unclear(void **state) {
     assert_int_equal(date_order_of(bytes_of_text("12/31/2030")), DATE_MONTH_FIRST);
 }
 
-/* A day until which something holds is over when it has passed. */
+/* An end date includes that whole day. */
 static void test_until(void **state) {
     (void)state;
     uint64_t ms;

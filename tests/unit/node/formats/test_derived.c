@@ -1,5 +1,5 @@
-/* An object that tells of one which the same input marks more strictly is found out, whatever their order; an input of one label is
-   not read twice. */
+/* An object that mentions another with a stricter label in the same input is detected, in any order. An input with one label is not
+   read twice. */
 #include "gossip/codec/pack.h"
 #include "node/formats/derived.h"
 
@@ -15,7 +15,7 @@
 #define TIMES    "\"created\":\"2025-11-03T08:00:00.000Z\",\"modified\":\"2025-11-03T08:00:00.000Z\""
 #define AMBER    ",\"object_marking_refs\":[\"marking-definition--55d920b0-5e8b-4f79-9ee9-91f868d9b421\"]"
 #define UUID     "a5e1c7d2-0c2b-4b7e-8f43-7d1f9b3c5e0"
-#define VALUE_ID "domain-name--c10ff394-b2b7-5b6e-ba66-7e9de2a8e734" /* of hushed.test */
+#define VALUE_ID "domain-name--c10ff394-b2b7-5b6e-ba66-7e9de2a8e734" /* the id of hushed.test */
 #define INDICATOR(last, value, more)                                                                                               \
     "{\"type\":\"indicator\",\"spec_version\":\"2.1\",\"id\":\"indicator--" UUID last "\"," TIMES                                  \
     ",\"pattern\":\"[domain-name:value = '" value "']\",\"pattern_type\":\"stix\",\"valid_from\":\"2025-11-03T08:00:00Z\"" more    \
@@ -24,7 +24,7 @@
     "{\"type\":\"relationship\",\"spec_version\":\"2.1\",\"id\":\"relationship--" UUID last "\"," TIMES                            \
     ",\"relationship_type\":\"related-to\",\"source_ref\":\"" source "\",\"target_ref\":\"" target "\"}"
 
-/* The last digit of each one's id, and the rule that refuses it. */
+/* Records the last digit of each object's id, and the rule that refuses it. */
 static const struct {
     const char *text;
     char digit;
@@ -102,7 +102,7 @@ static void order_does_not_matter(void **state) {
     derived_free(&looked.derived);
 }
 
-/* With --tlp amber all have the same label; so have values that somebody lists. */
+/* With --tlp amber all objects have the same label, as do the values of a plain list. */
 static void one_label_is_read_once(void **state) {
     struct looked looked = {0};
     (void)state;
@@ -137,7 +137,7 @@ static void a_table_has_labels_of_its_own(void **state) {
     derived_free(&derived);
 }
 
-/* Ports and short names stand in objects that have nothing to do with each other. */
+/* Ports and short names appear in unrelated objects, so sharing one reveals nothing. */
 static void some_values_tell_nothing(void **state) {
     (void)state;
     assert_false(strictest_tells((struct observable){OBSERVABLE_TEXT, bytes_of_text("443")}));

@@ -1,4 +1,4 @@
-/* document_map: keys with values of each type, in their order; what is left out does not count. */
+/* document_map: keys with values of each type keep their order, and omitted keys are not counted. */
 #include "node/formats/json/document.h"
 #include "node/formats/json/document_map.h"
 

@@ -60,7 +60,7 @@ static void test_forms(void **state) {
     }
 }
 
-/* Half a pair is no character. */
+/* Half of a surrogate pair is not a character. */
 static void test_broken_pair(void **state) {
     (void)state;
     struct encoding encoding = {.form = ENCODING_UTF16_BIG};
@@ -78,7 +78,7 @@ static void test_broken_pair(void **state) {
     encoding_free(&encoding);
 }
 
-/* Through the front door: a list and a table with old line ends, and a table that a spreadsheet saved as Windows-1252. */
+/* Through the intake: a list and a table with old line ends, and a table that a spreadsheet saved as Windows-1252. */
 static void test_files(void **state) {
     (void)state;
     struct taking taking;
@@ -102,7 +102,7 @@ static void test_files(void **state) {
     taking_free(&taking);
 }
 
-/* Names, titles and remarks of such tables count as those in UTF-8 do: they say what leaves, and until when it holds. */
+/* Headers, titles and comments in such tables work as in UTF-8: they decide what may be shared, and until when it is valid. */
 static void test_windows_names(void **state) {
     (void)state;
     struct taking taking;

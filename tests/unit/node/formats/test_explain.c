@@ -11,7 +11,7 @@
 
 static struct buf lines;
 
-/* Explains it; returns what is wrong, or null. */
+/* Explains the file; returns the problem, or null. */
 static const char *problem_of(const char *kind, struct bytes file) {
     static struct explain explain;
     buf_clear(&lines);
@@ -33,7 +33,7 @@ static bool hex_file(struct buf *out, const char *path) {
     return file && fclose(file) == 0 && out->size > 0;
 }
 
-/* Of every message, whole and with any byte changed, the tables and the decoder say the same. */
+/* For every message, intact and with any byte changed, the tables and the decoder agree. */
 static void test_messages(void **state) {
     (void)state;
     glob_t found;
@@ -63,7 +63,7 @@ static void test_messages(void **state) {
     buf_free(&bytes);
 }
 
-/* A card is read to its last record; of a damaged one the first wrong field is named. */
+/* A card is read to its last record. In a damaged card, the first invalid field is named. */
 static void test_card(void **state) {
     (void)state;
     struct buf chain = {0}, entry = {0}, card = {0};

@@ -1,4 +1,4 @@
-/* Values of reports: which words are some, whether they were defanged, and the sentence that is told with them. */
+/* Extracting values from reports: which words are values, whether they were defanged, and the sentence shown with each. */
 #include "gossip/codec/pack.h"
 #include "node/formats/values/extract.h"
 #include "node/formats/values/observable.h"
@@ -48,7 +48,7 @@ static void test_text(void **state) {
     expect("", "");
 }
 
-/* A sentence without an end is cut near its value, between letters. */
+/* An endless sentence is cut near its value, at a character boundary. */
 static void test_long(void **state) {
     (void)state;
     struct buf text = {0}, out = {0};

@@ -13,7 +13,7 @@
 #define OTHER "marking-definition--0f6c6a58-7d0e-4f3a-9f5e-2f0d8f6f7a10"
 #define FILL  20000
 
-/* The text behind so much that says nothing, handed over in pieces of this size. */
+/* Scans the text after `before` bytes of filler, in pieces of this size. */
 static struct glance looked(const char *text, size_t before, size_t piece) {
     struct glance glance = {0};
     size_t size = before + strlen(text) + FILL, have = 0, at = 0;
@@ -36,7 +36,7 @@ static struct glance looked(const char *text, size_t before, size_t piece) {
     return glance;
 }
 
-/* The same text in the middle of an input that is looked at by halves. */
+/* Scans the same text in the middle of an input that is split into halves. */
 static struct glance halved(const char *text, size_t before) {
     struct glance glance = {0};
     size_t size = 2 * FILL;
@@ -52,7 +52,7 @@ static struct glance halved(const char *text, size_t before) {
 static void finds_labels_and_references(void **state) {
     static const struct {
         const char *text;
-        bool refers, mixed_green, mixed_none; /* with at least TLP:GREEN; with none */
+        bool refers, mixed_green, mixed_none; /* mixed labels with a minimum of TLP:GREEN, and with no minimum */
     } rows[] = {
         {"{\"object_marking_refs\":[\"" GREEN "\"],\"created_by_ref\":\"identity--1\"}", false, false, false},
         {"{\"object_marking_refs\" : [ \"" GREEN "\" , \"" AMBER "\" ]}", false, true, true},

@@ -1,5 +1,4 @@
-/* The label of a report, grouping or the like holds for the objects in it that have none of their own, in whatever order they
-   come. */
+/* Unlabelled objects inherit the label of a report, grouping or the like that contains them, in any order of arrival. */
 #include "node/formats/markings/holders.h"
 #include "node/formats/stix/setaside.h"
 #include "tests/unit/support/fixture_intake.h"
@@ -26,7 +25,7 @@
         9) "\",\"created\":\"2031-01-01T00:00:00.000Z\","                                                                          \
            "\"definition_type\":\"house\",\"name\":\"House: yellow\"}"
 
-/* "tool 1=TLP:AMBER report 2=none", by number; marked objects that are not understood with "?". */
+/* The results, sorted by number: "tool 1=TLP:AMBER report 2=none". "?" marks an object with an unknown marking. */
 static char found[1024];
 
 static void say(const char *format, ...) __attribute__((format(printf, 1, 2)));
@@ -75,24 +74,24 @@ static void test_order_does_not_matter(void **state) {
     } cases[] = {
         {"[" HOLDER("grouping", 2, REF("tool", 1), "," AMBER) "," TOOL(1, "") "]", "grouping 2=TLP:AMBER, tool 1=TLP:AMBER"},
         {"[" TOOL(1, "") "," HOLDER("report", 2, REF("tool", 1), "," AMBER) "]", "report 2=TLP:AMBER, tool 1=TLP:AMBER"},
-        /* Its own label stands. */
+        /* An object's own label is kept. */
         {"[" TOOL(1, "," GREEN) "," HOLDER("report", 2, REF("tool", 1), "," RED) "]", "tool 1=TLP:GREEN, report 2=TLP:RED"},
-        /* Of several the strictest; and not for what it does not hold. */
+        /* Of several holders the strictest wins, but only for the objects that it contains. */
         {"[" HOLDER("note", 3, REF("tool", 1), "," RED) "," TOOL(1, "") "," TOOL(4, "") "," HOLDER("opinion", 2, REF("tool", 1),
                                                                                                    "," GREEN) "]",
          "note 3=TLP:RED, opinion 2=TLP:GREEN, tool 1=TLP:RED, tool 4=TLP:GREEN"},
-        /* Through a holder without a label; and two that hold each other. */
+        /* A label is inherited through an unlabelled holder; two holders may contain each other. */
         {"[" TOOL(1, "") "," HOLDER("grouping", 2, REF("tool", 1), "") "," HOLDER("report", 3, REF("grouping", 2),
                                                                                   ",\"labels\":[\"tlp:amber\"]") "]",
          "report 3=TLP:AMBER, tool 1=TLP:AMBER, grouping 2=TLP:AMBER"},
         {"[" HOLDER("note", 2, REF("note", 3), "") "," HOLDER("note", 3, REF("note", 2) "," REF("tool", 1), "") "," TOOL(1, "") "]",
          "note 2=TLP:GREEN, note 3=TLP:GREEN, tool 1=TLP:GREEN"},
-        /* Other marks come along, and a marking that is not understood: the definition comes last. */
+        /* Other marks are inherited too, including an unknown marking whose definition comes last. */
         {"[" HOLDER("report", 2, REF("tool", 1), "," AMBER ",\"labels\":[\"PAP:RED\"]") "," TOOL(1, "") "]",
          "report 2=TLP:AMBER PAP:RED, tool 1=TLP:AMBER PAP:RED"},
         {"[" HOLDER("report", 2, REF("tool", 1), "," HOUSE) "," TOOL(1, "") "," TOOL(4, "") "," HOUSE_DEFINED "]",
          "report 2=TLP:GREEN ?, tool 1=TLP:GREEN ?, tool 4=TLP:GREEN"},
-        /* A report that is refused for its marking takes with it what it holds. */
+        /* If a report is refused for its marking, the objects in it are refused too. */
         {"[" HOLDER("report", 2, REF("tool", 1), ",\"object_marking_refs\":[\"SECRET\"]") "," TOOL(1, "") "]",
          "refused: object_marking_refs: \"SE, tool 1=TLP:GREEN ?"},
     };
@@ -103,7 +102,7 @@ static void test_order_does_not_matter(void **state) {
         }
 }
 
-/* Beyond the limits nobody can say which label holds. */
+/* Beyond the limits, inherited labels are unknown. */
 static void test_limits(void **state) {
     (void)state;
     struct holders holders = {0};
@@ -135,7 +134,7 @@ static enum err on_aside(void *context, struct bytes text, const struct intake_p
     return OK;
 }
 
-/* What is set aside comes back as it was, as often as one asks, also when it is much. */
+/* Objects that are set aside come back unchanged, repeatedly, also in large numbers. */
 static void test_set_aside(void **state) {
     (void)state;
     struct setaside aside = {0};

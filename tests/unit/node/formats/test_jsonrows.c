@@ -1,4 +1,4 @@
-/* A table may come as JSON: an object for each row, one a line or all in an array. */
+/* A table may come as JSON: an object for each row, one per line or all in an array. */
 #include "tests/unit/support/fixture_intake.h"
 
 #include <setjmp.h>
@@ -37,7 +37,7 @@ static void test_lines(void **state) {
     }
 }
 
-/* Texts stay texts, whatever a table would make of them; a bad object costs itself, and is told with its own place. */
+/* Strings stay unchanged, even if CSV would interpret them. A bad object affects only itself, and is reported with its position. */
 static void test_array(void **state) {
     (void)state;
     taking_run_text(
@@ -55,7 +55,7 @@ static void test_array(void **state) {
     assert_int_equal(taking.refusals[0].place.line + taking.refusals[1].place.line, 2 + 4);
 }
 
-/* More objects than the columns are learned from. */
+/* More objects than are used to learn the columns. */
 static void test_many(void **state) {
     (void)state;
     struct buf text = {0};
@@ -67,7 +67,7 @@ static void test_many(void **state) {
     buf_free(&text);
 }
 
-/* STIX stays STIX, also when its members come in another order. */
+/* STIX is still recognised as STIX if its members come in another order. */
 static void test_stix(void **state) {
     (void)state;
     taking_run_text(

@@ -1,6 +1,6 @@
 #define _GNU_SOURCE /* memmem */
-/* An object that leaves by any exit and is published again has no lower label than it had, TLP and PAP: random objects, stored by
-   this version or by one that wrote no labels into texts, through every export, and back through the front door. */
+/* An object that leaves by any exit and is published again never gets a weaker TLP or PAP label. Random objects, stored by this
+   version or by one that wrote no labels into texts, go through every export and back through the intake. */
 #include "node/export/export.h"
 #include "node/formats/json/json_out.h"
 #include "node/formats/markings/markrefs.h"
@@ -17,7 +17,7 @@
 #define DEFINED  "marking-definition--21111111-2222-4333-8444-555555555555"
 #define UUID_END "-2222-4333-8444-555555555555"
 
-/* One that is held, as the engine has it. */
+/* A stored object, as the engine has it. */
 struct held {
     struct buf encoded;
     struct markrefs_label label;
@@ -27,18 +27,18 @@ struct held {
 struct holding {
     struct held held[OBJECTS];
     size_t count;
-    bool old; /* its texts are the authors' own */
+    bool old; /* stored by the older version, with the authors' texts unchanged */
     struct bytes text;
 };
 
 static unsigned dice_state = 20260131;
 
-static unsigned dice(unsigned sides) { /* the same each time, everywhere */
+static unsigned dice(unsigned sides) { /* deterministic on every platform */
     dice_state = dice_state * 1103515245u + 12345u;
     return (dice_state >> 16) % sides;
 }
 
-/* The number that stands in an object's value: "n123.example". */
+/* The number in an object's value: "n123.example". */
 static unsigned number_of(struct bytes text) {
     const uint8_t *dot = memmem(text.data, text.size, ".example", 8);
     assert_non_null(dot);
@@ -163,14 +163,14 @@ static void exported(struct holding *holding, const char *format, struct buf *ou
     export_free(work);
 }
 
-/* As a TAXII client posts what it got. */
+/* Posts the object back, as a TAXII client would. */
 static void on_envelope(void *context, const struct answer *answer) {
     struct buf *out = context;
     if (out->data[out->size - 1] == '}') buf_put_u8(out, ',');
     markrefs_put(out, answer->item.text, markrefs_label_of(&answer->item, answer->tlp), NULL);
 }
 
-/* The object of each line of a feed. */
+/* Publishes the object of each feed line again. */
 static void on_feed(void *context, const struct answer *answer) {
     struct buf line = {0};
     answer_json(&line, answer);
@@ -206,7 +206,7 @@ static enum err compare(void *context, const struct item *item, const struct int
     return OK;
 }
 
-/* An event of TLP:AMBER+STRICT leaves with distribution 0, and is for nobody else then. */
+/* A TLP:AMBER+STRICT event is exported with distribution 0, so it cannot be published again. */
 static void not_back(void *context, const struct intake_place *place, const char *id, const char *reason) {
     struct back *back = context;
     if (strcmp(back->exit, "misp") != 0 || !strstr(reason, "distribution 0")) refused(context, place, id, reason);

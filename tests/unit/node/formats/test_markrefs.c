@@ -1,5 +1,5 @@
 #define _GNU_SOURCE /* memmem */
-/* The label that holds for an object stands in its text, whatever the author wrote there, and nothing else of the text changes. */
+/* An object's effective label is written into its text, whatever the author wrote there, and nothing else in the text changes. */
 #include "node/formats/markings/markrefs.h"
 
 #include "node/formats/table/generate.h"
@@ -29,7 +29,7 @@
 #define REFS       "\"object_marking_refs\":"
 #define NEW        "{\"type\":\"x-a\",\"spec_version\":\"2.1\","
 
-/* The walk that readers do anyway, which spares a search. */
+/* Records positions during the walk that readers do anyway, which saves a search. */
 struct walking {
     struct bytes text;
     struct markrefs_places places;
@@ -87,7 +87,7 @@ static void check(const char *text, enum tlp tlp, enum pap pap, const char *want
     buf_free(&again);
 }
 
-/* Each author's text, the label that holds, and what an exit hands out. */
+/* Cases: the author's text, the effective label, and the text that an exit gives out. */
 static void texts(void **state) {
     (void)state;
     static const struct {
@@ -98,22 +98,22 @@ static void texts(void **state) {
     } cases[] = {
         {NEW "\"n\":1}", TLP_AMBER, PAP_NONE, NEW "\"n\":1," REFS "[" AMBER "]}"},
         {NEW "\"n\":1}", TLP_GREEN, PAP_AMBER, NEW "\"n\":1," REFS "[" GREEN "," PAP_AMBER_ "]}"},
-        /* What says the label stays as it is, in either version of TLP. */
+        /* A text that has the label stays unchanged, in either version of TLP. */
         {NEW REFS "[" AMBER "],\"n\":1}", TLP_AMBER, PAP_NONE, NEW REFS "[" AMBER "],\"n\":1}"},
         {NEW REFS "[" OLD_AMBER "]}", TLP_AMBER, PAP_NONE, NEW REFS "[" OLD_AMBER "]}"},
         {NEW REFS "[" RED "]}", TLP_AMBER, PAP_NONE, NEW REFS "[" RED "]}"},
         {NEW REFS "[" AMBER "," OASIS_RED "]}", TLP_AMBER, PAP_AMBER, NEW REFS "[" AMBER "," OASIS_RED "]}"},
-        /* The weaker one gives way; others stay. */
+        /* A weaker label is replaced; other markings stay. */
         {NEW REFS "[" GREEN "," OTHER "],\"n\":1}", TLP_AMBER_STRICT, PAP_NONE, NEW REFS "[" STRICT "," OTHER "],\"n\":1}"},
         {NEW REFS "[" OTHER "," OLD_GREEN "," AMBER "]}", TLP_AMBER, PAP_NONE, NEW REFS "[" OTHER "," AMBER "]}"},
         {NEW REFS "[" GREEN "," PAP_GREEN_ "]}", TLP_GREEN, PAP_AMBER, NEW REFS "[" PAP_AMBER_ "," GREEN "]}"},
         {NEW REFS "[]}", TLP_AMBER, PAP_NONE, NEW REFS "[" AMBER "]}"},
-        /* STIX 2.0 says TLP 1.0, where that has the label. */
+        /* STIX 2.0 objects use TLP 1.0, if that has the label. */
         {"{\"type\":\"x-a\",\"created\":\"2017-01-01T00:00:00Z\"}", TLP_GREEN, PAP_NONE,
          "{\"type\":\"x-a\",\"created\":\"2017-01-01T00:00:00Z\"," REFS "[" OLD_GREEN "]}"},
         {"{\"spec_version\":\"2.0\"}", TLP_AMBER_STRICT, PAP_NONE, "{\"spec_version\":\"2.0\"," REFS "[" STRICT "]}"},
         {"{\"type\":\"url\",\"value\":\"x\"}", TLP_GREEN, PAP_NONE, "{\"type\":\"url\",\"value\":\"x\"," REFS "[" GREEN "]}"},
-        /* What stands deeper, or in a string, is not the object's own. */
+        /* A key in a nested object or inside a string is not the object's own. */
         {NEW "\"x\":{" REFS "[" AMBER "]}}", TLP_AMBER, PAP_NONE, NEW "\"x\":{" REFS "[" AMBER "]}," REFS "[" AMBER "]}"},
         {NEW "\"x\":\"\\\",\\\"object_marking_refs\\\":[\\\"\"}", TLP_AMBER, PAP_NONE,
          NEW "\"x\":\"\\\",\\\"object_marking_refs\\\":[\\\"\"," REFS "[" AMBER "]}"},
@@ -126,7 +126,7 @@ static void texts(void **state) {
         {"{\"object_marking_refs\":{\"x\":[\"y\"]},\"a\":1}", TLP_AMBER, PAP_NONE, "{\"object_marking_refs\":[" AMBER "],\"a\":1}"},
         {"{\"a\":1,\"object_marking_refs\": null }", TLP_AMBER, PAP_NONE, "{\"a\":1,\"object_marking_refs\": [" AMBER "] }"},
         {"{\"object_marking_refs\":\"},\"}", TLP_AMBER, PAP_NONE, "{\"object_marking_refs\":[" AMBER "]}"},
-        /* What is no object is nobody's label. */
+        /* A text that is not an object gets no label. */
         {"[1]", TLP_AMBER, PAP_NONE, "[1]"},
         {"{ }", TLP_AMBER, PAP_NONE, "{ }"},
         {"\"{\"", TLP_AMBER, PAP_NONE, "\"{\""},
@@ -134,7 +134,7 @@ static void texts(void **state) {
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) check(cases[i].text, cases[i].tlp, cases[i].pap, cases[i].wanted);
 }
 
-/* Without the references to labels, a text is what it was before one was written. */
+/* Stripping the label references restores the text from before the label was written. */
 static void stripped(void **state) {
     (void)state;
     static const char *const cases[][2] = {
@@ -154,7 +154,7 @@ static void stripped(void **state) {
     }
 }
 
-/* The definitions are sound STIX, have the ids by which objects refer to them, and publish nothing when they come back. */
+/* The definitions are valid STIX, have the ids that objects refer to, and publish nothing when they are read back. */
 static void definitions(void **state) {
     (void)state;
     struct taking taking;
@@ -187,7 +187,7 @@ static void definitions(void **state) {
     taking_free(&taking);
 }
 
-/* A control byte at any place, behind any other bytes, becomes a blank, and nothing else does. */
+/* A control byte at any position, after any other bytes, becomes a space, and no other byte does. */
 static void one_line(void **state) {
     (void)state;
     for (unsigned start = 0; start < 3; start++)

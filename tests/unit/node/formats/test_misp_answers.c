@@ -1,4 +1,4 @@
-/* What MISP and PyMISP write beside whole events: an event without its wrapping, an answer to a search for attributes, bad
+/* Other output of MISP and PyMISP than whole events: an event without its wrapper, the result of an attribute search, invalid
    UUIDs. */
 #include "tests/unit/support/fixture_intake.h"
 
@@ -30,15 +30,15 @@ static void test_bare_event(void **state) {
             assert_int_equal(taking.item_count, 1);
             assert_string_equal(taking.items[0].observables, "domain:m1.example");
         }
-    /* A STIX object whose type stands last is none. */
+    /* A STIX object whose "type" comes last is not mistaken for MISP. */
     taking_run_text(&taking, "{\"id\":\"url--" FIRST "\",\"value\":\"http://m2.example/\",\"type\":\"url\"}");
     assert_int_equal(taking.format, INTAKE_STIX);
     assert_int_equal(taking.item_count, 1);
     taking_free(&taking);
 }
 
-/* An attribute with a label of its own is taken, with what its event restricts; one without may be under a stricter label of its
-   event. */
+/* An attribute with its own label is accepted, with its event's restrictions. One without a label is not, because its event's label
+   may be stricter. */
 static void test_search(void **state) {
     (void)state;
     static const char input[] =

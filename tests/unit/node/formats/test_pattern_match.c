@@ -91,7 +91,7 @@ static void test_comparisons(void **state) {
         {"[file:extensions.'windows-pebinary-ext'.sections[0].entropy > 7.0]", 0},
         {"[file:ctime < t'2026-03-01T00:00:00Z' AND file:ctime > t'2026-02-28T23:59:59Z']", 1},
         {"[file:ctime = t'2026-02-28T23:59:59.500Z']", 1},
-        {"[file:name = t'2026-02-28T23:59:59Z']", 0}, /* no date: not equal, and no error */
+        {"[file:name = t'2026-02-28T23:59:59Z']", 0}, /* not a date: unequal, but no error */
         {"[file:magic_number_hex = h'4d5a90' AND file:magic_number_hex = b'TVqQ']", 1},
         {"[file:magic_number_hex = 'MZ\xc2\x90']", 1},
         {"[file:magic_number_hex MATCHES '^MZ\\\\x90$']", 1},
@@ -102,11 +102,11 @@ static void test_comparisons(void **state) {
         {"[file:name = 're\xcc\x81sume\xcc\x81.exe']", 0},
         {"[file:name LIKE '%.ex']", 0},
         {"[file:name MATCHES 'sum\xc3\xa9\\\\.(exe|dll)$']", 1},
-        {"[directory:path MATCHES 'Temp.x']", 1}, /* a dot is also a new line */
+        {"[directory:path MATCHES 'Temp.x']", 1}, /* a dot also matches a newline */
         {"[directory:path LIKE 'C:_Temp%']", 1},
         {"[file:parent_directory_ref.path LIKE 'C:%' AND file:size > 5]", 1},
         {"[directory:contains_refs[1].size = 25536]", 1},
-        {"[directory:contains_refs[0].size = 25536]", 0}, /* refers to nothing here */
+        {"[directory:contains_refs[0].size = 25536]", 0}, /* the reference points to nothing in this input */
         {"[directory:contains_refs[*].parent_directory_ref.contains_refs[*].size = 25536]", 1},
         {"[EXISTS file:ctime AND NOT EXISTS file:mtime]", 1},
         {"[NOT EXISTS email-message:subject]", 0}, /* there is no message */
@@ -116,8 +116,8 @@ static void test_comparisons(void **state) {
         {"[ipv4-addr:value NOT ISSUBSET '198.51.100.128/25']", 1},
         {"[ipv6-addr:value ISSUBSET '2001:db8::/32']", 1},
         {"[ipv6-addr:value ISSUPERSET '2001:db8:5:1::9']", 1},
-        {"[ipv4-addr:value = '203.0.113.9']", 0}, /* stands in the bundle, and in no observation */
-        /* All of an AND begins at the same object. */
+        {"[ipv4-addr:value = '203.0.113.9']", 0}, /* in the bundle, but in no observation */
+        /* All comparisons of an AND start at the same object. */
         {"[network-traffic:src_ref.value = '198.51.100.7' AND network-traffic:dst_ref.value ISSUBSET '2001:db8::/16']", 1},
         {"[network-traffic:src_ref.value = '198.51.100.7' AND file:size > 1]", 0},
         {"[file:size = 1 OR file:size = 2 AND file:name = 'x' OR network-traffic:protocols[0] = 'tcp']", 1},
@@ -129,7 +129,7 @@ static void test_comparisons(void **state) {
     done(&observed);
 }
 
-/* Patterns that the grammar takes and that mean nothing. */
+/* Patterns that the grammar accepts but that have no meaning. */
 static void test_refused(void **state) {
     (void)state;
     static const struct {
@@ -182,7 +182,7 @@ static void test_observations(void **state) {
     } cases[] = {
         {"a1", "[x:n='a'] AND [x:n='a']", 0}, /* each bracket needs an observation of its own */
         {"a1*2", "[x:n='a'] AND [x:n='a']", 1},
-        {"a1 b2", "[x:n<'c'] AND [x:n='a']", 1}, /* the first one has to leave a to the second */
+        {"a1 b2", "[x:n<'c'] AND [x:n='a']", 1}, /* the first bracket must leave a to the second */
         {"a1 b2 c3", "[x:n<'d'] AND [x:n<'c'] AND [x:n='a']", 1},
         {"a1 b2 c3", "[x:n<'c'] AND [x:n<'c'] AND [x:n='a']", 0},
         {"a1 b2", "[x:n='b'] FOLLOWEDBY [x:n='a']", 0},
@@ -195,7 +195,7 @@ static void test_observations(void **state) {
         {"a5 b1 c3", "[x:n='a'] AND [x:n='b'] FOLLOWEDBY [x:n='c']", 0},
         {"a1 b9", "([x:n='a'] AND [x:n='b']) WITHIN 8 SECONDS", 1},
         {"a1 b9", "([x:n='a'] AND [x:n='b']) WITHIN 7.9 SECONDS", 0},
-        {"a1 b9", "[x:n='a'] AND [x:n='b'] WITHIN 1 SECONDS", 1}, /* binds to b alone */
+        {"a1 b9", "[x:n='a'] AND [x:n='b'] WITHIN 1 SECONDS", 1}, /* the qualifier binds only to b */
         {"a1 a5 a6 a7 a20", "[x:n='a'] REPEATS 3 TIMES WITHIN 2 SECONDS", 1},
         {"a1 a5 a6 a8 a20", "[x:n='a'] REPEATS 3 TIMES WITHIN 2 SECONDS", 0},
         {"a1*500000", "[x:n='a'] REPEATS 400000 TIMES", 1},
@@ -217,7 +217,7 @@ static void test_observations(void **state) {
     }
 }
 
-/* What partners may send to keep a node busy ends with the budget, or is quick. */
+/* Hostile patterns that try to keep a node busy either exhaust the budget or finish quickly. */
 static void test_hostile(void **state) {
     (void)state;
     struct buf scene_text = {0}, pattern = {0};
@@ -250,7 +250,7 @@ static void test_hostile(void **state) {
     done(&observed);
 }
 
-/* The part of a line behind one key, up to the key behind it. */
+/* The part of a line between one key and the next. */
 static struct bytes between(struct bytes line, const char *from, const char *const *ends) {
     const char *text = (const char *)line.data, *start = strstr(text, from), *end = NULL;
     assert_non_null(start);
@@ -263,8 +263,8 @@ static struct bytes between(struct bytes line, const char *from, const char *con
 
 static bool contains(struct bytes text, const char *part) { return memmem(text.data, text.size, part, strlen(part)) != NULL; }
 
-/* deploy/manual/PATTERNS.md lists these differences. A text that is no timestamp, compared with one: the matcher stops with an
-   error, the specification says that they are not equal (9.6.1). Two qualifiers of one kind: the matcher of 2.1 takes what 9.5.1
+/* deploy/manual/PATTERNS.md lists these differences. A text that is not a timestamp, compared with one: the matcher stops with an
+   error, the specification says that they are not equal (9.6.1). Two qualifiers of one kind: the matcher of 2.1 accepts what 9.5.1
    forbids. */
 static bool in_dispute(struct bytes pattern, bool error) {
     return error ? contains(pattern, "t'") && (contains(pattern, "test:string") || contains(pattern, "event:bad_ts"))

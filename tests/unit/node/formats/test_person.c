@@ -1,4 +1,4 @@
-/* person: a name is found however it is written, and another one is not. */
+/* person: a name is found in any spelling, and a different name is not. */
 #include "node/formats/text/person.h"
 
 #include <setjmp.h>
@@ -45,7 +45,7 @@ static void test_not_found(void **state) {
     assert_false(person_parse(&person, bytes_of_text("")));
 }
 
-/* What is erased is the value itself, and no longer one that holds it. */
+/* An erasure matches the value itself, not a longer value that contains it. */
 static void test_said(void **state) {
     const struct bytes mail = bytes_of_text("two@example.nl");
     (void)state;
@@ -58,7 +58,7 @@ static void test_said(void **state) {
     assert_false(person_said(bytes_of_text("two"), bytes_of_text("")));
 }
 
-/* Foreign bytes end no word list early and are read to their end. */
+/* Arbitrary bytes do not end a word list early, and are read to their end. */
 static void test_any_bytes(void **state) {
     uint8_t text[259];
     struct person person;
@@ -87,7 +87,7 @@ static void test_told(void **state) {
     assert_true(person_told(&wanted, text));
 }
 
-/* A long text is cut between letters. */
+/* A long text is cut at a character boundary. */
 static void test_excerpt(void **state) {
     struct person_wanted wanted;
     char text[1000];

@@ -11,7 +11,7 @@
 
 static struct arena arena;
 
-/* "url:http://a.example/", "ipv4:192.0.2.1 port 80", or "!" and the reason. */
+/* Parses a value and returns "url:http://a.example/", "ipv4:192.0.2.1 port 80", or "!" and the reason. */
 static const char *read_as(enum observable_kind kind, const char *text) {
     static char out[4096];
     struct reading reading;
@@ -109,7 +109,7 @@ static struct observable normal(enum observable_kind kind, const char *text) {
 
 static bool same(struct observable a, struct observable b) { return a.kind == b.kind && bytes_equal(a.value, b.value); }
 
-/* A path of random segments, and the same path as somebody else spells it. */
+/* Makes a path of random segments, and an equivalent spelling of it. */
 static void paths_make(char *plain, char *odd) {
     static const char *const pieces[][2] = {{"a", "%61"},         {"~x", "%7Ex"}, {"b%2Fc", "b%2fc"},
                                             {"B.txt", "B%2Etxt"}, {"%20", "%20"}, {"q", "q"}};
@@ -155,7 +155,7 @@ static void test_urls_meet(void **state) {
     arena_free(&arena);
 }
 
-/* What is indexed is found again: by its own text, by what people wrote, and in stores that have it in form 1. */
+/* An indexed value is found again: by its normal form, by the text that people wrote, and in stores that use normal form 1. */
 static void test_found(void **state) {
     (void)state;
     static const char *const texts[] = {"http://v.example",      "http://v.example:80/a", "https://v.example/a/%7Eb",
@@ -193,7 +193,7 @@ static void test_found(void **state) {
     arena_free(&arena);
 }
 
-/* A range becomes networks that hold each of its addresses once, and no other. */
+/* A range is converted to networks that cover each of its addresses exactly once, and no others. */
 static void test_ranges(void **state) {
     (void)state;
     static struct observable networks[READING_NETWORKS_MAX];
@@ -270,7 +270,7 @@ static void test_lines(void **state) {
     taking_free(&taking);
 }
 
-/* A port and a note are told; the same address with two ports makes two objects; a label in a note counts. */
+/* A port and a note are kept; one address with two ports makes two objects; a label in a note applies. */
 static void test_beside(void **state) {
     (void)state;
     struct taking taking;
@@ -291,7 +291,7 @@ static void test_beside(void **state) {
     taking_free(&taking);
 }
 
-/* A value that stands twice counts as it stood first; in a row without details nothing is left out. */
+/* For a value that appears twice, the first row applies. A repeat without details is not reported as left out. */
 static void test_repeated(void **state) {
     (void)state;
     struct taking taking;
@@ -304,7 +304,7 @@ static void test_repeated(void **state) {
     taking_free(&taking);
 }
 
-/* What no list is, is told by its name, whatever the pieces that it comes in; and nothing of it is published. */
+/* A file that is not a list is reported by its format's name, however it is split into pieces, and nothing of it is published. */
 static void test_foreign(void **state) {
     (void)state;
     static const struct {

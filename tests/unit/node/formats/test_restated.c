@@ -1,4 +1,5 @@
-/* What is published again is known, also when it comes from an export: what that wrote by itself is no news, and all else is. */
+/* An object that is published again is recognised, even from an export. Parts that the export added are not a change; everything
+   else is. */
 #include "node/formats/stix/restated.h"
 
 #include <setjmp.h>
@@ -27,7 +28,7 @@ static void pairs(void **state) {
         {PLAIN, "{\"type\":\"domain-name\",\"value\":\"b\"}", false, false},
         {"{" REFS "[" OTHER "],\"a\":1}", "{" REFS "[" GREEN "," OTHER "],\"a\":1}", true, true},
         {"{" REFS "[" OTHER "],\"a\":1}", "{\"a\":1}", false, false},
-        /* Times and creators are news, unless the text was made of an event. */
+        /* Different times and creators are a change, unless the text was converted from a MISP event. */
         {EVENT "}", "{\"modified\":\"2\",\"pattern\":\"p\"}", false, true},
         {EVENT INSIDE "}}}", EVENT INSIDE ",\"orgc\":\"a \\\"b\\\"\",\"orgc_uuid\":\"u\",\"tags\":12}}}", false, true},
         {EVENT INSIDE "}}}", EVENT INSIDE ",\"threat_level_id\":\"4\",\"analysis\":\"2\"}}}", false, true},
@@ -36,17 +37,17 @@ static void pairs(void **state) {
         {EVENT "}", EVENT ",\"labels\":[\"tlp:green\"]}", false, true},
         {EVENT ",\"labels\":[\"osint\"]}", EVENT ",\"labels\":[\"tlp:green\"]}", false, false},
         {EVENT "}", "{\"modified\":\"1\",\"pattern\":\"modified\"}", false, false},
-        /* The moment of a conversion is no news; a time that the author gave is. */
+        /* The time of a conversion is not a change; a time that the author gave is. */
         {"{\"created\":\"1\",\"modified\":\"1\",\"valid_from\":\"1\",\"valid_until\":\"9\"}",
          "{\"created\":\"2\",\"modified\":\"2\",\"valid_from\":\"2\",\"valid_until\":\"9\"}", false, true},
         {"{\"created\":\"1\",\"valid_from\":\"1\",\"valid_until\":\"8\"}",
          "{\"created\":\"2\",\"valid_from\":\"2\",\"valid_until\":\"9\"}", false, false},
         {"{\"created\":\"1\",\"valid_from\":\"1\"}", "{\"created\":\"1\",\"valid_from\":\"3\"}", false, false},
-        /* Order and escapes say nothing. */
+        /* Order and escapes do not matter. */
         {"{\"a\":[1,2],\"b\":\"\\u0041\"}", "{\"b\":\"A\",\"a\":[2,1]}", true, false},
         {"{\"a\":{\"b\":1}}", "{\"a\":{\"c\":1}}", false, false},
         {"{\"a\":\"b\",\"c\":\"d\"}", "{\"a\":\"d\",\"c\":\"b\"}", false, false},
-        /* A text that ends early is read to its end, and no further. */
+        /* A truncated text is read to its end, and no further. */
         {"{\"labels\":[\"tlp:green", "{\"labels\":[\"tlp:gree", false, true},
         {"{\"modified\":", "{\"timestamp\":", false, true},
     };

@@ -1,5 +1,5 @@
-/* How people and tools spell classifications: each spelling is its level, an unknown value of a scheme is told, free text is left
-   alone. */
+/* Spellings of classifications by people and tools: each gives its level, an unknown value of a scheme is reported, and free text
+   is ignored. */
 #include "node/formats/text/fold.h"
 #include "node/formats/markings/scheme.h"
 
@@ -8,7 +8,7 @@
 #include <stdio.h>
 #include <cmocka.h>
 
-/* What was said, as "TLP:RED PAP:AMBER NATO NR"; "?" in front of what is not understood; "-" for nothing. */
+/* Formats the result as "TLP:RED PAP:AMBER NATO NR", with "?" in front if something is not understood, or "-" for nothing. */
 static const char *words(enum scheme_said said, const struct marks *marks, enum tlp tlp) {
     static char text[256];
     struct buf out = {0};

@@ -37,7 +37,7 @@ static void demands(void **state) {
     } rows[] = {
         {"tool", NEW ",\"name\":\"x\"", NULL},
         {"tool", NEW, "name: is missing"},
-        {"tool", "\"created\":\"2026-01-01T00:00:00Z\"", NULL}, /* of STIX 2.0 */
+        {"tool", "\"created\":\"2026-01-01T00:00:00Z\"", NULL}, /* a STIX 2.0 object */
         {"x-agency-thing", NEW, NULL},
         {"domain-name", "\"value\":\"a.example\"", NULL},
         {"domain-name", "\"name\":\"a.example\"", "value: is missing"},
@@ -59,7 +59,7 @@ static void demands(void **state) {
     (void)state;
     assert_non_null(check);
     const size_t count = sizeof rows / sizeof *rows;
-    for (size_t turn = 0; turn < 2 * count; turn++) { /* what was found valid once is remembered */
+    for (size_t turn = 0; turn < 2 * count; turn++) { /* the second pass uses the cache of valid shapes */
         const size_t i = turn % count;
         char reason[STIXCHECK_REASON_BYTES];
         struct buf text = {0};

@@ -1,5 +1,4 @@
-/* Tables as people and feeds lay them out: which columns count, what a bad cell costs, and what is said where a table could mean
-   two things. */
+/* Table layouts of people and feeds: which columns are used, the effect of a bad cell, and the messages for ambiguous tables. */
 #include "node/formats/table/column.h"
 #include "tests/unit/support/fixture_intake.h"
 
@@ -28,7 +27,7 @@ static int teardown(void **state) {
     return 0;
 }
 
-/* What came out, as "LINE KIND:VALUE" and "LINE refused", in order, separated by a blank and a semicolon. */
+/* Formats the results in order as "LINE KIND:VALUE" or "LINE refused", separated by semicolons. */
 static void outcome(char *out, size_t room) {
     size_t size = 0, refusal = 0;
     out[0] = 0;
@@ -58,7 +57,7 @@ static void layouts_check(const struct layout *layouts, size_t count) {
         }
 }
 
-/* Columns by their names: one for each kind, types in one, and those that hold something else. */
+/* Columns are recognised by name: one column for each kind, a type column, and columns with other content. */
 static void test_names(void **state) {
     (void)state;
     static const struct layout layouts[] = {
@@ -83,7 +82,7 @@ static void test_names(void **state) {
     layouts_check(layouts, sizeof layouts / sizeof *layouts);
 }
 
-/* The same in other languages: what a name says of a column holds, and a victim's domain is none of the attacker's. */
+/* Column names in other languages work too, and a victim's domain is not taken as the attacker's. */
 static void test_languages(void **state) {
     (void)state;
     static const struct layout layouts[] = {
@@ -109,7 +108,7 @@ static void test_languages(void **state) {
     }
 }
 
-/* Words for how sure somebody is, and for what is to be let through, say what numbers and the English ones do. */
+/* Words for confidence and for allowed values, in other languages too, mean the same as the numbers and the English words. */
 static void test_words_in_cells(void **state) {
     (void)state;
     static const struct {
@@ -132,7 +131,7 @@ static void test_words_in_cells(void **state) {
     assert_string_equal(taking.items[0].observables, "domain:one.example");
 }
 
-/* A label in full classifies its row in a column of any name, and in one without; in remarks when most are labels. */
+/* A full label classifies its row in a column of any name, or without a name; in a remarks column only if most cells are labels. */
 static void test_labels_anywhere(void **state) {
     (void)state;
     static const struct {
@@ -154,7 +153,7 @@ static void test_labels_anywhere(void **state) {
     }
 }
 
-/* Where the names stand: behind titles, in a comment, behind a separator line, or nowhere. */
+/* The header may follow titles, be in a comment, follow a separator line, or be missing. */
 static void test_places(void **state) {
     (void)state;
     static const struct layout layouts[] = {
@@ -175,7 +174,7 @@ static void test_places(void **state) {
     layouts_check(layouts, sizeof layouts / sizeof *layouts);
 }
 
-/* A bad cell costs itself: the other values of its row arrive. */
+/* A bad cell affects only itself: the other values of its row are published. */
 static void test_bad_cells(void **state) {
     (void)state;
     static const struct layout layouts[] = {
@@ -194,7 +193,7 @@ static void test_bad_cells(void **state) {
     }
 }
 
-/* Values whose end nobody reads stay for ever: a column of dates to come is told of, one of past dates is not. */
+/* Values without a recognised end date never expire. So a column of future dates gets a note; a column of past dates does not. */
 static void test_end_unread(void **state) {
     (void)state;
     taking_run_text(&taking, "Wert;Ende\none.example;01.05.2031\n");
@@ -205,7 +204,7 @@ static void test_end_unread(void **state) {
     assert_true(taking.item_count == 1 && taking.note_count == 1);
 }
 
-/* What could mean two things is told with the option that settles it, and that option does. */
+/* An ambiguous table is reported with the option that resolves it, and that option works. */
 static void test_unclear(void **state) {
     (void)state;
     struct column_choices choices = {0};
@@ -244,11 +243,11 @@ static void test_unclear(void **state) {
     assert_int_equal(taking.refusals[0].place.line, 2);
     choices.dates = DATE_DAY_FIRST;
     taking_run_text(&taking, dates);
-    assert_true(taking.item_count == 1 && taking.items[0].valid_until_ms == 1933027200000); /* until 3 April is over */
+    assert_true(taking.item_count == 1 && taking.items[0].valid_until_ms == 1933027200000); /* until the end of 3 April */
     choices.dates = DATE_ORDER_UNKNOWN;
     taking_run_text(&taking, "value,valid_until\none.example,03/04/2031\ntwo.example,12/31/2031\n");
     assert_true(taking.item_count == 2 &&
-                taking.items[0].valid_until_ms == 1930435200000); /* the other row has the month first: until 4 March is over */
+                taking.items[0].valid_until_ms == 1930435200000); /* the other row has the month first: until the end of 4 March */
 
     choices.list[choices.count++] = (struct column_choice){.name = bytes_of_text("colour")};
     taking_run_text(&taking, dates);
@@ -256,7 +255,7 @@ static void test_unclear(void **state) {
     taking.options.columns = NULL;
 }
 
-/* A header stays a header when a name could be a domain, and a first row of values stays one. */
+/* A header is recognised even if a name in it could be a domain, and a first row of values is not taken for a header. */
 static void test_names_like_domains(void **state) {
     (void)state;
     static const struct layout layouts[] = {

@@ -1,6 +1,6 @@
-/* A table says the same however it is saved: in any order of columns, under any of their names, with any delimiter, line end and
-   encoding, with titles, comments and empty rows, and in pieces of any size. The seed of a failure is printed; COMITY_SEED replays
-   it. */
+/* A table gives the same result however it is saved: in any order of columns, under any of their names, with any delimiter, line
+   end and encoding, with titles, comments and empty rows, and in pieces of any size. The seed of a failure is printed; COMITY_SEED
+   replays it. */
 #include "tests/unit/support/fixture_intake.h"
 
 #include <setjmp.h>
@@ -78,7 +78,7 @@ static void row_make(struct row *row, unsigned index) {
 struct form {
     char delimiter;
     const char *line_end;
-    bool quoted; /* every cell, also without need */
+    bool quoted; /* quote every cell, even where that is not needed */
 };
 
 static void cell_put(struct buf *out, const struct form *form, const char *text) {

@@ -1,4 +1,4 @@
-/* A table reads every kind of field, says of each mistake where it is and what to write, and writes what it reads. */
+/* A table reads every kind of field, reports each mistake with its position and remedy, and writes back what it reads. */
 #include "node/formats/yaml/yaml_table.h"
 
 #include <setjmp.h>
@@ -146,7 +146,7 @@ static void check_text(struct buf *text, const char *expected) {
     buf_free(text);
 }
 
-/* For people as YAML, which reads as the same again, and for programs as JSON. */
+/* Writes YAML that parses to the same record, and JSON for programs. */
 static void test_written(void **state) {
     static const char yaml[] = "street: \"A \\\"b\\\" \\\\c: #\"\nfloors: 1\ngarden: yes\nwalls: stone\nnotice: 1 day\n"
                                "rooms: [{name: hall, label: TLP:GREEN}, {name: yes}]\nguests: [Eve, \"- x\"]\n";

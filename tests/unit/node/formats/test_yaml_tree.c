@@ -1,4 +1,4 @@
-/* Files that people save with other programs are read, and blanks that look like others are named with their place. */
+/* Files saved by other programs are read, and look-alike white space is reported with its position. */
 #include "node/formats/yaml/yaml_tree.h"
 
 #include <setjmp.h>

@@ -1,4 +1,4 @@
-/* Keys in a PKCS#11 token: made there, found again, signing; and what users hear when that does not go. */
+/* Keys in a PKCS#11 token: generating, finding and signing, and the error messages. */
 #include "crypto/selftest.h"
 #include "crypto/verify.h"
 #include "node/identity/keyref.h"
@@ -39,7 +39,7 @@ static enum err sign(void *holder, const uint8_t string[static SIGN_STRING_BYTES
     return pkcs11_key_sign(holder, string, out, problem);
 }
 
-/* What a token signs verifies as what a seed signs does, and another session finds the same key. */
+/* A token's signature verifies like one from a seed, and another session finds the same key. */
 static void test_made_and_found(void **state) {
     (void)state;
     struct pkcs11_key made, found;
@@ -56,14 +56,14 @@ static void test_made_and_found(void **state) {
     struct sign_key key = {.elsewhere = sign, .holder = &found};
     assert_int_equal(sign_key_make(signature, &subject, &key), OK);
     assert_int_equal(verify_signature(signature, &subject, made.public_key), OK);
-    /* A token that signs with another key than it shows is not believed. */
+    /* A token that signs with a different key than it shows is rejected. */
     found.public_key[0] ^= 1;
     assert_int_equal(sign_key_make(signature, &subject, &key), ERR_SIGNATURE);
     pkcs11_close(&found.token);
     pkcs11_close(&made.token);
 }
 
-/* Two objects of one name are told apart by their ids, and not guessed at. */
+/* Two objects with the same name must be selected by id; the program does not guess. */
 static void test_several_keys(void **state) {
     (void)state;
     struct pkcs11_key first, second;
@@ -87,7 +87,7 @@ static void test_messages(void **state) {
         enum err err;
     } cases[] = {
         {"pkcs11:token=lost;object=root", "'agency'", ERR_NOT_FOUND},
-        {"pkcs11:object=root", "serial=", ERR_NOT_FOUND}, /* both tokens */
+        {"pkcs11:object=root", "serial=", ERR_NOT_FOUND}, /* matches both tokens */
         {"pkcs11:token=agency;object=root?module-path=/nowhere.so", "/nowhere.so", ERR_NOT_FOUND},
         {"pkcs11:token=agency;object=root?pin-value=4711", "PIN", ERR_SYNTAX},
     };
@@ -118,7 +118,7 @@ static void test_wrong_pin(void **state) {
     pkcs11_close(&token);
 }
 
-/* What a token says of its PIN, which SoftHSM never does: it locks nothing. */
+/* Simulates the PIN states that a token reports, because SoftHSM never locks a PIN. */
 static CK_FUNCTION_LIST real, told;
 static CK_FLAGS pin_flags;
 
@@ -141,7 +141,7 @@ static void test_tries_left(void **state) {
     assert_int_equal(pkcs11_login(&token, bytes_of_text("0000"), problem), ERR_PASSPHRASE);
     assert_non_null(strstr(problem, "ONE try is left"));
     pin_flags = CKF_USER_PIN_LOCKED;
-    assert_int_equal(pkcs11_login(&token, bytes_of_text(TOKEN_PIN), problem), ERR_PASSPHRASE); /* it is not even asked */
+    assert_int_equal(pkcs11_login(&token, bytes_of_text(TOKEN_PIN), problem), ERR_PASSPHRASE); /* the token is not even asked */
     assert_non_null(strstr(problem, "is locked"));
     pin_flags = CKF_PROTECTED_AUTHENTICATION_PATH;
     assert_int_equal(pkcs11_pin_state(&token), PKCS11_PIN_PAD);
@@ -151,7 +151,7 @@ static void test_tries_left(void **state) {
     pkcs11_close(&token);
 }
 
-/* A token that is pulled out says so at the next signature, and a new session goes on when it is back. */
+/* A removed token fails the next signature, and a new session works once it is back. */
 static void test_pulled_out(void **state) {
     (void)state;
     struct pkcs11_key key;

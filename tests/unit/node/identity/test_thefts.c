@@ -1,7 +1,8 @@
-/* Stolen keys at random: a thief of ops or root keys signs whatever it likes, before, during and after the owner's rotation, and
-   tells every partner another story. No partner ever counts a node of a thief of ops keys, or loses what a rightful node wrote; and
-   once the owner has rotated, all partners hold the owner's chain. COMITY_SEEDS=20000 tries so many; a failure names its seed,
-   COMITY_SEED=N repeats it. */
+/* Random key thefts. A thief of ops or root keys signs anything before, during and after the owner's rotation, and gives every
+   partner a different chain. No partner ever accepts a node from a thief of ops keys, or loses what a legitimate node wrote. Once
+   the owner has rotated, all partners have the owner's chain.
+
+   COMITY_SEEDS=20000 tries that many seeds; a failure names its seed, and COMITY_SEED=N repeats it. */
 #include "crypto/agency_charter.h"
 #include "crypto/agency_choice.h"
 #include "node/identity/rotation.h"
@@ -14,7 +15,7 @@
 #include <cmocka.h>
 
 #define PARTNERS  3
-#define TALES_MAX 24 /* chains that went round */
+#define TALES_MAX 24 /* the most chains in circulation */
 
 /* Numbers of fixture seeds. Rightful nodes begin at NODE, a thief's at HIDDEN. */
 enum { ROOT_0 = 10, ROOT_1 = 20, ROOT_2 = 25, OPS = 30, OPS_NEW = 31, NODE = 40, HIDDEN = 60, THIEF = 90 };
@@ -23,7 +24,7 @@ struct theft {
     struct random random;
     struct buf owner, partners[PARTNERS], tales[TALES_MAX + 1];
     size_t tale_count;
-    unsigned nodes, hidden; /* added by the owner, and by the thief */
+    unsigned nodes, hidden; /* nodes added by the owner, and by the thief */
     bool root_stolen, rotated;
     uint64_t day;
 };
@@ -39,7 +40,7 @@ static void state_of(struct agency *out, const struct buf *chain) {
     assert_int_equal(agency_parse(out, bytes_of_buf(chain), NULL), OK);
 }
 
-/* Signs a drafted record, and appends it if the chain takes it. */
+/* Signs a drafted record, and appends it if the chain accepts it. */
 static bool record_put(struct buf *chain, struct buf *body, enum err drafted, uint32_t signer) {
     struct agency after;
     const size_t before = chain->size;
@@ -51,7 +52,7 @@ static bool record_put(struct buf *chain, struct buf *body, enum err drafted, ui
     return good;
 }
 
-/* `curve`: of which fixture its CURVE key is. */
+/* `curve`: the fixture number of the node's CURVE key. */
 static bool node_put(struct buf *chain, uint32_t number, uint32_t curve, uint64_t day, uint32_t signer) {
     struct agency agency;
     struct agency_node node = fixture_node(number);
@@ -87,7 +88,7 @@ static void start(struct theft *theft, uint64_t seed) {
 static void partner_check(const struct theft *theft, const struct buf *chain) {
     struct agency agency;
     state_of(&agency, chain);
-    if (theft->root_stolen && agency.generation == 0) return; /* until the owner rotates, that thief is the agency */
+    if (theft->root_stolen && agency.generation == 0) return; /* until the owner rotates, the root key's thief has full control */
     for (size_t i = 0; i < agency.node_count; i++) {
         const struct agency_node *node = &agency.nodes[i];
         bool rightful = false;
@@ -96,8 +97,8 @@ static void partner_check(const struct theft *theft, const struct buf *chain) {
             rightful = rightful || (memcmp(known.sign_public, node->sign_public, SIGN_PUBLIC_BYTES) == 0 &&
                                     memcmp(known.curve_public, node->curve_public, CURVE_KEY_BYTES) == 0);
         }
-        assert_true(rightful);                                            /* no node of the thief's counts */
-        assert_true(!node->revoked || node->revoked_seq == AGENCY_UNCUT); /* and nothing that was written is taken back */
+        assert_true(rightful);                                            /* none of the thief's nodes is accepted */
+        assert_true(!node->revoked || node->revoked_seq == AGENCY_UNCUT); /* no written entry is invalidated */
     }
 }
 
@@ -119,7 +120,7 @@ static const struct buf *any_tale(struct theft *theft) {
     return pick == theft->tale_count ? &theft->owner : &theft->partners[pick - theft->tale_count - 1];
 }
 
-/* A charter of the thief's own choice: its node takes the place of all others. */
+/* Forges a charter in which the thief's node replaces all others. */
 static void charter_forge(struct theft *theft, struct buf *chain, uint32_t signer) {
     struct agency agency;
     struct buf body = {0}, record = {0}, joined = {0};
@@ -137,7 +138,7 @@ static void charter_forge(struct theft *theft, struct buf *chain, uint32_t signe
     buf_free(&joined);
 }
 
-/* New root keys, which the agency's last ROOT did not promise. */
+/* Forges new root keys that the agency's last ROOT did not commit to. */
 static void root_forge(struct theft *theft, struct buf *chain) {
     struct agency_root_draft draft = fixture_root(1, THIEF, THIEF + 1, 1, OPS);
     struct agency agency;
@@ -182,7 +183,8 @@ static void owner_signs(struct theft *theft) {
     }
 }
 
-/* From the chain as the owner's node holds it, which may have heard of the thief's ops key: what that suspended comes back. */
+/* Rotates from the chain at the owner's node, which may include the thief's ops key records. Nodes that the thief suspended are
+   reinstated. */
 static void owner_rotates(struct theft *theft) {
     struct agency_root_draft draft = fixture_root(1, ROOT_1, ROOT_2, 1, OPS_NEW);
     struct request request;
@@ -203,7 +205,7 @@ static void owner_rotates(struct theft *theft) {
     request_free(&request);
 }
 
-/* Everybody has heard everything in the end, in any order. */
+/* Finally delivers every chain to everybody, in any order. */
 static void all_told(struct theft *theft) {
     struct buf *last = &theft->tales[theft->tale_count++];
     copy(last, &theft->owner);
@@ -233,7 +235,7 @@ static void play(uint64_t seed) {
     all_told(&theft);
     state_of(&agency, &theft.partners[0]);
     assert_int_equal(agency.node_count,
-                     theft.nodes); /* also those that the owner's root key added while the thief's chain was longer */
+                     theft.nodes); /* including those that the owner's root key added while the thief's chain was longer */
     for (size_t i = 0; theft.rotated && i < agency.node_count; i++) assert_false(agency.nodes[i].revoked);
     for (size_t i = 0; i < theft.tale_count; i++) buf_free(&theft.tales[i]);
     for (size_t i = 0; i < PARTNERS; i++) buf_free(&theft.partners[i]);

@@ -1,4 +1,4 @@
-/* address_kind: which addresses lead where. */
+/* address_kind: the classification of addresses. */
 #include "node/net/address_kind.h"
 
 #include <setjmp.h>
@@ -41,7 +41,7 @@ static void test_kinds(void **state) {
         assert_int_equal(address_kind(bytes_of_text(rows[i].endpoint)), rows[i].kind);
 }
 
-/* Who reaches its own machine does so from there. */
+/* The source address for a loopback destination is a loopback address. */
 static void test_from(void **state) {
     (void)state;
     assert_int_equal(address_kind_from(bytes_of_text("tcp://127.0.0.1:7100")), ADDRESS_LOOPBACK);

@@ -19,13 +19,13 @@
 
 #include <cmocka.h>
 
-#define SOON_MS 5000 /* well below the time after which a silent link is given up */
+#define SOON_MS 5000 /* well below the timeout of a silent link */
 
 /* --- a relay that damages bytes --- */
 
 struct relay {
     pid_t pid;
-    int orders; /* a byte written here: the next piece in that direction gets a wrong bit */
+    int orders; /* writing a byte here flips a bit in the next piece in that direction */
     char endpoint[ENDPOINT_BYTES_MAX];
 };
 enum { TO_LISTENER = 0, TO_DIALLER = 1 };
@@ -35,7 +35,7 @@ static struct sockaddr_in loopback(unsigned port) {
         .sin_family = AF_INET, .sin_port = htons((uint16_t)port), .sin_addr.s_addr = htonl(INADDR_LOOPBACK)};
 }
 
-/* Passes on what there is to read; false: this side has ended. */
+/* Forwards the available data; false if this side has closed. */
 static bool piece_relay(int from, int to, bool *damage) {
     uint8_t piece[65536];
     ssize_t size = read(from, piece, sizeof piece);
@@ -45,7 +45,7 @@ static bool piece_relay(int from, int to, bool *damage) {
     return write(to, piece, (size_t)size) == size;
 }
 
-/* One connection after the other. */
+/* Relays connections one after the other. */
 static void relay_run(int listening, int orders, unsigned target_port) {
     const struct sockaddr_in target = loopback(target_port);
     for (;;) {
@@ -105,8 +105,8 @@ static uint64_t link_through(struct relay *relay, struct net_node *listener, str
     return inbound;
 }
 
-/* One wrong bit, whichever way it goes: both sides hear within seconds that the link has ended, no process dies, and a new link
-   carries messages. */
+/* After one flipped bit in either direction, both sides see the link end within seconds, no process dies, and a new link carries
+   messages. */
 static void test_wrong_bit(void **state) {
     struct net_node listener, dialler;
     struct relay relay;
@@ -120,7 +120,7 @@ static void test_wrong_bit(void **state) {
     for (uint8_t way = TO_LISTENER; way <= TO_DIALLER; way++, number += 2) {
         uint64_t inbound = link_through(&relay, &listener, &dialler, number);
         assert_int_equal(write(relay.orders, &way, 1), 1);
-        usleep(100000); /* the relay has read it */
+        usleep(100000); /* wait until the relay has read the order */
         net_node_send(way == TO_LISTENER ? &dialler : &listener, way == TO_LISTENER ? number : inbound, bytes_of_text("damaged"));
         assert_true(net_node_next(&listener, FRAME_NET_DOWN, &frame, SOON_MS));
         assert_int_equal(frame.tag, inbound);

@@ -1,4 +1,4 @@
-/* neverblock: which values are stopped, flagged or free, by the rules that operators are told. */
+/* neverblock: which values are stopped, flagged or free, by the rules in the manual. */
 #include "node/formats/values/observable.h"
 #include "node/neverblock/shipped.h"
 #include "node/neverblock/textlist.h"
@@ -104,7 +104,7 @@ static void shipped(void **state) {
     }
 }
 
-/* The operator's example says what it does. */
+/* The example file behaves as its comments say. */
 static void example(void **state) {
     struct textlist_result result;
     struct buf text = {0};
@@ -122,7 +122,7 @@ static void example(void **state) {
     buf_free(&text);
 }
 
-/* A mistake costs its own line only, and is told with its place. */
+/* A mistake affects only its own line, and is reported with its position. */
 static void mistakes(void **state) {
     static const struct {
         const char *text, *problem;
@@ -142,7 +142,7 @@ static void mistakes(void **state) {
     }
 }
 
-/* The engine reads bytes that another process wrote: cut or changed anywhere they are refused, or harmless. */
+/* The engine reads lists that another process wrote. Truncated or changed anywhere, they are refused or harmless. */
 static void damaged(void **state) {
     struct lists_writer writer = {0};
     struct textlist_result result;
@@ -173,7 +173,7 @@ static bool on_difference(void *context, struct observable value) {
     return true;
 }
 
-/* What is judged otherwise under a newer list, so that consumers begin anew only when it matters. */
+/* Finds the values whose verdict a newer list changes, so that consumers are reset only when needed. */
 static void compared(void **state) {
     struct textlist_result result;
     struct buf out = {0};

@@ -1,5 +1,5 @@
-/* warninglists: MISP's lists match as MISP says, the public suffix list gives the names above suffixes, and partners count for a
-   while. */
+/* warninglists: MISP's lists match as in MISP, the public suffix list also protects the parents of suffixes, and partners stay
+   listed for a while. */
 #include "node/formats/values/observable.h"
 #include "node/neverblock/misplist.h"
 #include "node/neverblock/partners.h"
@@ -39,7 +39,7 @@ static struct lists *read_back(struct lists_writer *writer) {
 static void types(void **state) {
     static const struct {
         const char *json, *value;
-        enum lists_word refuse, flag; /* when the list is enabled as the one or the other */
+        enum lists_word refuse, flag; /* the verdict if the list is enabled to refuse, or to flag */
     } cases[] = {
         {"{\"list\":[\"Sync.vendor.test\",\"AAA\"],\"type\":\"string\"}", "sync.vendor.test", LISTS_STOPPED, LISTS_FLAGGED},
         {"{\"list\":[\"sync.vendor.test\"],\"type\":\"string\"}", "a.sync.vendor.test", LISTS_FREE, LISTS_FREE},
@@ -72,7 +72,7 @@ static void types(void **state) {
         }
 }
 
-/* Each says where, and leaves the other lists as they are. */
+/* Each mistake is reported with its position, and does not affect the other lists. */
 static void mistakes(void **state) {
     static const struct {
         const char *json, *problem;
@@ -96,7 +96,7 @@ static void mistakes(void **state) {
     }
 }
 
-/* All 125 real ones are understood, and none costs much to ask. */
+/* All 125 real warninglists are understood, and each is cheap to query. */
 static void real_lists(void **state) {
     DIR *folder = opendir(SHARED);
     struct lists_writer writer = {0};
@@ -140,7 +140,7 @@ static void suffix_list(void **state) {
     assert_string_equal(judge(lists, "host.test").list, "above-public-suffixes");
     assert_string_equal(judge(lists, "cloud.test").list, "above-public-suffixes");
     assert_int_equal(judge(lists, "a.shop.pages.host.test").word, LISTS_FREE);
-    /* Formats leave suffixes out by themselves, and count them so. */
+    /* Export formats omit and count public suffixes themselves. */
     assert_int_equal(lists_judge(lists, (struct observable){OBSERVABLE_DOMAIN, bytes_of_text("co.test")}).word, LISTS_FREE);
     lists_free(lists);
     writer = (struct lists_writer){0};

@@ -1,5 +1,5 @@
 #define _GNU_SOURCE /* RTLD_NEXT */
-/* A commit is told as completed when the disk has it, and not before: the sync of its group has ended. */
+/* A commit is reported as complete only when it is on disk, after the sync of its group. */
 #include "tests/unit/support/store_fixture.h"
 
 #include <setjmp.h>
@@ -13,12 +13,12 @@
 #include <rocksdb/c.h>
 #include <string.h>
 
-#define LATE_MS 100 /* a commit that waits for no sync would be told long before */
+#define LATE_MS 100 /* a commit that did not wait for the sync would be reported much sooner */
 
-static pthread_mutex_t disk = PTHREAD_MUTEX_INITIALIZER; /* while a test holds it, no sync ends */
+static pthread_mutex_t disk = PTHREAD_MUTEX_INITIALIZER; /* while a test holds this lock, no sync completes */
 static size_t syncs;
 
-/* Stands before the library's own, which does the work. */
+/* Intercepts RocksDB's function, and then calls it. */
 void rocksdb_flush_wal(rocksdb_t *db, unsigned char sync, char **error) {
     void (*real)(rocksdb_t *, unsigned char, char **);
     void *found = dlsym(RTLD_NEXT, "rocksdb_flush_wal");
@@ -49,7 +49,7 @@ static void test_told_after_the_sync(void **state) {
     }
 }
 
-/* The operator's choice: then nothing waits for the disk. */
+/* If the operator turns sync off, nothing waits for the disk. */
 static void test_without_sync(void **state) {
     struct fixture *f = *state;
     fixture_close(f);

@@ -1,5 +1,5 @@
-/* Files of observed values: what was met is found, what was not hardly ever, files join, and damage shows. COUNT=10000000 prints
-   what a day of so many costs. */
+/* Files of observed values: seen values are found, unseen ones hardly ever, files can be merged, and damage is detected.
+   COUNT=10000000 prints the cost of a day with that many values. */
 #include "crypto/random.h"
 #include "node/formats/values/fingerprint.h"
 #include "node/formats/values/observable.h"
@@ -40,7 +40,7 @@ static int compare(const void *a, const void *b) {
     return x < y ? -1 : x > y;
 }
 
-/* `which`: of disjoint sets. Every eighth is an address. */
+/* Makes entries from one of several disjoint sets. Every eighth is an address. */
 static uint64_t *entries_make(size_t count, uint64_t seed, struct random *random) {
     uint8_t from[RANDOM_SEED_BYTES] = {0};
     uint64_t *entries = malloc(count * sizeof *entries);
@@ -84,13 +84,13 @@ static void test_finds(void **state) {
             uint64_t other = random_u64(&random) | FINGERPRINT_HASHED;
             wrong += times_in(file, other, other) > 0;
         }
-        assert_true(wrong <= 1); /* 0.02 are expected */
+        assert_true(wrong <= 1); /* 0.02 false hits are expected */
         observed_file_close(file);
         free(entries);
     }
 }
 
-/* Two processes met the same values, and a file of many more joins them. */
+/* Two processes saw the same values, and their files are merged with a much larger one. */
 static void test_joins(void **state) {
     (void)state;
     struct random random;
@@ -137,7 +137,7 @@ static void test_damage(void **state) {
     free(entries);
 }
 
-/* Names below a listed one, networks, and what is not remembered. */
+/* Subdomains of a listed name, networks, and values that are not remembered. */
 static void test_fingerprints(void **state) {
     (void)state;
     static const struct {

@@ -1,4 +1,4 @@
-/* Who is away, in the words of a POST's status: all names that fit, and how many do not. */
+/* The offline recipients in a POST's status: all names that fit, and the number of the others. */
 #include "gossip/codec/pack.h"
 #include "node/web/web_away.h"
 
@@ -28,7 +28,7 @@ static void test_names(void **state) {
     web_away(text, bytes_of_buf(&audience));
     assert_non_null(strstr(text, ": police.example, ministry.example"));
     assert_null(strstr(text, "cert.example"));
-    web_away(text, bytes_of(audience.data, audience.size - 1)); /* cut off */
+    web_away(text, bytes_of(audience.data, audience.size - 1)); /* a truncated answer */
     assert_string_equal(text, "");
     buf_clear(&audience);
     pack_write_array(&audience, 1);

@@ -1,5 +1,5 @@
-/* web_certificate: the server's certificate is short, names the node, is renewed in time, and holds for clients that keep what they
-   were given. */
+/* web_certificate: the server's certificate is short-lived, names the node, is renewed in time, and stays valid for clients that
+   keep the first file. */
 #include "node/web/web_certificate.h"
 
 #include <gnutls/x509.h>
@@ -27,7 +27,7 @@ static void certificates_free(gnutls_x509_crt_t *list, unsigned count) {
     gnutls_free(list);
 }
 
-/* Does a client that trusts these certificates take what the server shows? */
+/* True if a client that trusts the `known` certificates accepts those that the server shows. */
 static bool trusted(struct bytes shown, struct bytes known, const char *host) {
     unsigned count, known_count, verdict = 1;
     gnutls_x509_crt_t *chain = certificates(shown, &count), *authorities = certificates(known, &known_count);
@@ -70,7 +70,7 @@ static void renewed(void **state) {
     assert_int_equal(web_certificate_renew(&second, bytes_of_buf(&again), bytes_of_buf(&key), &more, NOW_S + 420 * DAY_S), OK);
     assert_true(trusted(bytes_of_buf(&second), bytes_of_buf(&first), "new.example")); /* a client that kept the first file */
 
-    /* Near the end of its authority it ends with it. */
+    /* A certificate issued near the end of its authority expires with the authority. */
     buf_clear(&second);
     assert_int_equal(web_certificate_renew(&second, bytes_of_buf(&authority), bytes_of_buf(&key), &names, NOW_S + 3600 * DAY_S),
                      OK);
