@@ -1,6 +1,6 @@
 #include "node/control/answer_score.h"
 
-#include "node/formats/stix/said.h"
+#include "node/formats/stix/properties.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -102,7 +102,8 @@ bool answer_score_add(struct answer_score *sum, const struct answer *answer, boo
         report.confidence = (confidence * answer->trust + 50) / 100;
         report.said = true;
     }
-    struct bytes creator = said_creator(item->text);
+    uint8_t room[UUID_CHARS];
+    struct bytes creator = property_creator(item->text, room);
     text_copy(report.origin, sizeof report.origin, creator.size > 0 ? creator : item->id);
     if (answer->voice) snprintf(report.origin, sizeof report.origin, "voice %u", answer->voice);
     enum blockable_answer blocks = answer->blockable.answer;

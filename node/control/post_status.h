@@ -1,5 +1,5 @@
 /* post_status: the result of a POST, which the engine stores for the web process (post_store.h). The format is MessagePack, so that
-   the engine, which reads no JSON, can erase a subject from it. Ids and reasons come from a client and from the intake, and may be
+   the engine can erase a subject from it. Ids and reasons come from a client and from the intake, and may be
    any bytes. Pure. */
 #ifndef NODE_POST_STATUS_H
 #define NODE_POST_STATUS_H

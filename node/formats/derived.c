@@ -15,7 +15,6 @@
 
 void derived_free(struct derived *derived) {
     intake_free(derived->intake);
-    references_free(derived->references);
     strictest_free(&derived->strictest);
     *derived = (struct derived){0};
 }
@@ -84,8 +83,7 @@ enum err derived_begin(struct derived *derived, const struct intake_options *opt
     derived->glance = (struct glance){0};
     derived->active = derived->values = derived->full = derived->unlabelled = false;
     randombytes_buf(derived->strictest.key, sizeof derived->strictest.key);
-    if (!derived->references) derived->references = references_new();
-    return derived->references ? format_find(derived, head) : ERR_MEMORY;
+    return format_find(derived, head);
 }
 
 bool derived_glances(const struct derived *derived) {
@@ -135,8 +133,9 @@ struct found {
     char id[ITEM_ID_BYTES_MAX + 1];
 };
 
-static void on_reference(void *context, struct bytes id, bool creator) {
+static void on_reference(void *context, struct bytes id, enum reference_kind kind) {
     struct found *found = context;
+    if (kind == REFERENCE_OTHER) return;
     enum tlp tlp = strictest_id(&found->derived->strictest, id);
     if (id.size > ITEM_ID_BYTES_MAX || bytes_equal(id, found->item->id)) return;
     if (tlp > found->item->tlp && found->stricter == TLP_NONE) {
@@ -144,7 +143,7 @@ static void on_reference(void *context, struct bytes id, bool creator) {
         memcpy(found->id, id.data, id.size);
         found->id[id.size] = 0;
     }
-    if (creator || found->count == REFERENCES_MAX) return;
+    if (kind == REFERENCE_CREATOR || found->count == REFERENCES_MAX) return;
     reference_write(&found->packed, &(struct reference){id, tlp != TLP_NONE});
     found->count++;
 }
@@ -177,7 +176,7 @@ const char *derived_refuses(struct derived *derived, const struct item *item, st
     struct found found = {.derived = derived, .item = item};
     if (!derived->active || item->tlp == TLP_NONE) return NULL;
     const char *rule = value_refuses(derived, item, reason);
-    if (!rule && references_each(derived->references, item->text, on_reference, &found) == OK) {
+    if (!rule && references_each(item->text, on_reference, &found) == OK) {
         rule = reference_refuses(&found, reason);
         if (!rule && found.count > 0) {
             pack_write_array(out, found.count);

@@ -14,13 +14,10 @@
 #define DERIVED_HELD         "derived.held" /* checked only by the engine; naming an own source overrides it */
 #define DERIVED_REASON_BYTES 400
 
-struct references;
-
 struct derived {
     struct intake_options options; /* as for the intake that publishes; only format, labels and sizes are used */
     struct glance glance;
     struct strictest strictest;
-    struct references *references;
     struct intake *intake; /* of the first reading */
     bool unlabelled;       /* a table without a column for labels */
     bool values;           /* labels may differ, so values are compared too */

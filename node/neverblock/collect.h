@@ -1,6 +1,6 @@
 /* collect: gathers the never-block list from all its sources and writes it in compact form to DIR/never-block.made, which the
-   engine reads. `comity run` does this before it starts the engine, and so does `comity never-block reload`, because MISP's files
-   are JSON, which the engine never parses.
+   engine reads. `comity run` does this before it starts the engine, and so does `comity never-block reload`, because the engine's
+   sandbox cannot open files outside the node's folder.
 
    Input that cannot be read or is not understood is reported and left out; all other lists are in force. */
 #ifndef NODE_NEVERBLOCK_COLLECT_H

@@ -2,7 +2,7 @@
 
 #include "crypto/secret.h"
 #include "gossip/statements/share.h"
-#include "node/formats/stix/refers.h"
+#include "node/formats/stix/references.h"
 #include "node/formats/values/sought.h"
 #include "node/store/waltail.h"
 #include "node/store/keys.h"
@@ -297,17 +297,25 @@ void store_growth(struct store *store, bool growth) {
 
 struct referring {
     const struct store *store;
-    struct term *at;
-    uint64_t cursor;
+    struct buf hashes; /* 8 bytes each */
 };
 
 /* Indexes the item under the id of another object, as if that id were one of its values. A search for an id then finds the objects
    that refer to it. */
-static void on_reference(void *context, struct bytes id) {
+static void on_reference(void *context, struct bytes id, enum reference_kind kind) {
     struct referring *referring = context;
-    const struct observable named = {OBSERVABLE_TEXT, id};
-    *referring->at++ =
-        (struct term){.hash = index_hash_observable(referring->store->vault, named, NULL), .cursor = referring->cursor};
+    (void)kind;
+    buf_put_u64(&referring->hashes, index_hash_observable(referring->store->vault, (struct observable){OBSERVABLE_TEXT, id}, NULL));
+}
+
+static bool terms_reserve(struct term **terms, size_t *capacity, size_t needed) {
+    if (needed <= *capacity) return true;
+    size_t wider = *capacity * 2 > needed ? *capacity * 2 : needed + 64;
+    struct term *grown = realloc(*terms, wider * sizeof *grown);
+    if (grown == NULL) return false;
+    *terms = grown;
+    *capacity = wider;
+    return true;
 }
 
 bool store_terms_of(const struct store *store, const struct item *item, uint64_t cursor, struct index_lengths *lengths,
@@ -316,13 +324,11 @@ bool store_terms_of(const struct store *store, const struct item *item, uint64_t
     struct share_facts facts;
     /* A re-shared object is indexed as the original object. */
     if (bytes_equal_text(item->type, SHARE_TYPE) && share_read(&facts, &original, item->text) == OK) item = &original;
-    size_t references = refers_each(item, NULL, NULL), needed = *count + 1 + 2 * item->observable_count + references;
-    if (needed > *capacity) {
-        size_t wider = *capacity * 2 > needed ? *capacity * 2 : needed + 64;
-        struct term *grown = realloc(*terms, wider * sizeof *grown);
-        if (grown == NULL) return false;
-        *terms = grown;
-        *capacity = wider;
+    struct referring referring = {.store = store};
+    if (!references_indexed(item, on_reference, &referring) || referring.hashes.failed ||
+        !terms_reserve(terms, capacity, *count + 1 + 2 * item->observable_count + referring.hashes.size / 8)) {
+        buf_free(&referring.hashes);
+        return false;
     }
     struct term *at = *terms + *count;
     *at++ = (struct term){.hash = index_hash_id(store->vault, item->id), .cursor = cursor};
@@ -333,9 +339,10 @@ bool store_terms_of(const struct store *store, const struct item *item, uint64_t
         if (!bytes_equal(sought.value, value.value))
             *at++ = (struct term){.hash = index_hash_observable(store->vault, sought, NULL), .cursor = cursor};
     }
-    struct referring referring = {store, at, cursor};
-    if (references > 0) (void)refers_each(item, on_reference, &referring);
-    *count = (size_t)(referring.at - *terms);
+    for (size_t i = 0; i < referring.hashes.size; i += 8)
+        *at++ = (struct term){.hash = get_be64(referring.hashes.data + i), .cursor = cursor};
+    buf_free(&referring.hashes);
+    *count = (size_t)(at - *terms);
     return true;
 }
 

@@ -4,7 +4,7 @@
 #include "node/base/clock.h"
 #include "node/control/protocol.h"
 #include "node/export/export_misp.h"
-#include "node/formats/stix/said.h"
+#include "node/formats/stix/properties.h"
 #include "node/control/requests_objects.h"
 
 #include <stdio.h>
@@ -84,9 +84,10 @@ static bool on_record(void *context, const struct web_record *record) {
 
 static bool on_withdrawal(void *context, const struct web_record *record) {
     struct making *making = context;
+    uint8_t event[UUID_CHARS];
     export_misp_withdrawn(making->export, &(struct export_withdrawal){.author = record->author,
                                                                       .id = record->item->id,
-                                                                      .event = said_event(record->item->text),
+                                                                      .event = property_withdrawn_event(record->item->text, event),
                                                                       .tlp = record->tlp,
                                                                       .time_ms = record->item->modified_ms});
     return true;

@@ -4,26 +4,36 @@
 #include "node/formats/stix/references.h"
 #include "node/formats/stix/restated.h"
 #include "node/formats/stix/stixcheck.h"
+#include "node/formats/json/jsonpick.h"
 
 #include <assert.h>
 #include <stdlib.h>
 #include <string.h>
 
-static void on_reference(void *context, struct bytes id, bool creator) {
+static void on_reference(void *context, struct bytes id, enum reference_kind kind) {
     (void)context;
     (void)id;
-    (void)creator;
+    (void)kind;
+}
+
+/* jsonpick finds what a lookup in the tree finds. Root 0: the text is not valid. */
+static void picks_compare(const struct jsontree *tree, uint32_t root, struct bytes text) {
+    uint8_t room[64];
+    const uint32_t event = jsontree_member(tree, root, bytes_of_text("event"));
+    const struct bytes uuid = jsontree_string(tree, event, "uuid"), picked = jsonpick_string(text, "event.uuid", room, sizeof room);
+    assert(jsonpick_exists(text, "event") == (event != 0));
+    assert(jsonpick_true(text, "event") == (jsontree_at(tree, event)->kind == JSONTREE_TRUE));
+    assert(uuid.size > sizeof room ? picked.size == 0 : bytes_equal(uuid, picked));
 }
 
 static void valid_json_read(struct bytes text) {
     static const char *const types[] = {"indicator", "report", "relationship", "file"};
     static struct item item;
-    struct references *references = references_new();
     struct stixcheck *check = stixcheck_new();
     struct buf plain = {0};
     char reason[STIXCHECK_REASON_BYTES];
     assert(meaning_same(text, text));
-    assert(references_each(references, text, on_reference, NULL) == OK);
+    assert(references_each(text, on_reference, NULL) == OK);
     restated_plain(&plain, text);
     item.text = text;
     for (size_t i = 0; i < sizeof types / sizeof *types; i++) {
@@ -32,7 +42,6 @@ static void valid_json_read(struct bytes text) {
     }
     buf_free(&plain);
     stixcheck_free(check);
-    references_free(references);
 }
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
@@ -42,7 +51,10 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
     struct jsonwalk_fault fault;
     uint32_t root;
     assert(observed_init(&observed, 1) == OK);
-    if (jsontree_add(&observed.tree, text, &root, &fault) == OK) valid_json_read(text);
+    const bool valid = jsontree_add(&observed.tree, text, &root, &fault) == OK;
+    picks_compare(&observed.tree, valid ? root : 0, text);
+    assert(references_indexed(&(struct item){.text = text}, on_reference, NULL));
+    if (valid) valid_json_read(text);
     if (observed_add(&observed, text, &fault) == OK) assert(observed_end(&observed) == OK);
     observed_free(&observed);
     return 0;

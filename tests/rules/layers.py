@@ -1,5 +1,6 @@
 #!/usr/bin/python3
-"""layers: checks that every folder of the source uses only the folders below it. Prints a line for each violation.
+"""layers: checks that every folder of the source uses only the folders below it, and that the key and network processes cannot reach
+the JSON parser. Prints a line for each violation.
 
 Usage: tests/rules/layers.py BUILD. The order is that of the table "Folders" in node/README.md. Includes are read from the sources, and calls
 from the object files in BUILD (nm)."""
@@ -40,6 +41,20 @@ def calls(sources, build):
     return [(source, name, defined[name]) for source, name in used if name in defined]
 
 
+def json_reached(uses):
+    """Chains of calls from the key, token and network processes' code to the JSON parser. The parent's files, which start every
+    kind of process, are not followed."""
+    chains = {path: [path] for path, _, _ in uses if re.match(r"node/(net/|curve/|process/(keyd|tokend))", path)}
+    queue = list(chains)
+    for path in queue:
+        for other in sorted({other for source, _, other in uses if source == path} - set(chains)):
+            chains[other] = [*chains[path], other]
+            if other == "node/formats/json/jsonwalk.c":
+                yield chains[other]
+            elif other not in ("node/process/proc.c", "node/process/proc_spawn.c"):
+                queue.append(other)
+
+
 def main():
     height = heights()
     sources = sorted(path for top in ("crypto", "gossip", "node") for path in glob.glob(top + "/**/*.[ch]", recursive=True))
@@ -48,7 +63,10 @@ def main():
         print("%s   (the table of folders in node/README.md must list exactly the folders that have sources)" % folder)
     if not folders <= set(height):
         return
-    for path, name, other in [*includes(sources), *calls(sources, sys.argv[1])]:
+    uses = calls(sources, sys.argv[1])
+    for chain in json_reached(uses):
+        print("%s   (processes that hold the node's keys or the mesh's port parse no JSON)" % " -> ".join(chain))
+    for path, name, other in [*includes(sources), *uses]:
         if height[os.path.dirname(other)] > height[os.path.dirname(path)]:
             print("%s uses %s of %s/   (move what both need down, or announce an event: node/engine/runtime/module.h)"
                   % (path, name, os.path.dirname(other)))

@@ -99,6 +99,16 @@ files 'node/*.c' | xargs grep -nE '^ +static struct (item|object_view|marks|shar
     sed 's/$/   (shared by all threads and nested calls: leave out "static", the stack has room)/' >"$found"
 verdict "decoded objects are not static"
 
+# --- foreign JSON has one parser (node/README.md says why) -------------------------------------------------------------------
+{
+    files 'node/*.[ch]' 'gossip/*.[ch]' 'crypto/*.[ch]' | grep -vx node/formats/json/jsonwalk.c |
+        xargs grep -nE '#include <(yajl|json|jansson|cjson)' /dev/null | sed 's/$/   (parse with node\/formats\/json\/jsonwalk.h)/'
+    files 'node/engine/*.c' 'node/store/*.c' 'node/control/*.c' 'node/assess/*.c' |
+        xargs grep -nE '\\"[a-z_]+\\":|(memmem|strstr)\([^,]*(item(->|\.)text|[ (]text\.data)|memmem\(text\.data' /dev/null |
+        sed 's/$/   (do not search JSON for substrings: node\/formats\/json\/jsonpick.h)/'
+} >"$found"
+verdict "JSON is read by jsonwalk only"
+
 # --- planted bugs (make mutants, policy-mutants, engine-mutants) ------------------------------------------------------------
 for script in tests/mutants/sim_mutants.py tests/mutants/policy_mutants.py tests/mutants/engine_mutants.py; do
     /usr/bin/python3 -B "$script" --texts 2>&1 | sed "s,\$,   ($script: give it the text that stands there now),"

@@ -1,7 +1,7 @@
 #include "node/cmd/query/export_withdrawn.h"
 
 #include "node/control/requests_objects.h"
-#include "node/formats/stix/said.h"
+#include "node/formats/stix/properties.h"
 
 #include <stdlib.h>
 
@@ -16,9 +16,10 @@ static enum err row_take(void *context, const struct page_record *record) {
     const struct taking *taking = context;
     struct item *item = taking->item;
     if (item_decode(item, record->encoded) != OK) return ERR_FORMAT;
+    uint8_t event[UUID_CHARS];
     export_misp_withdrawn(taking->work, &(struct export_withdrawal){.author = record->author,
                                                                     .id = item->id,
-                                                                    .event = said_event(item->text),
+                                                                    .event = property_withdrawn_event(item->text, event),
                                                                     .tlp = record->tlp,
                                                                     .time_ms = item->modified_ms});
     return OK;

@@ -2,7 +2,7 @@
 
 #include "node/control/requests_objects.h"
 #include "node/formats/values/observable.h"
-#include "node/formats/stix/refers.h"
+#include "node/formats/stix/references.h"
 #include "node/formats/text/uuid.h"
 #include "node/neverblock/hosted.h"
 #include "node/neverblock/suffixes.h"
@@ -53,7 +53,7 @@ static uint32_t value_node(struct related_look *look, struct observable value) {
 
 uint32_t related_look_node(struct related_look *look, struct bytes text) {
     struct observable candidates[OBSERVABLE_CANDIDATES_MAX];
-    if (refers_id(text)) return related_node(&look->related, true, text, text);
+    if (references_is_id(text)) return related_node(&look->related, true, text, text);
     return observable_guess(candidates, text, &look->arena) > 0 ? value_node(look, candidates[0]) : 0;
 }
 
@@ -94,7 +94,10 @@ static void end_put(struct buf *ends, uint8_t kind, struct bytes text) {
     buf_put(ends, text);
 }
 
-static void on_reference(void *context, struct bytes id) { end_put(context, 0, id); }
+static void on_reference(void *context, struct bytes id, enum reference_kind kind) {
+    (void)kind;
+    end_put(context, 0, id);
+}
 
 /* "malware Emotet (cert.example)" */
 static void label_put(struct related_look *look, struct buf *out, const struct answer *answer) {
@@ -133,7 +136,7 @@ static uint32_t object_take(struct related_look *look, const struct answer *answ
             names += value->kind == OBSERVABLE_DOMAIN;
             hosted_names += value->kind == OBSERVABLE_DOMAIN && hosted(suffixes(), value->value);
         }
-        (void)refers_each(item, on_reference, &ends);
+        if (!references_indexed(item, on_reference, &ends)) look->related.failed = true;
         *held = (struct related_held){true, arena_copy(&look->arena, bytes_of_buf(&ends)),
                                       names ? (double)hosted_names / (double)names : 0};
         look->related.failed = look->related.failed || ends.failed || label.failed || held->ends.size != ends.size;
@@ -175,10 +178,11 @@ static enum outcome search(struct related_look *look, struct observable value) {
 static uint32_t id_node(struct related_look *look, struct bytes id) {
     static const char event[] = "MISP event ";
     char label[sizeof event + UUID_CHARS];
-    bool is_event = id.size == sizeof REFERS_EVENT - 1 + UUID_CHARS && memcmp(id.data, REFERS_EVENT, sizeof REFERS_EVENT - 1) == 0;
+    bool is_event =
+        id.size == sizeof REFERENCES_EVENT - 1 + UUID_CHARS && memcmp(id.data, REFERENCES_EVENT, sizeof REFERENCES_EVENT - 1) == 0;
     if (!is_event) return related_node(&look->related, true, id, id);
     memcpy(label, event, sizeof event - 1);
-    memcpy(label + sizeof event - 1, id.data + sizeof REFERS_EVENT - 1, UUID_CHARS);
+    memcpy(label + sizeof event - 1, id.data + sizeof REFERENCES_EVENT - 1, UUID_CHARS);
     return related_node(&look->related, true, id, bytes_of((const uint8_t *)label, sizeof event - 1 + UUID_CHARS));
 }
 

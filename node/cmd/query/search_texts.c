@@ -6,7 +6,7 @@
 #include "node/engine/ledger/ledger_scan.h"
 #include "node/formats/values/observable.h"
 #include "node/formats/text/person.h"
-#include "node/formats/stix/refers.h"
+#include "node/formats/stix/references.h"
 #include "node/formats/json/document_put.h"
 #include "node/formats/json/jsontree.h"
 
@@ -22,7 +22,7 @@ static enum observable_kind kind_of(const char *value) {
     return kind;
 }
 
-bool search_texts_wanted(const char *value) { return kind_of(value) == OBSERVABLE_TEXT && !refers_id(bytes_of_text(value)); }
+bool search_texts_wanted(const char *value) { return kind_of(value) == OBSERVABLE_TEXT && !references_is_id(bytes_of_text(value)); }
 
 /* --- objects --- */
 

@@ -3,12 +3,13 @@
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/misp/misp_uuid.h"
 #include "node/formats/stix/references.h"
-#include "node/formats/stix/said.h"
+#include "node/formats/stix/properties.h"
 #include "node/formats/values/stixid.h"
 #include "node/engine/ledger/ledger.h"
 #include "node/engine/publish/sender.h"
 #include "node/engine/ownlog/publisher.h"
 #include "node/engine/policy/facts.h"
+#include "node/formats/json/jsonpick.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -27,7 +28,10 @@ static bool among(const struct policy_names *identities, struct bytes uuid) {
 }
 
 bool origin_catalogue(const struct engine *engine, const struct item *item) {
-    return among(&engine->policy.catalogues, said_creator(item->text)) || among(&engine->policy.catalogues, stixid_uuid(item->id));
+    uint8_t room[UUID_CHARS];
+    const struct policy_names *catalogues = &engine->policy.catalogues;
+    return catalogues->count > 0 &&
+           (among(catalogues, stixid_uuid(item->id)) || among(catalogues, property_creator(item->text, room)));
 }
 
 /* Did this agency publish that identity, under its own name? */
@@ -39,7 +43,7 @@ static bool identity_published(struct engine *engine, struct bytes uuid) {
     size_t count = uuid.size > 0 ? store_find_id(engine->store, bytes_of_text(id), cursors, HITS_MAX) : 0;
     for (size_t i = 0; i < count; i++)
         if (object_view_at(engine, &view, cursors[i]) == OK && bytes_equal_text(view.item.id, id) &&
-            memcmp(view.author, engine->agency_id, AGENCY_ID_BYTES) == 0 && said_name(view.item.text, engine->own_name))
+            memcmp(view.author, engine->agency_id, AGENCY_ID_BYTES) == 0 && jsonpick_has(view.item.text, "name", engine->own_name))
             return true;
     return false;
 }
@@ -47,8 +51,9 @@ static bool identity_published(struct engine *engine, struct bytes uuid) {
 /* Does the object name this agency as its creator, by any of the identities that its tools use? */
 static bool created_here(struct engine *engine, const struct item *item) {
     const struct policy_names *own = &engine->policy.own_identities;
-    struct bytes creator = said_creator(item->text);
-    if (bytes_equal_text(item->type, "identity") && said_name(item->text, engine->own_name)) return true;
+    uint8_t room[UUID_CHARS];
+    struct bytes creator = property_creator(item->text, room);
+    if (bytes_equal_text(item->type, "identity") && jsonpick_has(item->text, "name", engine->own_name)) return true;
     return among(own, creator) || among(own, stixid_uuid(item->id)) || identity_published(engine, creator);
 }
 
@@ -72,9 +77,10 @@ struct texts {
 
 /* The same name always gives the same id, so the creator or the modification time must match too. */
 static bool same_making(const struct item *item, const struct item *held) {
-    struct bytes creator = said_creator(item->text);
-    return (item->modified_ms != 0 && item->modified_ms == held->modified_ms) ||
-           (creator.size > 0 && bytes_equal(creator, said_creator(held->text)));
+    uint8_t room[UUID_CHARS], held_room[UUID_CHARS];
+    if (item->modified_ms != 0 && item->modified_ms == held->modified_ms) return true;
+    struct bytes creator = property_creator(item->text, room);
+    return creator.size > 0 && bytes_equal(creator, property_creator(held->text, held_room));
 }
 
 /* `exact`: the item has the stored text's id. Otherwise its id was derived from that id, which cannot be chance. */

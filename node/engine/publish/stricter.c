@@ -5,7 +5,7 @@
 #include "node/formats/derived.h"
 #include "node/formats/values/observable.h"
 #include "node/formats/stix/references.h"
-#include "node/formats/stix/said.h"
+#include "node/formats/stix/properties.h"
 #include "node/formats/values/scoid.h"
 #include "node/formats/values/sought.h"
 #include "node/formats/values/stixid.h"
@@ -109,7 +109,8 @@ static bool source_said(const struct look *look) {
     struct sender *user = &look->publication->user;
     const struct policy_settings *settings = &look->engine->policy;
     const char *text = user->own_source[0] ? user->own_source : policy_source(settings, bytes_of_text(user->who));
-    struct bytes uuid = said_creator(look->item->text);
+    uint8_t room[UUID_CHARS];
+    struct bytes uuid = property_creator(look->item->text, room);
     if (!text && uuid.size > 0) {
         char creator[sizeof "identity--" + UUID_CHARS];
         snprintf(creator, sizeof creator, "identity--%.*s", (int)uuid.size, (const char *)uuid.data);

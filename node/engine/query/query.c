@@ -6,7 +6,7 @@
 #include "node/engine/objects/newest.h"
 #include "node/engine/blocking/egress.h"
 #include "node/engine/query/query.h"
-#include "node/formats/stix/refers.h"
+#include "node/formats/stix/references.h"
 #include "node/formats/values/sought.h"
 #include "node/engine/sources/sources.h"
 #include "node/engine/objects/versions.h"
@@ -78,7 +78,7 @@ static bool addresses_match(struct observable held, struct observable asked) {
 }
 
 bool query_item_has(const struct item *item, struct observable asked) {
-    if (asked.kind == OBSERVABLE_TEXT && refers_to(item, asked.value)) return true;
+    if (asked.kind == OBSERVABLE_TEXT && references_include(item, asked.value)) return true;
     for (size_t i = 0; i < item->observable_count; i++) {
         struct observable held = item->observables[i];
         if (held.kind != asked.kind) continue;

@@ -139,7 +139,7 @@ static void tombstone_put(struct engine *engine, struct client *client, const st
     char event[UUID_CHARS + 1];
     json_out_object(&json);
     json_out_keys(&json, KEY("type", row->type), KEY("id", row->id));
-    if (row->of_event) { /* in the same form as in the object itself: node/formats/stix/said.h */
+    if (row->of_event) { /* read by property_withdrawn_event */
         uuid_text(event, row->event);
         json_out_key(&json, "event");
         json_out_map(&json, KEY("uuid", event));

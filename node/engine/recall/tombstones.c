@@ -6,7 +6,7 @@
 #include "node/engine/policy/reading_facts.h"
 #include "node/engine/recall/visibility.h"
 #include "node/engine/objects/object.h"
-#include "node/formats/stix/said.h"
+#include "node/formats/stix/properties.h"
 #include "node/engine/ownlog/owed.h"
 #include "node/engine/policy/groups.h"
 #include "node/engine/recall/recalls.h"
@@ -192,7 +192,8 @@ void tombstones_note(struct engine *engine, struct store_batch *batch, const str
     if (row.exits == 0) return; /* no exit showed it */
     row.asserted = TOMBSTONE_ASSERTED | asserted_exits(engine, cursor, item, author);
     group_put(&row, item);
-    row.of_event = uuid_parse(row.event, said_event(item->text));
+    uint8_t event[UUID_CHARS];
+    row.of_event = uuid_parse(row.event, property_event(item->text, event));
     memcpy(row.author, author, AGENCY_ID_BYTES);
     memcpy(row.type, item->type.data, item->type.size);
     memcpy(row.id, item->id.data, item->id.size);

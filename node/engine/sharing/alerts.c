@@ -1,4 +1,3 @@
-#define _GNU_SOURCE /* memmem */
 #include "gossip/statements/alert.h"
 
 #include "gossip/codec/schema_table.h"
@@ -12,6 +11,7 @@
 #include "node/engine/sharing/sharing_matters.h"
 #include "node/engine/sharing/topic.h"
 #include "node/store/keys.h"
+#include "node/formats/json/jsonpick.h"
 
 #include <string.h>
 
@@ -143,23 +143,16 @@ static bool may_go(const void *context, struct bytes value) {
     return true;
 }
 
-/* Matches the JSON that `comity alert` writes. A quotation mark inside a string is escaped, so free text cannot match. */
 static bool urgent(struct bytes text) {
-    static const char *const marks[] = {"\"urgent\":true", "\"alert_kind\":\"imminent-threat\""};
-    for (size_t i = 0; i < 2 && text.size > 0; i++)
-        if (memmem(text.data, text.size, marks[i], strlen(marks[i]))) return true;
-    return false;
+    return jsonpick_true(text, "urgent") || jsonpick_has(text, "alert_kind", "imminent-threat");
 }
 
 /* A task for this agency, or the common time of action of its group. */
 static bool task_for_us(const struct engine *engine, const struct item *item) {
-    static const char opening[] = "\"for_id\":\"";
-    char mark[sizeof opening + 2 * AGENCY_ID_BYTES];
+    char own_id[2 * AGENCY_ID_BYTES + 1];
     if (!bytes_equal_text(item->type, TASK_TYPE)) return false;
-    memcpy(mark, opening, sizeof opening);
-    hex_encode(mark + strlen(opening), bytes_of(engine->agency_id, AGENCY_ID_BYTES));
-    return memmem(item->text.data, item->text.size, mark, strlen(mark)) ||
-           memmem(item->text.data, item->text.size, "\"action_at\":\"", strlen("\"action_at\":\""));
+    hex_encode(own_id, bytes_of(engine->agency_id, AGENCY_ID_BYTES));
+    return jsonpick_has(item->text, "for_id", own_id) || jsonpick_exists(item->text, "action_at");
 }
 
 void alert_arrived(struct engine *engine, struct store_batch *batch, const struct arrived *object) {

@@ -1,4 +1,3 @@
-#define _GNU_SOURCE /* memmem */
 #include "node/engine/sources/sources.h"
 
 #include "gossip/codec/pack.h"
@@ -13,6 +12,7 @@
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/sharing/exchange.h"
 #include "node/engine/objects/sighting_row.h"
+#include "node/formats/json/jsonpick.h"
 
 #include <math.h>
 #include <pthread.h>
@@ -123,10 +123,9 @@ static void reader_said(void *context, const uint8_t *agency_id, bool yes) {
         word_add(hearing->sources, hearing->item->observables[i], agency_id, yes);
 }
 
-/* This word appears as a complete JSON string nowhere else in an indicator. */
+/* STIX 2.0 has the types of an indicator among its labels. */
 bool sources_harmless(const struct item *item) {
-    static const char word[] = "\"benign\"";
-    return memmem(item->text.data, item->text.size, word, sizeof word - 1) != NULL;
+    return jsonpick_has(item->text, "indicator_types", "benign") || jsonpick_has(item->text, "labels", "benign");
 }
 
 static void object_hear(struct engine *engine, struct sources *sources, const struct object_view *view) {

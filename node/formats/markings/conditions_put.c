@@ -1,8 +1,8 @@
-#define _GNU_SOURCE /* memmem */
 #include "node/formats/markings/conditions.h"
 
 #include "node/formats/json/jsonwalk.h"
 #include "node/formats/markings/stixmarks.h"
+#include "node/formats/json/jsonpick.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -44,7 +44,7 @@ static size_t extensions_find(struct bytes text) {
         .open = on_open, .close = on_close, .key = on_key, .string = on_string, .scalar = on_scalar};
     struct looking looking = {.text = text};
     struct jsonwalk_fault fault;
-    if (!memmem(text.data, text.size, "\"extensions\"", strlen("\"extensions\""))) return 0;
+    if (!jsonpick_exists(text, "extensions")) return 0;
     struct jsonwalk *walk = jsonwalk_new(&events);
     if (!walk || jsonwalk_run(walk, text, &looking, &fault) != OK) looking.inside = 0;
     jsonwalk_free(walk);
@@ -72,7 +72,7 @@ void conditions_put(struct buf *out, size_t start, struct bytes encoded) {
     static const char name[] = "\"" STIXMARKS_EXTENSION "\":";
     if (encoded.size == 0 || out->failed || out->size < start + 2 || out->data[out->size - 1] != '}') return;
     struct bytes text = bytes_of(out->data + start, out->size - start);
-    if (memmem(text.data, text.size, name, strlen(name))) return; /* its author wrote them */
+    if (jsonpick_exists(text, "extensions." STIXMARKS_EXTENSION)) return; /* its author wrote them */
     struct buf extension = {0}, rest = {0};
     if (!extension_write(&extension, encoded)) {
         out->failed |= extension.failed;

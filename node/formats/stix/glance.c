@@ -116,7 +116,7 @@ static void key_read(struct glance *glance, const uint8_t *first, const uint8_t 
     if (*quote != '"') return;
     if (behind(first, at, "marking"))
         markings_read(glance, quote + 1, end);
-    else if (!behind(first, at, "_by"))
+    else if (!behind(first, at, "_by") || at[4] == 's') /* only _by_ref names a creator */
         glance->refers = true;
 }
 

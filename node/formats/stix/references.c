@@ -1,115 +1,127 @@
-#define _GNU_SOURCE /* memmem */
 #include "node/formats/stix/references.h"
 
 #include "gossip/codec/schema_table.h"
 #include "node/formats/json/jsonwalk.h"
+#include "node/formats/stix/properties.h"
 #include "node/formats/values/stixid.h"
 
-#include <stdlib.h>
 #include <string.h>
 
-struct references {
-    struct jsonwalk *walk;
-    references_visit *visit;
-    void *context;
-    size_t depth, list_depth; /* list_depth: of the list whose strings are ids; 0: none is open */
-    bool next, creator;       /* next: the key before announces one id, or a list of them */
-};
+SCHEMA(reference, STR(id), BOOL(inside));
+
+static bool begins(struct bytes text, const char *head) {
+    size_t size = strlen(head);
+    return text.size >= size && memcmp(text.data, head, size) == 0;
+}
 
 static bool ends(struct bytes text, const char *tail) {
     size_t size = strlen(tail);
     return text.size >= size && memcmp(text.data + text.size - size, tail, size) == 0;
 }
 
-/* --- the quick look --- */
+/* --- all ids --- */
 
-/* A letter, digit or underscore that is written as an escape: a key could hide behind it. */
-static bool escaped_letter(struct bytes text) {
-    static const char escape[] = "\\u00";
-    while (text.size > sizeof escape) {
-        const uint8_t *at = memmem(text.data, text.size - 1, escape, sizeof escape - 1);
-        if (!at) return false;
-        at += sizeof escape - 1;
-        if (*at >= '4' && *at <= '7') return true;
-        text = bytes_of(at, (size_t)(text.data + text.size - at));
-    }
-    return false;
-}
-
-bool references_likely(struct bytes text) {
-    const uint8_t *end = text.data + text.size;
-    for (const uint8_t *at = text.data; at && at < end && (at = memchr(at, '_', (size_t)(end - at))); at++) {
-        if (end - at < 5 || memcmp(at, "_ref", 4) != 0) continue;
-        if (at[4] != '"' && !(at[4] == 's' && end - at > 5 && at[5] == '"')) continue;
-        struct bytes before = bytes_of(text.data, (size_t)(at - text.data));
-        if (!ends(before, "marking") && !ends(before, "_by")) return true;
-    }
-    return escaped_letter(text);
-}
-
-/* --- the walk --- */
+struct walking {
+    references_visit *visit;
+    void *context;
+    size_t depth, list_depth; /* list_depth: of the list whose strings are references; 0: none is open */
+    bool next, creator;       /* next: the last key announces one reference, or a list of them */
+};
 
 static void on_open(void *context, bool object) {
-    struct references *references = context;
-    references->depth++;
-    if (references->next && !object && references->list_depth == 0) references->list_depth = references->depth;
-    references->next = false;
+    struct walking *walking = context;
+    walking->depth++;
+    if (walking->next && !object && walking->list_depth == 0) walking->list_depth = walking->depth;
+    walking->next = false;
 }
 
 static void on_close(void *context, bool object) {
-    struct references *references = context;
+    struct walking *walking = context;
     (void)object;
-    if (references->list_depth == references->depth) references->list_depth = 0;
-    references->depth--;
-    references->next = false;
+    if (walking->list_depth == walking->depth) walking->list_depth = 0;
+    walking->depth--;
+    walking->next = false;
 }
 
 static void on_key(void *context, struct bytes key) {
-    struct references *references = context;
-    references->next = (ends(key, "_ref") || ends(key, "_refs")) && !ends(key, "marking_ref") && !ends(key, "marking_refs");
-    if (references->next) references->creator = ends(key, "_by_ref");
+    struct walking *walking = context;
+    walking->next = (ends(key, "_ref") || ends(key, "_refs")) && !ends(key, "marking_ref") && !ends(key, "marking_refs");
+    if (walking->next) walking->creator = ends(key, "_by_ref");
+    if (stixid_type(key).size > 0) walking->visit(walking->context, key, REFERENCE_OTHER);
 }
 
 static void on_string(void *context, struct bytes value) {
-    struct references *references = context;
-    bool listed = references->list_depth != 0 && references->list_depth == references->depth;
-    if ((references->next || listed) && stixid_type(value).size > 0)
-        references->visit(references->context, value, references->creator);
-    references->next = false;
+    struct walking *walking = context;
+    const bool announced = walking->next || (walking->list_depth != 0 && walking->list_depth == walking->depth);
+    const enum reference_kind kind = walking->creator ? REFERENCE_CREATOR : REFERENCE_PROPERTY;
+    if (stixid_type(value).size > 0) walking->visit(walking->context, value, announced ? kind : REFERENCE_OTHER);
+    walking->next = false;
 }
 
 static void on_scalar(void *context, enum jsonwalk_scalar scalar, struct bytes number) {
-    struct references *references = context;
+    struct walking *walking = context;
     (void)scalar;
     (void)number;
-    references->next = false;
+    walking->next = false;
 }
 
-static const struct jsonwalk_events events = {
-    .open = on_open, .close = on_close, .key = on_key, .string = on_string, .scalar = on_scalar};
-
-struct references *references_new(void) {
-    struct references *references = calloc(1, sizeof *references);
-    if (!references) return NULL;
-    references->walk = jsonwalk_new(&events);
-    if (references->walk) return references;
-    free(references);
-    return NULL;
-}
-
-void references_free(struct references *references) {
-    if (!references) return;
-    jsonwalk_free(references->walk);
-    free(references);
-}
-
-enum err references_each(struct references *references, struct bytes text, references_visit *visit, void *context) {
+enum err references_each(struct bytes text, references_visit *visit, void *context) {
+    static const struct jsonwalk_events events = {on_open, on_close, on_key, on_string, on_scalar};
+    struct walking walking = {.visit = visit, .context = context};
     struct jsonwalk_fault fault;
-    references->visit = visit;
-    references->context = context;
-    references->depth = references->list_depth = 0;
-    references->next = references->creator = false;
-    return jsonwalk_run(references->walk, text, references, &fault);
+    struct jsonwalk *walk = jsonwalk_new(&events);
+    const enum err err = walk ? jsonwalk_run(walk, text, &walking, &fault) : ERR_MEMORY;
+    jsonwalk_free(walk);
+    return err;
 }
 
-SCHEMA(reference, STR(id), BOOL(inside));
+/* --- those in the index --- */
+
+bool references_is_id(struct bytes text) {
+    const struct bytes type = stixid_type(text);
+    for (size_t i = 0; i < type.size; i++) {
+        const uint8_t c = type.data[i];
+        if (!(c >= 'a' && c <= 'z') && !(c >= '0' && c <= '9') && c != '-') return false;
+    }
+    return type.size > 0 && text.size <= ITEM_ID_BYTES_MAX;
+}
+
+struct indexing {
+    struct bytes own_id;
+    size_t count;
+    references_visit *visit;
+    void *context;
+};
+
+static void on_indexed(void *context, struct bytes id, enum reference_kind kind) {
+    struct indexing *indexing = context;
+    if (indexing->count == REFERENCES_INDEXED_MAX || !references_is_id(id) || bytes_equal(id, indexing->own_id)) return;
+    if (begins(id, "identity--") || begins(id, "marking-definition--") || begins(id, "extension-definition--")) return;
+    indexing->count++;
+    indexing->visit(indexing->context, id, kind);
+}
+
+bool references_indexed(const struct item *item, references_visit *visit, void *context) {
+    struct indexing indexing = {.own_id = item->id, .visit = visit, .context = context};
+    uint8_t event[] = REFERENCES_EVENT "00000000-0000-0000-0000-000000000000";
+    if (property_event(item->text, event + strlen(REFERENCES_EVENT)).size > 0)
+        on_indexed(&indexing, bytes_of(event, sizeof event - 1), REFERENCE_OTHER);
+    if (item->text.size == 0 || bytes_equal_text(item->type, "indicator")) return true;
+    return references_each(item->text, on_indexed, &indexing) != ERR_MEMORY;
+}
+
+struct wanted {
+    struct bytes id;
+    bool found;
+};
+
+static void on_wanted(void *context, struct bytes id, enum reference_kind kind) {
+    struct wanted *wanted = context;
+    (void)kind;
+    wanted->found |= bytes_equal(id, wanted->id);
+}
+
+bool references_include(const struct item *item, struct bytes id) {
+    struct wanted wanted = {.id = id};
+    return references_is_id(id) && references_indexed(item, on_wanted, &wanted) && wanted.found;
+}

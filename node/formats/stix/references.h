@@ -1,13 +1,17 @@
-/* references: which objects a STIX object refers to by id: the strings of every property whose name ends in _ref or _refs, at any
-   depth, but for markings. Pure. */
+/* references: the objects that a STIX object names by id, such as the ends of a relationship or the contents of a report. Pure. */
 #ifndef NODE_REFERENCES_H
 #define NODE_REFERENCES_H
 
 #include "gossip/codec/schema.h"
+#include "gossip/records/item.h"
 
-#define REFERENCES_MAX 65536 /* an object of the largest size has fewer */
+#define REFERENCES_MAX         65536 /* an object of the largest size has fewer */
+#define REFERENCES_INDEXED_MAX 10000 /* of one object */
 
-/* As whoever publishes tells the engine of it, in a list behind the object (CONTROL_ITEM_REFERS). `inside`: the same input has that
+/* Prefix for the UUID of a MISP event. Objects made from the event's attributes refer to this id, although no object has it. */
+#define REFERENCES_EVENT "x-misp-event--"
+
+/* A publishing command sends the engine a list of these after the object (CONTROL_ITEM_REFERS). `inside`: the same input has that
    object. */
 struct reference {
     struct bytes id;
@@ -15,17 +19,25 @@ struct reference {
 };
 SCHEMA_FOR(reference);
 
-struct references;
-struct references *references_new(void); /* null without memory */
-void references_free(struct references *references);
+/* Where an id stands. */
+enum reference_kind {
+    REFERENCE_PROPERTY, /* in a property whose name ends in _ref or _refs, at any depth, other than a marking or a creator */
+    REFERENCE_CREATOR,  /* in one that ends in _by_ref: who made or changed the object */
+    REFERENCE_OTHER     /* anywhere else: the object's own id, a marking, a custom property, a key */
+};
 
-/* Could it refer to an object beside its markings and who created it? A quick look at minified or other JSON, which may say yes too
-   often. */
-bool references_likely(struct bytes text);
+/* `id` is valid during the call only. */
+typedef void references_visit(void *context, struct bytes id, enum reference_kind kind);
+/* Visits every string of the text that is an id. Returns the errors of jsonwalk_run; ids before the error were visited. */
+enum err references_each(struct bytes text, references_visit *visit, void *context) MUST_USE;
 
-/* `creator`: the property says who made the object (created_by_ref), or who changed it. */
-typedef void references_visit(void *context, struct bytes id, bool creator);
-/* `text` is one sound JSON value. ERR_MEMORY, or what jsonwalk_run says. */
-enum err references_each(struct references *references, struct bytes text, references_visit *visit, void *context) MUST_USE;
+/* Visits the ids under which the store's index finds the object: its MISP event and, unless it is an indicator, all ids in its
+   text. Its own id, identities, markings and extension definitions are left out, because nearly every object names them. Stored
+   indexes depend on this choice. False: out of memory. Invalid JSON is no error: a partner may have signed any text. */
+bool references_indexed(const struct item *item, references_visit *visit, void *context) MUST_USE;
+/* Is `id` one of those? */
+bool references_include(const struct item *item, struct bytes id);
+/* Has the text the form TYPE--UUID, with a type that STIX allows? */
+bool references_is_id(struct bytes text);
 
 #endif

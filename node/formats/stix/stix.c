@@ -3,7 +3,7 @@
 #include "node/formats/text/foreign.h"
 #include "node/formats/markings/markrefs.h"
 #include "node/formats/values/observable.h"
-#include "node/formats/stix/said.h"
+#include "node/formats/json/jsonpick.h"
 #include "node/formats/stix/stix_core.h"
 
 #include <stdlib.h>
@@ -101,9 +101,11 @@ static void alert_index(struct stix *stix) {
     struct item *item = &stix->item;
     struct observable *value = &item->observables[item->observable_count];
     const char *reason;
+    uint8_t room[ITEM_VALUE_BYTES_MAX];
     if (!bytes_equal_text(item->type, "x-comity-alert") || item->observable_count > 0) return;
-    struct bytes about = said_about(item->text);
-    if (about.size == 0 || about.size > ITEM_VALUE_BYTES_MAX) return;
+    struct bytes about = jsonpick_string(item->text, "about", room, sizeof room);
+    if (about.size > 0) about = arena_copy(stix->object.arena, about);
+    if (about.size == 0) return;
     enum err err = observable_of_list(value, about, stix->object.arena, &reason);
     if (err != OK) *value = (struct observable){OBSERVABLE_TEXT, about};
     item->observable_count++;

@@ -1,5 +1,7 @@
 /* A quick look at an input finds every text that can bring a label or a reference, wherever the input is cut. */
 #include "node/cmd/publish/glance_source.h"
+#include "node/formats/intake.h"
+#include "node/formats/stix/references.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -89,7 +91,113 @@ static void finds_labels_and_references(void **state) {
         }
 }
 
+/* --- against the parser --- */
+
+#define MALWARE "\"malware--3a1c5e7f-9b2d-4f60-8a1c-5e7f9b2d4f60\""
+
+/* Members that may bring a label or a reference, or only look so. The members of one row have the same key. */
+static const char *const members[][5] = {
+    {"\"object_marking_refs\":[\"" GREEN "\"]", "\"object_marking_refs\":[\"" AMBER "\"]",
+     "\"object_marking_refs\":[\"" GREEN "\",\"" AMBER "\"]"},
+    {"\"granular_markings\":[{\"selectors\":[\"name\"],\"marking_ref\":\"" AMBER "\"}]"},
+    {"\"labels\":[\"tlp:red\"]", "\"labels\":[\"TLP:AMBER+STRICT\"]", "\"labels\":[\"tlp:green\"]", "\"labels\":[\"TLP Amber\"]",
+     "\"labels\":[\"tlp-red\"]"},
+    {"\"description\":\"TLP:RED\"", "\"description\":\"see\\nTLP:AMBER\"", "\"description\":\"at /tlp/ in red\"",
+     "\"description\":\"TLP: RED\""},
+    {"\"x_tlp\":\"amber\"", "\"x_tlp\":\"RED\"", "\"x_tlp\":\"white\""},
+    {"\"x_sample_ref\":" MALWARE, "\"x_sample_refs\":[" MALWARE "]", "\"x_used_by_refs\":[" MALWARE "]",
+     "\"x_in\":[{\"a_ref\":" MALWARE "}]"},
+    {"\"created_by_ref\":\"identity--3a1c5e7f-9b2d-4f60-8a1c-5e7f9b2d4f61\""},
+};
+
+static uint32_t below(uint64_t *seed, uint32_t bound) {
+    *seed = *seed * 6364136223846793005u + 1442695040888963407u;
+    return (uint32_t)(*seed >> 33) % bound;
+}
+
+/* Appends JSON with the same meaning: sometimes with blanks between its tokens, and with a character as an escape. */
+static void respell(struct buf *out, const char *text, uint64_t *seed) {
+    const size_t escaped = below(seed, 3) == 0 ? below(seed, (uint32_t)strlen(text)) : SIZE_MAX;
+    bool in_string = false;
+    for (size_t i = 0; text[i]; i++) {
+        const bool plain = text[i] != '"' && text[i] != '\\' && (i == 0 || text[i - 1] != '\\');
+        if (!in_string && below(seed, 4) == 0) buf_put_text(out, below(seed, 2) ? " " : "\r\n\t");
+        if (in_string && plain && i == escaped)
+            buf_put_format(out, "\\u%04x", (unsigned)text[i]);
+        else
+            buf_put_u8(out, (uint8_t)text[i]);
+        in_string ^= text[i] == '"';
+    }
+}
+
+static void object_put(struct buf *out, unsigned number, uint64_t *seed) {
+    buf_put_format(out,
+                   "{\"type\":\"tool\",\"spec_version\":\"2.1\",\"id\":\"tool--3a1c5e7f-9b2d-4f60-8a1c-%012u\",\"name\":\"t\","
+                   "\"created\":\"2026-01-01T00:00:00.000Z\",\"modified\":\"2026-01-01T00:00:00.000Z\"",
+                   number);
+    for (size_t i = 0; i < sizeof members / sizeof *members; i++) {
+        const char *member = members[i][below(seed, 5)];
+        if (!member || below(seed, 5) != 0) continue;
+        buf_put_u8(out, ',');
+        respell(out, member, seed);
+    }
+    buf_put_text(out, "}\n");
+}
+
+struct parsed {
+    unsigned labels; /* bits of enum tlp */
+    bool refers;
+};
+
+static void on_reference(void *context, struct bytes id, enum reference_kind kind) {
+    (void)id;
+    ((struct parsed *)context)->refers |= kind == REFERENCE_PROPERTY;
+}
+
+static enum err on_object(void *context, const struct item *item, const struct intake_place *place) {
+    (void)place;
+    if (item->tlp != TLP_NONE) ((struct parsed *)context)->labels |= 1u << item->tlp;
+    return references_each(item->text, on_reference, context);
+}
+
+static void on_refusal(void *context, const struct intake_place *place, const char *id, const char *reason) {
+    (void)context;
+    (void)place;
+    fail_msg("%s is refused: %s", id ? id : "the input", reason);
+}
+
+/* If the parser finds two labels or a reference, the quick look asks for the full pass. */
+static void misses_nothing_that_the_parser_finds(void **state) {
+    unsigned mixed = 0, referring = 0, spared = 0;
+    (void)state;
+    for (uint64_t round = 0; round < 4000; round++) {
+        uint64_t seed = round;
+        struct buf text = {0};
+        struct parsed parsed = {0};
+        struct glance glance = {0};
+        const enum tlp least = round % 2 ? TLP_GREEN : TLP_NONE;
+        const struct intake_options options = {
+            .format = INTAKE_STIX, .tlp = least, .context = &parsed, .accept = on_object, .refuse = on_refusal};
+        object_put(&text, 1, &seed);
+        object_put(&text, 2, &seed);
+        struct intake *intake = intake_new(&options);
+        assert_int_equal(intake_feed(intake, bytes_of_buf(&text)), OK);
+        assert_int_equal(intake_finish(intake), OK);
+        intake_free(intake);
+        assert_int_equal(glance_look(&glance, bytes_of_buf(&text), true), text.size);
+        const bool differ = (parsed.labels & (parsed.labels - 1)) != 0, full_pass = glance_mixed(&glance, least);
+        if (!full_pass && (differ || (parsed.refers && !glance.refers)))
+            fail_msg("missed in %.*s", (int)text.size, (char *)text.data);
+        mixed += differ;
+        referring += parsed.refers;
+        spared += !full_pass && !glance.refers;
+        buf_free(&text);
+    }
+    assert_true(mixed > 300 && referring > 300 && spared > 300); /* the inputs reach all three outcomes */
+}
+
 int main(void) {
-    const struct CMUnitTest tests[] = {cmocka_unit_test(finds_labels_and_references)};
+    const struct CMUnitTest tests[] = {cmocka_unit_test(finds_labels_and_references),
+                                       cmocka_unit_test(misses_nothing_that_the_parser_finds)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

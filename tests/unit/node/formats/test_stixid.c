@@ -1,7 +1,8 @@
 /* What ids and texts of objects tell of where they come from, and how UUIDs that an export of MISP events made are recognised. */
 #include "node/formats/misp/misp_uuid.h"
-#include "node/formats/stix/said.h"
+#include "node/formats/stix/properties.h"
 #include "node/formats/values/stixid.h"
+#include "node/formats/text/input.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -29,17 +30,29 @@ static void ids_tell(void **state) {
     }
 }
 
+#define OF_EVENT(members) "{\"extensions\":{\"" MISP_EXTENSION "\":{\"event\":{" members "}}}}"
+
 static void texts_tell(void **state) {
+    static const struct {
+        struct bytes (*read)(struct bytes text, uint8_t room[static UUID_CHARS]);
+        const char *text, *uuid;
+    } rows[] = {
+        {property_creator, "{\"a\":1,\"created_by_ref\":\"identity--" WHO "\"}", WHO},
+        {property_creator, "{\"created\\u005fby_ref\" : \"\\u0069dentity--" WHO "\"}", WHO},
+        {property_creator, OF_EVENT("\"orgc_uuid\":\"" WHO "\""), WHO},
+        {property_creator, "{\"x_quoted\":{\"created_by_ref\":\"identity--" WHO "\"}}", ""},
+        {property_creator, "{\"created_by_ref\":\"campaign--" WHO "\"}", ""},
+        {property_creator, "{\"created_by_ref\":\"identity--" WHO, ""},
+        {property_creator, "", ""},
+        {property_event, OF_EVENT("\"info\":\"i\",\"uuid\":\"" WHO "\""), WHO},
+        {property_event, OF_EVENT("\"uuid\":\"none\""), ""},
+        {property_event, "{\"event\":{\"uuid\":\"" WHO "\"}}", ""},
+        {property_withdrawn_event, "{\"event\":{\"uuid\":\"" WHO "\"}}", WHO},
+    };
+    uint8_t room[UUID_CHARS];
     (void)state;
-    assert_true(bytes_equal_text(said_creator(bytes_of_text("{\"a\":1,\"created_by_ref\":\"identity--" WHO "\"}")), WHO));
-    assert_true(bytes_equal_text(said_creator(bytes_of_text("{\"event\":{\"orgc_uuid\":\"" WHO "\"}}")), WHO));
-    assert_int_equal(said_creator(bytes_of_text("{\"name\":\"\\\"created_by_ref\\\":\\\"identity--" WHO "\\\"\"}")).size, 0);
-    assert_int_equal(said_creator(bytes_of_text("{\"created_by_ref\":\"identity--" WHO)).size, 0);
-    assert_int_equal(said_creator(bytes_of(NULL, 0)).size, 0);
-    assert_true(bytes_equal_text(said_event(bytes_of_text("{\"extensions\":{\"x\":{\"event\":{\"uuid\":\"" WHO "\"}}}}")), WHO));
-    assert_int_equal(said_event(bytes_of_text("{\"event\":{\"uuid\":\"none\"}}")).size, 0);
-    assert_true(said_name(bytes_of_text("{\"x\":{\"name\":\"b\"},\"name\":\"cert.test\"}"), "cert.test"));
-    assert_false(said_name(bytes_of_text("{\"name\":\"cert.tester\"}"), "cert.test"));
+    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++)
+        if (!bytes_equal_text(rows[i].read(bytes_of_text(rows[i].text), room), rows[i].uuid)) fail_msg("row %zu", i);
 }
 
 static void made_uuids_are_recognised(void **state) {

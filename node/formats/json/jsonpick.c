@@ -1,0 +1,118 @@
+#define _GNU_SOURCE /* memmem */
+#include "node/formats/json/jsonpick.h"
+
+#include "node/formats/json/jsonwalk.h"
+
+#include <string.h>
+
+struct pick {
+    /* The question. */
+    const char *wanted; /* may be null */
+    uint8_t *room;      /* may be null */
+    size_t room_bytes;
+    /* The position. */
+    const char *rest; /* the keys of the path that were not met yet; null: all were */
+    size_t depth;     /* of open objects and lists */
+    size_t entered;   /* how many of them lie on the path */
+    bool next;        /* the next value lies on the path */
+    bool in_list;     /* the member at the path is a list, which is open */
+    bool left;        /* the walk is past the place of the member; no key stands twice, so that place does not come again */
+    /* The answer. */
+    bool exists, is_true, has;
+    size_t size; /* of the string in `room` */
+};
+
+/* Called once for each value. True: it is the member at the path. */
+static bool value_begin(struct pick *pick) {
+    const bool member = pick->next && !pick->rest;
+    pick->left |= pick->next;
+    pick->next = false;
+    pick->exists |= member;
+    return member;
+}
+
+static void on_open(void *context, bool object) {
+    struct pick *pick = context;
+    if (object && pick->next && pick->rest) {
+        pick->entered++;
+        pick->next = false;
+    } else if (value_begin(pick)) {
+        pick->in_list = !object;
+    }
+    pick->depth++;
+}
+
+static void on_close(void *context, bool object) {
+    struct pick *pick = context;
+    (void)object;
+    pick->left |= pick->depth == pick->entered;
+    if (--pick->depth == pick->entered) pick->in_list = false;
+}
+
+static void on_key(void *context, struct bytes key) {
+    struct pick *pick = context;
+    if (pick->left || pick->depth != pick->entered) return;
+    const size_t size = strcspn(pick->rest, ".");
+    pick->next = bytes_equal(key, bytes_of(pick->rest, size));
+    if (pick->next) pick->rest = pick->rest[size] ? pick->rest + size + 1 : NULL;
+}
+
+static void on_string(void *context, struct bytes value) {
+    struct pick *pick = context;
+    const bool member = value_begin(pick), element = pick->in_list && pick->depth == pick->entered + 1;
+    if (pick->wanted && (member || element)) pick->has |= bytes_equal_text(value, pick->wanted);
+    if (!member || value.size == 0 || value.size > pick->room_bytes) return;
+    memcpy(pick->room, value.data, value.size);
+    pick->size = value.size;
+}
+
+static void on_scalar(void *context, enum jsonwalk_scalar scalar, struct bytes number) {
+    struct pick *pick = context;
+    (void)number;
+    if (value_begin(pick)) pick->is_true = scalar == JSONWALK_TRUE;
+}
+
+/* Most texts lack what is asked for, and need no parse to show it: JSON writes a string of letters, digits, '_' and '-' as it is,
+   or with \u escapes. Other strings have more spellings. */
+static bool may_contain(struct bytes text, const char *string, size_t size) {
+    if (strspn(string, "abcdefghijklmnopqrstuvwxyz0123456789_-") < size) return true;
+    return memmem(text.data, text.size, string, size) || memmem(text.data, text.size, "\\u", 2);
+}
+
+static bool pick_run(struct pick *pick, struct bytes text, const char *path) {
+    static const struct jsonwalk_events events = {on_open, on_close, on_key, on_string, on_scalar};
+    struct jsonwalk_fault fault;
+    if (text.size == 0 || (pick->wanted && !may_contain(text, pick->wanted, strlen(pick->wanted)))) return false;
+    for (const char *key = path; *key; key += *key == '.') {
+        const size_t size = strcspn(key, ".");
+        if (!may_contain(text, key, size)) return false;
+        key += size;
+    }
+    pick->rest = path;
+    pick->next = true;
+    struct jsonwalk *walk = jsonwalk_new(&events);
+    const bool valid = walk && jsonwalk_run(walk, text, pick, &fault) == OK;
+    jsonwalk_free(walk);
+    return valid;
+}
+
+struct bytes jsonpick_string(struct bytes text, const char *path, uint8_t *room, size_t room_bytes) {
+    struct pick pick = {.room_bytes = room_bytes};
+    pick.room = room;
+    return bytes_of(room, pick_run(&pick, text, path) ? pick.size : 0);
+}
+
+bool jsonpick_has(struct bytes text, const char *path, const char *string) {
+    struct pick pick = {.wanted = string};
+    return pick_run(&pick, text, path) && pick.has;
+}
+
+bool jsonpick_true(struct bytes text, const char *path) {
+    struct pick pick = {0};
+    return pick_run(&pick, text, path) && pick.is_true;
+}
+
+bool jsonpick_exists(struct bytes text, const char *path) {
+    struct pick pick = {0};
+    return pick_run(&pick, text, path) && pick.exists;
+}

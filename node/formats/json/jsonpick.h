@@ -1,0 +1,15 @@
+/* jsonpick: reads one member of a JSON object, with jsonwalk. A path is keys joined by dots, from the top level down:
+   "extensions.x.event". It does not lead through lists. A text that jsonwalk refuses, or has no memory for, has no members. Pure. */
+#ifndef NODE_JSONPICK_H
+#define NODE_JSONPICK_H
+
+#include "crypto/bytes.h"
+
+/* The string at `path`, decoded into `room`. Empty: there is none, or it is longer than `room_bytes`. */
+struct bytes jsonpick_string(struct bytes text, const char *path, uint8_t *room, size_t room_bytes);
+/* Is the member at `path` this string, or a list that has it as an element? */
+bool jsonpick_has(struct bytes text, const char *path, const char *string);
+bool jsonpick_true(struct bytes text, const char *path);
+bool jsonpick_exists(struct bytes text, const char *path);
+
+#endif

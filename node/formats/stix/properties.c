@@ -1,0 +1,31 @@
+#include "node/formats/stix/properties.h"
+
+#include "node/formats/json/jsonpick.h"
+#include "node/formats/text/input.h"
+
+#include <string.h>
+
+#define EVENT    "extensions." MISP_EXTENSION ".event"
+#define IDENTITY "identity--"
+
+static struct bytes uuid_at(struct bytes text, const char *path, uint8_t room[static UUID_CHARS]) {
+    const struct bytes uuid = jsonpick_string(text, path, room, UUID_CHARS);
+    return uuid_valid(uuid) ? uuid : bytes_of(NULL, 0);
+}
+
+struct bytes property_creator(struct bytes text, uint8_t room[static UUID_CHARS]) {
+    uint8_t id[sizeof IDENTITY - 1 + UUID_CHARS];
+    if (jsonpick_string(text, "created_by_ref", id, sizeof id).size != sizeof id || memcmp(id, IDENTITY, strlen(IDENTITY)) != 0)
+        return uuid_at(text, EVENT ".orgc_uuid", room);
+    memcpy(room, id + strlen(IDENTITY), UUID_CHARS);
+    const struct bytes uuid = bytes_of(room, UUID_CHARS);
+    return uuid_valid(uuid) ? uuid : bytes_of(NULL, 0);
+}
+
+struct bytes property_event(struct bytes text, uint8_t room[static UUID_CHARS]) {
+    return uuid_at(text, EVENT ".uuid", room);
+}
+
+struct bytes property_withdrawn_event(struct bytes text, uint8_t room[static UUID_CHARS]) {
+    return uuid_at(text, "event.uuid", room);
+}

@@ -1,0 +1,48 @@
+/* A member is found by its place in the object, however the text spells it, and nowhere else. */
+#include "node/formats/json/jsonpick.h"
+
+#include <setjmp.h>
+#include <stdarg.h>
+
+#include <cmocka.h>
+
+static void finds_the_member_at_a_path(void **state) {
+    static const struct {
+        const char *text, *string;
+        bool exists, has_v, is_true;
+    } rows[] = {
+        {"{\"a\":{\"b\":\"v\"}}", "v", true, true, false},
+        {"{ \"x\":{\"b\":1}, \"\\u0061\" : {\"c\":{\"b\":2}, \"\\u0062\":\"\\u0076\"}, \"b\":\"w\" }", "v", true, true, false},
+        {"{\"a\":{\"b\":\"w\\\"\\/\",\"c\":\"v\"}}", "w\"/", true, false, false},
+        {"{\"a\":{\"b\":\"longer than v\"}}", "", true, false, false},
+        {"{\"a\":{\"b\":true}}", "", true, false, true},
+        {"{\"a\":{\"b\":false,\"c\":true}}", "", true, false, false},
+        {"{\"a\":{\"b\":[[1],{\"b\":true},\"v\"]}}", "", true, true, false},
+        {"{\"a\":{\"b\":[[\"v\"],true],\"c\":[\"v\"]},\"d\":{\"b\":[\"v\"]}}", "", true, false, false},
+        {"{\"a\":{\"b\":{\"b\":\"v\"}}}", "", true, false, false},
+        {"{\"a\":{},\"c\":{\"b\":\"v\"}}", "", false, false, false},
+        {"{\"a\":1,\"b\":\"v\"}", "", false, false, false},
+        {"{\"a\":[{\"b\":\"v\"}]}", "", false, false, false},
+        {"{\"x\":{\"a\":{\"b\":\"v\"}}}", "", false, false, false},
+        {"{\"a.b\":\"v\"}", "", false, false, false},
+        {"[{\"a\":{\"b\":\"v\"}}]", "", false, false, false},
+        {"{\"a\":{\"b\":\"v\",\"b\":\"w\"}}", "", false, false, false},
+        {"{\"a\":{\"b\":\"v\"}", "", false, false, false},
+        {"", "", false, false, false},
+    };
+    uint8_t room[8];
+    (void)state;
+    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+        const struct bytes text = bytes_of_text(rows[i].text);
+        if (!bytes_equal_text(jsonpick_string(text, "a.b", room, sizeof room), rows[i].string) ||
+            jsonpick_exists(text, "a.b") != rows[i].exists || jsonpick_has(text, "a.b", "v") != rows[i].has_v ||
+            jsonpick_true(text, "a.b") != rows[i].is_true)
+            fail_msg("row %zu: %s", i, rows[i].text);
+    }
+    assert_true(jsonpick_has(bytes_of_text("{\"a\":\"x\\/y\"}"), "a", "x/y"));
+}
+
+int main(void) {
+    const struct CMUnitTest tests[] = {cmocka_unit_test(finds_the_member_at_a_path)};
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
