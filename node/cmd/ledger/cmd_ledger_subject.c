@@ -175,7 +175,7 @@ static enum outcome erase_ask(struct subject *subject, const char *reason, bool 
             pack_write_uint(&cursors, subject->held[i].cursor), held++;
     for (size_t i = 0; i < subject->found_count; i++)
         if (subject->found[i].kind == DISCLOSURE_LOOK) pack_write_uint(&rows, subject->found[i].number), count++;
-    const struct ask_erase ask = {.values = observables_list(&values, subject->candidates, subject->candidate_count),
+    const struct ask_erase ask = {.values = observables_list(&values, subject->meanings.list, subject->meanings.count),
                                   .rows = {count, bytes_of_buf(&rows)},
                                   .reason = bytes_of_text(reason),
                                   .cursors = {held, bytes_of_buf(&cursors)}};

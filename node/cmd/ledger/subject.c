@@ -19,16 +19,6 @@
 
 /* --- the question --- */
 
-/* The meanings that the value may have: an observable of some kind, plain text, or an object's id (kind 0). */
-static bool candidates_guess(struct subject *subject) {
-    struct bytes text = bytes_of_text(subject->value);
-    subject->candidate_count = observable_guess(subject->candidates, text, &subject->arena);
-    if (subject->candidate_count == 0) return false;
-    if (text.size <= ITEM_ID_BYTES_MAX)
-        subject->candidates[subject->candidate_count++] = (struct observable){.kind = (enum observable_kind)0, .value = text};
-    return true;
-}
-
 static bool personal_is(struct bytes encoded) {
     struct item item;
     struct marks marks;
@@ -115,9 +105,7 @@ static enum outcome texts_ask(struct subject *subject) {
 
 struct keeping {
     struct subject *subject;
-    struct person person;
-    bool named;            /* the value may be a name */
-    struct buf words, ids; /* ids: packed texts */
+    struct buf ids; /* packed texts */
     uint32_t count;
 };
 
@@ -132,9 +120,9 @@ static enum err kept_take(void *context, const struct frame *frame) {
     if (document_number(frame->body, "withdrawn_ms") == 0) return OK; /* a chain, or an object that was already found */
     if (encoded.size == 0 && proof_decode(&proof, document_bin(frame->body, "proof")) == OK) encoded = proof.item;
     if (item_decode(&item, encoded) != OK) return ERR_FORMAT;
-    const struct bytes words = ledger_words(&item, &keeping->words);
-    held.named = person_said(words, bytes_of_text(subject->value)) || bytes_equal_text(item.id, subject->value);
-    if (!held.named && !(keeping->named && person_in(&keeping->person, words))) return OK;
+    const enum subject_match match = subject_in_kept(&item, bytes_of_text(subject->value));
+    if (match == SUBJECT_ABSENT) return OK;
+    held.named = match == SUBJECT_EXACT;
     held.arrived_ms = document_number(frame->body, "received_ms");
     held.personal = personal_is(encoded);
     snprintf(held.author, sizeof held.author, "%.*s", (int)author.size, (const char *)author.data);
@@ -164,7 +152,6 @@ static enum outcome kept_ask(struct subject *subject) {
     struct keeping keeping = {.subject = subject};
     struct client *client = &subject->source.client;
     struct buf document = {0};
-    keeping.named = person_parse(&keeping.person, bytes_of_text(subject->value));
     enum outcome outcome = client_document(client, QUESTION(EVIDENCE, ask_verb, asked_text("list")), &document);
     if (outcome == OUTCOME_SUCCESS) (void)document_each(bytes_of_buf(&document), "holds", hold_note, &keeping);
     struct pack_reader ids = pack_reader_of(bytes_of_buf(&keeping.ids));
@@ -172,7 +159,6 @@ static enum outcome kept_ask(struct subject *subject) {
         outcome = client_exchange(client, QUESTION(EVIDENCE, ask_named, asked_text("export"), pack_read_str(&ids)), kept_take,
                                   &keeping, NULL);
     buf_free(&document);
-    buf_free(&keeping.words);
     buf_free(&keeping.ids);
     return outcome;
 }
@@ -180,7 +166,7 @@ static enum outcome kept_ask(struct subject *subject) {
 static enum outcome held_ask(struct subject *subject) {
     struct buf list = {0};
     uint64_t counts[2];
-    const struct ask_values ask = {observables_list(&list, subject->candidates, subject->candidate_count)};
+    const struct ask_values ask = {observables_list(&list, subject->meanings.list, subject->meanings.count)};
     enum outcome outcome =
         client_counts(&subject->source.client, QUESTION_OF(SUBJECT, ask_values, &ask), held_answer, subject, counts, 2);
     buf_free(&list);
@@ -196,16 +182,13 @@ static enum outcome held_ask(struct subject *subject) {
 /* --- its rows --- */
 
 static bool row_concerns(const struct subject *subject, const struct disclosure_row *row, const struct disclosure_record *record) {
-    struct bytes details = bytes_of_buf(&record->details);
-    /* A disclosure of personal data has such marks, too: it is found when the data are gone. */
-    for (size_t i = 0; i < subject->candidate_count; i++)
-        if (ledger_details_asked(details, record->salt, (uint8_t)subject->candidates[i].kind, subject->candidates[i].value))
-            return true;
-    if (row->kind != DISCLOSURE_OUT && row->kind != DISCLOSURE_IN) return false;
-    uint64_t seq = ledger_details_uint(details, "seq");
-    struct bytes node = ledger_details_bin(details, "node");
+    const struct bytes details = bytes_of_buf(&record->details);
+    uint8_t node_id[NODE_ID_BYTES];
+    uint64_t seq;
+    if (subject_in_row(&subject->meanings, details, record->salt)) return true;
+    if (!subject_row_block(row, details, node_id, &seq)) return false;
     for (size_t i = 0; i < subject->held_count; i++)
-        if (subject->held[i].seq == seq && bytes_equal(node, bytes_of(subject->held[i].node_id, NODE_ID_BYTES))) return true;
+        if (subject->held[i].seq == seq && memcmp(subject->held[i].node_id, node_id, NODE_ID_BYTES) == 0) return true;
     return false;
 }
 
@@ -285,8 +268,8 @@ static bool version_known(const struct subject *subject, uint64_t mark) {
 }
 
 static bool indexed(const struct subject *subject, const struct item *item) {
-    for (size_t i = 0; i < subject->candidate_count; i++)
-        if (ledger_asked_tells(item, subject->candidates[i])) return true;
+    for (size_t i = 0; i < subject->meanings.count; i++)
+        if (ledger_asked_tells(item, subject->meanings.list[i])) return true;
     return false;
 }
 
@@ -363,7 +346,7 @@ bool subject_not_searched(char out[static SUBJECT_PLACE_BYTES], const struct sub
 enum outcome subject_open(struct subject *subject, const struct invocation *invocation, const char *value, bool readers) {
     *subject = (struct subject){.invocation = invocation, .value = value, .readers_wanted = readers};
     subject->source.lock = subject->source.client.link.channel.fd = -1;
-    if (!candidates_guess(subject))
+    if (!subject_meanings_guess(&subject->meanings, bytes_of_text(value)))
         return command_usage(invocation, "invalid value: it is empty, or longer than %d bytes", ITEM_VALUE_BYTES_MAX);
     enum outcome outcome = ledger_source_open(&subject->source, invocation, true);
     if (outcome != OUTCOME_SUCCESS) return outcome;
@@ -386,5 +369,5 @@ void subject_close(struct subject *subject) {
     for (size_t i = 0; i < subject->found_count; i++) buf_free(&subject->found[i].line);
     free(subject->held);
     free(subject->found);
-    arena_free(&subject->arena);
+    arena_free(&subject->meanings.arena);
 }

@@ -6,10 +6,9 @@
 #include "gossip/records/item.h"
 #include "node/cmd/cli/agency_nodes.h"
 #include "node/cmd/ledger/ledger_row.h"
-#include "node/formats/values/observable.h"
+#include "node/engine/ledger/subject_rules.h"
 
-#define SUBJECT_CANDIDATES_MAX (OBSERVABLE_CANDIDATES_MAX + 1)
-#define SUBJECT_HELD_MAX       10000 /* objects that are told; of more the name is too common to mean one person */
+#define SUBJECT_HELD_MAX 10000 /* objects that are told; of more the name is too common to mean one person */
 
 /* An object that is held, or the block that brought it. */
 struct held {
@@ -37,9 +36,7 @@ struct found {
 struct subject {
     const struct invocation *invocation;
     const char *value;
-    struct arena arena;
-    struct observable candidates[SUBJECT_CANDIDATES_MAX];
-    size_t candidate_count;
+    struct subject_meanings meanings;
     struct ledger_source source;
     struct ledger_names names;
     struct held *held;

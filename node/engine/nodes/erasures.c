@@ -9,6 +9,7 @@
 #include "node/engine/admin/erase.h"
 #include "node/engine/recall/recalls.h"
 #include "node/store/keys.h"
+#include "node/formats/text/person.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -136,7 +137,7 @@ static void found(void *context, const struct subject_look *look, const struct f
 static void erase(struct engine *engine, struct erasures *erasures, struct bytes reason) {
     struct subject_look *look = erasures->look;
     struct buf body = {0}, values = {0};
-    (void)ask_erase_write(&body, &(struct ask_erase){.values = observables_list(&values, look->meanings, look->meaning_count),
+    (void)ask_erase_write(&body, &(struct ask_erase){.values = observables_list(&values, look->meanings.list, look->meanings.count),
                                                      .rows = {erasures->row_count, bytes_of_buf(&erasures->rows)},
                                                      .reason = reason,
                                                      .cursors = {erasures->cursor_count, bytes_of_buf(&erasures->cursors)},

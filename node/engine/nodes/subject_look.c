@@ -1,7 +1,6 @@
 #include "node/engine/nodes/subject_look.h"
 
 #include "gossip/records/proof.h"
-#include "node/engine/ledger/ledger_details.h"
 #include "node/engine/ledger/ledger_scan.h"
 #include "node/engine/recall/holds.h"
 #include "node/engine/runtime/runtime.h"
@@ -33,12 +32,7 @@ struct subject_look *subject_look_new(struct engine *engine, struct bytes value,
     look->client.principal = (struct principal){.role = BY_NODE};
     (void)snprintf(look->client.principal.name, sizeof look->client.principal.name, "%.*s", (int)by.size, (const char *)by.data);
     buf_put(&look->value, value);
-    value = bytes_of_buf(&look->value);
-    look->meaning_count = observable_guess(look->meanings, value, &look->arena);
-    if (value.size <= ITEM_ID_BYTES_MAX && look->meaning_count > 0)
-        look->meanings[look->meaning_count++] = (struct observable){.kind = (enum observable_kind)0, .value = value};
-    look->named = person_parse(&look->person, value);
-    if (look->meaning_count > 0 && !look->value.failed) return look;
+    if (!look->value.failed && subject_meanings_guess(&look->meanings, bytes_of_buf(&look->value))) return look;
     subject_look_free(look);
     return NULL;
 }
@@ -51,7 +45,7 @@ void subject_look_free(struct subject_look *look) {
     buf_free(&look->value);
     buf_free(&look->cursors);
     buf_free(&look->blocks);
-    arena_free(&look->arena);
+    arena_free(&look->meanings.arena);
     free(look);
 }
 
@@ -81,12 +75,10 @@ static void held_found(struct subject_look *look, const struct frame *frame) {
 static bool row_concerns(const struct subject_look *look, const struct disclosure_row *row, struct bytes salt,
                          struct bytes details) {
     uint8_t block[BLOCK_BYTES];
-    for (size_t i = 0; i < look->meaning_count && salt.size == DISCLOSURE_SALT_BYTES; i++)
-        if (ledger_details_asked(details, salt.data, (uint8_t)look->meanings[i].kind, look->meanings[i].value)) return true;
-    struct bytes node = ledger_details_bin(details, "node");
-    if ((row->kind != DISCLOSURE_OUT && row->kind != DISCLOSURE_IN) || node.size != NODE_ID_BYTES) return false;
-    memcpy(block, node.data, NODE_ID_BYTES);
-    put_be64(block + NODE_ID_BYTES, ledger_details_uint(details, "seq"));
+    uint64_t seq;
+    if (salt.size == DISCLOSURE_SALT_BYTES && subject_in_row(&look->meanings, details, salt.data)) return true;
+    if (!subject_row_block(row, details, block, &seq)) return false;
+    put_be64(block + NODE_ID_BYTES, seq);
     return stands(&look->blocks, block, sizeof block);
 }
 
@@ -120,7 +112,7 @@ static void answers_take(struct subject_look *look, uint64_t *counts, size_t cou
 static void index_turn(struct engine *engine, struct subject_look *look) {
     struct buf list = {0};
     uint64_t counts[2] = {0};
-    const struct ask_values ask = {observables_list(&list, look->meanings, look->meaning_count)};
+    const struct ask_values ask = {observables_list(&list, look->meanings.list, look->meanings.count)};
     const struct frame frame = {.type = FRAME_ASK_SUBJECT, .record = &ask, .fd = -1};
     look->err = ledger_ask_subject(engine, &look->client, &frame);
     answers_take(look, counts, 2);
@@ -155,18 +147,16 @@ static void kept_visit(void *context, uint64_t cursor, const struct evidence_cop
     struct subject_look *look = keeping->look;
     struct told_held told = {.cursor = cursor, .arrived_ms = copy->received_ms, .encoded = copy->item};
     struct proof proof;
-    struct buf scratch = {0}, body = {0};
+    struct buf body = {0};
     (void)cause;
     if (told.encoded.size == 0 && proof_decode(&proof, copy->proof) == OK) told.encoded = proof.item;
     if (gone_ms == 0 || item_decode(&item, told.encoded) != OK) return;
-    const struct bytes words = ledger_words(&item, &scratch), value = bytes_of_buf(&look->value);
-    if (person_said(words, value) || bytes_equal(item.id, value) || (look->named && person_in(&look->person, words))) {
+    if (subject_in_kept(&item, bytes_of_buf(&look->value)) != SUBJECT_ABSENT) {
         told.author = bytes_of_text(engine_agency_name(keeping->engine, copy->agency_id));
         memcpy(told.agency_id, copy->agency_id, AGENCY_ID_BYTES);
         if (told_held_write(&body, &told) == OK)
             look->found(look->context, look, &(struct frame){.type = FRAME_ANSWER_KEPT, .body = bytes_of_buf(&body), .fd = -1});
     }
-    buf_free(&scratch);
     buf_free(&body);
 }
 

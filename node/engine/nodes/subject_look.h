@@ -5,10 +5,7 @@
 #define NODE_SUBJECT_LOOK_H
 
 #include "node/engine/runtime/connection.h"
-#include "node/formats/values/observable.h"
-#include "node/formats/text/person.h"
-
-#define SUBJECT_MEANINGS_MAX (OBSERVABLE_CANDIDATES_MAX + 1)
+#include "node/engine/ledger/subject_rules.h"
 
 struct subject_look;
 
@@ -20,18 +17,14 @@ struct subject_look {
     struct client client;
     const struct modules *modules; /* the modules that keep state for `client` */
     struct buf value;
-    struct arena arena;
-    struct observable meanings[SUBJECT_MEANINGS_MAX];
-    size_t meaning_count;
+    struct subject_meanings meanings;
     enum { SUBJECT_INDEX, SUBJECT_TEXTS, SUBJECT_KEPT, SUBJECT_ROWS } part;
     uint64_t next;      /* the position at which the scan of texts continues */
     uint64_t read;      /* number of texts read */
     struct buf cursors; /* 8 bytes each: the cursors found through the index */
     struct buf blocks;  /* node id and entry of each block that contained a match */
-    struct person person;
-    bool named;   /* the value may be a name */
-    bool more;    /* more data is stored than was reported */
-    enum err err; /* the error from a reply */
+    bool more;          /* more data is stored than was reported */
+    enum err err;       /* the error from a reply */
     subject_found *found;
     void *context;
 };

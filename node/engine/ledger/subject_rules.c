@@ -1,0 +1,44 @@
+#include "node/engine/ledger/subject_rules.h"
+
+#include "node/engine/ledger/ledger_details.h"
+#include "node/engine/ledger/ledger_scan.h"
+#include "node/formats/text/person.h"
+
+#include <string.h>
+
+bool subject_meanings_guess(struct subject_meanings *out, struct bytes value) {
+    out->count = observable_guess(out->list, value, &out->arena);
+    if (out->count > 0 && value.size <= ITEM_ID_BYTES_MAX)
+        out->list[out->count++] = (struct observable){.kind = (enum observable_kind)0, .value = value};
+    return out->count > 0;
+}
+
+enum subject_match subject_in_kept(const struct item *item, struct bytes value) {
+    struct buf scratch = {0};
+    struct person person;
+    const struct bytes words = ledger_words(item, &scratch);
+    enum subject_match match = SUBJECT_ABSENT;
+    if (person_said(words, value) || bytes_equal(item->id, value))
+        match = SUBJECT_EXACT;
+    else if (person_parse(&person, value) && person_in(&person, words))
+        match = SUBJECT_SIMILAR_NAME;
+    buf_free(&scratch);
+    return match;
+}
+
+bool subject_in_row(const struct subject_meanings *meanings, struct bytes details,
+                    const uint8_t salt[static DISCLOSURE_SALT_BYTES]) {
+    for (size_t i = 0; i < meanings->count; i++)
+        if (ledger_details_asked(details, salt, (uint8_t)meanings->list[i].kind, meanings->list[i].value)) return true;
+    return false;
+}
+
+bool subject_row_block(const struct disclosure_row *row, struct bytes details, uint8_t node_id[static NODE_ID_BYTES],
+                       uint64_t *seq) {
+    if (row->kind != DISCLOSURE_OUT && row->kind != DISCLOSURE_IN) return false;
+    const struct bytes node = ledger_details_bin(details, "node");
+    if (node.size != NODE_ID_BYTES) return false;
+    memcpy(node_id, node.data, NODE_ID_BYTES);
+    *seq = ledger_details_uint(details, "seq");
+    return true;
+}
