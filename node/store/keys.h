@@ -13,16 +13,16 @@
      meta       text, listed below            the state of the store and of the engine's modules        see below
 
    In meta, a value is sealed under the store key if its key begins with "secret/". Keys are always in clear, so they hold no
-   indicator, name or object id; MARK stands for a keyed hash of one. A key that ends in '/' is a prefix, and its comment begins with
-   what follows. NODE, AGENCY and other ids are in hexadecimal; BLOCK and SEQ are entry numbers in a log; CURSOR is an object's
-   number in arrival order. The file that writes a key has the layout of its value.
+   indicator, name or object id; MARK stands for a keyed hash of one. A key that ends in '/' is a prefix, and its comment begins
+   with what follows. NODE, AGENCY and other ids are in hexadecimal; BLOCK and SEQ are entry numbers in a log; CURSOR is an
+   object's number in arrival order. The file that writes a key has the layout of its value.
 
    To add a key, add a line here; tests/rules/store_keys.py refuses key strings in other files. */
 #ifndef NODE_STORE_KEYS_H
 #define NODE_STORE_KEYS_H
 
 #define META_SEALED "secret/"
-/* An erasure of objects rewrites the sealed keys before this one. Sealed keys with a '~' sort after it, and are spared that work. */
+/* An erasure of objects rewrites the sealed keys before this one. Keys with a '~' sort after it, and are not rewritten. */
 #define META_SEALED_END "secret/~"
 
 /* clang-format off */
@@ -97,7 +97,7 @@
 #define META_NARROWED          "secret/narrowed/"         /* BLOCK: older versions to recall because this block has fewer readers */
 #define META_RECALLED_VERSION  "secret/returning/"        /* MARK: a recalled version, not to be published again by accident */
 #define META_RECALLED_IMPORTED "returning"                /* older recalls have been imported into the records above */
-#define META_LOST_RECALL       "lost/"                    /* NODE/BLOCK/TEXT: a recall that waits for a lost node's block */
+#define META_LOST_RECALL       "lost/"                    /* NODE/BLOCK/MARK: a recall that waits for a lost node's block */
 #define META_LOST_RECALLED     "lost-recalled/"           /* MARK: a lost node's block from which this node recalled */
 #define META_RETENTION         "retention"                /* the policy's retention limits at the last start */
 #define META_HOLD              "secret/hold/"             /* NUMBER: a legal hold */

@@ -208,6 +208,10 @@ MUTANTS = [
     ("world/test_sisters", "an erasure is finished with the search for another value", "erasures->look ? row_find(erasures, erasures->id, &erasure) : SIZE_MAX;",
      "erasures->look ? row_next(engine, erasures, &erasure, &erasures->due_ms) : SIZE_MAX;"),
     ("world/test_sisters", "an unreadable policy file counts as absent", "->awaited; buf_free(&file);    if (err != OK && err != ERR_NOT_FOUND) {", "->awaited; buf_free(&file);    if (!engine) {"),
+    ("test_module", "a request to wake lasts for ever", "    engine->wake_ms = UINT64_MAX;\n    for", "    for"),
+    ("test_jsonpick", "a nested property counts as a top-level one", "pick->left || pick->depth != pick->entered", "pick->left"),
+    ("test_jsonpick", "an escape hides a property", ' || memmem(text.data, text.size, "\\\\u", 2);', ";"),
+    ("test_glance", "a list of references is taken for a creator", '"_by") || at[4] == \'s\')', '"_by"))'),
     ("test_module", "the last module's due time counts, not the earliest", "        if (due_ms < earliest_ms) earliest_ms = due_ms;", "        if (module->due_ms) earliest_ms = due_ms;"),
 ]
 

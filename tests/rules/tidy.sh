@@ -103,7 +103,8 @@ verdict "decoded objects are not static"
 {
     files 'node/*.[ch]' 'gossip/*.[ch]' 'crypto/*.[ch]' | grep -vx node/formats/json/jsonwalk.c |
         xargs grep -nE '#include <(yajl|json|jansson|cjson)' /dev/null | sed 's/$/   (parse with node\/formats\/json\/jsonwalk.h)/'
-    files 'node/engine/*.c' 'node/store/*.c' 'node/control/*.c' 'node/assess/*.c' |
+    # fetch_wire.c reads back a fixed text that it wrote itself.
+    files 'node/engine/*.c' 'node/store/*.c' 'node/control/*.c' 'node/assess/*.c' | grep -vx node/control/fetch_wire.c |
         xargs grep -nE '\\"[a-z_]+\\":|(memmem|strstr)\([^,]*(item(->|\.)text|[ (]text\.data)|memmem\(text\.data' /dev/null |
         sed 's/$/   (do not search JSON for substrings: node\/formats\/json\/jsonpick.h)/'
 } >"$found"

@@ -64,8 +64,8 @@ enum err statement_item(struct engine *engine, struct buf *out, const struct sta
 void statement_take(struct engine *engine, struct store_batch *batch, const struct statement_seen *seen);
 void statement_arrived(struct engine *engine, struct store_batch *batch,
                        const struct arrived *object); /* calls it for statements */
-/* Like statement_take, for a statement that arrived over a link. It may arrive twice, and has no position in a log. Types that depend on their
-   author's signature are not allowed over a link. */
+/* Like statement_take, for a statement that arrived over a link. It may arrive twice, and has no position in a log. Types that
+   depend on their author's signature are not allowed over a link. */
 bool statement_take_said(struct engine *engine, struct store_batch *batch, const struct statement_seen *seen);
 
 /* For a record that say_keep queued: statement_record_item returns its item, or false if it is too old. statement_again_publish

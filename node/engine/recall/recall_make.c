@@ -76,8 +76,8 @@ struct making {
     struct buf ids; /* of the recalled objects, encoded as in the notice */
     uint32_t id_count;
     struct secrecy source; /* of the recalled objects */
-    struct buf versions; /* `modified` of each recalled object, 8 bytes each */
-    struct buf stays;    /* struct recall_stay */
+    struct buf versions;   /* `modified` of each recalled object, 8 bytes each */
+    struct buf stays;      /* struct recall_stay */
     struct buf asked; /* offsets in `stays` (4 bytes each) of items that the policy may judge differently from the previous item */
     struct buf alike; /* the policy's inputs for the last of those items */
     bool stay[BLOCK_ITEMS_MAX];
