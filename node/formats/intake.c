@@ -3,11 +3,13 @@
 #include "node/formats/table/blockfile.h"
 #include "node/formats/table/csv.h"
 #include "node/formats/text/encoding.h"
+#include "node/formats/text/foreign.h"
 #include "node/formats/table/list.h"
 #include "node/formats/misp/misp.h"
 #include "node/formats/table/jsonrows.h"
 #include "node/formats/stix/stix.h"
 #include "node/formats/table/table.h"
+#include "node/formats/values/prose.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -80,6 +82,15 @@ static enum intake_format detect(const struct intake_options *options, struct by
     return !blockfile_likely(head) && table_likely(head, head.size < HEAD_BYTES_MAX) ? INTAKE_CSV : INTAKE_LIST;
 }
 
+/* Reports name their sources, victims and files, none of which is to be blocked. The operator's word on format or columns holds. */
+static bool is_report(const struct intake *intake, struct bytes head) {
+    const struct intake_options *options = &intake->options;
+    bool more;
+    if (options->format != INTAKE_AUTO || (options->columns && options->columns->count > 0)) return false;
+    if (intake->format != INTAKE_LIST && (intake->format != INTAKE_CSV || jsonrows_likely(head, &more))) return false;
+    return prose_mostly(head) && !foreign_file(head) && !blockfile_likely(head) && !table_named(head, head.size < HEAD_BYTES_MAX);
+}
+
 static enum err forward(struct intake *intake, struct bytes chunk) {
     switch (intake->format) {
     case INTAKE_STIX: return stix_feed(intake->stix, chunk);
@@ -139,6 +150,13 @@ static enum err start(struct intake *intake, bool last) {
     if (text && !last) return OK;
     intake->format = intake->options.format != INTAKE_AUTO ? intake->options.format : detect(&intake->options, head, last);
     if (intake->format == INTAKE_AUTO) return OK;
+    if (is_report(intake, head)) {
+        intake->options.refuse(
+            intake->options.context, &(struct intake_place){.line = 1}, NULL,
+            "this is mostly prose, so nothing of it is published: `comity extract` takes the indicators out of a "
+            "report; if it is a list, say so with --format list");
+        return ERR_SYNTAX;
+    }
     if (!reader_new(intake, head, skipped)) return ERR_MEMORY;
     enum err error = forward(intake, head);
     buf_free(&intake->head);

@@ -28,6 +28,7 @@
 struct row {
     enum observable_kind kind;
     bool defanged;
+    enum extract_aside aside;
     size_t value, value_size, sentence, sentence_size; /* in `texts` */
 };
 
@@ -35,7 +36,8 @@ struct extraction {
     const struct invocation *invocation;
     struct lists *lists;
     struct buf texts, rows, out;
-    uint64_t harmless, defanged, plain, written;
+    uint64_t harmless, written;
+    uint64_t aside[EXTRACT_CODE + 1];
 };
 
 /* --- reading --- */
@@ -107,10 +109,12 @@ static bool is_harmless(const struct extraction *extraction, struct observable v
     return address_kind(bytes_of_text(endpoint)) != ADDRESS_PUBLIC;
 }
 
-static void on_found(void *context, struct observable value, bool defanged, struct bytes sentence) {
+static void on_found(void *context, const struct extract_value *found) {
     struct extraction *extraction = context;
+    const struct observable value = found->value;
+    const struct bytes sentence = found->sentence;
     struct buf *texts = &extraction->texts;
-    struct row row = {.kind = value.kind, .defanged = defanged, .value = texts->size};
+    struct row row = {.kind = value.kind, .defanged = found->defanged, .aside = found->aside, .value = texts->size};
     observable_text(texts, value);
     row.value_size = texts->size - row.value;
     if (texts->failed) return;
@@ -123,7 +127,6 @@ static void on_found(void *context, struct observable value, bool defanged, stru
     row.sentence_size = sentence.size;
     buf_put(texts, sentence);
     buf_put_raw(&extraction->rows, &row, sizeof row);
-    extraction->defanged += defanged;
 }
 
 /* --- writing --- */
@@ -142,10 +145,8 @@ static void rows_write(struct extraction *extraction) {
     for (size_t at = 0; at < extraction->rows.size; at += sizeof(struct row)) {
         struct row row;
         memcpy(&row, extraction->rows.data + at, sizeof row);
-        /* Where a report defangs what is dangerous, its other names are sources, victims and vendors. */
-        bool hash = row.kind >= OBSERVABLE_MD5 && row.kind <= OBSERVABLE_SHA512;
-        if (!all && !hash && !row.defanged && extraction->defanged > 0) {
-            extraction->plain++;
+        if (!all && row.aside != EXTRACT_INDICATOR) {
+            extraction->aside[row.aside]++;
             continue;
         }
         struct bytes value = bytes_of(extraction->texts.data + row.value, row.value_size),
@@ -162,10 +163,13 @@ static void rows_write(struct extraction *extraction) {
     }
     command_print_buf(&extraction->out);
     command_flush();
+    const uint64_t *aside = extraction->aside;
     command_fail(invocation, OUTCOME_SUCCESS,
-                 "%" PRIu64 " value%s; left out: %" PRIu64 " harmless, %" PRIu64 " not defanged although others are%s",
-                 extraction->written, extraction->written == 1 ? "" : "s", extraction->harmless, extraction->plain,
-                 extraction->plain > 0 ? " (--all takes them too)" : "");
+                 "%" PRIu64 " value%s; left out: %" PRIu64 " harmless, %" PRIu64 " not defanged although others are, %" PRIu64
+                 " references, %" PRIu64 " like file names or code%s",
+                 extraction->written, extraction->written == 1 ? "" : "s", extraction->harmless, aside[EXTRACT_PLAIN],
+                 aside[EXTRACT_CITED], aside[EXTRACT_CODE],
+                 aside[EXTRACT_PLAIN] + aside[EXTRACT_CITED] + aside[EXTRACT_CODE] > 0 ? " (--all takes them too)" : "");
 }
 
 static void lists_load(struct extraction *extraction) {
@@ -202,7 +206,7 @@ static enum outcome run(const struct invocation *invocation) {
 }
 
 static const struct command_option options[] = {
-    {"all", NULL, "also list names, addresses and URLs that are not defanged, in a report that defangs others"},
+    {"all", NULL, "also list references, names that look like files or code, and plain values in a report that defangs others"},
     {0},
 };
 
@@ -211,9 +215,10 @@ const struct command cmd_extract = {
     .synopsis = "FILE|- [--all]",
     .summary = "list a report's indicators with their sentences, as a table to review and publish; exit 1 when there are none",
     .details =
-        "FILE is text, HTML or PDF (read with pdftotext from the package poppler-utils). The table omits values on the\n"
-        "never-block list and addresses of private networks. If the report defangs some values (evil[.]example), the table also\n"
-        "omits the values that are not defanged. Review the table, then publish it:\n"
+        "FILE is text, HTML, PDF, .docx or .xlsx (read by the packages poppler-utils, docx2txt and xlsx2csv), and may be packed.\n"
+        "The table omits values on the never-block list, addresses of private networks, references and file names. If the report\n"
+        "defangs some addresses or names (evil[.]example), the table also omits the plain ones in its sentences, and plain URLs.\n"
+        "Review the table, then publish it:\n"
         "comity extract report.pdf >findings.csv; comity publish findings.csv --tlp amber --to NAME",
     .arguments_min = 1,
     .arguments_max = 1,

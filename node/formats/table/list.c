@@ -1,3 +1,4 @@
+#define _GNU_SOURCE /* memmem */
 #include "node/formats/table/column.h"
 #include "node/formats/table/list.h"
 
@@ -5,6 +6,7 @@
 #include "node/formats/text/excerpt.h"
 #include "node/formats/text/foreign.h"
 #include "node/formats/table/generate.h"
+#include "node/formats/values/prose.h"
 #include "node/formats/values/reading.h"
 #include "node/formats/markings/scheme.h"
 
@@ -23,9 +25,13 @@ struct list {
     struct intake_place place; /* of the line being read */
     struct arena arena;
     struct generate generate;
-    struct marks marks; /* of the value under way */
-    enum err error;     /* sticky */
-    bool headed;        /* the first line was the name of the column */
+    struct marks marks;         /* of the value under way */
+    enum err error;             /* sticky */
+    enum prose_heading section; /* what the last heading announced; none: this is a bare list */
+    bool commented;             /* that heading was a comment, which counts for bulleted lines only */
+    struct bytes written;       /* the line under way */
+    bool bulleted;              /* that line */
+    bool headed;                /* the first line was the name of the column */
 };
 
 struct list *list_new(const struct intake_options *options, uint64_t offset_first) {
@@ -122,7 +128,24 @@ static enum err value_read(struct list *list, struct reading *out, struct bytes 
     return reading_value(out, OBSERVABLE_TEXT, READING_PUBLISH, name_bared(text), &list->arena, reason);
 }
 
+/* Why a value that is not defanged is no indicator, in a list that has headings like a report; null: it is one. */
+static const char *aside(struct list *list, struct observable value) {
+    const enum prose_heading section = list->commented && !list->bulleted ? PROSE_NO_HEADING : list->section;
+    if (section == PROSE_NO_HEADING || list->options->format == INTAKE_LIST) return NULL;
+    if (!bytes_equal(observable_refang(list->written, &list->arena), list->written)) return NULL;
+    if (section == PROSE_REFERENCES && value.kind == OBSERVABLE_URL)
+        return "it stands among the references; if it is an indicator, defang it or say --format list";
+    if (value.kind == OBSERVABLE_DOMAIN && (section == PROSE_FILES || prose_file_name(value.value)))
+        return "it looks like a file's name; if it is a domain, defang it or say --format list";
+    return NULL;
+}
+
 static enum err value_put(struct list *list, struct generate_source *source, const struct reading *reading) {
+    const char *reason = aside(list, reading->value);
+    if (reason) {
+        refuse(list, list->written, reason);
+        return OK;
+    }
     source->observable = reading->value;
     source->written = reading->written;
     source->port = reading->port;
@@ -179,6 +202,8 @@ static enum err hosts_read(struct list *list, struct generate_source *source, st
     return err;
 }
 
+static bool is_hash(struct observable value) { return value.kind >= OBSERVABLE_MD5 && value.kind <= OBSERVABLE_SHA512; }
+
 /* More than one word: several values, or one with what belongs to it. */
 static enum err words_read(struct list *list, struct generate_source *source, struct bytes text) {
     struct bytes rest = text, first = word_take(&rest), behind = trimmed(rest), word;
@@ -190,10 +215,13 @@ static enum err words_read(struct list *list, struct generate_source *source, st
         refuse(list, text, reason);
         return OK;
     }
+    const bool defanged = memmem(list->written.data, list->written.size, "[.]", 3) != NULL;
     bool note = strchr("(\"'", behind.data[0]) != NULL;
     while ((word = word_take(&rest)).size > 0) {
         if (!note && number(word)) continue;
         bool value = !note && value_read(list, &other, word, &ignored) == OK;
+        /* Behind a hash stands its file's name, even if that could be a domain. */
+        if (value && is_hash(reading.value) && other.value.kind == OBSERVABLE_DOMAIN && !defanged) value = false;
         values += value, notes += !value;
     }
     if (values > 0 && notes > 0) {
@@ -229,6 +257,13 @@ static bool heading(struct list *list, struct bytes text) {
     return true;
 }
 
+static void section_note(struct list *list, struct bytes line, bool comment) {
+    const enum prose_heading section = prose_heading(line);
+    if (section == PROSE_NO_HEADING) return;
+    list->section = section;
+    list->commented = comment;
+}
+
 static enum err text_read(struct list *list, struct generate_source *source, struct bytes text) {
     struct observable networks[READING_NETWORKS_MAX];
     struct reading reading;
@@ -239,11 +274,13 @@ static enum err text_read(struct list *list, struct generate_source *source, str
     struct bytes rest = plain;
     words = words && word_take(&rest).size < plain.size;
     if (!words && value_read(list, &reading, plain, &reason) == OK) return value_put(list, source, &reading);
+    if (words && reading_labelled(plain).size < plain.size) return text_read(list, source, reading_labelled(plain));
     size_t count = reading_networks(networks, plain, &list->arena, &why);
     if (count > 0) return networks_put(list, source, networks, count);
     if (!why && (memchr(plain.data, ',', plain.size) || memchr(plain.data, ';', plain.size)) && all_values(list, plain, &spaced))
         return words_put(list, source, spaced);
     if (heading(list, plain)) return OK;
+    if (!list->bulleted) section_note(list, plain, false);
     if (words && !why) return words_read(list, source, plain);
     refuse(list, text, why ? why : reason);
     return OK;
@@ -260,6 +297,7 @@ static enum err line_read(struct list *list, struct bytes line) {
     struct bytes text = bared(line);
     if (text.size == 0 || ruler(text)) {
         if (line.size > 0) generate_comment(&list->generate, line);
+        if (starts(line, "#")) section_note(list, line, true);
         return OK;
     }
     list->place.index++;
@@ -270,6 +308,8 @@ static enum err line_read(struct list *list, struct bytes line) {
     struct generate_source source = {.confidence = GENERATE_NO_CONFIDENCE};
     const uint8_t *end = text.data + text.size;
     arena_reset(&list->arena);
+    list->written = text;
+    list->bulleted = text.data != trimmed(line).data;
     list->marks = (struct marks){0};
     if (pack_utf8_valid(line)) comment_read(list, bytes_of(end, (size_t)(line.data + line.size - end)), &source);
     return text_read(list, &source, text);

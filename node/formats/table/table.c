@@ -254,3 +254,10 @@ bool table_likely(struct bytes text, bool last) {
     free(table);
     return likely;
 }
+
+bool table_named(struct bytes text, bool last) {
+    struct tablecells *cells = tablecells_new();
+    const struct split split = cells ? split_find(text, last, cells) : (struct split){0};
+    tablecells_free(cells);
+    return split.named && split.share >= 80;
+}

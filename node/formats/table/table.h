@@ -51,4 +51,7 @@ bool table_learn(struct table *table, struct table_sample sample, const struct c
 /* Is this a table, and no list of values that has a delimiter in it here and there? */
 bool table_likely(struct bytes text, bool last);
 
+/* Does a row of names, one of which stands for values, head rows of the same width? */
+bool table_named(struct bytes text, bool last);
+
 #endif

@@ -1,14 +1,19 @@
-#define _GNU_SOURCE /* memmem */
+#define _GNU_SOURCE /* memmem, memrchr */
 #include "node/formats/values/extract.h"
 
+#include "node/formats/text/unescape.h"
+#include "node/formats/values/address.h"
+#include "node/formats/values/prose.h"
 #include "node/formats/values/reading.h"
+#include "node/formats/values/unwrap.h"
+#include "node/formats/values/valuescan.h"
 #include "node/formats/values/valueset.h"
 
-#include <stdlib.h>
+#include <ctype.h>
 #include <string.h>
 #include <strings.h>
 
-#define WORD_BYTES_MAX ITEM_VALUE_BYTES_MAX
+#define NEAR_BYTES (4 * ITEM_VALUE_BYTES_MAX) /* of a word without blanks, in which a value is looked for as it was written */
 
 static bool is_blank(uint8_t byte) { return byte <= ' '; }
 
@@ -48,99 +53,248 @@ static struct bytes sentence_of(struct bytes text, size_t start, size_t end, uin
     return bytes_of(out + begun, size - begun);
 }
 
-/* --- words --- */
+/* --- where a URL ends --- */
 
-/* Quotation marks, dashes and bullets of a typesetter: U+2000 to U+207F. */
-static size_t mark_at_start(struct bytes word) {
-    if (word.size >= 3 && word.data[0] == 0xe2 && (word.data[1] == 0x80 || word.data[1] == 0x81)) return 3;
-    return word.size > 0 && strchr("(<{\"'`*,;", word.data[0]) && word.data[0] ? 1 : 0;
+static const uint8_t *end_of(struct bytes text) { return text.data + text.size; }
+static bool among(uint8_t byte, const char *marks) { return byte && strchr(marks, byte); }
+
+static bool scheme_follows(struct bytes url, size_t at) {
+    return memmem(url.data + at, url.size - at < 9 ? url.size - at : 9, "://", 3) != NULL;
 }
 
-static size_t mark_at_end(struct bytes word) {
-    if (word.size >= 3 && word.data[word.size - 3] == 0xe2 &&
-        (word.data[word.size - 2] == 0x80 || word.data[word.size - 2] == 0x81))
-        return 3;
-    uint8_t last = word.size > 0 ? word.data[word.size - 1] : 0;
-    if (last == ']' || last == ')') { /* unless it was opened in the word: evil[.]example/a(1) */
-        const uint8_t *open = memrchr(word.data, last == ']' ? '[' : '(', word.size);
-        return open ? 0 : 1;
+/* In prose and code: at a bracket that it did not open, a footnote mark, the next URL, or the words of a script without blanks; and
+   before the marks that end a sentence. */
+static struct bytes url_cut(const struct valuescan_token *token, uint8_t before) {
+    struct bytes url = token->text;
+    size_t open = 0, at = (size_t)(end_of(token->host) - url.data);
+    bool path = false, native = false;
+    at += at < url.size && url.data[at] == ']' && token->host.data > url.data && token->host.data[-1] == '[';
+    for (; at < url.size && at <= ITEM_VALUE_BYTES_MAX; at++) {
+        const uint8_t c = url.data[at];
+        if (valuescan_unspaced(bytes_of(url.data + at, url.size - at))) {
+            native = native || among(url.data[at - 1], "/=");
+            if (!native) break;
+        }
+        if (c == '|' || (among(c, ")]}") && open == 0) || (among(c, "([{") && !path)) break;
+        if (among(c, ",;") && (!path || c == before || scheme_follows(url, at))) break;
+        if (c == '[' && at + 2 < url.size && isdigit(url.data[at + 1]) &&
+            !memchr(url.data + at, '=', url.size - at < 8 ? url.size - at : 8))
+            break;
+        open = open + among(c, "([{") - among(c, ")]}");
+        path = path || c == '/' || c == '?';
     }
-    return last && strchr(">}\"'`*,;:!?.", last) ? 1 : 0;
+    url.size = at;
+    while (among(url.data[url.size - 1], ".,;:!?*([{")) url.size--;
+    return url;
 }
 
-static struct bytes trimmed(struct bytes word) {
-    for (size_t size; (size = mark_at_start(word)) > 0;) word = bytes_of(word.data + size, word.size - size);
-    if (word.size > 1 && word.data[0] == '[' && !memchr(word.data, ']', word.size)) word = bytes_of(word.data + 1, word.size - 1);
-    for (size_t size; (size = mark_at_end(word)) > 0;) word.size -= size;
-    return word;
-}
+/* --- values --- */
+
+/* A value's first occurrence. */
+struct first {
+    enum observable_kind kind;
+    enum extract_aside aside;
+    size_t value_at, value_size; /* in `values` */
+    size_t start, end;           /* in the text */
+};
+
+enum mark { SEEN, DEFANGED, LISTED, FIRM, MARK_COUNT }; /* FIRM: somewhere it is neither cited nor code */
 
 struct extracting {
     struct bytes text;
-    extract_found *found;
-    void *context;
-    struct valueset seen;
-    struct arena arena;
+    struct bytes word, plain; /* the word under way, and the same without defanging */
+    struct buf bare;          /* that word without backslashes */
+    struct buf unescaped;
+    const uint8_t *covered; /* in `plain`: the end of the last value, whose parts are no values */
+    bool alone;             /* the word is all of its line, but for a list's mark */
+    enum prose_heading section;
+    struct valueset marks[MARK_COUNT];
+    bool defangs[OBSERVABLE_KIND_COUNT]; /* by kind_group */
+    struct buf firsts, values;
+    struct arena words, arena; /* of the word; of one value */
+    bool failed;
 };
 
-/* Nothing that is not at least this can be a value: spares most words. */
-static bool may_be(struct bytes word) {
-    return word.size >= 4 && word.size <= WORD_BYTES_MAX &&
-           (word.size >= 32 || memchr(word.data, '.', word.size) || memchr(word.data, ':', word.size) ||
-            memchr(word.data, '[', word.size) || memchr(word.data, '(', word.size));
+/* Authors defang all addresses or none, and likewise names, URLs and e-mail addresses. */
+static enum observable_kind kind_group(enum observable_kind kind) {
+    return kind == OBSERVABLE_IPV6                              ? OBSERVABLE_IPV4
+           : kind == OBSERVABLE_URL || kind == OBSERVABLE_EMAIL ? OBSERVABLE_DOMAIN
+                                                                : kind;
 }
 
-/* "look (at) this" is no e-mail address. */
-static bool joined_words(struct bytes word, struct observable value) {
-    const uint8_t *at = value.kind == OBSERVABLE_EMAIL ? memrchr(value.value.data, '@', value.value.size) : NULL;
-    return at && memchr(word.data, ' ', word.size) && !memchr(at, '.', (size_t)(value.value.data + value.value.size - at));
+/* Only the value's own characters count, not the code around it; nor does a backslash, as in a regular expression. */
+static bool is_defanged(struct extracting *extracting, struct bytes text) {
+    if (!bytes_equal(observable_refang(text, &extracting->arena), text)) return true;
+    if (bytes_equal(extracting->word, extracting->plain)) return false;
+    const size_t at = (size_t)(text.data - extracting->plain.data), size = extracting->bare.size;
+    const size_t from = at > NEAR_BYTES && at < size ? at - NEAR_BYTES : 0,
+                 reach = size - from < 3 * NEAR_BYTES ? size - from : 3 * NEAR_BYTES;
+    const uint8_t *query = memchr(text.data, '&', text.size); /* which may have been "&amp;" */
+    return !memmem(extracting->bare.data + from, reach, text.data, query ? (size_t)(query - text.data) : text.size);
 }
 
-static enum err word_take(struct extracting *extracting, struct bytes word) {
+/* "WScript.Shell", "os.open(", "C:\x\a.zip", "$env.name", "setup.py" */
+static bool like_code(const struct extracting *extracting, struct bytes name) {
+    const uint8_t before = name.data > extracting->plain.data ? name.data[-1] : 0;
+    const uint8_t behind = end_of(name) < end_of(extracting->plain) ? *end_of(name) : 0;
+    const uint8_t *dot = memrchr(name.data, '.', name.size);
+    const bool capital = dot && end_of(name) - dot > 2 && isupper(dot[1]) && islower(dot[2]);
+    const bool share = before == '\\' && name.data - extracting->plain.data >= 2 && name.data[-2] == '\\';
+    const bool path = among(before, "/\\") && !share && !(name.data - extracting->plain.data >= 2 && name.data[-2] == '/');
+    return capital || path || before == '$' || among(behind, "(=") || prose_file_name(name) || extracting->section == PROSE_FILES;
+}
+
+static void mark(struct extracting *extracting, enum mark which, struct observable value) {
+    extracting->failed |= !valueset_add(&extracting->marks[which], value);
+}
+
+static bool marked(const struct extracting *extracting, enum mark which, struct observable value) {
+    return valueset_has(&extracting->marks[which], value.kind, value.value);
+}
+
+static void value_note(struct extracting *extracting, struct observable value, bool defanged, enum extract_aside aside,
+                       struct bytes text) {
+    if (!marked(extracting, SEEN, value)) {
+        /* Undoing the defanging moved it a little, which does not change its sentence. */
+        const size_t start = (size_t)(extracting->word.data - extracting->text.data) + (size_t)(text.data - extracting->plain.data);
+        const struct first first = {value.kind, aside, extracting->values.size, value.value.size, start, start + text.size};
+        buf_put_raw(&extracting->firsts, &first, sizeof first);
+        buf_put(&extracting->values, value.value);
+        mark(extracting, SEEN, value);
+    }
+    extracting->defangs[kind_group(value.kind)] |= defanged;
+    if (defanged) mark(extracting, DEFANGED, value);
+    if (aside == EXTRACT_INDICATOR) mark(extracting, FIRM, value);
+    if (aside == EXTRACT_INDICATOR && extracting->alone && value.kind != OBSERVABLE_URL) mark(extracting, LISTED, value);
+}
+
+/* The characters that may be the token's value. */
+static struct bytes token_text(const struct extracting *extracting, const struct valuescan_token *token) {
+    struct bytes text = token->text;
+    const uint8_t *end = end_of(text), *limit = end_of(extracting->plain);
+    if (token->kind == VALUESCAN_URL) return url_cut(token, text.data > extracting->plain.data ? text.data[-1] : 0);
+    if (token->kind != VALUESCAN_ADDRESS || token->value.kind != OBSERVABLE_IPV6 || end == limit || *end != '/') return text;
+    uint8_t network[ADDRESS_IPV6_BYTES];
+    while (++end < limit && isdigit(*end)) continue;
+    const struct bytes with_length = bytes_of(text.data, (size_t)(end - text.data));
+    return address_ipv6(network, with_length) && memcmp(network, token->value.value.data, 16) == 0 ? with_length : text;
+}
+
+/* Is a valid value that is not defanged meant as one? */
+static bool plausible(const struct extracting *extracting, const struct valuescan_token *token) {
+    if (token->unsure) return false;
+    if (token->kind != VALUESCAN_ADDRESS) return true;
+    if (token->value.kind == OBSERVABLE_IPV6) return token->value.value.data[0] >> 5 == 1; /* in 2000::/3, unlike "add::face" */
+    struct valuescan_token in_text = *token;
+    if (token->text.data != extracting->plain.data) return !valuescan_version(extracting->plain, token);
+    in_text.text.data = extracting->word.data;
+    return !valuescan_version(extracting->text, &in_text);
+}
+
+static void token_take(void *context, const struct valuescan_token *token) {
+    struct extracting *extracting = context;
     struct reading reading;
     const char *reason;
-    uint8_t sentence[EXTRACT_SENTENCE_BYTES];
-    size_t start = (size_t)(word.data - extracting->text.data);
+    if (token->kind == VALUESCAN_PATH || token->text.data < extracting->covered) return;
+    const struct bytes text = token_text(extracting, token);
+    const bool url = token->kind == VALUESCAN_URL, scheme = url && token->host.data != text.data;
+    const uint8_t *at = token->kind == VALUESCAN_EMAIL ? memrchr(text.data, '@', text.size) : NULL;
+    const struct bytes host = at ? bytes_of(at + 1, (size_t)(end_of(text) - at) - 1) : url ? token->host : text;
+    if (at && !(memchr(host.data, '.', host.size) && reading_top_known(host))) { /* "name.example (at) noon" */
+        if (memchr(extracting->word.data, ' ', extracting->word.size))
+            valuescan_text(bytes_of(text.data, (size_t)(at - text.data)), token_take, context);
+        return;
+    }
+    if (scheme) extracting->covered = end_of(text); /* even if it is none, its host is not meant */
+    if (scheme && !memchr(host.data, '.', host.size) && !memchr(host.data, ':', host.size)) return;
     arena_reset(&extracting->arena);
-    if (reading_value(&reading, OBSERVABLE_TEXT, READING_PUBLISH, word, &extracting->arena, &reason) != OK ||
-        reading.value.kind == OBSERVABLE_TEXT || joined_words(word, reading.value))
-        return ERR_NOT_FOUND;
-    if (valueset_has(&extracting->seen, reading.value.kind, reading.value.value)) return OK;
-    if (!valueset_add(&extracting->seen, reading.value)) return ERR_MEMORY;
-    struct bytes plain = observable_refang(word, &extracting->arena);
-    extracting->found(extracting->context, reading.value, plain.data != word.data || plain.size != word.size,
-                      sentence_of(extracting->text, start, start + word.size, sentence));
-    return OK;
+    if (reading_value(&reading, OBSERVABLE_TEXT, READING_PUBLISH, text, &extracting->arena, &reason) != OK) return;
+    const enum observable_kind kind = reading.value.kind;
+    const bool defanged = token->kind != VALUESCAN_HASH && is_defanged(extracting, text);
+    if (kind == OBSERVABLE_TEXT || (!defanged && !plausible(extracting, token))) return;
+    const bool name = kind == OBSERVABLE_DOMAIN || (kind == OBSERVABLE_URL && !scheme && !isdigit(host.data[host.size - 1]));
+    enum extract_aside aside = EXTRACT_INDICATOR;
+    if (!defanged && name && like_code(extracting, host)) aside = EXTRACT_CODE;
+    if (!defanged && kind_group(kind) == OBSERVABLE_DOMAIN && extracting->section == PROSE_REFERENCES) aside = EXTRACT_CITED;
+    if (aside != EXTRACT_CODE) extracting->covered = end_of(text);
+    value_note(extracting, reading.value, defanged, aside, text);
 }
 
-/* A word may be a value, or several with commas between, or have its kind in front: "sha256:ca97...". */
-static enum err word_look(struct extracting *extracting, struct bytes word) {
-    word = trimmed(word);
-    if (!may_be(word)) return OK;
-    enum err err = word_take(extracting, word);
-    if (err != ERR_NOT_FOUND) return err;
-    for (const char *mark = ",;|=: "; *mark; mark++) {
-        const uint8_t *at = memchr(word.data, *mark, word.size);
-        if (!at || (*mark == ':' && memmem(word.data, word.size, "//", 2))) continue;
-        err = word_look(extracting, bytes_of(word.data, (size_t)(at - word.data)));
-        return err != OK ? err : word_look(extracting, bytes_of(at + 1, word.size - (size_t)(at - word.data) - 1));
+static void word_look(struct extracting *extracting, struct bytes word) {
+    if (word.size < 4) return;
+    arena_reset(&extracting->words);
+    struct bytes plain = observable_refang(word, &extracting->words);
+    if (unescape_line(&extracting->unescaped, plain, unescape_backslashes(plain, true) == UNESCAPE_SURE))
+        plain = bytes_of_buf(&extracting->unescaped);
+    buf_clear(&extracting->bare);
+    for (size_t i = 0; i < word.size && plain.data != word.data; i++)
+        if (word.data[i] != '\\') buf_put_u8(&extracting->bare, word.data[i]);
+    extracting->failed |= extracting->bare.failed || extracting->unescaped.failed;
+    extracting->word = word;
+    extracting->plain = plain;
+    extracting->covered = plain.data;
+    if (!extracting->failed) valuescan_text(plain, token_take, extracting);
+}
+
+static void line_look(struct extracting *extracting, struct bytes line) {
+    const enum prose_heading heading = prose_heading(line);
+    bool first = true;
+    if (heading != PROSE_NO_HEADING) extracting->section = heading;
+    while (line.size > 0 && is_blank(line.data[line.size - 1])) line.size--;
+    for (size_t at = 0; at < line.size;) {
+        while (is_blank(line.data[at])) at++;
+        const size_t start = at;
+        for (size_t size = 1; at < line.size && size > 0; at += size)
+            size = is_blank(line.data[at]) ? observable_fang_apart(bytes_of(line.data + at, line.size - at)) : 1;
+        const struct bytes word = bytes_of(line.data + start, at - start);
+        extracting->alone = first && at == line.size && isalnum(word.data[0]) && isalnum(line.data[at - 1]);
+        first = first && word.size < 4 && !isalpha(word.data[0]);
+        word_look(extracting, word);
     }
-    return OK;
+}
+
+static void values_tell(const struct extracting *extracting, extract_found *found, void *context) {
+    uint8_t sentence[EXTRACT_SENTENCE_BYTES];
+    for (size_t at = 0; at < extracting->firsts.size; at += sizeof(struct first)) {
+        struct first first;
+        memcpy(&first, extracting->firsts.data + at, sizeof first);
+        struct extract_value told = {.value = {first.kind, bytes_of(extracting->values.data + first.value_at, first.value_size)}};
+        told.defanged = marked(extracting, DEFANGED, told.value);
+        if (!marked(extracting, FIRM, told.value))
+            told.aside = first.aside;
+        else if (!told.defanged && extracting->defangs[kind_group(first.kind)] && !marked(extracting, LISTED, told.value))
+            told.aside = EXTRACT_PLAIN;
+        const size_t end = first.end < extracting->text.size ? first.end : extracting->text.size;
+        told.sentence = sentence_of(extracting->text, first.start < end ? first.start : end, end, sentence);
+        found(context, &told);
+    }
 }
 
 enum err extract_text(struct bytes text, extract_found *found, void *context) {
-    struct extracting extracting = {.text = text, .found = found, .context = context};
-    enum err err = valueset_init(&extracting.seen, 1) ? OK : ERR_MEMORY;
-    for (size_t at = 0; at < text.size && err == OK;) {
-        while (at < text.size && is_blank(text.data[at])) at++;
-        size_t start = at;
-        for (size_t mark = 1; at < text.size && mark > 0; at += mark)
-            mark = is_blank(text.data[at]) ? observable_fang_apart(bytes_of(text.data + at, text.size - at)) : 1;
-        if (at > start) err = word_look(&extracting, bytes_of(text.data + start, at - start));
+    struct extracting extracting = {0};
+    struct buf plain = {0}, joined = {0};
+    buf_put(&plain, reading_plain(text, &extracting.words));
+    if (!plain.failed) unwrap_text(&joined, plain.data, plain.size);
+    extracting.failed = plain.failed || joined.failed;
+    buf_free(&plain);
+    for (size_t i = 0; i < MARK_COUNT; i++) extracting.failed |= !valueset_init(&extracting.marks[i], 1);
+    text = extracting.text = bytes_of_buf(&joined);
+    for (size_t at = 0, size; at < text.size && !extracting.failed; at += size + 1) {
+        const uint8_t *newline = memchr(text.data + at, '\n', text.size - at);
+        size = newline ? (size_t)(newline - text.data) - at : text.size - at;
+        line_look(&extracting, bytes_of(text.data + at, size));
     }
-    valueset_free(&extracting.seen);
+    const bool failed = extracting.failed || extracting.firsts.failed || extracting.values.failed;
+    if (!failed) values_tell(&extracting, found, context);
+    for (size_t i = 0; i < MARK_COUNT; i++) valueset_free(&extracting.marks[i]);
+    buf_free(&joined);
+    buf_free(&extracting.bare);
+    buf_free(&extracting.unescaped);
+    buf_free(&extracting.firsts);
+    buf_free(&extracting.values);
+    arena_free(&extracting.words);
     arena_free(&extracting.arena);
-    return err;
+    return failed ? ERR_MEMORY : OK;
 }
 
 /* --- HTML --- */
@@ -160,29 +314,6 @@ static bool is_inline(struct bytes tag) {
     return false;
 }
 
-/* Returns how many bytes the reference takes; 0: it is none that stands in a value. */
-static size_t reference_put(struct buf *out, struct bytes text) {
-    static const struct {
-        const char *name;
-        char text;
-    } known[] = {{"&amp;", '&'},   {"&lt;", '<'},   {"&gt;", '>'},     {"&quot;", '"'},
-                 {"&apos;", '\''}, {"&nbsp;", ' '}, {"&period;", '.'}, {"&colon;", ':'}};
-    for (size_t i = 0; i < sizeof known / sizeof *known; i++) {
-        size_t size = strlen(known[i].name);
-        if (text.size < size || memcmp(text.data, known[i].name, size) != 0) continue;
-        buf_put_u8(out, (uint8_t)known[i].text);
-        return size;
-    }
-    char digits[12] = "";
-    const uint8_t *end = memchr(text.data, ';', text.size < sizeof digits ? text.size : sizeof digits);
-    if (!end || text.size < 4 || text.data[1] != '#') return 0;
-    memcpy(digits, text.data + 2, (size_t)(end - text.data) - 2);
-    unsigned long code = *digits == 'x' || *digits == 'X' ? strtoul(digits + 1, NULL, 16) : strtoul(digits, NULL, 10);
-    if (code == 0 || code > 0x7f) return 0;
-    buf_put_u8(out, (uint8_t)code);
-    return (size_t)(end - text.data) + 1;
-}
-
 static struct bytes name_at(struct bytes page, size_t at) {
     size_t end = at;
     while (end < page.size && page.data[end] != '>' && !is_blank(page.data[end])) end++;
@@ -200,6 +331,7 @@ static size_t tag_skip(struct bytes page, size_t at, struct buf *out) {
     const uint8_t *close = memchr(rest.data, '>', rest.size);
     if (!close) return page.size;
     struct bytes tag = bytes_of(rest.data, (size_t)(close - rest.data));
+    if (named(tag, "sup")) buf_put_u8(out, ' '); /* a footnote's number is no part of the value in front of it */
     if (!is_inline(tag)) buf_put_u8(out, '\n');
     for (size_t i = 0; i < sizeof silent / sizeof *silent; i++) {
         if (!named(tag, silent[i])) continue;
@@ -218,7 +350,7 @@ enum err extract_html(struct buf *out, struct bytes page) {
             at = behind > at ? behind : at + 1;
             continue;
         }
-        if (page.data[at] == '&') taken = reference_put(out, bytes_of(page.data + at, page.size - at));
+        if (page.data[at] == '&') taken = unescape_entity(out, bytes_of(page.data + at, page.size - at));
         if (taken == 0) buf_put_u8(out, page.data[at]);
         at += taken > 0 ? taken : 1;
     }

@@ -6,11 +6,26 @@
 
 #define EXTRACT_SENTENCE_BYTES 400
 
-/* `defanged`: written so that nobody follows it by accident (refang.h). `sentence`: on one line, at most EXTRACT_SENTENCE_BYTES.
-   Views end with the call. */
-typedef void extract_found(void *context, struct observable value, bool defanged, struct bytes sentence);
+/* Why a value may be no indicator. */
+enum extract_aside {
+    EXTRACT_INDICATOR,
+    EXTRACT_PLAIN, /* it is not defanged, as others of its kind are: a source, victim or vendor */
+    EXTRACT_CITED, /* it stands only among the references */
+    EXTRACT_CODE   /* it is a valid domain, but stands only where a file's name or an identifier would */
+};
 
-/* Reports each value at its first occurrence. A value is any text that could be published as written, except a file name. */
+struct extract_value {
+    struct observable value;
+    bool defanged; /* somewhere in the text (refang.h) */
+    enum extract_aside aside;
+    struct bytes sentence; /* of its first occurrence: on one line, at most EXTRACT_SENTENCE_BYTES */
+};
+
+/* Views end with the call. */
+typedef void extract_found(void *context, const struct extract_value *found);
+
+/* Reports each value once, in the order of the text. A value is what valuescan.h finds and could be published; values that were wrapped over
+   lines are joined first (unwrap.h). */
 enum err extract_text(struct bytes text, extract_found *found, void *context) MUST_USE;
 
 /* The text of an HTML page: without tags, scripts and styles, with a line end for each block. */

@@ -7,8 +7,10 @@
 #include <libpsl.h>
 #include <stdio.h>
 #include <string.h>
+#include <strings.h>
 
-#define NAME_BYTES_MAX 253
+#define NAME_BYTES_MAX  253
+#define LABEL_BYTES_MAX 14 /* "SHA-256 hash:" */
 
 static bool has(struct bytes text, char c) { return text.size > 0 && memchr(text.data, c, text.size) != NULL; }
 static bool digit(uint8_t c) { return c >= '0' && c <= '9'; }
@@ -59,6 +61,20 @@ static enum observable_kind hash_kind(struct bytes text) {
            : text.size == 40 ? OBSERVABLE_SHA1
            : text.size == 64 ? OBSERVABLE_SHA256
                              : OBSERVABLE_SHA512;
+}
+
+struct bytes reading_labelled(struct bytes text) {
+    const uint8_t *mark = text.size > 32 ? memchr(text.data, ':', LABEL_BYTES_MAX) : NULL;
+    if (!mark && text.size > 32) mark = memchr(text.data, '=', LABEL_BYTES_MAX);
+    if (!mark) return text;
+    struct bytes label = bytes_of(text.data, (size_t)(mark - text.data)), rest = bytes_of(mark + 1, text.size - label.size - 1);
+    if (label.size > 5 && strncasecmp((const char *)mark - 5, " hash", 5) == 0) label.size -= 5;
+    while (label.size > 0 && label.data[label.size - 1] == ' ') label.size--;
+    while (rest.size > 0 && rest.data[0] <= ' ') rest = bytes_of(rest.data + 1, rest.size - 1);
+    size_t size = 0;
+    while (size < rest.size && rest.data[size] > ' ') size++;
+    const enum observable_kind kind = observable_kind_of_hash(label);
+    return kind != OBSERVABLE_TEXT && kind == hash_kind(bytes_of(rest.data, size)) ? rest : text;
 }
 
 /* "name:443", "name|443" and "[2001:db8::1]:443": the port goes to `port`, and the brackets go. */
@@ -196,11 +212,15 @@ enum err reading_value(struct reading *out, enum observable_kind kind, enum read
                        struct arena *arena, const char **reason) {
     const struct look look = {kind, purpose, arena, reason};
     *out = (struct reading){0};
-    text = observable_refang(unquoted(reading_plain(text, arena)), arena);
+    text = observable_refang(reading_labelled(unquoted(reading_plain(text, arena))), arena);
     if (text.size == 0 || text.size > OBSERVABLE_TEXT_BYTES_MAX) return take(out, &look, OBSERVABLE_TEXT, text);
     if (kind > OBSERVABLE_EMAIL && kind != OBSERVABLE_TEXT) return take(out, &look, kind, text);
     if (memmem(text.data, text.size, "://", 3) != NULL) return take(out, &look, OBSERVABLE_URL, text);
-    if (kind == OBSERVABLE_EMAIL || (has(text, '@') && !has(text, '/'))) return take(out, &look, OBSERVABLE_EMAIL, text);
+    if (kind == OBSERVABLE_EMAIL || (has(text, '@') && !has(text, '/'))) {
+        bool several = memchr(text.data, '@', text.size) != memrchr(text.data, '@', text.size) && text.data[0] != '"';
+        if (purpose == READING_PUBLISH && several) return refuse(reason, "the e-mail address has more than one '@'");
+        return take(out, &look, OBSERVABLE_EMAIL, text);
+    }
     enum observable_kind hash = hash_kind(text);
     if (hash != OBSERVABLE_TEXT && kind == OBSERVABLE_TEXT) return take(out, &look, hash, text);
     if (hash != OBSERVABLE_TEXT) return refuse(reason, "the value is a hash, and its type says something else");

@@ -23,6 +23,9 @@ struct reading {
 enum err reading_value(struct reading *out, enum observable_kind kind, enum reading_purpose purpose, struct bytes text,
                        struct arena *arena, const char **reason) MUST_USE;
 
+/* `text` from its hash on, if it begins with the right algorithm's name: "sha256:ca97...", "MD5 hash: 0cc1... (a note)". */
+struct bytes reading_labelled(struct bytes text);
+
 /* Does the name end in a top-level domain that exists? If not, it is more likely a file's or a user's. */
 bool reading_top_known(struct bytes name);
 

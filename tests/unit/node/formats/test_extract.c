@@ -10,11 +10,12 @@
 
 #include <cmocka.h>
 
-static void on_found(void *context, struct observable value, bool defanged, struct bytes sentence) {
+static void on_found(void *context, const struct extract_value *found) {
     struct buf *out = context;
+    const struct bytes sentence = found->sentence;
     assert_true(sentence.size <= EXTRACT_SENTENCE_BYTES);
-    buf_put_text(out, defanged ? "!" : "");
-    observable_text(out, value);
+    buf_put_text(out, found->defanged ? "!" : "");
+    observable_text(out, found->value);
     buf_put_text(out, "{");
     buf_put(out, sentence);
     buf_put_text(out, "}");
@@ -31,7 +32,7 @@ static void expect(const char *text, const char *wanted) {
 static void test_text(void **state) {
     (void)state;
     expect("One. It uses evil[.]example, daily. Three.", "!evil.example{It uses evil[.]example, daily.}");
-    expect("(bad.com) and bad[.]com again", "bad.com{(bad.com) and bad[.]com again}");
+    expect("(bad.com) and bad[.]com again", "!bad.com{(bad.com) and bad[.]com again}");
     expect("- a-site[.]com\n- b-site[.]com; c-site[.]com\n",
            "!a-site.com{a-site[.]com}!b-site.com{b-site[.]com; c-site[.]com}!c-site.com{b-site[.]com; "
            "c-site[.]com}");
@@ -76,7 +77,68 @@ static void test_html(void **state) {
     buf_free(&out);
 }
 
+static void on_indicator(void *context, const struct extract_value *found) {
+    static const char *const asides[] = {"", "plain:", "cited:", "code:"};
+    buf_put_text(context, asides[found->aside]);
+    observable_text(context, found->value);
+    buf_put_u8(context, ' ');
+}
+
+#define HALF  "ca978112ca1bbdcafac231b39a23dc4d"
+#define OTHER "a786eff8147c4e72b9807785afee48bb"
+#define FORTY HALF "a786eff8"
+#define REST  "147c4e72b9807785afee48bb"
+
+static void test_reports(void **state) {
+    (void)state;
+    static const struct {
+        const char *text, *wanted;
+    } cases[] = {
+        /* code is no defanging, and no part of a URL */
+        {"x(\"http://a.example/p/\",\"..\\b.dll\") or $c\\.example then d.example too",
+         "http://a.example/p/ code:c.example d.example "},
+        {"get(hxxp://a[.]example/x(1).bin);run() src=hxxps://b[.]example/y,hxxp://c[.]example/z",
+         "http://a.example/x(1).bin https://b.example/y http://c.example/z "},
+        {"[a page](https://a.example/p). {\"u\":\"http:\\/\\/b.example\\/q\"}", "https://a.example/p http://b.example/q "},
+        {"WScript.Shell runs setup.py and C:\\t\\a.top, std::add", "code:wscript.shell code:setup.py code:a.top "},
+        /* plain values beside defanged ones */
+        {"See vendor.example on a[.]example at 203.0.113.7 today.\n- b.example\n",
+         "plain:vendor.example a.example 203.0.113.7 b.example "},
+        {"It calls a.example daily.\nReferences\nA long title of somebody else's "
+         "article\nhttps://v.example/x\nIOCs\nhttp://b.example/",
+         "a.example cited:https://v.example/x http://b.example/ "},
+        {"Chrome/120.0.0.0 in version 1.2.3.4, section 4.1.2.3.1, 203.0.113.0/28 and 2001:db8::/32",
+         "203.0.113.0/28 2001:db8::/32 "},
+        /* wrapped */
+        {"SHA256:\n" HALF "\n" OTHER "\n" OTHER "\n" HALF "\n", HALF OTHER " " OTHER HALF " "},
+        {"MD5\n" HALF "\n" OTHER "\n", HALF " " OTHER " "},
+        {"SHA256 " OTHER OTHER "\n" HALF "\n" OTHER "\n", OTHER OTHER " " HALF " " OTHER " "},
+        {"sample " FORTY "\r\n" REST " was seen", HALF OTHER " "},
+        {"a.exe  " FORTY "  loader\n       " REST "  stage\n", HALF OTHER " "},
+        {HALF "\n20310131\n", HALF " "},
+        {"at secure-\nlogin[.]example and long[.]\nexample", "secure-login.example long.example "},
+        {"The loader then fetches hxxp://a[.]example/files/sta\nge/two.bin and "
+         "hxxp://b[.]example/some/long/path/one\nc[.]example/two",
+         "http://a.example/files/stage/two.bin http://b.example/some/long/path/one http://c.example/two "},
+        /* footnotes, other scripts and blanks */
+        {"203.0.113.7\u00b9 a.example[2] http://b.example/x[3]. c.example\u2074",
+         "203.0.113.7 a.example http://b.example/x c.example "},
+        {"它连接a[.]example和203.0.113[.]7，下载hxxp://b[.]example/x.bin文件。使用.NET",
+         "a.example 203.0.113.7 http://b.example/x.bin "},
+        {"at\u00a0a.example\u3000and\u200b b.exam\u00adple", "a.example b.example "},
+    };
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        struct buf out = {0};
+        assert_int_equal(extract_text(bytes_of_text(cases[i].text), on_indicator, &out), OK);
+        buf_put_u8(&out, 0);
+        if (strcmp((const char *)out.data, cases[i].wanted) != 0)
+            fail_msg("%s\n  found:  %s\n  wanted: %s", cases[i].text, out.data, cases[i].wanted);
+        buf_free(&out);
+    }
+}
+
 int main(void) {
-    const struct CMUnitTest tests[] = {cmocka_unit_test(test_text), cmocka_unit_test(test_long), cmocka_unit_test(test_html)};
+    const struct CMUnitTest tests[] = {cmocka_unit_test(test_reports), cmocka_unit_test(test_text), cmocka_unit_test(test_long),
+                                       cmocka_unit_test(test_html)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -273,11 +273,36 @@ static void test_names_like_domains(void **state) {
     assert_int_equal(taking.items[0].tlp, TLP_AMBER);
 }
 
+#define SENTENCE "The group sent mails to many of its targets, and each of them had a link to the loader.\n"
+
+/* A report publishes nothing; a list with headings publishes neither its references nor its file names. */
+static void test_reports(void **state) {
+    (void)state;
+    static const struct layout layouts[] = {
+        {SENTENCE SENTENCE SENTENCE "https://vendor.example/post\none.example\n", "1 refused; "},
+        {"one.example " SENTENCE "two[.]example " SENTENCE "three.example " SENTENCE,
+         "1 domain:one.example; 2 domain:two.example; 3 domain:three.example; "},
+        {"References:\nhttps://vendor.example/post\nhxxp://one[.]example/a\nServers:\nhttp://two.example/a\n",
+         "1 refused; 2 refused; 3 url:http://one.example/a; 4 refused; 5 url:http://two.example/a; "},
+        {"## References\n- https://vendor.example/post\n## Files\n- readme.pl\n## Domains\n- one.pl\n- a.zip\n- b[.]zip\n",
+         "2 refused; 4 refused; 6 domain:one.pl; 7 refused; 8 domain:b.zip; "},
+        {"# Reference:\nhttp://one.example/a\ntwo.zip\n", "2 url:http://one.example/a; 3 domain:two.zip; "},
+        {"- " MD5 " invoice.zip\n- sha1:" SHA1 "\n- SHA-256 hash: " SHA256 " - run.sh\nsha256:" MD5 "\n",
+         "1 md5:" MD5 "; 2 sha1:" SHA1 "; 3 sha256:" SHA256 "; 4 refused; "},
+    };
+    layouts_check(layouts, sizeof layouts / sizeof *layouts);
+    taking.options.format = INTAKE_LIST;
+    taking_run_text(&taking, layouts[0].input);
+    assert_int_equal(taking.item_count, 2);
+    taking.options.format = INTAKE_AUTO;
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(test_names_like_domains), cmocka_unit_test(test_names),          cmocka_unit_test(test_languages),
-        cmocka_unit_test(test_labels_anywhere),    cmocka_unit_test(test_words_in_cells), cmocka_unit_test(test_places),
-        cmocka_unit_test(test_bad_cells),          cmocka_unit_test(test_end_unread),     cmocka_unit_test(test_unclear),
+        cmocka_unit_test(test_reports),   cmocka_unit_test(test_names_like_domains), cmocka_unit_test(test_names),
+        cmocka_unit_test(test_languages), cmocka_unit_test(test_labels_anywhere),    cmocka_unit_test(test_words_in_cells),
+        cmocka_unit_test(test_places),    cmocka_unit_test(test_bad_cells),          cmocka_unit_test(test_end_unread),
+        cmocka_unit_test(test_unclear),
     };
     return cmocka_run_group_tests_name("table", tests, setup, teardown);
 }

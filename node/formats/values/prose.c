@@ -1,0 +1,101 @@
+#define _GNU_SOURCE /* memrchr */
+#include "node/formats/values/prose.h"
+
+#include "node/formats/text/fold.h"
+#include "node/formats/values/valuescan.h"
+
+#include <ctype.h>
+
+#define SENTENCE_WORDS_MIN 6
+#define REPORT_WORDS_MIN   40 /* a list may have a few lines of introduction */
+#define HEADING_BYTES_MAX  100
+
+struct line {
+    struct bytes text;
+    bool valued; /* something in it may be a value */
+    bool entry;  /* one begins the line, or a cell of it */
+};
+
+static void token_note(void *context, const struct valuescan_token *token) {
+    struct line *line = context;
+    const uint8_t *at = token->text.data;
+    if (token->kind == VALUESCAN_PATH || token->unsure) return;
+    line->valued = true;
+    line->entry = line->entry || (at > line->text.data && at[-1] && strchr(",;\t|", at[-1]));
+    while (at > line->text.data && !isalpha(at[-1]) && token->text.data - at < 8) at--;
+    line->entry = line->entry || at == line->text.data;
+}
+
+static struct line line_of(struct bytes text) {
+    struct line line = {.text = text};
+    valuescan_text(text, token_note, &line);
+    for (size_t i = 0, blanks = 0; i + 2 < text.size; i++) {
+        blanks += text.data[i] == ' ' && i > 4;
+        if (memcmp(text.data + i, "[.]", 3) != 0) continue;
+        line.valued = true;
+        line.entry = line.entry || blanks == 0;
+    }
+    return line;
+}
+
+/* Runs of letters that a blank follows; in scripts without blanks, two letters count as one. */
+static size_t words_count(struct bytes text) {
+    size_t halves = 0;
+    for (size_t i = 0; i < text.size; i++) {
+        halves += valuescan_unspaced(bytes_of(text.data + i, text.size - i)) > 0;
+        if (text.data[i] == ' ' && i > 0 && (isalpha(text.data[i - 1]) || text.data[i - 1] >= 0x80)) halves += 2;
+    }
+    return halves / 2 + 1;
+}
+
+bool prose_mostly(struct bytes text) {
+    size_t words = 0, prose_bytes = 0, other_bytes = 0;
+    for (size_t at = 0, size; at < text.size; at += size + 1) {
+        const uint8_t *newline = memchr(text.data + at, '\n', text.size - at);
+        size = newline ? (size_t)(newline - text.data) - at : text.size - at;
+        const struct bytes line = bytes_of(text.data + at, size);
+        /* Indented lines are details of the entry above them. */
+        if (size < 2 || strchr("#;!/\t", line.data[0]) || memcmp(line.data, "  ", 2) == 0) continue;
+        const size_t count = words_count(line);
+        const bool sentence = count >= SENTENCE_WORDS_MIN && !line_of(line).entry;
+        words += sentence ? count : 0;
+        *(sentence ? &prose_bytes : &other_bytes) += size;
+    }
+    return words >= REPORT_WORDS_MIN && prose_bytes > other_bytes;
+}
+
+static bool has_word(const char *folded, const char *const *words) {
+    while (*words && !fold_find(folded, *words)) words++;
+    return *words != NULL;
+}
+
+enum prose_heading prose_heading(struct bytes line) {
+    static const char *const references[] = {
+        "references",       "reference",    "further reading", "related reading", "see also", "read more",
+        "more information", "bibliography", "footnotes",       "referenzen",      "quellen",  "références",
+        "referencias",      "referências",  "riferimenti",     "bronnen",         "źródła",   NULL};
+    static const char *const files[] = {"file name",   "file names",       "filename",   "filenames", "files",
+                                        "attachments", "attachment names", "dateinamen", NULL};
+    static const char *const values[] = {"ioc",     "iocs", "indicator", "indicators", "domain",         "domains",
+                                         "url",     "urls", "host",      "hosts",      "hosting",        "traffic",
+                                         "servers", "c2",   "hashes",    "addresses",  "infrastructure", NULL};
+    char folded[2 * HEADING_BYTES_MAX];
+    bool small = false;
+    while (line.size > 0 && line.data[line.size - 1] <= ' ') line.size--;
+    if (line.size == 0 || line.size > HEADING_BYTES_MAX || line_of(line).valued) return PROSE_NO_HEADING;
+    if (!fold(folded, sizeof folded, line, false) || !folded[0]) return PROSE_NO_HEADING;
+    for (size_t i = 0; i < line.size; i++) small = small || islower(line.data[i]);
+    const bool marked = !small || line.data[0] == '#' || line.data[line.size - 1] == ':', brief = words_count(line) <= 4;
+    if (!marked && !brief) return PROSE_NO_HEADING;
+    if (has_word(folded, values)) return PROSE_OTHER;
+    if (has_word(folded, references) || strcmp(folded, "sources") == 0) return PROSE_REFERENCES;
+    if (has_word(folded, files)) return PROSE_FILES;
+    return marked ? PROSE_OTHER : PROSE_NO_HEADING;
+}
+
+bool prose_file_name(struct bytes name) {
+    char ending[8];
+    const uint8_t *dot = name.size > 0 ? memrchr(name.data, '.', name.size) : NULL;
+    return dot && fold(ending, sizeof ending, bytes_of(dot + 1, (size_t)(name.data + name.size - dot) - 1), false) && ending[0] &&
+           fold_find("zip mov sh py so md cab one java lib o", ending);
+}

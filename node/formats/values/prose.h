@@ -1,0 +1,19 @@
+/* prose: what tells a report from a list: sentences, the headings above its references and file names, and names that are more likely
+   those of files. Pure. */
+#ifndef NODE_PROSE_H
+#define NODE_PROSE_H
+
+#include "crypto/bytes.h"
+
+/* Is most of this text sentences, and not values with their notes? Comments do not count. */
+bool prose_mostly(struct bytes text);
+
+enum prose_heading { PROSE_NO_HEADING, PROSE_REFERENCES, PROSE_FILES, PROSE_OTHER };
+
+/* What stands below this line, if it is a heading. */
+enum prose_heading prose_heading(struct bytes line);
+
+/* Is this valid domain as likely a file's name ("invoice.zip", "setup.py")? */
+bool prose_file_name(struct bytes name);
+
+#endif

@@ -1,0 +1,20 @@
+/* Any bytes as a report, as text and as HTML: only valid values come out, each with a sentence of bounded size. */
+#include "node/formats/values/extract.h"
+#include "node/formats/values/prose.h"
+
+#include <stdlib.h>
+
+static void on_found(void *context, const struct extract_value *found) {
+    (void)context;
+    if (!observable_valid(found->value) || found->sentence.size > EXTRACT_SENTENCE_BYTES) abort();
+}
+
+int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
+int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
+    struct buf text = {0};
+    (void)prose_mostly(bytes_of(data, size));
+    if (extract_text(bytes_of(data, size), on_found, NULL) != OK) abort();
+    if (extract_html(&text, bytes_of(data, size)) != OK || extract_text(bytes_of_buf(&text), on_found, NULL) != OK) abort();
+    buf_free(&text);
+    return 0;
+}
