@@ -8,8 +8,8 @@
 #include <string.h>
 
 #define WEB_WARNING_MS (14 * NEWNODE_DAY_MS)
-/* A node's certificate with less time left is a day late for its renewal. The matter looks at this symptom, so it opens whatever the
-   cause is: no ops key, one that was replaced, a token without its PIN, a full chain, an unconfirmed clock. */
+/* A node's certificate with less time left is a day late for its renewal. The matter looks at this symptom, so it opens whatever
+   the cause is: no ops key, one that was replaced, a token without its PIN, a full chain, an unconfirmed clock. */
 #define OVERDUE_MS (NEWNODE_RENEW_MS - NEWNODE_DAY_MS)
 #define SILENT_MS  (PREKEY_ROTATE_MS + NEWNODE_DAY_MS)
 #define END_BYTES  48
