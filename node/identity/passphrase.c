@@ -72,8 +72,8 @@ static enum err ask_silent(int fd, const char *prompt, char *out, size_t *size) 
     if (tcgetattr(fd, &before) != 0) return ERR_NOT_FOUND;
     silent = before;
     silent.c_lflag &= ~(tcflag_t)ECHO;
-    terminal_put(fd, prompt);
     if (tcsetattr(fd, TCSAFLUSH, &silent) != 0) return ERR_IO;
+    terminal_put(fd, prompt);
     enum err err = line_read(fd, out, PASSPHRASE_BYTES_MAX + 1, size);
     tcsetattr(fd, TCSAFLUSH, &before);
     terminal_put(fd, "\n");
