@@ -9,6 +9,11 @@ from lib import check, check_equal, comity, main, story
 ASKED = {
     "wanted person": "alert send --kind wanted",
     "first contact": "invite",
+    "quarantine": "held list",
+    "correct": "publish corrected.json",
+    "campaign": "related",
+    "report": "extract",
+    "false positive": "sighting",
     "treaty": "agreement propose",
     "operation": "group create",
     "leave operation": "group leave",

@@ -15,7 +15,8 @@ TREE = re.compile(r"\b(deploy|node|gossip|tests)/[\w.]|\b[A-Za-z0-9-]+\.md\b")
 
 def commands():
     said = comity("help").text
-    return [line.split()[0] for line in said.split("Commands:\n")[1].split("\n\n")[0].splitlines() if line.split()[0] != "help"]
+    check(max(len(line) for line in said.splitlines()) <= 100, "the overview fits 100 columns", said)
+    return [name for name in re.findall(r"^  (\S+) ", said, re.M) if name != "help"]
 
 
 def options(command):

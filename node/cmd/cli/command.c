@@ -3,6 +3,8 @@
 #include "node/cmd/cli/complete.h"
 #include "node/cmd/cli/guide.h"
 #include "node/cmd/cli/manual.h"
+#include "node/cmd/cli/overview.h"
+#include "node/cmd/cli/suggestion.h"
 #include "node/cmd/cli/synopsis.h"
 #include "node/base/dir.h"
 #include "node/base/log.h"
@@ -18,17 +20,6 @@
 #define MESSAGE_BYTES_MAX 4096
 
 /* --- help, printed from the table --- */
-
-static void usage_all(FILE *out, const struct command *const *table) {
-    fprintf(out, "Usage: comity COMMAND [--dir DIR] [OPTIONS] [ARGUMENTS]\n\nCommands:\n");
-    for (; *table; table++) fprintf(out, "  %-14s%s\n", (*table)->name, (*table)->summary);
-    fprintf(out, "  %-14s%s\n", "help",
-            "explain a command, or find the command for a task: comity help wanted person; all tasks: comity help steps");
-    fprintf(out, "\n"
-                 "The node's directory DIR is --dir, else $COMITY_DIR, else /var/lib/comity (for root and for users who\n"
-                 "may write there) or ~/.local/share/comity. Exit codes: 0 success, 1 not found, 2 usage,\n"
-                 "3 refused (some or all), 4 not running, 5 internal.\n");
-}
 
 #define OPTION_COLUMNS 24 /* an option that is longer has a line of its own */
 
@@ -58,10 +49,12 @@ static const struct command *command_find(const struct command *const *table, co
     return NULL;
 }
 
-static enum outcome command_unknown(const char *name) {
+static enum outcome command_unknown(const struct command *const *table, const char *name) {
+    struct suggestion meant = {.typed = bytes_of_text(name)};
     char safe[128];
+    for (; *table; table++) suggestion_offer(&meant, "", (*table)->name);
     log_escape(safe, sizeof safe, bytes_of_text(name));
-    fprintf(stderr, "comity: there is no command '%s'; `comity help` lists them\n", safe);
+    fprintf(stderr, "comity: there is no command '%s'%s; `comity help` lists them\n", safe, meant.text);
     return OUTCOME_USAGE;
 }
 
@@ -69,7 +62,7 @@ static enum outcome command_unknown(const char *name) {
 static enum outcome command_help(const struct command *const *table, int count, char **words) {
     const char *name = count > 0 ? words[0] : NULL;
     if (!name || strcmp(name, "help") == 0 || strcmp(name, "--help") == 0) {
-        usage_all(stdout, table);
+        overview_print(stdout, table);
         return OUTCOME_SUCCESS;
     }
     const struct command *command = count == 1 ? command_find(table, name) : NULL;
@@ -79,7 +72,7 @@ static enum outcome command_help(const struct command *const *table, int count, 
     }
     bool all = count == 1 && strcmp(name, "steps") == 0;
     if (guide_print(stdout, all ? 0 : count, words)) return OUTCOME_SUCCESS;
-    (void)command_unknown(name);
+    (void)command_unknown(table, name);
     fprintf(stderr, "No step has these words either; `comity help steps` lists all steps\n");
     return OUTCOME_USAGE;
 }
@@ -88,7 +81,7 @@ static enum outcome command_help(const struct command *const *table, int count, 
 static enum outcome command_manual(const struct command *const *table, int count, char **words) {
     struct buf out = {0};
     const struct command *command = count > 0 ? command_find(table, words[0]) : NULL;
-    if (count > 0 && !command) return command_unknown(words[0]);
+    if (count > 0 && !command) return command_unknown(table, words[0]);
     if (command)
         manual_page(&out, command, count > 1 ? words[1] : "");
     else
@@ -116,6 +109,14 @@ static size_t options_fill(struct option *out, const struct command *command) {
     return count;
 }
 
+static enum outcome option_unknown(const struct invocation *invocation, const struct option *options, const char *given) {
+    const char *name = given + strspn(given, "-");
+    struct suggestion meant = {.typed = bytes_of(name, strcspn(name, "="))};
+    for (; options->name; options++) suggestion_offer(&meant, "--", options->name);
+    return command_usage(invocation, "unknown or ambiguous option '%s'%s, or a value it does not take", given,
+                         meant.distance > 0 ? meant.text : "");
+}
+
 /* `*done` is set when nothing is left to run. */
 static enum outcome options_read(struct invocation *invocation, int argc, char **argv, bool *done) {
     struct option options[COMMAND_OPTIONS_MAX + 4];
@@ -126,12 +127,16 @@ static enum outcome options_read(struct invocation *invocation, int argc, char *
     opterr = 0;
     while ((found = getopt_long(argc, argv, ":", options, NULL)) != -1) {
         const char *given = optind > 0 ? argv[optind - 1] : "";
-        if (found == '?') return command_usage(invocation, "unknown or ambiguous option '%s', or a value it does not take", given);
+        if (found == '?') return option_unknown(invocation, options, given);
         if (found == ':') return command_usage(invocation, "option '%s' needs a value", given);
         if (found == OPTION_HELP) {
             usage_command(stdout, invocation->command);
             return OUTCOME_SUCCESS;
         }
+        const char *earlier = found < OPTION_DIR ? invocation->values[found] : NULL;
+        if (earlier && strcmp(options[found].name, "to") == 0 && strcmp(earlier, optarg) != 0)
+            return command_usage(invocation, "--to is given twice, and nothing was done. Where it takes several, write --to %s,%s",
+                                 earlier, optarg);
         if (found == OPTION_DIR)
             dir = optarg;
         else if (found == OPTION_JSON)
@@ -183,6 +188,7 @@ static enum outcome verb_run(const struct invocation *invocation) {
     const size_t count = invocation->argument_count;
     const char *name = count > 0 ? invocation->arguments[0] : invocation->command->verbs->name;
     char known[256] = "";
+    struct suggestion meant = {.typed = bytes_of_text(name)};
     for (const struct command_verb *verb = invocation->command->verbs; verb->name; verb++) {
         if (strcmp(name, verb->name) == 0) {
             if (!arguments_fit(verb->arguments, count > 0 ? count - 1 : 0))
@@ -191,10 +197,11 @@ static enum outcome verb_run(const struct invocation *invocation) {
             const enum outcome fit = options_fit(invocation, name);
             return fit == OUTCOME_SUCCESS ? verb->run(invocation) : fit;
         }
+        suggestion_offer(&meant, "", verb->name);
         size_t used = strlen(known);
         snprintf(known + used, sizeof known - used, "%s%s", used == 0 ? "" : verb[1].name ? ", " : " and ", verb->name);
     }
-    return command_usage(invocation, "'%s' is unknown; valid values: %s", name, known);
+    return command_usage(invocation, "'%s' is unknown; valid values: %s%s", name, known, meant.text);
 }
 
 enum outcome command_main(const struct command *const *table, int argc, char **argv) {
@@ -202,7 +209,7 @@ enum outcome command_main(const struct command *const *table, int argc, char **a
     const char *name = argc > 1 ? argv[1] : NULL;
     bool done;
     if (!name) {
-        usage_all(stderr, table);
+        overview_print(stderr, table);
         return OUTCOME_USAGE;
     }
     if (strcmp(name, "help") == 0 || strcmp(name, "--help") == 0 || strcmp(name, "-h") == 0)
@@ -211,7 +218,7 @@ enum outcome command_main(const struct command *const *table, int argc, char **a
     if (strcmp(name, "--complete") == 0) return complete_main(table, (size_t)argc - 2, argv + 2);
     if (strcmp(name, "--version") == 0) name = "version";
     invocation.command = command_find(table, name);
-    if (!invocation.command) return command_unknown(name);
+    if (!invocation.command) return command_unknown(table, name);
     /* Options may follow arguments, whatever the environment says. */
     unsetenv("POSIXLY_CORRECT");
     enum outcome outcome = options_read(&invocation, argc - 1, argv + 1, &done);

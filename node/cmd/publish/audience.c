@@ -23,10 +23,6 @@ enum outcome audience_options(const struct invocation *invocation, struct audien
     enum outcome outcome = source_option(invocation, &request->own_source);
     if (outcome == OUTCOME_SUCCESS) outcome = dealing_label(invocation, "tlp", &request->tlp);
     if (outcome != OUTCOME_SUCCESS) return outcome;
-    const char *first = command_value_at(invocation, "to", 0);
-    if (first && strcmp(first, request->to) != 0) /* scripts may overrule a name that they begin with */
-        (void)command_fail(invocation, OUTCOME_SUCCESS,
-                           "only the last --to counts: to name several, give them as one, such as --to %s,%s", first, request->to);
     if (request->to && request->to_all) return command_usage(invocation, "--to and --to-all contradict each other");
     if (!request->to && !request->to_all)
         return command_usage(
