@@ -73,15 +73,24 @@ static bool file_stands(const char *dir, const char *name) {
     return dir_path(path, dir, name) == OK && lstat(path, &facts) == 0;
 }
 
+static bool is_setting(const char *name) {
+    const char *ending = strrchr(name, '.');
+    return (ending && strcmp(ending, ".yaml") == 0) || strcmp(name, "never-block.txt") == 0;
+}
+
 enum dir_state dir_state(const char *dir) {
     DIR *folder = opendir(dir);
     if (!folder) return errno == ENOENT ? DIR_MISSING : DIR_UNREADABLE;
-    bool empty = true;
-    for (struct dirent *entry; (entry = readdir(folder));)
-        if (strcmp(entry->d_name, ".") != 0 && strcmp(entry->d_name, "..") != 0 && strcmp(entry->d_name, "lost+found") != 0)
-            empty = false;
+    bool empty = true, settings_only = true;
+    for (struct dirent *entry; (entry = readdir(folder));) {
+        const char *name = entry->d_name;
+        if (strcmp(name, ".") == 0 || strcmp(name, "..") == 0 || strcmp(name, "lost+found") == 0) continue;
+        empty = false;
+        settings_only = settings_only && is_setting(name);
+    }
     closedir(folder);
     if (empty) return DIR_EMPTY;
+    if (settings_only && file_stands(dir, DIR_CONFIG)) return DIR_SETTINGS;
     if (file_stands(dir, DIR_CONFIG)) return DIR_NODE;
     return file_stands(dir, DIR_NODE_KEY) || file_stands(dir, DIR_ROOT_KEY) ? DIR_UNFINISHED : DIR_OTHER;
 }

@@ -50,7 +50,8 @@ enum err dir_path(char out[static DIR_PATH_MAX], const char *dir, const char *na
 /* Makes DIR with its parents, mode 0700; an existing one is left as it is. ERR_EXISTS: it is not a directory. ERR_DENIED, ERR_IO. */
 enum err dir_make(const char *dir) MUST_USE;
 
-enum dir_state { DIR_MISSING, DIR_EMPTY, DIR_NODE, DIR_UNFINISHED, DIR_OTHER, DIR_UNREADABLE };
+/* DIR_SETTINGS: it holds comity.yaml, perhaps with other files that an operator writes, and nothing that a node has made. */
+enum dir_state { DIR_MISSING, DIR_EMPTY, DIR_SETTINGS, DIR_NODE, DIR_UNFINISHED, DIR_OTHER, DIR_UNREADABLE };
 /* NODE: has a configuration; UNFINISHED: has keys and none (an init that was cut short); OTHER: holds something else. */
 enum dir_state dir_state(const char *dir);
 

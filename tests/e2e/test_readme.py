@@ -7,7 +7,7 @@ import shlex
 import shutil
 import subprocess
 
-from lib import BUILD, OK, PATIENCE, ROOT, check, check_equal, free_port, indicator, main, must, skip, story
+from lib import BUILD, OK, PATIENCE, REFUSED, ROOT, check, check_equal, comity, free_port, indicator, main, must, skip, story
 from web import enable, start
 
 SAMPLE = os.path.join(ROOT, "deploy", "demo", "sample.json")
@@ -36,6 +36,21 @@ def session(place):
     check_equal(done.returncode, 0, "every line succeeds", said)
     check("110 accepted, 0 known already, 0 refused" in said, "the sample is published", said)
     check(re.search(r"^author +cert\.example$", said, re.M) and "1 object found" in said, "the partner finds the value", said)
+
+
+@story
+def settings_first(place):
+    """Configuration management writes comity.yaml before the node exists."""
+    folder = place.path("volume")
+    os.mkdir(folder, 0o700)
+    settings = "agency: first.example\nlog.level: warn\n"
+    path = place.path("volume/comity.yaml", settings)
+    check_equal(comity("run", "--dir", folder).code, REFUSED, "there is no node yet")
+    check_equal(comity("init", "--dir", folder, "--agency", "other.example", "--no-passphrase").code, REFUSED, "another name")
+    check_equal(comity("init", "--dir", folder, "--no-passphrase", "--json").value["agency"], "first.example", "the file names it")
+    with open(path, encoding="utf-8") as file:
+        check_equal(file.read(), settings, "and stays as it was")
+    check_equal(comity("init", "--dir", folder, "--no-passphrase").code, REFUSED, "now it is a node")
 
 
 @story

@@ -4,6 +4,7 @@
 #include "node/formats/json/document_map.h"
 #include "node/base/clock.h"
 #include "node/cmd/cli/cmd.h"
+#include "node/cmd/cli/setup.h"
 #include "node/config/config.h"
 #include "node/base/dir.h"
 #include "node/identity/genesis.h"
@@ -71,6 +72,7 @@ static enum err files_write(const char *dir, const struct genesis *genesis, cons
     const struct bytes passphrase = passphrase_bytes(&seals->keys);
     struct buf card = {0}, yaml = {0};
     char folder[DIR_PATH_MAX];
+    const bool configured = dir_state(dir) == DIR_SETTINGS;
     enum err err = dir_path(folder, dir, DIR_TRUST);
     if (err == OK) err = card_armour(&card, bytes_of_buf(&genesis->card));
     if (err == OK) err = config_write(&yaml, config);
@@ -83,7 +85,7 @@ static enum err files_write(const char *dir, const struct genesis *genesis, cons
     if (err == OK) err = place_key_write(dir, DIR_NODE_KEY, genesis->node, passphrase, random);
     if (err == OK) err = dir_make(folder);
     if (err == OK) err = dir_create(dir, DIR_CARD, bytes_of_buf(&card), 0644);
-    if (err == OK) err = dir_create(dir, DIR_CONFIG, bytes_of_buf(&yaml), 0600);
+    if (err == OK && !configured) err = dir_create(dir, DIR_CONFIG, bytes_of_buf(&yaml), 0600);
     for (size_t i = 0; err != OK && err != ERR_EXISTS && i < sizeof made / sizeof *made; i++)
         if (dir_remove(dir, made[i]) != OK) continue;
     buf_free(&card);
@@ -176,6 +178,26 @@ static enum outcome seals_get(const struct invocation *invocation, struct seals 
                                "(tests and appliances may use --no-passphrase: anyone who can read the files then has the keys)");
 }
 
+/* A comity.yaml that is there before the node says everything; an option may only repeat it. */
+static enum outcome config_kept(const struct invocation *invocation, struct config *config) {
+    enum outcome outcome = setup_config(invocation, config);
+    const struct {
+        const char *option, *value;
+    } settings[] = {{"agency", config->agency_name},
+                    {"listen", config->listen},
+                    {"advertise", config->advertise},
+                    {"web", config->web_listen},
+                    {"live", config->live_listen}};
+    for (size_t i = 0; outcome == OUTCOME_SUCCESS && i < sizeof settings / sizeof *settings; i++) {
+        const char *given = command_value(invocation, settings[i].option);
+        if (given && strcmp(given, settings[i].value) != 0)
+            outcome = command_fail(invocation, OUTCOME_REFUSED,
+                                   "--%s %s differs from %s/" DIR_CONFIG ", which says '%s': change the file, or omit the option",
+                                   settings[i].option, given, invocation->dir, settings[i].value);
+    }
+    return outcome;
+}
+
 static enum outcome run(const struct invocation *invocation) {
     struct config config;
     struct seals seals = {0};
@@ -184,8 +206,10 @@ static enum outcome run(const struct invocation *invocation) {
     if ((file || next) && command_has(invocation, "no-passphrase"))
         return command_usage(invocation, "%s and --no-passphrase contradict each other",
                              file ? "--passphrase-file" : "--next-passphrase-file");
-    enum outcome outcome = place_config(invocation, command_value(invocation, "agency"), &config);
-    if (outcome == OUTCOME_SUCCESS) outcome = place_empty(invocation);
+    const bool configured = dir_state(invocation->dir) == DIR_SETTINGS;
+    enum outcome outcome =
+        configured ? config_kept(invocation, &config) : place_config(invocation, command_value(invocation, "agency"), &config);
+    if (outcome == OUTCOME_SUCCESS && !configured) outcome = place_empty(invocation);
     if (outcome == OUTCOME_SUCCESS && !command_has(invocation, "no-passphrase")) outcome = seals_get(invocation, &seals);
     if (outcome == OUTCOME_SUCCESS) outcome = tokens_open(invocation, &tokens);
     if (outcome == OUTCOME_SUCCESS) outcome = agency_make(invocation, &config, &seals, &tokens);
@@ -222,6 +246,7 @@ const struct command cmd_init = {
                "\"passphrase\". It seals the node key, the ops key and the root key; the next root key has its own passphrase.\n"
                "To create the root keys on another machine, run init there and copy the directory here\n"
                "without " DIR_ROOT_KEY " and " DIR_ROOT_NEXT ".\n"
+               "If the directory already holds " DIR_CONFIG " and no node, init keeps the file and takes its settings.\n"
                "The root keys can also be kept in hardware tokens: see `man comity-pkcs11`.",
     .prints_json = true,
     .options = options,

@@ -55,6 +55,7 @@ enum outcome place_empty(const struct invocation *invocation) {
                             ": an earlier init was interrupted, or the file was lost.\n"
                             "If that agency was never used, remove the directory and try again",
                             invocation->dir);
+    case DIR_SETTINGS:
     case DIR_OTHER:
         return command_fail(invocation, OUTCOME_REFUSED, "%s is not empty: name an empty directory, or a new one", invocation->dir);
     default: return command_fail(invocation, OUTCOME_REFUSED, "%s cannot be read", invocation->dir);
