@@ -81,7 +81,7 @@ ARCHIVES = $(B)/node.a $(B)/gossip.a $(B)/crypto.a
 UNIT_TESTS = $(patsubst %.c,$(B)/%,$(wildcard tests/unit/*/test_*.c tests/unit/node/*/test_*.c))
 TEST_HELPERS = $(call objects,$(wildcard tests/unit/support/*.c))
 
-.PHONY: all check check-plain programs test-tools story-programs tests sim-gate sim-night sim-plain mutants policy-mutants engine-mutants kills demo bench evaluate figures install deb clean packages format tidy fuzz fuzz-build golden
+.PHONY: all check check-plain programs test-tools story-programs tests sim-gate sim-night sim-plain mutants policy-mutants engine-mutants kills demo bench evaluate figures install uninstall deb clean packages format tidy fuzz fuzz-build golden
 .DELETE_ON_ERROR:
 .SECONDARY:
 
@@ -342,6 +342,13 @@ install: all
 	install -D -m 0644 -t $(DOC)/examples $(wildcard deploy/examples/*.example) deploy/demo/sample.json
 	for folder in deploy/examples/prometheus deploy/examples/clients; do \
 	    install -D -m 0644 -t $(DOC)/examples/$${folder##*/} $$folder/* || exit 1; done
+
+# Removes what `make install` installs, by installing into a scratch folder. Keys, store, settings and the user stay.
+uninstall: all
+	rm -rf $(B)/installed && $(MAKE) --no-print-directory install DESTDIR=$(B)/installed >/dev/null
+	find $(B)/installed -type f -printf '$(DESTDIR)/%P\0' | xargs -0 rm -f
+	rm -rf $(B)/installed
+	[ ! -d $(DOC) ] || find $(DOC) -depth -type d -empty -delete
 
 # DEBDIR/comity_VERSION_ARCHITECTURE.deb, for the Debian release that it is made on.
 DEBDIR     = $(B)/deb

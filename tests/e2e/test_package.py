@@ -251,7 +251,8 @@ def setup_command(place):
             got, said = machine.shell(setup + more)
             check(got == code and why in said, "it refuses `%s`" % more, got, said)
         check_equal(machine.shell("ls -A /var/lib/comity; ls -A /run | grep setup")[1], "", "and leaves nothing")
-        got, said = machine.shell(setup + "--passphrase-file /tmp/passphrase", seconds=90)
+        got, said = machine.shell("mkdir /tmp/stick; " + setup + "--passphrase-file /tmp/passphrase --root-keys /tmp/stick", seconds=90)
+        check_equal(machine.shell("ls /tmp/stick; ls /var/lib/comity | grep root")[1].split(), ["root-next.key", "root.key"], "the root keys moved")
         check(got == 0 and "comity invite" in said, "it makes the node and starts it", got, said, machine.shell("cat /tmp/log")[1])
         check("cert example" in said, "the name keeps its space", said)
         check_equal(machine.shell("stat -c '%a %U' /etc/credstore/comity.passphrase /var/lib/comity/node.key; ls -A /run | grep setup")[1].split("\n")[:3],

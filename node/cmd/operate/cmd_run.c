@@ -1,6 +1,7 @@
 /* comity run: checks everything that can be checked before a process starts, then hands over to proc. */
 #include "crypto/secret.h"
 #include "node/cmd/cli/cmd.h"
+#include "node/cmd/operate/background.h"
 #include "node/cmd/operate/neverblock_make.h"
 #include "node/base/clock.h"
 #include "node/base/dir.h"
@@ -147,6 +148,7 @@ static enum outcome hooks_make(const struct invocation *invocation, const char *
 struct again {
     const char *dir;
     enum log_level level;
+    struct background *background;
 };
 
 static_assert(HOOK_SETTINGS_WHY <= PROC_WHY_BYTES, "a text fits");
@@ -189,11 +191,13 @@ static enum outcome settings_make(const struct invocation *invocation, const cha
 static void is_running(void *context) {
     const struct again *again = context;
     laststop_forget(again->dir);
+    background_ready(again->background);
 }
 
-static enum outcome processes_run(const struct settings *settings, const struct config *config, const char *dir) {
+static enum outcome processes_run(const struct settings *settings, const struct config *config, const char *dir,
+                                  struct background *background) {
     char what[AGENCY_NAME_BYTES_MAX + COMMAND_DIR_MAX + 32];
-    struct again again = {.dir = dir, .level = LOG_LEVEL_INFO};
+    struct again again = {.dir = dir, .level = LOG_LEVEL_INFO, .background = background};
     char why[PROC_WHY_BYTES] = "";
     struct proc_options options = {.what = what, .hooks_again = hooks_again, .running = is_running, .why = why, .context = &again};
     log_level_of(config->log_level, &again.level);
@@ -204,13 +208,14 @@ static enum outcome processes_run(const struct settings *settings, const struct 
     options.settings[ROLE_WEB] = bytes_of_buf(&settings->web);
     options.settings[ROLE_LIVE] = bytes_of_buf(&settings->live);
     options.settings[ROLE_HOOK] = bytes_of_buf(&settings->hook);
+    background_detach(background);
     int status = proc_run(&options);
     if (status != 0) laststop_write(dir, clock_wall_ms(), why[0] ? why : "it ended without a reason: see the log");
     return status >= OUTCOME_SUCCESS && status <= OUTCOME_INTERNAL ? (enum outcome)status : OUTCOME_INTERNAL;
 }
 
 static enum outcome node_run(const struct invocation *invocation, const char *dir, const struct config *config,
-                             const struct agency *own) {
+                             const struct agency *own, struct background *background) {
     struct settings settings = {0};
     struct passphrase passphrase = {0}, ops_pin = {0}, node_pin = {0};
     struct buf sealed = {0};
@@ -227,7 +232,7 @@ static enum outcome node_run(const struct invocation *invocation, const char *di
     passphrase_free(&node_pin);
     buf_free(&sealed);
     if (outcome == OUTCOME_SUCCESS)
-        outcome = processes_run(&settings, config, dir);
+        outcome = processes_run(&settings, config, dir, background);
     else
         laststop_write(dir, clock_wall_ms(), command_failure());
     settings_free(&settings);
@@ -258,6 +263,11 @@ static enum outcome run(const struct invocation *invocation) {
     struct card_file own = {0};
     int lock = -1;
     enum outcome outcome = setup_config(invocation, &config);
+    struct background background = {.ready = -1, .log = -1};
+    if (outcome == OUTCOME_SUCCESS && command_has(invocation, "background") && dir_state(invocation->dir) == DIR_NODE) {
+        outcome = background_fork(invocation, &background);
+        if (background.ready < 0) return outcome;
+    }
     if (outcome == OUTCOME_SUCCESS) outcome = policy_good(invocation);
     if (outcome == OUTCOME_SUCCESS) outcome = setup_lock(invocation, &lock);
     if (outcome == OUTCOME_SUCCESS) outcome = setup_own_card(invocation, &own);
@@ -276,7 +286,7 @@ static enum outcome run(const struct invocation *invocation) {
         outcome = command_fail(invocation, OUTCOME_INTERNAL, "%s: its absolute path cannot be found, or is longer than %d bytes",
                                invocation->dir, COMMAND_DIR_MAX - 1);
     else
-        outcome = node_run(invocation, dir, &config, &own.card.agency);
+        outcome = node_run(invocation, dir, &config, &own.card.agency, &background);
     card_file_free(&own);
     free(dir);
     close(lock);
@@ -286,12 +296,13 @@ static enum outcome run(const struct invocation *invocation) {
 static const struct command_option options[] = {
     {"passphrase-file", "FILE", "take the passphrase from FILE instead of the terminal"},
     TOKEN_PIN_OPTION,
+    {"background", NULL, "return when the node is ready or has failed; it goes on, and logs to DIR/" BACKGROUND_LOG},
     {0},
 };
 
 const struct command cmd_run = {
     .name = "run",
-    .synopsis = "[--passphrase-file FILE] [--pin-file FILE]",
+    .synopsis = "[--passphrase-file FILE] [--pin-file FILE] [--background]",
     .summary = "run the node, in the foreground, until SIGTERM",
     .details =
         "The passphrase comes from --passphrase-file, the systemd credential \"passphrase\", or the terminal.\n"

@@ -1,0 +1,24 @@
+/* background: `comity run --background`: the node goes on in a session of its own, and the command returns when the node is ready or
+   has failed. */
+#ifndef NODE_BACKGROUND_H
+#define NODE_BACKGROUND_H
+
+#include "node/cmd/cli/command.h"
+
+#define BACKGROUND_LOG "node.log" /* in the node's directory */
+
+/* Both are -1 in every process but the child of background_fork; the functions below then do nothing. */
+struct background {
+    int ready; /* the parent waits for a byte on this pipe */
+    int log;
+};
+
+/* Forks. The child returns with success and out->ready >= 0, and runs the node. The parent returns the command's outcome once the
+   child is ready or has ended; after a failure it has printed what the child logged. */
+enum outcome background_fork(const struct invocation *invocation, struct background *out) MUST_USE;
+/* Leaves the terminal, which the child needed for the passphrase. From now on its output is appended to the log. */
+void background_detach(struct background *background);
+/* Lets the parent return with success. */
+void background_ready(struct background *background);
+
+#endif
