@@ -258,7 +258,8 @@ $(FUZZ_B)/%.o: %.c
 	@mkdir -p $(@D)
 	$(Q)clang $(FUZZ_FLAGS) -fsanitize=fuzzer-no-link -MMD -MP -c $< -o $@
 
-$(FUZZ_B)/all.a: $(patsubst %.c,$(FUZZ_B)/%.o,$(CRYPTO_SOURCES) $(GOSSIP_SOURCES) $(NODE_SOURCES))
+# The console's files are left out: no target serves them.
+$(FUZZ_B)/all.a: $(patsubst %.c,$(FUZZ_B)/%.o,$(CRYPTO_SOURCES) $(GOSSIP_SOURCES) $(filter-out %/console/assets.c,$(NODE_SOURCES)))
 	@rm -f $@
 	$(Q)ar rcs $@ $^
 
