@@ -10,13 +10,8 @@ static enum err judge(struct bytes compact) {
     struct lists *lists = NULL;
     enum err err = lists_read(&lists, compact);
     if (err != OK) return err;
-    assert(lists_explain(
-               lists,
-               (struct observable) {
-                   OBSERVABLE_DOint LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
-                   int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size), bytes_of_text("www.one.example")
-               })
-               .list != NULL);
+    const struct observable name = {OBSERVABLE_DOMAIN, bytes_of_text("www.one.example")};
+    assert(lists_explain(lists, name).list != NULL);
     lists_free(lists);
     return OK;
 }
