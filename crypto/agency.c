@@ -354,6 +354,19 @@ static bool has_charter(struct bytes chain) {
     return false;
 }
 
+enum err agency_name_of(char out[static AGENCY_NAME_BYTES_MAX + 1], struct bytes chain) {
+    struct agency_body body;
+    struct bytes root = {0};
+    for (struct cursor cursor = cursor_of(chain); cursor.left > 0 && !cursor.failed;) {
+        struct bytes record = cursor_take(&cursor, cursor_u16(&cursor));
+        if (record.size > 1 && record.data[1] == AGENCY_ROOT) root = record;
+    }
+    struct cursor cursor = cursor_of(root);
+    enum err error = agency_record_read(&body, &cursor);
+    if (error == OK) memcpy(out, body.name, sizeof body.name);
+    return error;
+}
+
 enum err agency_parse(struct agency *out, struct bytes chain, uint32_t *record_bad) {
     memset(out, 0, sizeof *out);
     if (record_bad != NULL) *record_bad = 0;

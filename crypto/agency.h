@@ -84,6 +84,9 @@ struct agency {
    nothing usable and *record_bad, if given, is the index of the offending record. */
 enum err agency_parse(struct agency *out, struct bytes chain, uint32_t *record_bad) MUST_USE;
 
+/* The name in the last ROOT of a chain that agency_parse has accepted before. Checks no signature. */
+enum err agency_name_of(char out[static AGENCY_NAME_BYTES_MAX + 1], struct bytes chain) MUST_USE;
+
 /* Applies one record (without its length prefix) to a state; the state is unchanged on an error.
    ERR_CHAIN when it does not follow, ERR_EXISTS when it is the head already or a node's CURVE key is another's, ERR_NOT_FOUND for a
    node that the chain does not know, ERR_REVOKED for one that it revoked, ERR_SIGNATURE, ERR_KEY, ERR_LIMIT, ERR_RANGE for

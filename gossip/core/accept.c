@@ -49,13 +49,11 @@ static enum err batch_read(struct batch *out, const struct peer *peer, const uin
     return OK;
 }
 
-/* PROTOCOL.md 9: a quota hits new payloads only, never entries, and nothing that is held. */
+/* PROTOCOL.md 9.1: a quota hits new payloads only, never entries, and nothing that is held. */
 static bool over_quota(struct gossip *gossip, struct peer *peer, uint64_t seq, const struct block_body *body) {
-    const struct member *member = gossip->peers.members[peer->member];
     const struct lacking_row row = {
         .seq = seq, .expires_ms = body->expires_ms, .why = LACK_REFUSED, .closed = body->carriage != CARRIAGE_RELAY};
-    if (gossip->payload_quota_bytes == 0 || peer->member == 0) return false;
-    if (member->payload_bytes + body->seal.payload_bytes <= gossip->payload_quota_bytes) return false;
+    if (account_has_room(gossip, peer, body->seal.payload_bytes)) return false;
     lacks_note(gossip, peer, &row);
     return true;
 }
@@ -108,6 +106,7 @@ enum err accept_entries(struct gossip *gossip, size_t index, struct bytes entrie
     if (err != OK) return err;
     *seq_last = batch.last.seq;
     if (batch.fresh_count == 0 && !batch.fork) return batch.cut ? ERR_REVOKED : OK;
+    if (!batch.fork && !account_takes_entries(gossip, peer)) return ERR_BUSY;
     /* PROTOCOL.md 3.3: a cut names its last good entry, so another branch up to the same number is none. */
     bool at_cut = peer->node->revoked && batch.last.seq == peer->node->revoked_seq;
     if (at_cut && memcmp(batch.last.id, peer->node->revoked_hash, HASH_BYTES) != 0) {
@@ -137,6 +136,7 @@ enum err accept_entries(struct gossip *gossip, size_t index, struct bytes entrie
     action->store_entries.node_id = peer->node->id;
     action->store_entries.all_verified = batch.fresh_count == 1;
 
+    account_signature(gossip, peer);
     if (log->own) own_grew(gossip);
     log->head = batch.last.seq;
     memcpy(log->head_id, batch.last.id, HASH_BYTES);
@@ -144,6 +144,7 @@ enum err accept_entries(struct gossip *gossip, size_t index, struct bytes entrie
     for (struct bytes rest = batch.fresh; rest.size > 0;) {
         struct entry entry;
         if (entry_parse(&entry, rest) != OK) break; /* parsed once above */
+        account_entry(gossip, peer, &entry);
         /* What a branch holds that a cut has not confirmed yet is looked at when it has: freeze_settled. */
         if (!log_settling(log)) apply(gossip, peer, &entry);
         rest = bytes_of(rest.data + entry.size, rest.size - entry.size);
@@ -162,7 +163,7 @@ bool accept_full(struct gossip *gossip, size_t index, struct missing *missing) {
 enum err accept_payload(struct gossip *gossip, size_t index, struct missing *missing, struct bytes payload, bool quiet) {
     struct peer *peer = gossip->peers.list[index];
     if (!block_payload_matches(payload, &missing->body.seal)) return ERR_HASH;
-    if (gossip->no_room) return ERR_BUSY;
+    if (gossip->no_room || !account_has_time(gossip, peer)) return ERR_BUSY;
     if (accept_full(gossip, index, missing)) return OK; /* others that were asked for meanwhile took the room */
     struct question *question = question_new(gossip, QUESTION_STORE_PAYLOAD);
     if (!question) return ERR_BUSY;

@@ -112,8 +112,9 @@ struct gossip {
     size_t fork_count; /* logs with a fork: most nodes never look further */
 
     uint64_t payload_quota_bytes; /* per foreign agency; 0: none */
-    bool confirmed_only;          /* of struct gossip_options */
-    bool no_room;                 /* payloads wait where they are */
+    struct allowance_limits limits;
+    bool confirmed_only; /* of struct gossip_options */
+    bool no_room;        /* payloads wait where they are */
     uint64_t now_ms, monotonic_ms;
     struct clocks clocks; /* is now_ms right? */
     bool clock_set;       /* somebody set it: partners were told another time */
@@ -255,6 +256,22 @@ void accept_stored(struct gossip *gossip, const struct question *question);
 void accept_refused(struct gossip *gossip, const struct question *question);
 void accept_scan(struct gossip *gossip, size_t index);
 void accept_scanned(struct gossip *gossip, const struct question *question, const struct event *event);
+
+/* --- account.c: what each member costs --- */
+bool account_has_time(const struct gossip *gossip, const struct peer *peer); /* may its payloads and statements be worked on? */
+bool account_has_room(const struct gossip *gossip, const struct peer *peer, uint64_t bytes); /* for so much more payload */
+bool account_takes_entries(const struct gossip *gossip, const struct peer *peer);
+bool account_slows(const struct gossip *gossip, const struct peer *peer); /* does something of this log wait for an allowance? */
+void account_entry(struct gossip *gossip, struct peer *peer, const struct entry *entry); /* it was accepted */
+void account_signature(struct gossip *gossip, const struct peer *author);                /* of new entries: it was good */
+bool account_takes_chain(const struct gossip *gossip, const struct peer *sender);
+/* What came of verifying a chain. */
+struct chain_work {
+    uint64_t signatures; /* in it, at most */
+    bool changed;        /* the held chain is another now */
+    bool longer;         /* and it has more records */
+};
+void account_chain(struct gossip *gossip, struct peer *sender, struct member *subject, const struct chain_work *work);
 
 /* --- recv_lacks.c: payloads that are not taken, or not to be read --- */
 void lacks_note(struct gossip *gossip, struct peer *peer, const struct lacking_row *row);

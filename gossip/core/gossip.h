@@ -5,6 +5,7 @@
 #define GOSSIP_GOSSIP_H
 
 #include "gossip/core/action.h"
+#include "gossip/core/allowance.h"
 #include "gossip/core/event.h"
 #include "gossip/records/features.h"
 
@@ -16,7 +17,8 @@ struct gossip_options {
     uint8_t node_id[NODE_ID_BYTES]; /* this node, named in it */
     uint32_t features; /* announced to peers (gossip/records/features.h); 0: as the released version, which announced none */
     uint64_t payload_quota_bytes; /* held for each foreign agency at most; 0: no bound */
-    bool confirmed_only;          /* nothing is sealed to a partner's node that no card of an operator names */
+    struct allowance_limits limits;
+    bool confirmed_only; /* nothing is sealed to a partner's node that no card of an operator names */
     uint8_t seed[RANDOM_SEED_BYTES];
     struct agencies *agencies; /* chains shared with other cores of this process, which it must outlive; null: none */
 };
@@ -53,6 +55,25 @@ enum gossip_own {
 };
 enum gossip_own gossip_own_ready(const struct gossip *gossip);
 
+/* The account of each foreign agency (allowance.h). The core charges entries, signatures and chains; the node adds what only it
+   knows. These functions ask for no action, so they may be called while actions are carried out. */
+struct gossip_cost {
+    uint64_t entry_bytes, work_us;
+};
+void gossip_charge(struct gossip *gossip, const uint8_t node_id[static NODE_ID_BYTES], struct gossip_cost cost); /* to its agency */
+/* What the store holds of one log now, besides payloads. Objects are pages and index terms. */
+struct gossip_stored {
+    uint64_t entry_bytes, object_bytes;
+};
+void gossip_stored(struct gossip *gossip, const uint8_t node_id[static NODE_ID_BYTES], struct gossip_stored stored);
+struct gossip_account {
+    uint64_t entry_bytes, payload_bytes, object_bytes; /* stored */
+    uint64_t payloads_refused;
+    struct gossip_cost used;        /* of the daily allowances, and not refilled yet */
+    bool entries_spent, work_spent; /* this allowance holds the agency's data back */
+};
+void gossip_account(const struct gossip *gossip, size_t index, struct gossip_account *out); /* index: as for gossip_agency */
+
 /* What status shows. */
 struct gossip_log_view {
     uint8_t agency_id[AGENCY_ID_BYTES];
@@ -68,6 +89,7 @@ struct gossip_log_view {
     bool pathless;           /* no link leads to anybody who holds it */
     uint64_t missing_direct; /* of `missing`: those that only the author gives */
     bool linked;             /* there is an open link to its author */
+    bool slowed;             /* entries or payloads of it wait for an allowance of its agency */
 };
 size_t gossip_log_count(const struct gossip *gossip);
 void gossip_log_view(const struct gossip *gossip, size_t index, struct gossip_log_view *out);
@@ -147,7 +169,8 @@ struct bytes gossip_agency_chain(const struct gossip *gossip, size_t index);
 const struct prekey *gossip_prekey(const struct gossip *gossip, const uint8_t node_id[static NODE_ID_BYTES]);
 /* Is everything that was heard of here? (No log behind, no payload missing that a link has.) */
 bool gossip_caught_up(const struct gossip *gossip);
-/* The same of entries alone. *payloads: so many are still asked for, perhaps where nobody has them any more. */
+/* The same of entries alone, and without logs that wait for an allowance: one member must not hold up the node.
+   *payloads: so many are still asked for, perhaps where nobody has them any more. */
 bool gossip_entries_here(const struct gossip *gossip, uint64_t *payloads);
 
 #endif

@@ -67,8 +67,9 @@ void graft_tick(struct gossip *gossip) {
     for (size_t i = gossip->graft_count; i-- > 0;) {
         struct graft *graft = &gossip->grafts[i];
         if (graft->due_ms > gossip->monotonic_ms) continue;
-        const struct log *log = &gossip->peers.list[graft->index]->log;
-        if (log->frozen || log->head >= graft->seq || !ask(gossip, graft)) remove_at(gossip, i);
+        const struct peer *peer = gossip->peers.list[graft->index];
+        const bool wanted = !peer->log.frozen && peer->log.head < graft->seq && account_takes_entries(gossip, peer);
+        if (!wanted || !ask(gossip, graft)) remove_at(gossip, i);
     }
     for (size_t i = 0; i < gossip->graft_count; i++) gossip_due(gossip, gossip->grafts[i].due_ms);
 }

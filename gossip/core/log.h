@@ -61,6 +61,9 @@ struct log {
     uint64_t dispute_next_ms; /* the last search found nothing: not before */
     uint64_t cut_checked;     /* our entry at this cut is the one that it names */
 
+    uint64_t entry_bytes, object_bytes; /* stored: gossip_stored */
+    uint64_t resume_ms;                 /* it overdrew its agency's allowance: no entry is taken before */
+
     struct lacking lacking;   /* payloads that are not asked for, or not to be read */
     struct recalled recalled; /* blocks whose payloads are neither taken, nor asked for, nor given */
 

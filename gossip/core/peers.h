@@ -3,8 +3,17 @@
 #define GOSSIP_PEERS_H
 
 #include "gossip/core/agencies.h"
+#include "gossip/core/allowance.h"
 #include "crypto/prekey.h"
 #include "gossip/core/log.h"
+
+#define MEMBER_JUDGED_MAX 4
+
+/* A chain that was compared with the held one and changed nothing. */
+struct chain_judged {
+    uint8_t key[HASH_BYTES]; /* hash of both chains */
+    bool answered;           /* its sender would take something from the held one */
+};
 
 /* A pinned agency. */
 struct member {
@@ -22,6 +31,10 @@ struct member {
     unsigned links;            /* open links to its nodes */
     uint64_t payload_bytes;    /* of its logs, held here */
     uint64_t payloads_refused; /* over the quota: asked for once there is room */
+    uint64_t entry_bytes, object_bytes; /* sums over its logs */
+    struct allowance entries, work;     /* in bytes, and in microseconds */
+    struct chain_judged judged[MEMBER_JUDGED_MAX];
+    size_t judged_count; /* ever: the oldest is replaced */
 };
 
 /* A node of a pinned agency, with its log. */
@@ -46,11 +59,12 @@ struct peer {
     enum err misdeed;          /* the last one, OK: none */
     uint64_t misdeed_ms;       /* and when */
     uint64_t misdeeds;
-    bool split;         /* its agency is frozen */
-    bool confirmed;     /* a card that an operator pinned names it */
-    bool allowed;       /* its key stands in the allow list now */
-    bool own_told;      /* it said where our own log ends, in this life of ours */
-    uint64_t own_claim; /* what it said our own log reaches; 0: no more than we have */
+    uint64_t chain_next_ms; /* while its agency has no processor time left: no chain from it is verified before */
+    bool split;             /* its agency is frozen */
+    bool confirmed;         /* a card that an operator pinned names it */
+    bool allowed;           /* its key stands in the allow list now */
+    bool own_told;          /* it said where our own log ends, in this life of ours */
+    uint64_t own_claim;     /* what it said our own log reaches; 0: no more than we have */
 };
 
 struct peers {

@@ -27,9 +27,10 @@ void lacks_over(struct gossip *gossip, struct peer *peer, uint64_t seq) {
 /* When the quota has room for a payload of any size again, refused payloads are reconsidered, oldest first. */
 static void refused_again(struct gossip *gossip, struct peer *peer) {
     struct lacking *lacking = &peer->log.lacking;
-    uint64_t quota = gossip->payload_quota_bytes, held = gossip->peers.members[peer->member]->payload_bytes;
+    uint64_t quota = gossip->payload_quota_bytes;
+    if (gossip->limits.disk_bytes != 0 && gossip->limits.disk_bytes < quota) quota = gossip->limits.disk_bytes;
     uint64_t room = quota / 16 > 2 * BLOCK_PAYLOAD_BYTES_MAX ? quota / 16 : 2 * BLOCK_PAYLOAD_BYTES_MAX;
-    if (quota != 0 && held + room > quota) return;
+    if (!account_has_room(gossip, peer, room)) return;
     size_t kept = 0;
     for (size_t i = 0; i < lacking->count; i++) {
         const struct lacking_row row = lacking->rows[i];

@@ -91,6 +91,7 @@ void sync_pump_entries(struct gossip *gossip, size_t index) {
     struct log *log = &peer->log;
     if (log_stopped(log) || log->get_link != 0 || log->heard <= log->head) return;
     if (peer->node->revoked && log->head >= peer->node->revoked_seq) return;
+    if (!account_takes_entries(gossip, peer)) return; /* the tick asks again */
     struct link *link = best_for_entries(gossip, index);
     const uint8_t *tag = link ? link_tag_of_log(link, &gossip->peers, index) : NULL;
     struct buf *message = tag ? emit_buf(gossip) : NULL;
@@ -186,7 +187,7 @@ void sync_pump_payloads(struct gossip *gossip, size_t index) {
     struct log *log = &log_peer(gossip, index)->log;
     struct wire_pair wants[LIMIT_LINKS][LIMIT_WANTS_IN_FLIGHT];
     uint32_t counts[LIMIT_LINKS];
-    if (log->missing_unasked >= log->missing_count) return;
+    if (log->missing_unasked >= log->missing_count || !account_has_time(gossip, log_peer(gossip, index))) return;
     memset(counts, 0, sizeof counts);
     while (log->missing_unasked < log->missing_count) {
         struct missing *missing = &log->missing[log->missing_unasked];

@@ -18,7 +18,8 @@ void gossip_log_view(const struct gossip *gossip, size_t index, struct gossip_lo
                                     .own = peer->log.own,
                                     .pathless = peer->pathless,
                                     .missing_direct = log_missing_direct(&peer->log),
-                                    .linked = peer->slot >= 0};
+                                    .linked = peer->slot >= 0,
+                                    .slowed = account_slows(gossip, peer)};
     memcpy(out->agency_id, gossip->peers.members[peer->member]->agency->id, AGENCY_ID_BYTES);
     memcpy(out->node_id, peer->node->id, NODE_ID_BYTES);
 }
@@ -178,6 +179,8 @@ const struct prekey *gossip_prekey(const struct gossip *gossip, const uint8_t no
 
 bool gossip_caught_up(const struct gossip *gossip) {
     uint64_t payloads;
+    for (size_t i = 0; i < gossip->peers.count; i++)
+        if (account_slows(gossip, gossip->peers.list[i])) return false;
     return gossip_entries_here(gossip, &payloads) && payloads == 0;
 }
 
@@ -185,7 +188,7 @@ bool gossip_entries_here(const struct gossip *gossip, uint64_t *payloads) {
     *payloads = 0;
     for (size_t i = 0; i < gossip->peers.count; i++) {
         const struct log *log = &gossip->peers.list[i]->log;
-        if (log->frozen && !log_fronting(log)) continue;
+        if ((log->frozen && !log_fronting(log)) || account_slows(gossip, gossip->peers.list[i])) continue;
         const struct agency_node *node = gossip->peers.list[i]->node;
         uint64_t end = node->revoked && log->heard > node->revoked_seq ? node->revoked_seq : log->heard;
         if (log->frozen && end >= log->fork->seq) end = log->fork->seq - 1;

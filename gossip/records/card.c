@@ -98,6 +98,12 @@ enum err card_read(struct card *out, struct bytes bytes) {
     return prekeys_read(out, prekeys);
 }
 
+enum err card_name(char out[static AGENCY_NAME_BYTES_MAX + 1], struct bytes bytes) {
+    struct bytes chain, prekeys, sum;
+    enum err err = parts_find(bytes, &chain, &prekeys, &sum);
+    return err == OK ? agency_name_of(out, chain) : err;
+}
+
 /* Released versions read the card alone, and pass over the charter behind it, and over prekeys of nodes that only the charter holds valid. */
 enum err card_armour(struct buf *out, struct bytes binary) {
     struct bytes chain, prekeys, sum, charter = {0};

@@ -22,6 +22,8 @@ enum err card_write(struct buf *out, struct bytes chain, struct bytes prekeys) M
 enum err card_write_known(struct buf *out, struct bytes chain, struct bytes prekeys) MUST_USE;
 /* Parses and verifies everything: chain, signatures, prekeys by nodes that are valid in the chain. `bytes` must outlive `out`. */
 enum err card_read(struct card *out, struct bytes bytes) MUST_USE;
+/* The agency's name in a card that card_read has accepted before. Verifies nothing, and so costs almost nothing. */
+enum err card_name(char out[static AGENCY_NAME_BYTES_MAX + 1], struct bytes bytes) MUST_USE;
 
 /* The text form that people mail: base64 (RFC 4648) lines of 64 between BEGIN and END lines; the chain's charter in a part of its own. */
 enum err card_armour(struct buf *out, struct bytes binary) MUST_USE;

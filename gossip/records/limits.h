@@ -61,6 +61,11 @@
 #define LIMIT_SAY_BYTES             (16 * 1024)    /* of a statement that goes over the link: receipts have some hundred */
 #define LIMIT_REFUSE_MS             (3600u * 1000) /* after a bad signature or a malformed message */
 
+#define COST_SIGNATURE_US 60    /* charged to an account for one signature that is checked */
+#define COST_OPENING_US   1000  /* for an entry that the key process tries to open with each prekey */
+#define COST_CHAIN_PASSES 8     /* a chain that does not just extend the held one is verified so often to decide between them */
+#define CHAIN_PAUSE_MS    60000 /* between chains without new records from one node, while its agency has no processor time left */
+
 #define LIMIT_GROUPS            256         /* known to one node, closed ones included */
 #define LIMIT_GROUP_MEMBERS     256         /* rows of a roster, removed members included: rows are never taken out */
 #define LIMIT_GROUP_ADMINS      8           /* as many as root keys of an agency */

@@ -43,6 +43,10 @@ static enum err grant_fits(const struct share_facts *facts, const struct item *o
     if (memcmp(grant->reader, way->reader, AGENCY_ID_BYTES) != 0) return ERR_DENIED;
     *why = "the permission had ended when it was shared";
     if (grant->until_ms != 0 && facts->shared_ms > grant->until_ms) return ERR_EXPIRED;
+    /* The sharer can write any time, so the reader's clock decides. */
+    *why = "the permission had ended when the share arrived; ask the author for a new one";
+    if (grant->until_ms != 0 && way->arrived_ms > grant->until_ms && way->arrived_ms - grant->until_ms > SHARE_GRACE_MS)
+        return ERR_EXPIRED;
     *why = NULL;
     return OK;
 }

@@ -8,6 +8,8 @@
 #include "gossip/records/proof.h"
 
 #define SHARE_TYPE "comity-share"
+#define SHARE_GRACE_MS                                                                                                             \
+    (5 * 60 * 1000) /* a share may arrive so long after its permission's end: for transit, and clocks that differ */
 
 /* Views are borrowed. */
 struct share {
@@ -35,6 +37,7 @@ struct share_way {
     const uint8_t *reader; /* who looks at it */
     bool
         admitted; /* the object is marked for a hidden group whose admin `via` is, and its reader a member: that is permission enough */
+    uint64_t arrived_ms; /* when the share reached the reader, by the reader's clock */
 };
 
 /* Does its author's permission have to come along? Not for TLP:CLEAR and TLP:GREEN, unless its provider must consent (H2). */

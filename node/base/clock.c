@@ -32,6 +32,8 @@ static uint64_t clock_read_ns(clockid_t id) {
     return (uint64_t)now.tv_sec * 1000000000u + (uint64_t)now.tv_nsec;
 }
 
+uint64_t clock_thread_ns(void) { return clock_read_ns(CLOCK_THREAD_CPUTIME_ID); }
+
 int64_t clock_offset_ms(void) {
     static bool known;
     static int64_t offset_ms;

@@ -10,6 +10,7 @@
 uint64_t clock_wall_ms(void);      /* since 1970, UTC; may jump; never below 0 */
 uint64_t clock_monotonic_ms(void); /* since some start; never falls, never shifted */
 uint64_t clock_monotonic_ns(void);
+uint64_t clock_thread_ns(void); /* processor time that the calling thread has used */
 
 /* A source of time that its user is given: null is the system's, and a test has one that it moves by itself. */
 struct clock {

@@ -17,6 +17,9 @@
 
 void config_defaults(struct config *out) {
     *out = (struct config){.payload_quota_bytes = 1024 * 1024 * KIB,
+                           .allowance_disk_bytes = 16 * 1024 * KIB * KIB,
+                           .allowance_entry_bytes = 64 * 1024 * KIB,
+                           .allowance_time_ms = 15 * 60 * 1000,
                            .cache_bytes = 64 * 1024 * KIB,
                            .sync = true,
                            .log_level = "info",
@@ -154,6 +157,13 @@ static YAML_TABLE(
              .about = "LOSSY and not encrypted: publishes as MISP's ZeroMQ plugin does, to any program of this machine. "
                       "127.0.0.1:PORT, or \"\";\n# disconnected clients miss objects, and recalls are not sent."),
         LABEL("live.pub_max_label", live_pub_label_max, .most = TLP_AMBER_STRICT),
+        OWN("allowance.disk", allowance_disk_bytes, .read = size_read, .write = size_write,
+            .about =
+                "Disk for all data of one other agency: entries, payloads, objects and index. New payloads beyond it are refused."),
+        OWN("allowance.entries", allowance_entry_bytes, .read = size_read, .write = size_write,
+            .about = "New log entries of one other agency in a day. Beyond it, its objects and recalls arrive slowly."),
+        DURATION("allowance.time", allowance_time_ms, 1000, 24 * 3600 * 1000,
+                 .about = "Processor time for the data of one other agency in a day, with the same effect."),
     });
 
 enum err config_parse(struct config *out, struct bytes yaml, const char *file_name, char message[static CONFIG_ERROR_TEXT_MAX]) {

@@ -4,6 +4,7 @@
 
 REQUEST(86, ASK_STATUS, "status", TABLE(ask_nothing), BY_LOGIN, 0, status_node)              /* document */
 REQUEST(87, ASK_PEERS, "peers", TABLE(ask_nothing), BY_LOGIN | BY_ANALYSTS, 0, status_peers) /* document */
+REQUEST(172, ASK_ALLOWANCES, "allowances", TABLE(ask_nothing), BY_LOGIN, 0, allowances_ask)  /* document */
 REQUEST(132, ASK_LINKS, "links", TABLE(ask_flag), BY_LOGIN | BY_ANALYSTS, 0, missing_ask)    /* document */
 REQUEST(145, ASK_CLOCK, "clock", TABLE(ask_flag), BY_LOGIN, 0, clock_ask)                    /* document */
 /* document, after a node of that agency has signed the heads of the common logs. */

@@ -1,5 +1,6 @@
 #include "node/engine/engine.h"
 #include "node/engine/ownlog/say.h"
+#include "node/engine/runtime/meter.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/explain/explain_file.h"
 #include "node/engine/admin/consistency.h"
@@ -70,6 +71,7 @@ static void entries_store(struct engine *engine, const struct action *action) {
         own_entry_store(engine, action);
         return;
     }
+    const struct meter meter = meter_start(action->store_entries.node_id);
     logs_one_branch(engine, action->store_entries.entries);
     struct store_batch *batch = store_batch_new(engine->store);
     struct bytes rest = action->store_entries.entries;
@@ -88,6 +90,7 @@ static void entries_store(struct engine *engine, const struct action *action) {
     }
     reader_entries(engine, batch, action->store_entries.entries, action->store_entries.ticket);
     store_commit(engine->store, batch, action->store_entries.ticket);
+    meter_stop(engine, &meter, 0);
 }
 
 /* Stores a chain that grew, or a rival chain that contradicts it. */
@@ -198,7 +201,8 @@ static void notice(struct engine *engine, const struct action *action) {
         break;
     case NOTICE_QUOTA:
         engine_event(engine, LOG_PEER_QUOTA, fields,
-                     "%s reached its payload quota (payload_quota in comity.yaml): new payloads are not fetched", who);
+                     "%s reached its payload quota (payload_quota or allowance.disk in comity.yaml): new payloads are not fetched",
+                     who);
         break;
     case NOTICE_LACKING:
         engine_notice(engine, "%s refuses or cannot read payloads of this agency (%llu so far): `comity verify --with` shows why",

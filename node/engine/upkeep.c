@@ -126,6 +126,9 @@ static enum err core_open(struct engine *engine, const struct card *own) {
     struct gossip_options options = {.own_chain = own->chain};
     bool known = false;
     options.payload_quota_bytes = engine->settings.payload_quota_bytes;
+    options.limits = (struct allowance_limits){.disk_bytes = engine->settings.allowance_disk_bytes,
+                                               .entry_bytes = engine->settings.allowance_entry_bytes,
+                                               .work_us = engine->settings.allowance_time_ms * 1000};
     options.confirmed_only = engine->policy.confirm_nodes;
     memcpy(options.node_id, engine->node_id, NODE_ID_BYTES);
     options.features = FEATURES_HERE;

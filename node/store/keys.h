@@ -29,6 +29,7 @@
 /* --- The store's own (node/store/) --- */
 #define META_IDENTITY          "store/identity"           /* the format's number, the store's random id, a check of the store key */
 #define META_COUNTS            "store/counts"             /* the next cursor, and the totals of objects, pages and entries */
+#define META_USAGE             "store/usage/"             /* NODE: the numbers and bytes of its entries, payloads and objects */
 #define META_INDEX_MARK        "store/mark"               /* the cursor up to which the index is in files */
 #define META_BUCKET_PAGES      "store/bucket/"            /* N: the number of pages that expire in month N */
 #define META_BUCKET_KEY        "secret/bucket/"           /* N: the key that seals those pages */
@@ -53,6 +54,7 @@
 #define META_FORK              "fork/"                    /* NODE: the proof that this log has two entries with one number */
 #define META_OWN_RECORDS       "own-records"              /* records of this agency's chain that were made elsewhere */
 #define META_INTRODUCTION      "secret/introduction/"     /* NUMBER: an agency that a partner introduced */
+#define META_ALLOWANCES        "allowances"               /* what the members have used of their daily allowances */
 #define META_FEATURES          "announced/"               /* NODE: the features that it last announced */
 #define META_UNREAD            "unread/"                  /* NODE/BLOCK: a block for this node that could not be read; its expiry */
 

@@ -23,6 +23,7 @@ void pages_free(struct pages *pages); /* wipes keys and cached plaintext */
 /* Seals a page into the batch, under the bucket that `head` names. ERR_MEMORY, ERR_CORRUPT and ERR_IO (of the bucket's stored key). */
 enum err pages_seal(struct pages *pages, rocksdb_writebatch_t *batch, struct buckets_carried *carried, const struct page_head *head,
                     struct bytes packed) MUST_USE;
+size_t pages_sealed_bytes(const struct pages *pages); /* key and value of the page that was sealed last */
 /* The batch that carried these keys is durable. */
 void pages_buckets_durable(struct pages *pages, const struct buckets_carried *carried);
 

@@ -283,6 +283,13 @@ enum err store_find_result(const struct store *store);
    never change are shared with it by hard links where the file system can. ERR_EXISTS, ERR_IO, ERR_FULL; store_why is not changed. */
 enum err store_copy(struct store *store, const char *path, char *why, size_t why_bytes) MUST_USE;
 
+/* What the store holds of one node's log, commits under way included. Reads no disk. */
+struct store_usage {
+    uint64_t entries, entry_bytes, payloads;
+    uint64_t object_bytes; /* pages and index terms */
+};
+struct store_usage store_usage(const struct store *store, const uint8_t node_id[static NODE_ID_BYTES]);
+
 struct store_counts {
     uint64_t items, pages, payloads, payload_bytes, entries, disk_bytes, terms_in_memory;
     uint64_t pages_damaged; /* met while the index was made again */

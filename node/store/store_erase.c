@@ -56,6 +56,14 @@ static void erase_add(struct store_batch *batch, enum rocks_family family, struc
     if (!erasure_add(&batch->erasure, family, key) && batch->commit.result == OK) batch->commit.result = ERR_MEMORY;
 }
 
+static size_t page_stored_bytes(struct store *store, struct bytes key) {
+    rocksdb_pinnableslice_t *slice;
+    struct bytes value;
+    if (rocks_get(&store->rocks, ROCKS_PAGES, key, &slice, &value) != OK) return 0;
+    rocksdb_pinnableslice_destroy(slice);
+    return key.size + value.size;
+}
+
 enum err store_batch_page_change(struct store_batch *batch, const struct page_head *head, struct bytes plain, size_t removed) {
     struct store *store = batch->store;
     uint8_t key[PAGES_KEY_BYTES];
@@ -63,6 +71,9 @@ enum err store_batch_page_change(struct store_batch *batch, const struct page_he
     erase_add(batch, ROCKS_PAGES, bytes_of(key, sizeof key));
     batch->rewrote = true;
     batch->added.items -= removed;
+    struct store_usage *usage = store_batch_usage(batch, head->node_id);
+    usage->object_bytes -= page_stored_bytes(store, bytes_of(key, sizeof key)) + batch->terms_deleted * STORE_TERM_BYTES;
+    batch->terms_deleted = 0;
     if (plain.size == 0) {
         drop(batch, ROCKS_PAGES, bytes_of(key, sizeof key));
         batch->added.pages--;
@@ -71,7 +82,9 @@ enum err store_batch_page_change(struct store_batch *batch, const struct page_he
     }
     struct page_head changed = *head;
     changed.plain_bytes = (uint32_t)plain.size;
-    return pages_seal_plain(store->pages, batch->commit.batch, &batch->buckets, &changed, plain);
+    enum err error = pages_seal_plain(store->pages, batch->commit.batch, &batch->buckets, &changed, plain);
+    if (error == OK) usage->object_bytes += pages_sealed_bytes(store->pages);
+    return error;
 }
 
 bool store_terms_ready(struct store *store) { return !index_writing(store->index); }
@@ -93,6 +106,7 @@ void store_batch_terms_delete(struct store_batch *batch, uint64_t cursor, const 
         index_forget(store->index, terms[i]);
         erase_add(batch, ROCKS_INDEX, bytes_of(key, sizeof key));
     }
+    batch->terms_deleted += count;
     free(terms);
 }
 

@@ -12,6 +12,7 @@
 #define STORE_RECORD_KEY_BYTES 24 /* node id, seq: of entries, payloads and places */
 #define STORE_PLACE_BYTES      36 /* payload size 4, the key that it is locked with 32 */
 #define STORE_DUE_KEY_BYTES    33 /* time 8, kind 1, node 16, number 8 */
+#define STORE_TERM_BYTES       16 /* keyed hash, cursor */
 #define STORE_ENTRY_VERIFIED   1  /* flag in front of an entry's bytes */
 
 /* The record "store/counts" in meta: the totals after the commit that writes it and all earlier commits. */
@@ -34,6 +35,16 @@ struct store_disclosure_row {
     struct buf details;
 };
 
+/* Usage by node: the store's sums, or a batch's changes, which wrap around below zero. */
+struct usage_row {
+    uint8_t node_id[NODE_ID_BYTES];
+    struct store_usage usage;
+};
+struct usage_rows {
+    struct usage_row *list;
+    size_t count, capacity;
+};
+
 struct store {
     struct rocks rocks;
     struct keyring *vault;
@@ -53,6 +64,8 @@ struct store {
     struct store_totals totals;  /* of all that was committed; cursor_next also of what is only batched */
     struct store_batch *batches; /* those made and not completed or freed */
     struct item *item;           /* room to decode into */
+    struct usage_rows usage;
+    bool usage_recounted; /* at the opening: the next commit writes all rows */
     struct buf scratch;
     struct term *terms;
     size_t terms_capacity;
@@ -76,6 +89,9 @@ struct store_batch {
     size_t term_count;
     size_t term_capacity;
     size_t bytes;
+    struct usage_rows usage;
+    uint8_t page_node_id[NODE_ID_BYTES]; /* the author of the last page added, and so of the terms that follow */
+    size_t terms_deleted;                /* since the last page was changed: they belong to the next one */
     struct erasure erasure;
     bool rewrote;                                  /* pages were rewritten: their cached copies are stale */
     struct store_disclosure_row *rows, *rows_last; /* in the order of adding */
@@ -100,6 +116,12 @@ bool store_terms_of(const struct store *store, const struct item *item, uint64_t
 /* Notes a failure in the batch: its commit completes with it. */
 void store_batch_failed(struct store_batch *batch, enum err error);
 void store_batch_put(struct store_batch *batch, enum rocks_family family, struct bytes key, struct bytes a, struct bytes b);
+
+/* store_usage.c */
+enum err store_usage_open(struct store *store) MUST_USE; /* after the totals are read */
+/* This batch's change to a node's usage, for the caller to add to; valid until the next call. */
+struct store_usage *store_batch_usage(struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES]);
+void store_usage_commit(struct store_batch *batch);
 
 /* store_ledger.c */
 enum err store_ledger_open(struct store *store) MUST_USE; /* where does the chain end? */

@@ -33,6 +33,7 @@ void store_batch_free(struct store_batch *batch) {
     rocksdb_writebatch_destroy(batch->commit.batch);
     store_ledger_batch_free(batch);
     free(batch->terms);
+    free(batch->usage.list);
     free(batch);
 }
 
@@ -80,7 +81,12 @@ void store_batch_entry(struct store_batch *batch, const struct entry *entry, boo
         return;
     }
     keyring_tag(store->vault, tag, ROCKS_ENTRIES, key, bytes_of_buf(value));
-    if (!stands(store, ROCKS_ENTRIES, key, NULL)) batch->added.entries++;
+    if (!stands(store, ROCKS_ENTRIES, key, NULL)) {
+        struct store_usage *usage = store_batch_usage(batch, entry->node_id);
+        batch->added.entries++;
+        usage->entries++;
+        usage->entry_bytes += key.size + value->size + sizeof tag;
+    }
     store_batch_put(batch, ROCKS_ENTRIES, key, bytes_of_buf(value), bytes_of(tag, sizeof tag));
 }
 
@@ -99,7 +105,10 @@ void store_batch_payload(struct store_batch *batch, const uint8_t node_id[static
     pages_random(store->pages, place + 4, 32);
     store_payload_lock(out, payload, place + 4);
     uint32_t before = 0;
-    if (!stands(store, ROCKS_PLACES, key, &before)) batch->added.payloads++;
+    if (!stands(store, ROCKS_PLACES, key, &before)) {
+        batch->added.payloads++;
+        store_batch_usage(batch, node_id)->payloads++;
+    }
     batch->added.payload_bytes += payload.size - before;
     put_be32(place, (uint32_t)payload.size);
     keyring_tag(store->vault, tag, ROCKS_PAYLOADS, key, bytes_of_buf(locked));
@@ -114,6 +123,7 @@ void store_batch_payload_delete(struct store_batch *batch, const uint8_t node_id
     uint32_t before = 0;
     if (stands(batch->store, ROCKS_PLACES, key, &before)) {
         batch->added.payloads--;
+        store_batch_usage(batch, node_id)->payloads--;
         batch->added.payload_bytes -= before;
     }
     drop(batch, ROCKS_PAYLOADS, key);
@@ -130,6 +140,9 @@ enum err store_batch_truncate(struct store_batch *batch, const uint8_t node_id[s
         store_batch_payload_delete(batch, node_id, get_be64(key.data + NODE_ID_BYTES));
         drop(batch, ROCKS_ENTRIES, key);
         batch->added.entries--;
+        struct store_usage *usage = store_batch_usage(batch, node_id);
+        usage->entries--;
+        usage->entry_bytes -= key.size + value.size;
     }
     return rocks_range_end(&range);
 }
@@ -175,12 +188,16 @@ enum err store_batch_page(struct store_batch *batch, const struct page_head *hea
     batch->added.pages++;
     bucket_counts_change(&store->bucket_counts, &store->rocks, batch->commit.batch, own.bucket, 1);
     batch->bytes += PAGES_KEY_BYTES + PAGES_OVERHEAD_BYTES + packed.size;
+    store_batch_usage(batch, head->node_id)->object_bytes += pages_sealed_bytes(store->pages);
+    memcpy(batch->page_node_id, head->node_id, NODE_ID_BYTES);
     return OK;
 }
 
 void store_batch_terms(struct store_batch *batch, uint64_t cursor, const struct item *item) {
+    const size_t before = batch->term_count;
     if (!store_terms_of(batch->store, item, cursor, &batch->lengths, &batch->terms, &batch->term_count, &batch->term_capacity))
         store_batch_failed(batch, ERR_MEMORY);
+    store_batch_usage(batch, batch->page_node_id)->object_bytes += (batch->term_count - before) * STORE_TERM_BYTES;
 }
 
 void store_commit(struct store *store, struct store_batch *batch, uint64_t ticket) {
@@ -192,6 +209,7 @@ void store_commit(struct store *store, struct store_batch *batch, uint64_t ticke
     totals->payloads += batch->added.payloads;
     totals->payload_bytes += batch->added.payload_bytes;
     store_ledger_commit(batch);
+    store_usage_commit(batch);
     enum err error = store_totals_put(store, batch->commit.batch);
     if (error != OK) store_batch_failed(batch, error);
     batch->ticket = ticket;

@@ -10,7 +10,7 @@ static struct item item, scratch;
 static enum err again(struct buf *out, uint8_t which, struct bytes text) {
     static struct agency nobody;
     static const uint8_t anyone[AGENCY_ID_BYTES];
-    struct share_way way = {anyone, anyone};
+    struct share_way way = {.via = anyone, .reader = anyone};
     struct permit ask;
     struct permit grant;
     struct permit denial;

@@ -68,7 +68,17 @@ MUTANTS = [
     ("world/test_control", "a request that is refused gets no answer", "    server_end(client, frame->tag, err);\n", "    (void)err;\n"),
     # an agency's chain, and thieves of its keys
     ("test_introducers", "one introducer is enough", "newcomer.listed >= rule->accept", "newcomer.listed >= 1"),
-    ("test_introducers", "a word counts as often as it is said", "    if (at == rows->count) at = SIZE_MAX;\n    exchange_kept(", "    at = SIZE_MAX;\n    exchange_kept("),
+    ("test_introducers", "a word counts as often as it is said", "    if (at == rows->count) at = SIZE_MAX;\n    enum err err = records_keep(rows,",
+     "    at = SIZE_MAX;\n    enum err err = records_keep(rows,"),
+    # one account for each member
+    ("world/test_allowances", "pushed entries pass a spent allowance", "if (!batch.fork && !account_takes_entries(gossip, peer)) return ERR_BUSY;", ""),
+    ("world/test_allowances", "reading a payload costs its author nothing", "payload, epoch); meter_stop(engine, &meter, 0);", "payload, epoch);"),
+    ("world/test_allowances", "a restart refills the allowances", "gossip_charge(engine->gossip, node_id, used);", ""),
+    ("world/test_allowances", "an allowance never refills", "return allowance->used > refill ? allowance->used - refill : 0;", "return allowance->used;"),
+    ("world/test_allowances", "a recall frees no disk in the account", "usage->object_bytes -= page_stored_bytes(", "usage->object_bytes -= 0 * page_stored_bytes("),
+    ("world/test_allowances", "every question verifies the introduced cards again", "bool read = !out->file.binary.failed &&", "bool read = newcomer_read(out) &&"),
+    ("test_pattern_match", "wide ranges compile for free", "if (!may_ignore_case(expression)) return cost;", "return cost;"),
+    ("world/test_permissions", "the sharer's clock decides on a permission's end", "way->arrived_ms - grant->until_ms > SHARE_GRACE_MS", "false"),
     ("world/test_preshared", "nodes are sealed to with a key that they do not hold", "    return told && preshared_same(engine, told, key);\n}\n\nvoid", "    return told || key;\n}\n\nvoid"),
     ("world/test_preshared", "a former key opens nothing any more", "    for (size_t i = 0; key && i <= PRESHARED_FORMER; i++) {", "    for (size_t i = 0; key && i < 1; i++) {"),
     ("test_thefts", "an ops key adds a node", "    return known != NULL && memcmp(known->curve_public, body->node.curve_public, CURVE_KEY_BYTES) == 0;",

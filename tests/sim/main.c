@@ -34,6 +34,6 @@ int main(int count, char **words) {
     int failed = 0;
     if (sim_real_signatures)
         failed += long_stories() + test_absence() + test_delivery() + test_confidential() + test_hostile() + test_fork() +
-                  test_survive() + test_trust() + test_many() + test_recall() + test_groups() + test_bounds();
+                  test_survive() + test_trust() + test_many() + test_recall() + test_groups() + test_bounds() + test_accounts();
     return failed + gate(words[0]);
 }

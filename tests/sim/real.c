@@ -9,6 +9,7 @@
 #include <string.h>
 
 const bool sim_real_signatures = true;
+uint64_t sim_signatures_checked;
 
 #define KNOWN_MAX 32768 /* a power of two */
 
@@ -54,6 +55,7 @@ enum err __real_verify_signature(const uint8_t *signature, const struct sign_sub
 enum err __wrap_verify_signature(const uint8_t *signature, const struct sign_subject *subject, const uint8_t *key);
 enum err __wrap_verify_signature(const uint8_t *signature, const struct sign_subject *subject, const uint8_t *key) {
     struct question question = {.call = CALL_VERIFY};
+    sim_signatures_checked++;
     sign_string(question.text, subject);
     memcpy(question.key, key, sizeof question.key);
     memcpy(question.signature, signature, sizeof question.signature);

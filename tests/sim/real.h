@@ -3,7 +3,9 @@
 #define TESTS_SIM_REAL_H
 
 #include <stdbool.h>
+#include <stdint.h>
 
 extern const bool sim_real_signatures;
+extern uint64_t sim_signatures_checked; /* calls of verify_signature so far; only with real signatures */
 
 #endif

@@ -33,5 +33,6 @@ int test_many(void);
 int test_recall(void);
 int test_groups(void);
 int test_bounds(void);
+int test_accounts(void);
 
 #endif

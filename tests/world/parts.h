@@ -27,8 +27,9 @@ struct world_node {
     /* Our ends of their channels: to the parent, and to the network process. */
     struct channel engine_parent, key_parent, engine_net, key_net;
     uint8_t curve_public[CURVE_KEY_BYTES];
-    struct buf allowed;        /* CURVE keys that may connect */
-    uint64_t writes, crash_at; /* commits written; the first one that is not: 0: none */
+    struct buf allowed;          /* CURVE keys that may connect */
+    uint64_t writes, crash_at;   /* commits written; the first one that is not: 0: none */
+    uint64_t thread_ns, work_ns; /* its processor time, which grows by work_ns at each reading */
     bool crashed, stops;
     int log_fd; /* where the engine's log goes */
     bool awake; /* it has received something since its last round */

@@ -53,6 +53,28 @@ static void test_withdrawn(void **unused) {
     world_close(world);
 }
 
+/* B's clock is set back, so that B shares after the permission's end. D refuses that; C keeps what came in time. */
+static void test_ended(void **unused) {
+    (void)unused;
+    struct world *world = world_open(4, 9);
+    char id[128];
+    world_publish(world, A, "evil.example", "amber", "b");
+    world_run(world, 2 * SECOND);
+    snprintf(id, sizeof id, "%s", world_id(world, B, "evil.example"));
+    world_must(world, A, "permission grant %s --for b --to c,d --until %s", id, world_date(world, HOUR));
+    world_run(world, 2 * SECOND);
+    world_must(world, B, "share %s --to c", id);
+    world_run(world, 2 * SECOND);
+    world_sleep(world, 2 * HOUR);
+    world_clock_set(world, B, -(int64_t)(90 * MINUTE));
+    world_must(world, B, "share %s --to d", id);
+    world_run(world, MINUTE);
+    assert_true(world_holds(world, D, "evil.example"));
+    assert_false(world_finds(world, D, "evil.example"));
+    assert_true(world_finds(world, C, "evil.example"));
+    world_close(world);
+}
+
 static void test_cancelled(void **unused) {
     (void)unused;
     struct world *world = world_open(2, 8);
@@ -71,6 +93,7 @@ static void test_cancelled(void **unused) {
 int main(void) {
     const struct CMUnitTest tests[] = {
         world_test(test_withdrawn),
+        world_test(test_ended),
         world_test(test_cancelled),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

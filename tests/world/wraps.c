@@ -11,6 +11,7 @@
 uint64_t __wrap_clock_wall_ms(void);
 uint64_t __wrap_clock_monotonic_ms(void);
 uint64_t __wrap_clock_monotonic_ns(void);
+uint64_t __wrap_clock_thread_ns(void);
 void __wrap_random_init_kernel(struct random *random);
 enum err __wrap_channel_wait(struct channel *channel, struct frame *frame, int timeout_ms);
 void __real_rocksdb_write(rocksdb_t *db, const rocksdb_writeoptions_t *options, rocksdb_writebatch_t *batch, char **error);
@@ -24,6 +25,13 @@ uint64_t __wrap_clock_wall_ms(void) {
 }
 
 uint64_t __wrap_clock_monotonic_ns(void) { return __wrap_clock_monotonic_ms() * 1000000u; }
+
+uint64_t __wrap_clock_thread_ns(void) {
+    struct world_node *node = world_here ? world_here->running : NULL;
+    return node ? node->thread_ns += node->work_ns : 0;
+}
+
+void world_work_costs(struct world *world, size_t node, uint64_t ms) { world->nodes[node].work_ns = ms * 1000000u; }
 
 void __wrap_random_init_kernel(struct random *random) {
     uint8_t seed[RANDOM_SEED_BYTES];

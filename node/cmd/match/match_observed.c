@@ -9,7 +9,7 @@
 #include "node/control/answer.h"
 #include "node/control/requests_objects.h"
 #include "node/formats/json/json_out.h"
-#include "node/formats/pattern/pattern_match.h"
+#include "node/formats/pattern/pattern_account.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -22,8 +22,6 @@
 
 #define HEAD_BYTES        4096
 #define OBJECT_BYTES      (64 * 1024 * 1024) /* of one observed-data, with all that is in it */
-#define PATTERN_SHARE     200000             /* steps that each pattern may take; what is dearer takes from the pool */
-#define POOL_STEPS        1000000000ull
 #define TEXT_SHOWN        120
 #define OBSERVED_SHOWN    3
 #define UNEVALUATED_SHOWN 100
@@ -37,7 +35,8 @@ struct matching {
     struct jsontree object; /* the indicator */
     struct buf out;
     const char *path;
-    uint64_t pool, found, costly, unevaluated, now_ms;
+    struct pattern_accounts accounts;
+    uint64_t found, unevaluated, now_ms;
     bool refused;
 };
 
@@ -165,16 +164,6 @@ static void hit_text(struct matching *matching, const struct answer *answer, str
     buf_put_u8(&matching->out, '\n');
 }
 
-/* The pool is for all indicators: a partner's thousand costly patterns end what they may take, and not the command. */
-static enum err pattern_run(struct matching *matching, bool *fits) {
-    uint64_t share = PATTERN_SHARE + 20 * (uint64_t)matching->observed.object_count;
-    uint64_t more = matching->pool < PATTERN_STEPS ? matching->pool : PATTERN_STEPS;
-    matching->match.budget = share + more;
-    enum err err = pattern_match_run(&matching->match, &matching->plan, &matching->observed, fits);
-    if (matching->match.budget < more) matching->pool -= more - matching->match.budget;
-    return err;
-}
-
 static enum err indicator_look(void *context, const struct answer *answer) {
     struct matching *matching = context;
     const struct item *item = &answer->item;
@@ -189,9 +178,10 @@ static enum err indicator_look(void *context, const struct answer *answer) {
     /* STIX 2.0 has no pattern_type, and no version. */
     bool old = jsontree_string(&matching->object, root, "spec_version").size == 0 && type.size == 0;
     if (pattern.size == 0 || (type.size > 0 && !bytes_equal_text(type, "stix"))) return OK;
-    enum err err = pattern_plan_make(&matching->plan, pattern, old ? PATTERN_20 : PATTERN_21, &fault);
-    if (err == OK) err = pattern_run(matching, &fits);
-    matching->costly += err == ERR_LIMIT;
+    struct pattern_account *account = pattern_account_of(&matching->accounts, answer->author);
+    if (account == NULL) return ERR_MEMORY;
+    enum err err = pattern_account_plan(account, &matching->plan, pattern, old ? PATTERN_20 : PATTERN_21, &fault);
+    if (err == OK) err = pattern_account_run(account, &matching->match, &matching->plan, &matching->observed, &fits);
     if (err == ERR_MEMORY) return err;
     if (err != OK && ++matching->unevaluated <= UNEVALUATED_SHOWN)
         (void)command_fail(matching->invocation, OUTCOME_SUCCESS, "the pattern of %.*s from %.*s was NOT evaluated: %s",
@@ -212,10 +202,15 @@ static enum outcome indicators_look(struct matching *matching) {
     enum outcome outcome = client_exchange(&matching->client, QUESTION(FEED, ask_feed, .type = bytes_of_text("indicator")),
                                            client_answer, &answers, NULL);
     if (outcome != OUTCOME_SUCCESS) return outcome;
-    if (matching->costly > 0)
+    for (size_t i = 0; i < matching->accounts.count; i++) {
+        const struct pattern_account *account = &matching->accounts.list[i];
+        char author[TEXT_SHOWN];
+        if (account->left_out == 0) continue;
+        log_escape(author, sizeof author, bytes_of_buf(&account->author));
         (void)command_fail(matching->invocation, OUTCOME_SUCCESS,
-                           "%" PRIu64 " pattern%s would take too long on these observations, and %s left out", matching->costly,
-                           matching->costly == 1 ? "" : "s", matching->costly == 1 ? "was" : "were");
+                           "%" PRIu64 " pattern%s would take too long on these observations, and %s left out (author: %s)",
+                           account->left_out, account->left_out == 1 ? "" : "s", account->left_out == 1 ? "was" : "were", author);
+    }
     if (matching->unevaluated > UNEVALUATED_SHOWN)
         (void)command_fail(matching->invocation, OUTCOME_SUCCESS, "%" PRIu64 " more patterns were not evaluated",
                            matching->unevaluated - UNEVALUATED_SHOWN);
@@ -247,7 +242,6 @@ enum outcome match_observed(const struct invocation *invocation, char *const *pa
     struct matching *matching = calloc(1, sizeof *matching);
     if (matching == NULL) return command_fail(invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
     matching->invocation = invocation;
-    matching->pool = POOL_STEPS;
     matching->now_ms = clock_wall_ms();
     matching->client.link.channel.fd = -1;
     enum outcome outcome = look(matching, paths, count);
@@ -256,6 +250,7 @@ enum outcome match_observed(const struct invocation *invocation, char *const *pa
     jsontree_free(&matching->object);
     pattern_match_free(&matching->match);
     pattern_plan_free(&matching->plan);
+    pattern_accounts_free(&matching->accounts);
     observed_free(&matching->observed);
     buf_free(&matching->out);
     free(matching);

@@ -16,7 +16,10 @@
 static void config_json(struct json_out *json, const struct config *config) {
     json_out_keys(json, KEY("agency", config->agency_name), KEY("listen", config->listen), KEY("advertise", config->advertise),
                   KEY("payload_quota_bytes", config->payload_quota_bytes), KEY("cache_bytes", config->cache_bytes),
-                  KEY("sync", config->sync), KEY("log_level", config->log_level), KEY("log_format", config->log_format));
+                  KEY("sync", config->sync), KEY("log_level", config->log_level), KEY("log_format", config->log_format),
+                  KEY("allowance_disk_bytes", config->allowance_disk_bytes),
+                  KEY("allowance_entries_bytes", config->allowance_entry_bytes),
+                  KEY("allowance_time_us", config->allowance_time_ms * 1000));
 }
 
 static bool loopback(const char *host_port) {

@@ -84,6 +84,8 @@ static enum outcome status_run(const struct invocation *invocation) {
 }
 
 static enum outcome peers_run(const struct invocation *invocation) {
+    if (command_has(invocation, "accounts"))
+        return client_print(invocation, &(struct link_question){.type = FRAME_ASK_ALLOWANCES}, peers_accounts_page);
     struct buf document = {0};
     enum outcome outcome = ask(invocation, FRAME_ASK_PEERS, &document);
     if (outcome == OUTCOME_SUCCESS) outcome = client_document_print(invocation, bytes_of_buf(&document), peers_page);
@@ -99,9 +101,15 @@ const struct command cmd_status = {
     .run = status_run,
 };
 
+static const struct command_option peers_options[] = {
+    {"accounts", NULL, "show the disk and processor time that each agency has used, and the limits"},
+    {NULL, NULL, NULL},
+};
+
 const struct command cmd_peers = {
     .name = "peers",
-    .synopsis = "",
+    .synopsis = "[--accounts]",
+    .options = peers_options,
     .summary = "list the pinned agencies' nodes and the links to them",
     .details = "For a node without a link, the last column gives the reason. `--json` prints all\n"
                "counters of each link.",

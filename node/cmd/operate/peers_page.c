@@ -77,3 +77,40 @@ enum err peers_page(struct buf *out, struct bytes document) {
     print_items(out, document, "notices");
     return buf_result(out);
 }
+
+/* --- accounts --- */
+
+/* "USED of LIMIT", both as `human` writes them. */
+static void share_put(struct buf *out, void (*human)(char[static HUMAN_BYTES], uint64_t), uint64_t used, uint64_t limit) {
+    char used_text[HUMAN_BYTES], limit_text[HUMAN_BYTES];
+    human(used_text, used);
+    human(limit_text, limit);
+    buf_put_format(out, "%s of %s", used_text, limit_text);
+}
+
+static void disk_cell(struct buf *out, struct bytes row, struct bytes document) {
+    share_put(out, human_size, document_number(row, "disk_bytes"), document_number(document, "allowance_disk_bytes"));
+}
+
+static void payloads_cell(struct buf *out, struct bytes row, struct bytes document) {
+    share_put(out, human_size, document_number(row, "payload_bytes"), document_number(document, "payload_quota_bytes"));
+}
+
+static void entries_cell(struct buf *out, struct bytes row, struct bytes document) {
+    share_put(out, human_size, document_number(row, "entries_used_bytes"), document_number(document, "allowance_entries_bytes"));
+}
+
+static void time_cell(struct buf *out, struct bytes row, struct bytes document) {
+    share_put(out, human_span, document_number(row, "time_used_us") / 1000, document_number(document, "allowance_time_us") / 1000);
+}
+
+enum err peers_accounts_page(struct buf *out, struct bytes document) {
+    static const struct print_own shares[] = {
+        {"disk", disk_cell}, {"payloads", payloads_cell}, {"entries", entries_cell}, {"time", time_cell}, {0}};
+    if (print_table(out, document, "accounts", "agency, disk, payloads, entries, time, reached: limit_reached", shares) == 0)
+        buf_put_text(out, "No partner is pinned here: `comity trust add CARD --as NAME`.\n");
+    else
+        buf_put_text(out,
+                     "\nEntries and time refill evenly over a day. The limits are payload_quota and allowance.* in comity.yaml.\n");
+    return buf_result(out);
+}

@@ -5,5 +5,7 @@
 #include "crypto/bytes.h"
 
 enum err peers_page(struct buf *out, struct bytes document) MUST_USE;
+/* With --accounts: what each partner has used of its allowances. */
+enum err peers_accounts_page(struct buf *out, struct bytes document) MUST_USE;
 
 #endif

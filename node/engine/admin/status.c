@@ -21,18 +21,12 @@
 
 /* Status and peers as documents: maps with their keys in order, printed by the client. */
 
-static bool payload_count(void *context, uint64_t seq, size_t bytes) {
-    uint64_t *count = context;
-    (void)seq, (void)bytes;
-    (*count)++;
-    return true;
-}
-
 /* Returns the reason why this node still waits for data of a known log; "" if it does not wait. */
 static const char *log_waits(const struct gossip_log_view *view) {
     if (view->own && view->head_heard > view->head) return "peers hold entries of this node's own log that it has lost";
     if (view->own) return "";
     if (view->frozen) return "frozen: two entries contradict each other";
+    if (view->slowed) return "fetched slowly: its agency has used up a daily allowance";
     if (view->missing_direct > 0 && !view->linked) return "direct payloads wait for a link to their author";
     if (view->missing_direct > 0) return "direct payloads are being requested from their author";
     if (view->missing > 0)
@@ -46,10 +40,9 @@ static const char *log_waits(const struct gossip_log_view *view) {
 static void put_log(struct engine *engine, struct buf *out, size_t index) {
     struct gossip_log_view view;
     struct gossip_peer_view peer;
-    uint64_t payloads = 0;
     gossip_log_view(engine->gossip, index, &view);
     gossip_peer_view(engine->gossip, index, &peer);
-    if (store_payloads(engine->store, view.node_id, payload_count, &payloads) != OK) payloads = 0;
+    const uint64_t payloads = store_usage(engine->store, view.node_id).payloads;
     document_map(out, KEY("agency", engine_agency_name(engine, view.agency_id)),
                  KEY("behind", view.head_heard > view.head ? view.head_heard - view.head : 0), KEY("entries", view.head_durable),
                  KEY("frozen", view.frozen), KEY("head", view.head), KEY("heard", view.head_heard), KEY("linked", view.linked),

@@ -1,3 +1,4 @@
+#include "node/engine/runtime/meter.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/ingest/logs.h"
 #include "node/engine/ingest/reader.h"
@@ -44,6 +45,7 @@ static bool log_take(void *context, const uint8_t node_id[static NODE_ID_BYTES],
     enum err err = engine_step(engine, &event);
     if (err != OK && err != ERR_UNKNOWN_AUTHOR)
         engine_event(engine, LOG_STORE_DAMAGED, NULL, "a stored log was rejected: %s", err_text(err));
+    meter_stored(engine, node_id);
     buf_free(&prekey);
     return true;
 }

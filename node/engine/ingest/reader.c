@@ -1,4 +1,5 @@
 #include "node/engine/ingest/grants.h"
+#include "node/engine/runtime/meter.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/objects/prove.h"
 #include "node/engine/ingest/reader.h"
@@ -152,7 +153,7 @@ static void refuse(struct engine *engine, uint64_t ticket) {
 }
 
 /* Stores one payload in one batch: the bytes as received, and the items if this node is a reader. */
-static void payload_store(struct engine *engine, uint64_t ticket, const uint8_t *node_id, uint64_t seq,
+static void payload_write(struct engine *engine, uint64_t ticket, const uint8_t *node_id, uint64_t seq,
                           const struct block_body *body, struct bytes payload, const struct epoch *epoch) {
     if (gossip_recalled(engine->gossip, node_id, seq)) { /* recalled meanwhile */
         refuse(engine, ticket);
@@ -196,6 +197,14 @@ static void payload_store(struct engine *engine, uint64_t ticket, const uint8_t 
     uint64_t most = engine_wall_ms(engine) + PUBLISHER_EXPIRE_MS;
     store_batch_due_payload(batch, body->expires_ms < most ? body->expires_ms : most, node_id, seq);
     store_commit(engine->store, batch, ticket);
+}
+
+/* The same, at the cost of the payload's author. */
+static void payload_store(struct engine *engine, uint64_t ticket, const uint8_t *node_id, uint64_t seq,
+                          const struct block_body *body, struct bytes payload, const struct epoch *epoch) {
+    const struct meter meter = meter_start(node_id);
+    payload_write(engine, ticket, node_id, seq, body, payload, epoch);
+    meter_stop(engine, &meter, 0);
 }
 
 static size_t held_bytes_of(const struct reader *reader, const uint8_t *agency_id) {

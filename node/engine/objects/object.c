@@ -21,7 +21,8 @@ static enum err unwrap(struct engine *engine, struct object_view *out, const cha
     const struct agency *author = engine_agency(engine, out->facts.object.entry.agency_id);
     *why = "its author is not pinned here, so that nothing vouches for it";
     if (!author) return ERR_UNKNOWN_AUTHOR;
-    struct share_way way = {out->head.agency_id, engine->agency_id, reshare_admitted(engine, out->head.agency_id, &original)};
+    struct share_way way = {out->head.agency_id, engine->agency_id, reshare_admitted(engine, out->head.agency_id, &original),
+                            out->head.arrived_ms};
     err = share_verify(&out->facts, &original, &scratch, out->item.text, author, &way, why);
     if (err != OK) return err;
     /* The entry must also match the one stored at that number in the author's log. */

@@ -3,6 +3,7 @@
 #include "crypto/secret.h"
 #include "node/engine/ownlog/announced.h"
 #include "node/engine/ownlog/statement.h"
+#include "node/engine/runtime/meter.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/store/keys.h"
 
@@ -251,8 +252,10 @@ static void item_take(struct engine *engine, const uint8_t *node_id, uint64_t nu
 /* ERR_BUSY: retry after the key process has replied. The peer repeats a message that cannot be opened. */
 static enum err message_take(struct engine *engine, const uint8_t *node_id, uint64_t number, struct bytes sealed) {
     struct buf item = {0};
+    const struct meter meter = meter_start(node_id);
     enum err err = say_open(engine, node_id, number, sealed, &item);
     if (err == OK) item_take(engine, node_id, number, bytes_of_buf(&item));
+    meter_stop(engine, &meter, sealed.size);
     buf_free(&item);
     return err;
 }

@@ -90,7 +90,8 @@ void reshare_take(struct engine *engine, struct store_batch *batch, const struct
     /* The share is verified again each time it would be shown; here a failure is logged once. */
     enum err err = share_read(&facts, &original, seen->item->text);
     const struct agency *author = err == OK ? engine_agency(engine, facts.object.entry.agency_id) : NULL;
-    struct share_way way = {seen->agency_id, engine->agency_id, err == OK && reshare_admitted(engine, seen->agency_id, &original)};
+    struct share_way way = {seen->agency_id, engine->agency_id, err == OK && reshare_admitted(engine, seen->agency_id, &original),
+                            seen->arrived_ms};
     if (author)
         err = share_verify(&facts, &original, &scratch, seen->item->text, author, &way, &why);
     else if (err == OK) {

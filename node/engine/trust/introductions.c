@@ -39,6 +39,9 @@ static bool own_at(const struct engine *engine, size_t index) {
     return memcmp(introducer_at(engine, index), engine->agency_id, AGENCY_ID_BYTES) == 0;
 }
 
+/* Rows about the same agency have the same mark. */
+static uint64_t mark_of(const uint8_t agency_id[static AGENCY_ID_BYTES]) { return get_be64(agency_id); }
+
 /* --- introductions from partners --- */
 
 static bool may_go(const void *context, struct bytes value) {
@@ -64,12 +67,11 @@ void introduction_take(struct engine *engine, struct store_batch *batch, const s
         at++;
     const struct records_cause cause = {seen->agency_id, may_go, engine};
     if (at == rows->count) at = SIZE_MAX;
-    exchange_kept(engine, seen->agency_id, records_keep(rows, batch, at, introduction_row_schema(), &row, &cause));
+    enum err err = records_keep(rows, batch, at, introduction_row_schema(), &row, &cause);
+    if (err == OK && at == SIZE_MAX) rows->rows[rows->count - 1].mark = mark_of(row.agency_id);
+    exchange_kept(engine, seen->agency_id, err);
     introductions_of(engine)->due = true;
 }
-
-/* Rows about the same agency have the same mark. */
-static uint64_t mark_of(const uint8_t agency_id[static AGENCY_ID_BYTES]) { return get_be64(agency_id); }
 
 void introductions_pinned(struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]) {
     struct records *rows = introductions_of(engine) ? &introductions_of(engine)->rows : NULL;
@@ -107,7 +109,8 @@ enum err introductions_load(struct engine *engine) {
 /* An agency that is introduced but not pinned, with all its introductions merged. */
 struct newcomer {
     uint8_t agency_id[AGENCY_ID_BYTES];
-    struct card_file file; /* the longest chain received; released by newcomer_free */
+    struct card_file file;                /* the longest chain received; released by newcomer_free */
+    char name[AGENCY_NAME_BYTES_MAX + 1]; /* in that card */
     char names[TRUST_ORIGIN_BYTES];
     unsigned listed; /* number of introducers that the policy file lists */
     bool removed;    /* the agency was pinned once: only a person can pin it again */
@@ -139,6 +142,7 @@ static bool newcomer_words(const struct engine *engine, size_t index, struct new
     if (own_at(engine, index) || !row_at(engine, index, &row) || engine_agency(engine, row.agency_id)) return false;
     memcpy(out->agency_id, row.agency_id, AGENCY_ID_BYTES);
     for (size_t i = 0; i < rows->count; i++) {
+        if (rows->rows[i].mark != rows->rows[index].mark) continue;
         if (!row_at(engine, i, &row) || memcmp(row.agency_id, out->agency_id, AGENCY_ID_BYTES) != 0) continue;
         out->removed = out->removed || own_at(engine, i);
         if (own_at(engine, i) || !engine_agency(engine, introducer_at(engine, i))) continue;
@@ -151,6 +155,7 @@ static bool newcomer_words(const struct engine *engine, size_t index, struct new
     return true;
 }
 
+/* Verifies the whole card again, which only pinning needs: each card was verified when it arrived. */
 static bool newcomer_read(struct newcomer *newcomer) {
     const struct buf *binary = &newcomer->file.binary;
     return binary->size > 0 && !binary->failed && card_read(&newcomer->file.card, bytes_of_buf(binary)) == OK;
@@ -158,7 +163,7 @@ static bool newcomer_read(struct newcomer *newcomer) {
 
 static bool newcomer_at(const struct engine *engine, size_t index, struct newcomer *out) {
     if (!newcomer_words(engine, index, out)) return false;
-    bool read = newcomer_read(out);
+    bool read = !out->file.binary.failed && card_name(out->name, bytes_of_buf(&out->file.binary)) == OK;
     if (!read) newcomer_free(out);
     return read;
 }
@@ -173,7 +178,7 @@ void introductions_matters(struct engine *engine, const struct matter_visitor *v
         memcpy(matter.agency_id, newcomer.agency_id, AGENCY_ID_BYTES);
         matter_id(&matter, MATTER_TRUST, "introduced-%.9s", fingerprint);
         matter_cause(&matter, "%s %s %s%s%s", newcomer.names, strchr(newcomer.names, ',') ? "introduce" : "introduces",
-                     newcomer.file.card.agency.name, newcomer.note[0] ? ": " : "", newcomer.note);
+                     newcomer.name, newcomer.note[0] ? ": " : "", newcomer.note);
         matter_command(&matter, "comity trust accept %s", fingerprint);
         visitor->visit(visitor->context, &matter);
         newcomer_free(&newcomer);
@@ -292,9 +297,8 @@ static void newcomer_put(struct buf *out, const struct newcomer *newcomer) {
     struct buf card = {0};
     agency_fingerprint(fingerprint, newcomer->agency_id);
     if (card_armour(&card, bytes_of_buf(&newcomer->file.binary)) != OK) buf_clear(&card);
-    document_map(out, KEY("agency", newcomer->file.card.agency.name), KEY("card", bytes_of_buf(&card)),
-                 KEY("fingerprint", fingerprint), KEY("introduced_by", newcomer->names), KEY("note", newcomer->note),
-                 KEY_TIME("since", newcomer->since_ms));
+    document_map(out, KEY("agency", newcomer->name), KEY("card", bytes_of_buf(&card)), KEY("fingerprint", fingerprint),
+                 KEY("introduced_by", newcomer->names), KEY("note", newcomer->note), KEY_TIME("since", newcomer->since_ms));
     buf_free(&card);
 }
 
@@ -321,7 +325,7 @@ enum err introduction_ask_take(struct engine *engine, struct client *client, con
     name_copy(wanted, ask->note);
     for (size_t i = 0; i < introductions_of(engine)->rows.count; i++) {
         if (!newcomer_at(engine, i, &newcomer)) continue;
-        bool meant = agency_fingerprint_matches(fingerprint, newcomer.agency_id);
+        bool meant = agency_fingerprint_matches(fingerprint, newcomer.agency_id) && newcomer_read(&newcomer);
         enum err err = meant ? accept(engine, client, &newcomer, wanted, name, problem) : OK;
         newcomer_free(&newcomer);
         if (!meant) continue;

@@ -98,7 +98,9 @@ static void on_comparison(void *context, const struct pattern_comparison *compar
     path_add(plan, part, &comparison->path);
     if (part->relation == PATTERN_ISSUBSET || part->relation == PATTERN_ISSUPERSET) network_read(plan, part, comparison->value);
     if (part->relation != PATTERN_MATCHES || plan->err != OK) return;
-    enum err err = pattern_regex_new(&part->regex, comparison->value, plan->fault->reason, sizeof plan->fault->reason);
+    enum err err =
+        pattern_regex_new(&part->regex, comparison->value, &plan->compile_left, plan->fault->reason, sizeof plan->fault->reason);
+    if (err == ERR_LIMIT) fail(plan, err, comparison->value, "compiling its regular expressions would take too long");
     if (err != OK) fail(plan, err, comparison->value, err == ERR_SYNTAX ? plan->fault->reason : err_text(err));
 }
 
@@ -165,6 +167,7 @@ enum err pattern_plan_make(struct pattern_plan *plan, struct bytes text, enum pa
     plan->text = text;
     plan->fault = fault;
     plan->err = OK;
+    plan->compile_left = plan->compile_max != 0 ? plan->compile_max : PATTERN_COMPILE_STEPS;
     enum err err = pattern_read_joined(text, version, &plan->arena, on_comparison, on_join, plan, &wrong);
     if (err != OK) *fault = wrong;
     return err != OK ? err : plan->err;

@@ -6,7 +6,8 @@
 #include "node/formats/values/address.h"
 #include "node/formats/pattern/pattern.h"
 
-#define PATTERN_REPEATS_MAX 1000000
+#define PATTERN_REPEATS_MAX   1000000
+#define PATTERN_COMPILE_STEPS 20000000 /* of work, for the regular expressions of one pattern: as PATTERN_STEPS */
 
 struct pattern_regex; /* pattern_regex.h */
 
@@ -46,13 +47,16 @@ struct pattern_plan {
     size_t step_count, step_capacity;
     struct pattern_constant *constants;
     size_t constant_count, constant_capacity;
+    uint64_t compile_max;        /* set by the caller: steps for compiling; 0: PATTERN_COMPILE_STEPS */
+    uint64_t compile_left;       /* of them, afterwards */
     struct pattern_fault *fault; /* while it is made */
     struct bytes text;
     enum err err;
 };
 
 /* Errors of pattern_read, and ERR_SYNTAX for what the grammar allows and the specification does not: REPEATS 0 TIMES, a set of
-   different types, a regular expression that is none. The text is borrowed as long as the plan is used. */
+   different types, a regular expression that is none. ERR_LIMIT: compiling would cost too much.
+   The text is borrowed as long as the plan is used. */
 enum err pattern_plan_make(struct pattern_plan *plan, struct bytes text, enum pattern_version version,
                            struct pattern_fault *fault) MUST_USE;
 void pattern_plan_free(struct pattern_plan *plan);

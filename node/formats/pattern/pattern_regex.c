@@ -1,9 +1,11 @@
 #define PCRE2_CODE_UNIT_WIDTH 8
 #include "node/formats/pattern/pattern_regex.h"
 
+#include <ctype.h>
 #include <pcre2.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 #include <uninorm.h>
 
 #define HEAP_KIB_MAX 16384 /* memory limit for backtracking */
@@ -13,8 +15,8 @@ struct pattern_regex {
     struct buf
         /* the expression for binary values, compiled when the first one comes; `failed`: it has characters that no byte can be */
         narrow;
-    pcre2_match_data *found;
     pcre2_match_context *context;
+    uint64_t compile_cost;
 };
 
 /* --- characters --- */
@@ -52,16 +54,77 @@ static bool narrow(struct buf *out, struct bytes text) {
     return !out->failed;
 }
 
-/* --- MATCHES --- */
+/* --- the cost of compiling --- */
 
-static int on_step(pcre2_callout_block *block, void *context) {
-    uint64_t *budget = context, cost = 1 + (block->subject_length - block->current_position) / 64;
+#define CHARACTER_LAST 0x10ffff
+
+static bool spend(uint64_t *budget, uint64_t cost) {
     *budget = *budget > cost ? *budget - cost : 0;
-    return *budget > 0 ? 0 : PCRE2_ERROR_CALLOUT;
+    return *budget > 0;
 }
 
-static pcre2_code *compiled(struct bytes expression, uint32_t options, char *reason, size_t reason_size) {
+/* Is there anything that looks like "(?i)" or "(?xi:"? */
+static bool may_ignore_case(struct bytes expression) {
+    for (size_t i = 0; i + 2 < expression.size; i++) {
+        if (expression.data[i] != '(' || expression.data[i + 1] != '?') continue;
+        for (size_t k = i + 2; k < expression.size && expression.data[k] != 0 && strchr("^-imnsxJUarDSWPT", expression.data[k]);
+             k++)
+            if (expression.data[k] == 'i') return true;
+    }
+    return false;
+}
+
+/* An upper bound for the character that stands at `at`, if it ends a range. */
+static uint32_t range_end(struct bytes expression, size_t at) {
+    const uint32_t first = character(expression, &at);
+    if (first == ' ' || first == '\t') return CHARACTER_LAST; /* (?xx) skips it */
+    if (first != '\\' || at == expression.size) return first;
+    const uint32_t escaped = character(expression, &at);
+    if (escaped == 'x' && at < expression.size && expression.data[at] == '{') {
+        uint32_t value = 0;
+        for (at++; at < expression.size && value <= CHARACTER_LAST; at++) {
+            const uint8_t digit = expression.data[at];
+            if (digit == '}') return value;
+            if (!isxdigit(digit)) break;
+            value = 16 * value + (uint32_t)(isdigit(digit) ? digit - '0' : tolower(digit) - 'a' + 10);
+        }
+        return CHARACTER_LAST;
+    }
+    if (escaped == 'o' || escaped == 'N' || escaped == 'Q' || escaped == 'E') return CHARACTER_LAST;
+    return escaped > 0777 ? escaped : 0777; /* three octal digits at most */
+}
+
+/* PCRE2 cannot be interrupted while it compiles, so the cost is estimated first, from above. Looking up group names is quadratic in
+   the length. Without regard to case, it looks up every character of every range: "(?i)[a-\x{10ffff}]" takes milliseconds. */
+static uint64_t compile_cost(struct bytes expression) {
+    uint64_t cost = 8 * expression.size + (uint64_t)expression.size * expression.size / 64;
+    if (!may_ignore_case(expression)) return cost;
+    bool bracket = false;
+    for (size_t i = 0; i + 1 < expression.size; i++) {
+        bracket = bracket || expression.data[i] == '[';
+        if (bracket && expression.data[i] == '-') cost += range_end(expression, i + 1) / 2;
+    }
+    return cost;
+}
+
+/* --- MATCHES --- */
+
+struct steps {
+    uint64_t *budget;
+    size_t frame_bytes; /* copied at each point to come back to; grows with the number of groups */
+};
+
+/* One item may run over the whole rest of the value, and a long class takes longer for each character. */
+static int on_step(pcre2_callout_block *block, void *context) {
+    const struct steps *steps = context;
+    const uint64_t rest = block->subject_length - block->current_position, weight = 1 + block->next_item_length / 16;
+    return spend(steps->budget, weight + weight * rest / 64 + steps->frame_bytes / 512) ? 0 : PCRE2_ERROR_CALLOUT;
+}
+
+/* The caller has paid compile_cost. Counted repetitions make long code of a short expression, which is paid here. */
+static pcre2_code *compiled(struct bytes expression, uint32_t options, uint64_t *budget, char *reason, size_t reason_size) {
     PCRE2_SIZE at;
+    size_t code_bytes = 0;
     int error;
     pcre2_code *code = pcre2_compile(expression.data, expression.size,
                                      options | PCRE2_DOTALL | PCRE2_NEVER_BACKSLASH_C | PCRE2_AUTO_CALLOUT, &error, &at, NULL);
@@ -69,25 +132,28 @@ static pcre2_code *compiled(struct bytes expression, uint32_t options, char *rea
         char text[120];
         pcre2_get_error_message(error, (PCRE2_UCHAR *)text, sizeof text);
         snprintf(reason, reason_size, "invalid regular expression: %s, at its byte %zu", text, (size_t)at + 1);
+        return NULL;
     }
+    pcre2_pattern_info(code, PCRE2_INFO_SIZE, &code_bytes);
+    (void)spend(budget, code_bytes + (uint64_t)code_bytes * code_bytes / 1024);
     return code;
 }
 
-enum err pattern_regex_new(struct pattern_regex **out, struct bytes expression, char *reason, size_t reason_size) {
+enum err pattern_regex_new(struct pattern_regex **out, struct bytes expression, uint64_t *budget, char *reason,
+                           size_t reason_size) {
     struct pattern_regex *regex = calloc(1, sizeof *regex);
     uint8_t *made;
     if (regex == NULL) return ERR_MEMORY;
     if (expression.size == 0) expression = bytes_of_text("");
     struct bytes text = normal(expression, &made);
-    regex->text = compiled(text, PCRE2_UTF | PCRE2_UCP | PCRE2_NO_UTF_CHECK, reason, reason_size);
+    regex->compile_cost = compile_cost(text);
+    if (spend(budget, regex->compile_cost))
+        regex->text = compiled(text, PCRE2_UTF | PCRE2_UCP | PCRE2_NO_UTF_CHECK, budget, reason, reason_size);
     regex->narrow.failed = !narrow(&regex->narrow, text);
     free(made);
-    enum err err = regex->text != NULL ? OK : ERR_SYNTAX;
-    if (err == OK) {
-        regex->found = pcre2_match_data_create(1, NULL);
-        regex->context = pcre2_match_context_create(NULL);
-        if (regex->found == NULL || regex->context == NULL) err = ERR_MEMORY;
-    }
+    enum err err = *budget == 0 ? ERR_LIMIT : regex->text == NULL ? ERR_SYNTAX : OK;
+    if (err == OK) regex->context = pcre2_match_context_create(NULL);
+    if (err == OK && regex->context == NULL) err = ERR_MEMORY;
     if (err != OK) {
         pattern_regex_free(regex);
         return err;
@@ -100,7 +166,6 @@ enum err pattern_regex_new(struct pattern_regex **out, struct bytes expression, 
 void pattern_regex_free(struct pattern_regex *regex) {
     if (regex == NULL) return;
     pcre2_match_context_free(regex->context);
-    pcre2_match_data_free(regex->found);
     pcre2_code_free(regex->text);
     pcre2_code_free(regex->binary);
     buf_free(&regex->narrow);
@@ -108,21 +173,27 @@ void pattern_regex_free(struct pattern_regex *regex) {
 }
 
 bool pattern_regex_finds(struct pattern_regex *regex, struct bytes value, bool binary, uint64_t *budget) {
+    struct steps steps = {.budget = budget};
     uint8_t *made = NULL;
-    if (binary && regex->binary == NULL && !regex->narrow.failed) {
+    if (binary && regex->binary == NULL && !regex->narrow.failed && spend(budget, regex->compile_cost)) {
         char reason[160];
         regex->binary =
-            compiled(regex->narrow.size > 0 ? bytes_of_buf(&regex->narrow) : bytes_of_text(""), 0, reason, sizeof reason);
+            compiled(regex->narrow.size > 0 ? bytes_of_buf(&regex->narrow) : bytes_of_text(""), 0, budget, reason, sizeof reason);
         regex->narrow.failed = regex->binary == NULL;
     }
     pcre2_code *code = binary ? regex->binary : regex->text;
     if (code == NULL || *budget == 0) return false;
     if (!binary) value = normal(value, &made);
     if (value.size == 0) value = bytes_of_text("");
-    pcre2_set_callout(regex->context, on_step, budget);
-    int result = pcre2_match(code, value.data, value.size, 0, binary ? 0 : PCRE2_NO_UTF_CHECK, regex->found, regex->context);
+    pcre2_pattern_info(code, PCRE2_INFO_FRAMESIZE, &steps.frame_bytes);
+    pcre2_set_callout(regex->context, on_step, &steps);
+    /* Not kept for the next value: it holds on to the backtracking memory, up to HEAP_KIB_MAX for each expression of a pattern. */
+    pcre2_match_data *found = pcre2_match_data_create(1, NULL);
+    int result = found ? pcre2_match(code, value.data, value.size, 0, binary ? 0 : PCRE2_NO_UTF_CHECK, found, regex->context)
+                       : PCRE2_ERROR_NOMEMORY;
     /* The last one: too much memory, or nesting. */
     if (result < 0 && result != PCRE2_ERROR_NOMATCH) *budget = 0;
+    pcre2_match_data_free(found);
     free(made);
     return result >= 0;
 }

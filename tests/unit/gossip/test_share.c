@@ -98,6 +98,13 @@ static void test_way(void **state) {
     parts = parts_good();
     parts.grant.until_ms = FIXTURE_NOW_MS - 1;
     assert_int_equal(verified(&parts, &facts), ERR_EXPIRED);
+    /* The share is dated in time, but the reader's clock decides. */
+    for (uint64_t late = 0; late < 2; late++) {
+        parts = parts_good();
+        parts.grant.until_ms = FIXTURE_NOW_MS;
+        parts.way.arrived_ms = FIXTURE_NOW_MS + SHARE_GRACE_MS + late;
+        assert_int_equal(verified(&parts, &facts), late ? ERR_EXPIRED : OK);
+    }
 }
 
 /* A permission of another object, of another version of it, by somebody else, or that is none. */

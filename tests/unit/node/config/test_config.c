@@ -163,6 +163,9 @@ static void test_the_example_says_the_defaults(void **state) {
     assert_string_equal(config.listen, defaults.listen);
     assert_string_equal(config.advertise, defaults.advertise);
     assert_int_equal(config.payload_quota_bytes, defaults.payload_quota_bytes);
+    assert_int_equal(config.allowance_disk_bytes, defaults.allowance_disk_bytes);
+    assert_int_equal(config.allowance_entry_bytes, defaults.allowance_entry_bytes);
+    assert_int_equal(config.allowance_time_ms, defaults.allowance_time_ms);
     assert_int_equal(config.cache_bytes, defaults.cache_bytes);
     assert_int_equal(config.sync, defaults.sync);
     assert_string_equal(config.log_level, defaults.log_level);

@@ -1,6 +1,6 @@
 #define _GNU_SOURCE /* memmem */
 /* Patterns evaluated on observations: own examples for each rule, and the verdicts of the OASIS matcher. */
-#include "node/formats/pattern/pattern_match.h"
+#include "node/formats/pattern/pattern_account.h"
 
 #include "tests/unit/support/fixture_intake.h"
 
@@ -314,10 +314,54 @@ static void test_matcher_cases(void **state) {
     buf_free(&file);
 }
 
+/* Compiling is paid for before it starts, however the wide range is written. Ordinary expressions cost little. */
+static void test_compile_cost(void **state) {
+    static const char *const ranges[] = {"[a-\xf4\x8f\xbf\xbd]", "[a-\\\\x{10fffd}]", "[a-\\\\o{4177775}]", "[a-\\\\N{U+10fffd}]",
+                                         "[a-\\\\E\xf4\x8f\xbf\xbd]"};
+    struct buf pattern = {0};
+    (void)state;
+    for (size_t i = 0; i < sizeof ranges / sizeof *ranges; i++) {
+        buf_clear(&pattern);
+        buf_put_text(&pattern, "[x:n MATCHES '(?si)");
+        for (unsigned k = 0; k < 50; k++) buf_put_text(&pattern, ranges[i]);
+        buf_put_text(&pattern, "']");
+        assert_int_equal(pattern_plan_make(&plan, bytes_of_buf(&pattern), PATTERN_21, &fault), ERR_LIMIT);
+    }
+    const struct bytes usual = bytes_of_text("[x:n MATCHES '(?i)^[a-z0-9\xd0\xb0-\xd1\x8f_-]{3,40}\\\\.(exe|dll)$']");
+    assert_int_equal(pattern_plan_make(&plan, usual, PATTERN_21, &fault), OK);
+    assert_in_range(PATTERN_COMPILE_STEPS - plan.compile_left, 1, 10000);
+    buf_free(&pattern);
+    pattern_plan_free(&plan);
+}
+
+/* An author whose pool is empty keeps its cheap patterns, and other authors keep their dear ones. */
+static void test_accounts(void **state) {
+    const struct bytes dear = bytes_of_text("[file:name MATCHES '(?i)[a-\xef\xbf\xbd]']"),
+                       cheap = bytes_of_text("[file:name MATCHES 'exe$']");
+    struct pattern_accounts accounts = {0};
+    struct observed observed;
+    bool fits = false;
+    (void)state;
+    observe(&observed, bytes_of_text(scene));
+    struct pattern_account *account = pattern_account_of(&accounts, bytes_of_text("greedy"));
+    account->pool = 30000;
+    assert_int_equal(pattern_account_plan(account, &plan, dear, PATTERN_21, &fault), OK);
+    assert_int_equal(pattern_account_plan(account, &plan, dear, PATTERN_21, &fault), ERR_LIMIT);
+    assert_int_equal(pattern_account_plan(account, &plan, cheap, PATTERN_21, &fault), OK);
+    assert_int_equal(pattern_account_run(account, &match, &plan, &observed, &fits), OK);
+    assert_true(fits);
+    assert_int_equal(pattern_account_plan(pattern_account_of(&accounts, bytes_of_text("modest")), &plan, dear, PATTERN_21, &fault),
+                     OK);
+    assert_int_equal(pattern_account_of(&accounts, bytes_of_text("greedy"))->left_out, 1);
+    pattern_accounts_free(&accounts);
+    done(&observed);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(test_comparisons), cmocka_unit_test(test_refused),       cmocka_unit_test(test_observations),
-        cmocka_unit_test(test_hostile),     cmocka_unit_test(test_matcher_cases),
+        cmocka_unit_test(test_hostile),     cmocka_unit_test(test_matcher_cases), cmocka_unit_test(test_compile_cost),
+        cmocka_unit_test(test_accounts),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,0 +1,35 @@
+#include "gossip/core/allowance.h"
+
+/* The refill from time 0 until `ms`. It may wrap around: only differences are used. */
+static uint64_t refilled(uint64_t per_day, uint64_t ms) {
+    const uint64_t rest_ms = ms % ALLOWANCE_DAY_MS;
+    return ms / ALLOWANCE_DAY_MS * per_day + per_day / ALLOWANCE_DAY_MS * rest_ms +
+           per_day % ALLOWANCE_DAY_MS * rest_ms / ALLOWANCE_DAY_MS;
+}
+
+uint64_t allowance_used(const struct allowance *allowance, uint64_t per_day, uint64_t now_ms) {
+    if (allowance->used == 0) return 0;
+    /* Both ends are counted from time 0, so that frequent charges lose no fractions of the refill. */
+    const uint64_t refill = refilled(per_day, now_ms) - refilled(per_day, allowance->at_ms);
+    return allowance->used > refill ? allowance->used - refill : 0;
+}
+
+void allowance_charge(struct allowance *allowance, uint64_t per_day, uint64_t now_ms, uint64_t amount) {
+    const bool strained = allowance_strained(allowance, per_day, now_ms);
+    allowance->used = allowance_used(allowance, per_day, now_ms) + amount;
+    allowance->at_ms = now_ms;
+    allowance->reached = strained || allowance_spent(allowance, per_day, now_ms);
+}
+
+bool allowance_spent(const struct allowance *allowance, uint64_t per_day, uint64_t now_ms) {
+    return per_day != 0 && allowance->used >= per_day && allowance_used(allowance, per_day, now_ms) >= per_day;
+}
+
+bool allowance_strained(const struct allowance *allowance, uint64_t per_day, uint64_t now_ms) {
+    return allowance->reached && allowance_used(allowance, per_day, now_ms) > per_day / 2;
+}
+
+uint64_t allowance_wait_ms(const struct allowance *allowance, uint64_t per_day, uint64_t now_ms) {
+    if (!allowance_spent(allowance, per_day, now_ms)) return 0;
+    return 1 + (allowance_used(allowance, per_day, now_ms) - per_day + 1) * ALLOWANCE_DAY_MS / per_day;
+}

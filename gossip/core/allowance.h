@@ -1,0 +1,36 @@
+/* allowance: what one member may cost this node in disk and processor time, and what it has used. PROTOCOL.md 9.1
+
+   The two daily allowances refill evenly, and hold one day's amount at most. Work is admitted while anything is left and is charged
+   afterwards, so a member that has used an allowance up goes on at the rate of the refill. Nothing that is stored is deleted. */
+#ifndef GOSSIP_ALLOWANCE_H
+#define GOSSIP_ALLOWANCE_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#define ALLOWANCE_DAY_MS (24ull * 3600 * 1000)
+
+/* The same for each foreign agency. 0: no limit. */
+struct allowance_limits {
+    uint64_t disk_bytes;  /* entries, payloads and objects together; beyond it, new payloads are refused */
+    uint64_t entry_bytes; /* a day */
+    uint64_t work_us;     /* processor time, a day */
+};
+
+/* The used part of one daily allowance. Zeroed, it is full. */
+struct allowance {
+    uint64_t used;  /* at `at_ms`; may exceed the limit */
+    uint64_t at_ms; /* monotonic */
+    bool reached;   /* the limit was reached, and less than half of it has come back since */
+};
+
+uint64_t allowance_used(const struct allowance *allowance, uint64_t per_day, uint64_t now_ms);
+void allowance_charge(struct allowance *allowance, uint64_t per_day, uint64_t now_ms, uint64_t amount);
+/* Is nothing left? */
+bool allowance_spent(const struct allowance *allowance, uint64_t per_day, uint64_t now_ms);
+/* Was it spent recently? A member that keeps sending uses each refill at once, so `spent` alone would flicker. */
+bool allowance_strained(const struct allowance *allowance, uint64_t per_day, uint64_t now_ms);
+/* The time until something is left again; 0: now. */
+uint64_t allowance_wait_ms(const struct allowance *allowance, uint64_t per_day, uint64_t now_ms);
+
+#endif

@@ -1,0 +1,156 @@
+/* One account for each member, as the operator meets it. */
+#include "node/engine/runtime/runtime.h"
+#include "tests/sim/real.h"
+#include "tests/world/parts.h"
+
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include <cmocka.h>
+
+/* A number in the account of this agency at B. */
+static uint64_t figure(struct world *world, const char *agency, const char *key) {
+    char text[64];
+    snprintf(text, sizeof text, "\"agency\":\"%s\"", agency);
+    const char *row = strstr(world_must(world, B, "peers --accounts --json"), text);
+    assert_non_null(row);
+    snprintf(text, sizeof text, "\"%s\":", key);
+    const char *at = strstr(row, text);
+    assert_non_null(at);
+    return strtoull(at + strlen(text), NULL, 10);
+}
+
+static bool named(struct world *world) { return strstr(world_must(world, B, "matter list --json"), "delivery-allowance-") != NULL; }
+
+static void restart(struct world *world) {
+    world_stop(world, B);
+    world_start(world, B);
+    world_run(world, MINUTE);
+}
+
+/* A's data is costly at B. Its next object and its recall wait, across a restart too, and come with the refill. C's never wait. */
+static void test_time(void **state) {
+    struct world *world = *state = world_open(3, 1);
+    char id[128];
+    world_publish(world, A, "recalled.example", "amber", "b");
+    world_run(world, 5 * SECOND);
+    snprintf(id, sizeof id, "%s", world_id(world, B, "recalled.example"));
+    assert_false(named(world));
+    world_work_costs(world, B, 470 * SECOND); /* once for the entry, once for the payload */
+    world_publish(world, A, "costly.example", "amber", "b");
+    world_run(world, SECOND);
+    world_work_costs(world, B, 0);
+    assert_in_range(figure(world, "a", "time_used_us") / 1000, 939 * SECOND, 941 * SECOND);
+    world_run(world, 10 * SECOND);
+    restart(world);
+    world_publish(world, A, "waits.example", "amber", "b");
+    world_must(world, A, "recall %s --reason wrong", id);
+    world_publish(world, C, "other.example", "amber", "b");
+    world_run(world, MINUTE);
+    assert_true(world_finds(world, B, "other.example") && world_finds(world, B, "costly.example"));
+    assert_false(world_finds(world, B, "waits.example"));
+    assert_true(world_finds(world, B, "recalled.example"));
+    assert_true(named(world));
+    assert_non_null(strstr(world_must(world, B, "peers --accounts"), "allowance.time"));
+    assert_non_null(strstr(world_must(world, B, "status --json"), "\"caught_up\":false"));
+    world_sleep(world, 2 * HOUR);
+    world_run(world, MINUTE);
+    assert_true(world_finds(world, B, "waits.example"));
+    assert_false(world_finds(world, B, "recalled.example"));
+    assert_false(named(world));
+    world_close(world);
+}
+
+static void setting_change(struct world *world, const char *from, const char *to) {
+    char path[600], text[8192] = "";
+    snprintf(path, sizeof path, "%s/comity.yaml", world_dir(world, B));
+    FILE *file = fopen(path, "r");
+    assert_non_null(file);
+    assert_true(fread(text, 1, sizeof text - 1, file) > 0);
+    file = freopen(path, "w", file);
+    const char *at = strstr(text, from);
+    assert_true(file && at);
+    fprintf(file, "%.*s%s%s", (int)(at - text), text, to, at + strlen(from));
+    assert_int_equal(fclose(file), 0);
+}
+
+/* A has used up its entries. The operator of B raises the limit, and what waited arrives. */
+static void test_entries(void **state) {
+    struct world *world = *state = world_open(2, 2);
+    gossip_charge(world->nodes[B].engine->gossip, world->nodes[A].engine->node_id, (struct gossip_cost){.entry_bytes = 65 << 20});
+    world_publish(world, A, "waits.example", "amber", "b");
+    world_run(world, MINUTE);
+    assert_false(world_finds(world, B, "waits.example"));
+    assert_true(named(world));
+    assert_non_null(strstr(world_must(world, B, "peers --accounts --json"), "\"limit_reached\":\"allowance.entries\""));
+    setting_change(world, "allowance.entries: 64 MiB", "allowance.entries: 1 GiB");
+    restart(world);
+    assert_true(world_finds(world, B, "waits.example"));
+    assert_false(named(world));
+    world_close(world);
+}
+
+/* The account follows the store: it grows with objects, survives a crash, and shrinks with a recall. */
+static void test_disk(void **state) {
+    struct world *world = *state = world_open(3, 3);
+    world_publish(world, A, "first.example", "amber", "b");
+    world_run(world, 5 * SECOND);
+    const uint64_t objects = figure(world, "a", "object_bytes"), entries = figure(world, "a", "entry_bytes");
+    assert_true(objects > 0 && entries > 0);
+    assert_int_equal(figure(world, "a", "disk_bytes"), objects + entries + figure(world, "a", "payload_bytes"));
+    world_publish(world, A, "second.example", "amber", "b");
+    world_run(world, 5 * SECOND);
+    const uint64_t more = figure(world, "a", "object_bytes");
+    assert_true(more > objects && figure(world, "a", "entry_bytes") > entries);
+    world_crash(world, B);
+    world_start(world, B);
+    assert_int_equal(figure(world, "a", "object_bytes"), more);
+    world_must(world, A, "recall %s --reason wrong", world_id(world, A, "second.example"));
+    world_run(world, MINUTE);
+    /* The notice of the recall is an object too, so only the withdrawal can explain a sum below three objects. */
+    assert_false(world_finds(world, B, "second.example"));
+    assert_true(figure(world, "a", "object_bytes") < more + objects / 2);
+    world_close(world);
+}
+
+/* A store of an earlier release has no sums: they are counted when it opens. */
+static void test_recount(void **state) {
+    struct world *world = *state = world_open(2, 4);
+    char key[64] = "store/usage/";
+    world_publish(world, A, "first.example", "amber", "b");
+    world_run(world, 5 * SECOND);
+    const uint64_t objects = figure(world, "a", "object_bytes"), entries = figure(world, "a", "entry_bytes");
+    struct store *store = world->nodes[B].engine->store;
+    struct store_batch *batch = store_batch_new(store);
+    hex_encode(key + strlen(key), bytes_of(world->nodes[A].engine->node_id, NODE_ID_BYTES));
+    store_batch_meta_delete(batch, key);
+    store_commit(store, batch, 0);
+    store_wait(store);
+    restart(world);
+    assert_int_equal(figure(world, "a", "entry_bytes"), entries);
+    assert_in_range(figure(world, "a", "object_bytes"), objects / 2, objects - 1); /* without the index */
+    world_close(world);
+}
+
+static bool knows(size_t by, size_t whom) { return by == A || whom == A; }
+
+/* An introduction is verified when it arrives. Questions about it check no signature, also after a restart. */
+static void test_once(void **state) {
+    struct world *world = *state = world_open_where(3, 5, knows);
+    world_must(world, A, "introduce c --to b");
+    world_run(world, 5 * SECOND);
+    restart(world);
+    const uint64_t before = sim_signatures_checked;
+    assert_non_null(strstr(world_must(world, B, "matter list --json"), "trust-introduced-"));
+    assert_int_equal(sim_signatures_checked, before);
+    world_close(world);
+}
+
+int main(void) {
+    const struct CMUnitTest tests[] = {world_test(test_time), world_test(test_entries), world_test(test_disk),
+                                       world_test(test_recount), world_test(test_once)};
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
