@@ -31,9 +31,7 @@ static void take(struct newest *out, const struct object_view *view) {
     out->passed_on = view->via != NULL;
 }
 
-void query_newest_begin(struct query_newest *newest) {
-    if (newest->count > 0) memset(newest, 0, sizeof *newest);
-}
+void query_newest_begin(struct query_newest *newest) { memset(newest, 0, sizeof *newest); }
 
 bool query_newest_other(struct query_newest *newest, struct engine *engine, const struct object_view *view) {
     struct object_view other;

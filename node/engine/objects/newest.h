@@ -14,7 +14,7 @@ struct newest {
     bool passed_on;
 };
 
-/* Valid for one query, within one turn of the engine. Zero-initialise, and call query_newest_begin first. */
+/* Valid for one query, within one turn of the engine. Call query_newest_begin first. */
 struct query_newest {
     struct newest list[2 * QUERY_NEWEST_MAX];
     size_t count;
