@@ -60,7 +60,7 @@ struct fetch_end {
 };
 SCHEMA_FOR(fetch_end);
 
-/* How a feed ended (ASK_FEED). */
+/* The final reply to an ASK_FEED. */
 struct feed_end {
     uint64_t count, after; /* objects sent; the last cursor examined */
     uint64_t withheld;     /* by the policy */

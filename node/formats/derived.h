@@ -18,7 +18,7 @@ struct derived {
     struct intake_options options; /* as for the intake that publishes; only format, labels and sizes are used */
     struct glance glance;
     struct strictest strictest;
-    struct intake *intake; /* of the first reading */
+    struct intake *intake; /* the intake of the extra pass */
     bool unlabelled;       /* a table without a column for labels */
     bool values;           /* labels may differ, so values are compared too */
     bool active;           /* each object must be checked */

@@ -9,7 +9,7 @@ struct pkcs11_key {
     struct pkcs11_token token;
     CK_OBJECT_HANDLE handle;
     uint8_t public_key[SIGN_PUBLIC_BYTES];
-    bool extractable; /* the token would give it away: it was made elsewhere, or carelessly */
+    bool extractable; /* the key can be exported: it was generated elsewhere, or carelessly */
     bool pin_each;    /* it wants the PIN for each signature (CKA_ALWAYS_AUTHENTICATE), as a PIV card's signature key does */
 };
 

@@ -40,7 +40,7 @@ void pkcs11_url_label(char out[static PKCS11_LABEL_BYTES], const char *url);
    ERR_NOT_FOUND: no such module or token, or several; ERR_MEMORY, ERR_IO. */
 enum err pkcs11_open(struct pkcs11_token *out, const char *url, char problem[static PKCS11_PROBLEM_MAX]) MUST_USE;
 enum pkcs11_pin pkcs11_pin_state(const struct pkcs11_token *token);
-/* ERR_PASSPHRASE: a wrong PIN, or a locked one. `pin` is ignored where the token has keys of its own to type it on. */
+/* ERR_PASSPHRASE: a wrong PIN, or a locked one. `pin` is ignored if the token has its own PIN pad. */
 enum err pkcs11_login(struct pkcs11_token *token, struct bytes pin, char problem[static PKCS11_PROBLEM_MAX]) MUST_USE;
 /* Can pkcs11_login_again give a PIN: one that was kept, or from the token's own keys? */
 bool pkcs11_pin_at_hand(const struct pkcs11_token *token);

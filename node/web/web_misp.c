@@ -12,8 +12,8 @@
 #include <string.h>
 
 #define OTHERS         "others/"
-#define FEEDS_MAX      4                   /* of so many tokens at once */
-#define FEED_BYTES_MAX (128 * 1024 * 1024) /* of one */
+#define FEEDS_MAX      4                   /* feeds cached at once, one for each token */
+#define FEED_BYTES_MAX (128 * 1024 * 1024) /* size limit of one feed */
 #define FEED_MS        (3600 * 1000ull)    /* a manifest's events stay available this long, unless something is withdrawn */
 
 struct file {

@@ -28,7 +28,7 @@ struct world_node {
     struct channel engine_parent, key_parent, engine_net, key_net;
     uint8_t curve_public[CURVE_KEY_BYTES];
     struct buf allowed;          /* CURVE keys that may connect */
-    uint64_t writes, crash_at;   /* commits written; the first one that is not: 0: none */
+    uint64_t writes, crash_at;   /* commits written; the number of the commit at which it crashes, 0: never */
     uint64_t thread_ns, work_ns; /* its processor time, which grows by work_ns at each reading */
     bool crashed, stops;
     int log_fd; /* where the engine's log goes */

@@ -9,8 +9,8 @@
 
 #include <cmocka.h>
 
-/* What the auditor's tool says of a file, until the next call; its exit code in *code. The test is skipped where the tool cannot
-   run. */
+/* Runs the auditor's tool on a file. Returns its output, valid until the next call, and its exit code in *code. Skips the test if
+   the tool cannot run. */
 static const char *checked(const char *checker, const char *path, const char *agency, int *code) {
     static char said[64 * 1024];
     char line[1024];
@@ -29,7 +29,7 @@ static const char *checked(const char *checker, const char *path, const char *ag
 
 static const char *audited(const char *path, int *code) { return checked("evidence", path, "", code); }
 
-/* The same of the file with one text in place of another. */
+/* Like audited, after replacing one text in the file with another. */
 static const char *audited_with(struct world *world, const char *path, const char *from, const char *to, int *code) {
     static char text[256 * 1024], changed[256 * 1024];
     FILE *file = fopen(path, "r");
@@ -133,7 +133,7 @@ static void test_card_decides(void **unused) {
     world_close(world);
 }
 
-/* A court's order keeps what its author recalls: nobody finds it any more, an export has it, and the author hears why it is not
+/* A court order keeps an object that its author recalls: no search finds it, an export has it, and the author learns why it is not
    erased. */
 static void test_hold(void **unused) {
     (void)unused;

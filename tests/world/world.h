@@ -46,11 +46,11 @@ void world_run(struct world *world, uint64_t ms);
 /* Like world_run, but all machines are suspended until the last minute, so hours cost no more than that minute. */
 void world_sleep(struct world *world, uint64_t ms);
 uint64_t world_now_ms(const struct world *world); /* wall clock */
-/* Sets this node's clock so much ahead of the right time, or back. */
+/* Sets this node's clock ahead of the true time, or behind it. */
 void world_clock_set(struct world *world, size_t node, int64_t ahead_ms);
 /* From now on each piece of work that this node measures takes so much processor time. At first it takes none. */
 void world_work_costs(struct world *world, size_t node, uint64_t ms);
-/* The moment so much later, as options take times; until the next call. */
+/* The time `ms` from now, formatted for command options; valid until the next call. */
 const char *world_date(const struct world *world, uint64_t ms);
 
 /* Runs `comity LINE --dir ...` at this node; put a word with spaces in '...'. Returns the exit code. */

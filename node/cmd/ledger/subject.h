@@ -8,9 +8,9 @@
 #include "node/cmd/ledger/ledger_row.h"
 #include "node/engine/ledger/subject_rules.h"
 
-#define SUBJECT_HELD_MAX 10000 /* objects that are told; of more the name is too common to mean one person */
+#define SUBJECT_HELD_MAX 10000 /* the most objects listed; with more, the name is too common to mean one person */
 
-/* An object that is held, or the block that brought it. */
+/* A stored object, or the block that carried it. */
 struct held {
     uint64_t cursor, seq, arrived_ms;
     uint8_t node_id[NODE_ID_BYTES];

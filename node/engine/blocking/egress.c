@@ -54,7 +54,7 @@ bool egress_allowed(struct engine *engine, const struct policy_facts *facts, con
     if (statement_is(leaving->item->type) || !policy_object_of(&object, &marks, leaving->item)) return false;
     if (leaving->scope && !scope_takes(leaving->scope, marks.group)) return false;
     if (lifetime_over_here(engine, leaving->head, leaving->item, facts->context.now_ms))
-        return false; /* even before the object is removed */
+        return false; /* refused at once, even before the object is removed */
     object.foreign = memcmp(leaving->author, engine->agency_id, AGENCY_ID_BYTES) != 0;
     object.author_removed = groups_shut_out(engine, marks.group, leaving->author, leaving->head->arrived_ms);
     if (object.marks) facts = reading_facts(engine, facts, &marks, leaving->author, leaving->grant);

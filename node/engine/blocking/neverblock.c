@@ -22,7 +22,8 @@
 /* --- verdicts --- */
 
 static struct lists_verdict judge(const struct engine *engine, struct lists_verdict verdict, struct observable value) {
-    if (verdict.word == LISTS_STOPPED || (verdict.word == LISTS_FREE && verdict.list[0])) return verdict; /* it is blocked anyway */
+    /* the operator's "block anyway" applies */
+    if (verdict.word == LISTS_STOPPED || (verdict.word == LISTS_FREE && verdict.list[0])) return verdict;
     struct lists_verdict linked = lists_judge(neverblock_of(engine)->partners.lists, value);
     return linked.word == LISTS_STOPPED ? linked : verdict;
 }
@@ -35,7 +36,7 @@ struct lists_verdict neverblock_explain(const struct engine *engine, struct obse
     return judge(engine, lists_explain(neverblock_of(engine)->lists, value), value);
 }
 
-/* Addresses that every file that blocks omits anyway, for a separate reason. */
+/* True for addresses that every blocking export omits anyway, for a separate reason. */
 static bool left_anyway(struct observable value) {
     return (value.kind == OBSERVABLE_IPV4 || value.kind == OBSERVABLE_IPV6) && export_value_judge(value) != EXPORT_FITS;
 }

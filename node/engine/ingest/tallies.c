@@ -9,7 +9,7 @@
 #include <stdlib.h>
 
 #define HOUR_MS     3600000u
-#define RUNS_MAX    4096 /* noted, and not counted yet */
+#define RUNS_MAX    4096 /* the most runs that are noted but not counted yet */
 #define TURN_ITEMS  4096
 #define AUTHORS_MAX 1100 /* all agencies that can be pinned, and some that were pinned earlier */
 #define GROUPS_MAX  1024

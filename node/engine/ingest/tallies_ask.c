@@ -12,7 +12,7 @@
 #include <stdlib.h>
 
 #define HOUR_MS   3600000u
-#define BARS      48 /* of both periods together */
+#define BARS      48 /* the chart's bars, for both periods together */
 #define LINES_MAX 1024
 #define SHOWN_MAX 200
 

@@ -25,7 +25,7 @@ SCHEMA(erasure, IS(1), FIXED(id), FIXED(node_id), UINT(since_ms), STR(by, 0, PRI
 
 struct erasures {
     struct records records;
-    struct subject_look *look; /* the running search, for the row `id` */
+    struct subject_look *look; /* the running search, for the erasure with the id `id` */
     uint8_t id[QUESTION_ID_BYTES];
     bool erasing;       /* the search is complete and its results are being removed */
     unsigned rounds;    /* number of erasure rounds */

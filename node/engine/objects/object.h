@@ -11,7 +11,7 @@ struct engine;
 
 /* Views point into the object's page, and are valid until the next page is read. */
 struct object_view {
-    struct page_head head; /* of the page */
+    struct page_head head; /* the head of the object's page */
     uint64_t cursor;
     const uint8_t *author; /* agency id of the object's author */
     const uint8_t *via;    /* id of the agency that passed it on; null: its author published it to us */

@@ -38,8 +38,8 @@ enum err recall_block_readers(struct engine *engine, uint64_t block, struct buf 
 /* The location of a block's items: its own pages, or the pages of the block that it replaces. */
 struct recall_place {
     uint64_t holder; /* the block that owns the pages */
-    uint64_t cursor; /* of the holder's first item */
-    uint32_t items;  /* of the holder */
+    uint64_t cursor; /* cursor of the first item of the block that owns the pages */
+    uint32_t items;  /* number of items in the block that owns the pages */
     bool own;        /* item i of the block is item i of the holder; otherwise item i + 1 is item map[i] */
     uint16_t map[BLOCK_ITEMS_MAX];
     uint32_t map_count;

@@ -24,7 +24,7 @@ void valueids_again(struct valueids *ids) { valueids_free(ids); }
 
 bool valueids_busy(struct valueids *ids) {
     bool busy = ids->going_on;
-    ids->going_on = false; /* the caller may have left */
+    ids->going_on = false; /* the caller may have disconnected */
     return busy;
 }
 

@@ -7,7 +7,7 @@
 #include "gossip/records/item.h"
 #include "node/engine/runtime/state.h"
 
-#define VALUEIDS_MAX (4u * 1024 * 1024) /* 128 MB */
+#define VALUEIDS_MAX (4u * 1024 * 1024) /* the most entries: 128 MB */
 
 struct engine;
 

@@ -20,7 +20,7 @@
 #include <sys/stat.h>
 
 #define OFF      "this node does not record values from logs; turn that on with `comity observed start --purpose TEXT`"
-#define TELL_MAX 64 /* objects about one value */
+#define TELL_MAX 64 /* the most objects reported for one value */
 
 static void settings_set(struct engine *engine, const struct client *client, const char *act, struct bytes purpose, uint64_t days) {
     struct retro *retro = retro_of(engine);

@@ -34,7 +34,7 @@ struct postponed {
     uint64_t from, until;
 };
 struct epochs {
-    struct epoch *table; /* EPOCHS_HELD, guarded */
+    struct epoch *table; /* EPOCHS_HELD entries, in guarded memory */
     uint64_t clock;
     struct postponed *postponed;
     size_t postponed_count, postponed_capacity;

@@ -40,7 +40,7 @@ struct store_batch;
 /* Owed objects of an open publication, in memory (`owing` in struct publication). */
 struct owed_note {
     uint8_t agency_id[AGENCY_ID_BYTES];
-    struct span run; /* of cursors */
+    struct span run; /* a range of cursors */
 };
 
 struct owed_list {

@@ -102,7 +102,7 @@ struct publication {
     enum tlp tlp;
     bool named;
     size_t recipients, rows; /* rows: of ANSWER_AUDIENCE, including group members that cannot be sealed to */
-    bool group_set;          /* it goes to a group: */
+    bool group_set;          /* the publication goes to a group */
     uint8_t group_id[HASH_BYTES];
     uint64_t group_changes;      /* changes of the group's roster when it was resolved */
     uint64_t recipients_changes; /* engine->recipients_changes at that time */
@@ -120,7 +120,7 @@ struct publication {
     uint64_t accepted, known, refused;
     char refused_rule[COUNTERS_RULE_BYTES]; /* the rule that refused the first refused item; "": none */
     uint64_t last_seq;                      /* last entry that carries its items; 0: none */
-    bool boxed;                             /* it goes into the outbox */
+    bool boxed;                             /* the publication is queued in the outbox */
     struct buf agencies; /* ids of all recipients, including this agency: for the policy decisions and the outbox */
     struct buf away;     /* recipients that cannot be sealed to now; the objects are owed to them (node/engine/ownlog/owed.h) */
     /* A client's object that is already stored goes only to the agencies that lack it. For the item that was checked last: */

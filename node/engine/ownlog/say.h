@@ -41,7 +41,7 @@ struct say_waiting {
 #define SAY_HEARD_MAX   1024
 #define SAY_WAITING_MAX 64
 struct says {
-    struct say_session *sessions; /* SAY_SESSIONS_MAX, guarded */
+    struct say_session *sessions; /* SAY_SESSIONS_MAX entries, in guarded memory */
     uint64_t clock;
     struct say_waiting waiting[SAY_WAITING_MAX];
     size_t waiting_count;

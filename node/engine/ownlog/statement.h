@@ -50,7 +50,7 @@ enum err statement_publish(struct engine *engine, struct store_batch *batch, con
 
 /* A statement that arrived in a block, which may be this node's own. All views are valid only during the call. */
 struct statement_seen {
-    const uint8_t *agency_id, *node_id; /* of its author */
+    const uint8_t *agency_id, *node_id; /* the author's agency and node */
     uint64_t seq;                       /* of the BLOCK entry */
     uint32_t index;                     /* of the item in its block */
     uint64_t arrived_ms;

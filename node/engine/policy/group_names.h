@@ -26,7 +26,7 @@ struct group_meaning {
     uint8_t id[HASH_BYTES]; /* zeros: the next group of that name */
 };
 struct group_names {
-    struct group_meaning *rows; /* by mark */
+    struct group_meaning *rows; /* sorted by mark */
     size_t count, capacity;
 };
 

@@ -27,7 +27,7 @@ struct recall;
 struct group_known {
     uint8_t id[HASH_BYTES];
     uint8_t introducer[AGENCY_ID_BYTES]; /* the agency that announced it first */
-    struct group *group;                 /* or null */
+    struct group *group;                 /* the group's roster; null if none is known */
     /* Used when `group` is null; else any notice of the group's end that admins sent to a former member. */
     struct membership membership;
     uint64_t left_ms;                        /* when this agency left, even if the admins do not know yet; 0: it has not left */

@@ -12,7 +12,7 @@
 const struct policy_facts *reading_facts(struct engine *engine, const struct policy_facts *facts, const struct marks *marks,
                                          const uint8_t author[static AGENCY_ID_BYTES], const struct permit *grant);
 
-/* Do these marks need the extra facts? */
+/* True if these marks need the extra facts from this module. */
 static inline bool reading_facts_needed(const struct marks *marks) {
     return marks->level_count > 0 || (marks->handling & MARKS_H1) != 0;
 }

@@ -14,7 +14,7 @@
 /* Client requests about owed objects: send an agency the objects published for everybody before it joined, and list what each
    agency is owed. */
 
-#define ROW_RUNS_MAX 4096 /* 64 KiB */
+#define ROW_RUNS_MAX 4096 /* runs in one row: 64 KiB */
 
 /* --- history --- */
 

@@ -13,7 +13,7 @@ struct publishing {
     struct frame frame;  /* that frame */
     struct cursor items; /* position in that frame */
     uint64_t item_index;
-    struct buf answer; /* ANSWER_ITEMS under way */
+    struct buf answer; /* the ANSWER_ITEMS reply being built */
     uint32_t answer_count;
     uint64_t frame_accepted, frame_known, frame_refused;
 };

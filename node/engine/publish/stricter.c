@@ -19,12 +19,12 @@
 #include <string.h>
 
 #define HITS_MAX    256
-#define SHOWN_BYTES 100 /* of a value in a reason */
+#define SHOWN_BYTES 100 /* the most shown of a value in a refusal */
 
 /* The facts about an object with a stricter label that a refusal's reason names. */
 struct strict {
     enum tlp tlp;
-    bool own; /* this agency's */
+    bool own; /* the object is this agency's own */
     char id[ITEM_ID_BYTES_MAX + 1];
     char author[TRUST_NAME_BYTES_MAX + 1];
 };

@@ -36,7 +36,7 @@ static void item_tell(struct disclosing *disclosing, const struct page_head *hea
 static uint64_t block_tell(struct disclosing *disclosing, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq,
                            uint64_t count) {
     struct recall_place place;
-    static bool carried[BLOCK_ITEMS_MAX]; /* items of the holder */
+    static bool carried[BLOCK_ITEMS_MAX]; /* for each item of the block that owns the pages: was it carried? */
     uint32_t held;
     struct page page;
     struct bytes encoded;

@@ -12,7 +12,7 @@
 static void item_put(struct buf *out, const struct item *item) {
     for (size_t i = 0; i < item->observable_count; i++) {
         const struct observable *value = &item->observables[i];
-        if (value->kind == OBSERVABLE_TEXT) continue; /* a text may mean anything */
+        if (value->kind == OBSERVABLE_TEXT) continue; /* plain text is too ambiguous to look for in logs */
         buf_put_u8(out, (uint8_t)value->kind);
         buf_put_u16(out, (uint16_t)value->value.size);
         buf_put(out, value->value);

@@ -147,7 +147,7 @@ enum err hold_set(struct engine *engine, struct store_batch *batch, const struct
 
 struct leaving {
     uint64_t cursor, number;
-    uint32_t index; /* within the holder */
+    uint32_t index; /* the item's index in the block that owns the pages */
 };
 
 /* Collects the marked items that are on hold. */

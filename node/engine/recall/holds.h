@@ -29,7 +29,7 @@ SCHEMA_FOR(hold);
 
 /* One version of an object, with its proofs. */
 struct evidence_copy {
-    uint8_t agency_id[AGENCY_ID_BYTES]; /* of its author */
+    uint8_t agency_id[AGENCY_ID_BYTES]; /* the author's agency */
     uint8_t via[AGENCY_ID_BYTES];       /* the agency that passed it on; zeros: none */
     uint64_t received_ms;
     struct bytes proof;      /* gossip/records/proof.h; empty: no proof is available */

@@ -155,7 +155,7 @@ static bool task_begin(void *context, const char *key, struct bytes value) {
     }
     returning_keep(engine, &noted);
     narrowing->block = block;
-    return false; /* one at a time */
+    return false; /* only one recall runs at a time */
 }
 
 static void task_end(struct engine *engine) {

@@ -74,7 +74,7 @@ struct recall_task {
     size_t sorted; /* number of items that are sorted */
     bool failed;   /* some block could not be recalled */
     uint64_t objects, last_seq;
-    uint64_t tag; /* of the waiting client */
+    uint64_t tag; /* tag of the waiting client's request */
 };
 CLIENT_STATE(recall_task);
 

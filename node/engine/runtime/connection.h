@@ -19,7 +19,7 @@ struct client {
     bool used;
     uint32_t uid, pid;          /* of the process at the other end */
     enum role process;          /* role of the node process at the other end; 0: not a node process */
-    uint64_t number;            /* of the connection */
+    uint64_t number;            /* a serial number of the connection */
     bool naming;                /* waiting for the parent to report the client's login user */
     struct principal principal; /* on whose behalf the client makes requests */
     bool reasoned;              /* the ledger has the client's reason for looking */

@@ -23,7 +23,7 @@ struct asking {
     size_t reader_count;
     uint8_t other[AGENCY_ID_BYTES]; /* the object's author, or the agency that gets the answer */
     struct store_batch *batch;
-    struct document_rows rows; /* of the answer */
+    struct document_rows rows; /* the rows of the reply */
 };
 
 static enum err begin(struct asking *asking, struct engine *engine, struct client *client, const struct frame *frame) {

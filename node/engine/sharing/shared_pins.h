@@ -15,7 +15,7 @@ struct pin {
     uint64_t generation; /* 0: pinned before pins were shared */
     bool pinned;
     struct bytes name, card;
-    uint32_t records; /* of the card's chain */
+    uint32_t records; /* number of records in the card's chain */
     bool due;         /* came from another node and is not yet applied to DIR/trust */
 };
 SCHEMA_FOR(pin);

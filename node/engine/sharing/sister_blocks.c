@@ -10,7 +10,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#define KEPT_MS (75ull * 24 * 3600 * 1000) /* as long as a payload */
+#define KEPT_MS (75ull * 24 * 3600 * 1000) /* kept as long as a payload */
 
 struct waiting_block {
     uint8_t node_id[NODE_ID_BYTES];

@@ -116,7 +116,7 @@ static bool message_take(const struct topic *topic, struct topic_heard *heard, v
     const struct schema *schema = kind->schema();
     const uint8_t *message = heard->message;
     struct topic_head *head = row;
-    static union topic_any before; /* one thread */
+    static union topic_any before; /* static: only one thread uses it */
     memcpy(&before, row, topic->row()->bytes);
     heard->before = &before;
     if (kind->to > 0) heard->to = message + kind->to;

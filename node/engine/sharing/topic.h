@@ -23,10 +23,10 @@ enum topic_side { TOPIC_ASKER = 1, TOPIC_ASKED = 2 };
 #define TOPIC_AFTER(state) (1u << (state))
 
 struct topic_state {
-    const char *name;     /* for clients */
+    const char *name;     /* the name shown to clients */
     unsigned after;       /* the states that it may follow; TOPIC_NEW: it may be the first */
     enum topic_side says; /* the side that may set this state */
-    bool over;            /* nobody waits any more */
+    bool over;            /* a final state: nobody waits any more */
 };
 
 /* A message that is being applied to a row. */
@@ -60,7 +60,7 @@ struct topic_message {
 /* A member of a row that identifies its case. */
 struct topic_key {
     size_t at, size;
-    bool text; /* a struct bytes */
+    bool text; /* the member is a struct bytes */
 };
 #define TOPIC_KEY(T, m)                                                                                                            \
     { offsetof(struct T, m), sizeof((struct T *)0)->m, _Generic(((struct T *)0)->m, struct bytes : true, default : false) }

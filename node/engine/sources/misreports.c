@@ -17,7 +17,7 @@
 
 /* The reports from one source on one day. */
 struct day {
-    uint32_t source, day; /* from 1970 */
+    uint32_t source, day; /* day: counted from 1970 */
     uint32_t reports, errors;
     uint64_t first;   /* cursor of the first false report; 0: there is none */
     uint64_t before;  /* objects of the source that came before that report */
@@ -28,7 +28,7 @@ struct day {
 
 struct source {
     uint64_t decided; /* up to this cursor a person has decided */
-    uint64_t objects; /* so far */
+    uint64_t objects; /* the source's objects so far */
     uint32_t last;    /* its newest day, from 1; 0: none */
     bool known;
 };

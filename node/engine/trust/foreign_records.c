@@ -92,7 +92,7 @@ static struct foreign_record *find(struct foreign_records *records, uint32_t ind
 
 /* Walks the chain once: describes each foreign record, and drops the records signed by ops keys that are no longer valid. */
 static void review(struct engine *engine) {
-    static struct walk walk; /* large; one thread */
+    static struct walk walk; /* static because it is large; only one thread uses it */
     struct agency_body body;
     struct foreign_records *records = foreign_records_of(engine);
     struct bytes chain = gossip_agency_chain(engine->gossip, 0);

@@ -72,7 +72,7 @@ void conditions_put(struct buf *out, size_t start, struct bytes encoded) {
     static const char name[] = "\"" STIXMARKS_EXTENSION "\":";
     if (encoded.size == 0 || out->failed || out->size < start + 2 || out->data[out->size - 1] != '}') return;
     struct bytes text = bytes_of(out->data + start, out->size - start);
-    if (jsonpick_exists(text, "extensions." STIXMARKS_EXTENSION)) return; /* its author wrote them */
+    if (jsonpick_exists(text, "extensions." STIXMARKS_EXTENSION)) return; /* the author's text already has them */
     struct buf extension = {0}, rest = {0};
     if (!extension_write(&extension, encoded)) {
         out->failed |= extension.failed;

@@ -13,7 +13,8 @@
 struct pattern_regex {
     pcre2_code *text, *binary;
     struct buf
-        /* the expression for binary values, compiled when the first one comes; `failed`: it has characters that no byte can be */
+        /* The expression for binary values, compiled on first use. `failed`: it has characters above U+00FF, which no byte can
+           match. */
         narrow;
     pcre2_match_context *context;
     uint64_t compile_cost;
@@ -191,7 +192,7 @@ bool pattern_regex_finds(struct pattern_regex *regex, struct bytes value, bool b
     pcre2_match_data *found = pcre2_match_data_create(1, NULL);
     int result = found ? pcre2_match(code, value.data, value.size, 0, binary ? 0 : PCRE2_NO_UTF_CHECK, found, regex->context)
                        : PCRE2_ERROR_NOMEMORY;
-    /* The last one: too much memory, or nesting. */
+    /* Any other error means too much memory or nesting: give up. */
     if (result < 0 && result != PCRE2_ERROR_NOMATCH) *budget = 0;
     pcre2_match_data_free(found);
     free(made);

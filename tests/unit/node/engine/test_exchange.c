@@ -1,5 +1,5 @@
-/* What agencies settle by signed messages, between engines that hear each other late, twice, in any order, or not at all: states
-   only go forward, nobody speaks for another, and both sides end alike. */
+/* Signed exchanges between agencies, with late, repeated, reordered or missing delivery. States only move forward, no agency can
+   speak for another, and both sides end in the same state. */
 #include "tests/unit/node/engine/exchange_requests.h"
 
 static int setup(void **state) {

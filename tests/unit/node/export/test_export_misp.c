@@ -34,7 +34,7 @@ static enum err on_write(void *context, struct bytes text) {
 static const char *source;                                        /* export_options.misp_source */
 static const char *authors[2] = {"cert.example", "cert.example"}; /* of the two attributes */
 
-/* Two attributes of one event, which arrive at these moments; the withdrawals are told behind them. */
+/* Exports two attributes of one event that arrive at these times, followed by the withdrawals. */
 static const char *feed(struct buf *out, const uint64_t arrived_ms[2], const struct export_withdrawal *withdrawals, size_t count) {
     static struct item item;
     struct taking taking;

@@ -1,4 +1,4 @@
-/* A quick look at an input finds every text that can bring a label or a reference, wherever the input is cut. */
+/* The prescan finds every text that can carry a label or a reference, wherever the input is split. */
 #include "node/cmd/publish/glance_source.h"
 #include "node/formats/intake.h"
 #include "node/formats/stix/references.h"

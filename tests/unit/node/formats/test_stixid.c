@@ -1,4 +1,4 @@
-/* What ids and texts of objects tell of where they come from, and how UUIDs that an export of MISP events made are recognised. */
+/* Finding an object's origin from its id and text, and recognising the UUIDs that a MISP export derived. */
 #include "node/formats/misp/misp_uuid.h"
 #include "node/formats/stix/properties.h"
 #include "node/formats/values/stixid.h"

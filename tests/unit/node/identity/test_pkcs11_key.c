@@ -229,7 +229,7 @@ static void test_pin_for_each_signature(void **state) {
     pkcs11_close(&key.token);
 }
 
-/* The file in a key's place says the same again; damaged in any byte it is refused or says something else, and never more. */
+/* A key reference survives a round trip. With any byte damaged it is refused or reads differently, but nothing worse happens. */
 static void test_keyref(void **state) {
     (void)state;
     struct keyref ref = {.kind = KEYFILE_ROOT, .agency_id = {1}, .public_key = {2}, .url = "pkcs11:token=agency;object=root"},
