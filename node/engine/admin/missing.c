@@ -150,7 +150,8 @@ static void rows_put(const struct engine *engine, struct buf *out, bool all) {
 }
 
 enum err missing_ask(struct engine *engine, struct client *client, const struct frame *frame) {
-    const bool all = ((const struct ask_flag *)frame->record)->on;
+    /* The form for `comity status` counts objects of all labels, so it is for logins only. */
+    const bool all = ((const struct ask_flag *)frame->record)->on || client->principal.role != BY_LOGIN;
     const struct agency_node *self = agency_node_find(gossip_agency(engine->gossip, 0), engine->node_id);
     uint64_t now_ms = engine_wall_ms(engine), web_ms = engine->settings.web_ends_ms;
     struct buf body = {0};

@@ -13,6 +13,8 @@
 #include "node/engine/ownlog/recipients.h"
 #include "node/engine/publish/outbox.h"
 #include "node/engine/recall/recalls.h"
+#include "node/engine/policy/secrecy_of.h"
+#include "node/engine/recall/recall_secrecy.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -50,6 +52,35 @@ static void problem(const struct matter_visitor *visitor, const char *which, uin
     matter_id(&matter, MATTER_PROBLEM, "%s", which);
     matter_cause(&matter, "%llu %s", (unsigned long long)count, text);
     matter_command(&matter, "%s", command);
+    tell(visitor, &matter);
+}
+
+/* The fork is an affair of the node. How many objects it cost depends on objects of all labels. */
+static void forked(struct engine *engine, const struct matter_visitor *visitor) {
+    const uint64_t count = forked_count(engine);
+    struct matter matter = {.source = secrecy_of_agency()};
+    char number[24] = "some";
+    if (count == 0) return;
+    if (matter_sees(visitor, secrecy_unknown())) snprintf(number, sizeof number, "%llu", (unsigned long long)count);
+    matter_id(&matter, MATTER_PROBLEM, "forked");
+    matter_cause(&matter,
+                 "%s objects that this node acknowledged are after the fork of its earlier log, and partners accept none of them",
+                 number);
+    matter_command(&matter, "comity publish --again-forked");
+    tell(visitor, &matter);
+}
+
+static void recalls_overdue(struct engine *engine, const struct matter_visitor *visitor) {
+    const struct recalls *recalls = recalls_of(engine);
+    struct matter matter = {0};
+    uint64_t count = 0;
+    for (size_t i = 0; i < recalls->due_count; i++)
+        if (recall_overdue(&recalls->due[i], visitor->now_ms))
+            count += matter_count(visitor, &matter, recall_secrecy(engine, recalls->due[i].block), 1);
+    if (count == 0) return;
+    matter_id(&matter, MATTER_PROBLEM, "recalls");
+    matter_cause(&matter, "%llu recalled blocks are not erased by all readers after a day", (unsigned long long)count);
+    matter_command(&matter, "comity recall status OBJECT-ID");
     tell(visitor, &matter);
 }
 
@@ -109,11 +140,8 @@ void node_matters(struct engine *engine, const struct matter_visitor *visitor) {
     forks(engine, visitor);
     disk(engine, visitor);
     second_person_matters(engine, visitor);
-    problem(visitor, "forked", forked_count(engine),
-            "objects that this node acknowledged are after the fork of its earlier log, and partners accept none of them",
-            "comity publish --again-forked");
-    problem(visitor, "recalls", recall_due_count(engine).overdue, "recalled blocks are not erased by all readers after a day",
-            "comity recall status OBJECT-ID");
+    forked(engine, visitor);
+    recalls_overdue(engine, visitor);
     char hooks[64];
     snprintf(hooks, sizeof hooks, "of %llu hooks failed in their last run", (unsigned long long)hook_desk_of(engine)->count);
     problem(visitor, "hooks", hook_desk_of(engine)->failing, hooks, "comity hook list");
@@ -139,16 +167,37 @@ static void history(const struct engine *engine, const struct matter_visitor *vi
     tell(visitor, &matter);
 }
 
-static void away(const struct engine *engine, const struct matter_visitor *visitor, const struct owed_list *list) {
-    struct matter matter = {.source = secrecy_of_agency()};
+#define OWED_EXAMINED_MAX 1024
+
+/* Counts the owed objects that the reader may see. Those beyond the first few count as being of unknown secrecy. */
+static uint64_t owed_count(struct engine *engine, const struct matter_visitor *visitor, const struct spans *spans,
+                           struct matter *matter) {
+    uint64_t count = 0, examined = 0;
+    for (size_t i = 0; i < spans->count && examined < OWED_EXAMINED_MAX; i++)
+        for (uint64_t cursor = spans->list[i].from; cursor < spans->list[i].until && examined < OWED_EXAMINED_MAX; cursor++) {
+            struct page_head head;
+            struct item item;
+            struct bytes encoded;
+            const bool stored = store_item(engine->store, cursor, &head, &item, &encoded) == OK;
+            count += matter_count(visitor, matter,
+                                  stored ? secrecy_of_item(engine, &item, engine->agency_id, NULL) : secrecy_unknown(), 1);
+            examined++;
+        }
+    return count + matter_count(visitor, matter, secrecy_unknown(), spans->total - examined);
+}
+
+static void away(struct engine *engine, const struct matter_visitor *visitor, const struct owed_list *list) {
+    struct matter matter = {0};
     const char *why = recipients_unreachable(engine, list->agency_id), *name = engine_agency_name(engine, list->agency_id);
     char hex[17];
     if (!why) return; /* the objects are in transit */
+    const uint64_t count = owed_count(engine, visitor, &list->spans, &matter);
+    if (count == 0) return;
     hex_encode(hex, bytes_of(list->agency_id, 8));
     memcpy(matter.agency_id, list->agency_id, AGENCY_ID_BYTES);
     matter_id(&matter, MATTER_DELIVERY, "%s", hex);
-    matter_cause(&matter, "%llu objects wait for %s, and nothing can be sealed to it now: %s",
-                 (unsigned long long)list->spans.total, name, why);
+    matter_cause(&matter, "%s%llu objects wait for %s, and nothing can be sealed to it now: %s",
+                 matter_sees(visitor, secrecy_unknown()) ? "" : "at least ", (unsigned long long)count, name, why);
     matter_command(&matter, "comity peers");
     tell(visitor, &matter);
 }

@@ -274,6 +274,15 @@ static void put_link(struct engine *engine, struct buf *out, size_t index) {
                  KEY("state", view.open ? "open" : "handshake"), KEY("unknown", view.unknown_in));
 }
 
+/* For console users. The counters of a link's traffic move with objects of every label. */
+static void put_link_state(struct engine *engine, struct buf *out, size_t index) {
+    struct gossip_link_view view;
+    gossip_link_view(engine->gossip, index, &view);
+    document_map(out, KEY("agency", engine_agency_name(engine, view.agency_id)), KEY("direction", view.outbound ? "out" : "in"),
+                 KEY_HEX("node", view.node_id, NODE_ID_BYTES), KEY("rtt_ms", view.rtt_ms),
+                 KEY("since_s", (engine_monotonic_ms(engine) - view.since_ms) / 1000), KEY("state", view.open ? "open" : "handshake"));
+}
+
 static const char *node_state(const struct gossip_peer_view *view, uint64_t now_ms, uint64_t monotonic_ms) {
     if (view->self) return "this node";
     if (view->revoked) return "revoked";
@@ -304,14 +313,15 @@ static void put_node(struct engine *engine, struct buf *out, size_t index) {
 enum err status_peers(struct engine *engine, struct client *client, const struct frame *frame) {
     struct buf body = {0};
     size_t count = gossip_link_count(engine->gossip), nodes = gossip_log_count(engine->gossip);
+    const bool login = client->principal.role == BY_LOGIN;
     accounts_look(engine, client, "peers");
-    pack_write_map(&body, 5);
+    pack_write_map(&body, login ? 5 : 4);
     document_put_uint(&body, "connections_cut", engine->net_counts.cut);
     document_put_array(&body, "links", count);
-    for (size_t i = 0; i < count; i++) put_link(engine, &body, i);
+    for (size_t i = 0; i < count; i++) (login ? put_link : put_link_state)(engine, &body, i);
     document_put_array(&body, "nodes", nodes);
     for (size_t i = 0; i < nodes; i++) put_node(engine, &body, i);
-    put_notices(engine, &body);
+    if (login) put_notices(engine, &body); /* a notice has no label, and may tell of anything */
     document_put_uint(&body, "strangers_refused", engine->net_counts.refused);
     return server_document(client, frame->tag, &body);
 }

@@ -230,7 +230,7 @@ void quarantine_flags_begin(struct engine *engine) {
     for (size_t i = 0; i < quarantine_of(engine)->count; i++)
         for (size_t j = 0; j < quarantine_of(engine)->sources[i]->count; j++) {
             struct quarantine_entry *entry = &quarantine_of(engine)->sources[i]->entries[j];
-            if (entry->reason == QUARANTINE_FLAGGED) entry->objects = 0;
+            if (entry->reason == QUARANTINE_FLAGGED) entry->objects = entry->census.from = 0;
         }
 }
 
@@ -282,6 +282,7 @@ static void entry_shrink(struct engine *engine, struct quarantine_source *source
     if (entry->state == QUARANTINE_ALWAYS) return;
     if (entry->objects > 1) {
         entry->objects--;
+        entry->census.from = 0;
         entry->changed = source->changed = quarantine_of(engine)->changed = true;
     } else {
         quarantine_drop(source, batch, entry);
@@ -340,6 +341,17 @@ static const struct quarantine_entry *sources_decided(struct engine *engine, con
             return entry;
     }
     return waits;
+}
+
+bool quarantine_entry_holds(struct engine *engine, const struct quarantine_entry *entry, const struct quarantine_object *object) {
+    const struct item *item = object->item;
+    if (memcmp(object->author, entry->agency_id, AGENCY_ID_BYTES) != 0 || statement_is(item->type)) return false;
+    if (entry->reason != QUARANTINE_FLAGGED)
+        return item->observable_count > 0 && memcmp(object->head->agency_id, entry->agency_id, AGENCY_ID_BYTES) == 0 &&
+               quarantine_range_has(entry, object);
+    for (size_t i = 0; i < item->observable_count; i++)
+        if (flagged_verdict(engine, object, item->observables[i]).entry == entry) return true;
+    return false;
 }
 
 /* Copies a value out of its page, because reading other pages may move that page. */

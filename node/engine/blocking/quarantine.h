@@ -188,6 +188,8 @@ struct quarantine_entry *quarantine_entry_new(struct engine *engine, struct quar
                                               enum quarantine_reason reason, uint64_t cursor);
 /* True if the object belongs to this jump or errors entry. */
 bool quarantine_range_has(const struct quarantine_entry *entry, const struct quarantine_object *object);
+/* True if the object is one of this entry's, whatever its reason. */
+bool quarantine_entry_holds(struct engine *engine, const struct quarantine_entry *entry, const struct quarantine_object *object);
 void quarantine_entry_grow(struct engine *engine, struct quarantine_source *source, struct quarantine_entry *entry, uint64_t cursor,
                            uint64_t objects);
 struct quarantine_source *quarantine_source(struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]);

@@ -1,40 +1,121 @@
-/* Reports the quarantine entries that wait for a decision as open matters. The texts contain no values, because the labels of the
-   values are not looked up. */
+/* Reports the quarantine entries that wait for a decision as open matters. An entry may hold objects of several labels and groups,
+   and each reader is told only of those that it may see. */
 #include "node/engine/blocking/quarantine.h"
 #include "node/control/matter.h"
+#include "node/engine/objects/object.h"
+#include "node/engine/recall/recalls.h"
 #include "node/engine/runtime/runtime.h"
 
+#include <stdio.h>
 #include <string.h>
 
-static void errors_cause(const struct engine *engine, struct matter *matter, const struct quarantine_entry *entry) {
-    char why[QUARANTINE_WHY_BYTES];
-    quarantine_errors_why(engine, why, sizeof why, entry);
-    matter_cause(matter, "%s: %llu objects are quarantined from blocking exports", why, (unsigned long long)entry->objects);
+#define TURN_ITEMS 32768 /* examined for one list of matters; the next list continues there */
+#define HITS_MAX   256   /* objects with one flagged value */
+
+/* --- counting an entry's objects by their secrecy --- */
+
+static void census_add(struct engine *engine, struct quarantine_entry *entry, const struct object_view *view) {
+    struct quarantine_census *census = &entry->census;
+    const struct quarantine_object object = {&view->head, view->author, view->cursor, &view->item};
+    if (!quarantine_entry_holds(engine, entry, &object)) return;
+    const struct secrecy source = object_secrecy(engine, view);
+    size_t at = 0;
+    while (at < census->count && !secrecy_equal(&census->parts[at].source, &source)) at++;
+    if (at == QUARANTINE_PARTS_MAX) {
+        secrecy_join(&census->parts[--at].source, source);
+    } else if (at == census->count) {
+        census->parts[census->count++] = (struct quarantine_part){source, 0};
+    }
+    census->parts[at].objects++;
 }
 
-static void cause(const struct engine *engine, struct matter *matter, const char *name, const struct quarantine_entry *entry) {
-    if (entry->reason == QUARANTINE_JUMP)
-        matter_cause(matter, "%s published far more than ever before: %llu objects are quarantined from blocking exports", name,
-                     (unsigned long long)entry->objects);
-    else if (entry->reason == QUARANTINE_ERRORS)
-        errors_cause(engine, matter, entry);
+static void value_count(struct engine *engine, struct quarantine_entry *entry) {
+    const struct observable value = {entry->kind, bytes_of(entry->value, entry->value_bytes)};
+    struct object_view view;
+    uint64_t cursors[HITS_MAX];
+    const size_t count = store_find_value(engine->store, value, cursors, HITS_MAX);
+    entry->census.count = 0;
+    for (size_t i = 0; i < count; i++)
+        if (object_view_at(engine, &view, cursors[i]) == OK) census_add(engine, entry, &view);
+    entry->census.at = entry->last + 1;
+}
+
+static void range_count(struct engine *engine, struct quarantine_entry *entry, size_t *budget) {
+    struct quarantine_census *census = &entry->census;
+    struct object_view view;
+    struct buf copy = {0}; /* checking an object that was passed on reads other pages */
+    while (census->at <= entry->last && *budget > 0) {
+        struct page page;
+        struct bytes encoded;
+        const char *why;
+        const enum err err = store_page_from(engine->store, census->at, &page);
+        if (err != OK && (err != ERR_CORRUPT || page.head.item_count == 0)) break;
+        buf_clear(&copy);
+        if (err == OK) buf_put(&copy, page.plain);
+        if (copy.failed) break;
+        struct cursor walk = cursor_of(bytes_of_buf(&copy));
+        for (uint64_t cursor = page.head.cursor; block_frame_next(&walk, &encoded); cursor++)
+            if (cursor >= census->at && object_view_of(engine, &view, &page.head, cursor, encoded, &why) == OK)
+                census_add(engine, entry, &view);
+        census->at = page.head.cursor + page.head.item_count;
+        *budget -= page.head.item_count < *budget ? page.head.item_count : *budget;
+    }
+    buf_free(&copy);
+}
+
+static void census_go_on(struct engine *engine, struct quarantine_entry *entry, size_t *budget) {
+    struct quarantine_census *census = &entry->census;
+    if (recalls_of(engine)->writing) return; /* the pages still contain objects that the entry has lost */
+    if (census->from != entry->first || census->facts != engine->facts_changes)
+        *census = (struct quarantine_census){.from = entry->first, .at = entry->first, .facts = engine->facts_changes};
+    if (census->at > entry->last || entry->last >= store_cursor_end(engine->store)) return;
+    if (entry->kind != 0)
+        value_count(engine, entry);
     else
-        matter_cause(matter, "the list %s flags a value that %s published: it is quarantined from blocking exports", entry->list,
+        range_count(engine, entry, budget);
+}
+
+/* --- matters --- */
+
+static void entry_tell(struct engine *engine, const struct matter_visitor *visitor, const struct quarantine_entry *entry) {
+    const struct quarantine_census *census = &entry->census;
+    const char *name = engine_agency_name(engine, entry->agency_id);
+    const bool sees_all = matter_sees(visitor, secrecy_unknown()), counted = census->at > entry->last;
+    struct matter matter = {.since_ms = entry->since_ms};
+    char count[32], why[QUARANTINE_WHY_BYTES];
+    uint64_t objects = 0;
+    for (size_t i = 0; i < census->count; i++)
+        objects += matter_count(visitor, &matter, census->parts[i].source, census->parts[i].objects);
+    if (sees_all && !counted) secrecy_join(&matter.source, secrecy_unknown());
+    if (!sees_all && objects == 0) return;
+    snprintf(count, sizeof count, "%s%llu", sees_all || counted ? "" : "at least ",
+             (unsigned long long)(sees_all ? entry->objects : objects));
+    if (entry->reason == QUARANTINE_JUMP)
+        snprintf(why, sizeof why, "%s published far more than ever before", name);
+    else if (entry->reason == QUARANTINE_ERRORS && sees_all)
+        quarantine_errors_why(engine, why, sizeof why, entry); /* its figures and witnesses come from objects of all labels */
+    else
+        snprintf(why, sizeof why, "many reports that %s published are known to be false", name);
+    if (entry->reason == QUARANTINE_FLAGGED)
+        matter_cause(&matter, "the list %s flags a value that %s published: it is quarantined from blocking exports", entry->list,
                      name);
+    else
+        matter_cause(&matter, "%s: %s objects are quarantined from blocking exports", why, count);
+    memcpy(matter.agency_id, entry->agency_id, AGENCY_ID_BYTES);
+    matter_id(&matter, MATTER_HELD, "%u", (unsigned)entry->number);
+    matter_command(&matter, "comity held release %u", (unsigned)entry->number);
+    visitor->visit(visitor->context, &matter);
 }
 
 void quarantine_matters(struct engine *engine, const struct matter_visitor *visitor) {
     const struct quarantine *all = quarantine_of(engine);
+    size_t budget = TURN_ITEMS;
     for (size_t i = 0; i < all->count; i++)
         for (size_t j = 0; j < all->sources[i]->count; j++) {
-            const struct quarantine_entry *entry = &all->sources[i]->entries[j];
-            struct matter matter = {.source = secrecy_of_agency(), .since_ms = entry->since_ms};
+            struct quarantine_entry *entry = &all->sources[i]->entries[j];
             /* Objects that lack sources wait for another agency and need no decision. */
             if (entry->state != QUARANTINE_WAITS || entry->reason == QUARANTINE_SOURCES) continue;
-            memcpy(matter.agency_id, entry->agency_id, AGENCY_ID_BYTES);
-            matter_id(&matter, MATTER_HELD, "%u", (unsigned)entry->number);
-            cause(engine, &matter, engine_agency_name(engine, entry->agency_id), entry);
-            matter_command(&matter, "comity held release %u", (unsigned)entry->number);
-            visitor->visit(visitor->context, &matter);
+            census_go_on(engine, entry, &budget);
+            entry_tell(engine, visitor, entry);
         }
 }

@@ -5,6 +5,7 @@
 #include "crypto/agency.h"
 #include "gossip/records/item.h"
 #include "gossip/codec/schema.h"
+#include "node/control/secrecy.h"
 
 #define QUARANTINE_VALUE_BYTES_MAX 255 /* maximum size of an entry's value; longer values share an entry */
 #define QUARANTINE_LIST_BYTES_MAX  64
@@ -31,6 +32,19 @@ enum quarantine_state {
 /* "waits", "refused", "released", "always"; null for an unknown number. */
 const char *quarantine_state_name(enum quarantine_state state);
 
+/* An entry's objects, counted by their secrecy (quarantine_matters.c). Beyond this many parts, the last one is joined. */
+#define QUARANTINE_PARTS_MAX 16
+struct quarantine_part {
+    struct secrecy source;
+    uint64_t objects;
+};
+struct quarantine_census {
+    uint64_t from, at; /* the cursors that were examined, excluding `at`; from 0: counting must start again */
+    uint64_t facts;    /* the engine's facts_changes at the start */
+    struct quarantine_part parts[QUARANTINE_PARTS_MAX];
+    size_t count;
+};
+
 struct quarantine_entry {
     uint32_t number;
     enum quarantine_reason reason;
@@ -48,7 +62,8 @@ struct quarantine_entry {
     uint8_t kind, value_bytes;
     uint8_t value[QUARANTINE_VALUE_BYTES_MAX];
     char list[QUARANTINE_LIST_BYTES_MAX + 1];
-    bool changed; /* in memory only: the entry differs from the copy on disk */
+    bool changed;                    /* in memory only: the entry differs from the copy on disk */
+    struct quarantine_census census; /* in memory only */
 };
 SCHEMA_FOR(quarantine_entry);
 static inline void quarantine_row_write(struct buf *out, const struct quarantine_entry *entry) {

@@ -9,6 +9,7 @@
 #include "node/engine/objects/object.h"
 #include "node/engine/objects/recall_rows.h"
 #include "node/engine/objects/valueids.h"
+#include "node/engine/policy/secrecy_of.h"
 
 #include <string.h>
 
@@ -103,7 +104,7 @@ bool versions_none(const struct engine *engine, struct bytes id) {
     return complete(engine) && !idset_any(&engine->ids, store_id_mark(engine->store, id));
 }
 
-unsigned versions_of(struct engine *engine, uint64_t cursor, const struct page_head *head, const struct item *item) {
+unsigned versions_of(struct engine *engine, uint64_t cursor, const struct page_head *head, const struct item *item, unsigned labels, const struct scope *scope) {
     struct item other;
     static uint64_t cursors[VERSIONS_MAX];
     unsigned versions = CONTROL_VERSION_LAST | CONTROL_VERSION_FIRST, copied = 0;
@@ -114,10 +115,11 @@ unsigned versions_of(struct engine *engine, uint64_t cursor, const struct page_h
         if (cursors[i] == cursor || owed_is_copy(engine, cursors[i])) continue;
         if (store_item(engine->store, cursors[i], &there, &other, &encoded) != OK) continue;
         if (!bytes_equal(other.id, item->id) || revocation_hides(engine, there.node_id, there.seq)) continue;
-        if (other.modified_ms == item->modified_ms) copied = PAGE_RECORD_COPIED;
+        const bool within = item_within(&other, labels, scope);
+        if (within && other.modified_ms == item->modified_ms) copied = PAGE_RECORD_COPIED;
         if (memcmp(there.agency_id, head->agency_id, AGENCY_ID_BYTES) != 0) continue;
         bool newer = other.modified_ms > item->modified_ms || (other.modified_ms == item->modified_ms && cursors[i] > cursor);
-        versions &= newer ? ~(unsigned)CONTROL_VERSION_LAST : ~(unsigned)CONTROL_VERSION_FIRST;
+        if (newer || within) versions &= newer ? ~(unsigned)CONTROL_VERSION_LAST : ~(unsigned)CONTROL_VERSION_FIRST;
     }
     return (versions ? versions : CONTROL_VERSION_BETWEEN) | copied;
 }

@@ -9,6 +9,7 @@
 
 struct engine;
 struct object_view;
+struct scope;
 
 enum err versions_init(struct engine *engine) MUST_USE;
 void versions_free(struct engine *engine);
@@ -23,8 +24,9 @@ bool versions_none(const struct engine *engine, struct bytes id);
 void versions_ahead(const struct engine *engine, struct bytes id); /* prefetches memory for one of the two calls above */
 void versions_arrived(struct engine *engine, struct store_batch *batch, const struct arrived *object);
 /* Returns CONTROL_VERSION_ bits and PAGE_RECORD_COPIED. The views of `item` must point into the caller's memory, not into a page,
-   because other pages are read. */
-unsigned versions_of(struct engine *engine, uint64_t cursor, const struct page_head *head, const struct item *item);
+   because other pages are read. A version outside these labels and groups counts only if it replaces this one. */
+unsigned versions_of(struct engine *engine, uint64_t cursor, const struct page_head *head, const struct item *item, unsigned labels,
+                     const struct scope *scope);
 
 /* Is there a later version of this object by the same agency? */
 bool versions_superseded(struct engine *engine, const struct object_view *view);

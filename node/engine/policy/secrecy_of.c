@@ -55,3 +55,8 @@ bool secrecy_shown(const struct engine *engine, const struct principal *principa
     const unsigned labels = principal->labels | (group.size > 0 ? principal->group_labels : 0);
     return (labels >> secrecy.tlp & 1) != 0 && scope_takes(&principal->scope, group);
 }
+
+bool item_within(const struct item *item, unsigned labels, const struct scope *scope) {
+    struct marks marks;
+    return (labels >> item->tlp & 1) != 0 && marks_decode(&marks, item->marks) == OK && scope_takes(scope, marks.group);
+}

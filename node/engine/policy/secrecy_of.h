@@ -18,4 +18,7 @@ struct secrecy secrecy_of_item(struct engine *engine, const struct item *item, c
 /* May the principal see data that is derived from this source? A hook sees it by the hook exit, everybody else by the console. */
 bool secrecy_shown(const struct engine *engine, const struct principal *principal, const struct secrecy *source);
 
+/* Has the item one of these labels (bits of enum tlp), and is its group in scope? */
+bool item_within(const struct item *item, unsigned labels, const struct scope *scope);
+
 #endif

@@ -142,7 +142,7 @@ static bool on_gone(void *context, const struct tombstone_row *row) {
     bool seen = row->cursor <= take->seen && selection_label(&take->selection, row->tlp) && ((row->exits >> take->exit) & 1);
     seen = seen && scope_takes(&take->scope, bytes_of(row->group, row->grouped ? HASH_BYTES : 0));
     if (seen && selection_may_match(walk->engine, &take->selection, row, walk->now_ms)) {
-        bool held = !tombstones_for_good(walk->engine, row);
+        bool held = !tombstones_for_good(walk->engine, row, take->selection.labels, &take->scope);
         if (!held || take->keeps) tombstone_put(walk->engine, walk->client, row, held ? CONTROL_VERSION_HELD : 0);
     }
     take->at.gone = row->number;

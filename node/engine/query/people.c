@@ -11,6 +11,7 @@
 #include "node/engine/objects/versions.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/ledger/ledger.h"
+#include "node/engine/sources/sources.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -45,7 +46,12 @@ struct looking {
 static void object_answer(const struct looking *looking, const struct object_view *view, bool counted) {
     struct buf *body = &looking->engine->scratch;
     buf_clear(body);
-    query_object_body(looking->engine, body, view, counted);
+    const struct principal *principal = &looking->client->principal;
+    const unsigned level = sources_level(looking->engine, people_exit(looking->client), principal->labels, &principal->scope);
+    if (counted)
+        query_object_counted(looking->engine, body, view, level);
+    else
+        query_object_body(looking->engine, body, view, false);
     server_answer(looking->client, FRAME_ANSWER_OBJECT, looking->tag, bytes_of_buf(body));
 }
 
@@ -226,6 +232,7 @@ enum err people_ask_newest(struct engine *engine, struct client *client, const s
     walking.before = before == 0 || before > newest_cursor ? newest_cursor : before;
     enum err err = selection_read(&selection, client, NULL, ask->filter);
     if (err != OK) return err;
+    selection.labels &= client->principal.labels; /* for the scores that the filter tests */
     walking.most = selection_asks_score(&selection) ? SCORED_MAX : LOOKED_MAX;
     while (walking.before > walking.after + 1 && walking.looked < walking.most) {
         err = page_before(engine, walking.before, &page);

@@ -25,7 +25,7 @@
 #define FEED_LONG_ITEMS    20000 /* a feed is long if this many items are left to read */
 #define FEED_TURN_ITEMS    4096  /* per turn: if a filter or the policy withholds all items, nothing else ends a turn */
 
-void query_object_body(struct engine *engine, struct buf *body, const struct object_view *view, bool counted) {
+static void body_put(struct engine *engine, struct buf *body, const struct object_view *view, bool counted, unsigned level) {
     struct told_object told = {.cursor = view->cursor,
                                .author = bytes_of_text(engine_agency_name(engine, view->author)),
                                .agency_id = bytes_of(view->author, AGENCY_ID_BYTES),
@@ -38,13 +38,21 @@ void query_object_body(struct engine *engine, struct buf *body, const struct obj
         return;
     }
     struct buf sighters = {0};
-    const struct source_record *source = sources_record(engine, view->author);
+    const struct source_record *source = sources_record(engine, view->author, level);
     told.trust = source ? source->trust : 100;
     told.voice = source ? source->voice : 0;
     sighting_totals(engine, &told.sightings, &sighters, view);
     told_counted_write(body, &told);
     body->failed = body->failed || sighters.failed;
     buf_free(&sighters);
+}
+
+void query_object_body(struct engine *engine, struct buf *body, const struct object_view *view, bool counted) {
+    body_put(engine, body, view, counted, SOURCES_ALL);
+}
+
+void query_object_counted(struct engine *engine, struct buf *body, const struct object_view *view, unsigned level) {
+    body_put(engine, body, view, true, level);
 }
 
 /* Sightings are counted only in requests for single objects: a feed has millions of objects. */

@@ -60,6 +60,8 @@ CLIENT_STATE(query_client);
 
 /* Writes the body of FRAME_ANSWER_OBJECT. `counted`: include others' feedback on the object, which takes longer. */
 void query_object_body(struct engine *engine, struct buf *body, const struct object_view *view, bool counted);
+/* The counted form for a reader who may not see everything: its author's trust rests on this level of evidence (sources_level). */
+void query_object_counted(struct engine *engine, struct buf *body, const struct object_view *view, unsigned level);
 /* Checks a hit against the item itself, because the index contains only hashes. A network also matches the addresses in it. */
 bool query_item_has(const struct item *item, struct observable asked);
 

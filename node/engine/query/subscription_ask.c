@@ -51,7 +51,12 @@ static void all_put(const struct engine *engine, struct buf *out, const struct s
 static enum err answer(const struct engine *engine, struct client *client, const struct frame *frame,
                        const struct subscription *subscription) {
     struct buf document = {0};
-    all_put(engine, &document, subscription);
+    /* The counts include objects that were withheld, and those that other consumers received. */
+    if (client->principal.role == BY_LOGIN)
+        all_put(engine, &document, subscription);
+    else
+        document_map(&document, KEY("cursor", subscription->at.cursor), KEY("exit", policy_exit_name(subscription->exit)),
+                     KEY("gone", subscription->at.gone), KEY("name", subscription->name));
     return server_document(client, frame->tag, &document);
 }
 

@@ -6,6 +6,7 @@
 #include "node/engine/query/query.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/objects/versions.h"
+#include "node/engine/sources/sources.h"
 
 #define HITS_MAX 256 /* as many reports as a score counts */
 
@@ -33,7 +34,8 @@ unsigned value_score(const struct value_reader *reader, struct observable value)
         /* Looking up other versions may have evicted the page. */
         if (object_view_at(engine, &view, cursors[i]) != OK) continue;
         buf_clear(&body);
-        query_object_body(engine, &body, &view, true);
+        query_object_counted(engine, &body, &view,
+                             sources_level(engine, reader->facts->reader.exit, reader->labels, reader->scope));
         if (!body.failed && answer_read(&answers, bytes_of_buf(&body)) == OK) (void)answer_score_add(&sum, &answers.answer, &over);
     }
     score_end(&sum.score);

@@ -4,6 +4,7 @@
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/recall/recalls.h"
 #include "node/store/keys.h"
+#include "node/engine/recall/recall_secrecy.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -211,7 +212,7 @@ void orders_matters(struct engine *engine, const struct matter_visitor *visitor)
     const struct agency *own = gossip_agency(engine->gossip, 0);
     const struct records *records = orders(engine);
     for (size_t i = 0; i < own->node_count; i++) {
-        struct matter matter = {.source = secrecy_of_agency(), .urgent = true};
+        struct matter matter = {.urgent = true};
         uint64_t count = 0;
         char hex[9];
         if (own->nodes[i].revoked || memcmp(own->nodes[i].id, engine->node_id, NODE_ID_BYTES) == 0) continue;
@@ -219,6 +220,7 @@ void orders_matters(struct engine *engine, const struct matter_visitor *visitor)
             struct order order;
             if (!order_read(&order, records_at(records, k)) || has(order.done, own->nodes[i].id)) continue;
             if (order.given_ms + LATE_MS > visitor->now_ms) continue;
+            if (matter_count(visitor, &matter, recall_secrecy_of_id(engine, order.object_id), 1) == 0) continue;
             if (matter.since_ms == 0 || order.given_ms < matter.since_ms) matter.since_ms = order.given_ms;
             count++;
         }

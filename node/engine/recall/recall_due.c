@@ -122,7 +122,7 @@ struct recall_dues recall_due_count(const struct engine *engine) {
         const struct recall_due *due = &recalls_of(engine)->due[i];
         out.waiting += due->waiting > 0;
         out.receipts += due->waiting;
-        out.overdue += due->waiting > 0 && now_ms >= due->noted_ms + RECALL_OVERDUE_MS;
+        out.overdue += recall_overdue(due, now_ms);
     }
     return out;
 }

@@ -95,6 +95,9 @@ struct recall_due {
 };
 #define RECALL_DUE_MAX    65536 /* blocks that are tracked; only `comity recall status` reports on further ones */
 #define RECALL_OVERDUE_MS (24ull * 3600 * 1000)
+static inline bool recall_overdue(const struct recall_due *due, uint64_t now_ms) {
+    return due->waiting > 0 && now_ms >= due->noted_ms + RECALL_OVERDUE_MS;
+}
 
 struct recalls {
     struct recall_due *due; /* in the order in which they were added */

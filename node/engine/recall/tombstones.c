@@ -11,6 +11,7 @@
 #include "node/engine/policy/groups.h"
 #include "node/engine/recall/recalls.h"
 #include "node/store/keys.h"
+#include "node/engine/policy/secrecy_of.h"
 
 #include <assert.h>
 #include <stdio.h>
@@ -285,12 +286,14 @@ enum err tombstones_each(struct engine *engine, uint64_t after, tombstone_visit 
     return err == OK ? walk.err : err;
 }
 
-bool tombstones_for_good(struct engine *engine, const struct tombstone_row *row) {
+bool tombstones_for_good(struct engine *engine, const struct tombstone_row *row, unsigned labels, const struct scope *scope) {
     struct object_view other;
     uint64_t cursors[HITS_MAX];
     size_t count = store_find_id(engine->store, bytes_of_text(row->id), cursors, HITS_MAX);
     for (size_t i = 0; i < count; i++) {
         if (cursors[i] == row->cursor || object_view_at(engine, &other, cursors[i]) != OK) continue;
+        /* An earlier version that the consumer may not have does not take the place of the one that it had. */
+        if (cursors[i] < row->cursor && !item_within(&other.item, labels, scope)) continue;
         if (memcmp(other.author, row->author, AGENCY_ID_BYTES) == 0 && bytes_equal_text(other.item.id, row->id)) return false;
     }
     return true;

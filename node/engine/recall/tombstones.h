@@ -24,6 +24,7 @@
 #include "node/formats/text/uuid.h"
 #include "node/store/store.h"
 #include "node/engine/runtime/state.h"
+#include "node/control/scope.h"
 
 #define TOMBSTONE_DAY_MS   (24ull * 3600 * 1000)
 #define TOMBSTONE_KEEP_MS  (30 * TOMBSTONE_DAY_MS)
@@ -141,7 +142,7 @@ enum err revocation_load(struct engine *engine) MUST_USE;
 typedef bool tombstone_visit(void *context, const struct tombstone_row *row);
 enum err tombstones_each(struct engine *engine, uint64_t after, tombstone_visit *visit, void *context) MUST_USE;
 /* True if no other version of the row's object is stored now. */
-bool tombstones_for_good(struct engine *engine, const struct tombstone_row *row);
+bool tombstones_for_good(struct engine *engine, const struct tombstone_row *row, unsigned labels, const struct scope *scope);
 
 /* Pure; for tests. */
 void tombstone_row_write(struct buf *out, const struct tombstone_row *row);

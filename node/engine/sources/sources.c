@@ -38,11 +38,17 @@ struct word {
     uint64_t value; /* hash */
     uint32_t source;
     bool yes;
+    uint8_t level; /* of the object */
+};
+
+/* The result of an estimate for each level; null: the level has no evidence beyond that of the level below. */
+struct levels {
+    struct source_record *records[SOURCES_ALL + 1];
+    size_t record_count;
 };
 
 struct sources {
-    struct source_record *records; /* result of the last estimate */
-    size_t record_count;
+    struct levels last;
     uint64_t at, end; /* cursors of the walk; end 0: no walk is running */
     uint64_t due_ms, began_ms;
     uint64_t seen_cursor, seen_sightings; /* the state when the last walk began */
@@ -53,7 +59,8 @@ struct sources {
     size_t word_count;
     uint64_t mask; /* sampling: only values whose hash has none of these bits are used */
     uint8_t (*agencies)[AGENCY_ID_BYTES];
-    uint64_t *taken_back;
+    uint64_t (*taken_back)[SOURCES_ALL + 1]; /* by source and level */
+    unsigned level, levels;                  /* of the object that is being read; bits of all levels that occurred */
     uint32_t agency_count;
     uint8_t sighted[SIGHTED_BITS / 8]; /* bitmap of the marks of objects that have sightings */
     struct buf page;
@@ -65,14 +72,33 @@ struct sources {
     struct reliability_vote *votes;
     size_t vote_count;
     uint32_t claim_count;
-    struct reliability estimate;
+    struct levels next;
     enum err err;
 };
 
-const struct source_record *sources_record(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]) {
+static void levels_free(struct levels *levels) {
+    for (unsigned level = 0; level <= SOURCES_ALL; level++) free(levels->records[level]);
+    *levels = (struct levels){0};
+}
+
+static const struct source_record *records_of(const struct sources *sources, unsigned level) {
+    while (level > 0 && !sources->last.records[level]) level--;
+    return sources->last.records[level];
+}
+
+unsigned sources_level(const struct engine *engine, enum policy_exit exit, unsigned labels, const struct scope *scope) {
+    unsigned level = engine->policy.exits[exit].label_max;
+    while (level > 0 && (labels >> level & 1) == 0) level--;
+    if (scope && scope->only) return TLP_NONE;
+    return exit == POLICY_LOCAL && level == TLP_RED && (!scope || scope->any) ? SOURCES_ALL : level;
+}
+
+const struct source_record *sources_record(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES],
+                                           unsigned level) {
     const struct sources *sources = sources_of(engine);
-    for (size_t i = 0; sources && i < sources->record_count; i++)
-        if (memcmp(sources->records[i].agency_id, agency_id, AGENCY_ID_BYTES) == 0) return &sources->records[i];
+    const struct source_record *records = sources ? records_of(sources, level) : NULL;
+    for (size_t i = 0; records && i < sources->last.record_count; i++)
+        if (memcmp(records[i].agency_id, agency_id, AGENCY_ID_BYTES) == 0) return &records[i];
     return NULL;
 }
 
@@ -83,7 +109,7 @@ static uint32_t agency_number(struct sources *sources, const uint8_t *agency_id)
         if (memcmp(sources->agencies[i], agency_id, AGENCY_ID_BYTES) == 0) return i;
     if (sources->agency_count == RELIABILITY_SOURCES_MAX) return UINT32_MAX;
     memcpy(sources->agencies[sources->agency_count], agency_id, AGENCY_ID_BYTES);
-    sources->taken_back[sources->agency_count] = 0;
+    memset(sources->taken_back[sources->agency_count], 0, sizeof *sources->taken_back);
     return sources->agency_count++;
 }
 
@@ -108,7 +134,7 @@ static void word_add(struct sources *sources, struct observable value, const uin
     while (sources->word_count == VOTES_MAX) words_halve(sources);
     uint32_t number = agency_number(sources, agency_id);
     if (number != UINT32_MAX && (hash & sources->mask) == 0)
-        sources->words[sources->word_count++] = (struct word){hash, number, yes};
+        sources->words[sources->word_count++] = (struct word){hash, number, yes, (uint8_t)sources->level};
 }
 
 struct hearing {
@@ -128,6 +154,11 @@ bool sources_harmless(const struct item *item) {
     return jsonpick_has(item->text, "indicator_types", "benign") || jsonpick_has(item->text, "labels", "benign");
 }
 
+static void level_set(struct sources *sources, enum tlp tlp, bool restricted) {
+    sources->level = restricted || tlp == TLP_NONE ? SOURCES_ALL : tlp;
+    sources->levels |= 1u << sources->level;
+}
+
 static void object_hear(struct engine *engine, struct sources *sources, const struct object_view *view) {
     const struct item *item = &view->item;
     uint64_t mark = topic_mark(item->id) % SIGHTED_BITS;
@@ -135,9 +166,11 @@ static void object_hear(struct engine *engine, struct sources *sources, const st
     if (report || item->observable_count > 0)
         misreports_hear(engine, sources->misreports, view, agency_number(sources, view->author), sighted);
     if (!report) return;
+    const struct secrecy source = object_secrecy(engine, view);
+    level_set(sources, source.tlp, source.any_group || source.closed != 0 || secrecy_group(&source).size > 0);
     if (item->revoked) {
         uint32_t number = agency_number(sources, view->author);
-        if (number != UINT32_MAX) sources->taken_back[number]++;
+        if (number != UINT32_MAX) sources->taken_back[number][sources->level]++;
     } else {
         reader_said(&(struct hearing){sources, item}, view->author, !sources_harmless(item));
     }
@@ -145,8 +178,11 @@ static void object_hear(struct engine *engine, struct sources *sources, const st
 }
 
 static bool recall_hear(void *context, const struct tombstone_row *row) {
-    uint32_t number = row->cause == TOMBSTONE_RECALL ? agency_number(context, row->author) : UINT32_MAX;
-    if (number != UINT32_MAX) ((struct sources *)context)->taken_back[number]++;
+    struct sources *sources = context;
+    uint32_t number = row->cause == TOMBSTONE_RECALL ? agency_number(sources, row->author) : UINT32_MAX;
+    if (number == UINT32_MAX) return true;
+    level_set(sources, row->tlp, row->grouped || (row->exits >> POLICY_CONSOLE & 1) == 0);
+    sources->taken_back[number][sources->level]++;
     return true;
 }
 
@@ -161,6 +197,7 @@ static void walk_begin(struct engine *engine, struct sources *sources, uint64_t 
     sources->word_count = 0;
     sources->mask = 0;
     sources->agency_count = 0;
+    sources->levels = 0;
     memset(sources->sighted, 0, sizeof sources->sighted);
     for (size_t i = 0; i < sighting_rows_of(engine)->count; i++) {
         uint64_t mark = sighting_rows_of(engine)->rows[i].mark % SIGHTED_BITS;
@@ -212,16 +249,16 @@ static int compare(const void *a, const void *b) {
     return x->yes - y->yes;
 }
 
-/* Makes the votes on values that several agencies report. If a source says both yes and no, its vote is no. */
-static void votes_make(struct sources *sources) {
+/* Makes the votes on values that several agencies report, from the sorted words up to this level. If a source says both yes and no, its vote is no. */
+static void votes_make(struct sources *sources, unsigned level) {
     const struct word *words = sources->words;
     sources->vote_count = 0;
     sources->claim_count = 0;
-    qsort(sources->words, sources->word_count, sizeof *sources->words, compare);
     for (size_t from = 0, to; from < sources->word_count; from = to) {
         size_t first = sources->vote_count;
         for (to = from; to < sources->word_count && words[to].value == words[from].value; to++)
-            if (to == from || words[to].source != words[to - 1].source)
+            if (words[to].level <= level &&
+                (sources->vote_count == first || sources->votes[sources->vote_count - 1].source != words[to].source))
                 sources->votes[sources->vote_count++] =
                     (struct reliability_vote){sources->claim_count, words[to].source, words[to].yes};
         if (sources->vote_count - first > 1)
@@ -231,12 +268,55 @@ static void votes_make(struct sources *sources) {
     }
 }
 
+static unsigned trust_of(const struct source_record *record) {
+    double good = (double)record->right + DOUBT_FREE, bad = (double)record->wrong + TAKEN_BACK * (double)record->taken_back;
+    unsigned percent = (unsigned)lround(100 * good / (good + bad));
+    /* Every source makes a few errors. */
+    if (bad < 1) percent = 100;
+    return percent < SOURCES_TRUST_LEAST ? SOURCES_TRUST_LEAST : percent;
+}
+
+/* Null: out of memory. */
+static struct source_record *records_make(const struct sources *sources, const struct reliability *found, unsigned level) {
+    struct source_record *records = calloc(sources->agency_count + 1u, sizeof *records);
+    for (uint32_t i = 0; records && i < sources->agency_count; i++) {
+        struct source_record *record = &records[i];
+        memcpy(record->agency_id, sources->agencies[i], AGENCY_ID_BYTES);
+        record->right = (uint64_t)llround(found->sources[i].right);
+        record->wrong = (uint64_t)llround(found->sources[i].wrong);
+        for (unsigned below = 0; below <= level; below++) record->taken_back += sources->taken_back[i][below];
+        record->weight = found->sources[i].yes;
+        record->trust = trust_of(record);
+        for (uint32_t other = 0; other < i; other++) {
+            if (found->same[(size_t)i * sources->agency_count + other] < VOICE_SURE) continue;
+            if (records[other].voice == 0) records[other].voice = other + 1;
+            record->voice = records[other].voice;
+        }
+    }
+    return records;
+}
+
+static enum err level_estimate(struct sources *sources, unsigned level) {
+    struct reliability found;
+    votes_make(sources, level);
+    const enum err err =
+        reliability_estimate(&found, sources->votes, sources->vote_count, sources->agency_count, sources->claim_count);
+    if (err != OK) return err;
+    const bool highest = sources->levels >> level == 1;
+    if (highest) misreports_judge(sources->misreports, &found, (unsigned)sources->mask + 1);
+    sources->next.records[level] = records_make(sources, &found, level);
+    reliability_free(&found);
+    return sources->next.records[level] ? OK : ERR_MEMORY;
+}
+
 static void *estimate(void *context) {
     struct sources *sources = context;
-    votes_make(sources);
-    sources->err =
-        reliability_estimate(&sources->estimate, sources->votes, sources->vote_count, sources->agency_count, sources->claim_count);
-    if (sources->err == OK) misreports_judge(sources->misreports, &sources->estimate, (unsigned)sources->mask + 1);
+    qsort(sources->words, sources->word_count, sizeof *sources->words, compare);
+    if (sources->levels == 0) sources->levels = 1u << SOURCES_ALL;
+    sources->next.record_count = sources->agency_count;
+    sources->err = OK;
+    for (unsigned level = TLP_CLEAR; level <= SOURCES_ALL && sources->err == OK; level++)
+        if (sources->levels >> level & 1) sources->err = level_estimate(sources, level);
     atomic_store(&sources->done, true);
     return NULL;
 }
@@ -250,40 +330,16 @@ static void estimate_begin(struct sources *sources) {
     pthread_sigmask(SIG_SETMASK, &before, NULL);
 }
 
-static unsigned trust_of(const struct source_record *record) {
-    double good = (double)record->right + DOUBT_FREE, bad = (double)record->wrong + TAKEN_BACK * (double)record->taken_back;
-    unsigned percent = (unsigned)lround(100 * good / (good + bad));
-    /* Every source makes a few errors. */
-    if (bad < 1) percent = 100;
-    return percent < SOURCES_TRUST_LEAST ? SOURCES_TRUST_LEAST : percent;
-}
-
 static void estimate_end(struct sources *sources) {
-    const struct reliability *found = &sources->estimate;
     pthread_join(sources->thread, NULL);
     sources->estimating = false;
-    if (sources->err != OK) return;
-    struct source_record *records = calloc(sources->agency_count + 1u, sizeof *records);
-    for (uint32_t i = 0; records && i < sources->agency_count; i++) {
-        struct source_record *record = &records[i];
-        memcpy(record->agency_id, sources->agencies[i], AGENCY_ID_BYTES);
-        record->right = (uint64_t)llround(found->sources[i].right);
-        record->wrong = (uint64_t)llround(found->sources[i].wrong);
-        record->taken_back = sources->taken_back[i];
-        record->weight = found->sources[i].yes;
-        record->trust = trust_of(record);
-        for (uint32_t other = 0; other < i; other++) {
-            if (found->same[(size_t)i * sources->agency_count + other] < VOICE_SURE) continue;
-            if (records[other].voice == 0) records[other].voice = other + 1;
-            record->voice = records[other].voice;
-        }
+    if (sources->err != OK) {
+        levels_free(&sources->next);
+        return;
     }
-    if (records) {
-        free(sources->records);
-        sources->records = records;
-        sources->record_count = sources->agency_count;
-    }
-    reliability_free(&sources->estimate);
+    levels_free(&sources->last);
+    sources->last = sources->next;
+    sources->next = (struct levels){0};
 }
 
 /* --- the module --- */
@@ -305,7 +361,7 @@ void sources_free(struct engine *engine) {
     struct sources *sources = sources_of(engine);
     if (!sources) return;
     if (sources->estimating) estimate_end(sources);
-    free(sources->records);
+    levels_free(&sources->last);
     free(sources->words);
     free(sources->votes);
     free(sources->agencies);
@@ -364,8 +420,8 @@ void sources_work(struct engine *engine) {
 
 /* Lists the other sources that count as one voice with this source. */
 static void one_voice_put(const struct engine *engine, struct document_rows *out, const struct source_record *record) {
-    for (size_t i = 0; record->voice && i < sources_of(engine)->record_count; i++) {
-        const struct source_record *other = &sources_of(engine)->records[i];
+    for (size_t i = 0; record->voice && i < sources_of(engine)->last.record_count; i++) {
+        const struct source_record *other = &records_of(sources_of(engine), SOURCES_ALL)[i];
         if (other == record || other->voice != record->voice) continue;
         pack_write_str(&out->values, bytes_of_text(engine_agency_name(engine, other->agency_id)));
         out->count++;
@@ -375,8 +431,8 @@ static void one_voice_put(const struct engine *engine, struct document_rows *out
 enum err sources_ask(struct engine *engine, struct client *client, const struct frame *frame) {
     struct document_rows rows = {0};
     struct buf document = {0};
-    for (size_t i = 0; i < sources_of(engine)->record_count; i++) {
-        const struct source_record *record = &sources_of(engine)->records[i];
+    for (size_t i = 0; i < sources_of(engine)->last.record_count; i++) {
+        const struct source_record *record = &records_of(sources_of(engine), SOURCES_ALL)[i];
         struct document_rows others = {0};
         one_voice_put(engine, &others, record);
         document_row(&rows, agency_key(engine, "agency", record->agency_id), KEY("confirmed", record->right),

@@ -11,6 +11,8 @@
 #include "gossip/records/item.h"
 #include "node/engine/runtime/module.h"
 #include "node/engine/runtime/state.h"
+#include "gossip/policy/policy_facts.h"
+#include "node/control/scope.h"
 
 #define SOURCES_TRUST_LEAST 25 /* minimum trust of any source, in percent */
 
@@ -28,8 +30,15 @@ struct source_record {
     double weight; /* weight of its opinion on others' reports: 0 until someone has confirmed the source */
 };
 
+/* Trust is derived from objects, so there is one estimate for each level of evidence. A label as the level stands for the objects
+   up to that label that belong to no group and that no mark withholds; TLP_NONE for no objects, and SOURCES_ALL for all. */
+#define SOURCES_ALL (TLP_RED + 1)
+/* The level for a reader of these labels (bits of enum tlp) and groups (null: all) at this exit. */
+unsigned sources_level(const struct engine *engine, enum policy_exit exit, unsigned labels, const struct scope *scope);
+
 /* Null: nothing is known about the agency. Valid until the next round of the loop. */
-const struct source_record *sources_record(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]);
+const struct source_record *sources_record(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES],
+                                           unsigned level);
 
 enum err sources_load(struct engine *engine) MUST_USE;
 void sources_free(struct engine *engine);

@@ -124,7 +124,7 @@ static unsigned version(uint64_t cursor) {
     assert_int_equal(store_item(fixture.store, cursor, &head, &item, &encoded), OK);
     buf_put(&copy, encoded);
     assert_int_equal(item_decode(&item, bytes_of_buf(&copy)), OK);
-    unsigned versions = versions_of(&engine, cursor, &head, &item);
+    unsigned versions = versions_of(&engine, cursor, &head, &item, ~0u, &(struct scope){.any = true});
     buf_free(&copy);
     return versions;
 }
