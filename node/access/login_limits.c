@@ -8,20 +8,25 @@ static const struct {
 
 static uint32_t full(enum login_limit kind) { return rates[kind].tries * rates[kind].every_ms; }
 
-/* Its bucket, filled up to now. */
-static struct login_bucket *bucket_of(struct login_limits *limits, enum login_limit kind, uint64_t key, uint64_t now_ms) {
-    struct login_bucket *set = &limits->buckets[kind][key % (LOGIN_LIMITS_PLACES / WAYS) * WAYS], *found = set;
+static uint32_t left_of(const struct login_bucket *bucket, enum login_limit kind, uint64_t now_ms) {
+    const uint64_t left_ms = bucket->tries_ms + (now_ms - bucket->at_ms);
+    return bucket->key != 0 && left_ms < full(kind) ? (uint32_t)left_ms : full(kind);
+}
+
+/* The key's bucket; without one, the bucket that would make room for it. That is the fullest, so that attempts with other names do not
+   give a name its attempts back. */
+static struct login_bucket *place_of(struct login_limits *limits, enum login_limit kind, uint64_t key, uint64_t now_ms) {
+    struct login_bucket *set = &limits->buckets[kind][(key >> 1) % (LOGIN_LIMITS_PLACES / WAYS) * WAYS], *found = set;
     for (size_t i = 0; i < WAYS; i++) {
-        if (set[i].key == key) {
-            uint64_t left_ms = set[i].tries_ms + (now_ms - set[i].at_ms);
-            set[i].tries_ms = left_ms < full(kind) ? (uint32_t)left_ms : full(kind);
-            set[i].at_ms = now_ms;
-            return &set[i];
-        }
-        if (set[i].at_ms < found->at_ms) found = &set[i];
+        if (set[i].key == key) return &set[i];
+        if (left_of(&set[i], kind, now_ms) > left_of(found, kind, now_ms)) found = &set[i];
     }
-    *found = (struct login_bucket){key, now_ms, full(kind)};
     return found;
+}
+
+static uint32_t tries_left_ms(struct login_limits *limits, enum login_limit kind, uint64_t key, uint64_t now_ms) {
+    const struct login_bucket *bucket = place_of(limits, kind, key, now_ms);
+    return bucket->key == key ? left_of(bucket, kind, now_ms) : full(kind);
 }
 
 /* The buckets that count for this try. */
@@ -46,7 +51,7 @@ uint64_t login_limits_wait(struct login_limits *limits, const struct login_try *
     uint64_t keys[2], wait_ms = 0;
     size_t count = kinds_of(kinds, keys, by);
     for (size_t i = 0; i < count; i++) {
-        uint32_t left_ms = bucket_of(limits, kinds[i], keys[i], now_ms)->tries_ms, every_ms = rates[kinds[i]].every_ms;
+        uint32_t left_ms = tries_left_ms(limits, kinds[i], keys[i], now_ms), every_ms = rates[kinds[i]].every_ms;
         if (left_ms < every_ms && every_ms - left_ms > wait_ms) wait_ms = every_ms - left_ms;
     }
     return wait_ms;
@@ -57,7 +62,10 @@ bool login_limits_take(struct login_limits *limits, const struct login_try *by, 
     uint64_t keys[2];
     size_t count = kinds_of(kinds, keys, by);
     if (login_limits_wait(limits, by, now_ms) > 0) return false;
-    for (size_t i = 0; i < count; i++) bucket_of(limits, kinds[i], keys[i], now_ms)->tries_ms -= rates[kinds[i]].every_ms;
+    for (size_t i = 0; i < count; i++) {
+        const uint32_t left_ms = tries_left_ms(limits, kinds[i], keys[i], now_ms) - rates[kinds[i]].every_ms;
+        *place_of(limits, kinds[i], keys[i], now_ms) = (struct login_bucket){keys[i], now_ms, left_ms};
+    }
     return true;
 }
 
@@ -66,7 +74,7 @@ void login_limits_good(struct login_limits *limits, const struct login_try *by) 
     uint64_t keys[2];
     size_t count = kinds_of(kinds, keys, by);
     for (size_t i = 0; i < count; i++) {
-        struct login_bucket *set = &limits->buckets[kinds[i]][keys[i] % (LOGIN_LIMITS_PLACES / WAYS) * WAYS];
+        struct login_bucket *set = &limits->buckets[kinds[i]][(keys[i] >> 1) % (LOGIN_LIMITS_PLACES / WAYS) * WAYS];
         for (size_t j = 0; j < WAYS; j++) {
             uint32_t every_ms = rates[kinds[i]].every_ms;
             if (set[j].key == keys[i])

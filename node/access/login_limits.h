@@ -8,7 +8,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#define LOGIN_LIMITS_PLACES 2048 /* of each kind; beyond, the longest unused is forgotten */
+#define LOGIN_LIMITS_PLACES 2048 /* of each kind; beyond, the one with the most attempts left is forgotten */
 
 enum login_limit { LOGIN_ADDRESS, LOGIN_ACCOUNT, LOGIN_DEVICE, LOGIN_LIMIT_COUNT };
 
@@ -24,7 +24,7 @@ struct login_limits {
 /* The origin of a login attempt. Keys are hashes, never 0. */
 struct login_try {
     uint64_t address;
-    uint64_t account; /* 0: there is none of that name */
+    uint64_t account; /* of the name, whether or not a user has it */
     uint64_t device;  /* 0: the browser is not known to this account */
 };
 

@@ -33,9 +33,9 @@ static uint64_t address_key(struct bytes address) {
     return key_of("comity-login-address", inet_pton(AF_INET6, text, six) == 1 ? bytes_of(six, 8) : address);
 }
 
-static struct login_try try_of(const struct user *user, const struct ask_login *ask) {
-    struct login_try by = {.address = address_key(ask->address)};
-    if (user) by.account = key_of("comity-login-account", bytes_of_text(user->name));
+/* A name is limited whether or not it exists, so that the limit does not tell. Its key is secret: nobody can pick names that compete for one place. */
+static struct login_try try_of(const struct engine *engine, const struct user *user, const struct ask_login *ask) {
+    struct login_try by = {.address = address_key(ask->address), .account = store_id_mark(engine->store, ask->name) | 1};
     if (user && user_device_good(user, ask->device)) by.device = key_of("comity-login-device", ask->device);
     return by;
 }
@@ -66,15 +66,16 @@ enum err accounts_ask_salt(struct engine *engine, struct client *client, const s
     enum err err = users_of(engine, client, &users);
     if (err != OK) return err;
     const struct user *user = users_of_name(users, told->name);
-    struct login_try by = try_of(user, told);
+    struct login_try by = try_of(engine, user, told);
     uint64_t wait_ms = login_limits_wait(accounts_limits(engine), &by, engine_monotonic_ms(engine));
     uint8_t bytes[USERS_SALT_BYTES];
     struct buf body = {0};
     if (wait_ms > 0) return refuse_wait(client, wait_ms);
     salt_of_nobody(engine, bytes, told->name);
     if (user) memcpy(bytes, user->salt, sizeof bytes);
-    pack_write_array(&body, 1);
+    pack_write_array(&body, 2);
     pack_write_bin(&body, bytes_of(bytes, sizeof bytes));
+    pack_write_bool(&body, by.device != 0);
     return answer(client, frame, &body);
 }
 
@@ -102,7 +103,7 @@ enum err accounts_ask_login(struct engine *engine, struct client *client, const 
     if (err != OK) return err;
     const struct user *user = users_of_name(users, told->name);
     struct login_limits *limits = accounts_limits(engine);
-    struct login_try by = try_of(user, told);
+    struct login_try by = try_of(engine, user, told);
     uint64_t now_ms = engine_monotonic_ms(engine);
     uint8_t hash[HASH_BYTES], nobody[HASH_BYTES] = {0};
     if (!login_limits_take(limits, &by, now_ms)) return refuse_wait(client, login_limits_wait(limits, &by, now_ms));

@@ -1,13 +1,12 @@
-/* console_login: passphrases. Argon2id is computed here, one at a time: attempts cost this process 64 MiB and one of its threads at
-   most. */
+/* console_login: passphrases. Argon2id is computed here, one at a time: attempts cost this process 64 MiB at most, and those of strangers one of its threads. */
 #include "node/web/console/console.h"
 
 #include "node/access/users.h"
 #include "node/control/requests_console.h"
 #include "node/formats/json/document_map.h"
 #include "node/formats/json/json_out.h"
+#include "node/access/login_turn.h"
 
-#include <pthread.h>
 #include <sodium.h>
 
 /* RFC 9106, 4: the recommended parameters for limited memory. */
@@ -17,15 +16,15 @@
 #define SESSION_SECONDS    (12ull * 3600)
 #define DEVICE_SECONDS     (400ull * 24 * 3600) /* browsers keep no cookie for longer */
 
-static pthread_mutex_t argon = PTHREAD_MUTEX_INITIALIZER;
+static struct login_turn argon = LOGIN_TURN_INIT;
 
-/* ERR_BUSY: another one is being computed. */
-static enum err key_make(uint8_t out[static USERS_SECRET_BYTES], struct bytes passphrase, struct bytes salt) {
+/* ERR_BUSY: another one is being computed, and this browser is not known. */
+static enum err key_make(uint8_t out[static USERS_SECRET_BYTES], struct bytes passphrase, struct bytes salt, bool known) {
     if (salt.size != USERS_SALT_BYTES) return ERR_FORMAT;
-    if (pthread_mutex_trylock(&argon) != 0) return ERR_BUSY;
+    if (!login_turn_take(&argon, known)) return ERR_BUSY;
     int failed = crypto_pwhash(out, USERS_SECRET_BYTES, (const char *)passphrase.data, passphrase.size, salt.data, ARGON_PASSES,
                                ARGON_MEMORY_BYTES, crypto_pwhash_ALG_ARGON2ID13);
-    pthread_mutex_unlock(&argon);
+    login_turn_end(&argon);
     return failed ? ERR_MEMORY : OK;
 }
 
@@ -46,14 +45,16 @@ static bool question(struct console_ask *ask, const uint8_t *link, const uint8_t
     return console_engine_alone(ask, QUESTION_OF(USER, ask_welcome, &by_link), done, out);
 }
 
-/* The salt, and with a link the user's name. */
-static bool salt_ask(struct console_ask *ask, const uint8_t *link, struct buf *salt, struct buf *name, struct buf *out) {
+/* The salt, and with a link the user's name. `known`: the browser has a valid link, or has logged in to this account before. */
+static bool salt_ask(struct console_ask *ask, const uint8_t *link, struct buf *salt, struct buf *name, bool *known,
+                     struct buf *out) {
     struct buf done = {0};
     if (!question(ask, link, NULL, &done, out)) return false;
     struct pack_reader reader = pack_reader_of(bytes_of_buf(&done));
     pack_read_array(&reader);
     if (link) buf_put(name, pack_read_str(&reader));
     buf_put(salt, pack_read_bin(&reader));
+    *known = link || pack_read_bool(&reader);
     buf_free(&done);
     return true;
 }
@@ -69,8 +70,9 @@ static void session_set(struct console_ask *ask, struct bytes done, struct buf *
 static void enter(struct console_ask *ask, const uint8_t *link, struct buf *out) {
     uint8_t key[USERS_SECRET_BYTES];
     struct buf salt = {0}, name = {0}, done = {0};
-    if (!salt_ask(ask, link, &salt, &name, out)) return;
-    enum err err = key_make(key, console_field(ask, "passphrase"), bytes_of_buf(&salt));
+    bool known;
+    if (!salt_ask(ask, link, &salt, &name, &known, out)) return;
+    enum err err = key_make(key, console_field(ask, "passphrase"), bytes_of_buf(&salt), known);
     buf_free(&salt);
     buf_free(&name);
     if (err != OK) {
@@ -102,7 +104,8 @@ void console_welcome(struct console_ask *ask, struct buf *out) {
     uint8_t link[USERS_SECRET_BYTES];
     struct buf salt = {0}, name = {0};
     struct json_out json = json_out_of(out);
-    if (!link_read(ask, link, out) || !salt_ask(ask, link, &salt, &name, out)) return;
+    bool known;
+    if (!link_read(ask, link, out) || !salt_ask(ask, link, &salt, &name, &known, out)) return;
     json_out_map(&json, KEY("name", bytes_of_buf(&name)));
     buf_free(&salt);
     buf_free(&name);

@@ -6,6 +6,7 @@
 #include "node/engine/runtime/runtime.h"
 #include "tests/unit/support/store_fixture.h"
 #include "tests/unit/support/fixture_engine.h"
+#include "node/access/login_turn.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -124,6 +125,44 @@ static void attempts(void **state) {
     free(limits);
 }
 
+/* Attempts with very many other names do not give a guessed name its attempts back. */
+static void attempts_are_not_flushed(void **state) {
+    struct login_limits *limits = calloc(1, sizeof *limits);
+    (void)state;
+    assert_non_null(limits);
+    assert_true(tries(limits, (struct login_try){1, 77, 0}, 1000) > 0);
+    for (uint64_t other = 100; other < 100 + 8 * LOGIN_LIMITS_PLACES; other++)
+        assert_true(login_limits_take(limits, &(struct login_try){other, other, 0}, 1001));
+    assert_int_equal(tries(limits, (struct login_try){2, 77, 0}, 1002), 0);
+    free(limits);
+}
+
+static void *known_login(void *turn) {
+    if (!login_turn_take(turn, true)) return NULL;
+    login_turn_end(turn);
+    return turn;
+}
+
+/* While a stranger's passphrase is hashed, another stranger is turned away, and a known browser waits and gets its turn. */
+static void known_browsers_go_first(void **state) {
+    static struct login_turn turn = LOGIN_TURN_INIT;
+    pthread_t thread;
+    void *got;
+    (void)state;
+    assert_true(login_turn_take(&turn, false));
+    assert_false(login_turn_take(&turn, false));
+    assert_int_equal(pthread_create(&thread, NULL, known_login, &turn), 0);
+    while (atomic_load(&turn.waiting) == 0) sched_yield();
+    atomic_fetch_add(&turn.waiting, 1); /* a second known browser is about to take the lock */
+    login_turn_end(&turn);
+    assert_int_equal(pthread_join(thread, &got), 0);
+    assert_non_null(got);
+    assert_false(login_turn_take(&turn, false));
+    atomic_fetch_sub(&turn.waiting, 1);
+    assert_true(login_turn_take(&turn, false));
+    login_turn_end(&turn);
+}
+
 /* --- sessions --- */
 
 static struct engine *engine;
@@ -240,6 +279,8 @@ int main(void) {
         cmocka_unit_test(file_comes_back),
         cmocka_unit_test(device),
         cmocka_unit_test(attempts),
+        cmocka_unit_test(attempts_are_not_flushed),
+        cmocka_unit_test(known_browsers_go_first),
         cmocka_unit_test_setup_teardown(sessions, setup, teardown),
         cmocka_unit_test_setup_teardown(many_sessions, setup, teardown),
         cmocka_unit_test_setup_teardown(damaged, setup, teardown),
