@@ -96,6 +96,7 @@ struct receipts {
     struct buf rows;
     uint32_t count;
     uint64_t waiting;
+    bool relayed; /* the receipts are of nodes that got the object from one of its readers */
 };
 
 static void receipt_put(void *context, uint64_t block, const uint8_t *node_id, const struct receipt *receipt) {
@@ -103,12 +104,12 @@ static void receipt_put(void *context, uint64_t block, const uint8_t *node_id, c
     struct receipts *receipts = context;
     struct gossip_log_view log;
     bool known = gossip_log_find(receipts->engine->gossip, node_id, &log);
-    (void)block;
     receipts->waiting += receipt->state != RECALL_ERASED && receipt->state != RECALL_KEPT;
     if (receipts->count == RECEIPTS_MAX) return;
     receipts->count++;
-    document_map(&receipts->rows, KEY("agency", known ? engine_agency_name(receipts->engine, log.agency_id) : CONTROL_NAMELESS),
-                 KEY("erased_ms", receipt->erased_ms), KEY("state", states[receipt->state]),
+    const char *agency = known ? engine_agency_name(receipts->engine, log.agency_id) : CONTROL_NAMELESS;
+    if (receipts->relayed && recall_conceals(receipts->engine, block, node_id, receipt->via)) agency = GROUP_MEMBER_NAMELESS;
+    document_map(&receipts->rows, KEY("agency", agency), KEY("erased_ms", receipt->erased_ms), KEY("state", states[receipt->state]),
                  KEY("withdrawn_ms", receipt->withdrawn_ms));
 }
 
@@ -122,6 +123,7 @@ static void recalls_put(struct engine *engine, const struct principal *principal
         const struct recalled_block *recalled = &found->rows[i];
         struct receipts receipts = {.engine = engine};
         recall_readers(engine, recalled->block, receipt_put, &receipts);
+        receipts.relayed = true;
         recall_thirds(engine, recalled->block, receipt_put, &receipts);
         document_map(out, KEY("reason", recalled->reason),
                      KEY("receipts", ((struct schema_list){receipts.count, bytes_of_buf(&receipts.rows)})),

@@ -77,3 +77,10 @@ bool groups_passes(const struct engine *engine, struct bytes group_id, const uin
     if (known->group) return known->group->roster.hidden && roster_admin(&known->group->roster, via) >= 0;
     return standing_admin(&known->membership.standing, via);
 }
+
+bool group_hidden(const struct group_known *known) { return !known->group || known->group->roster.hidden; }
+
+bool group_conceals(const struct engine *engine, const struct group_known *known, const uint8_t agency_id[static AGENCY_ID_BYTES]) {
+    return group_hidden(known) && !group_led(engine, known) && !group_admin(known, agency_id) &&
+           memcmp(agency_id, engine->agency_id, AGENCY_ID_BYTES) != 0;
+}

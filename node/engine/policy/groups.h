@@ -85,6 +85,12 @@ enum roster_place group_standing(const struct engine *engine, const struct group
 bool group_admin(const struct group_known *known, const uint8_t agency_id[static AGENCY_ID_BYTES]);
 bool group_led(const struct engine *engine, const struct group_known *known); /* is this agency one of its admins? */
 
+/* In a hidden group, only the admins know the members. Must this node keep the agency's name out of reports on the group's objects?
+   Never that of an admin, or of this agency. */
+#define GROUP_MEMBER_NAMELESS "(a member of the group)"
+bool group_hidden(const struct group_known *known);
+bool group_conceals(const struct engine *engine, const struct group_known *known, const uint8_t agency_id[static AGENCY_ID_BYTES]);
+
 struct group_known *groups_find(const struct engine *engine, const uint8_t id[static HASH_BYTES]);
 /* Is `name` the group's name, or at least 8 digits of its id? */
 bool group_is_named(const struct group_known *known, struct bytes name);

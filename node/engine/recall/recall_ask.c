@@ -14,6 +14,8 @@
 #include "node/engine/recall/narrow.h"
 #include "node/store/keys.h"
 #include "node/engine/policy/secrecy_of.h"
+#include "node/engine/recall/recall_secrecy.h"
+#include "node/engine/policy/groups.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -243,6 +245,10 @@ static void row_put(struct status *status, uint64_t block, const uint8_t *node_i
     const char *agency = self    ? status->engine->own_name
                          : known ? engine_agency_name(status->engine, log.agency_id)
                                  : "(no longer pinned)";
+    if (third && recall_conceals(status->engine, block, node_id, receipt->via)) {
+        agency = GROUP_MEMBER_NAMELESS;
+        hex[0] = 0;
+    }
     document_map(&status->rows, KEY("agency", agency), KEY("block", block), KEY("erased_ms", receipt->erased_ms), KEY("node", hex),
                  KEY("objects", receipt->count), KEY("state", states[receipt->state]), KEY("through", third ? through : ""),
                  KEY("withdrawn_ms", receipt->withdrawn_ms));

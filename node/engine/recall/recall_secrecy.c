@@ -3,6 +3,7 @@
 #include "node/engine/objects/object.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/store/keys.h"
+#include "node/engine/policy/groups.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -55,4 +56,18 @@ struct secrecy recall_secrecy_of_id(struct engine *engine, struct bytes id) {
     char prefix[STORE_META_KEY_BYTES_MAX + 1];
     snprintf(prefix, sizeof prefix, META_RECALLED "%016" PRIx64 "/", store_id_mark(engine->store, id));
     return store_meta_each(engine->store, prefix, block_join, &joining) == OK ? joining.secrecy : secrecy_unknown();
+}
+
+bool recall_conceals(struct engine *engine, uint64_t block, const uint8_t node_id[static NODE_ID_BYTES],
+                     const uint8_t via[static AGENCY_ID_BYTES]) {
+    static const uint8_t stranger[AGENCY_ID_BYTES];
+    const struct secrecy source = recall_secrecy(engine, block);
+    struct gossip_log_view log;
+    const uint8_t *agency_id = gossip_log_find(engine->gossip, node_id, &log) ? log.agency_id : stranger;
+    for (size_t i = 0; i < groups_of(engine)->count; i++) {
+        const struct group_known *known = groups_of(engine)->list[i];
+        const bool meant = source.any_group ? group_admin(known, via) : memcmp(source.group_id, known->id, HASH_BYTES) == 0;
+        if (meant && group_conceals(engine, known, agency_id)) return true;
+    }
+    return false;
 }

@@ -106,4 +106,8 @@ MODULE_STATE_AS(noted_alert_rows, records);
 MODULE_STATE_AS(pin_rows, records);
 MODULE_STATE_AS(access_rows, records);
 
+/* The row as the ordinary members of a hidden group get it: the reporting agency and node have pseudonyms, which only this node can
+   compute and which differ from object to object. */
+struct sighting_told sighting_nameless(const struct engine *engine, const struct sighting_told *row);
+
 #endif

@@ -5,6 +5,7 @@
 #include "node/engine/objects/sighting_row.h"
 #include "node/engine/sharing/topic.h"
 #include "node/engine/sharing/exchange.h"
+#include "node/engine/policy/groups.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -51,39 +52,64 @@ static bool object_find(struct engine *engine, struct bytes id, struct object_vi
            marks->sightings == SIGHTINGS_TO_AUDIENCE;
 }
 
+static void pseudonym(const struct engine *engine, uint8_t *id, size_t size, struct bytes object_id) {
+    uint8_t hash[HASH_BYTES], mark[8];
+    hash_of(hash, "comity-sighting-nameless", bytes_of(id, size), object_id);
+    put_be64(mark, store_id_mark(engine->store, bytes_of(hash, sizeof hash))); /* keyed with the store's secret */
+    hash_of(hash, "comity-sighting-nameless", bytes_of(mark, sizeof mark), object_id);
+    memcpy(id, hash, size);
+}
+
+struct sighting_told sighting_nameless(const struct engine *engine, const struct sighting_told *row) {
+    struct sighting_told nameless = *row;
+    pseudonym(engine, nameless.agency_id, AGENCY_ID_BYTES, row->sighting.object_id);
+    pseudonym(engine, nameless.node_id, NODE_ID_BYTES, row->sighting.object_id);
+    return nameless;
+}
+
+static enum err readers_tell(struct engine *engine, struct store_batch *batch, const struct sighting_told *row,
+                             const struct item *item, const struct buf *readers) {
+    uint8_t uuid[INQUIRY_ID_BYTES];
+    if (readers->size == 0) return buf_result(readers);
+    sighting_uuid(uuid, &row->sighting, row->node_id);
+    const struct statement statement = {.type = SIGHTING_TOLD_TYPE,
+                                        .schema = sighting_told_schema(),
+                                        .record = row,
+                                        .agencies = readers->data,
+                                        .agency_count = readers->size / AGENCY_ID_BYTES,
+                                        .tlp = item->tlp,
+                                        .carriage = item->tlp >= TLP_AMBER_STRICT ? CARRIAGE_DIRECT : CARRIAGE_RELAY,
+                                        .valid_until_ms = lifetime_end_ms(item),
+                                        .marks = item->marks,
+                                        .uuid = uuid};
+    return readers->failed ? ERR_MEMORY : recipients_say(engine, batch, &statement);
+}
+
 static enum err row_tell(struct engine *engine, struct store_batch *batch, const struct sighting_told *row) {
     struct object_view view;
     struct marks marks;
-    struct buf nodes = {0}, readers = {0};
-    uint8_t uuid[INQUIRY_ID_BYTES];
-    bool reads = memcmp(row->agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0; /* is the reporting agency a reader? */
+    struct buf nodes = {0}, readers = {0}, members = {0}; /* members: those of a hidden group who may not learn the name */
+    const bool own = memcmp(row->agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0;
+    bool reads = own; /* is the reporting agency a reader? */
     nodes_find(engine, row->sighting.object_id, &nodes);
     bool found = object_find(engine, row->sighting.object_id, &view, &marks);
+    const struct group_known *group = found && marks.group.size == HASH_BYTES ? groups_find(engine, marks.group.data) : NULL;
+    const bool hidden = group && group_hidden(group) && !own;
     for (size_t i = 1; found && i < gossip_agency_count(engine->gossip); i++) {
         const struct agency *agency = gossip_agency(engine->gossip, i);
         if (!exchange_is_reader(agency, bytes_of_buf(&nodes)) || !may_have(engine, &view.item, &marks, agency->id)) continue;
         if (memcmp(agency->id, row->agency_id, AGENCY_ID_BYTES) == 0)
             reads = true;
         else
-            buf_put_raw(&readers, agency->id, AGENCY_ID_BYTES);
+            buf_put_raw(hidden && !group_admin(group, agency->id) ? &members : &readers, agency->id, AGENCY_ID_BYTES);
     }
-    enum err err = nodes.failed ? ERR_MEMORY : buf_result(&readers);
-    if (err == OK && reads && readers.size > 0) {
-        sighting_uuid(uuid, &row->sighting, row->node_id);
-        const struct statement statement = {.type = SIGHTING_TOLD_TYPE,
-                                            .schema = sighting_told_schema(),
-                                            .record = row,
-                                            .agencies = readers.data,
-                                            .agency_count = readers.size / AGENCY_ID_BYTES,
-                                            .tlp = view.item.tlp,
-                                            .carriage = view.item.tlp >= TLP_AMBER_STRICT ? CARRIAGE_DIRECT : CARRIAGE_RELAY,
-                                            .valid_until_ms = lifetime_end_ms(&view.item),
-                                            .marks = view.item.marks,
-                                            .uuid = uuid};
-        err = recipients_say(engine, batch, &statement);
-    }
+    enum err err = buf_result(&nodes);
+    const struct sighting_told nameless = sighting_nameless(engine, row);
+    if (err == OK && found && reads) err = readers_tell(engine, batch, row, &view.item, &readers);
+    if (err == OK && found && reads) err = readers_tell(engine, batch, &nameless, &view.item, &members);
     buf_free(&nodes);
     buf_free(&readers);
+    buf_free(&members);
     return err;
 }
 

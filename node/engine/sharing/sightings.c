@@ -12,6 +12,7 @@
 #include "node/engine/sharing/topic.h"
 #include "node/formats/text/uuid.h"
 #include "node/store/keys.h"
+#include "node/engine/policy/groups.h"
 
 #include <string.h>
 
@@ -88,6 +89,14 @@ static bool row_next(const struct engine *engine, const struct object_view *view
     return (*at = topic_next(engine, &topic_sightings, *at, &like, KEYS_OBJECT, row)) != SIZE_MAX;
 }
 
+/* Is the name of this agency, which reported on the object, not for this node's users? */
+static bool concealed(const struct engine *engine, const struct object_view *view, const uint8_t *agency_id) {
+    struct marks marks;
+    const bool grouped = marks_decode(&marks, view->item.marks) == OK && marks.group.size == HASH_BYTES;
+    const struct group_known *known = grouped ? groups_find(engine, marks.group.data) : NULL;
+    return known && group_conceals(engine, known, agency_id);
+}
+
 struct sighter {
     uint8_t agency_id[AGENCY_ID_BYTES];
     struct sighter_told told;
@@ -128,7 +137,8 @@ void sighting_totals(struct engine *engine, struct sightings_told *out, struct b
     for (size_t i = 0; row_next(engine, view, &i, &row); i++) sighters_add(&sighters, &row);
     for (; told->by.count < told->agencies && told->by.count < SIGHTERS_TOLD_MAX; told->by.count++) {
         struct sighter *sighter = &sighters.list[told->by.count];
-        sighter->told.name = bytes_of_text(AGENCY(engine, sighter->agency_id));
+        const char *name = AGENCY(engine, sighter->agency_id);
+        sighter->told.name = bytes_of_text(concealed(engine, view, sighter->agency_id) ? GROUP_MEMBER_NAMELESS : name);
         sighter_told_write(by, &sighter->told);
     }
     told->by.values = bytes_of_buf(by);
@@ -140,6 +150,7 @@ void sighting_each(struct engine *engine, const struct object_view *view, sighti
     for (size_t i = 0; row_next(engine, view, &i, &row); i++) {
         bool opinion = row.sighting.kind == SIGHTING_OPINION, harmless = row.sighting.kind == SIGHTING_FALSE_POSITIVE;
         if (row.sighting.kind == SIGHTING_EXPIRED || (opinion && row.sighting.total == OPINION_NEUTRAL)) continue;
+        if (concealed(engine, view, row.agency_id)) continue; /* the reliability of sources is listed by name */
         said(context, row.agency_id, opinion ? row.sighting.total >= OPINION_AGREE : !harmless);
     }
 }
@@ -250,6 +261,9 @@ void sighting_withdrawn(struct engine *engine, struct store_batch *batch, const 
     if (memcmp(row.sighting.author, engine->agency_id, AGENCY_ID_BYTES) == 0) {
         uint8_t uuid[INQUIRY_ID_BYTES];
         sighting_uuid(uuid, &row.sighting, row.node_id);
+        inquiry_words_recall(engine, uuid);
+        const struct sighting_told nameless = sighting_nameless(engine, &held);
+        sighting_uuid(uuid, &row.sighting, nameless.node_id);
         inquiry_words_recall(engine, uuid);
     }
     records_drop(sighting_rows_of(engine), batch, at);
