@@ -1,0 +1,196 @@
+#include "tests/world/askers.h"
+
+#include "node/base/dir.h"
+#include "node/control/page_record.h"
+#include "node/engine/policy/accounts.h"
+#include "node/engine/policy/principals.h"
+#include "node/engine/runtime/runtime.h"
+#include "tests/world/parts.h"
+
+#include <ctype.h>
+#include <inttypes.h>
+#include <setjmp.h>
+#include <stdarg.h>
+#include <string.h>
+
+#include <cmocka.h>
+
+#define TAG 7
+
+/* --- connections --- */
+
+static struct client *connected(struct asker *out, struct world *world, size_t node) {
+    struct engine *engine = world->nodes[node].engine;
+    struct client *newest = engine->clients;
+    *out = (struct asker){.world = world};
+    assert_int_equal(control_connect(&out->channel, world_dir(world, node)), OK);
+    world->nodes[node].awake = true;
+    world_run(world, 10);
+    for (struct client *client = engine->clients; client < engine->clients + CONTROL_CLIENTS_MAX; client++)
+        if (client->number > newest->number) newest = client;
+    assert_true(newest->used && !newest->naming);
+    return newest;
+}
+
+static void proof_show(struct asker *out, struct world *world, size_t node, const uint8_t proof[static TOKEN_PROOF_BYTES]) {
+    struct client *client = connected(out, world, node);
+    client->process = ROLE_WEB;
+    principal_ask(world->nodes[node].engine, client, &(struct frame){.body = bytes_of(proof, TOKEN_PROOF_BYTES)});
+    out->principal = client->principal;
+    assert_int_not_equal(out->principal.role, 0);
+}
+
+void asker_of_user(struct asker *out, struct world *world, size_t node, const char *name) {
+    struct engine *engine = world->nodes[node].engine;
+    struct user *user = users_of_name(accounts_users(engine), bytes_of_text(name));
+    uint8_t secret[USERS_SECRET_BYTES], proof[TOKEN_PROOF_BYTES] = {TOKEN_PROOF_SESSION};
+    assert_non_null(user);
+    user->keyed = true; /* as if the user had chosen a passphrase */
+    accounts_session_begin(engine, user, bytes_of_text("192.0.2.1"), secret);
+    user_session_hash(proof + 1, secret);
+    proof_show(out, world, node, proof);
+}
+
+void asker_of_token(struct asker *out, struct world *world, size_t node, const char *name) {
+    uint8_t proof[TOKEN_PROOF_BYTES] = {TOKEN_PROOF_HASH};
+    struct buf file = {0}, told = {0};
+    struct tokens tokens = {0};
+    size_t line;
+    principals_tokens(world->nodes[node].engine, &told);
+    assert_int_equal(dir_read(&file, world_dir(world, node), DIR_TOKENS, TOKENS_FILE_BYTES_MAX), OK);
+    assert_int_equal(tokens_parse(&tokens, bytes_of_buf(&file), &line), OK);
+    for (size_t i = 0; i < tokens.count; i++)
+        if (bytes_equal_text(tokens.items[i].name, name)) memcpy(proof + 1, tokens.items[i].hash, HASH_BYTES);
+    tokens_free(&tokens);
+    buf_free(&file);
+    buf_free(&told);
+    proof_show(out, world, node, proof);
+}
+
+void asker_of_principal(struct asker *out, struct world *world, size_t node, const struct principal *principal) {
+    connected(out, world, node)->principal = *principal;
+    out->principal = *principal;
+}
+
+void asker_close(struct asker *asker) { channel_close(&asker->channel); }
+
+/* --- answers as text --- */
+
+static void number_put(const struct world *world, struct buf *out, uint64_t number) {
+    const bool time = number >= world->start_ms && number < world->start_ms + 30 * DAY;
+    if (time) number = (number - world->start_ms) / ASKER_PERIOD_MS;
+    buf_put_format(out, "%s%" PRIu64, time ? "period " : "", number);
+}
+
+/* "held-12" and "comity held release 12" end in a number that the node gave. */
+static struct bytes without_number(struct bytes text) {
+    size_t size = text.size;
+    while (size > 0 && text.data[size - 1] >= '0' && text.data[size - 1] <= '9') size--;
+    const bool numbered = size > 0 && text.size - size <= 4 && (text.data[size - 1] == '-' || text.data[size - 1] == ' ');
+    return numbered ? bytes_of(text.data, size) : text;
+}
+
+/* Leaves out runs of 32 and more hexadecimal digits, which are random ids. */
+static void text_put(struct buf *out, struct bytes text) {
+    for (size_t at = 0, end; at < text.size; at = end) {
+        for (end = at; end < text.size && isxdigit(text.data[end]);) end++;
+        if (end == at) end++;
+        if (end - at < 32) buf_put_raw(out, text.data + at, end - at);
+    }
+}
+
+static bool among(struct bytes key, const char *const *keys) {
+    while (*keys && !bytes_equal_text(key, *keys)) keys++;
+    return *keys != NULL;
+}
+
+static void item_put(const struct world *world, struct buf *out, const struct item *item) {
+    buf_put_format(out, "<%.*s %s ", (int)item->id.size, (const char *)item->id.data, tlp_name(item->tlp));
+    number_put(world, out, item->modified_ms);
+    buf_put_format(out, " %.*s>", (int)item->text.size, (const char *)item->text.data);
+}
+
+/* One MessagePack value, which stands under `key`. `skipped`: if it is an array, the bits of the elements to leave out. */
+static void value_put(const struct world *world, struct buf *out, struct pack_reader *in, struct bytes key, unsigned skipped) {
+    static const char *const varying[] = {"cursor", "gone", "rtt_ms", "since_s", NULL}, *const numbered[] = {"id", "command", NULL};
+    const uint8_t first = in->cursor.left > 0 ? *in->cursor.at : 0xc1;
+    if ((first & 0xf0) == 0x80 || first == 0xde || first == 0xdf) {
+        buf_put_text(out, "{");
+        for (uint32_t count = pack_read_map(in); count > 0; count--) {
+            const struct bytes name = pack_read_str(in);
+            buf_put_format(out, "%.*s=", (int)name.size, (const char *)name.data);
+            value_put(world, out, in, name, 0);
+        }
+        buf_put_text(out, "}");
+    } else if ((first & 0xf0) == 0x90 || first == 0xdc || first == 0xdd) {
+        buf_put_text(out, "[");
+        for (uint32_t i = 0, count = pack_read_array(in); i < count; i++)
+            value_put(world, out, in, bytes_of_text(i < 32 && (skipped >> i & 1) ? "cursor" : ""), 0);
+        buf_put_text(out, "]");
+    } else if ((first & 0xe0) == 0xa0 || (first >= 0xd9 && first <= 0xdb)) {
+        const struct bytes text = pack_read_str(in);
+        text_put(out, among(key, numbered) ? without_number(text) : text);
+    } else if (first >= 0xc4 && first <= 0xc6) {
+        const struct bytes bytes = pack_read_bin(in);
+        struct item item;
+        const bool decoded = item_decode(&item, bytes) == OK, id = bytes.size == HASH_BYTES;
+        if (decoded) item_put(world, out, &item);
+        for (size_t i = 0; !decoded && !id && i < bytes.size; i++) buf_put_format(out, "%02x", bytes.data[i]);
+    } else if (first == 0xc2 || first == 0xc3) {
+        buf_put_text(out, pack_read_bool(in) ? "true" : "false");
+    } else if (!pack_skip_nil(in)) {
+        const uint64_t number = pack_read_uint(in);
+        if (!among(key, varying)) number_put(world, out, number);
+    }
+    assert_false(pack_failed(in));
+    buf_put_text(out, ",");
+}
+
+static void page_put(const struct world *world, struct buf *out, struct bytes body) {
+    for (struct cursor in = cursor_of(body); in.left > 0;) {
+        struct page_record record;
+        struct item item;
+        assert_true(page_record_next(&record, &in));
+        assert_int_equal(item_decode(&item, record.encoded), OK);
+        buf_put_format(out, "%.*s %u ", (int)record.author.size, (const char *)record.author.data, record.versions);
+        item_put(world, out, &item);
+    }
+}
+
+/* The elements of a request's DONE that are positions in a list, or the distance between two. */
+static unsigned cursors_of(enum frame_type type, const struct frame *done) {
+    switch (type) {
+    case FRAME_ASK_MATTER:
+    case FRAME_ASK_PAGE: return 1u << 1;
+    case FRAME_ASK_TAKE: return 1u << 1 | 1u << 2;
+    case FRAME_ASK_COMMIT: return 1u << 3;
+    case FRAME_ASK_LOOK: return done->body.size > 0 && done->body.data[0] == 0x92 ? 1u << 0 | 1u << 1 : 0; /* `newest` has two */
+    default: return 0;
+    }
+}
+
+bool asker_ask(struct asker *asker, enum frame_type type, struct bytes body, struct buf *out) {
+    struct frame frame;
+    assert_int_equal(channel_send(&asker->channel, type, TAG, body), OK);
+    do {
+        assert_int_equal(channel_wait(&asker->channel, &frame, MINUTE), OK);
+        struct pack_reader in = pack_reader_of(frame.body);
+        const unsigned skipped = frame.type == FRAME_ANSWER_DONE ? cursors_of(type, &frame) : frame.type == FRAME_ANSWER_OBJECT;
+        if (frame.type == FRAME_ANSWER_PAGE)
+            page_put(asker->world, out, frame.body);
+        else
+            value_put(asker->world, out, &in, bytes_of(NULL, 0), skipped);
+    } while (frame.tag != TAG || (frame.type != FRAME_ANSWER_DONE && frame.type != FRAME_ANSWER_ERROR));
+    return frame.type == FRAME_ANSWER_DONE;
+}
+
+const char *asker_text(struct asker *asker, enum frame_type type, const struct schema *schema, const void *record) {
+    static struct buf text;
+    struct buf body = {0};
+    assert_int_equal(schema_write(&body, schema, record), OK);
+    buf_clear(&text);
+    (void)asker_ask(asker, type, bytes_of_buf(&body), &text);
+    buf_put_u8(&text, 0);
+    buf_free(&body);
+    return (const char *)text.data;
+}

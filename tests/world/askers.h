@@ -1,0 +1,31 @@
+/* askers: connections to a node on which requests run with the rights of a console user, a token, a live client or a hook, and the
+   answers as text. */
+#ifndef TESTS_ASKERS_H
+#define TESTS_ASKERS_H
+
+#include "node/control/frame.h"
+#include "node/engine/runtime/principal.h"
+#include "tests/world/world.h"
+
+struct asker {
+    struct world *world;
+    struct channel channel;
+    struct principal principal;
+};
+
+/* The engine derives the rights from the node's files, as it does for the web process. */
+void asker_of_user(struct asker *out, struct world *world, size_t node, const char *name);
+void asker_of_token(struct asker *out, struct world *world, size_t node, const char *name);
+/* For the roles whose process a world does not have. */
+void asker_of_principal(struct asker *out, struct world *world, size_t node, const struct principal *principal);
+void asker_close(struct asker *asker);
+
+#define ASKER_PERIOD_MS (10 * MINUTE)
+
+/* Appends all frames of the answer to `out` as one line of text, and returns false if it ends in an error. What differs between two
+   runs of one story is left out: the cursors of objects, the node's own numbers of matters, random ids, and times within a period. */
+bool asker_ask(struct asker *asker, enum frame_type type, struct bytes body, struct buf *out);
+/* The same for a record. Returns the text, until the next call. */
+const char *asker_text(struct asker *asker, enum frame_type type, const struct schema *schema, const void *record);
+
+#endif

@@ -1,0 +1,430 @@
+/* Two worlds that differ only in data above a principal's label or outside its groups give that principal the same answer to every
+   request. The questions are made from the table of requests and the tables of their fields, so a new request is tested as soon as it
+   has a row. deploy/manual/PROMISES.md lists the exceptions; askers.h says which parts of an answer are not compared. */
+#include "node/control/fetch_wire.h"
+#include "node/control/items_body.h"
+#include "node/control/requests.h"
+#include "node/engine/requests.h"
+#include "tests/world/askers.h"
+#include "tests/world/parts.h"
+#include "node/base/moment.h"
+
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include <cmocka.h>
+
+#define COUNT(array) (sizeof(array) / sizeof *(array))
+#define ID(digit)    "indicator--3f1c9a52-7b0e-4d68-9c41-5e2a8d7b600" #digit
+
+/* Roles without a label: a login, another node of the agency, and the web and hook processes, which serve all their users. */
+#define UNLIMITED (BY_LOGIN | BY_NODE | BY_WEB | BY_HOOKS)
+
+/* --- the story; all questions go to a --- */
+
+struct story {
+    struct world *world;
+    const char *ceiling, *above; /* the principals' label, and a stricter one */
+    bool secrets;
+    uint64_t period;
+};
+
+/* Both worlds begin each part of the story at the same time. */
+static void next_period(struct story *story, uint64_t periods) {
+    struct world *world = story->world;
+    world_run(world, 20 * SECOND);
+    story->period += periods;
+    const uint64_t begin_ms = world->start_ms + story->period * ASKER_PERIOD_MS + MINUTE;
+    assert_true(world_now_ms(world) + 2 * MINUTE < begin_ms);
+    world_sleep(world, begin_ms - world_now_ms(world));
+}
+
+/* The open objects have fixed ids and dates, so that they are the same in both worlds. */
+static void indicator_put(struct buf *out, const char *id, const char *value, uint64_t created_ms, uint64_t modified_ms) {
+    char created[MOMENT_TEXT_BYTES], modified[MOMENT_TEXT_BYTES];
+    moment_text(created, created_ms);
+    moment_text(modified, modified_ms);
+    buf_put_format(out,
+                   "{\"type\":\"indicator\",\"spec_version\":\"2.1\",\"id\":\"%s\",\"created\":\"%s\",\"modified\":\"%s\","
+                   "\"valid_from\":\"%s\",\"pattern_type\":\"stix\",\"pattern\":\"[domain-name:value = '%s']\"}",
+                   id, created, modified, created, value);
+}
+
+static void text_publish(struct world *world, size_t node, struct buf *text, const char *how) {
+    buf_put_u8(text, 0);
+    assert_false(text->failed);
+    world_must(world, node, "publish %s %s --own-source 'our own sensors'",
+               world_file(world, "objects.json", (const char *)text->data), how);
+    buf_free(text);
+}
+
+static void publish(struct world *world, size_t node, const char *id, const char *value, unsigned version, const char *how) {
+    struct buf text = {0};
+    indicator_put(&text, id, value, world->start_ms - HOUR, world->start_ms - HOUR + version * SECOND);
+    text_publish(world, node, &text, how);
+}
+
+/* c has published one object a day so far, and now so many that they go into a's quarantine. */
+static void flood(struct world *world) {
+    for (unsigned part = 0; part < 2; part++) {
+        struct buf text = {0};
+        buf_put_text(&text, "{\"type\":\"bundle\",\"id\":\"bundle--3f1c9a52-7b0e-4d68-9c41-5e2a8d7b6000\",\"objects\":[");
+        for (unsigned i = 0; i < (part ? 250 : 4); i++) {
+            const uint64_t made_ms = world->start_ms - (part ? 0 : (9 - i) * DAY);
+            char id[64], value[32];
+            snprintf(id, sizeof id, "indicator--3f1c9a52-7b0e-4d68-9c41-5e2a8d7%u%04u", part, i);
+            snprintf(value, sizeof value, "flood-%u-%u.example", part, i);
+            buf_put_text(&text, i > 0 ? "," : "");
+            indicator_put(&text, id, value, made_ms, made_ms);
+        }
+        buf_put_text(&text, "]}");
+        text_publish(world, C, &text, "--tlp green --to a");
+    }
+}
+
+static const char *list_of(struct world *world, const char *stem, unsigned count) {
+    char text[32 * 50];
+    size_t size = 0;
+    for (unsigned i = 0; i < count; i++) size += (size_t)snprintf(text + size, sizeof text - size, "%s-%u.example\n", stem, i);
+    return world_file(world, "list.txt", text);
+}
+
+static void open_before(const struct story *story) {
+    struct world *world = story->world;
+    world_must(world, A, "group create daylight");
+    world_must(world, A, "group add daylight b");
+    world_must(world, A, "observed start --purpose 'find break-ins' --days 30");
+    (void)world_ask(world, A, "match --remember %s", world_file(world, "log", "GET covert.example\nGET common.example\n"));
+    world_must(world, A, "subscription add tap --filter '' --exit live --from start");
+    world_run(world, 5 * SECOND);
+    publish(world, B, ID(1), "common.example", 1, "--tlp green --to a");
+    world_run(world, 5 * SECOND);
+    publish(world, A, ID(2), "ours.example", 1, "--tlp green --to b");
+    publish(world, B, ID(0), "day.example", 1, "--tlp green --to group:daylight");
+    world_run(world, 5 * SECOND); /* the order of arrival is the same in both worlds */
+    world_must(world, B, "request send --to a --kind context --about asked.example --text 'Known?' --tlp green");
+    flood(world);
+    world_run(world, 5 * SECOND);
+    world_must(world, B, "permission ask " ID(2) " --to c");
+}
+
+/* Objects that are withheld by `label` and `group` (null: none), and everything that is derived from them. */
+static void secret_objects(struct world *world, const char *label, const char *group, const char *const ids[static 4]) {
+    char to_a[80], from_a[80];
+    snprintf(to_a, sizeof to_a, "--tlp %s --to %s", label, group ? group : "a");
+    snprintf(from_a, sizeof from_a, "--tlp %s --to %s", label, group ? group : "b,d");
+    publish(world, B, ids[0], "covert.example", 1, to_a);
+    publish(world, C, ids[1], "common.example", 1, to_a);
+    publish(world, A, ids[2], "raid.example", 1, from_a);
+    publish(world, A, ids[3], "kept.example", 1, from_a);
+    world_must(world, B, "publish %s %s", list_of(world, group ? "wrong" : "false", 30), to_a);
+    world_must(world, C, "publish %s %s", list_of(world, group ? "deluge" : "torrent", 20), to_a);
+    world_run(world, 5 * SECOND);
+    world_must(world, B, "sighting %s --seen", ids[3]);
+    world_must(world, B, "permission ask %s --to c --reason 'for the raid'", ids[3]);
+    world_must(world, A, "recall %s --reason 'our informant runs it'", ids[2]);
+    for (unsigned i = 0; i < 30; i++) {
+        char value[32];
+        snprintf(value, sizeof value, "%s-%u.example", group ? "wrong" : "false", i);
+        world_must(world, B, "recall %s --reason mistaken", world_id(world, B, value));
+    }
+}
+
+static void secrets(const struct story *story) {
+    struct world *world = story->world;
+    world_must(world, A, "group create nightfall");
+    world_must(world, A, "group add nightfall b");
+    world_must(world, A, "group add nightfall c");
+    world_must(world, A, "group add nightfall d");
+    world_run(world, 5 * SECOND);
+    secret_objects(world, story->above, NULL, (const char *const[]){ID(3), ID(4), ID(5), ID(6)});
+    secret_objects(world, "green", "group:nightfall", (const char *const[]){ID(7), ID(8), ID(9), ID(a)});
+    world_must(world, B, "request send --to a --kind context --about suspect.example --text 'Whose?' --tlp %s", story->above);
+    world_must(world, B, "alert send --kind warning --text 'At dawn' --tlp %s --to a", story->above);
+}
+
+/* Open objects arrive after the secret ones too, one as the second version of a secret object. */
+static void open_after(const struct story *story) {
+    struct world *world = story->world;
+    publish(world, B, ID(3), "released.example", 2, "--tlp green --to a");
+    world_run(world, 5 * SECOND);
+    publish(world, A, ID(b), "mistake.example", 1, "--tlp green --to b");
+    world_run(world, 5 * SECOND);
+    world_must(world, A, "recall " ID(b) " --reason 'a typing error'");
+}
+
+/* --- questions --- */
+
+static const char *const words[] = {"",
+                                    ID(1),
+                                    ID(2),
+                                    ID(3),
+                                    ID(4),
+                                    ID(5),
+                                    ID(6),
+                                    ID(7),
+                                    ID(9),
+                                    ID(a),
+                                    ID(b),
+                                    "common.example",
+                                    "covert.example",
+                                    "kept.example",
+                                    "nightfall",
+                                    "group:nightfall",
+                                    "group:daylight",
+                                    "tap",
+                                    "request-1",
+                                    "held",
+                                    "b",
+                                    "c",
+                                    "score >= 50",
+                                    "score > 50"};
+static const uint64_t numbers[] = {1, 2, 8, 130, 168};
+
+static bool named(const struct schema_field *field, const char *name) { return field->name && strcmp(field->name, name) == 0; }
+
+/* The same position means different things in the two worlds. */
+static bool position(const struct schema_field *field) {
+    return named(field, "after") || named(field, "before") || named(field, "at.cursor") || named(field, "at.gone");
+}
+
+static void text_set(uint8_t *member, const struct schema_field *field, const char *word, struct buf *list) {
+    const struct bytes text = bytes_of_text(word);
+    struct schema_list one = {text.size > 0, {0}};
+    if (!field->many) {
+        memcpy(member, &text, sizeof text);
+        return;
+    }
+    buf_clear(list);
+    if (field->kind == SCHEMA_RECORD)
+        observable_write(list, &(struct observable){strstr(word, "--") ? 0 : OBSERVABLE_DOMAIN, text});
+    else
+        pack_write_str(list, text);
+    one.values = one.count ? bytes_of_buf(list) : bytes_of(NULL, 0);
+    memcpy(member, &one, sizeof one);
+}
+
+static bool takes_text(const struct schema_field *field) {
+    if (field->kind == SCHEMA_RECORD) return field->many && field->of == observable_schema;
+    return field->rows == 0 && (field->kind == SCHEMA_STR || field->kind == SCHEMA_NAME || field->kind == SCHEMA_BIN);
+}
+
+static void number_set(uint8_t *member, const struct schema_field *field, uint64_t number) {
+    if (field->size == 1) *member = (uint8_t)number;
+    if (field->size == 2) memcpy(member, &(uint16_t){(uint16_t)number}, 2);
+    if (field->size == 4) memcpy(member, &(uint32_t){(uint32_t)number}, 4);
+    if (field->size == 8) memcpy(member, &number, 8);
+}
+
+/* Sets a field to the value that asks for as much as the principal may have. `list` holds the values of a list. */
+static void usual_set(uint8_t *member, const struct schema_field *field, const struct principal *principal, struct buf *list) {
+    if (named(field, "exit")) {
+        number_set(member, field, principal->role == BY_TOKEN ? POLICY_LIVE : (unsigned)__builtin_ctz(principal->exits));
+    } else if (named(field, "labels") || named(field, "limit")) {
+        number_set(member, field, named(field, "limit") ? 1000 : FETCH_LABELS_ALL);
+    } else if (named(field, "cause") || named(field, "dry_run")) {
+        number_set(member, field, 1);
+    } else if (named(field, "to") || named(field, "recipients") || named(field, "reason")) {
+        text_set(member, field, "b", list);
+    } else if (named(field, "scope")) {
+        ((struct scope *)(void *)member)->any = true;
+    } else if (named(field, "cursors")) {
+        for (uint64_t cursor = 1; cursor <= 1000; cursor++) pack_write_uint(list, cursor);
+        memcpy(member, &(struct schema_list){1000, bytes_of_buf(list)}, sizeof(struct schema_list));
+    } else if (field->kind == SCHEMA_UINT && !field->many && field->rows == 0) {
+        number_set(member, field, field->limits[0]);
+    }
+}
+
+/* The usual body, with variant `variant` of one field. False: that is no valid body. */
+static bool body_make(struct buf *body, const struct request *request, const struct principal *principal, size_t varied,
+                      size_t variant) {
+    static _Alignas(max_align_t) uint8_t record[8192];
+    const struct schema *table = request->table();
+    const struct schema_field *field = &table->fields[varied];
+    struct buf lists[64] = {{0}};
+    assert_true(table->bytes <= sizeof record && table->count <= COUNT(lists));
+    memset(record, 0, sizeof record);
+    for (size_t i = 0; i < table->count; i++) usual_set(record + table->fields[i].at, &table->fields[i], principal, &lists[i]);
+    if (request->verb && table->fields->kind == SCHEMA_STR)
+        text_set(record + table->fields->at, table->fields, request->verb, lists);
+    if (request->verb && table->fields->kind == SCHEMA_UINT)
+        number_set(record + table->fields->at, table->fields, strtoull(request->verb, NULL, 10));
+    bool good = varied == table->count && variant == 0;
+    if (varied < table->count && !(varied == 0 && request->verb)) {
+        const bool number = field->kind == SCHEMA_UINT && !field->many && field->rows == 0 && !position(field);
+        good = takes_text(field) || (number && variant < COUNT(numbers)) || (field->kind == SCHEMA_BOOL && variant == 0);
+        if (good && takes_text(field)) text_set(record + field->at, field, words[variant], &lists[varied]);
+        if (good && !takes_text(field)) number_set(record + field->at, field, numbers[variant]);
+    }
+    buf_clear(body);
+    good = good && schema_write(body, table, record) == OK;
+    for (size_t i = 0; i < table->count; i++) buf_free(&lists[i]);
+    return good;
+}
+
+/* An indicator for the word, under a new id. */
+static void items_make(struct buf *body, size_t variant) {
+    char id[64], text[200];
+    snprintf(id, sizeof id, "indicator--3f1c9a52-7b0e-4d68-9c41-5e2a8d7b61%02zx", variant);
+    snprintf(text, sizeof text, "{\"type\":\"indicator\",\"id\":\"%s\"}", id);
+    struct item item = {.type = bytes_of_text("indicator"), .id = bytes_of_text(id), .tlp = TLP_GREEN, .text = bytes_of_text(text)};
+    if (strstr(words[variant], ".example"))
+        item.observables[item.observable_count++] = (struct observable){OBSERVABLE_DOMAIN, bytes_of_text(words[variant])};
+    buf_clear(body);
+    assert_int_equal(items_body_put(body, 0, &item, bytes_of(NULL, 0), bytes_of(NULL, 0)), OK);
+}
+
+static bool is(const struct request *request, const char *name) { return strcmp(request->name, name) == 0; }
+
+/* Requests that are not compared, each for its reason. */
+static bool excepted(const struct request *request, const struct principal *principal) {
+    if (is(request, "ledger newest")) return (principal->role & BY_OFFICERS) != 0; /* officers audit the whole ledger */
+    /* The live process hears of new positions, and reports on its clients; these requests never end, or have no answer. */
+    return (is(request, "watch") || is(request, "held") || is(request, "live clients")) && principal->role == BY_LIVE;
+}
+
+/* Asks in all variants, and appends a line for each. Returns the number of answers that were no error. */
+static size_t request_ask(struct asker *asker, const struct request *request, struct buf *out) {
+    const bool permitted = (request->roles & asker->principal.role) != 0;
+    const size_t fields = permitted && request->table ? request->table()->count : 0;
+    struct buf body = {0};
+    size_t answered = 0;
+    for (size_t field = 0; field <= fields; field++)
+        for (size_t variant = 0; variant < COUNT(words); variant++) {
+            if (permitted && is(request, "publish items"))
+                items_make(&body, variant);
+            else if (request->table
+                         ? !body_make(&body, request, &asker->principal, permitted ? field : request->table()->count, variant)
+                         : variant > 0)
+                continue;
+            buf_put_format(out, "'%s' by %s, field %zu, variant %zu: ", request->name, asker->principal.name, field, variant);
+            answered += asker_ask(asker, request->type, bytes_of_buf(&body), out);
+            buf_put_text(out, "\n");
+        }
+    buf_free(&body);
+    return answered;
+}
+
+static size_t askers_open(const struct story *story, struct asker *out) {
+    static const char *const users[] = {"reader", "analyst", "officer", "operator"};
+    struct world *world = story->world;
+    size_t count = 0;
+    enum tlp ceiling;
+    assert_true(tlp_parse(&ceiling, bytes_of_text(story->ceiling)));
+    for (size_t i = 0; i < COUNT(users); i++) {
+        world_must(world, A, "user add %s --role %s --max-label %s --groups daylight", users[i], users[i], story->ceiling);
+        asker_of_user(&out[count++], world, A, users[i]);
+    }
+    world_must(world, A, "token add tool --max-label %s --collections all,group:daylight --read --write --publish-to b",
+               story->ceiling);
+    const struct principal others[] = {{.role = BY_HOOK, .name = "hook", .exits = 1u << POLICY_HOOK},
+                                       {.role = BY_CLIENT, .name = "client", .exits = 1u << POLICY_LIVE},
+                                       {.role = BY_LIVE, .name = "live", .exits = 1u << POLICY_LIVE}};
+    for (size_t i = 0; i < COUNT(others); i++) {
+        struct principal principal = others[i];
+        principal.labels = principal.group_labels = (2u << ceiling) - 2;
+        asker_of_principal(&out[count++], world, A, &principal);
+    }
+    asker_of_token(&out[count++], world, A, "tool"); /* the last, because it publishes */
+    return count;
+}
+
+/* Every request must have been answered, or its comparison would be one of refusals. These need data that only the web or the hook
+   process makes. */
+static bool refused_here(const struct request *request) { return is(request, "kept") || is(request, "subscription add"); }
+
+static void everything_ask(const struct story *story, struct buf *out) {
+    struct asker askers[16];
+    const size_t count = askers_open(story, askers);
+    unsigned roles = UNLIMITED;
+    for (size_t i = 0; i < count; i++) roles |= askers[i].principal.role;
+    for (const struct request *request = requests; request->type != 0; request++) {
+        size_t answered = 0, askers_permitted = 0;
+        if (request->roles & ~roles) fail_msg("'%s' is open to a role that this test does not have", request->name);
+        for (struct asker *asker = askers; asker < askers + count; asker++) {
+            if (excepted(request, &asker->principal)) continue;
+            askers_permitted += (request->roles & asker->principal.role) != 0;
+            answered += request_ask(asker, request, out);
+        }
+        if (askers_permitted > 0 && answered == 0 && !refused_here(request))
+            fail_msg("'%s' was always refused: give usual_set or `words` what it needs", request->name);
+    }
+    for (size_t i = 0; i < count; i++) asker_close(&askers[i]);
+    buf_put_u8(out, 0);
+}
+
+/* --- the comparison --- */
+
+static void story_run(struct story story, struct buf *answers) {
+    struct world *world = story.world = world_open(4, 31);
+    open_before(&story);
+    next_period(&story, 1);
+    world_stop(world, D); /* it never confirms a recall */
+    if (story.secrets) secrets(&story);
+    next_period(&story, 1);
+    open_after(&story);
+    next_period(&story, 25 * HOUR / ASKER_PERIOD_MS);
+    world_run(world, 30 * SECOND);
+    assert_int_equal(strstr(world_must(world, A, "matter --json"), "problem-recalls") != NULL, story.secrets);
+    everything_ask(&story, answers);
+    world_close(world);
+}
+
+static size_t differences(const char *one, const char *other) {
+    size_t count = 0;
+    while (*one && *other) {
+        const size_t size = strcspn(one, "\n") + 1, other_size = strcspn(other, "\n") + 1;
+        size_t same = 0;
+        while (same < size && one[same] == other[same]) same++;
+        const size_t from = same > 150 ? same - 150 : 0;
+        if (same < size && count++ < 5)
+            print_error("%.*s\n  without the secrets: %.*s\n  with them:           %.*s\n", (int)strcspn(one, ":"), one,
+                        (int)(size - 1 - from < 300 ? size - 1 - from : 300), one + from,
+                        (int)(other_size - 1 - from < 300 ? other_size - 1 - from : 300), other + from);
+        one += size;
+        other += other_size;
+    }
+    return count + (*one != *other);
+}
+
+static void compare(const char *ceiling, const char *above) {
+    static const char *const shown[] = {"asked.example", "a typing error", "id=permission-",  ": 250 objects",
+                                        "id=seen-",      "day.example",    "released.example"};
+    struct buf plain = {0}, secret = {0};
+    story_run((struct story){.ceiling = ceiling, .above = above}, &plain);
+    story_run((struct story){.ceiling = ceiling, .above = above, .secrets = true}, &secret);
+    assert_false(plain.failed || secret.failed);
+    assert_int_equal(differences((const char *)plain.data, (const char *)secret.data), 0);
+    for (size_t i = 0; i < COUNT(shown); i++)
+        if (!strstr((const char *)secret.data, shown[i])) fail_msg("nobody was shown '%s', which all may see", shown[i]);
+    buf_free(&plain);
+    buf_free(&secret);
+}
+
+/* The exits are open for TLP:AMBER, so only the principals' own label withholds it. */
+static void test_green_sees_no_amber(void **state) {
+    (void)state;
+    compare("green", "amber");
+}
+
+/* These principals also see the agency's own affairs. */
+static void test_strict_sees_no_red(void **state) {
+    (void)state;
+    compare("amber+strict", "red");
+}
+
+/* A process draws some random numbers only once, so its first world gets other keys than later ones with the same seed. */
+static int first_world(void **state) {
+    (void)state;
+    world_close(world_open(2, 1));
+    return 0;
+}
+
+int main(void) {
+    const struct CMUnitTest tests[] = {world_test(test_green_sees_no_amber), world_test(test_strict_sees_no_red)};
+    return cmocka_run_group_tests(tests, first_world, NULL);
+}
