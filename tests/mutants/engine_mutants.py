@@ -66,6 +66,21 @@ MUTANTS = [
      "records->rows[i].mark = topic_mark(key_of(&row, (*at)->keys)) + 1;"),
     # what the control socket is asked
     ("world/test_control", "a request that is refused gets no answer", "    server_end(client, frame->tag, err);\n", "    (void)err;\n"),
+    # derived data carries its source's label
+    ("world/test_comparison", "a request's matter has a fixed label", ".tlp = inquiry_row_tlp(row), .marks = row->marks}", ".tlp = TLP_GREEN}"),
+    ("world/test_comparison", "every analyst sees every recall", "if (!secrecy_shown(found->engine, found->principal, &source)) {", "if (false) {"),
+    ("world/test_comparison", "derived data loses its group", "memcpy(secrecy.group_id, marks.group.data, HASH_BYTES);", ";"),
+    ("world/test_comparison", "a matter counts what its reader may not see", "if (count == 0 || !matter_sees(visitor, source)) return 0;",
+     "if (!matter_sees(visitor, source)) return count;"),
+    ("world/test_comparison", "trust in a source rests on objects of all labels",
+     "sources ? records_of(sources, level) : NULL", "sources ? records_of(sources, SOURCES_ALL) : NULL"),
+    ("world/test_comparison", "a user's filter scores with objects of all labels", "selection.labels &= client->principal.labels;", ""),
+    ("world/test_comparison", "a hidden version counts as the first", "if (newer || within) versions &=", "versions &="),
+    ("world/test_labels", "marks close no exit for derived data", "if ((secrecy.closed >> exit & 1) != 0) return false;", ""),
+    ("world/test_labels", "a token replaces objects above its label", "held->tlp <= sender->replace_max &&", ""),
+    ("world/test_labels", "a hidden group's members get names", "readers_tell(engine, batch, &nameless,", "readers_tell(engine, batch, row,"),
+    ("world/test_labels", "only names that exist are limited", ".account = store_id_mark(engine->store, ask->name) | 1",
+     ".account = user ? store_id_mark(engine->store, ask->name) | 1 : 0"),
     # an agency's chain, and thieves of its keys
     ("test_introducers", "one introducer is enough", "newcomer.listed >= rule->accept", "newcomer.listed >= 1"),
     ("test_introducers", "a word counts as often as it is said", "    if (at == rows->count) at = SIZE_MAX;\n    enum err err = records_keep(rows,",

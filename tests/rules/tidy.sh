@@ -174,6 +174,10 @@ files '*.c' '*.h' '*.py' '*.sh' '*.md' 'Makefile' '.ci/*' | xargs -r grep -nE "(
     sed 's/$/   (a path of one machine: use a path from the root, or an option)/' >"$found"
 verdict "no paths of one machine"
 
+files 'node/*.c' | xargs -r grep -nE '[.>]source(\.tlp)? = .*TLP_[A-Z]' /dev/null |
+    sed 's/$/   (a fixed label: take it from the source, with secrecy_of_item, object_secrecy or secrecy_of_agency)/' >"$found"
+verdict "no matter has a fixed label"
+
 # --- layout ---------------------------------------------------------------------------------------------------------------
 if command -v clang-format >/dev/null; then
     # What was found in order stands in build/formatted, and is not asked about again.

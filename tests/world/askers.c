@@ -158,11 +158,12 @@ static void page_put(const struct world *world, struct buf *out, struct bytes bo
 }
 
 /* The elements of a request's DONE that are positions in a list, or the distance between two. */
-static unsigned cursors_of(enum frame_type type, const struct frame *done) {
+static unsigned cursors_of(const struct asker *asker, enum frame_type type, const struct frame *done) {
     switch (type) {
     case FRAME_ASK_MATTER:
     case FRAME_ASK_PAGE: return 1u << 1;
-    case FRAME_ASK_TAKE: return 1u << 1 | 1u << 2;
+    /* Element 5 is a hash over the asker's groups, whose ids are random. */
+    case FRAME_ASK_TAKE: return 1u << 1 | 1u << 2 | (asker->principal.scope.count > 0 ? 1u << 5 : 0);
     case FRAME_ASK_COMMIT: return 1u << 3;
     case FRAME_ASK_LOOK: return done->body.size > 0 && done->body.data[0] == 0x92 ? 1u << 0 | 1u << 1 : 0; /* `newest` has two */
     default: return 0;
@@ -175,7 +176,8 @@ bool asker_ask(struct asker *asker, enum frame_type type, struct bytes body, str
     do {
         assert_int_equal(channel_wait(&asker->channel, &frame, MINUTE), OK);
         struct pack_reader in = pack_reader_of(frame.body);
-        const unsigned skipped = frame.type == FRAME_ANSWER_DONE ? cursors_of(type, &frame) : frame.type == FRAME_ANSWER_OBJECT;
+        const unsigned skipped =
+            frame.type == FRAME_ANSWER_DONE ? cursors_of(asker, type, &frame) : frame.type == FRAME_ANSWER_OBJECT;
         if (frame.type == FRAME_ANSWER_PAGE)
             page_put(asker->world, out, frame.body);
         else

@@ -194,7 +194,7 @@ const struct command cmd_group = {
         "Tasks and a common time of action are objects of the group: the members receive them, `plan` lists them, and they are\n"
         "deleted when the group ends.\n"
         "Members of a hidden group get no member list. An object can still reveal them to each other: its readers see its\n"
-        "author, and its author sees who reported a sighting and who confirms its recall. The admins see all members.\n"
+        "author. Of sightings and receipts, a member is shown counts and no names. The admins see all members.\n"
         "After a conflict between admins, the next change names the agencies whose removal is contested, and asks for\n"
         "confirmation on a terminal.\n"
         "A conflict between two admins is resolved by their order in --admins, with the group's creator first. So with a\n"

@@ -12,6 +12,7 @@
 #include "node/engine/ledger/ledger.h"
 #include "node/engine/query/query.h"
 #include "node/engine/recall/recalls.h"
+#include "node/engine/policy/secrecy_of.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -227,7 +228,7 @@ static bool item_take(struct engine *engine, struct client *client, const struct
     if (object_view_of(engine, &view, head, cursor, encoded, &why) != OK) return true;
     enum taking taking = judge(engine, take, facts, &view);
     if (taking == TAKE_PASS) return true;
-    if (take->keeps && taking != TAKE_NO_MATCH) fetch_until_object(&take->until_ms, &view.item, facts->context.now_ms);
+    if (take->keeps && taking != TAKE_NO_MATCH && item_within(&view.item, take->selection.labels, &take->scope)) fetch_until_object(&take->until_ms, &view.item, facts->context.now_ms);
     if (taking != TAKE_GIVE && (take->test || take->began == 0)) {
         take->matched += taking == TAKE_REFUSED;
         take->refused += taking == TAKE_REFUSED;
@@ -348,7 +349,7 @@ static void keep_begin(struct engine *engine, struct fetch_state *take, const st
     struct policy_facts facts;
     policy_context_fill(&facts, engine, take->exit, NULL);
     take->terms = fetch_terms(engine, take, subscription);
-    take->until_ms = fetch_until(&take->selection, &facts);
+    take->until_ms = fetch_until(&take->selection, &facts, &take->scope);
 }
 
 /* Once the terms are stored: finds the start position, or resets the consumer. False: the request has been answered. */

@@ -73,7 +73,7 @@ void fetch_left(struct engine *engine, struct client *client);
 uint64_t fetch_terms(struct engine *engine, const struct fetch_state *take, const struct subscription *subscription);
 /* The time from which the clock alone can change a decision, because of groups or of filters that test an age (1: at any time). 0:
    never. */
-uint64_t fetch_until(const struct selection *selection, const struct policy_facts *facts);
+uint64_t fetch_until(const struct selection *selection, const struct policy_facts *facts, const struct scope *scope);
 /* Lowers *until_ms to such a time in the object's own marks, if that time is earlier. */
 void fetch_until_object(uint64_t *until_ms, const struct item *item, uint64_t now_ms);
 

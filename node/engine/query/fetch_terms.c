@@ -23,9 +23,10 @@ static void names_put(const struct engine *engine, struct buf *out) {
 
 LAYOUT_OF(fetch_group, policy_group, U8(label_max), U64(starts_ms), U64(ends_ms), FLAG(closed), FLAG(member));
 
-static void groups_put(const struct engine *engine, struct buf *out, const struct policy_facts *facts) {
+static void groups_put(const struct engine *engine, struct buf *out, const struct policy_facts *facts, const struct scope *scope) {
     for (size_t i = 0; i < facts->reader.group_count; i++) {
         const struct policy_group *group = &facts->reader.groups[i];
+        if (!scope_takes(scope, bytes_of(group->id, MARKS_GROUP_BYTES))) continue;
         const struct group_known *known = groups_find(engine, group->id);
         buf_put_raw(out, group->id, MARKS_GROUP_BYTES);
         text_put(out, group->name);
@@ -50,7 +51,7 @@ uint64_t fetch_terms(struct engine *engine, const struct fetch_state *take, cons
     for (int label = 0; label <= TLP_RED; label++) buf_put_u64(&text, engine->policy.labels[label].retention_max_ms);
     if (subscription) text_put(&text, subscription->filter);
     names_put(engine, &text);
-    groups_put(engine, &text, &facts);
+    groups_put(engine, &text, &facts, &take->scope);
     hash_of(hash, "comity-take-terms", bytes_of_buf(&text), bytes_of(NULL, 0));
     uint64_t terms = text.failed ? 0 : get_be64(hash);
     buf_free(&text);
@@ -61,10 +62,11 @@ static void earlier(uint64_t *until_ms, uint64_t moment_ms, uint64_t now_ms) {
     if (moment_ms > now_ms && (*until_ms == 0 || moment_ms < *until_ms)) *until_ms = moment_ms;
 }
 
-uint64_t fetch_until(const struct selection *selection, const struct policy_facts *facts) {
+uint64_t fetch_until(const struct selection *selection, const struct policy_facts *facts, const struct scope *scope) {
     uint64_t until_ms = 0, now_ms = facts->context.now_ms;
     if ((selection->own && filter_asks_age(selection->own)) || (selection->asked && filter_asks_age(selection->asked))) return 1;
     for (size_t i = 0; i < facts->reader.group_count; i++) {
+        if (!scope_takes(scope, bytes_of(facts->reader.groups[i].id, MARKS_GROUP_BYTES))) continue;
         earlier(&until_ms, facts->reader.groups[i].starts_ms, now_ms);
         earlier(&until_ms, facts->reader.groups[i].ends_ms, now_ms);
     }
