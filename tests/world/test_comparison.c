@@ -8,6 +8,8 @@
 #include "tests/world/askers.h"
 #include "tests/world/parts.h"
 #include "node/base/moment.h"
+#include "node/engine/recall/tombstones.h"
+#include "node/engine/runtime/runtime.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -229,6 +231,8 @@ static void usual_set(uint8_t *member, const struct schema_field *field, const s
         number_set(member, field, 1);
     } else if (named(field, "to") || named(field, "recipients") || named(field, "reason")) {
         text_set(member, field, "b", list);
+    } else if (named(field, "at.gone")) {
+        number_set(member, field, tombstones_of(world_here->nodes[A].engine)->last); /* as a consumer's first answer says */
     } else if (named(field, "scope")) {
         ((struct scope *)(void *)member)->any = true;
     } else if (named(field, "cursors")) {
@@ -392,7 +396,7 @@ static size_t differences(const char *one, const char *other) {
 }
 
 static void compare(const char *ceiling, const char *above) {
-    static const char *const shown[] = {"asked.example", "a typing error", "id=permission-",  ": 250 objects",
+    static const char *const shown[] = {"asked.example", "a typing error", "id=permission-",  "id=held-",
                                         "id=seen-",      "day.example",    "released.example"};
     struct buf plain = {0}, secret = {0};
     story_run((struct story){.ceiling = ceiling, .above = above}, &plain);
@@ -401,6 +405,8 @@ static void compare(const char *ceiling, const char *above) {
     assert_int_equal(differences((const char *)plain.data, (const char *)secret.data), 0);
     for (size_t i = 0; i < COUNT(shown); i++)
         if (!strstr((const char *)secret.data, shown[i])) fail_msg("nobody was shown '%s', which all may see", shown[i]);
+    const char *take = strstr((const char *)secret.data, "'take' by tool, field 4, variant 1:"); /* limited to two objects */
+    assert_true(take && strstr(take, ID(1)) && strstr(take, ID(1)) < strchr(take, '\n'));
     buf_free(&plain);
     buf_free(&secret);
 }
