@@ -16,7 +16,7 @@ static const struct command *const table[] = {
     &cmd_sighting,  &cmd_request,    &cmd_alert,  &cmd_ledger,  &cmd_token,        &cmd_subscription, &cmd_client,
     &cmd_hook,      &cmd_neverblock, &cmd_top,    &cmd_held,    &cmd_matter,       &cmd_invite,       &cmd_join,
     &cmd_introduce, &cmd_decode,     &cmd_match,  &cmd_extract, &cmd_evidence,     &cmd_user,         &cmd_today,
-    &cmd_observed,  &cmd_source,     NULL,
+    &cmd_observed,  &cmd_source,     &cmd_grant,  NULL,
 };
 
 int main(int argc, char **argv) {

@@ -28,6 +28,7 @@ struct policy_reader {
     const struct policy_agency *agency;
     bool ml_kem;        /* each of its nodes can be sealed to with ML-KEM beside X25519 */
     enum tlp label_max; /* it came by an introduction that no person has accepted: nothing above; TLP_NONE: no bound */
+    bool suspended;     /* a stolen node pinned it, and no person has confirmed that: it gets no label at all */
     const struct policy_group *groups;
     size_t group_count;
     const struct policy_agreement *agreements; /* between this node's agency and the reader */

@@ -39,11 +39,12 @@ bool rule_green_community(struct policy_question *question) {
 
 bool rule_reader_label(struct policy_question *question) {
     enum tlp most = question->agency->label_max, introduced = question->reader->label_max;
+    if (question->reader->suspended)
+        return policy_deny(question, "%s is suspended, because a stolen node pinned it: see `comity grant list`",
+                           policy_reader_name(question));
     if (introduced != TLP_NONE && question->object->tlp > introduced)
-        return policy_deny(
-            question,
-            "%s was introduced and accepted by the policy file, with labels up to %s: `comity trust accept %s` lifts that",
-            policy_reader_name(question), tlp_name(introduced), policy_reader_name(question));
+        return policy_deny(question, "%s was only introduced, and may have labels up to %s: `comity trust accept %s` lifts that",
+                           policy_reader_name(question), tlp_name(introduced), policy_reader_name(question));
     return most != TLP_NONE && question->object->tlp > most &&
            policy_deny(question, "%s may have labels up to %s, and this object is %s", policy_reader_name(question), tlp_name(most),
                        tlp_name(question->object->tlp));

@@ -16,6 +16,7 @@ enum access_file {
     ACCESS_CLIENTS = 2,
     ACCESS_USERS = 3,
     ACCESS_FILE_END,
+    ACCESS_PIN = 127,          /* never a line: names a pinned partner among the kinds of grants (node/engine/sharing/origins.h) */
     ACCESS_SUBSCRIPTION = 128, /* node/engine/query/subscription_share.c: which there are, */
     ACCESS_TAKER = 129,        /* and at which node its consumer goes on from the place that is kept for it */
     ACCESS_HELD = 130,         /* node/engine/query/held_share.c: decisions about held values */
@@ -23,6 +24,9 @@ enum access_file {
     ACCESS_POLICY = 132,       /* node/engine/sharing/shared_policy.c */
     ACCESS_HISTORY = 133,      /* node/engine/sharing/history.c: since when each node has objects */
     ACCESS_HOLD = 134,         /* node/engine/evidence/hold_share.c: court orders to keep data */
+    ACCESS_LIMIT = 135,        /* node/engine/trust/trust_pins.c: introduced partners that no person has accepted */
+    ACCESS_SUSPENDED = 136,    /* node/engine/sharing/suspensions.c: suspended grants, */
+    ACCESS_STOLEN = 137,       /* and which node has reviewed the grants of which stolen node */
     ACCESS_PLAIN_END
 };
 

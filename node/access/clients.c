@@ -20,8 +20,8 @@ static bool line_read(struct live_client *out, struct bytes line) {
     for (size_t i = 0; i < FIELDS; i++) fields[i] = fields_split(&line, '\t');
     *out = (struct live_client){.name = fields[0], .subscriptions = fields[4]};
     return line.size == 0 && fields_name_valid(out->name) && curve_key_parse(out->key, fields[1]) &&
-           tlp_parse(&out->label_max, fields[2]) && out->label_max >= TLP_CLEAR && out->label_max <= TLP_AMBER_STRICT &&
-           fields_number(&out->expires_ms, fields[3], UINT64_MAX) && live_subscriptions_valid(out->subscriptions);
+           rights_label_parse(&out->label_max, fields[2]) && fields_number(&out->expires_ms, fields[3], UINT64_MAX) &&
+           live_subscriptions_valid(out->subscriptions);
 }
 
 static int by_key(const void *a, const void *b) {
@@ -99,5 +99,3 @@ bool live_client_follows(const struct live_client *client, struct bytes subscrip
         if (bytes_equal(fields_split(&names, ','), subscription)) return true;
     return false;
 }
-
-unsigned live_labels(enum tlp label_max) { return (1u << (label_max + 1)) - 2; /* from CLEAR on */ }

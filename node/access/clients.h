@@ -5,7 +5,7 @@
 #ifndef NODE_CLIENTS_H
 #define NODE_CLIENTS_H
 
-#include "gossip/records/label.h"
+#include "node/access/rights.h"
 #include "node/curve/curve_key.h"
 #include "node/base/fields.h"
 
@@ -41,7 +41,5 @@ const struct live_client *live_clients_of_name(const struct live_clients *client
 /* Is this a list of subscriptions as a line holds it? */
 bool live_subscriptions_valid(struct bytes text);
 bool live_client_follows(const struct live_client *client, struct bytes subscription);
-/* The labels that it may see, as bits of enum tlp. */
-unsigned live_labels(enum tlp label_max);
 
 #endif

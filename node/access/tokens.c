@@ -1,5 +1,6 @@
 #include "node/access/tokens.h"
 
+#include "node/access/rights.h"
 #include "node/base/fields.h"
 
 #include <inttypes.h>
@@ -68,7 +69,7 @@ static bool line_read(struct token *out, struct bytes line) {
     out->read = fields[3].size > 0 && memchr(fields[3].data, 'r', fields[3].size);
     out->write = fields[3].size > 0 && memchr(fields[3].data, 'w', fields[3].size);
     if (!fields_name_valid(out->name) || !hex_decode(out->hash, sizeof out->hash, fields[1])) return false;
-    if (!tlp_parse(&out->label_max, fields[2]) || out->label_max < TLP_CLEAR || out->label_max > TLP_AMBER_STRICT) return false;
+    if (!rights_label_parse(&out->label_max, fields[2])) return false;
     if (!fields_number(&out->expires_ms, fields[4], UINT64_MAX) || !fields_number(&rate, fields[5], TOKENS_RATE_MAX) || rate == 0)
         return false;
     out->rate = (unsigned)rate;
@@ -160,7 +161,7 @@ void token_text(char out[static TOKENS_TEXT_BYTES], const uint8_t random[static 
     sodium_bin2base64(out + 4, TOKENS_TEXT_BYTES - 4, random, 32, sodium_base64_VARIANT_URLSAFE_NO_PADDING);
 }
 
-unsigned token_labels_group(const struct token *token) { return (1u << (token->label_max + 1)) - 2; /* from CLEAR on */ }
+unsigned token_labels_group(const struct token *token) { return rights_labels(token->label_max); }
 
 unsigned token_labels(const struct token *token, unsigned collection) {
     if (collection >= COLLECTION_COUNT || (token->collections >> collection & 1) == 0) return 0;

@@ -1,5 +1,7 @@
 #include "node/access/users.h"
 
+#include "node/access/rights.h"
+
 #include <inttypes.h>
 #include <sodium.h>
 #include <stdio.h>
@@ -40,7 +42,7 @@ static bool line_read(struct user *out, struct bytes line) {
     for (size_t i = 0; i < FIELDS; i++) fields[i] = fields_split(&line, '\t');
     *out = (struct user){0};
     if (!fields_name_valid(fields[0]) || !user_role_parse(&out->role, fields[1])) return false;
-    if (!tlp_parse(&out->label_max, fields[2]) || out->label_max < TLP_CLEAR || out->label_max > TLP_AMBER_STRICT) return false;
+    if (!rights_label_parse(&out->label_max, fields[2])) return false;
     if (fields[3].size == 0 || collections_parse(&token, fields[3]) != OK) return false;
     memcpy(out->name, fields[0].data, fields[0].size);
     memcpy(out->scope, fields[3].data, fields[3].size);

@@ -29,10 +29,13 @@
 #define DIR_RESTORED                                                                                                               \
     "restored" /* came from a backup, and has not heard yet what was recalled since (node/engine/admin/recovery.h) */
 /* A new node of an agency: the first node's records of the agency (node/engine/sharing/common_records.h). */
-#define DIR_JOINED  "joined"
-#define DIR_STOPPED "stopped" /* why the node is not running, when it ended in a failure (node/process/laststop.h) */
-#define DIR_BACKUP  "backup"  /* a folder, while a backup is made; flock */
-#define DIR_LOCK    "lock"    /* flock, held while the node runs; holds its pid as text */
+#define DIR_JOINED "joined"
+/* Ids of nodes that `comity node revoke --stolen` named, one a line, until the engine has stored them. */
+#define DIR_STOLEN           "stolen"
+#define DIR_STOLEN_BYTES_MAX 65536
+#define DIR_STOPPED          "stopped" /* why the node is not running, when it ended in a failure (node/process/laststop.h) */
+#define DIR_BACKUP           "backup"  /* a folder, while a backup is made; flock */
+#define DIR_LOCK             "lock"    /* flock, held while the node runs; holds its pid as text */
 /* misp-feed-HASH: the parts of a MISP feed that were already published (node/cmd/publish/misp_folder.h); */
 /* misp-events: a folder, which attributes MISP events had when they were published (node/cmd/publish/misp_memory.h); */
 /* and control.sock, while it runs (node/control/protocol.h). */

@@ -27,6 +27,8 @@ VERB(ASK_NODES, "verify", "nodes verify", TABLE(ask_verb), BY_LOGIN, 0, nodes_as
 VERB(ASK_NODES, "subject", "nodes subject", TABLE(ask_nodes_subject), BY_LOGIN, SHOWS, nodes_ask_subject)
 /* A document {erased}. A node that does not answer now erases and answers when it returns. */
 VERB(ASK_NODES, "erase", "nodes erase", TABLE(ask_noted), BY_LOGIN, 0, nodes_ask_erase)
+/* Another node's erasure that waited for a second person here. DONE [] once it has begun. */
+REQUEST(165, ASK_ERASE_FOR_NODE, "erase for another node", TABLE(ask_erase_for_node), BY_LOGIN, 0, nodes_ask_erase_here)
 
 #elif !defined NODE_REQUESTS_LEDGER_H
 #define NODE_REQUESTS_LEDGER_H
@@ -114,5 +116,13 @@ struct ask_nodes_subject {
     struct bytes known;
 };
 SCHEMA_FOR(ask_nodes_subject);
+
+/* id, node_id: the question, and the node that asked it. since_ms: what was published later stays. */
+struct ask_erase_for_node {
+    uint8_t id[16], node_id[16];
+    uint64_t since_ms;
+    struct bytes by, value, reason;
+};
+SCHEMA_FOR(ask_erase_for_node);
 
 #endif

@@ -46,6 +46,16 @@ VERB(ASK_INVITE, "preshared", "trust psk", TABLE(ask_preshared), BY_LOGIN, CHANG
 /* document {preshared: [{agency, held, nodes, holding}...]}. holding: how many of the partner's nodes reported the same key. */
 VERB(ASK_INVITE, "preshared-list", "trust psk list", TABLE(ask_verb), BY_LOGIN, 0, preshared_ask_list)
 
+/* --- grants and their origins (node/engine/sharing/origins.h) --- */
+VERBS(164, ASK_GRANT)
+/* A document {by, id, kind, made_there, name, node, rights, since, state} for each grant, DONE []. */
+VERB(ASK_GRANT, "list", "grant list", TABLE(ask_verb), BY_LOGIN, 0, grants_ask_list)
+/* Both end a suspension. DONE [1 if it was the policy's] */
+VERB(ASK_GRANT, "confirm", "grant confirm", TABLE(ask_named), BY_LOGIN, CHANGES | NAME, grants_ask_decide)
+VERB(ASK_GRANT, "discard", "grant discard", TABLE(ask_named), BY_LOGIN, CHANGES | NAME, grants_ask_decide)
+/* Ends `two_persons` for the named acts. DONE [] */
+VERB(ASK_GRANT, "one-person", "grant one-person", TABLE(ask_named), BY_LOGIN, CHANGES | NAME, grants_ask_one_person)
+
 /* --- open matters (node/engine/matters/matters.h), limited to the principal's labels, groups and exit --- */
 VERBS(133, ASK_MATTER)
 /* A document for each matter, one with counts, DONE told_matters. */

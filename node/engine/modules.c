@@ -20,6 +20,9 @@
 #include "node/engine/sharing/common_records.h"
 #include "node/engine/sharing/group_change.h"
 #include "node/engine/sharing/sharing_matters.h"
+#include "node/engine/sharing/suspensions.h"
+#include "node/engine/sharing/two_persons.h"
+#include "node/engine/policy/suspended.h"
 #include "node/engine/sources/sources.h"
 #include "node/engine/admin/post_store.h"
 #include "node/engine/blocking/quarantine.h"
@@ -113,6 +116,16 @@ static const struct module list[] = {
      .withdrawn = inquiry_withdrawn,
      .recalled = reshare_recalled,
      .matters = exchange_matters},
+    {.name = "origins of grants", STATE(origins), .load = origins_load, .free = origins_free},
+    {.name = "suspended partners", STATE(suspended_partners)},
+    {.name = "suspensions",
+     STATE(suspensions),
+     .load = suspensions_load,
+     .free = suspensions_free,
+     .work = suspensions_work,
+     .due_ms = suspensions_due_ms,
+     .matters = suspensions_matters},
+    {.name = "two persons", STATE(two_persons), .load = two_persons_load, .matters = two_persons_matters},
     {.name = "accounts", LATE_STATE(accounts), .load = accounts_load, .free = accounts_free},
     {.name = "subscriptions", STATE(subscriptions), .load = subscriptions_load, .free = subscriptions_free},
     {.name = "group names", .load = group_names_load},
@@ -205,6 +218,7 @@ static const struct message_type messages[] = {
     {AGREEMENTS_TYPE, agreements_hear, false},
     {COMMON_ASK_TYPE, common_hear_ask, false},
     {COMMON_RECORDS_TYPE, common_hear_records, false},
+    {ORIGIN_TYPE, origin_hear, false},
     {PERMIT_ASK_TYPE, topic_hear, false},
     {PERMIT_GRANT_TYPE, topic_hear, false},
     {PERMIT_DENY_TYPE, topic_hear, false},

@@ -22,6 +22,7 @@
 #include "node/engine/query/watch.h"
 #include "node/engine/recall/tombstones.h"
 #include "node/store/keys.h"
+#include "node/engine/sharing/suspensions.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -264,7 +265,8 @@ void upkeep_tick(struct engine *engine) {
     own_chain_look(engine);
     ledger_tick(engine, monotonic_ms);
     room_look(engine);
-    if (common_records_due(engine)) engine->upkeep_due_ms = 0; /* send changes to this agency's other nodes at once */
+    /* Changes are applied, and sent to this agency's other nodes, at once. */
+    if (common_records_due(engine) || suspensions_due(engine)) engine->upkeep_due_ms = 0;
     if (monotonic_ms < engine->upkeep_due_ms) return;
     if (monotonic_ms >= engine->upkeep_minute_ms) {
         engine->upkeep_minute_ms = monotonic_ms + UPKEEP_MS;
@@ -276,9 +278,11 @@ void upkeep_tick(struct engine *engine) {
     common_records_begin(engine);
     if (common_records_due(engine)) pins_look(engine);
     unsigned written = access_look(engine);
+    if (holds_share(engine)) subscriptions_share(engine);
+    /* Before the services hear of the files, so that a stolen node's late grant is never in force. */
+    if (suspensions_review(engine)) written |= access_look(engine);
     watch_files(engine, written);
     if (written & 1u << ACCESS_USERS) accounts_again(engine);
-    if (holds_share(engine)) subscriptions_share(engine);
     bool ordered = orders_pump(engine), told = common_records_tick(engine, monotonic_ms);
     bool settled = done && certified && !engine->replaying && told && ordered && !access_due(engine) && !engine->room.full;
     engine->upkeep_due_ms = settled ? engine->upkeep_minute_ms : monotonic_ms + UPKEEP_SOON_MS;

@@ -2,7 +2,7 @@
 
 #include "crypto/agency_choice.h"
 #include "node/base/dir.h"
-#include "node/identity/trust_origin.h"
+#include "node/identity/trust_admission.h"
 
 #include <dirent.h>
 #include <errno.h>
@@ -295,9 +295,13 @@ enum err trust_file_write(const char *dir, const char *name, const struct card_f
 
 enum err trust_file_remove(const char *dir, const char *name) {
     char folder[DIR_PATH_MAX], file_name[FILE_NAME_MAX];
+    struct card_file file;
     if (!trust_name_valid(name)) return ERR_NOT_FOUND;
+    /* A card that cannot be read must be removable too. */
+    enum err err = trust_file_read(&file, dir, name) == OK ? trust_removal_note(dir, file.card.agency.id) : OK;
+    card_file_free(&file);
     file_name_of(file_name, name);
-    enum err err = dir_path(folder, dir, DIR_TRUST);
+    if (err == OK || err == ERR_FULL) err = dir_path(folder, dir, DIR_TRUST);
     return err == OK ? dir_remove(folder, file_name) : err;
 }
 

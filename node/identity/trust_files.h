@@ -57,7 +57,7 @@ enum err trust_judge(enum trust_change *out, const char *dir, const char *name, 
 
 /* Writes the card as NAME's, in text form, replacing what was there in one step. */
 enum err trust_file_write(const char *dir, const char *name, const struct card_file *file) MUST_USE;
-/* ERR_NOT_FOUND. */
+/* Also notes the removal (trust_admission.h). ERR_NOT_FOUND. */
 enum err trust_file_remove(const char *dir, const char *name) MUST_USE;
 
 /* The card of a chain: of each node that is not revoked the newest of the given PREKEY entries that verify. Pure. Appends. */

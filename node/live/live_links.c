@@ -51,7 +51,7 @@ void live_ask_acknowledge(struct live *live, struct live_link *link) {
 
 void live_ask_published(struct live *live, struct live_link *link) {
     const struct ask_page question = {.after = live->pub.position,
-                                      .labels = live_labels(live->settings.pub_label_max),
+                                      .labels = rights_labels(live->settings.pub_label_max),
                                       .versions = CONTROL_VERSION_LAST,
                                       .limit = LIVE_PAGE_MAX,
                                       .exit = POLICY_LIVE,

@@ -119,7 +119,7 @@ static void hello(struct live *live, struct live_session *session, const struct 
     snprintf(session->name, sizeof session->name, "%.*s", (int)client->name.size, (const char *)client->name.data);
     snprintf(session->subscription, sizeof session->subscription, "%.*s", (int)ask->subscription.size,
              (const char *)ask->subscription.data);
-    session->labels = live_labels(client->label_max);
+    session->labels = rights_labels(client->label_max);
     hash_of(session->terms, "comity-live-terms", client->subscriptions, bytes_of(NULL, 0));
     session->expires_ms = client->expires_ms;
     session->stored = ask->stored;
@@ -256,7 +256,7 @@ void live_receive(struct live *live, uint64_t now_ms) {
 static bool session_permitted(const struct live *live, const struct live_session *session, uint64_t wall_ms) {
     const struct live_client *client = live_clients_of_key(&live->clients, session->origin.key);
     return client && (client->expires_ms == 0 || client->expires_ms > wall_ms) && bytes_equal_text(client->name, session->name) &&
-           live_labels(client->label_max) == session->labels && live_client_follows(client, bytes_of_text(session->subscription));
+           rights_labels(client->label_max) == session->labels && live_client_follows(client, bytes_of_text(session->subscription));
 }
 
 void live_sessions_review(struct live *live, uint64_t now_ms) {

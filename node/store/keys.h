@@ -146,6 +146,8 @@
 #define META_SESSION           "secret/session/"          /* PLACE: a console session */
 #define META_ACCESS            "secret/access/"           /* NUMBER: a user, token or live client of all own nodes */
 #define META_PIN               "secret/pinned/"           /* NUMBER: a pin of all own nodes */
+#define META_ORIGIN "secret/grant-origin/" /* NUMBER: a change that widened access, with its node and principal */
+#define META_TWO_PERSONS "secret/two-persons" /* the acts that need a second person, whatever the policy file says */
 #define META_POLICY_HASH       "secret/policy-here"       /* the hash of the policy file last sent or accepted */
 #define META_SHOWN             "secret/shown/"            /* KEY: how far a client that may change nodes has read here */
 #define META_SISTER_BLOCK      "secret/sister/"           /* NODE/SEQ: a direct block of another own node that waits for readers */

@@ -194,4 +194,28 @@ def counted(place):
     check_equal(origins, {"new.example": ("hub.example", True)}, "and it is recorded who vouched")
 
 
+@story
+def removed_stay_out(place):
+    """`join` does not pin an introduced agency that was removed, and limits the others; `invite --yes` does not let a removed one back in."""
+    hub, old, fresh = place.mesh("hub.example", "old.example", "fresh.example", start=False)
+    guest = place.node("guest.example")
+    place_policy(guest, "version: 1\nintroductions: {accept: 1 of [hub.example], label_max: TLP:GREEN}\n")
+    check_equal(guest("trust", "add", os.path.join(old.dir, "card"), "--as", "old.example", "--yes").code, OK, "it was a partner")
+    check_equal(guest("trust", "remove", "old.example").code, OK, "and is removed while the node is stopped")
+    place.start(hub, link=False)
+    place.start(guest, link=False)
+    code = hub("invite", "--introduce", "all", "--yes").text.strip()
+    check_equal(guest("join", code, "--yes").code, OK, "the guest joins")
+    limited = {each["name"]: each["accepted_by_policy"] for each in guest("trust", "list", "--json").value}
+    check_equal(limited, {"hub.example": False, "fresh.example": True}, "the removed one stays out, and the other one is limited")
+    code = guest("invite", "--yes").text.strip()
+    waiting = joining(old, code)
+    must(lambda: [each for each in guest("matter", "--json").value["matters"] if "invite accept" in each["command"]], 20,
+         "a person is asked", guest.log_tail)
+    check_equal(pinned(guest), ["fresh.example", "hub.example"], "and until then it is not pinned")
+    check_equal(guest("invite", "accept", "--yes").code, OK, "the person agrees")
+    said, _ = waiting.communicate(timeout=60)
+    check_equal(waiting.returncode, OK, "and the removed agency is back", said)
+
+
 main()

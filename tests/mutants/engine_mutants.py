@@ -112,6 +112,18 @@ MUTANTS = [
      "    if (agency->generation == 0) memcpy(agency->ops_public, root->ops_public, sizeof agency->ops_public);\n"),
     ("test_thefts", "a node that a thief suspended is not taken back",
      "if (restored >> i & 1) after.nodes[i].revoked = after.nodes[i].suspended = false;", "(void)restored;"),
+    # origins of grants, stolen nodes, two persons
+    ("world/test_grants", "another node's change counts as this node's",
+     "memcpy(origin.node_id, seen->node_id, NODE_ID_BYTES); memcpy(origin.by, said.by", "memcpy(origin.node_id, engine->node_id, NODE_ID_BYTES); memcpy(origin.by, said.by"),
+    ("world/test_grants", "--after 0 does not imply --stolen", "(node->suspended ? node->suspended_seq : node->revoked_seq) == 0;", "false;"),
+    ("world/test_grants", "the policy lets a suspended partner have objects", "reader->suspended = partner_suspended(engine, agency_id);", ""),
+    ("world/test_grants", "a line gets in under another line's key", " && bytes_equal(access_key(line->text, kind->key_fields), line->key);", ";"),
+    ("world/test_grants", "a restart ends two_persons", "enforce(engine, state->in_force | state->in_file)", "enforce(engine, state->in_file)"),
+    ("world/test_grants", "one person erases at the other nodes", "needs_two_persons(engine) && !by_two_persons(question.by)", "false"),
+    ("test_rights", "a stolen node's restriction is undone too",
+     "if (rank(order, field->after) > rank(order, field->before) && rank(order, field->now) > rank(order, field->before))", "if (changed)"),
+    ("test_policy_gain", "a limit that a stolen node deleted stays deleted", "before != 0 && (after == 0 || after > before)", "before != 0 && after > before"),
+    ("test_trust_files", "an introduction pins a removed agency", "if (!admission->removed || admission->chosen) return err;", "if (admission->name) return err;"),
     # recall
     ("test_returning", "what was recalled comes back when it is only restamped", "    return said_by(engine, item) == row->said;", "    return false;"),
     ("test_returning", "an older version of what was recalled comes back",

@@ -2,11 +2,12 @@
 
 #include "node/base/dir.h"
 #include "node/cmd/cli/setup.h"
+#include "node/cmd/cli/stopped_change.h"
 
 enum outcome access_change_open(const struct invocation *invocation, struct access_change *change, enum access_file file,
                                 bool write) {
     struct config config;
-    *change = (struct access_change){.kind = access_kind(file), .lock = -1};
+    *change = (struct access_change){.which = file, .kind = access_kind(file), .lock = -1};
     enum outcome outcome = setup_config(invocation, &config);
     if (outcome != OUTCOME_SUCCESS) return outcome;
     enum err err = write ? access_hold(&change->lock, invocation->dir, true) : OK;
@@ -34,6 +35,7 @@ enum outcome access_change_save(const struct invocation *invocation, struct acce
         return command_fail(invocation, OUTCOME_INTERNAL, "%s/%s: %s; nothing was changed", invocation->dir, change->kind->name,
                             err_text(err));
     err = link_once(invocation->dir, question, &end);
+    if (err == ERR_CLOSED) stopped_change_note(invocation, change->which);
     if (err == ERR_CLOSED || (err == OK && end.err == OK)) return OUTCOME_SUCCESS;
     if (err == OK) err = ERR_BUSY;
     return command_fail(invocation, OUTCOME_INTERNAL, "the change is saved, but the running node was not told (%s): restart it",

@@ -8,6 +8,7 @@
 #include "node/cmd/cli/cmd.h"
 
 struct access_change {
+    enum access_file which;
     const struct access_kind *kind;
     struct buf file; /* the file's present contents; empty if it does not exist */
     int lock;        /* held while the file is changed; -1: read-only */

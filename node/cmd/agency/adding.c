@@ -6,6 +6,7 @@
 #include "node/identity/newnode.h"
 #include "node/cmd/agency/ownchain.h"
 #include "node/cmd/agency/place.h"
+#include "node/identity/trust_origin.h"
 
 #include <string.h>
 
@@ -45,19 +46,21 @@ enum outcome adding_draft(const struct invocation *invocation, struct adding *ad
 }
 
 struct pins {
-    const char *dir;
+    const char *dir, *from;
     enum err err;
 };
 
 static bool pin_copy(void *context, const char *name, enum err error, const struct card_file *file) {
     struct pins *pins = context;
-    if (error == OK) pins->err = trust_file_write(pins->dir, name, file);
+    struct trust_origin origin;
+    trust_origin_read(&origin, pins->from, name);
+    if (error == OK) pins->err = trust_origin_write(pins->dir, name, file, &origin);
     return pins->err == OK;
 }
 
 enum outcome adding_write(const struct invocation *invocation, struct adding *adding, const char *from) {
     struct buf binary = {0}, card = {0}, yaml = {0};
-    struct pins pins = {.dir = invocation->dir};
+    struct pins pins = {.dir = invocation->dir, .from = from};
     char folder[DIR_PATH_MAX];
     enum err err = card_of_chain(&binary, bytes_of_buf(&adding->request.chain), adding->card.card.prekeys,
                                  bytes_of_buf(&adding->request.prekeys));

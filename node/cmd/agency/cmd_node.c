@@ -13,6 +13,7 @@
 #include "node/cmd/cli/setup.h"
 #include "node/cmd/agency/token_key.h"
 #include "node/control/requests_node.h"
+#include "node/cmd/agency/revoke_review.h"
 
 #include <errno.h>
 #include <inttypes.h>
@@ -245,19 +246,33 @@ static void way_back_tell(const uint8_t node_id[static NODE_ID_BYTES], uint64_t 
     buf_free(&out);
 }
 
+static enum outcome stolen_later(const struct invocation *invocation, const struct agency *agency, const struct agency_node *node) {
+    enum outcome outcome = revoke_note_stolen(invocation, node->id);
+    if (outcome != OUTCOME_SUCCESS) return outcome;
+    const bool running = revoke_review_ask(invocation);
+    node_told(invocation, "stolen", node->id, agency, running ? "running" : "stopped");
+    revoke_review(invocation, node->id, true);
+    return outcome;
+}
+
 static enum outcome revoke(const struct invocation *invocation) {
     struct card_file own;
     struct request request;
-    struct told_entry cut;
+    struct told_entry cut = {0};
     const struct agency_node *node;
     enum outcome outcome = own_request(invocation, &own, &request);
     if (outcome == OUTCOME_SUCCESS) outcome = node_named(invocation, &request.agency, invocation->arguments[1], &node);
-    if (outcome == OUTCOME_SUCCESS) outcome = cut_find(invocation, node, &cut);
-    if (outcome == OUTCOME_SUCCESS && node->revoked && node->revoked_seq <= cut.seq)
+    const bool stolen = command_has(invocation, "stolen");
+    /* The theft of a retired node's files may come to light later. */
+    const bool only_stolen =
+        outcome == OUTCOME_SUCCESS && stolen && node->revoked && !node->suspended && !command_has(invocation, "after");
+    if (outcome == OUTCOME_SUCCESS && !only_stolen) outcome = cut_find(invocation, node, &cut);
+    if (only_stolen) outcome = stolen_later(invocation, &request.agency, node);
+    if (outcome == OUTCOME_SUCCESS && !only_stolen && node->revoked && node->revoked_seq <= cut.seq)
         outcome = command_fail(invocation, OUTCOME_REFUSED,
                                "it was revoked before, after entry %" PRIu64 "; only a lower entry number has an effect",
                                node->revoked_seq);
-    if (outcome == OUTCOME_SUCCESS) {
+    if (outcome == OUTCOME_SUCCESS && !only_stolen) {
         enum err err = agency_draft_revoke(&request.body, &request.agency, node->id, cut.seq, cut.id, clock_wall_ms());
         uint8_t id[NODE_ID_BYTES];
         memcpy(id, node->id, sizeof id);
@@ -266,6 +281,9 @@ static enum outcome revoke(const struct invocation *invocation) {
         if (outcome == OUTCOME_SUCCESS && !invocation->json && command_has(invocation, "after") &&
             !command_value(invocation, "request"))
             way_back_tell(id, cut.seq);
+        if (outcome == OUTCOME_SUCCESS && stolen) outcome = revoke_note_stolen(invocation, id);
+        if (outcome == OUTCOME_SUCCESS && !command_value(invocation, "request"))
+            revoke_review(invocation, id, stolen || cut.seq == 0);
     }
     request_free(&request);
     card_file_free(&own);
@@ -278,6 +296,7 @@ static const struct command_verb verbs[] = {{"list", "[...]", list}, /* the rele
 
 static const struct command_option options[] = {
     {"after", "SEQ", "revoke: the node's last valid entry (default: the last one stored here); 0: no entry is valid"},
+    {"stolen", NULL, "revoke: suspend what the node granted until it is confirmed (`comity grant`); implied by --after 0"},
     {"from", "DIR", "add: use the chain, keys and pins of another node of this agency on this machine"},
     {"card", "FILE", "add: this agency's card, if no other node is available"},
     {"listen", "tcp://HOST:PORT", "add: the address that partners' nodes connect to"},
@@ -295,15 +314,16 @@ static const struct command_option options[] = {
 
 const struct command cmd_node = {
     .name = "node",
-    .synopsis = "list | renew [NODE] | revoke NODE|self [--after SEQ] | add [--from DIR | --card FILE] | clock [--confirm] |\n"
-                "       passphrase [--new-passphrase-file FILE]",
+    .synopsis = "list | renew [NODE] | revoke NODE|self [--after SEQ] [--stolen] | add [--from DIR | --card FILE] |\n"
+                "       clock [--confirm] | passphrase [--new-passphrase-file FILE]",
     .summary = "list, renew, revoke and add this agency's nodes; check this node's clock, change its passphrase",
     .details =
         "renew   issues a new certificate for 90 days, with the endpoint from comity.yaml. A running node with ops.key does this\n"
         "        automatically, 30 days before expiry.\n"
         "revoke  revokes a node permanently: its entries up to SEQ stay valid, later entries are invalid everywhere, and its\n"
         "        links are closed. With only an ops key, the links are closed and partners hide the later entries that they\n"
-        "        received in the last 7 days; revoke the node again when the root key is available.\n"
+        "        received in the last 7 days; revoke the node again when the root key is available. The command lists the\n"
+        "        tokens, users, clients, partners and policy changes that the node granted, and the secrets to replace.\n"
         "add     in an empty directory, creates another node of this agency. In a node's own directory, creates a new key and\n"
         "        log, which the node uses from its next start; then revoke the old key.\n"
         "clock   shows whether this node's clock is confirmed, and which clocks are wrong by how much. Until the clock is\n"

@@ -7,6 +7,7 @@
 
 #include "gossip/codec/pack.h"
 #include "node/base/dir.h"
+#include "node/cmd/cli/stopped_change.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -179,6 +180,7 @@ enum outcome client_trust_reload(const struct invocation *invocation, const char
     const struct link_question question = {ASK(TRUST_RELOAD, ask_trust, asked_text(name)), .timeout_ms = RELOAD_MS};
     enum err err = link_once(invocation->dir, &question, &end);
     *running = err != ERR_CLOSED;
+    if (!*running) stopped_change_note(invocation, ACCESS_PIN);
     if (!*running) return OUTCOME_SUCCESS;
     if (err != OK)
         return command_fail(invocation, OUTCOME_INTERNAL, "the change is saved, but the running node was not told (%s): restart it",

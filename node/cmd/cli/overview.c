@@ -15,7 +15,7 @@ static const struct group {
     {"Look up and assess", " search get related today match observed source why "},
     {"Work with other agencies", " group agreement request alert sighting permission share "},
     {"Feed tools", " feed export subscription hook token client never-block held "},
-    {"Policy and audit", " policy ledger evidence user "},
+    {"Policy and audit", " policy ledger evidence user grant "},
     {"Operate", ""},
 };
 #define GROUP_COUNT (sizeof groups / sizeof *groups)

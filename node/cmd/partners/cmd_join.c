@@ -8,7 +8,7 @@
 #include "node/cmd/cli/setup.h"
 #include "node/identity/card_text.h"
 #include "node/identity/passphrase.h"
-#include "node/identity/trust_origin.h"
+#include "node/identity/trust_admission.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -34,8 +34,8 @@ struct join {
     struct card_file own, host;
     char name[TRUST_NAME_BYTES_MAX + 1];
     bool running;
-    bool confirmed; /* the other side heard that it is pinned here */
-    enum trust_change change;
+    bool confirmed;                   /* the other side heard that it is pinned here */
+    struct trust_admission admission; /* of the agency that invites */
 };
 
 /* --- the code --- */
@@ -88,8 +88,18 @@ static enum outcome cards_swap(struct join *join) {
     return err == OK ? OUTCOME_SUCCESS : answer_bad(join, &message, err);
 }
 
-/* Takes the cards of those whom the other side introduces, but for agencies that are known here. */
+/* Chooses a free name, because two agencies may call themselves the same. */
+static enum err other_admit(const struct join *join, struct other *other, struct trust_admission *out) {
+    *out = (struct trust_admission){
+        .dir = join->invocation->dir, .name = other->name, .file = &other->file, .own_id = join->own.card.agency.id};
+    snprintf(out->origin.introducers, sizeof out->origin.introducers, "%s", join->name);
+    enum err err = trust_name_for(out->dir, &other->file.card.agency, "", other->name);
+    return err == OK ? trust_admit(out) : err;
+}
+
+/* Takes the cards of the agencies that the other side introduces, except those that are pinned here or were removed. */
 static enum outcome others_take(struct join *join) {
+    struct trust_admission admission;
     struct invitation_message message;
     join->others = command_has(join->invocation, "alone") ? NULL : calloc(join->more + 1, sizeof *join->others);
     for (uint32_t i = 0; join->others && i < join->more; i++) {
@@ -102,6 +112,10 @@ static enum outcome others_take(struct join *join) {
         if (err == OK) err = card_read(&other->file.card, bytes_of_buf(&other->file.binary));
         bool known = err == OK && (memcmp(other->file.card.agency.id, join->own.card.agency.id, AGENCY_ID_BYTES) == 0 ||
                                    trust_name_of(join->invocation->dir, other->file.card.agency.id, other->name) != ERR_NOT_FOUND);
+        if (err == OK && !known && other_admit(join, other, &admission) == ERR_REVOKED) {
+            command_fail(join->invocation, OUTCOME_SUCCESS, "%s", admission.problem);
+            known = true;
+        }
         if (err == OK && !known)
             join->other_count++;
         else
@@ -122,15 +136,13 @@ static void others_show(const struct join *join) {
     }
 }
 
-/* Each under a name of its own: two may call themselves the same. */
 static enum outcome others_pin(struct join *join) {
     const char *dir = join->invocation->dir;
-    struct trust_origin origin = {0};
-    snprintf(origin.introducers, sizeof origin.introducers, "%s", join->name);
+    struct trust_admission admission;
     for (uint32_t i = 0; i < join->other_count; i++) {
         struct other *other = &join->others[i];
-        enum err err = trust_name_for(dir, &other->file.card.agency, "", other->name);
-        if (err == OK) err = trust_origin_write(dir, other->name, &other->file, &origin);
+        enum err err = other_admit(join, other, &admission);
+        if (err == OK) err = trust_admitted_write(&admission);
         if (err != OK)
             return command_fail(join->invocation, OUTCOME_INTERNAL, "writing %s/trust: %s.\nTry the same code again", dir,
                                 err_text(err));
@@ -143,11 +155,13 @@ static enum outcome others_pin(struct join *join) {
 static enum outcome judge(struct join *join) {
     const struct invocation *invocation = join->invocation;
     const char *wanted = command_value(invocation, "as");
-    char problem[TRUST_PROBLEM_MAX] = "";
+    const char *problem = join->admission.problem;
+    join->admission = (struct trust_admission){
+        .dir = invocation->dir, .name = join->name, .file = &join->host, .own_id = join->own.card.agency.id, .chosen = true};
     enum err err = trust_name_for(invocation->dir, &join->host.card.agency, wanted ? wanted : "", join->name);
     if (err == ERR_EXISTS) return command_usage(invocation, "--as %s: another agency is pinned under this name", wanted);
-    if (err == OK)
-        err = trust_judge(&join->change, invocation->dir, join->name, &join->host.card, join->own.card.agency.id, problem);
+    if (err == OK) err = trust_admit(&join->admission);
+    if (join->admission.removed) newcomer_removed_note(invocation, join->name);
     if (err == ERR_RANGE) return command_usage(invocation, "--as %s: %s", join->name, problem);
     if (err == OK) return OUTCOME_SUCCESS;
     return command_fail(invocation, OUTCOME_REFUSED, "%s", problem[0] ? problem : err_text(err));
@@ -184,7 +198,7 @@ static enum outcome agree(struct join *join) {
 static enum outcome pin(struct join *join) {
     const struct invocation *invocation = join->invocation;
     struct invitation_message message;
-    enum err err = join->change == TRUST_SAME ? OK : trust_file_write(invocation->dir, join->name, &join->host);
+    enum err err = trust_admitted_write(&join->admission);
     if (err != OK)
         return command_fail(invocation, OUTCOME_INTERNAL, "writing %s/trust/%s.card: %s.\nTry the same code again", invocation->dir,
                             join->name, err_text(err));
@@ -268,6 +282,8 @@ const struct command cmd_join = {
     .summary = "exchange cards with a partner who read you a code, and pin each other",
     .details = "Your partner gets the code from `comity invite`. The code is valid for one hour and one agency. Without CODE, the\n"
                "command asks for it or reads it from standard input. Case, spaces and line breaks are ignored.\n"
+               "Partners that the inviting agency introduces have the policy's label limit for introduced agencies, until\n"
+               "`comity trust accept NAME`. One that was removed here is not pinned again.\n"
                "If the command is interrupted, run it again with the same code to resume.",
     .arguments_max = 16,
     .prints_json = true,

@@ -14,7 +14,8 @@
 #include "node/cmd/partners/card_known.h"
 #include "node/cmd/partners/trust_accept.h"
 #include "node/cmd/partners/trust_psk.h"
-#include "node/identity/trust_origin.h"
+#include "node/cmd/partners/newcomer.h"
+#include "node/identity/trust_admission.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -76,15 +77,18 @@ static enum outcome added_print(const struct invocation *invocation, const char 
 
 static enum outcome pin(const struct invocation *invocation, const char *name, const struct card_file *file,
                         const struct card *own) {
-    char problem[TRUST_PROBLEM_MAX];
-    enum trust_change change = TRUST_NEW;
+    struct trust_admission admission = {
+        .dir = invocation->dir, .name = name, .file = file, .own_id = own->agency.id, .chosen = true};
+    const char *problem = admission.problem;
     bool running = false, with_history = command_has(invocation, "with-history");
     uint64_t objects = 0;
-    enum err err = trust_judge(&change, invocation->dir, name, &file->card, own->agency.id, problem);
+    enum err err = trust_admit(&admission);
+    const enum trust_change change = admission.change;
     if (err == ERR_RANGE) return command_usage(invocation, "--as %s: %s", name, problem);
     if (err != OK)
         return command_fail(invocation, command_outcome(err) == OUTCOME_INTERNAL ? OUTCOME_INTERNAL : OUTCOME_REFUSED, "%s",
                             problem[0] ? problem : err_text(err));
+    if (admission.removed) newcomer_removed_note(invocation, name);
     /* New records of a pinned chain are signed by keys whose fingerprint was compared once. A fingerprint that is given must fit all the same. */
     enum outcome outcome = change == TRUST_NEW || command_value(invocation, "fingerprint")
                                ? fingerprint_confirm(invocation, &file->card)
@@ -92,7 +96,7 @@ static enum outcome pin(const struct invocation *invocation, const char *name, c
     if (outcome == OUTCOME_SUCCESS && with_history) outcome = history_ready(invocation);
     if (outcome != OUTCOME_SUCCESS) return outcome;
     if (change != TRUST_SAME) {
-        err = trust_file_write(invocation->dir, name, file);
+        err = trust_admitted_write(&admission);
         if (err != OK)
             return command_fail(invocation, OUTCOME_INTERNAL, "writing %s/trust/%s.card: %s", invocation->dir, name, err_text(err));
         outcome = client_trust_reload(invocation, name, &running);

@@ -26,6 +26,10 @@ enum outcome newcomer_confirm(const struct invocation *invocation, const struct 
     return command_fail(invocation, OUTCOME_REFUSED, "nothing was pinned");
 }
 
+void newcomer_removed_note(const struct invocation *invocation, const char *name) {
+    command_fail(invocation, OUTCOME_SUCCESS, "note: %s was pinned here before, and was removed", name);
+}
+
 /* Two modules in a character; dark ones are those that stay empty, for most terminals are dark. */
 void newcomer_qr(const char *text) {
     static const char *const blocks[] = {"\u2588", "\u2584", "\u2580", " "};

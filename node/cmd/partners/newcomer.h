@@ -9,6 +9,9 @@
 /* Shows what the card says and asks, unless --yes was given. REFUSED: the user said no; USAGE: there is no terminal. */
 enum outcome newcomer_confirm(const struct invocation *invocation, const struct card *card, const char *name) MUST_USE;
 
+/* Says on standard error that this agency was removed here before. */
+void newcomer_removed_note(const struct invocation *invocation, const char *name);
+
 /* Prints a text as a QR code if a person looks at the standard output. */
 void newcomer_qr(const char *text);
 

@@ -82,7 +82,7 @@ static enum outcome confirm(const struct invocation *invocation, const char *nam
     if (err != OK) return command_fail(invocation, OUTCOME_INTERNAL, "%s/trust/%s.card: %s", invocation->dir, name, err_text(err));
     enum outcome outcome = client_trust_reload(invocation, name, &running);
     if (outcome != OUTCOME_SUCCESS) return outcome;
-    buf_put_format(&out, "%s was pinned by the policy file; it is accepted by you now.\n", name);
+    buf_put_format(&out, "%s was pinned on a partner's word; it is accepted by you now.\n", name);
     command_print_buf(&out);
     buf_free(&out);
     return outcome;

@@ -6,6 +6,7 @@
 #include "node/engine/sharing/shared_access.h"
 #include "node/engine/sharing/reply.h"
 #include "node/engine/runtime/request_answers.h"
+#include "node/engine/sharing/origins.h"
 
 #include <sodium.h>
 #include <stdio.h>
@@ -33,6 +34,7 @@ static enum err user_named(struct engine *engine, struct client *client, struct 
 
 static enum err save(struct engine *engine, struct client *client) {
     enum err err = accounts_keep(engine);
+    if (err == OK) origins_asked_by(engine, ACCESS_USERS, client);
     return err == OK ? OK : server_refuse(client, err, DIR_USERS " cannot be written: %s; nothing was changed", err_text(err));
 }
 

@@ -8,6 +8,7 @@
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/ledger/ledger.h"
+#include "node/engine/sharing/origins.h"
 
 #include <arpa/inet.h>
 #include <inttypes.h>
@@ -154,6 +155,7 @@ enum err accounts_ask_passphrase(struct engine *engine, struct client *client, c
     user->linked = false;
     user->link_ends_ms = 0;
     err = accounts_keep(engine);
+    if (err == OK) origins_asked(engine, ACCESS_USERS, "the holder of the user's link");
     if (err != OK) {
         *user = before;
         return server_refuse(client, err, "the passphrase cannot be stored: %s", err_text(err));

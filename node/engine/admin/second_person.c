@@ -21,13 +21,13 @@ SCHEMA(waiting_act, IS(1), CHARS(by), CHARS(name), CHARS(about), UINT(at_ms), UI
 /* The names of the acts in `two_persons` in the policy file. Proposing an agreement also signs it. */
 static const struct {
     const char *word, *request;
-} ACTS[] = {{"sign", "agreement propose"},
-            {"sign", "agreement sign"},
-            {"close", "group close"},
-            {"erase", "erase"},
-            {"erase", "nodes erase"}};
+} ACTS[] = {{"sign", "agreement propose"}, {"sign", "agreement sign"},         {"close", "group close"}, {"erase", "erase"},
+            {"erase", "nodes erase"},      {"erase", "erase for another node"}};
 
-static const char *word_of(const struct request *request) {
+static const char *word_of(const struct engine *engine, const struct request *request) {
+    /* Ending the rule takes two persons, whichever acts it names. */
+    if (strcmp(request->name, "grant one-person") == 0 && engine->policy.two_persons.count > 0)
+        return engine->policy.two_persons.names[0];
     for (size_t i = 0; i < sizeof ACTS / sizeof *ACTS; i++)
         if (strcmp(request->name, ACTS[i].request) == 0) return ACTS[i].word;
     return NULL;
@@ -91,6 +91,15 @@ static bool erasure_read(struct bytes *value, struct bytes *reason, struct bytes
     return true;
 }
 
+static bool act_erases(struct bytes *value, struct bytes *reason, const struct waiting_act *act) {
+    struct ask_erase_for_node asked;
+    if (act->type == FRAME_ASK_ERASE) return erasure_read(value, reason, act->body);
+    if (act->type != FRAME_ASK_ERASE_FOR_NODE || !ask_erase_for_node_read(&asked, act->body)) return false;
+    *value = asked.value;
+    *reason = asked.reason;
+    return true;
+}
+
 static void value_hash(uint8_t out[static HASH_BYTES], struct bytes value) {
     hash_of(out, "comity-second-person", value, bytes_of(NULL, 0));
 }
@@ -108,7 +117,7 @@ static bool confirmed_here(const struct client *client, const struct request *re
 
 enum err second_person_waits(struct engine *engine, struct client *client, const struct frame *frame,
                              const struct request *request) {
-    const char *word = word_of(request);
+    const char *word = word_of(engine, request);
     char number[17], until[MOMENT_TEXT_BYTES], row[REQUEST_ABOUT_BYTES + 64];
     if (!word || !policy_names_has(&engine->policy.two_persons, bytes_of_text(word))) return OK;
     if (confirmed_here(client, request, frame->body)) return OK;
@@ -133,7 +142,32 @@ enum err second_person_waits(struct engine *engine, struct client *client, const
         word, number, until);
 }
 
+enum err second_person_for_node(struct engine *engine, struct store_batch *batch, const struct ask_erase_for_node *asked) {
+    struct waiting_act act = {.name = "erase for another node", .at_ms = engine_wall_ms(engine), .type = FRAME_ASK_ERASE_FOR_NODE};
+    struct counting counting = {.batch = batch, .now_ms = act.at_ms};
+    char number[17], key[STORE_META_KEY_BYTES_MAX + 1];
+    struct buf body = {0}, value = {0};
+    snprintf(act.by, sizeof act.by, "node %.*s", (int)asked->by.size, (const char *)asked->by.data);
+    hex_encode(number, bytes_of(asked->id, 8)); /* a question that arrives twice is one act */
+    snprintf(key, sizeof key, META_PENDING_ACT "%s", number);
+    enum err err = store_meta_each(engine->store, META_PENDING_ACT, count_one, &counting);
+    if (err == OK && counting.count >= WAITING_ACTS_MAX) err = ERR_FULL;
+    if (err == OK) err = ask_erase_for_node_write(&body, asked);
+    act.body = bytes_of_buf(&body);
+    if (err == OK) err = waiting_act_write(&value, &act);
+    if (err == OK) store_batch_meta(batch, key, bytes_of_buf(&value));
+    buf_free(&body);
+    buf_free(&value);
+    return err;
+}
+
 /* --- confirming --- */
+
+/* An act from another node is by "node 1a2b3c4d login 1000". The same login here counts as the same person. */
+static bool asked_by(const struct waiting_act *act, const char *person) {
+    const size_t size = strlen(act->by), own = strlen(person);
+    return size >= own && strcmp(act->by + size - own, person) == 0;
+}
 
 static const char *party_name(const struct engine *engine, const struct agreement *agreement, uint8_t party) {
     return party == AGREEMENT_ANY ? "any" : engine_agency_name(engine, agreement->parties[party]);
@@ -165,7 +199,7 @@ static enum err act_answer(const struct engine *engine, struct client *client, c
     struct bytes value = {0}, reason = {0};
     struct ask_agreement_propose proposed;
     struct buf document = {0}, text = {0};
-    if (act->type == FRAME_ASK_ERASE) (void)!erasure_read(&value, &reason, act->body);
+    (void)act_erases(&value, &reason, act);
     if (strcmp(act->name, "agreement propose") == 0 && ask_agreement_propose_read(&proposed, act->body))
         agreement_words(engine, &text, proposed.text);
     document_map(&document, KEY("about", act->about), KEY("at_ms", act->at_ms), KEY("by", act->by), KEY("name", act->name),
@@ -190,7 +224,7 @@ enum err second_person_confirms(struct engine *engine, struct client *client, co
                              "no such action waits for a second person: `comity matter list` shows those that do");
     if (looks) return act_answer(engine, client, frame, out);
     principal_text(by, &client->principal);
-    if (!refuses && strcmp(by, out->by) == 0)
+    if (!refuses && asked_by(out, by))
         return server_refuse(client, ERR_DENIED, "%s asked for it: another person has to confirm it", by);
     struct store_batch *batch = store_batch_new(engine->store);
     if (!batch) return ERR_MEMORY;
@@ -224,9 +258,9 @@ enum err second_person_reason(struct client *client, const struct policy_setting
 /* --- matters --- */
 
 /* The subject of an erasure is read from the request body, because no ledger row may contain it. */
-static void erase_words(char out[static REQUEST_ABOUT_BYTES], struct bytes body) {
+static void erase_words(char out[static REQUEST_ABOUT_BYTES], const struct waiting_act *act) {
     struct bytes value, reason;
-    if (!erasure_read(&value, &reason, body)) return;
+    if (!act_erases(&value, &reason, act)) return;
     snprintf(out, REQUEST_ABOUT_BYTES, "\"%.*s\": %.*s", (int)(value.size < 60 ? value.size : 60), (const char *)value.data,
              (int)(reason.size < 60 ? reason.size : 60), (const char *)reason.data);
 }
@@ -236,9 +270,9 @@ static bool matter_tell(void *context, const char *key, struct bytes value) {
     struct matter matter = {.source = secrecy_of_agency()};
     struct waiting_act act;
     if (!waiting_act_read(&act, value) || over(&act, visitor->now_ms)) return true;
-    if (act.type == FRAME_ASK_ERASE) {
+    if (act.type == FRAME_ASK_ERASE || act.type == FRAME_ASK_ERASE_FOR_NODE) {
         matter.source = secrecy_unknown(); /* the subject may be in objects of any label */
-        erase_words(act.about, act.body);
+        erase_words(act.about, &act);
     }
     if (act.type == FRAME_ASK_GROUP) matter.source.any_group = true; /* the act names a group */
     matter.since_ms = act.at_ms;

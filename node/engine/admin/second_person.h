@@ -25,6 +25,11 @@ SCHEMA_FOR(waiting_act);
 enum err second_person_waits(struct engine *engine, struct client *client, const struct frame *frame,
                              const struct request *request) MUST_USE;
 
+/* Keeps an erasure that one person ordered at another node, until a second person confirms it here. */
+struct ask_erase_for_node;
+struct store_batch;
+enum err second_person_for_node(struct engine *engine, struct store_batch *batch, const struct ask_erase_for_node *asked) MUST_USE;
+
 /* Confirms a waiting act, cancels it (["refuse", id]) or reads it (["act", id]). If *confirmed is set, the act is in `out` (a view
    into `kept`) and was deleted from the store, and the caller must now carry it out for this client. Otherwise the client has
    received its reply. */

@@ -8,15 +8,17 @@
 #include "node/formats/json/document_put.h"
 #include "node/engine/ownlog/announced.h"
 #include "node/engine/runtime/request_answers.h"
+#include "node/engine/admin/second_person.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#define QUESTIONS_MAX 8               /* at the same time */
-#define FIRST_WORD_MS 15000           /* a linked node that sends nothing within this time is reported as silent */
-#define AWAY_MS       5000            /* the same for a node without a link, which partners may still reach */
-#define ANSWER_MS     (10ull * 60000) /* additional time for a node that has begun to search */
+#define QUESTIONS_MAX 8                  /* at the same time */
+#define FIRST_WORD_MS 15000              /* a linked node that sends nothing within this time is reported as silent */
+#define AWAY_MS       5000               /* the same for a node without a link, which partners may still reach */
+#define ANSWER_MS     (10ull * 60000)    /* additional time for a node that has begun to search */
+#define SECOND_PERSON " (second person)" /* ends the asker's name in a question */
 
 SCHEMA(node_question, IS(1), FIXED(id), UINT(what, QUESTION_LEDGER, QUESTION_ERASE), STR(by, 0, PRINCIPAL_TEXT_BYTES),
        BIN(value, 0, ITEM_VALUE_BYTES_MAX), BIN(known, 0, 8 * QUESTION_KNOWN_MAX), STR(reason, 0, 1000));
@@ -98,6 +100,38 @@ enum err nodes_say(struct engine *engine, struct store_batch *batch, const char 
 
 /* --- at the node that is asked --- */
 
+static bool needs_two_persons(const struct engine *engine) {
+    return policy_names_has(&engine->policy.two_persons, bytes_of_text("erase"));
+}
+
+static bool by_two_persons(struct bytes by) {
+    const size_t size = strlen(SECOND_PERSON);
+    return by.size >= size && memcmp(by.data + by.size - size, SECOND_PERSON, size) == 0;
+}
+
+static enum err erasure_hold(struct engine *engine, struct store_batch *batch, const struct erasure *erasure) {
+    struct ask_erase_for_node held = {
+        .since_ms = erasure->since_ms, .by = erasure->by, .value = erasure->value, .reason = erasure->reason};
+    static_assert(sizeof held.id == sizeof erasure->id && sizeof held.node_id == sizeof erasure->node_id, "the same ids");
+    memcpy(held.id, erasure->id, sizeof held.id);
+    memcpy(held.node_id, erasure->node_id, sizeof held.node_id);
+    return second_person_for_node(engine, batch, &held);
+}
+
+enum err nodes_ask_erase_here(struct engine *engine, struct client *client, const struct frame *frame) {
+    const struct ask_erase_for_node *ask = frame->record;
+    struct erasure erasure = {.since_ms = ask->since_ms, .by = ask->by, .value = ask->value, .reason = ask->reason};
+    memcpy(erasure.id, ask->id, sizeof erasure.id);
+    memcpy(erasure.node_id, ask->node_id, sizeof erasure.node_id);
+    struct store_batch *batch = store_batch_new(engine->store);
+    if (!batch) return ERR_MEMORY;
+    enum err err = erasure_take(engine, batch, questions_of(engine)->erasures, &erasure);
+    store_commit(engine->store, batch, 0);
+    store_wait(engine->store);
+    if (err != OK) return server_refuse(client, err, "the erasure cannot begin: %s", err_text(err));
+    return server_counts(client, frame->tag, NULL, 0);
+}
+
 void node_question_take(struct engine *engine, struct store_batch *batch, const struct statement_seen *seen) {
     struct node_question question;
     char by[FIELDS_NAME_BYTES_MAX + 1], hex[9];
@@ -113,8 +147,13 @@ void node_question_take(struct engine *engine, struct store_batch *batch, const 
                               .reason = question.reason};
     memcpy(erasure.id, question.id, sizeof erasure.id);
     memcpy(erasure.node_id, seen->node_id, sizeof erasure.node_id);
-    enum err err = question.what == QUESTION_ERASE ? erasure_take(engine, batch, questions_of(engine)->erasures, &erasure)
-                                                   : looks_add(engine, batch, seen->node_id, &question);
+    enum err err;
+    if (question.what != QUESTION_ERASE)
+        err = looks_add(engine, batch, seen->node_id, &question);
+    else if (needs_two_persons(engine) && !by_two_persons(question.by))
+        err = erasure_hold(engine, batch, &erasure);
+    else
+        err = erasure_take(engine, batch, questions_of(engine)->erasures, &erasure);
     if (err != OK) engine_notice(engine, "a query from another node of this agency is not answered: %s", err_text(err));
 }
 
@@ -204,7 +243,7 @@ static bool linked(const struct engine *engine, const uint8_t *node_id) {
 
 static const char *why_silent(const struct engine *engine, const struct asked *asked) {
     if (asked->begun) return "it did not finish in time";
-    return linked(engine, asked->node_id) ? "it did not answer: its version may not know the query"
+    return linked(engine, asked->node_id) ? "it did not answer: its version may not know the query, or it waits for a second person"
                                           : "it is not linked with this node";
 }
 
@@ -314,6 +353,8 @@ static enum err nodes_ask(struct engine *engine, struct client *client, const st
     random_bytes(&engine->random, question.id, sizeof question.id);
     memcpy(told.id, question.id, sizeof told.id);
     principal_text(by, &client->principal);
+    /* With this rule in force, the request has come here only through a second person. */
+    if (told.what == QUESTION_ERASE && needs_two_persons(engine)) snprintf(by + strlen(by), sizeof by - strlen(by), SECOND_PERSON);
     told.by = bytes_of_text(by);
     nodes_add(engine, &question, client);
     questions->list[questions->count++] = question;

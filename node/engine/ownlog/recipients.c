@@ -7,6 +7,7 @@
 #include "gossip/core/audience.h"
 #include "node/engine/ownlog/publisher.h"
 #include "node/engine/ownlog/statement.h"
+#include "node/engine/policy/suspended.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -48,6 +49,12 @@ static void row(struct publication *publication, struct buf *rows, struct bytes 
 enum err recipients_add(struct engine *engine, struct publication *publication, size_t index, struct buf *rows) {
     const struct agency *agency = gossip_agency(engine->gossip, index);
     size_t before = publication->audience.count;
+    if (index > 0 && partner_suspended(engine, agency->id)) {
+        char text[TRUST_NAME_BYTES_MAX + 32];
+        snprintf(text, sizeof text, "%s (suspended: it gets nothing)", engine_agency_name(engine, agency->id));
+        if (rows) row(publication, rows, bytes_of_text(text), 0, NULL);
+        return OK;
+    }
     enum err err = audience_add(&publication->audience, engine->gossip, index, engine_wall_ms(engine));
     bool away = index > 0 && (err == ERR_NO_PREKEY || err == ERR_EXPIRED || err == ERR_SPLIT || err == ERR_UNCONFIRMED);
     if (err != OK && !away) return err;
@@ -158,6 +165,8 @@ static bool atom(void *context, const struct setexpr_step *step, struct setexpr_
         return fail(resolving, ERR_NOT_FOUND, "recipient", step->name, "is not pinned here; `comity trust list` shows who is");
     if (!pinned(engine, id, &index))
         return fail(resolving, ERR_NOT_FOUND, "recipient", step->name, "has a card that was not accepted");
+    if (partner_suspended(engine, id) && !resolving->limits && !resolving->supposed)
+        return fail(resolving, ERR_DENIED, "recipient", step->name, "is suspended: see `comity grant list`");
     return put(resolving, set, id);
 }
 

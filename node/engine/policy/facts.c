@@ -3,6 +3,7 @@
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/policy/agreements.h"
 #include "node/engine/policy/groups.h"
+#include "node/engine/policy/suspended.h"
 
 #include <string.h>
 
@@ -37,6 +38,7 @@ void policy_context_fill(struct policy_facts *out, struct engine *engine, enum p
         memcpy(reader->agency_id, agency_id, AGENCY_ID_BYTES);
         reader->name = engine_agency_name(engine, agency_id);
         reader->agency = policy_settings_agency(&engine->policy, reader->name);
+        reader->suspended = partner_suspended(engine, agency_id);
         if (engine_agency_by_policy(engine, agency_id)) reader->label_max = engine->policy.introductions.label_max;
         if (exit == POLICY_PUBLISH || exit == POLICY_RESHARE) reader->ml_kem = ml_kem_reaches(engine, agency_id);
         reader->agreement_count = agreements_facts(engine, SLOT_READER, agency_id, &reader->agreements);

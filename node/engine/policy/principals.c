@@ -95,7 +95,7 @@ void principal_of_process(struct engine *engine, struct client *client) {
     *principal = (struct principal){.role = roles[client->process]};
     if (principal->role != BY_LIVE) return;
     /* For itself, the live process has the rights of its publisher, which has no clients. */
-    principal->labels = engine->settings.live_pub_max == TLP_NONE ? 0 : live_labels(engine->settings.live_pub_max);
+    principal->labels = engine->settings.live_pub_max == TLP_NONE ? 0 : rights_labels(engine->settings.live_pub_max);
     principal->exits = 1u << POLICY_LIVE;
     principal->scope.any = true;
 }
@@ -187,7 +187,7 @@ void principal_ask(struct engine *engine, struct client *client, const struct fr
         out->session = number;
     } else if (client->process == ROLE_LIVE) {
         const struct live_client *reader = client_of(engine, frame->body);
-        if (reader) reader_take(out, BY_CLIENT, reader->name, live_labels(reader->label_max), POLICY_LIVE);
+        if (reader) reader_take(out, BY_CLIENT, reader->name, rights_labels(reader->label_max), POLICY_LIVE);
     } else if (client->process == ROLE_HOOK) {
         const struct hook *hook = hook_of(principals, frame->body);
         if (hook) reader_take(out, BY_HOOK, bytes_of_text(hook->name), hook->labels, hook_exit(hook));

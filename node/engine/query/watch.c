@@ -12,6 +12,7 @@
 #include "node/engine/policy/group_names.h"
 #include "node/engine/query/watch.h"
 #include "node/engine/recall/tombstones.h"
+#include "node/engine/sharing/origins.h"
 
 #include <stdio.h>
 
@@ -93,6 +94,7 @@ static enum err files_again(struct engine *engine, struct client *client, const 
     log_event(LOG_ADMIN_ACT, LOG_FIELDS(LOG_TEXT("act", "tokens"), LOG_NUMBER("uid", client->uid), LOG_NUMBER("pid", client->pid)),
               "user %u: tokens", (unsigned)client->uid);
     files_send_all(engine, files);
+    origins_asked_by(engine, files == CONTROL_WATCH_TOKENS ? ACCESS_TOKENS : ACCESS_CLIENTS, client);
     access_changed(engine);
     server_later(client, frame->tag, files_go_on);
     watching_of(client)->files_due_ms = engine_monotonic_ms(engine) + FILES_MS;

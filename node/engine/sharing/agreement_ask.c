@@ -8,6 +8,7 @@
 #include "node/engine/sharing/common_records.h"
 #include "node/engine/sharing/reply.h"
 #include "node/engine/sharing/topic.h"
+#include "node/engine/sharing/origins.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -154,6 +155,8 @@ enum err agreement_ask_copy(struct engine *engine, struct client *client, const 
     if (agreements_of(engine)->awaited) return server_refuse(client, ERR_BUSY, "%s", AGREEMENTS_AWAITED);
     struct copying copying = {client, frame->tag, OK};
     common_records_each(engine, record_answer, &copying);
+    for (size_t i = 0; i < origins_of(engine)->rows.count; i++)
+        record_answer(&copying, COMMON_ORIGIN, records_at(&origins_of(engine)->rows, i), bytes_of(NULL, 0));
     return copying.err == OK ? server_counts(client, frame->tag, NULL, 0) : copying.err;
 }
 

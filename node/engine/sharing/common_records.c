@@ -11,6 +11,8 @@
 #include "node/engine/policy/agreements.h"
 #include "node/engine/ownlog/publisher.h"
 #include "node/engine/recall/recalls.h"
+#include "node/engine/sharing/origins.h"
+#include "node/engine/sharing/shared_pins.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -61,10 +63,10 @@ enum kind {
     KIND_GROUP = 2,
     KIND_PERMISSION = 3,
     KIND_INQUIRY = 4,
-    KIND_PIN = 5,
+    KIND_PIN = COMMON_PIN,
     KIND_ORDER = 6,
     KIND_BLOCK = 7,
-    KIND_ACCESS = 8,
+    KIND_ACCESS = COMMON_ACCESS,
     KIND_SIGHTING = 9
 };
 
@@ -146,7 +148,7 @@ void common_record_write(struct buf *out, unsigned kind, struct bytes value) {
     common_row_write(out, &(struct common_row){kind, value});
 }
 
-enum err common_record_take(struct engine *engine, struct store_batch *batch, struct bytes record) {
+enum err common_record_take(struct engine *engine, struct store_batch *batch, struct bytes record, const struct origin *origin) {
     struct common_row row;
     if (!common_row_read(&row, record)) return ERR_FORMAT;
     switch (row.kind) {
@@ -155,10 +157,11 @@ enum err common_record_take(struct engine *engine, struct store_batch *batch, st
     case KIND_PERMISSION: return topic_copy_take(engine, batch, &topic_permissions, row.value);
     case KIND_INQUIRY: return topic_copy_take(engine, batch, &topic_inquiries, row.value);
     case KIND_SIGHTING: return topic_copy_take(engine, batch, &topic_sightings, row.value);
-    case KIND_PIN: return topic_copy_take(engine, batch, &topic_pins, row.value);
+    case KIND_PIN: return pin_take(engine, batch, row.value, origin);
     case KIND_ORDER: return order_take(engine, batch, row.value);
     case KIND_BLOCK: return sister_block_take(engine, batch, row.value);
-    case KIND_ACCESS: return topic_copy_take(engine, batch, &topic_access, row.value);
+    case KIND_ACCESS: return access_take(engine, batch, row.value, origin);
+    case COMMON_ORIGIN: return origin ? ERR_VERSION : origin_copy(engine, batch, row.value);
     default: return ERR_VERSION;
     }
 }
@@ -328,6 +331,7 @@ static enum err answer(struct engine *engine, struct store_batch *batch, const s
     if (!differs && !asked->fresh) return OK;
     if (!asked->fresh) ask_back(records, now_ms);
     enum err err = telling_begin(&telling, engine) ? OK : ERR_MEMORY;
+    if (err == OK && asked->fresh) err = origins_repeat(engine, batch);
     if (err == OK) common_records_each(engine, record_put, &telling);
     if (err == OK) err = pages_say(engine, batch, &telling);
     telling_end(&telling);
@@ -371,9 +375,11 @@ void common_hear_records(struct engine *engine, struct store_batch *batch, const
     /* Only this agency's own nodes may send its common records. */
     if (memcmp(seen->agency_id, engine->agency_id, AGENCY_ID_BYTES) != 0) return;
     if (memcmp(seen->node_id, engine->node_id, NODE_ID_BYTES) == 0 || !common_page_read(&page, seen->item->text)) return;
+    struct origin origin = {0};
+    memcpy(origin.node_id, seen->node_id, NODE_ID_BYTES);
     struct pack_reader records = pack_reader_of(page.records.values);
     for (uint32_t i = 0; i < page.records.count; i++) {
-        enum err err = common_record_take(engine, batch, pack_read_bin(&records));
+        enum err err = common_record_take(engine, batch, pack_read_bin(&records), &origin);
         if (err != OK && err != ERR_VERSION)
             engine_notice(engine, "a record from another node of this agency was rejected: %s", err_text(err));
     }
@@ -406,7 +412,7 @@ static bool joined_take(struct engine *engine, struct bytes file) {
     struct pack_reader records = pack_reader_of(joined.records.values);
     enum err err = OK;
     for (uint32_t i = 0; i < joined.records.count && (err == OK || err == ERR_VERSION); i++)
-        err = common_record_take(engine, batch, pack_read_bin(&records));
+        err = common_record_take(engine, batch, pack_read_bin(&records), NULL);
     store_commit(engine->store, batch, 0);
     store_wait(engine->store);
     return joined.complete && (err == OK || err == ERR_VERSION);

@@ -12,16 +12,27 @@
 #include <stdbool.h>
 
 #define COMMON_RECORDS_MAX 100000
+/* A larger rise of a record's generation is refused. Otherwise a stolen node could use up all generations, and no later change
+   would win. */
+#define COMMON_GENERATION_STEP_MAX UINT32_MAX
 
 struct engine;
+struct origin;
 struct store_batch;
+
+/* Kinds of records that other files name; common_records.c has all kinds. */
+#define COMMON_PIN    5
+#define COMMON_ACCESS 8
+#define COMMON_ORIGIN 32 /* only in DIR/joined: a node does not take another's word for who made a change */
 
 /* `essence`: the part of the value that is the same at all nodes. */
 typedef void common_record_visit(void *context, unsigned kind, struct bytes value, struct bytes essence);
 void common_records_each(struct engine *engine, common_record_visit *visit, void *context);
 void common_record_write(struct buf *out, unsigned kind, struct bytes value);
-/* Merges a record from another node of this agency into the local records. ERR_VERSION: its kind is from a later version. */
-enum err common_record_take(struct engine *engine, struct store_batch *batch, struct bytes record) MUST_USE;
+/* Merges a record from another node of this agency into the local records. ERR_VERSION: its kind is from a later version.
+   `origin` (origins.h) names the signer of the entry that brought it; null: the record is from DIR/joined. */
+enum err common_record_take(struct engine *engine, struct store_batch *batch, struct bytes record,
+                            const struct origin *origin) MUST_USE;
 
 #define COMMON_ASK_TYPE     "comity-common-ask"
 #define COMMON_RECORDS_TYPE "comity-common-records"

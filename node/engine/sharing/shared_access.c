@@ -8,6 +8,10 @@
 #include "node/engine/sharing/exchange.h"
 #include "node/engine/sharing/topic.h"
 #include "node/store/keys.h"
+#include "node/engine/sharing/suspensions.h"
+#include "node/identity/trust_origin.h"
+
+#include <string.h>
 
 #define ROWS_MAX   131072 /* more than all subscriptions, tokens and clients, including removed ones */
 #define KEY_BYTES  512
@@ -33,6 +37,44 @@ static bool row_next(const struct engine *engine, uint64_t file, bool due, size_
 static enum err row_put(struct engine *engine, struct store_batch *batch, size_t index, const struct access_line *line) {
     exchanges_of(engine)->access_noted = true;
     return topic_keep(engine, batch, &topic_access, index, engine->agency_id, line);
+}
+
+bool access_each(const struct engine *engine, uint64_t file, size_t *at, struct access_line *out) {
+    return row_next(engine, file, false, at, out);
+}
+
+/* --- origins --- */
+
+struct bytes access_state(const struct access_line *line) {
+    return line->file == ACCESS_POLICY ? policy_entry_file(line->text) : line->text;
+}
+
+static struct grant_change change_of(const struct access_line *line, struct bytes before) {
+    return (struct grant_change){line->file, line->key, line->generation, before, access_state(line)};
+}
+
+/* Records that a row changed from the state `before` to `line`. */
+static enum err change_note(struct engine *engine, struct store_batch *batch, struct bytes before, const struct access_line *line,
+                            const struct origin *origin) {
+    const struct grant_change change = change_of(line, before);
+    if (line->generation == 0 && line->text.size > 0) origin = NULL;
+    origins_of(engine)->changed |= line->file == ACCESS_STOLEN;
+    if (line->file == ACCESS_SUSPENDED) return suspension_note(engine, batch, before, line, origin);
+    if (!origin_kind_recorded(line->file) || bytes_equal(before, change.after)) return OK;
+    return origin_note(engine, batch, &change, origin);
+}
+
+/* As row_put, for a change that this node makes. */
+static enum err row_change(struct engine *engine, struct store_batch *batch, size_t index, const struct access_line *line) {
+    const struct origin origin = origin_here(engine, line->file);
+    const bool grant = origin_kind_recorded(line->file) || line->file == ACCESS_SUSPENDED;
+    struct access_line held = {0};
+    if (index != SIZE_MAX) (void)topic_at(engine, &topic_access, index, &held);
+    enum err err = change_note(engine, batch, access_state(&held), line, &origin);
+    if (err == OK && grant && (line->generation > 0 || line->text.size == 0))
+        err = origin_say(engine, batch, COMMON_ACCESS, access_line_schema(), line, origin.by);
+    if (err != OK) engine_notice(engine, "the origin of a change of access cannot be recorded: %s", err_text(err));
+    return row_put(engine, batch, index, line);
 }
 
 /* --- rows from other nodes --- */
@@ -67,12 +109,21 @@ static enum err rivals_settle(struct engine *engine, struct store_batch *batch, 
     return err;
 }
 
+/* A text with a second line or another key would enter the file under a key of its own, and then pass for this node's change. */
+static bool well_formed(const struct access_line *line, const struct access_kind *kind) {
+    if (line->file == ACCESS_LIMIT) return line->key.size == AGENCY_ID_BYTES && line->text.size < TRUST_ORIGIN_BYTES;
+    if (line->file == ACCESS_POLICY) return bytes_equal_text(line->key, DIR_POLICY);
+    if (!kind || line->text.size == 0) return true;
+    return !memchr(line->text.data, '\n', line->text.size) && bytes_equal(access_key(line->text, kind->key_fields), line->key);
+}
+
 static bool copied(struct engine *engine, struct store_batch *batch, const void *held, void *row) {
     struct access_line *said = row;
     const struct access_kind *kind = access_kind(said->file);
     bool plain = said->file >= ACCESS_SUBSCRIPTION && said->file < ACCESS_PLAIN_END;
-    (void)held;
+    const uint64_t generation = held ? ((const struct access_line *)held)->generation : 0;
     if (said->key.size == 0 || (!kind && !plain)) return false; /* from a later version */
+    if (!well_formed(said, kind) || said->generation - generation > COMMON_GENERATION_STEP_MAX) return false;
     /* Before lines were shared, each node managed its own access. An upgrade must not give anyone access. */
     if (said->generation == 0 && said->text.size > 0 && !agreements_of(engine)->awaited) return false;
     said->due = true;
@@ -110,6 +161,30 @@ const struct topic topic_access = {
     .copied = copied,
 };
 
+enum err access_take(struct engine *engine, struct store_batch *batch, struct bytes value, const struct origin *origin) {
+    struct access_line said, held = {0};
+    struct buf before = {0};
+    if (!access_line_read(&said, value)) return ERR_FORMAT;
+    const bool recorded = origin_kind_recorded(said.file), known = access_said(engine, said.file, said.key, &held);
+    if (known && !newer(&held, &said)) {
+        const struct grant_change change = change_of(&said, bytes_of(NULL, 0));
+        if (!origin || !origin->maker) return OK;
+        if (said.file == ACCESS_SUSPENDED) return suspension_note(engine, batch, said.text, &said, origin);
+        return recorded ? origin_correct(engine, batch, &change, origin) : OK;
+    }
+    /* What could not be taken back later is not accepted. */
+    if (recorded && said.text.size > 0 && origins_of(engine)->rows.count == ORIGINS_MAX) return ERR_FULL;
+    /* This node may have a policy file of its own. If that is unreadable, the change is compared with the defaults. */
+    if (said.file == ACCESS_POLICY && policy_here(&before, engine) != OK) buf_clear(&before);
+    if (said.file != ACCESS_POLICY && known) buf_put(&before, held.text);
+    enum err err = before.failed ? ERR_MEMORY : topic_copy_take(engine, batch, &topic_access, value);
+    if (err == OK && access_said(engine, said.file, said.key, &held) && held.generation == said.generation &&
+        held.changed_ms == said.changed_ms)
+        err = change_note(engine, batch, bytes_of_buf(&before), &held, origin);
+    buf_free(&before);
+    return err;
+}
+
 /* --- without a file --- */
 
 static void kept(struct engine *engine, struct store_batch *batch, enum err err) {
@@ -125,7 +200,19 @@ void access_say(struct engine *engine, uint64_t file, struct bytes key, struct b
     if (at == SIZE_MAX ? text.size == 0 : bytes_equal(held.text, text)) return;
     line.generation = at == SIZE_MAX ? !first : held.generation + (text.size > 0);
     struct store_batch *batch = store_batch_new(engine->store);
-    kept(engine, batch, batch ? row_put(engine, batch, at, &line) : OK);
+    kept(engine, batch, batch ? row_change(engine, batch, at, &line) : OK);
+}
+
+enum err access_impose(struct engine *engine, uint64_t file, struct bytes key, struct bytes text) {
+    struct access_line held, line = {.file = file, .changed_ms = engine_wall_ms(engine), .key = key, .text = text, .due = true};
+    const size_t at = row_find(engine, file, key, &held);
+    struct store_batch *batch = store_batch_new(engine->store);
+    line.generation = at == SIZE_MAX ? 1 : held.generation + (text.size > 0);
+    enum err err = batch ? row_change(engine, batch, at, &line) : ERR_MEMORY;
+    exchanges_of(engine)->access_changed |= access_kind(file) != NULL;
+    exchanges_of(engine)->access_waits |= access_kind(file) == NULL;
+    kept(engine, batch, err);
+    return err;
 }
 
 bool access_said(const struct engine *engine, uint64_t file, struct bytes key, struct access_line *out) {
@@ -162,7 +249,7 @@ static void line_note(struct looking *looking, struct bytes key, struct bytes te
     struct access_line line = {.file = looking->file, .changed_ms = looking->now_ms, .key = key, .text = text};
     if (at != SIZE_MAX && (held.due || bytes_equal(held.text, text))) return;
     line.generation = at != SIZE_MAX ? held.generation + 1 : looking->first ? 0 : 1;
-    looking->err = row_put(looking->engine, looking->batch, at, &line);
+    looking->err = row_change(looking->engine, looking->batch, at, &line);
 }
 
 static bool stands(struct bytes file, const struct access_line *line, unsigned key_fields) {
@@ -178,7 +265,7 @@ static void removals_note(struct looking *looking, struct bytes file, unsigned k
         if (line.due || line.text.size == 0 || stands(file, &line, key_fields)) continue;
         line.text = bytes_of(NULL, 0);
         line.changed_ms = looking->now_ms;
-        looking->err = row_put(looking->engine, looking->batch, i, &line);
+        looking->err = row_change(looking->engine, looking->batch, i, &line);
     }
 }
 
@@ -230,6 +317,7 @@ static bool file_look(struct looking *looking, const struct access_kind *kind) {
     for (bool elsewhere; readable && looking->err == OK && access_next(&line, &elsewhere, &text);)
         if (line.size <= LINE_BYTES) line_note(looking, access_key(line, kind->key_fields), line);
     if (readable) removals_note(looking, bytes_of_buf(&file), kind->key_fields);
+    origins_asked_end(looking->engine, looking->file);
     if (readable && looking->err == OK && others_put(looking, &changed, bytes_of_buf(&file), kind->key_fields)) {
         err = changed.size > kind->bytes_max ? ERR_LIMIT : buf_result(&changed);
         if (err == OK) err = dir_write(dir, kind->name, bytes_of_buf(&changed), 0600);

@@ -22,6 +22,14 @@ SCHEMA_FOR(access_line);
 void access_say(struct engine *engine, uint64_t file, struct bytes key, struct bytes text, bool first);
 /* The current entry, borrowed until the next change. False: it was never set. */
 bool access_said(const struct engine *engine, uint64_t file, struct bytes key, struct access_line *out);
+/* The next line or entry of this kind from *at on, also a removed one. */
+bool access_each(const struct engine *engine, uint64_t file, size_t *at, struct access_line *out);
+/* What a line grants: its text, or of the policy's entry the file. */
+struct bytes access_state(const struct access_line *line);
+/* Changes a line or entry as if another node had done so: it is also applied here, by access_look or access_do. */
+enum err access_impose(struct engine *engine, uint64_t file, struct bytes key, struct bytes text) MUST_USE;
+/* Merges another node's line, and records its origin (origins.h; null: none). */
+enum err access_take(struct engine *engine, struct store_batch *batch, struct bytes value, const struct origin *origin) MUST_USE;
 /* Calls `act` for each entry of this kind from other nodes that has not been applied here yet. */
 typedef void access_act(struct engine *engine, const struct access_line *line);
 void access_do(struct engine *engine, uint64_t file, access_act *act);
@@ -30,6 +38,9 @@ bool access_done(struct engine *engine); /* all kinds were applied; true: for th
 /* shared_policy.c: at startup, sends policy.yaml if it was changed here. Another node's file replaces it for the next start. */
 void policy_tell(struct engine *engine);
 void policy_hear(struct engine *engine);
+enum err policy_here(struct buf *out, const struct engine *engine) MUST_USE; /* appends the file; nothing if there is none */
+enum err policy_impose(struct engine *engine, struct bytes file) MUST_USE;   /* replaces the file, and sends it */
+struct bytes policy_entry_file(struct bytes text);
 
 /* history.c: announces since when this node has objects, once it has any. */
 void history_tell(struct engine *engine);

@@ -20,6 +20,17 @@ struct pin {
 };
 SCHEMA_FOR(pin);
 
+struct origin;
+
+/* The row of this agency; SIZE_MAX: it was never pinned. */
+size_t pin_find(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES], struct pin *out);
+/* The state of a pin as a grant (origins.h). */
+struct bytes pin_state(bool pinned);
+/* Stores a change that this node made to the row at `index` (SIZE_MAX: a new row), and records its origin. */
+enum err pin_change(struct engine *engine, struct store_batch *batch, size_t index, const struct pin *pin) MUST_USE;
+/* Merges another node's row, and records its origin (null: none). */
+enum err pin_take(struct engine *engine, struct store_batch *batch, struct bytes value, const struct origin *origin) MUST_USE;
+
 /* --- node/engine/trust/trust_pins.c --- */
 /* Records operators' changes to DIR/trust, and applies other nodes' changes to it. */
 void pins_look(struct engine *engine);

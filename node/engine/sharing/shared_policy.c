@@ -11,6 +11,7 @@
 #include "node/engine/sharing/shared_access.h"
 #include "node/engine/policy/agreements.h"
 #include "node/store/keys.h"
+#include "node/engine/sharing/two_persons.h"
 
 #include <string.h>
 
@@ -30,6 +31,16 @@ static bool told_read(struct told_policy *out, struct bytes text) {
     return !in.failed && out->count <= BEFORE_MAX;
 }
 
+struct bytes policy_entry_file(struct bytes text) {
+    struct told_policy told;
+    return told_read(&told, text) ? told.file : bytes_of(NULL, 0);
+}
+
+enum err policy_here(struct buf *out, const struct engine *engine) {
+    enum err err = dir_read(out, engine->settings.dir, DIR_POLICY, YAML_TREE_BYTES_MAX);
+    return err == ERR_NOT_FOUND ? OK : err;
+}
+
 static void file_hash(uint8_t out[static HASH_BYTES], struct bytes file) { hash_of(out, "comity-policy", file, bytes_of(NULL, 0)); }
 
 static bool replaces(const struct told_policy *told, const uint8_t hash[static HASH_BYTES]) {
@@ -46,9 +57,11 @@ static void here_put(struct engine *engine, const uint8_t hash[static HASH_BYTES
 }
 
 static enum err file_replace(struct engine *engine, struct bytes file) {
-    if (file.size > 0) return dir_write(engine->settings.dir, DIR_POLICY, file, 0600);
-    enum err err = dir_remove(engine->settings.dir, DIR_POLICY);
-    return err == ERR_NOT_FOUND ? OK : err;
+    const char *dir = engine->settings.dir;
+    enum err err = file.size > 0 ? dir_write(dir, DIR_POLICY, file, 0600) : dir_remove(dir, DIR_POLICY);
+    if (err == ERR_NOT_FOUND && file.size == 0) err = OK;
+    if (err == OK) two_persons_adopt(engine, file, true);
+    return err;
 }
 
 static void heard(struct engine *engine, const struct access_line *line) {
@@ -56,6 +69,7 @@ static void heard(struct engine *engine, const struct access_line *line) {
     struct told_policy told;
     struct buf file = {0};
     if (!told_read(&told, line->text)) return;
+    two_persons_adopt(engine, told.file, false);
     enum err err = dir_read(&file, engine->settings.dir, DIR_POLICY, FILE_BYTES);
     file_hash(here, bytes_of_buf(&file));
     file_hash(there, told.file);
@@ -111,8 +125,15 @@ static void tell(struct engine *engine, struct bytes file) {
 void policy_tell(struct engine *engine) {
     struct buf file = {0};
     enum err err = dir_read(&file, engine->settings.dir, DIR_POLICY, FILE_BYTES);
-    if (err == OK || err == ERR_NOT_FOUND) tell(engine, bytes_of_buf(&file));
+    /* A node of an earlier release would drop `two_persons` on one person's word. */
+    if ((err == OK || err == ERR_NOT_FOUND) && !two_persons_contested(engine)) tell(engine, bytes_of_buf(&file));
     buf_free(&file);
+}
+
+enum err policy_impose(struct engine *engine, struct bytes file) {
+    enum err err = file_replace(engine, file);
+    if (err == OK) policy_tell(engine);
+    return err;
 }
 
 void policy_hear(struct engine *engine) { access_do(engine, ACCESS_POLICY, heard); }

@@ -9,6 +9,7 @@
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/sharing/reply.h"
 #include "node/engine/runtime/request_answers.h"
+#include "node/identity/trust_admission.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -160,7 +161,16 @@ static void card_hear(struct engine *engine, struct bytes binary) {
         card_file_free(&file);
         return;
     }
-    if (invitation->guest.card.chain.size == 0) invitation->came_ms = engine_wall_ms(engine);
+    if (invitation->guest.card.chain.size == 0) {
+        const uint8_t *id = file.card.agency.id;
+        invitation->came_ms = engine_wall_ms(engine);
+        /* `invite --yes` agreed before anybody knew who would come. */
+        if (!engine_agency(engine, id) && trust_was_removed(engine->settings.dir, id)) {
+            invitation->accepted = false;
+            engine_notice(engine, "%s came by an invitation and was removed here before: `comity invite accept` pins it again",
+                          invitation->name);
+        }
+    }
     card_file_free(&invitation->guest);
     invitation->guest = file;
     own_card_say(engine);
@@ -277,6 +287,7 @@ enum err invitation_ask_make(struct engine *engine, struct client *client, const
     snprintf(invitation->wanted, sizeof invitation->wanted, "%s", name);
     invitation->open = true;
     invitation->accepted = ask->accepted;
+    principal_text(invitation->by, &client->principal);
     invitation->ends_ms = engine_monotonic_ms(engine) + INVITATION_MS;
     invitation->ends_wall_ms = engine_wall_ms(engine) + INVITATION_MS;
     listener_ask(engine);
@@ -299,6 +310,7 @@ enum err invitation_ask_accept(struct engine *engine, struct client *client, con
     if (invitation_of(engine)->guest.card.chain.size == 0)
         return server_refuse(client, ERR_NOT_FOUND, "nobody has used the code yet");
     invitation_of(engine)->accepted = true;
+    principal_text(invitation_of(engine)->by, &client->principal);
     go_on(engine);
     return show(engine, client, frame);
 }

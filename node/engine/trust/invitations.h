@@ -9,6 +9,7 @@
 
 #include "gossip/statements/invitation.h"
 #include "node/engine/runtime/answer.h"
+#include "node/engine/runtime/principal.h"
 #include "node/identity/trust_files.h"
 #include "node/engine/runtime/state.h"
 
@@ -32,6 +33,7 @@ struct invitation {
     struct card_file guest;                     /* the guest's card; zeros until it arrives */
     char name[TRUST_NAME_BYTES_MAX + 1];        /* the name under which the guest is pinned */
     uint64_t came_ms;                           /* wall clock */
+    char by[PRINCIPAL_TEXT_BYTES];              /* who made or accepted it */
     bool accepted, agreed;                      /* by the operator here; by the guest */
     bool pinned, used;                          /* here; on both sides */
     char (*partners)[TRUST_NAME_BYTES_MAX + 1]; /* the partners that are introduced to the guest, and the guest to them */

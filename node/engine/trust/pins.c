@@ -5,17 +5,26 @@
 #include "node/engine/sharing/shared_pins.h"
 #include "node/engine/trust/trust.h"
 #include "node/engine/ledger/ledger.h"
+#include "node/engine/sharing/origins.h"
+#include "node/engine/trust/invitations.h"
+#include "node/identity/trust_admission.h"
 
 #include <stdio.h>
 #include <string.h>
 
 enum err pin_card(struct engine *engine, const struct client *client, const char *name, const struct card_file *file,
                   const struct trust_origin *origin, char problem[static TRUST_PROBLEM_MAX]) {
-    enum trust_change change;
+    struct trust_admission admission = {.dir = engine->settings.dir,
+                                        .name = name,
+                                        .file = file,
+                                        .own_id = engine->agency_id,
+                                        .chosen = !origin->by_policy,
+                                        .origin = *origin};
     char about[REQUEST_ABOUT_BYTES];
-    enum err err = trust_judge(&change, engine->settings.dir, name, &file->card, engine->agency_id, problem);
-    if (err != OK || change == TRUST_SAME) return err;
-    err = trust_origin_write(engine->settings.dir, name, file, origin);
+    enum err err = trust_admit(&admission);
+    memcpy(problem, admission.problem, TRUST_PROBLEM_MAX);
+    if (err != OK || admission.change == TRUST_SAME) return err;
+    err = trust_admitted_write(&admission);
     if (err == OK) err = trust_load_one(engine, name);
     if (err != OK) {
         snprintf(problem, TRUST_PROBLEM_MAX, "pinning it as %s: %s", name,
@@ -23,6 +32,8 @@ enum err pin_card(struct engine *engine, const struct client *client, const char
         return err;
     }
     trust_changed(engine, name);
+    if (client) origins_asked_by(engine, ACCESS_PIN, client);
+    if (!client) origins_asked(engine, ACCESS_PIN, origin->by_policy ? "the policy file" : invitation_of(engine)->by);
     snprintf(about, sizeof about, "%.64s%s%.76s", name, origin->introducers[0] ? ", introduced by " : ", invited",
              origin->introducers);
     ledger_act(engine, NULL, client, "trust", about);

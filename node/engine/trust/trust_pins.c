@@ -9,6 +9,9 @@
 #include "node/engine/trust/trust.h"
 #include "node/engine/policy/groups.h"
 #include "node/engine/publish/outbox.h"
+#include "node/engine/sharing/origins.h"
+#include "node/engine/sharing/shared_access.h"
+#include "node/identity/trust_admission.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -33,21 +36,76 @@ static bool name_choose(const struct engine *engine, const struct pin *pin, char
     return !engine_agency_of_name(engine, bytes_of_text(out), id);
 }
 
+/* --- the label limit of introduced partners: an entry ACCESS_LIMIT, whose text names the introducers --- */
+
+static struct trust_origin limit_read(const struct engine *engine, const uint8_t *agency_id) {
+    struct trust_origin origin = {0};
+    struct access_line line;
+    origin.by_policy = access_said(engine, ACCESS_LIMIT, bytes_of(agency_id, AGENCY_ID_BYTES), &line) && line.text.size > 0;
+    for (size_t i = 0; origin.by_policy && i < line.text.size && i + 1 < sizeof origin.introducers; i++) {
+        const struct bytes letter = bytes_of(line.text.data + i, 1);
+        origin.introducers[i] = (char)(fields_name_valid(letter) || *letter.data == ',' ? *letter.data : ' ');
+    }
+    return origin;
+}
+
+static void limit_heard(struct engine *engine, const struct access_line *line) {
+    char name[TRUST_NAME_BYTES_MAX + 1];
+    struct trust_origin origin;
+    struct card_file file;
+    const struct trust_origin limit = limit_read(engine, line->key.data);
+    if (!name_of(engine, line->key.data) || engine_agency_by_policy(engine, line->key.data) == limit.by_policy) return;
+    snprintf(name, sizeof name, "%s", name_of(engine, line->key.data));
+    trust_origin_read(&origin, engine->settings.dir, name);
+    origin.by_policy = limit.by_policy;
+    enum err err = trust_file_read(&file, engine->settings.dir, name);
+    if (err == OK) err = trust_origin_write(engine->settings.dir, name, &file, origin.introducers[0] ? &origin : &limit);
+    if (err == OK) err = trust_load_one(engine, name);
+    if (err == OK) trust_changed(engine, name);
+    if (err != OK) engine_notice(engine, "the label limit of %s cannot be changed here: %s", name, err_text(err));
+    engine->facts_changes++;
+    card_file_free(&file);
+}
+
+/* Shares that a partner was pinned here with the limit, or that a person here has accepted it. */
+static void limit_note(struct engine *engine, const struct name_of_agency *name) {
+    struct trust_origin origin;
+    if (limit_read(engine, name->agency_id).by_policy == name->by_policy) return;
+    trust_origin_read(&origin, engine->settings.dir, name->name);
+    const char *text = !name->by_policy ? "" : origin.introducers[0] ? origin.introducers : "a partner";
+    origins_asked(engine, ACCESS_LIMIT, origin_here(engine, ACCESS_PIN).by);
+    access_say(engine, ACCESS_LIMIT, bytes_of(name->agency_id, AGENCY_ID_BYTES), bytes_of_text(text), false);
+    origins_asked_end(engine, ACCESS_LIMIT);
+}
+
+/* --- pins --- */
+
+static enum err card_write_here(const struct engine *engine, const struct pin *pin, const char *name) {
+    struct card_file file = {0};
+    struct trust_admission admission = {.dir = engine->settings.dir,
+                                        .name = name,
+                                        .file = &file,
+                                        .own_id = engine->agency_id,
+                                        .origin = limit_read(engine, pin->agency_id),
+                                        .change = TRUST_UPDATE};
+    admission.chosen = !admission.origin.by_policy;
+    buf_put(&file.binary, pin->card);
+    enum err err = file.binary.failed ? ERR_MEMORY : card_read(&file.card, bytes_of_buf(&file.binary));
+    /* Another agency's card would pass for a pin that was made here. */
+    if (err == OK && memcmp(file.card.agency.id, pin->agency_id, AGENCY_ID_BYTES) != 0) err = ERR_FORMAT;
+    if (err == OK && !name_of(engine, pin->agency_id)) err = trust_admit(&admission);
+    if (err == OK) err = trust_admitted_write(&admission);
+    card_file_free(&file);
+    return err;
+}
+
 /* Applies another node's change to DIR/trust. */
 static void pin_apply(struct engine *engine, const struct pin *pin) {
     char name[TRUST_NAME_BYTES_MAX + 1];
     const bool here = name_of(engine, pin->agency_id) != NULL;
-    struct card_file file = {0};
-    enum err err = OK;
     if (pin->pinned ? pin->card.size == 0 || !name_choose(engine, pin, name) : !here) return;
-    if (pin->pinned) {
-        buf_put(&file.binary, pin->card);
-        err = file.binary.failed ? ERR_MEMORY : trust_file_write(engine->settings.dir, name, &file);
-        buf_free(&file.binary);
-    } else {
-        (void)name_choose(engine, pin, name);
-        err = trust_file_remove(engine->settings.dir, name);
-    }
+    if (!pin->pinned) (void)name_choose(engine, pin, name);
+    enum err err = pin->pinned ? card_write_here(engine, pin, name) : trust_file_remove(engine->settings.dir, name);
     if (err == OK) err = trust_load_one(engine, name);
     if (err == OK) trust_changed(engine, name);
     if (err != OK)
@@ -79,7 +137,7 @@ static bool pinned_note(struct engine *engine, struct store_batch *batch, const 
     pin.name = bytes_of_text(name->name);
     pin.generation = known ? held.generation : first ? 0 : held.generation + 1;
     if (file.binary.size <= PIN_CARD_BYTES) pin.card = bytes_of_buf(&file.binary);
-    if (changes && pin_keep(engine, batch, at, &pin) != OK) engine_notice(engine, "a pin cannot be shared: too many are kept");
+    if (changes && pin_change(engine, batch, at, &pin) != OK) engine_notice(engine, "a pin cannot be shared: too many are kept");
     card_file_free(&file);
     return changes;
 }
@@ -111,6 +169,7 @@ enum err trust_reload_ask(struct engine *engine, struct client *client, const st
     else
         err = trust_load_one(engine, name);
     trust_changed(engine, all ? NULL : name);
+    origins_asked_by(engine, ACCESS_PIN, client);
     uint64_t count = gossip_agency_count(engine->gossip) - 1;
     ledger_act(engine, NULL, client, err == OK ? "trust" : "trust refused", name);
     if (err == OK) return server_counts(client, frame->tag, &count, 1);
@@ -133,14 +192,21 @@ void pins_look(struct engine *engine) {
         noted = true;
         (void)!pin_keep(engine, batch, i, &pin);
     }
+    access_do(engine, ACCESS_LIMIT, limit_heard);
+    /* The limit is sent first, so that no node has the pin without it. */
+    for (size_t i = 0; i < engine->name_count; i++) limit_note(engine, &engine->names[i]);
     for (size_t i = 0; i < engine->name_count; i++) noted = pinned_note(engine, batch, &engine->names[i], first) || noted;
     for (size_t i = 0; (i = topic_next(engine, &topic_pins, i, NULL, 0, &pin)) != SIZE_MAX; i++) {
-        if (!pin.pinned || name_of(engine, pin.agency_id)) continue;
+        if (memcmp(pin.agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0 || name_of(engine, pin.agency_id)) continue;
+        enum err err = trust_removal_note(engine->settings.dir, pin.agency_id);
+        if (err != OK) engine_notice(engine, "the removal of a partner cannot be noted in the trust folder: %s", err_text(err));
+        if (!pin.pinned) continue;
         pin.pinned = false;
         pin.card = bytes_of(NULL, 0);
         noted = true;
-        (void)!pin_keep(engine, batch, i, &pin);
+        (void)!pin_change(engine, batch, i, &pin);
     }
+    origins_asked_end(engine, ACCESS_PIN);
     if (noted)
         store_commit(engine->store, batch, 0);
     else

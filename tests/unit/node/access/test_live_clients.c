@@ -72,8 +72,8 @@ static void test_what_is_written_is_read(void **state) {
     assert_true(live_client_follows(soc, bytes_of_text("urls")) && live_client_follows(soc, bytes_of_text("domains")));
     assert_false(live_client_follows(soc, bytes_of_text("url")) || live_client_follows(soc, bytes_of_text("")));
     assert_true(live_client_follows(ids, bytes_of_text("anything")) && live_client_follows(ids, bytes_of_text("")));
-    assert_int_equal(live_labels(TLP_CLEAR), 1 << TLP_CLEAR);
-    assert_int_equal(live_labels(TLP_AMBER), 1 << TLP_CLEAR | 1 << TLP_GREEN | 1 << TLP_AMBER);
+    assert_int_equal(rights_labels(TLP_CLEAR), 1 << TLP_CLEAR);
+    assert_int_equal(rights_labels(TLP_AMBER), 1 << TLP_CLEAR | 1 << TLP_GREEN | 1 << TLP_AMBER);
     buf_free(&out);
     live_clients_free(&clients);
 }

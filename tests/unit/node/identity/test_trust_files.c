@@ -3,6 +3,7 @@
 #include "node/base/dir.h"
 #include "node/identity/genesis.h"
 #include "node/identity/trust_files.h"
+#include "node/identity/trust_admission.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -118,6 +119,27 @@ static void test_pinning(void **state) {
     assert_int_equal(trust_file_remove(world->dir, "A2"), ERR_NOT_FOUND);
     assert_int_equal(trust_file_remove(world->dir, "../card"), ERR_NOT_FOUND);
     assert_false(trust_name_known(world->dir, "A2"));
+}
+
+/* On a partner's word an agency gets the limit for introduced agencies, and a removed one does not come back. */
+static void test_admission(void **state) {
+    struct world *world = *state;
+    struct trust_admission admission = {.dir = world->dir, .name = "B", .file = &world->card_b, .own_id = world->a.agency.id};
+    struct trust_origin origin;
+    assert_int_equal(trust_admit(&admission), OK);
+    assert_false(admission.removed);
+    assert_int_equal(trust_admitted_write(&admission), OK);
+    trust_origin_read(&origin, world->dir, "B");
+    assert_true(origin.by_policy);
+    assert_int_equal(trust_file_remove(world->dir, "B"), OK);
+    admission.name = "renamed";
+    assert_int_equal(trust_admit(&admission), ERR_REVOKED);
+    admission.chosen = true;
+    assert_int_equal(trust_admit(&admission), OK);
+    assert_true(admission.removed);
+    assert_int_equal(trust_admitted_write(&admission), OK);
+    trust_origin_read(&origin, world->dir, "renamed");
+    assert_false(origin.by_policy);
 }
 
 /* B's chain with one more record: a second node. */
@@ -240,6 +262,7 @@ int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(test_names),
         cmocka_unit_test_setup_teardown(test_pinning, setup, teardown),
+        cmocka_unit_test_setup_teardown(test_admission, setup, teardown),
         cmocka_unit_test_setup_teardown(test_chains_only_grow, setup, teardown),
         cmocka_unit_test_setup_teardown(test_walking, setup, teardown),
         cmocka_unit_test_setup_teardown(test_files, setup, teardown),

@@ -1,0 +1,175 @@
+#include "node/access/rights.h"
+
+#include "node/access/users.h"
+
+#include <string.h>
+
+#define COLUMNS_MAX 9
+
+/* How a field's value grows wider. */
+enum order {
+    ORDER_END,
+    ORDER_IDENTITY, /* with another value, the line admits somebody else */
+    ORDER_SECRET,   /* any new value admits whoever knows it; "-" admits nobody */
+    ORDER_LABEL,
+    ORDER_ROLE,
+    ORDER_NUMBER,
+    ORDER_EXPIRY, /* 0 is the latest */
+    ORDER_LETTERS,
+    ORDER_NAMES,       /* comma-separated; "*" is all names, "-" is none */
+    ORDER_COLLECTIONS, /* the same, and "all" includes the collection of each label */
+};
+
+struct column {
+    enum order order;
+    const char *heading; /* null: the field is not shown */
+};
+
+static const struct column columns[ACCESS_FILE_END][COLUMNS_MAX + 1] = {
+    [ACCESS_TOKENS] = {{ORDER_IDENTITY, NULL},
+                       {ORDER_IDENTITY, NULL},
+                       {ORDER_LABEL, "up to"},
+                       {ORDER_LETTERS, "rights"},
+                       {ORDER_EXPIRY, NULL},
+                       {ORDER_NUMBER, NULL},
+                       {ORDER_COLLECTIONS, "collections"},
+                       {ORDER_NAMES, "publishes to"},
+                       {ORDER_IDENTITY, NULL}},
+    [ACCESS_CLIENTS] = {{ORDER_IDENTITY, NULL},
+                        {ORDER_IDENTITY, NULL},
+                        {ORDER_LABEL, "up to"},
+                        {ORDER_EXPIRY, NULL},
+                        {ORDER_NAMES, "subscriptions"}},
+    [ACCESS_USERS] = {{ORDER_IDENTITY, NULL},
+                      {ORDER_ROLE, "role"},
+                      {ORDER_LABEL, "up to"},
+                      {ORDER_COLLECTIONS, "collections"},
+                      {ORDER_IDENTITY, NULL},
+                      {ORDER_IDENTITY, NULL},
+                      {ORDER_SECRET, "a passphrase"},
+                      {ORDER_SECRET, "a link"},
+                      {ORDER_NUMBER, NULL}},
+};
+
+bool rights_label_parse(enum tlp *out, struct bytes text) {
+    return tlp_parse(out, text) && *out >= TLP_CLEAR && *out <= TLP_AMBER_STRICT;
+}
+
+unsigned rights_labels(enum tlp label_max) { return (1u << (label_max + 1)) - (1u << TLP_CLEAR); }
+
+/* One field in the three versions of a line. */
+struct versions {
+    struct bytes now, before, after;
+};
+
+/* A value that cannot be read counts as the widest. */
+static uint64_t rank(enum order order, struct bytes text) {
+    enum tlp label;
+    enum user_role role;
+    uint64_t number;
+    if (order == ORDER_LABEL) return rights_label_parse(&label, text) ? label : UINT64_MAX;
+    if (order == ORDER_ROLE) return user_role_parse(&role, text) ? role : UINT64_MAX;
+    if (!fields_number(&number, text, UINT64_MAX)) return UINT64_MAX;
+    return order == ORDER_EXPIRY && number == 0 ? UINT64_MAX : number;
+}
+
+static bool includes(enum order order, struct bytes list, struct bytes name) {
+    if (bytes_equal_text(list, "*") || bytes_equal_text(name, "-")) return true;
+    const bool of_label = order == ORDER_COLLECTIONS && name.size > 1 && !memchr(name.data, ':', name.size);
+    while (list.size > 0) {
+        const struct bytes one = fields_split(&list, ',');
+        if (bytes_equal(one, name) || (of_label && bytes_equal_text(one, "all"))) return true;
+    }
+    return false;
+}
+
+static bool includes_each(enum order order, struct bytes list, struct bytes names) {
+    while (names.size > 0)
+        if (!includes(order, list, fields_split(&names, ','))) return false;
+    return true;
+}
+
+/* Appends the names that both lists include. */
+static void names_common(struct buf *out, enum order order, struct bytes one, struct bytes other) {
+    const size_t start = out->size;
+    const struct bytes lists[] = {one, other};
+    for (size_t i = 0; i < 2; i++) {
+        for (struct bytes rest = lists[i]; rest.size > 0;) {
+            const struct bytes name = fields_split(&rest, ',');
+            const struct bytes taken = bytes_of(out->data ? out->data + start : NULL, out->size - start);
+            if (!includes(order, lists[1 - i], name) || includes(order, taken, name)) continue;
+            if (taken.size > 0) buf_put_text(out, ",");
+            buf_put(out, name);
+        }
+    }
+}
+
+static bool has_letter(struct bytes text, uint8_t letter) { return text.size > 0 && memchr(text.data, letter, text.size); }
+
+/* False: the line cannot stay. */
+static bool field_take_back(struct buf *out, enum order order, const struct versions *field) {
+    const size_t start = out->size;
+    const bool changed = !bytes_equal(field->before, field->after);
+    struct bytes kept = field->now;
+    switch (order) {
+    case ORDER_END:
+    case ORDER_IDENTITY:
+        if (changed) return false;
+        break;
+    case ORDER_SECRET:
+        /* The earlier secret does not come back: it may have been replaced because it had leaked. */
+        if (changed && bytes_equal(field->now, field->after)) kept = bytes_of_text("-");
+        break;
+    case ORDER_LABEL:
+    case ORDER_ROLE:
+    case ORDER_NUMBER:
+    case ORDER_EXPIRY:
+        if (rank(order, field->after) > rank(order, field->before) && rank(order, field->now) > rank(order, field->before))
+            kept = field->before;
+        break;
+    case ORDER_LETTERS:
+        for (size_t i = 0; i < kept.size; i++)
+            if (has_letter(field->before, kept.data[i]) || !has_letter(field->after, kept.data[i])) buf_put_u8(out, kept.data[i]);
+        return true;
+    case ORDER_NAMES:
+    case ORDER_COLLECTIONS:
+        if (includes_each(order, field->before, field->after) || includes_each(order, field->before, field->now)) break;
+        names_common(out, order, field->now, field->before);
+        if (out->size > start || !bytes_equal_text(field->before, "-")) return out->size > start;
+        kept = field->before;
+        break;
+    }
+    buf_put(out, kept);
+    return true;
+}
+
+void rights_take_back(struct buf *out, enum access_file file, struct bytes now, struct bytes before, struct bytes after) {
+    const size_t start = out->size;
+    if (after.size == 0) buf_put(out, now);
+    if (after.size == 0 || before.size == 0) return;
+    for (const struct column *column = columns[file]; column->order != ORDER_END && now.size > 0; column++) {
+        struct versions field;
+        field.now = fields_split(&now, '\t');
+        field.before = fields_split(&before, '\t');
+        field.after = fields_split(&after, '\t');
+        if (column > columns[file]) buf_put_text(out, "\t");
+        if (field_take_back(out, column->order, &field)) continue;
+        out->size = start;
+        return;
+    }
+    /* `now` lacks the optional last field, a token's certificate. If the change removed it, the token works without one. */
+    if (before.size > 0 && after.size == 0) out->size = start;
+}
+
+void rights_describe(struct buf *out, enum access_file file, struct bytes line) {
+    const char *separator = "";
+    for (const struct column *column = columns[file]; column->order != ORDER_END && line.size > 0; column++) {
+        const struct bytes field = fields_split(&line, '\t');
+        if (!column->heading || bytes_equal_text(field, "-")) continue;
+        buf_put_format(out, "%s%s", separator, column->heading);
+        separator = ", ";
+        if (column->order == ORDER_SECRET) continue;
+        buf_put_text(out, " ");
+        buf_put(out, field);
+    }
+}

@@ -1,0 +1,127 @@
+/* FRAME_ASK_GRANT: lists the grants with their origins, decides about suspended ones, and ends `two_persons`. */
+#include "node/access/rights.h"
+#include "node/base/dir.h"
+#include "node/control/requests_node.h"
+#include "node/engine/runtime/request_answers.h"
+#include "node/engine/runtime/runtime.h"
+#include "node/engine/sharing/shared_pins.h"
+#include "node/engine/sharing/suspensions.h"
+#include "node/engine/sharing/two_persons.h"
+#include "node/formats/json/document_map.h"
+
+#include <string.h>
+
+/* --- list --- */
+
+struct listed {
+    const char *state;
+    uint64_t kind;
+    struct bytes key, text;
+    const struct origin *origin; /* null: unknown */
+    uint64_t at_ms;
+    struct bytes id; /* of a suspension */
+};
+
+static void row_send(const struct engine *engine, struct client *client, const struct listed *row) {
+    char name[ORIGIN_NAME_BYTES];
+    struct buf rights = {0}, document = {0};
+    origin_grant_name(name, engine, row->kind, row->key);
+    if (access_kind(row->kind)) rights_describe(&rights, (enum access_file)row->kind, row->text);
+    if (row->kind == ACCESS_LIMIT) buf_put_text(&rights, "no longer limited as an introduced agency");
+    if (!pack_utf8_valid(bytes_of_buf(&rights))) buf_clear(&rights);
+    document_map(&document, KEY("by", row->origin ? row->origin->by : ""), KEY_HEX("id", row->id.data, row->id.size),
+                 KEY("kind", origin_kind_name(row->kind)), KEY("made_there", (bool)(row->origin && row->origin->maker)),
+                 KEY("name", name), KEY_HEX("node", row->origin ? row->origin->node_id : NULL, row->origin ? NODE_ID_BYTES : 0),
+                 KEY("rights", bytes_of_buf(&rights)), KEY_TIME("since", row->at_ms), KEY("state", row->state));
+    if (document.failed) client->closing = true;
+    server_answer(client, FRAME_ANSWER_DOCUMENT, client->tag, bytes_of_buf(&document));
+    buf_free(&rights);
+    buf_free(&document);
+}
+
+/* Sends a row for each change that widened the grant, and one without an origin if its creation is not among them. */
+static void grant_send(const struct engine *engine, struct client *client, uint64_t kind, struct bytes key, struct bytes text) {
+    struct listed listed = {.state = "active", .kind = kind, .key = key, .text = text};
+    struct origin_row row;
+    bool created = kind == ACCESS_LIMIT || (kind == ACCESS_POLICY && text.size == 0);
+    for (size_t i = 0; (i = origin_next(engine, i, kind, key, &row)) != SIZE_MAX; i++) {
+        created |= row.change.before.size == 0 || kind == ACCESS_PIN;
+        listed.origin = &row.origin;
+        listed.at_ms = row.at_ms;
+        if (!row.reviewed) row_send(engine, client, &listed);
+    }
+    if (!created) row_send(engine, client, &(struct listed){.state = "no origin", .kind = kind, .key = key, .text = text});
+}
+
+static enum err list_go_on(struct engine *engine, struct client *client) {
+    static const uint64_t kinds[] = {ACCESS_TOKENS, ACCESS_CLIENTS, ACCESS_USERS, ACCESS_POLICY, ACCESS_LIMIT};
+    struct access_line line;
+    struct suspension held;
+    if (suspensions_due(engine) || access_due(engine)) {
+        suspensions_of(engine)->awaited = true;
+        return OK;
+    }
+    for (size_t i = 0; suspension_next(engine, &i, &line, &held); i++) {
+        const struct bytes id = bytes_of(line.key.data, SUSPENSION_ID_BYTES);
+        row_send(engine, client, &(struct listed){"suspended", held.kind, held.key, held.held, &held.origin, held.at_ms, id});
+    }
+    for (size_t k = 0; k < sizeof kinds / sizeof *kinds; k++)
+        for (size_t i = 0; access_each(engine, kinds[k], &i, &line); i++)
+            if (line.key.size > 0 && (line.text.size > 0 || kinds[k] == ACCESS_LIMIT))
+                grant_send(engine, client, kinds[k], line.key, access_state(&line));
+    for (size_t i = 0; i < engine->name_count; i++)
+        grant_send(engine, client, ACCESS_PIN, bytes_of(engine->names[i].agency_id, AGENCY_ID_BYTES), bytes_of(NULL, 0));
+    return server_counts(client, client->tag, NULL, 0);
+}
+
+/* The answer waits for the review, so that the list of `comity node revoke` already shows the suspensions. */
+enum err grants_ask_list(struct engine *engine, struct client *client, const struct frame *frame) {
+    suspensions_of(engine)->file_due = suspensions_of(engine)->awaited = true;
+    server_later(client, frame->tag, list_go_on);
+    return OK;
+}
+
+/* --- decisions --- */
+
+enum err grants_ask_decide(struct engine *engine, struct client *client, const struct frame *frame) {
+    const struct ask_named *ask = frame->record;
+    const bool restore = bytes_equal_text(ask->verb, "confirm");
+    uint8_t key[SUSPENSION_KEY_BYTES];
+    struct access_line line;
+    struct suspension suspension;
+    size_t found = 0;
+    uint64_t kind = 0;
+    const bool is_id = hex_decode(key, SUSPENSION_ID_BYTES, ask->name);
+    for (size_t i = 0; is_id && suspension_next(engine, &i, &line, &suspension); i++) {
+        if (memcmp(line.key.data, key, SUSPENSION_ID_BYTES) != 0) continue;
+        memcpy(key, line.key.data, sizeof key);
+        kind = suspension.kind;
+        found++;
+    }
+    if (found != 1)
+        return server_refuse(client, ERR_NOT_FOUND, "no single suspended grant has this id: `comity grant list` shows the ids");
+    if (kind == ACCESS_PIN && !restore)
+        return server_refuse(client, ERR_DENIED, "this is a partner: `comity trust remove NAME` removes it");
+    enum err err = suspension_end(engine, client, bytes_of(key, sizeof key), restore);
+    if (err == ERR_CHAIN)
+        return server_refuse(
+            client, ERR_DENIED,
+            "the grant has changed since it was suspended, and confirming would undo that change. Grant the rights "
+            "again with the usual command, then use `comity grant discard`");
+    if (err != OK) return server_refuse(client, err, "the suspension was not ended: %s", err_text(err));
+    return server_counts(client, frame->tag, &(uint64_t){kind == ACCESS_POLICY}, 1);
+}
+
+enum err grants_ask_one_person(struct engine *engine, struct client *client, const struct frame *frame) {
+    const struct ask_named *ask = frame->record;
+    origins_asked_by(engine, ACCESS_POLICY, client);
+    enum err err = two_persons_end(engine, ask->name);
+    origins_asked_end(engine, ACCESS_POLICY);
+    store_wait(engine->store);
+    if (err == OK) return server_counts(client, frame->tag, NULL, 0);
+    if (err == ERR_NOT_FOUND)
+        return server_refuse(client, err, "name acts that need two persons at this node, with commas between: sign, close, erase");
+    return server_refuse(client, err,
+                         "nothing was changed: first delete these acts from two_persons in " DIR_POLICY
+                         ", and check the file with `comity policy check`");
+}

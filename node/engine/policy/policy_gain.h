@@ -1,0 +1,20 @@
+/* policy_gain: takes back what one change of the policy file permitted, and keeps what it restricted. Pure. */
+#ifndef NODE_POLICY_GAIN_H
+#define NODE_POLICY_GAIN_H
+
+#include "gossip/policy/policy_facts.h"
+
+/* Narrows `now` wherever `after` permits more than `before`. Settings that are neither wider nor narrower when they change, such as
+   an agency's nation or the score, return to `before`. ERR_MEMORY. */
+enum err policy_take_back(struct policy_settings *now, const struct policy_settings *before,
+                          const struct policy_settings *after) MUST_USE;
+
+/* The same for the texts of policy files; an empty text stands for the defaults. Appends `now` or `before` unchanged if the result
+   has the same settings, and otherwise a file without comments. Appends `before` if a file cannot be parsed. */
+void policy_file_take_back(struct buf *out, struct bytes now, struct bytes before, struct bytes after);
+
+/* Parses a file's text; an empty text gives the defaults. Null: it is refused. Release the result with policy_text_free. */
+struct policy_settings *policy_text_parse(struct bytes file);
+void policy_text_free(struct policy_settings *settings);
+
+#endif

@@ -1,0 +1,99 @@
+/* Open matters after a node of this agency was stolen: suspended grants, secrets that the thief also has, and nodes that have not
+   reviewed their grants yet. */
+#include "node/base/dir.h"
+#include "node/engine/ownlog/preshared.h"
+#include "node/engine/runtime/runtime.h"
+#include "node/engine/sharing/suspensions.h"
+
+#include <string.h>
+
+/* The first digits of the ids of the stolen node and of this node. Each node replaces its own secrets, so ids contain both. */
+struct theft {
+    char stolen[9], here[9];
+};
+
+static struct matter urgent_matter(bool once) {
+    return (struct matter){.source = secrecy_of_agency(), .urgent = true, .once = once};
+}
+
+static void grants_tell(const struct engine *engine, const struct matter_visitor *visitor) {
+    char id[2 * SUSPENSION_ID_BYTES + 1], name[ORIGIN_NAME_BYTES], node[9];
+    struct access_line line;
+    struct suspension suspension;
+    for (size_t i = 0; suspension_next(engine, &i, &line, &suspension); i++) {
+        struct matter matter = urgent_matter(false);
+        matter.since_ms = line.changed_ms;
+        hex_encode(id, bytes_of(line.key.data, SUSPENSION_ID_BYTES));
+        hex_encode(node, bytes_of(suspension.origin.node_id, 4));
+        origin_grant_name(name, engine, suspension.kind, suspension.key);
+        matter_id(&matter, MATTER_TRUST, "suspended-%s", id);
+        matter_cause(&matter,
+                     "%s %s: what the stolen node %s granted is suspended. Check it in `comity grant list`. %s%s` refuses it",
+                     origin_kind_name(suspension.kind), name, node,
+                     suspension.kind == ACCESS_PIN ? "`comity trust remove " : "`comity grant discard ",
+                     suspension.kind == ACCESS_PIN ? name : id);
+        matter_command(&matter, "comity grant confirm %s", id);
+        visitor->visit(visitor->context, &matter);
+    }
+}
+
+static void key_tell(const struct matter_visitor *visitor, const struct theft *theft, const char *service, const char *steps) {
+    struct matter matter = urgent_matter(true);
+    matter_id(&matter, MATTER_TRUST, "%s-key-%s-%s", service, theft->stolen, theft->here);
+    matter_cause(&matter, "the stolen node %s may have a copy of this node's %s key, and can pose as this node to tools. %s",
+                 theft->stolen, service, steps);
+    matter_command(&matter, "comity matter acknowledge %s", matter.id);
+    visitor->visit(visitor->context, &matter);
+}
+
+static void secrets_tell(const struct engine *engine, const struct matter_visitor *visitor, const struct theft *theft) {
+    if (suspensions_of(engine)->web_key)
+        key_tell(visitor, theft, "web",
+                 "Delete " DIR_WEB_KEY " and " DIR_WEB_CERT ", restart the node, and give the tools the new " DIR_WEB_CERT);
+    if (suspensions_of(engine)->live_key)
+        key_tell(visitor, theft, "live", "Delete " DIR_LIVE_KEY ", restart the node, and give the clients the new public key");
+    /* The agency's secret is its pre-shared key with itself. */
+    for (size_t i = 0; i < gossip_agency_count(engine->gossip); i++) {
+        const uint8_t *agency_id = gossip_agency(engine->gossip, i)->id;
+        const char *name = engine_agency_name(engine, agency_id);
+        struct matter matter = urgent_matter(true);
+        char hex[9];
+        if (i > 0 && !preshared_with(engine, agency_id)) continue;
+        hex_encode(hex, bytes_of(agency_id, 4));
+        memcpy(matter.agency_id, agency_id, AGENCY_ID_BYTES);
+        matter_id(&matter, MATTER_TRUST, "psk-%s-%s-%s", hex, theft->stolen, theft->here);
+        matter_cause(&matter, "the stolen node %s may have the pre-shared key %s %s. Replace it, then acknowledge this matter",
+                     theft->stolen, i > 0 ? "with" : "of the nodes of", name);
+        matter_command(&matter, "comity trust psk %s --create FILE", name);
+        visitor->visit(visitor->context, &matter);
+    }
+}
+
+static void unreviewed_tell(const struct matter_visitor *visitor, const struct theft *theft, const struct agency_node *node) {
+    struct matter matter = urgent_matter(true);
+    char hex[9];
+    hex_encode(hex, bytes_of(node->id, 4));
+    matter_id(&matter, MATTER_TRUST, "unreviewed-%s-%s", theft->stolen, hex);
+    matter_cause(
+        &matter,
+        "this agency's node %s has not suspended the grants of the stolen node %s. If it runs an earlier release, it still "
+        "sends objects to suspended partners: upgrade or stop it",
+        hex, theft->stolen);
+    matter_command(&matter, "comity peers");
+    visitor->visit(visitor->context, &matter);
+}
+
+void suspensions_matters(struct engine *engine, const struct matter_visitor *visitor) {
+    const struct agency *own = gossip_agency(engine->gossip, 0);
+    struct theft theft;
+    grants_tell(engine, visitor);
+    hex_encode(theft.here, bytes_of(engine->node_id, 4));
+    for (size_t i = 0; i < own->node_count; i++) {
+        if (!suspensions_of(engine)->stolen[i]) continue;
+        hex_encode(theft.stolen, bytes_of(own->nodes[i].id, 4));
+        secrets_tell(engine, visitor, &theft);
+        for (size_t k = 0; k < own->node_count; k++)
+            if (!own->nodes[k].revoked && !suspensions_reviewed_at(engine, own->nodes[i].id, own->nodes[k].id))
+                unreviewed_tell(visitor, &theft, &own->nodes[k]);
+    }
+}

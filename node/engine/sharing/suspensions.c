@@ -1,0 +1,333 @@
+#include "node/engine/sharing/suspensions.h"
+
+#include "gossip/codec/schema_table.h"
+#include "node/base/dir.h"
+#include "node/engine/ledger/ledger.h"
+#include "node/engine/policy/policy_gain.h"
+#include "node/engine/policy/suspended.h"
+#include "node/engine/runtime/runtime.h"
+#include "node/engine/sharing/shared_pins.h"
+
+#include <stdio.h>
+#include <string.h>
+#include <sys/stat.h>
+
+#define WAKE_MS 20
+
+SCHEMA(suspension, IS(1), UINT(kind, 1, 255), BIN(key), RECORD(origin, origin), UINT(at_ms), BIN(held), FIXED(left));
+
+/* --- entries --- */
+
+static void key_of(uint8_t out[static SUSPENSION_KEY_BYTES], const struct origin_row *row) {
+    uint8_t hash[HASH_BYTES], head[NODE_ID_BYTES + 1];
+    memcpy(head, row->origin.node_id, NODE_ID_BYTES);
+    head[NODE_ID_BYTES] = (uint8_t)row->change.kind;
+    hash_of(hash, "comity-suspension", bytes_of(head, sizeof head), row->change.key);
+    memcpy(out, hash, SUSPENSION_KEY_BYTES);
+}
+
+static bool has_key(const struct origin_row *row, struct bytes key) {
+    uint8_t own[SUSPENSION_KEY_BYTES];
+    key_of(own, row);
+    return bytes_equal(bytes_of(own, sizeof own), key);
+}
+
+static bool entry_read(struct suspension *out, struct bytes text) {
+    if (!suspension_read(out, text) || !origin_kind_recorded(out->kind)) return false;
+    return (out->kind != ACCESS_PIN && out->kind != ACCESS_LIMIT) || out->key.size == AGENCY_ID_BYTES;
+}
+
+bool suspension_next(const struct engine *engine, size_t *at, struct access_line *line, struct suspension *out) {
+    for (; access_each(engine, ACCESS_SUSPENDED, at, line); ++*at)
+        if (line->key.size == SUSPENSION_KEY_BYTES && entry_read(out, line->text)) return true;
+    return false;
+}
+
+static void partners_list(struct engine *engine) {
+    struct buf *known = &suspended_partners_of(engine)->ids;
+    struct buf ids = {0};
+    struct access_line line;
+    struct suspension suspension;
+    for (size_t i = 0; suspension_next(engine, &i, &line, &suspension); i++)
+        if (suspension.kind == ACCESS_PIN) buf_put(&ids, suspension.key);
+    if (ids.failed) engine_fail(engine, "out of memory for suspended partners");
+    if (!bytes_equal(bytes_of_buf(&ids), bytes_of_buf(known))) {
+        engine->facts_changes++;
+        engine->recipients_changes++;
+        engine->recipients_changed = "a partner was suspended or confirmed while publishing: publish the rest again";
+    }
+    buf_free(known);
+    *known = ids;
+}
+
+enum err suspensions_load(struct engine *engine) {
+    suspensions_of(engine)->file_due = true;
+    partners_list(engine);
+    return OK;
+}
+
+void suspensions_free(struct engine *engine) { buf_free(&suspended_partners_of(engine)->ids); }
+
+static bool is_revoked(const struct engine *engine, const uint8_t *node_id) {
+    const struct agency_node *node = agency_node_find(gossip_agency(engine->gossip, 0), node_id);
+    return node && node->revoked;
+}
+
+enum err suspension_note(struct engine *engine, struct store_batch *batch, struct bytes before, const struct access_line *line,
+                         const struct origin *origin) {
+    char name[ORIGIN_NAME_BYTES], node[9], about[ORIGIN_NAME_BYTES + 64];
+    const bool ends = line->text.size == 0;
+    struct suspension suspension;
+    struct origin_row row;
+    struct pin pin;
+    origins_of(engine)->changed = true;
+    /* A person has decided. Only the maker's own statement about a revoked node counts, so that no node can clear its own
+       record. */
+    for (size_t i = origins_of(engine)->rows.count; ends && origin && origin->maker && i-- > 0;)
+        if (origin_at(engine, i, &row) && has_key(&row, line->key) && is_revoked(engine, row.origin.node_id) &&
+            memcmp(row.origin.node_id, origin->node_id, NODE_ID_BYTES) != 0)
+            records_drop(&origins_of(engine)->rows, batch, i);
+    if (!origin || ends == (before.size == 0) || !entry_read(&suspension, ends ? before : line->text)) return OK;
+    origin_grant_name(name, engine, suspension.kind, suspension.key);
+    hex_encode(node, bytes_of(suspension.origin.node_id, 4));
+    snprintf(about, sizeof about, "%s %s, from stolen node %s", origin_kind_name(suspension.kind), name, node);
+    ledger_act(engine, batch, NULL, ends ? "suspension ended" : "grant suspended", about);
+    if (!ends || suspension.kind != ACCESS_PIN || pin_find(engine, suspension.key.data, &pin) == SIZE_MAX || !pin.pinned) return OK;
+    /* The pin itself does not change, so the node that ended the suspension becomes its origin here. */
+    const struct grant_change change = {ACCESS_PIN, suspension.key, pin.generation, pin_state(true), pin_state(true)};
+    return origin_note(engine, batch, &change, origin);
+}
+
+/* --- the state of a grant --- */
+
+static enum err state_read(struct buf *out, const struct engine *engine, uint64_t kind, struct bytes key) {
+    struct access_line line;
+    struct pin pin;
+    if (kind == ACCESS_POLICY) return policy_here(out, engine);
+    if (kind == ACCESS_PIN && pin_find(engine, key.data, &pin) != SIZE_MAX && pin.pinned) buf_put(out, pin_state(true));
+    if (kind != ACCESS_PIN && access_said(engine, kind, key, &line)) buf_put(out, line.text);
+    return buf_result(out);
+}
+
+static enum err state_write(struct engine *engine, uint64_t kind, struct bytes key, struct bytes state, const char *by) {
+    if (kind == ACCESS_PIN) return OK;
+    origins_asked(engine, kind, by);
+    enum err err = kind == ACCESS_POLICY ? policy_impose(engine, state) : access_impose(engine, kind, key, state);
+    origins_asked_end(engine, kind);
+    return err;
+}
+
+static void state_hash(uint8_t out[static HASH_BYTES], struct bytes state) {
+    hash_of(out, "comity-suspended-state", state, bytes_of(NULL, 0));
+}
+
+/* --- suspending --- */
+
+/* The policy file is otherwise read only at the start. */
+static enum err running_policy_narrow(struct engine *engine, const struct grant_change *change) {
+    struct policy_settings *before = policy_text_parse(change->before), *after = policy_text_parse(change->after);
+    enum err err = before && after ? policy_take_back(&engine->policy, before, after) : OK;
+    engine->facts_changes++;
+    policy_text_free(before);
+    policy_text_free(after);
+    return err;
+}
+
+/* Takes all changes that belong to the suspension with this key out of `state`. */
+static enum err changes_take_back(struct engine *engine, const struct suspension *suspension, struct bytes key, struct buf *state) {
+    struct origin_row row;
+    enum err err = buf_result(state);
+    for (size_t i = 0; err == OK && (i = origin_next(engine, i, suspension->kind, suspension->key, &row)) != SIZE_MAX; i++) {
+        struct buf narrowed = {0};
+        if (row.reviewed || !has_key(&row, key)) continue;
+        origin_take_back(&narrowed, &row.change, bytes_of_buf(state));
+        buf_free(state);
+        *state = narrowed;
+        err = buf_result(state);
+        if (err == OK && row.change.kind == ACCESS_POLICY) err = running_policy_narrow(engine, &row.change);
+    }
+    return err;
+}
+
+/* Marks those changes as reviewed, so that the same right can be granted again. This comes last: a crash repeats the review. */
+static enum err changes_mark(struct engine *engine, const struct suspension *suspension, struct bytes key) {
+    struct store_batch *batch = store_batch_new(engine->store);
+    struct origin_row row;
+    enum err err = batch ? OK : ERR_MEMORY;
+    for (size_t i = 0; err == OK && (i = origin_next(engine, i, suspension->kind, suspension->key, &row)) != SIZE_MAX; i++) {
+        row.reviewed = true;
+        if (has_key(&row, key)) err = records_keep(&origins_of(engine)->rows, batch, i, origin_row_schema(), &row, NULL);
+    }
+    if (batch) store_commit(engine->store, batch, 0);
+    return err;
+}
+
+static enum err suspend(struct engine *engine, const struct origin_row *first) {
+    uint8_t key_bytes[SUSPENSION_KEY_BYTES];
+    const struct bytes key = bytes_of(key_bytes, sizeof key_bytes);
+    struct buf grant = {0}, held = {0}, left = {0}, text = {0};
+    struct suspension suspension = {.kind = first->change.kind, .origin = first->origin, .at_ms = first->at_ms};
+    key_of(key_bytes, first);
+    buf_put(&grant, first->change.key);
+    suspension.key = bytes_of_buf(&grant);
+    enum err err = grant.failed ? ERR_MEMORY : state_read(&held, engine, suspension.kind, suspension.key);
+    buf_put(&left, bytes_of_buf(&held));
+    if (err == OK) err = changes_take_back(engine, &suspension, key, &left);
+    if (err == OK && !bytes_equal(bytes_of_buf(&held), bytes_of_buf(&left))) {
+        suspension.held = bytes_of_buf(&held);
+        state_hash(suspension.left, bytes_of_buf(&left));
+        if (suspension_write(&text, &suspension) == OK) access_say(engine, ACCESS_SUSPENDED, key, bytes_of_buf(&text), false);
+        err = state_write(engine, suspension.kind, suspension.key, bytes_of_buf(&left), "a suspension");
+    }
+    if (err == OK) err = changes_mark(engine, &suspension, key);
+    buf_free(&grant);
+    buf_free(&held);
+    buf_free(&left);
+    buf_free(&text);
+    return err;
+}
+
+/* --- stolen nodes --- */
+
+struct report_key {
+    uint8_t stolen_id[NODE_ID_BYTES], node_id[NODE_ID_BYTES];
+};
+
+static struct bytes report_key(struct report_key *out, const uint8_t *stolen_id, const uint8_t *node_id) {
+    memcpy(out->stolen_id, stolen_id, NODE_ID_BYTES);
+    memcpy(out->node_id, node_id, NODE_ID_BYTES);
+    return bytes_of(out, sizeof *out);
+}
+
+bool suspensions_reviewed_at(const struct engine *engine, const uint8_t *stolen_id, const uint8_t *node_id) {
+    struct report_key key;
+    struct access_line line;
+    return access_said(engine, ACCESS_STOLEN, report_key(&key, stolen_id, node_id), &line) && line.text.size > 0;
+}
+
+static void stolen_say(struct engine *engine, const uint8_t *stolen_id) {
+    struct report_key key;
+    access_say(engine, ACCESS_STOLEN, report_key(&key, stolen_id, engine->node_id), bytes_of_text("1"), false);
+}
+
+static bool is_stolen(const struct engine *engine, const struct agency *own, const struct agency_node *node) {
+    if (!node->revoked) return false;
+    bool said = (node->suspended ? node->suspended_seq : node->revoked_seq) == 0;
+    for (size_t i = 0; i < own->node_count; i++) said = said || suspensions_reviewed_at(engine, node->id, own->nodes[i].id);
+    return said;
+}
+
+/* `comity node revoke --stolen` writes the node's id to a file, so that it also works while this node is stopped. */
+static void file_take(struct engine *engine) {
+    struct buf file = {0};
+    struct bytes line;
+    uint8_t node_id[NODE_ID_BYTES];
+    size_t number = 0;
+    enum err err = dir_read(&file, engine->settings.dir, DIR_STOLEN, DIR_STOLEN_BYTES_MAX);
+    for (struct bytes rest = bytes_of_buf(&file); err == OK && fields_line(&line, &rest, &number);)
+        if (hex_decode(node_id, sizeof node_id, line)) stolen_say(engine, node_id);
+    if (err == OK) store_wait(engine->store);
+    if (err == OK) err = dir_remove(engine->settings.dir, DIR_STOLEN);
+    if (err != OK && err != ERR_NOT_FOUND) engine_notice(engine, "the file \"" DIR_STOLEN "\" cannot be used: %s", err_text(err));
+    buf_free(&file);
+}
+
+static bool file_exists(const struct engine *engine, const char *name) {
+    char path[DIR_PATH_MAX];
+    struct stat facts;
+    return dir_path(path, engine->settings.dir, name) == OK && stat(path, &facts) == 0;
+}
+
+static bool node_review(struct engine *engine, const uint8_t *node_id) {
+    const struct records *rows = &origins_of(engine)->rows;
+    struct origin_row row;
+    bool complete = true;
+    for (size_t i = rows->count; i-- > 0;) {
+        /* A suspension that removes a grant deletes its rows, so the table may have become shorter. */
+        if (i >= rows->count || !origin_at(engine, i, &row) || row.reviewed) continue;
+        enum err err = memcmp(row.origin.node_id, node_id, NODE_ID_BYTES) == 0 ? suspend(engine, &row) : OK;
+        if (err != OK)
+            engine_notice(engine, "a grant of a stolen node is NOT suspended (%s): see `comity grant list`", err_text(err));
+        complete &= err == OK;
+    }
+    return complete;
+}
+
+/* A partner that was removed needs no suspension. */
+static void removed_partners_forget(struct engine *engine) {
+    struct access_line line;
+    struct suspension suspension;
+    struct pin pin;
+    uint8_t key[SUSPENSION_KEY_BYTES];
+    for (size_t i = 0; suspension_next(engine, &i, &line, &suspension); i++) {
+        if (suspension.kind != ACCESS_PIN || pin_find(engine, suspension.key.data, &pin) == SIZE_MAX || pin.pinned) continue;
+        memcpy(key, line.key.data, sizeof key);
+        access_say(engine, ACCESS_SUSPENDED, bytes_of(key, sizeof key), bytes_of(NULL, 0), false);
+    }
+}
+
+bool suspensions_due(const struct engine *engine) {
+    const struct suspensions *state = suspensions_of(engine);
+    const struct agency *own = gossip_agency(engine->gossip, 0);
+    return origins_of(engine)->changed || state->file_due || memcmp(state->chain_head, own->head, HASH_BYTES) != 0 ||
+           memcmp(state->charter, own->charter, HASH_BYTES) != 0;
+}
+
+bool suspensions_review(struct engine *engine) {
+    struct suspensions *state = suspensions_of(engine);
+    const struct agency *own = gossip_agency(engine->gossip, 0);
+    const struct agency_node *self = agency_node_find(own, engine->node_id);
+    if (!suspensions_due(engine) || access_due(engine)) return false;
+    if (state->file_due) file_take(engine);
+    for (size_t i = 0; i < own->node_count; i++) {
+        state->stolen[i] = self && !self->revoked && is_stolen(engine, own, &own->nodes[i]);
+        if (state->stolen[i] && node_review(engine, own->nodes[i].id)) stolen_say(engine, own->nodes[i].id);
+    }
+    removed_partners_forget(engine);
+    partners_list(engine);
+    state->web_key = file_exists(engine, DIR_WEB_KEY);
+    state->live_key = file_exists(engine, DIR_LIVE_KEY);
+    memcpy(state->chain_head, own->head, HASH_BYTES);
+    memcpy(state->charter, own->charter, HASH_BYTES);
+    state->file_due = origins_of(engine)->changed = false;
+    return access_due(engine);
+}
+
+void suspensions_work(struct engine *engine) {
+    struct suspensions *state = suspensions_of(engine);
+    state->wake_ms = state->awaited ? engine_monotonic_ms(engine) + WAKE_MS : 0;
+    state->awaited = false;
+}
+
+uint64_t suspensions_due_ms(const struct engine *engine) {
+    return suspensions_of(engine)->wake_ms ? suspensions_of(engine)->wake_ms : UINT64_MAX;
+}
+
+/* --- a person's decision --- */
+
+enum err suspension_end(struct engine *engine, const struct client *client, struct bytes key, bool restore) {
+    char by[PRINCIPAL_TEXT_BYTES];
+    uint8_t hash[HASH_BYTES];
+    struct access_line line;
+    struct suspension suspension;
+    struct buf text = {0}, state = {0};
+    if (access_said(engine, ACCESS_SUSPENDED, key, &line)) buf_put(&text, line.text);
+    enum err err = entry_read(&suspension, bytes_of_buf(&text)) ? OK : ERR_NOT_FOUND;
+    principal_text(by, &client->principal);
+    if (err == OK && restore && suspension.kind != ACCESS_PIN) {
+        err = state_read(&state, engine, suspension.kind, suspension.key);
+        state_hash(hash, bytes_of_buf(&state));
+        if (err == OK && memcmp(hash, suspension.left, HASH_BYTES) != 0) err = ERR_CHAIN;
+        if (err == OK) err = state_write(engine, suspension.kind, suspension.key, suspension.held, by);
+    }
+    if (err == OK) {
+        origins_asked(engine, ACCESS_SUSPENDED, by);
+        access_say(engine, ACCESS_SUSPENDED, key, bytes_of(NULL, 0), false);
+        origins_asked_end(engine, ACCESS_SUSPENDED);
+        partners_list(engine);
+        store_wait(engine->store);
+    }
+    buf_free(&text);
+    buf_free(&state);
+    return err;
+}

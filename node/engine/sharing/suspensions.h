@@ -1,0 +1,58 @@
+/* suspensions: takes back what a stolen node of this agency widened (origins.h), until a person confirms it. A node counts as
+   stolen if it is revoked, and either none of its entries stays valid or an operator said so with `comity node revoke --stolen`.
+
+   Taking back is an ordinary removal or restriction of the shared line or the policy file, so every node follows it, also one of an
+   earlier release. A partner stays pinned but gets no new objects (node/engine/policy/suspended.h). What was taken back is kept in
+   a shared entry, so that it can be confirmed at any node. gossip/AGENCY.md 4 */
+#ifndef NODE_SUSPENSIONS_H
+#define NODE_SUSPENSIONS_H
+
+#include "node/engine/sharing/origins.h"
+#include "node/engine/sharing/shared_access.h"
+
+#define SUSPENSION_KEY_BYTES 16
+#define SUSPENSION_ID_BYTES  6 /* the part of the key that people type, in hexadecimal */
+
+/* The text of an entry ACCESS_SUSPENDED. Views are borrowed. */
+struct suspension {
+    uint64_t kind;
+    struct bytes key;
+    struct origin origin;
+    uint64_t at_ms;           /* when the grant was widened */
+    struct bytes held;        /* the grant's state before the suspension */
+    uint8_t left[HASH_BYTES]; /* hash of its state afterwards */
+};
+SCHEMA_FOR(suspension);
+
+struct suspensions {
+    uint8_t chain_head[HASH_BYTES], charter[HASH_BYTES]; /* of this agency's chain at the last review */
+    bool stolen[AGENCY_NODES_MAX];                       /* by the node's place in that chain */
+    bool web_key, live_key;                              /* these files exist */
+    bool file_due;                                       /* DIR/stolen has to be read */
+    bool awaited;                                        /* a client waits for the review in this round */
+    uint64_t wake_ms;                                    /* monotonic; 0: no client waits */
+};
+MODULE_STATE(suspensions);
+
+enum err suspensions_load(struct engine *engine) MUST_USE;
+void suspensions_free(struct engine *engine);
+bool suspensions_due(const struct engine *engine);
+/* Call after all other changes of shared entries were applied. True: access_look has to run again. */
+bool suspensions_review(struct engine *engine);
+void suspensions_work(struct engine *engine);
+uint64_t suspensions_due_ms(const struct engine *engine);
+
+/* The next suspension from *at on. `line` is its entry. */
+bool suspension_next(const struct engine *engine, size_t *at, struct access_line *line, struct suspension *out);
+/* Ends the suspension with this key; with `restore`, the grant is in force again. ERR_CHAIN: the grant has changed since. */
+enum err suspension_end(struct engine *engine, const struct client *client, struct bytes key, bool restore) MUST_USE;
+/* Called by shared_access.c before an entry ACCESS_SUSPENDED changes from `before` to `line`; `origin` may be null. */
+enum err suspension_note(struct engine *engine, struct store_batch *batch, struct bytes before, const struct access_line *line,
+                         const struct origin *origin) MUST_USE;
+/* Has this node of the agency said that it reviewed the grants of the stolen one? */
+bool suspensions_reviewed_at(const struct engine *engine, const uint8_t *stolen_id, const uint8_t *node_id);
+
+/* suspension_matters.c */
+void suspensions_matters(struct engine *engine, const struct matter_visitor *visitor);
+
+#endif

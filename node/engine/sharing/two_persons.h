@@ -1,0 +1,29 @@
+/* two_persons: which acts need a second person at this node (node/engine/admin/second_person.h). An act needs one as soon as the
+   policy file of this node, or one that another node of the agency sent, names it in `two_persons`. Deleting it from the file is
+   not enough to end that: two persons must also confirm it at this node. */
+#ifndef NODE_TWO_PERSONS_H
+#define NODE_TWO_PERSONS_H
+
+#include "crypto/bytes.h"
+#include "node/engine/runtime/state.h"
+
+struct matter_visitor;
+
+/* Sets of acts, one bit for each. */
+struct two_persons {
+    uint64_t in_force;
+    uint64_t in_file; /* when the file was last read or written */
+};
+MODULE_STATE(two_persons);
+
+enum err two_persons_load(struct engine *engine) MUST_USE;
+/* Puts the acts that this policy file names in force at once. `here`: it has become this node's file. */
+void two_persons_adopt(struct engine *engine, struct bytes file, bool here);
+/* Does this node's file lack an act that is in force? */
+bool two_persons_contested(const struct engine *engine);
+/* Ends the rule for these acts, given with commas between. ERR_NOT_FOUND: one is not in force. ERR_DENIED: the file still names
+   one, or cannot be read. */
+enum err two_persons_end(struct engine *engine, struct bytes acts) MUST_USE;
+void two_persons_matters(struct engine *engine, const struct matter_visitor *visitor);
+
+#endif

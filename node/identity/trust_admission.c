@@ -1,0 +1,53 @@
+#include "node/identity/trust_admission.h"
+
+#include "node/base/dir.h"
+
+#include <errno.h>
+#include <stdio.h>
+#include <sys/stat.h>
+
+#define SUFFIX          ".removed"
+#define MARK_NAME_BYTES (2 * AGENCY_ID_BYTES + sizeof SUFFIX)
+
+static enum err mark_of(char folder[static DIR_PATH_MAX], char name[static MARK_NAME_BYTES], const char *dir,
+                        const uint8_t *agency_id) {
+    char hex[2 * AGENCY_ID_BYTES + 1];
+    hex_encode(hex, bytes_of(agency_id, AGENCY_ID_BYTES));
+    snprintf(name, MARK_NAME_BYTES, "%s" SUFFIX, hex);
+    return dir_path(folder, dir, DIR_TRUST);
+}
+
+/* If the folder cannot be read, the agency counts as removed. */
+bool trust_was_removed(const char *dir, const uint8_t agency_id[static AGENCY_ID_BYTES]) {
+    char folder[DIR_PATH_MAX], path[DIR_PATH_MAX], name[MARK_NAME_BYTES];
+    struct stat facts;
+    if (mark_of(folder, name, dir, agency_id) != OK || dir_path(path, folder, name) != OK) return true;
+    return stat(path, &facts) == 0 || errno != ENOENT;
+}
+
+enum err trust_removal_note(const char *dir, const uint8_t agency_id[static AGENCY_ID_BYTES]) {
+    char folder[DIR_PATH_MAX], name[MARK_NAME_BYTES];
+    if (trust_was_removed(dir, agency_id)) return OK;
+    enum err err = mark_of(folder, name, dir, agency_id);
+    if (err == OK) err = dir_make(folder);
+    return err == OK ? dir_write(folder, name, bytes_of_text(""), 0600) : err;
+}
+
+enum err trust_admit(struct trust_admission *admission) {
+    const struct card *card = &admission->file->card;
+    admission->change = TRUST_NEW;
+    enum err err = trust_judge(&admission->change, admission->dir, admission->name, card, admission->own_id, admission->problem);
+    admission->removed = err == OK && admission->change == TRUST_NEW && trust_was_removed(admission->dir, card->agency.id);
+    admission->origin.by_policy = !admission->chosen;
+    if (!admission->removed || admission->chosen) return err;
+    snprintf(admission->problem, TRUST_PROBLEM_MAX,
+             "%s was removed here before, so an introduction does not pin it again: use `comity trust add` with its card",
+             admission->name);
+    return ERR_REVOKED;
+}
+
+enum err trust_admitted_write(const struct trust_admission *admission) {
+    if (admission->change == TRUST_SAME) return OK;
+    if (admission->change == TRUST_UPDATE) return trust_file_write(admission->dir, admission->name, admission->file);
+    return trust_origin_write(admission->dir, admission->name, admission->file, &admission->origin);
+}

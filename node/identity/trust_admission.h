@@ -1,0 +1,29 @@
+/* trust_admission: the one check that every way of pinning an agency passes: `trust add`, invitations, introductions, and pins from
+   this agency's other nodes. An agency that was removed has an empty file DIR/trust/ID.removed, with its id in hexadecimal. */
+#ifndef NODE_TRUST_ADMISSION_H
+#define NODE_TRUST_ADMISSION_H
+
+#include "node/identity/trust_origin.h"
+
+struct trust_admission {
+    const char *dir, *name;
+    const struct card_file *file;
+    const uint8_t *own_id;      /* DIR's agency */
+    bool chosen;                /* a person chose this very agency; otherwise only a partner vouches for it */
+    struct trust_origin origin; /* the caller sets the introducers */
+    /* Set by trust_admit: */
+    enum trust_change change;
+    bool removed; /* the agency is not pinned, and was removed before */
+    char problem[TRUST_PROBLEM_MAX];
+};
+
+/* An agency that no person chose is refused with ERR_REVOKED if it was removed. Otherwise it gets the label limit for introduced
+   agencies. Other errors as trust_judge. Writes nothing. */
+enum err trust_admit(struct trust_admission *admission) MUST_USE;
+/* Writes the card that trust_admit accepted. A newer card of a pinned agency keeps its origin. */
+enum err trust_admitted_write(const struct trust_admission *admission) MUST_USE;
+
+enum err trust_removal_note(const char *dir, const uint8_t agency_id[static AGENCY_ID_BYTES]) MUST_USE;
+bool trust_was_removed(const char *dir, const uint8_t agency_id[static AGENCY_ID_BYTES]);
+
+#endif

@@ -1,0 +1,54 @@
+/* rights: taking back one change of a token, live client or user. */
+#include "node/access/rights.h"
+
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+
+#include <cmocka.h>
+
+#define USER(role, label, scope, key) "desk\t" role "\tTLP:" label "\t" scope "\t5\tsalt\t" key "\t-\t0"
+#define TOKEN(rights, expiry, to)     "siem\thash\tTLP:AMBER\t" rights "\t" expiry "\t50\t*\t" to
+#define CLIENT(key, subscriptions)    "ids\t" key "\tTLP:GREEN\t0\t" subscriptions
+
+static const struct {
+    enum access_file file;
+    const char *before, *after, *now, *left; /* now null: as `after` */
+} cases[] = {
+    {ACCESS_USERS, "", USER("reader", "GREEN", "*", "k1"), NULL, ""},
+    {ACCESS_USERS, USER("reader", "GREEN", "*", "k1"), "", NULL, ""},
+    {ACCESS_USERS, USER("reader", "AMBER", "*", "k1"), USER("officer", "GREEN", "*", "k1"), NULL,
+     USER("reader", "GREEN", "*", "k1")},
+    /* Later changes to other fields stay, and so does a newer passphrase. */
+    {ACCESS_USERS, USER("reader", "GREEN", "*", "k1"), USER("officer", "GREEN", "*", "k2"), USER("officer", "AMBER", "*", "k3"),
+     USER("reader", "AMBER", "*", "k3")},
+    {ACCESS_USERS, USER("reader", "GREEN", "*", "k1"), USER("reader", "GREEN", "*", "k2"), NULL, USER("reader", "GREEN", "*", "-")},
+    {ACCESS_USERS, USER("reader", "GREEN", "all,group:a", "-"), USER("reader", "GREEN", "green,group:b", "-"), NULL,
+     USER("reader", "GREEN", "green", "-")},
+    {ACCESS_USERS, USER("reader", "GREEN", "all,group:a", "-"), USER("reader", "GREEN", "*", "-"), NULL,
+     USER("reader", "GREEN", "all,group:a", "-")},
+    {ACCESS_TOKENS, TOKEN("r", "900", "-"), TOKEN("rw", "0", "*"), NULL, TOKEN("r", "900", "-")},
+    {ACCESS_TOKENS, TOKEN("rw", "0", "*"), TOKEN("w", "900", "b"), NULL, TOKEN("w", "900", "b")},
+    {ACCESS_TOKENS, TOKEN("r", "0", "-") "\tcertificate", TOKEN("r", "0", "-"), NULL, ""},
+    {ACCESS_TOKENS, TOKEN("r", "0", "-"), TOKEN("r", "0", "-") "\tcertificate", NULL, ""},
+    {ACCESS_CLIENTS, CLIENT("k1", "one"), CLIENT("k2", "one"), NULL, ""},
+    {ACCESS_CLIENTS, CLIENT("k1", "one"), CLIENT("k1", "two"), NULL, ""},
+    {ACCESS_CLIENTS, CLIENT("k1", "one,two"), CLIENT("k1", "two,three"), NULL, CLIENT("k1", "two")},
+};
+
+static void test_take_back(void **state) {
+    (void)state;
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        struct buf left = {0};
+        rights_take_back(&left, cases[i].file, bytes_of_text(cases[i].now ? cases[i].now : cases[i].after),
+                         bytes_of_text(cases[i].before), bytes_of_text(cases[i].after));
+        buf_put_u8(&left, 0);
+        assert_string_equal((const char *)left.data, cases[i].left);
+        buf_free(&left);
+    }
+}
+
+int main(void) {
+    const struct CMUnitTest tests[] = {cmocka_unit_test(test_take_back)};
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

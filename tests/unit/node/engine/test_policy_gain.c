@@ -1,0 +1,82 @@
+/* policy_gain: taking back one change of the policy file. */
+#include "node/engine/policy/policy_file.h"
+#include "node/engine/policy/policy_gain.h"
+#include "node/formats/yaml/yaml_table.h"
+
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stdio.h>
+
+#include <cmocka.h>
+
+#define V1     "version: 1\n"
+#define LEVELS "authorities:\n  X: [low, middle, high]\n"
+
+/* Pairs of a narrower and a wider policy. */
+static const char *const pairs[][2] = {
+    {V1 "exits: {taxii: closed}\n", V1},
+    {V1 "exits: {live: {label_max: TLP:GREEN, pap_max: PAP:GREEN, world: yes}}\n", V1},
+    {V1 "labels:\n  TLP:AMBER: {recipients: named, agreement: needed, ml_kem: yes, retention_max: 30 days}\n", V1},
+    {V1 "agencies:\n  b: {label_max: TLP:GREEN, ml_kem: yes, purposes: [one]}\n", V1 "agencies:\n  b: {}\n"},
+    {V1 "agencies:\n  b: {}\n", V1 "agencies:\n  b: {police: yes, client: yes, nation: DE, caveats: [ATOMAL], counts_as: 3}\n"},
+    {V1 LEVELS "agencies:\n  b: {accreditations: {X: low}}\n", V1 LEVELS "agencies:\n  b: {accreditations: {X: high}}\n"},
+    {V1, V1 LEVELS},
+    {V1 "agencies:\n  b: {}\n  c: {}\ncommunities: {all: [b]}\n", V1 "communities: {all: [b, c]}\n"},
+    {V1 "agencies:\n  b: {}\ncommunities: {all: [b]}\n", V1 "agencies:\n  b: {}\n"},
+    {V1 "purposes: [one]\nlegal_bases: [law]\n", V1 "purposes: [one, two]\n"},
+    {V1 "min_sources: 2\nconfirm_new_nodes: yes\nreason_for_looking: yes\ntwo_persons: [erase]\n", V1},
+    {V1, V1 "tell_sightings: [b]\n"},
+    {V1 "introductions: {accept: 2 of [b, c], label_max: TLP:GREEN}\n", V1 "introductions: {accept: 1 of [b, c]}\n"},
+    {V1 "never_block: {warninglists: /lists, refuse: [clouds]}\n", V1 "never_block: {warninglists: /lists, flag: [clouds]}\n"},
+};
+
+static void settings_print(struct buf *out, struct bytes file) {
+    struct policy_settings *settings = policy_text_parse(file);
+    if (!settings) fail_msg("refused: %.*s", (int)file.size, (const char *)file.data);
+    yaml_table_print(out, policy_table(), settings);
+    buf_put_u8(out, 0);
+    policy_text_free(settings);
+}
+
+/* Compares the settings, not the texts. */
+static void check(const char *before, const char *after, const char *now, const char *expected) {
+    struct buf left = {0}, got = {0}, wanted = {0};
+    policy_file_take_back(&left, bytes_of_text(now), bytes_of_text(before), bytes_of_text(after));
+    settings_print(&got, bytes_of_buf(&left));
+    settings_print(&wanted, bytes_of_text(expected));
+    assert_string_equal((const char *)got.data, (const char *)wanted.data);
+    buf_free(&left);
+    buf_free(&got);
+    buf_free(&wanted);
+}
+
+/* A later, unrelated change stays in both directions. */
+static void test_widening_goes_and_restricting_stays(void **state) {
+    (void)state;
+    for (size_t i = 0; i < sizeof pairs / sizeof *pairs; i++) {
+        char narrow[512], wide[512];
+        snprintf(narrow, sizeof narrow, "%sscore: {seen: 7}\n", pairs[i][0]);
+        snprintf(wide, sizeof wide, "%sscore: {seen: 7}\n", pairs[i][1]);
+        check(pairs[i][0], pairs[i][1], wide, narrow);
+        check(pairs[i][1], pairs[i][0], narrow, narrow);
+    }
+}
+
+/* If the whole change is taken back, the earlier file returns with its comments. */
+static void test_earlier_text_returns(void **state) {
+    (void)state;
+    const struct bytes before = bytes_of_text(V1 "# agreed in May\nmin_sources: 2\n");
+    const char *const changes[] = {V1, "not a policy"};
+    for (size_t i = 0; i < 2; i++) {
+        struct buf left = {0};
+        policy_file_take_back(&left, bytes_of_text(changes[i]), before, bytes_of_text(changes[i]));
+        assert_true(bytes_equal(bytes_of_buf(&left), before));
+        buf_free(&left);
+    }
+}
+
+int main(void) {
+    const struct CMUnitTest tests[] = {cmocka_unit_test(test_widening_goes_and_restricting_stays),
+                                       cmocka_unit_test(test_earlier_text_returns)};
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

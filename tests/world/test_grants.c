@@ -1,0 +1,322 @@
+/* Every grant has an origin; what a stolen node widened is suspended; two persons cannot be overruled by one. */
+#include "node/access/access_files.h"
+#include "node/base/dir.h"
+#include "node/engine/runtime/runtime.h"
+#include "node/engine/sharing/shared_access.h"
+#include "node/engine/sharing/shared_pins.h"
+#include "tests/world/parts.h"
+
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stdio.h>
+#include <string.h>
+
+#include <cmocka.h>
+
+static bool says(struct world *world, size_t node, const char *line, const char *text) {
+    return strstr(world_must(world, node, "%s", line), text) != NULL;
+}
+
+static size_t sibling(struct world *world) {
+    size_t node = world_join(world, "--from %s", world_dir(world, A));
+    world_start(world, node);
+    world_run(world, MINUTE);
+    return node;
+}
+
+static void id_of(char out[static 2 * NODE_ID_BYTES + 1], const struct world *world, size_t node) {
+    hex_encode(out, bytes_of(world->nodes[node].engine->node_id, NODE_ID_BYTES));
+}
+
+/* Stops the node, and revokes it at A. */
+static void revoke_at_a(struct world *world, size_t node, const char *options) {
+    char id[2 * NODE_ID_BYTES + 1];
+    id_of(id, world, node);
+    world_stop(world, node);
+    world_must(world, A, "node revoke %s %s --key %s/root.key", id, options, world_dir(world, A));
+}
+
+static void policy_start(struct world *world, size_t node, const char *text) {
+    assert_int_equal(dir_write(world_dir(world, node), DIR_POLICY, bytes_of_text(text), 0600), OK);
+    world_stop(world, node);
+    world_start(world, node);
+    world_run(world, 10 * SECOND);
+}
+
+/* A field of the first row of `grant list` about this name, until the next call; "absent": there is no such row. */
+static const char *grant(struct world *world, size_t node, const char *name, const char *key) {
+    static char value[128];
+    char quoted[80];
+    snprintf(quoted, sizeof quoted, "\"name\":\"%s\"", name);
+    const char *row = strstr(world_must(world, node, "grant list --json"), quoted);
+    if (!row) return "absent";
+    while (*row != '{') row--;
+    snprintf(quoted, sizeof quoted, "\"%s\":\"", key);
+    const char *at = strstr(row, quoted);
+    assert_non_null(at);
+    at += strlen(quoted);
+    snprintf(value, sizeof value, "%.*s", (int)strcspn(at, "\""), at);
+    return value;
+}
+
+/* The second person confirms the only act that waits. */
+static int second_person(struct world *world, size_t node, unsigned login) {
+    char id[64];
+    const char *at = strstr(world_must(world, node, "matter list --json"), "signature-act-");
+    assert_non_null(at);
+    assert_int_equal(sscanf(at, "%63[a-z0-9-]", id), 1);
+    world_user(world, login);
+    return world_ask(world, node, "matter confirm %s", id);
+}
+
+static bool a_lacks_c(size_t by, size_t whom) { return by != A || whom != C; }
+
+/* Each node knows the node and the person behind a grant, also a node that is added later. Retiring a node suspends nothing. */
+static void test_origins(void **state) {
+    (void)state;
+    struct world *world = world_open_where(3, 1, a_lacks_c);
+    char id[2 * NODE_ID_BYTES + 1], row[128];
+    const size_t second = sibling(world);
+    id_of(id, world, second);
+    world_user(world, 1007);
+    world_must(world, second, "token add siem");
+    world_must(world, second, "user add watch --role analyst");
+    world_must(world, second, "trust add %s/../c.card --as c --yes", world_dir(world, A));
+    world_run(world, 10 * SECOND);
+    const size_t third = sibling(world), nodes[] = {A, second, third};
+    const char *const names[] = {"siem", "watch", "c"};
+    for (size_t i = 0; i < 9; i++) {
+        assert_string_equal(grant(world, nodes[i / 3], names[i % 3], "node"), id);
+        assert_string_equal(grant(world, nodes[i / 3], names[i % 3], "by"), "login 1007");
+    }
+    snprintf(row, sizeof row, "token siem, at node %.8s by login 1007", id);
+    assert_true(says(world, A, "ledger show --kind act", row) && says(world, second, "ledger show --kind act", row));
+    revoke_at_a(world, second, "");
+    assert_true(strstr(world_said(world), "siem") && strstr(world_said(world), "no origin") &&
+                strstr(world_said(world), "web.key"));
+    world_run(world, 10 * SECOND);
+    assert_string_equal(grant(world, A, "siem", "state"), "active");
+    assert_string_equal(grant(world, A, "b", "state"), "no origin");
+    /* The theft comes to light later, at another node, while that is stopped. */
+    world_stop(world, third);
+    world_must(world, third, "node revoke %s --stolen", id);
+    world_must(world, third, "token add offline");
+    world_start(world, third);
+    world_run(world, MINUTE);
+    assert_string_equal(grant(world, A, "siem", "state"), "suspended");
+    assert_memory_equal(grant(world, A, "offline", "by"), "login ", 6);
+    assert_string_equal(grant(world, A, "b", "state"), "no origin");
+    world_close(world);
+}
+
+/* What the stolen node widened is suspended at all nodes; what it removed or restricted, and other nodes' grants, stay. */
+static void test_stolen_access(void **state) {
+    (void)state;
+    struct world *world = world_open(2, 2);
+    const size_t stolen = sibling(world), third = sibling(world);
+    assert_int_equal(dir_write(world_dir(world, A), DIR_LIVE_KEY, bytes_of_text("a key"), 0600), OK);
+    world_must(world, A, "token add honest");
+    world_must(world, A, "token add leaked");
+    world_must(world, A, "user add desk --role reader --max-label amber");
+    world_run(world, 10 * SECOND);
+    world_must(world, stolen, "token add backdoor");
+    world_must(world, stolen, "token add spare");
+    world_must(world, stolen, "token remove leaked");
+    world_must(world, stolen, "user change desk --role operator --max-label green");
+    world_run(world, 10 * SECOND);
+    revoke_at_a(world, stolen, "--stolen");
+    assert_false(says(world, A, "token list", "backdoor"));
+    world_run(world, 10 * SECOND);
+    world_crash(world, A);
+    world_start(world, A);
+    world_run(world, 10 * SECOND);
+    for (size_t node = A; node <= third; node += third) {
+        assert_true(says(world, node, "token list", "honest"));
+        assert_false(says(world, node, "token list", "backdoor") || says(world, node, "token list", "leaked"));
+        assert_true(says(world, node, "user list --json", "\"reader\"") && says(world, node, "user list --json", "TLP:GREEN"));
+        assert_true(says(world, node, "matter list --json", "trust-suspended-"));
+        assert_false(says(world, node, "matter list --json", "trust-unreviewed-"));
+    }
+    assert_true(says(world, A, "matter list --json", "trust-live-key-"));
+    world_must(world, third, "grant confirm %s", grant(world, third, "desk", "id"));
+    world_must(world, third, "grant confirm %s", grant(world, third, "spare", "id"));
+    world_must(world, third, "grant discard %s", grant(world, third, "backdoor", "id"));
+    world_run(world, MINUTE);
+    assert_true(says(world, A, "user list --json", "\"operator\"") && says(world, A, "token list", "spare"));
+    assert_false(says(world, A, "token list", "backdoor") || says(world, A, "matter list --json", "trust-suspended-"));
+    /* The node that confirmed answers for these grants now. */
+    revoke_at_a(world, third, "--after 0");
+    assert_string_equal(grant(world, A, "spare", "state"), "suspended");
+    world_must(world, A, "user remove desk");
+    world_refused(world, A, "grant discard", "grant confirm %s", grant(world, A, "desk", "id"));
+    world_close(world);
+}
+
+static void test_suspended_partner(void **state) {
+    (void)state;
+    struct world *world = world_open_where(3, 3, a_lacks_c);
+    char object[128];
+    const size_t stolen = sibling(world);
+    world_must(world, stolen, "trust add %s/../c.card --as c --yes", world_dir(world, A));
+    world_run(world, 5 * MINUTE);
+    world_publish(world, A, "before.example", "green", "all");
+    world_run(world, 10 * SECOND);
+    snprintf(object, sizeof object, "%s", world_id(world, C, "before.example"));
+    revoke_at_a(world, stolen, "--after 0");
+    world_stop(world, A);
+    world_start(world, A);
+    world_run(world, MINUTE);
+    world_publish(world, A, "after.example", "green", "all");
+    world_refused(world, A, "suspended", "publish %s --tlp green --to c", world_file(world, "one.txt", "named.example\n"));
+    world_run(world, 10 * SECOND);
+    assert_true(world_finds(world, B, "after.example"));
+    assert_false(world_finds(world, C, "after.example"));
+    (void)world_ask(world, A, "why %s c --json", object);
+    assert_non_null(strstr(world_said(world), "\"allow\":false"));
+    world_must(world, A, "recall %s --reason mistake", object);
+    world_run(world, MINUTE);
+    assert_false(world_finds(world, C, "before.example"));
+    world_must(world, A, "grant confirm %s", grant(world, A, "c", "id"));
+    world_publish(world, A, "again.example", "green", "all");
+    world_run(world, 10 * SECOND);
+    assert_true(world_finds(world, C, "again.example"));
+    world_close(world);
+}
+
+/* The policy is narrowed in the running node and in the file; the stolen node's restriction stays. */
+static void test_stolen_policy(void **state) {
+    (void)state;
+    struct world *world = world_open(3, 4);
+    const size_t stolen = sibling(world);
+    policy_start(world, A, "version: 1\nagencies:\n  b: {label_max: TLP:GREEN}\n");
+    policy_start(world, stolen, "version: 1\nagencies:\n  c: {label_max: TLP:GREEN}\n");
+    world_stop(world, A);
+    world_start(world, A);
+    world_run(world, MINUTE);
+    world_publish(world, A, "wide.example", "amber", "b");
+    revoke_at_a(world, stolen, "--stolen");
+    const char *file = world_file(world, "one.txt", "narrow.example\n");
+    for (int start = 0; start < 2; start++) {
+        world_refused(world, A, "reader.label", "publish %s --tlp amber --to b", file);
+        world_refused(world, A, "reader.label", "publish %s --tlp amber --to c", file);
+        world_stop(world, A);
+        world_start(world, A);
+        world_run(world, MINUTE);
+    }
+    world_must(world, A, "grant confirm %s", grant(world, A, "policy.yaml", "id"));
+    world_stop(world, A);
+    world_start(world, A);
+    world_run(world, MINUTE);
+    world_publish(world, A, "wide-again.example", "amber", "b");
+    world_close(world);
+}
+
+/* Sends a line as a node of an earlier release does: without the statement that names its maker. */
+static void line_plant(struct world *world, size_t node, const struct access_line *line) {
+    struct engine *engine = world->nodes[node].engine;
+    struct store_batch *batch = store_batch_new(engine->store);
+    assert_int_equal(topic_keep(engine, batch, &topic_access, SIZE_MAX, engine->agency_id, line), OK);
+    store_commit(engine->store, batch, 0);
+    common_records_again(engine);
+    world->nodes[node].awake = true;
+    world_run(world, 10 * SECOND);
+}
+
+#define KEY_OF(name)   name "\t00112233445566778899aabbccddeeff00112233445566778899aabbccddeeff"
+#define TOKEN_OF(name) KEY_OF(name) "\tTLP:AMBER\tr\t0\t50\t*\t-"
+
+/* The signer of the entry is the origin, whatever a record says, and no line gets in under another line's key. */
+static void test_origin_is_the_signer(void **state) {
+    (void)state;
+    struct world *world = world_open(2, 5);
+    char id[2 * NODE_ID_BYTES + 1];
+    const size_t stolen = sibling(world);
+    const struct access_line lines[] = {
+        {ACCESS_TOKENS, 1, 1, bytes_of_text(KEY_OF("silent")), bytes_of_text(TOKEN_OF("silent")), false},
+        {ACCESS_TOKENS, 1, 1, bytes_of_text(KEY_OF("cover")), bytes_of_text(TOKEN_OF("smuggled")), false},
+        {ACCESS_TOKENS, 1, 1, bytes_of_text(KEY_OF("pair")), bytes_of_text(TOKEN_OF("pair") "\n" TOKEN_OF("smuggled")), false},
+        {ACCESS_TOKENS, UINT64_MAX, 1, bytes_of_text(KEY_OF("eternal")), bytes_of_text(TOKEN_OF("eternal")), false}};
+    id_of(id, world, stolen);
+    for (size_t i = 0; i < sizeof lines / sizeof *lines; i++) line_plant(world, stolen, &lines[i]);
+    assert_string_equal(grant(world, A, "silent", "node"), id);
+    assert_false(says(world, A, "token list", "smuggled") || says(world, A, "token list", "eternal"));
+    revoke_at_a(world, stolen, "--stolen");
+    assert_false(says(world, A, "token list", "silent"));
+    world_close(world);
+}
+
+/* The limit for an introduced agency holds at every node, until a person accepts it at any of them. */
+static void test_introduced_at_all_nodes(void **state) {
+    (void)state;
+    struct world *world = world_open_where(3, 6, a_lacks_c);
+    const size_t second = sibling(world);
+    /* Only the first node runs with this policy, so the second one learns of the pin from there. */
+    policy_start(world, A, "version: 1\nintroductions: {accept: 1 of [b], label_max: TLP:GREEN}\n");
+    world_must(world, B, "introduce c --to a");
+    world_run(world, MINUTE);
+    assert_true(says(world, second, "trust list --json", "\"accepted_by_policy\":true"));
+    world_must(world, second, "trust accept c");
+    world_run(world, 10 * SECOND);
+    assert_false(says(world, A, "trust list --json", "\"accepted_by_policy\":true"));
+    revoke_at_a(world, second, "--stolen");
+    world_run(world, 10 * SECOND);
+    assert_true(says(world, A, "trust list --json", "\"accepted_by_policy\":true"));
+    world_close(world);
+}
+
+/* The rule holds at every node at once, and one person cannot end it by editing the file. */
+static void test_two_persons_stay(void **state) {
+    (void)state;
+    struct world *world = world_open(2, 7);
+    const size_t second = sibling(world);
+    world_user(world, 1001);
+    world_must(world, A, "group create harbour");
+    policy_start(world, A, "version: 1\ntwo_persons: [close]\n");
+    world_refused(world, second, "two_persons: [close]", "group close harbour");
+    policy_start(world, A, "version: 1\n");
+    assert_true(says(world, second, "policy show", "two_persons: [close]"));
+    assert_true(says(world, A, "matter list --json", "signature-two-persons-"));
+    world_refused(world, A, "two_persons: [close]", "grant one-person close");
+    assert_int_equal(second_person(world, A, 1001), 3);
+    assert_int_equal(second_person(world, A, 1002), 0);
+    assert_false(says(world, A, "matter list --json", "signature-two-persons-"));
+    world_stop(world, A);
+    world_start(world, A);
+    world_run(world, 10 * SECOND);
+    assert_true(says(world, second, "matter list --json", "signature-two-persons-"));
+    world_must(world, A, "group close harbour");
+    world_close(world);
+}
+
+/* A node without the rule cannot make the others erase on one person's word. */
+static void test_erasure_by_one_person_waits(void **state) {
+    (void)state;
+    struct world *world = world_open(2, 8);
+    const size_t second = sibling(world);
+    policy_start(world, A, "version: 1\ntwo_persons: [erase]\n");
+    world_publish(world, B, "subject.example", "green", "a");
+    world_run(world, 10 * SECOND);
+    world->nodes[second].engine->policy.two_persons.count = 0; /* as at a node of an earlier release with its own policy */
+    world_user(world, 1001);
+    (void)world_ask(world, second, "ledger erase subject.example --reason wish");
+    world_run(world, MINUTE);
+    assert_false(world_finds(world, second, "subject.example"));
+    assert_true(world_finds(world, A, "subject.example"));
+    assert_int_equal(second_person(world, A, 1001), 3);
+    assert_int_equal(second_person(world, A, 1002), 0);
+    world_run(world, MINUTE);
+    assert_false(world_finds(world, A, "subject.example"));
+    world_close(world);
+}
+
+int main(void) {
+    const struct CMUnitTest tests[] = {world_test(test_origins),
+                                       world_test(test_stolen_access),
+                                       world_test(test_suspended_partner),
+                                       world_test(test_stolen_policy),
+                                       world_test(test_origin_is_the_signer),
+                                       world_test(test_introduced_at_all_nodes),
+                                       world_test(test_two_persons_stay),
+                                       world_test(test_erasure_by_one_person_waits)};
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
