@@ -1,6 +1,7 @@
 #include "node/formats/table/column.h"
 
 #include "node/formats/table/column_names.h"
+#include "node/formats/table/rowstatus.h"
 #include "node/formats/text/fold.h"
 #include "node/formats/markings/scheme.h"
 
@@ -17,6 +18,7 @@ struct column column_of_name(struct bytes name) {
     struct column column;
     if (fold(folded, sizeof folded, name, true) && column_named(folded, &column)) return column;
     if (scheme_name_of(name) != SCHEME_NAME_NONE) return (struct column){COLUMN_MARKING, 0, true};
+    if (rowstatus_of_name(folded) != ROWSTATUS_NONE) return (struct column){COLUMN_STATUS, 0, true};
     unsigned kinds = kindwords_column(name);
     return (struct column){kinds ? COLUMN_VALUE : COLUMN_LEFT_OUT, kinds, false};
 }
@@ -50,11 +52,12 @@ static const struct word {
     {"confidence", COLUMN_CONFIDENCE, 0, "confidence"},
     {"to_ids", COLUMN_TO_IDS, 0, "whether to raise alarms"},
     {"action", COLUMN_ACTION, 0, "whether to block or allow"},
+    {"status", COLUMN_STATUS, 0, "whether the row still holds"},
     {"none", COLUMN_LEFT_OUT, 0, "left out"},
 };
 const char column_words[] =
     "value, ip, ipv4, ipv6, domain, url, email, hash, md5, sha1, sha256, sha512, type, netmask, range_end, marking, valid_until, "
-    "description, labels, confidence, to_ids, action and none";
+    "description, labels, confidence, to_ids, action, status and none";
 
 bool column_of_word(struct bytes word, struct column *out) {
     for (size_t i = 0; i < sizeof words / sizeof *words; i++)

@@ -19,6 +19,7 @@ enum column_use {
     COLUMN_CONFIDENCE,
     COLUMN_TO_IDS,
     COLUMN_ACTION, /* "Block", "Allowed" */
+    COLUMN_STATUS, /* "revoked", "active": rowstatus.h */
     COLUMN_ID,     /* of the object that had the value, as `comity export csv` writes it */
     COLUMN_USE_COUNT
 };

@@ -18,7 +18,7 @@ struct csv {
     bool skipping; /* the rest of a line that is too long */
     struct table table;
     struct csvrow row;
-    bool windows_told;
+    bool windows_told, context_told;
     struct csvsource source;
     struct csvsource_values values; /* of one cell */
     struct intake_place place;      /* of the row being read */
@@ -97,6 +97,17 @@ static bool row_sound(struct csv *csv) {
     return true;
 }
 
+static void context_note(struct csv *csv, size_t field) {
+    char text[INTAKE_REASON_BYTES];
+    if (csv->context_told || !csv->options->note) return;
+    csv->context_told = true;
+    snprintf(
+        text, sizeof text,
+        "column %zu repeats the host of the row's URL: wherever it does, only the URL is published; --column %zu=value takes both",
+        field + 1, field + 1);
+    csv->options->note(csv->options->context, &csv->place, text);
+}
+
 static enum err values_take(struct csv *csv, struct generate_source *source) {
     struct csvsource_values *values = &csv->values;
     struct intake_place place = csv->place;
@@ -108,6 +119,10 @@ static enum err values_take(struct csv *csv, struct generate_source *source) {
         enum csvsource_said said = csvsource_values(&csv->source, &csv->row, i, values);
         if (said == CSVSOURCE_REFUSED) refuse(csv, csv->source.reason), refused++;
         for (size_t at = 0; said == CSVSOURCE_VALUES && at < values->count; at++, taken++) {
+            if (csvsource_context(&csv->source, &csv->row, i, values->list[at].value)) {
+                context_note(csv, csv->source.values[i].field);
+                continue;
+            }
             source->observable = values->list[at].value;
             source->written = values->list[at].written;
             source->port = values->list[at].port;
@@ -141,9 +156,29 @@ static void pass(struct csv *csv, size_t bytes, size_t lines) {
     csv->place.line += lines;
 }
 
+/* A comment that is a whole row with a value in its place. If the mark stands in front of the value or a blank, somebody may have put the
+   row out of use; else it is more likely part of a cell ("#4711"). */
+static void comment_check(struct csv *csv, struct bytes line) {
+    struct csvrow *row = &csv->row;
+    bool valued = false;
+    if (line.size < 2 || line.data[0] != '#' || csv->table.count < 2) return;
+    const bool spaced = line.data[1] == ' ' || csv->table.columns[0].column.use == COLUMN_VALUE;
+    (void)csvrow_read(row, bytes_of(line.data + 1, line.size - 1), true);
+    if (row->fault != CSVROW_GOOD || fields_said(row, csv->table.count) != csv->table.count || !csvrow_decode(row)) return;
+    arena_reset(&csv->source.arena);
+    for (size_t i = 0; i < csv->source.value_count && !valued; i++)
+        valued = csvsource_values(&csv->source, row, i, &csv->values) == CSVSOURCE_VALUES;
+    if (valued && !spaced)
+        refuse(csv, "the row begins with #, as a comment does: put its first cell in quotes if it is none");
+    else if (valued && csv->options->note)
+        csv->options->note(csv->options->context, &csv->place, "this row has a value, and is left out because it begins with #");
+}
+
 /* A title or a comment may classify what follows it. */
 static void line_classify(struct csv *csv, struct bytes line) {
-    if (csv->place.line != csv->table.names_line) generate_comment(&csv->generate, blanks_off(line));
+    if (csv->place.line == csv->table.names_line) return;
+    generate_comment(&csv->generate, blanks_off(line));
+    comment_check(csv, line);
 }
 
 /* A comment, or the rest of a line that is too long. Returns what it takes; 0: its end is still to come. */

@@ -2,8 +2,10 @@
 
 #include "node/formats/text/blanks.h"
 #include "node/formats/text/fold.h"
+#include "node/formats/text/percent.h"
 #include "node/formats/text/excerpt.h"
 #include "node/formats/table/tablecells.h"
+#include "node/formats/values/valueset.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -26,6 +28,18 @@ static bool refuse_use(struct csvsource *reader, enum column_use use, struct byt
     return refuse(reader, (size_t)reader->fields[use], cell, why);
 }
 
+static void status_add(struct csvsource *reader, size_t field) {
+    const struct table_column *column = &reader->table->columns[field];
+    const enum column_use use = column->column.use;
+    char folded[64];
+    enum rowstatus reading = ROWSTATUS_NONE;
+    if (use == COLUMN_STATUS && fold(folded, sizeof folded, column->name, true)) reading = rowstatus_of_name(folded);
+    if (use == COLUMN_STATUS && reading == ROWSTATUS_NONE) reading = ROWSTATUS_WORDS;
+    if (use == COLUMN_STATUS || use == COLUMN_LABELS || use == COLUMN_DESCRIPTION ||
+        (use == COLUMN_LEFT_OUT && column->by != TABLE_BY_OPERATOR))
+        reader->statuses[reader->status_count++] = (struct csvsource_status){field, reading};
+}
+
 void csvsource_init(struct csvsource *reader, const struct intake_options *options, const struct table *table,
                     struct arena *names) {
     *reader = (struct csvsource){.options = options, .table = table, .tlp = -1};
@@ -34,6 +48,7 @@ void csvsource_init(struct csvsource *reader, const struct intake_options *optio
         const struct table_column *column = &table->columns[i];
         char folded[8];
         reader->fields[column->column.use] = (int)i;
+        status_add(reader, i);
         if (column->column.use == COLUMN_MARKING) {
             csvmarks_column(&reader->marks, i, column->name, column->by == TABLE_BY_CELLS ? SCHEME_NAME_TAGS : SCHEME_NAME_LEVEL,
                             names);
@@ -78,7 +93,8 @@ static bool confidence_word(struct bytes text, int *out) {
 
 /* "80", "80.0", "80,00", "80 %", "8.0E+01": however a spreadsheet shows a whole number. */
 static bool confidence_read(struct bytes text, int *out) {
-    char number[16], *end;
+    char number[16];
+    unsigned value;
     if (text.size == 2 && text.data[0] >= '1' && text.data[0] <= '9' && text.data[1] >= '0' && text.data[1] <= '9') {
         *out = (text.data[0] - '0') * 10 + text.data[1] - '0'; /* as nearly all are written */
         return true;
@@ -86,15 +102,10 @@ static bool confidence_read(struct bytes text, int *out) {
     if (text.size > 0 && text.data[text.size - 1] == '%') text = blanks_off(bytes_of(text.data, text.size - 1));
     if (text.size > 0 && (text.data[0] < '0' || text.data[0] > '9')) return confidence_word(text, out);
     if (text.size == 0 || text.size >= sizeof number) return false;
-    for (size_t i = 0; i < text.size; i++) {
-        if (text.data[i] == 0 || !strchr("0123456789.,eE+", text.data[i])) return false;
-        number[i] = text.data[i] == ',' ? '.' : (char)text.data[i];
-    }
-    number[text.size] = 0;
-    double value = strtod(number, &end);
-    if (*end != 0 || value > 100) return false;
+    for (size_t i = 0; i < text.size; i++) number[i] = text.data[i] == ',' ? '.' : (char)text.data[i];
+    if (!percent_read(&value, bytes_of(number, text.size))) return false;
     *out = (int)value;
-    return *out == value;
+    return true;
 }
 
 /* MISP's word on whether anybody is to be alarmed by the value. An empty cell says nothing. */
@@ -113,6 +124,18 @@ static bool action_read(struct csvsource *reader, struct bytes cell) {
                                            "toestaan",  "toegestaan", NULL};
     return cell.size == 0 || !among(cell, allowing) ||
            refuse_use(reader, COLUMN_ACTION, cell, "the table allows the value, so it is no indicator");
+}
+
+static bool statuses_read(struct csvsource *reader, const struct csvrow *row) {
+    for (const struct csvsource_status *status = reader->statuses; status < reader->statuses + reader->status_count; status++) {
+        const struct bytes cell = csvrow_field(row, status->field);
+        if (cell.size == 0 || !rowstatus_objects(status->reading, cell)) continue;
+        char why[112];
+        snprintf(why, sizeof why, "the table says that this row is no indicator; --column %zu=none disregards that",
+                 status->field + 1);
+        return refuse(reader, status->field, cell, why);
+    }
+    return true;
 }
 
 static bool labels_read(struct csvsource *reader, struct bytes cell, struct generate_source *source) {
@@ -173,7 +196,7 @@ bool csvsource_row(struct csvsource *reader, const struct csvrow *row, struct ge
     struct bytes confidence = cell_of(reader, row, COLUMN_CONFIDENCE);
     arena_reset(&reader->arena);
     if (!to_ids_read(reader, cell_of(reader, row, COLUMN_TO_IDS), source)) return false;
-    if (!action_read(reader, cell_of(reader, row, COLUMN_ACTION))) return false;
+    if (!action_read(reader, cell_of(reader, row, COLUMN_ACTION)) || !statuses_read(reader, row)) return false;
     csvmarks_read(&reader->marks, row, &reader->arena, source);
     if (tlp.size > 0 && !reader->options->unsure && !label_known(tlp))
         return refuse(reader, (size_t)reader->tlp, tlp, "is none of clear, green, amber, amber+strict, red");
@@ -204,7 +227,28 @@ static bool range_read(struct csvsource *reader, struct bytes cell, struct csvso
     return count > 0;
 }
 
-/* The values of a cell that holds some of these kinds: one, unless it is a range. */
+/* "a@one.example; b@two.example": all parts have to be values of these kinds. */
+static bool several_read(struct csvsource *reader, struct bytes cell, unsigned kinds, struct csvsource_values *out) {
+    size_t count = out->count;
+    for (size_t at = 0, end = 0; at < cell.size; at = ++end) {
+        const char *ignored;
+        while (end < cell.size && cell.data[end] > ' ' && !strchr(",;|", cell.data[end])) end++;
+        if (end == at) continue;
+        struct reading *reading = &out->list[count];
+        if (count++ == READING_NETWORKS_MAX ||
+            reading_value(reading, OBSERVABLE_TEXT, READING_PUBLISH, bytes_of(cell.data + at, end - at), &reader->arena,
+                          &ignored) != OK ||
+            !(kinds_accepted(kinds) & KINDS_OF(reading->value.kind)))
+            return false;
+        /* A hash with its file's name, or a name with its address, is no enumeration. */
+        if (reading->value.kind != out->list[out->count].value.kind && (kinds & KINDS_ADDRESS) != kinds) return false;
+    }
+    if (count < out->count + 2) return false;
+    out->count = count;
+    return true;
+}
+
+/* The values of a cell that holds some of these kinds: one, unless it is a range or an enumeration. */
 static bool value_read(struct csvsource *reader, size_t field, struct bytes cell, unsigned kinds, struct csvsource_values *out) {
     if (out->count == READING_NETWORKS_MAX) return refuse(reader, field, cell, "more values than one cell may have");
     struct reading *reading = &out->list[out->count];
@@ -218,6 +262,7 @@ static bool value_read(struct csvsource *reader, size_t field, struct bytes cell
         return true;
     }
     if ((kinds & KINDS_ADDRESS) && err != OK && range_read(reader, cell, out, &reason)) return true;
+    if (err != OK && several_read(reader, cell, kinds, out)) return true;
     if (err == OK &&
         (single(kinds) == OBSERVABLE_TEXT || observable_normalise(&ignored, single(kinds), cell, &reader->arena, &reason) == OK)) {
         snprintf(none, sizeof none, "is none of %s", kindwords_text(kinds));
@@ -335,4 +380,28 @@ enum csvsource_said csvsource_values(struct csvsource *reader, const struct csvr
     }
     if (kinds & KINDS_ADDRESS) cell = network(reader, row, cell);
     return value_read(reader, column->field, cell, kinds, out) ? CSVSOURCE_VALUES : CSVSOURCE_REFUSED;
+}
+
+bool csvsource_context(struct csvsource *reader, const struct csvrow *row, size_t index, struct observable value) {
+    const bool address = value.kind == OBSERVABLE_IPV4 || value.kind == OBSERVABLE_IPV6;
+    if (!address && value.kind != OBSERVABLE_DOMAIN) return false;
+    if (reader->table->columns[reader->values[index].field].by == TABLE_BY_OPERATOR) return false;
+    for (size_t i = 0; i < reader->value_count; i++) {
+        const struct csvsource_column *column = &reader->values[i];
+        struct reading url, host;
+        const char *ignored;
+        if (i == index || !(column->kinds & KINDS_OF(OBSERVABLE_URL))) continue;
+        if (reading_value(&url, single(column->kinds), READING_PUBLISH, csvrow_field(row, column->field), &reader->arena,
+                          &ignored) != OK ||
+            url.value.kind != OBSERVABLE_URL ||
+            reading_value(&host, OBSERVABLE_TEXT, READING_SEARCH, valueset_url_host(url.value.value), &reader->arena, &ignored) !=
+                OK)
+            continue;
+        const struct bytes name = host.value.value;
+        if (host.value.kind != value.kind || name.size < value.value.size) continue;
+        const size_t front = name.size - value.value.size;
+        if (memcmp(name.data + front, value.value.data, value.value.size) == 0 && (front == 0 || name.data[front - 1] == '.'))
+            return true;
+    }
+    return false;
 }

@@ -4,6 +4,7 @@
 
 #include "node/formats/table/csvmarks.h"
 #include "node/formats/table/generate.h"
+#include "node/formats/table/rowstatus.h"
 #include "node/formats/values/reading.h"
 #include "node/formats/table/table.h"
 
@@ -32,6 +33,11 @@ struct csvsource {
     int tlp;                      /* the field whose cells have to be TLP labels, or -1 */
     struct csvsource_column values[CSV_COLUMNS_MAX];
     size_t value_count;
+    struct csvsource_status {
+        size_t field;
+        enum rowstatus reading;
+    } statuses[CSV_COLUMNS_MAX]; /* columns that may speak against a row */
+    size_t status_count;
     struct csvmarks marks;
     struct csvsource_type types[CSVSOURCE_TYPES];
     bool windows;       /* the row was no UTF-8: letters beyond ASCII are a guess, which no value may rest on */
@@ -57,6 +63,10 @@ struct csvsource_values {
 /* Of the column `index` of those that hold values. REFUSED: `reason` says why. */
 enum csvsource_said csvsource_values(struct csvsource *reader, const struct csvrow *row, size_t index,
                                      struct csvsource_values *out) MUST_USE;
+
+/* Is this value, of the column `index`, only the host of a URL in another column of the row, or the domain above that host? Blocking it would
+   block everybody else on a shared site. A column that the operator chose is believed. */
+bool csvsource_context(struct csvsource *reader, const struct csvrow *row, size_t index, struct observable value);
 
 /* Has a row without any value to be refused? Not where each kind of value has a column of its own. */
 bool csvsource_needs_value(const struct csvsource *reader);

@@ -172,6 +172,21 @@ enum kindwords_said kindwords_type(struct bytes type, unsigned *kinds) {
     return other || *kinds ? KINDWORDS_OTHER : KINDWORDS_UNKNOWN;
 }
 
+bool kindwords_fingerprint(struct bytes name) {
+    static const char *const starts[] = {"ja3",         "ja4",        "jarm",    "hassh",        "x509",
+                                         "certificate", "thumbprint", "imphash", "authentihash", NULL};
+    static const char *const whole[] = {"cert", "certs", "ssl", "tls", "zertifikat", "certificat", NULL};
+    char words[WORDS_BYTES];
+    if (!fold(words, sizeof words, name, true)) return false;
+    const char *word = words;
+    for (size_t size; (size = next(&word)) > 0; word += size) {
+        for (const char *const *start = starts; *start; start++)
+            if (strncmp(word, *start, strlen(*start)) == 0) return true;
+        if (among(word, size, whole)) return true;
+    }
+    return false;
+}
+
 unsigned kindwords_column(struct bytes name) {
     /* The column is about something else: a property of the value, the report that named it, or somebody who is no attacker. */
     static const char *const others[] = {
@@ -212,6 +227,7 @@ unsigned kindwords_column(struct bytes name) {
         if (more != KINDS_PLACE || kinds == 0) kinds = narrowed(kinds, more);
     }
     if (fold_find(words, "c c") || fold_find(words, "command and control")) kinds = kinds ? kinds : KINDS_PLACE;
+    if ((kinds & KINDS_HASH) && !(kinds & ~KINDS_HASH) && kindwords_fingerprint(name)) return 0;
     if (named && !(kinds & DOMAIN)) return 0;  /* "File name", against "Domain name" */
     return source && kinds == URL ? 0 : kinds; /* where the report stands */
 }

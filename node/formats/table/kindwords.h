@@ -31,6 +31,9 @@ enum kindwords_said kindwords_type(struct bytes type, unsigned *kinds) MUST_USE;
    words that name something else take precedence ("URL status", "Domain registrar"). */
 unsigned kindwords_column(struct bytes name) MUST_USE;
 
+/* Does the name speak of something that looks like a file's hash and is none ("JA3 hash", "SSL SHA-1")? */
+bool kindwords_fingerprint(struct bytes name);
+
 /* "IPv4 and IPv6 addresses", "SHA-256 hashes", for people. */
 const char *kindwords_text(unsigned kinds);
 

@@ -52,7 +52,7 @@ static bool names_cell_below(struct bytes cell, struct bytes below, struct table
     if (column.use == COLUMN_VALUE)
         return kind != kind_below && (kind == OBSERVABLE_TEXT || field_path(cell)) &&
                (kinds_accepted(column.kinds) & KINDS_OF(kind_below)) != 0;
-    bool says_more = column.use != COLUMN_LEFT_OUT && column.use != COLUMN_DESCRIPTION;
+    bool says_more = column.use != COLUMN_LEFT_OUT && column.use != COLUMN_DESCRIPTION && column.use != COLUMN_STATUS;
     return says_more && kind == OBSERVABLE_TEXT && below.size > 0 && column_of_name(below).use != column.use;
 }
 
@@ -86,7 +86,7 @@ static bool names_row(const struct csvrow *row, const struct tablerows *walk, st
         if (kind != OBSERVABLE_TEXT && (kind != OBSERVABLE_DOMAIN || memchr(cell.data, '[', cell.size))) return false;
         domains = domains || (kind == OBSERVABLE_DOMAIN && (walk || !field_path(cell)));
         struct column column = column_of_name(cell);
-        *known += column.use != COLUMN_LEFT_OUT;
+        *known += column.use != COLUMN_LEFT_OUT && column.use != COLUMN_STATUS; /* "active" is as often a cell */
         *values = *values || column.use == COLUMN_VALUE;
     }
     return !domains || (walk && names_despite_domains(walk, cells));

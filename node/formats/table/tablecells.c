@@ -19,6 +19,7 @@ struct seen {
     uint64_t latest_ms;      /* of the dates */
     unsigned blanks;         /* cells of several words */
     unsigned types, threats; /* words for kinds of values, those of no use here included; words for sorts of threats */
+    unsigned kinded;         /* words for kinds of values that can be published */
     unsigned ids;            /* of STIX objects */
     unsigned labels;         /* TLP and PAP, named in full */
     unsigned alone;          /* no other column of values had something in this row */
@@ -44,7 +45,12 @@ enum observable_kind tablecells_kind(struct tablecells *cells, struct bytes cell
     const char *reason;
     arena_reset(&cells->arena);
     enum err err = reading_value(&reading, OBSERVABLE_TEXT, READING_PUBLISH, cell, &cells->arena, &reason);
-    return err == OK ? reading.value.kind : OBSERVABLE_TEXT;
+    if (err == OK) return reading.value.kind;
+    /* Several e-mail addresses count as the first one does. */
+    size_t size = 0;
+    while (size < cell.size && !strchr(",; |", cell.data[size])) size++;
+    if (size == cell.size || !memchr(cell.data + size, '@', cell.size - size)) return OBSERVABLE_TEXT;
+    return tablecells_kind(cells, bytes_of(cell.data, size)) == OBSERVABLE_EMAIL ? OBSERVABLE_EMAIL : OBSERVABLE_TEXT;
 }
 
 bool tablecells_empty(struct bytes cell) {
@@ -84,6 +90,7 @@ static void cell_add(struct tablecells *cells, struct seen *seen, enum column_us
     seen->blanks += memchr(cell.data, ' ', cell.size) != NULL;
     enum kindwords_said said = kindwords_type(cell, &kinds);
     seen->types += said == KINDWORDS_KINDS || said == KINDWORDS_OTHER;
+    seen->kinded += said == KINDWORDS_KINDS;
     seen->threats += said == KINDWORDS_THREAT;
     seen->ids += stixid_type(cell).size > 0;
     seen->labels += label(cell);
@@ -247,7 +254,10 @@ static void named_settle(struct judging *judging) {
     struct table *table = judging->table;
     bool network = false;
     size_t values = 0;
+    unsigned others = 0; /* rows whose type says that they hold something else, such as a mutex */
     for (size_t i = 0; i < table->count; i++) {
+        if (table->columns[i].column.use == COLUMN_TYPE)
+            others = judging->cells->columns[i].filled - judging->cells->columns[i].kinded;
         network = network || table->columns[i].column.use == COLUMN_PREFIX || table->columns[i].column.use == COLUMN_END;
         values += table->columns[i].column.use == COLUMN_VALUE;
     }
@@ -257,7 +267,7 @@ static void named_settle(struct judging *judging) {
         char folded[16];
         if (!free_to_judge(column, COLUMN_VALUE)) continue;
         unsigned fits = fitting(seen, column->column.kinds);
-        if (!column->column.exact && fits * 2 < seen->filled)
+        if (!column->column.exact && fits * 2 + (column->column.kinds == KINDS_ANY ? others : 0) < seen->filled)
             leave_out(column, fits > 0 ? "few of its cells hold such values" : NULL);
         else if (!network && fold(folded, sizeof folded, column->name, false) && strncmp(folded, "start", 5) == 0)
             leave_out(column, "a range of addresses needs its end, or the length of its network, beside it");
@@ -284,6 +294,10 @@ static void cells_settle(struct judging *judging) {
             continue;
         }
         if (seen->filled == 0 || fitting(seen, KINDS_ANY) * 5 < seen->filled * 4) continue;
+        if (kindwords_fingerprint(column->name)) {
+            column->doubt = "fingerprints of certificates and TLS clients are no hashes of files";
+            continue;
+        }
         for (int kind = 1; kind < OBSERVABLE_TEXT; kind++)
             if (seen->kinds[kind] > 0) kinds |= KINDS_OF(kind);
         if (kinds & ~KINDS_HASH) kinds |= KINDS_ANY & ~KINDS_HASH;
@@ -321,7 +335,7 @@ static bool singles_settle(struct judging *judging) {
             leave_out(column, NULL);
             use = COLUMN_LEFT_OUT;
         }
-        if (use == COLUMN_LEFT_OUT || use == COLUMN_VALUE || use == COLUMN_MARKING) continue;
+        if (use == COLUMN_LEFT_OUT || use == COLUMN_VALUE || use == COLUMN_MARKING || use == COLUMN_STATUS) continue;
         if (seen[use] == SIZE_MAX) {
             seen[use] = i;
         } else if (use == COLUMN_DESCRIPTION || use == COLUMN_LABELS || use == COLUMN_ID) {
@@ -378,6 +392,13 @@ static bool fail_none(struct judging *judging) {
         const struct seen *seen = &judging->cells->columns[i];
         if (table->columns[i].by == TABLE_BY_OPERATOR || seen->filled == 0 || fitting(seen, KINDS_ANY) * 2 < seen->filled) continue;
         table->unclear = true;
+        if (kindwords_fingerprint(table->columns[i].name)) {
+            snprintf(table->reason, sizeof table->reason,
+                     "column %zu holds fingerprints of certificates or TLS clients, and no hashes of files: publish them as STIX, "
+                     "or in a MISP event",
+                     i + 1);
+            return false;
+        }
         snprintf(
             table->reason, sizeof table->reason,
             "only %u of the first %u cells of column %zu are values that can be published; if it holds the values, say so with "

@@ -217,7 +217,8 @@ enum err reading_value(struct reading *out, enum observable_kind kind, enum read
     if (kind > OBSERVABLE_EMAIL && kind != OBSERVABLE_TEXT) return take(out, &look, kind, text);
     if (memmem(text.data, text.size, "://", 3) != NULL) return take(out, &look, OBSERVABLE_URL, text);
     if (kind == OBSERVABLE_EMAIL || (has(text, '@') && !has(text, '/'))) {
-        bool several = memchr(text.data, '@', text.size) != memrchr(text.data, '@', text.size) && text.data[0] != '"';
+        bool several =
+            memchr(text.data, '@', text.size) != memrchr(text.data, '@', text.size) && !memmem(text.data, text.size, "\"@", 2);
         if (purpose == READING_PUBLISH && several) return refuse(reason, "the e-mail address has more than one '@'");
         return take(out, &look, OBSERVABLE_EMAIL, text);
     }

@@ -297,12 +297,46 @@ static void test_reports(void **state) {
     taking.options.format = INTAKE_AUTO;
 }
 
+/* The other cells of a row say whether its value is an indicator. */
+static void test_whole_rows(void **state) {
+    (void)state;
+    static const struct layout layouts[] = {
+        {"domain,Is Revoked\none.example,no\ntwo.example,TRUE\nthree.example,\n",
+         "2 domain:one.example; 3 refused; 4 domain:three.example; "},
+        {"domain,revoked_at\none.example,null\ntwo.example,2030-01-02\n", "2 domain:one.example; 3 refused; "},
+        {"domain,active,x_opencti_detection\none.example,1,true\ntwo.example,0,true\nthree.example,1,false\n",
+         "2 domain:one.example; 3 refused; 4 refused; "},
+        {"domain,verdict,seen as\none.example,offline,x\ntwo.example,Clean,x\nthree.example,bad,False-Positive\n",
+         "2 domain:one.example; 3 refused; 4 refused; "},
+        {"one.example,malicious\ntwo.example,benign\n", "1 domain:one.example; 2 refused; "},
+        /* a URL's host is context */
+        {"domain,url\nshared.example,http://www.shared.example/a\nown.example,http://other.example/a\nalone.example,\n",
+         "2 url:http://www.shared.example/a; 3 domain:own.example; 3 url:http://other.example/a; 4 domain:alone.example; "},
+        {"url,ip\nhttp://203.0.113.4:81/a,203.0.113.4\n", "2 url:http://203.0.113.4:81/a; "},
+        /* fingerprints */
+        {"ip,ja3_md5,SSL SHA1\n203.0.113.4," MD5 "," SHA1 "\n", "2 ipv4:203.0.113.4; "},
+        {"ja3_md5,family\n" MD5 ",x\n", "1 refused; "},
+        /* other kinds first, rows like comments, several values in a cell */
+        {"Type,Data\nmutex,M1\ncommand,run -x\nregistry,HKLM\ndomain,one.example\n",
+         "2 refused; 3 refused; 4 refused; 5 domain:one.example; "},
+        {"case,domain\n#1,one.example\n2,two.example\n#3,three.example\n# a remark, no row\n",
+         "2 refused; 3 domain:two.example; 4 refused; "},
+        {"sender,subject\n\"a@one.example,b@one.example; c@two.example\",x\n",
+         "2 email:a@one.example; 2 email:b@one.example; 2 email:c@two.example; "},
+        {"ioc,note\nsha256:" SHA256 ",x\n" MD5 " a.zip,x\n", "2 sha256:" SHA256 "; 3 refused; "},
+    };
+    layouts_check(layouts, sizeof layouts / sizeof *layouts);
+    taking_run_text(&taking, "domain,note\none.example,x\n#two.example,x\n");
+    assert_int_equal(taking.item_count, 1);
+    assert_int_equal(taking.note_count, 1);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(test_reports),   cmocka_unit_test(test_names_like_domains), cmocka_unit_test(test_names),
-        cmocka_unit_test(test_languages), cmocka_unit_test(test_labels_anywhere),    cmocka_unit_test(test_words_in_cells),
-        cmocka_unit_test(test_places),    cmocka_unit_test(test_bad_cells),          cmocka_unit_test(test_end_unread),
-        cmocka_unit_test(test_unclear),
+        cmocka_unit_test(test_whole_rows),     cmocka_unit_test(test_reports),   cmocka_unit_test(test_names_like_domains),
+        cmocka_unit_test(test_names),          cmocka_unit_test(test_languages), cmocka_unit_test(test_labels_anywhere),
+        cmocka_unit_test(test_words_in_cells), cmocka_unit_test(test_places),    cmocka_unit_test(test_bad_cells),
+        cmocka_unit_test(test_end_unread),     cmocka_unit_test(test_unclear),
     };
     return cmocka_run_group_tests_name("table", tests, setup, teardown);
 }
