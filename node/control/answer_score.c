@@ -1,6 +1,7 @@
 #include "node/control/answer_score.h"
 
 #include "node/formats/stix/properties.h"
+#include "node/formats/text/percent.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -41,13 +42,7 @@ static void on_string(void *context, struct bytes value) {
 
 static void on_scalar(void *context, enum jsonwalk_scalar scalar, struct bytes number) {
     struct saying *saying = context;
-    char text[8] = "";
-    if (saying->next && scalar == JSONWALK_NUMBER && number.size < sizeof text) {
-        memcpy(text, number.data, number.size);
-        long value = strtol(text, NULL, 10);
-        saying->said = value >= 0 && value <= 100;
-        if (saying->said) saying->confidence = (unsigned)value;
-    }
+    if (saying->next && scalar == JSONWALK_NUMBER) saying->said = percent_read(&saying->confidence, number);
     saying->next = false;
 }
 

@@ -270,6 +270,7 @@ static void values_take(struct export *work, const struct answer *answer) {
     const struct item *item = &answer->item;
     struct export_row row = {.tlp = answer->tlp,
                              .pap = markrefs_label_of(item, answer->tlp).pap,
+                             .certificate = answer->blockable.certificates,
                              .modified_ms = item->modified_ms,
                              .arrived_ms = answer->arrived_ms,
                              .valid_until_ms = item->valid_until_ms};

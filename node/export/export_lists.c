@@ -52,14 +52,15 @@ const struct export_format export_hosts = {
 
 /* --- Zeek intelligence framework: tab-separated, "-" for nothing --- */
 
-static const char *zeek_type(struct observable value) {
+static const char *zeek_type(const struct export_row *row) {
+    const struct observable value = row->value;
     switch (value.kind) {
     case OBSERVABLE_IPV4: return value.value.data[4] == 32 ? "Intel::ADDR" : "Intel::SUBNET";
     case OBSERVABLE_IPV6: return value.value.data[16] == 128 ? "Intel::ADDR" : "Intel::SUBNET";
     case OBSERVABLE_DOMAIN: return "Intel::DOMAIN";
     case OBSERVABLE_URL: return "Intel::URL";
     case OBSERVABLE_EMAIL: return "Intel::EMAIL";
-    default: return "Intel::FILE_HASH";
+    default: return row->certificate ? "Intel::CERT_HASH" : "Intel::FILE_HASH";
     }
 }
 
@@ -106,7 +107,7 @@ static void zeek_row(struct export *work, const struct export_row *row) {
         observable_text(out, row->value);
     else if (!zeek_url(work, row))
         return;
-    buf_put_format(out, "\t%s\t", zeek_type(row->value));
+    buf_put_format(out, "\t%s\t", zeek_type(row));
     zeek_text(out, row->author);
     buf_put_format(out, "\t%s ", tlp_name(row->tlp));
     zeek_text(out, row->id);

@@ -12,6 +12,7 @@ struct export_row {
     struct bytes conditions; /* a line of node/formats/markings/conditions.h */
     enum tlp tlp;
     enum pap pap;
+    bool certificate; /* a hash is that of an X.509 certificate */
     uint64_t modified_ms, arrived_ms, valid_until_ms;
 };
 

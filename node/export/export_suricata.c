@@ -248,6 +248,10 @@ static void dataset_row(struct export *work, const struct export_row *row) {
     struct dataset_state *state = export_state(work, sizeof *state);
     char text[sodium_base64_ENCODED_LEN(256, sodium_base64_VARIANT_ORIGINAL)];
     if (!state) return;
+    if (row->certificate && row->value.kind != OBSERVABLE_DOMAIN) { /* the rules compare these datasets with files */
+        export_leave_out(work, EXPORT_OTHER_KIND, row->id);
+        return;
+    }
     dataset_open(work, state, row->value.kind);
     if (row->value.kind == OBSERVABLE_DOMAIN) {
         /* Strings of a dataset stand in base64; a name has at most 253 octets. */

@@ -1,5 +1,7 @@
 #include "node/formats/filter/filter_tree.h"
 
+#include "node/formats/text/percent.h"
+
 #include <ctype.h>
 #include <string.h>
 
@@ -41,13 +43,9 @@ static void on_key(void *context, struct bytes key) {
 }
 
 static void confidence_read(struct filter_text *text, struct bytes number) {
-    uint64_t value = 0;
-    if (number.size == 0 || number.size > 3) return;
-    for (size_t i = 0; i < number.size; i++) {
-        if (number.data[i] < '0' || number.data[i] > '9') return;
-        value = value * 10 + (uint64_t)(number.data[i] - '0');
-    }
-    text->confident = value <= 100;
+    unsigned value;
+    if (!percent_read(&value, number)) return;
+    text->confident = true;
     text->confidence = value;
 }
 

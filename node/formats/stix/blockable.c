@@ -5,7 +5,7 @@
 #include "node/base/moment.h"
 #include "node/formats/values/observable.h"
 #include "node/formats/pattern/pattern.h"
-#include "node/formats/pattern/patternlex.h"
+#include "node/formats/stix/conjuncts.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -58,6 +58,7 @@ void blockable_begin(struct blockable_reader *reader, const struct item *item, s
     out->answer = BLOCKABLE_NOTHING;
     out->joined = false;
     out->from_ms = out->until_ms = out->missing = 0;
+    out->certificates = false;
     memset(out->named, 0, (item->observable_count + 63) / 64 * sizeof *out->named);
 }
 
@@ -147,39 +148,35 @@ static void observable_find(struct blockable_reader *reader, struct observable w
     reader->out->missing++;
 }
 
+struct pattern_walk {
+    struct blockable_reader *reader;
+    struct conjuncts conjuncts;
+    bool certificates, files; /* hashes of these were compared */
+};
+
 static void on_comparison(void *context, const struct pattern_comparison *comparison) {
-    struct blockable_reader *reader = context;
+    struct pattern_walk *walk = context;
     struct observable observable;
-    if (pattern_observable(&observable, comparison, &reader->arena)) observable_find(reader, observable);
+    conjuncts_compare(&walk->conjuncts, comparison);
+    if (walk->conjuncts.narrowed || !pattern_observable(&observable, comparison, &walk->reader->arena)) return;
+    observable_find(walk->reader, observable);
+    if (observable.kind >= OBSERVABLE_MD5 && observable.kind <= OBSERVABLE_SHA512)
+        *(bytes_equal_text(comparison->path.object, "x509-certificate") ? &walk->certificates : &walk->files) = true;
 }
 
-/* Reads the time window after START. Of several windows, their intersection applies. */
-static bool window_read(struct blockable_reader *reader, struct patternlex *lex) {
+/* START and STOP say when all of it has to be seen. Of several such windows the time that they share counts. */
+static void on_join(void *context, const struct pattern_join *join) {
+    struct pattern_walk *walk = context;
+    struct blockable_reader *reader = walk->reader;
     uint64_t start_ms, stop_ms;
-    patternlex_next(lex);
-    if (!moment_parse(&start_ms, lex->content)) return false;
-    patternlex_next(lex);
-    patternlex_next(lex); /* STOP */
-    if (!moment_parse(&stop_ms, lex->content)) return false;
+    conjuncts_join(&walk->conjuncts, join);
+    if (join->joint != PATTERN_BETWEEN) return;
+    if (!moment_parse(&start_ms, join->from) || !moment_parse(&stop_ms, join->to)) {
+        reader->broken = true;
+        return;
+    }
     if (start_ms > reader->start_ms) reader->start_ms = start_ms;
     if (reader->stop_ms == 0 || stop_ms < reader->stop_ms) reader->stop_ms = stop_ms;
-    return true;
-}
-
-/* Looks for operators that join values, negate them or limit them in time. The tokens are enough for that. */
-static void joints_read(struct blockable_reader *reader, struct bytes pattern) {
-    struct patternlex lex;
-    for (patternlex_init(&lex, pattern); lex.token != TOKEN_END; patternlex_next(&lex)) {
-        enum patternlex_token token = lex.token;
-        if (token == TOKEN_AND || token == TOKEN_FOLLOWEDBY || token == TOKEN_NOT || token == TOKEN_NEQ) reader->out->joined = true;
-        if (token == TOKEN_BAD || (token == TOKEN_START && !window_read(reader, &lex))) reader->broken = true;
-        if (token == TOKEN_REPEATS) {
-            patternlex_next(&lex);
-            if (!bytes_equal_text(lex.content, "1")) reader->out->joined = true;
-        }
-        if (reader->broken) break;
-    }
-    if (reader->broken) reader->out->joined = true;
 }
 
 static void pattern_read_values(struct blockable_reader *reader, struct bytes pattern) {
@@ -191,11 +188,14 @@ static void pattern_read_values(struct blockable_reader *reader, struct bytes pa
         name(reader, 0);
         return;
     }
-    joints_read(reader, pattern);
-    if (reader->out->joined) return;
+    struct pattern_walk walk = {.reader = reader};
     arena_reset(&reader->arena);
-    /* The STIX 2.0 grammar accepts everything that 2.1 does. */
-    if (pattern_read(pattern, PATTERN_20, &reader->arena, on_comparison, reader, &fault) != OK) reader->broken = true;
+    /* 2.0 takes what 2.1 does, and more. */
+    if (pattern_read_joined(pattern, PATTERN_20, &reader->arena, on_comparison, on_join, &walk, &fault) != OK)
+        reader->broken = true;
+    reader->out->joined = walk.conjuncts.narrowed || reader->broken;
+    reader->out->certificates = walk.certificates && !walk.files;
+    if (reader->out->joined) reader->out->missing = 0;
 }
 
 /* --- the text --- */

@@ -13,7 +13,7 @@ enum blockable_answer {
     BLOCKABLE_REVOKED,
     BLOCKABLE_BENIGN, /* indicator_types or a label marks it as benign */
     BLOCKABLE_TOLD,   /* MISP's to_ids is off: for information only, not for alerting */
-    /* Its values are joined by AND or FOLLOWEDBY, negated, or must repeat: no single value is an indicator. */
+    /* Its values are narrowed by AND or FOLLOWEDBY (conjuncts.h), negated, or must repeat: no single value is an indicator. */
     BLOCKABLE_JOINED,
     /* It describes values without naming one (LIKE, MATCHES, ...), or is not a STIX pattern. */
     BLOCKABLE_FORM,
@@ -23,6 +23,7 @@ enum blockable_answer {
 struct blockable {
     enum blockable_answer answer;
     bool joined;                /* the condition of BLOCKABLE_JOINED is met, whatever the answer is */
+    bool certificates;          /* its hashes are all those of X.509 certificates, and not of files */
     uint64_t from_ms, until_ms; /* wall time: in force from the first until before the second; until_ms 0: for ever */
     size_t missing;             /* values that the text asks to block and that are not indexed */
     uint64_t named[(ITEM_OBSERVABLES_MAX + 63) / 64]; /* a bit for each of the item's observables */

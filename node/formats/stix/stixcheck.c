@@ -1,5 +1,6 @@
 #include "node/formats/stix/stixcheck.h"
 
+#include "node/formats/text/percent.h"
 #include "node/formats/json/jsonwalk.h"
 
 #include <stdio.h>
@@ -133,9 +134,8 @@ static void on_scalar(void *context, enum jsonwalk_scalar scalar, struct bytes n
     bool boolean = scalar == JSONWALK_TRUE || scalar == JSONWALK_FALSE;
     if (AMONG(booleans, check->property) && !boolean) refuse(check, "has to be true or false");
     if (strcmp(check->property, "confidence") != 0) return;
-    bool whole = scalar == JSONWALK_NUMBER && number.size <= 3;
-    for (size_t i = 0; i < number.size && whole; i++) whole = number.data[i] >= '0' && number.data[i] <= '9';
-    if (!whole || (number.size == 3 && memcmp(number.data, "100", 3) != 0)) refuse(check, "has to be a whole number from 0 to 100");
+    unsigned confidence;
+    if (scalar != JSONWALK_NUMBER || !percent_read(&confidence, number)) refuse(check, "has to be a whole number from 0 to 100");
 }
 
 static const struct jsonwalk_events events = {on_open, on_close, on_key, on_string, on_scalar};

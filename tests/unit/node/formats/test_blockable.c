@@ -176,12 +176,49 @@ static int group_teardown(void **state) {
     return 0;
 }
 
+#define TYPE(reference, type) "network-traffic:" reference ".type = '" type "'"
+#define TARGET                "network-traffic:dst_ref.value = '192.0.2.9'"
+#define MD5                   "0cc175b9c0f1b6a831c399e269772661"
+#define SHA1                  "86f7e437faa5a7fce15d1ddcb9eaeaea377667b8"
+
+/* An AND that only restates a value does not keep it from being blocked; one that narrows does. */
+static void test_conjunctions(void **state) {
+    (void)state;
+    static const struct {
+        const char *properties;
+        size_t named;
+    } cases[] = {
+        {PATTERN("[" TYPE("dst_ref", "ipv4-addr") " AND " TARGET "]"), 1},
+        {PATTERN("[(" TARGET " AND " TYPE("dst_ref", "ipv4-addr") ") OR (" TYPE(
+             "dst_ref", "domain-name") " AND network-traffic:dst_ref.value = 'one.example')]"),
+         2},
+        {PATTERN("[" TYPE("dst_ref", "ipv4-addr") " AND network-traffic:dst_ref.value IN ('192.0.2.8', '192.0.2.9')]"), 1},
+        {PATTERN("[file:hashes.MD5 = '" MD5 "' AND file:size = 7 AND file:hashes.'SHA-1' = '" SHA1
+                 "' AND file:hashes.SSDEEP = '3:a:b']"),
+         2},
+        {PATTERN("[" TYPE("dst_ref", "ipv4-addr") " AND " TARGET " AND network-traffic:dst_port = 443]"), 0},
+        {PATTERN("[" TYPE("src_ref", "ipv4-addr") " AND " TARGET "]"), 0},
+        {PATTERN("[" TYPE("dst_ref", "ipv6-addr") " AND " TARGET "]"), 0},
+        {PATTERN("[" TARGET " AND network-traffic:src_ref.value = '192.0.2.8']"), 0},
+        {PATTERN("[" TARGET " AND (" TYPE("dst_ref", "ipv4-addr") " AND network-traffic:dst_port IN (1, 2))]"), 0},
+        {PATTERN("[file:hashes.MD5 = '" MD5 "' AND file:name = 'a.exe']"), 0},
+        {PATTERN("[file:hashes.MD5 = '" MD5 "'] AND [file:hashes.'SHA-1' = '" SHA1 "']"), 0},
+    };
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        const struct blockable *found =
+            read_object("indicator", cases[i].properties, INDEXED("192.0.2.9", "one.example", MD5, SHA1));
+        size_t named = 0;
+        for (size_t k = 0; k < 4; k++) named += blockable_names(found, k);
+        if (named != cases[i].named || found->joined != (named == 0) || found->certificates)
+            fail_msg("%s: %zu", cases[i].properties, named);
+    }
+    assert_true(read_object("indicator", PATTERN("[x509-certificate:hashes.'SHA-1' = '" SHA1 "']"), INDEXED(SHA1))->certificates);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(test_answers),
-        cmocka_unit_test(test_both),
-        cmocka_unit_test(test_times),
-        cmocka_unit_test(test_many),
+        cmocka_unit_test(test_conjunctions), cmocka_unit_test(test_answers), cmocka_unit_test(test_both),
+        cmocka_unit_test(test_times),        cmocka_unit_test(test_many),
     };
     return cmocka_run_group_tests_name("blockable", tests, group_setup, group_teardown);
 }

@@ -240,7 +240,9 @@ static void test_missing(void **state) {
     verdicts_check(&subject, "pap = none", FILTER_YES);
     item.modified_ms = 0;
     verdicts_check(&subject, "age < 3d and age >= 2d", FILTER_YES); /* then its arrival counts */
-    item.text = bytes_of_text("{\"confidence\":\"75\"}");           /* as some tools write it */
+    item.text = bytes_of_text("{\"confidence\":75.0}");
+    verdicts_check(&subject, "confidence = 75", FILTER_YES);
+    item.text = bytes_of_text("{\"confidence\":\"75\"}"); /* as some tools write it */
     verdicts_check(&subject, "confidence >= 70", FILTER_YES);
     item.text = bytes_of_text("no JSON");
     verdicts_check(&subject, "label = x or confidence >= 0", FILTER_NO);

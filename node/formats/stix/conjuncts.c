@@ -1,0 +1,90 @@
+#include "node/formats/stix/conjuncts.h"
+
+static unsigned kinds_of_type(struct bytes type) {
+    static const char *const types[OBSERVABLE_KIND_COUNT] = {[OBSERVABLE_IPV4] = "ipv4-addr",
+                                                             [OBSERVABLE_IPV6] = "ipv6-addr",
+                                                             [OBSERVABLE_DOMAIN] = "domain-name",
+                                                             [OBSERVABLE_EMAIL] = "email-addr"};
+    for (unsigned kind = 0; kind < OBSERVABLE_KIND_COUNT; kind++)
+        if (types[kind] && bytes_equal_text(type, types[kind])) return 1u << kind;
+    return 0;
+}
+
+static struct conjunct conjunct_of(const struct pattern_comparison *comparison) {
+    const struct pattern_path *path = &comparison->path;
+    const enum pattern_operator relation = comparison->relation;
+    struct conjunct conjunct = {CONJUNCT_OTHER, path->object, path->steps[0].name, 0};
+    if (comparison->negated || (relation != PATTERN_EQUAL && relation != PATTERN_IN && relation != PATTERN_ISSUBSET))
+        return conjunct;
+    if (path->step_count == 1 && bytes_equal_text(conjunct.reference, "size")) conjunct.what = CONJUNCT_SIZE;
+    if (path->step_count != 2 || comparison->literal != PATTERN_STRING) return conjunct;
+    conjunct.kinds = 1u << pattern_kind(comparison);
+    if (bytes_equal_text(conjunct.reference, "hashes")) {
+        conjunct.what = CONJUNCT_HASH;
+    } else if (bytes_equal_text(path->steps[1].name, "value")) {
+        conjunct.what = CONJUNCT_VALUE;
+    } else if (bytes_equal_text(path->steps[1].name, "type")) {
+        conjunct.what = CONJUNCT_TYPE;
+        conjunct.kinds = kinds_of_type(comparison->value);
+    }
+    return conjunct;
+}
+
+static bool same_place(const struct conjunct *a, const struct conjunct *b) {
+    return bytes_equal(a->object, b->object) && bytes_equal(a->reference, b->reference);
+}
+
+/* Does `extra` say nothing that `value` has not said? Two hashes by one algorithm would contradict each other. */
+static bool restates(const struct conjunct *extra, const struct conjunct *value) {
+    if (value->what == CONJUNCT_VALUE)
+        return extra->what == CONJUNCT_TYPE && same_place(extra, value) && (value->kinds & ~extra->kinds) == 0;
+    if (value->what != CONJUNCT_HASH || !bytes_equal(extra->object, value->object)) return false;
+    return extra->what == CONJUNCT_SIZE ||
+           (extra->what == CONJUNCT_HASH && (extra->kinds & value->kinds & ~(1u << OBSERVABLE_TEXT)) == 0);
+}
+
+/* Replaces the last two operands by their conjunction or disjunction. */
+static void reduce(struct conjuncts *conjuncts, bool both) {
+    if (conjuncts->count < 2) return;
+    const struct conjunct right = conjuncts->stack[--conjuncts->count];
+    struct conjunct *left = &conjuncts->stack[conjuncts->count - 1];
+    const unsigned kinds = left->kinds | right.kinds;
+    if (!both) {
+        if (left->what != right.what || !same_place(left, &right)) left->what = CONJUNCT_OTHER;
+        left->kinds = kinds;
+        return;
+    }
+    if (restates(left, &right))
+        *left = right;
+    else if (!restates(&right, left))
+        conjuncts->narrowed = true;
+    if (left->what == CONJUNCT_HASH) left->kinds = kinds;
+}
+
+void conjuncts_compare(struct conjuncts *conjuncts, const struct pattern_comparison *comparison) {
+    conjuncts->narrowed |= conjuncts->count == CONJUNCTS_MAX || comparison->negated || comparison->relation == PATTERN_NOT_EQUAL;
+    if (conjuncts->narrowed) return;
+    conjuncts->stack[conjuncts->count++] = conjunct_of(comparison);
+    if (conjuncts->in_set) reduce(conjuncts, false);
+    conjuncts->in_set = comparison->relation == PATTERN_IN;
+}
+
+void conjuncts_join(struct conjuncts *conjuncts, const struct pattern_join *join) {
+    if (conjuncts->narrowed) return;
+    switch (join->joint) {
+    case PATTERN_SET:
+        conjuncts->in_set = false;
+        conjuncts->narrowed = join->comparison->negated || (join->count == 0 && conjuncts->count == CONJUNCTS_MAX);
+        if (join->count == 0 && !conjuncts->narrowed) conjuncts->stack[conjuncts->count++] = (struct conjunct){CONJUNCT_OTHER};
+        break;
+    case PATTERN_AND: reduce(conjuncts, true); break;
+    case PATTERN_OR: reduce(conjuncts, false); break;
+    case PATTERN_OBSERVATION: conjuncts->count = 0; break;
+    case PATTERN_ALL:
+    case PATTERN_FOLLOWEDBY: conjuncts->narrowed = true; break;
+    case PATTERN_REPEATS: conjuncts->narrowed = !bytes_equal_text(join->from, "1"); break;
+    case PATTERN_ANY:
+    case PATTERN_WITHIN:
+    case PATTERN_BETWEEN: break;
+    }
+}
