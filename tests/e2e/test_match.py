@@ -204,6 +204,26 @@ def following(place):
 
 
 @story
+def questions(place):
+    """A network finds what is inside and around it, a domain what is below it, and pasted values are looked up one by one."""
+    a, _ = place.mesh("agency.a", "agency.b")
+    held = ["45.77.1.9", "45.77.1.64/26", "45.77.0.0/16", "45.78.1.9", "2a01:4f8::7", "top.example", "www.top.example", "http://a.top.example/x",
+            "stop.example", "http://other.example/top.example"]
+    check_equal(a("publish", place.path("list", "\n".join(held)), "--tlp", "green", "--to-all").code, OK, "they are published")
+
+    def found(*words):
+        return sorted(row["object"]["pattern"].split("'")[1] for row in a("search", *words, "--json").values)
+    check_equal(found("45.77.1.0/24"), sorted(held[:3]), "a network")
+    check_equal(found("45.77.1.64/26"), sorted(held[1:3]), "one that is stored, once")
+    check_equal(found("2a01:4f8::/32"), held[4:5], "of IPv6")
+    check_equal(a("search", "45.79.0.0/16").code, NOT_FOUND, "an empty one")
+    check_equal(found("top.example"), held[5:6], "a domain alone")
+    check_equal(found("top.example", "--below"), sorted(held[5:8]), "and with what is below it")
+    check_equal(found("stop[.]example, 45.78.1.9\nabsent.example"), ["45.78.1.9", "stop.example"], "pasted values")
+    check_equal([a("search", text).code for text in ("stop.example absent.example", "none.example absent.example")], [OK, NOT_FOUND], "one is enough")
+
+
+@story
 def spellings(place):
     """What its author wrote in another way than logs and people do is found by search, match and the ledger."""
     a, b = place.mesh("agency.a", "agency.b")

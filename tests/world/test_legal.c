@@ -214,8 +214,7 @@ static void test_search_names(void **unused) {
     assert_int_equal(world_ask(world, B, "search known"), 1);  /* nor is a word in a request */
     world_must(world, B, "search rented --texts");
     /* Addresses are indexed, so texts are scanned only on request. */
-    assert_non_null(strstr(world_must(world, B, "search shop.example"),
-                           "URLs at this host, and other texts of objects and alerts (--texts reads them)"));
+    assert_non_null(strstr(world_must(world, B, "search shop.example"), "(--texts)"));
     assert_null(strstr(world_must(world, B, "search shop.example --texts"), "2 objects"));
     assert_non_null(strstr(world_must(world, B, "ledger show --kind look --json"), "\"shown\":2"));
     world_close(world);

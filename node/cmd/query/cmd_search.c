@@ -5,9 +5,11 @@
 #include "node/cmd/cli/cmd.h"
 #include "node/cmd/query/search_sum.h"
 #include "node/cmd/query/search_texts.h"
+#include "node/cmd/query/search_within.h"
 #include "node/engine/policy/policy_file.h"
 #include "node/formats/json/document_map.h"
 #include "node/formats/json/json_out.h"
+#include "node/formats/values/extract.h"
 #include "node/formats/values/observable.h"
 
 #include <inttypes.h>
@@ -27,6 +29,8 @@ struct search {
     char *waiting[PIPELINE_MAX]; /* the values that were asked for, a ring: with --stdin their answers come in this order */
     size_t first, count;
     uint64_t found;
+    uint64_t inside; /* objects of one value that only search_within led to */
+    bool more;       /* another value follows */
     struct search_texts texts;
     struct policy_settings policy; /* the defaults, where the file cannot be read: the node says what is wrong with it */
 };
@@ -58,6 +62,17 @@ static enum err object_show(void *context, const struct answer *answer) {
     return OK;
 }
 
+/* An object that has a value inside the wanted one. */
+static enum err inner_show(void *context, const struct answer *answer) {
+    struct search *search = context;
+    if (search_texts_shown(&search->texts, answer->cursor, search->texts.indexed)) return OK;
+    buf_put_u64(&search->texts.shown, answer->cursor);
+    search->inside++;
+    (search->client.invocation->json ? answer_json : answer_block)(&search->out, answer);
+    command_print_buf(&search->out);
+    return buf_result(&search->texts.shown);
+}
+
 /* Only their number is wanted. */
 static enum err object_pass(void *context, const struct frame *frame) {
     (void)context;
@@ -76,7 +91,7 @@ static enum outcome texts_one(struct search *search, const char *value, uint64_t
     const bool found = count > 0 || texts->persons > 0 || (mentioned && command_has(invocation, "texts"));
     count += texts->found;
     if (!invocation->json) {
-        buf_put(&search->out, bytes_of_buf(&texts->words));
+        if (!search->more) buf_put(&search->out, bytes_of_buf(&texts->words));
         if (count > 0 || texts->requests == 0) buf_put_format(&search->out, "%" PRIu64 " object%s", count, count == 1 ? "" : "s");
         if (texts->requests > 0)
             buf_put_format(&search->out, "%s%" PRIu64 " request%s", count > 0 ? " and " : "", texts->requests,
@@ -130,11 +145,67 @@ static enum outcome search_one(struct search *search, const char *value) {
     buf_put(&search->out, bytes_of_buf(&search->objects));
     command_print_buf(&search->out);
     if (explain && invocation->json) return count > 0 ? OUTCOME_SUCCESS : OUTCOME_NOT_FOUND;
+    const bool below = guessed > 0 && candidates[0].kind == OBSERVABLE_DOMAIN && command_has(invocation, "below");
+    if (below || (guessed > 0 && search_within_network(candidates[0]))) {
+        search->texts.indexed = search->texts.shown.size / 8;
+        outcome = search_within(&(struct client_answers){&search->client, inner_show, search}, candidates[0]);
+        if (outcome != OUTCOME_SUCCESS) return outcome;
+        count += search->inside;
+    }
     if (count == 0 && guessed > 0 && candidates[0].kind == OBSERVABLE_DOMAIN && !invocation->json) {
         outcome = above_tell(search, candidates[0]);
         if (outcome != OUTCOME_SUCCESS) return outcome;
     }
     return texts_one(search, value, count);
+}
+
+/* --- pasted values --- */
+
+static void pasted_add(void *context, const struct extract_value *found) {
+    observable_text(context, found->value);
+    buf_put_u8(context, 0);
+}
+
+/* Appends the values of an argument, each with a zero byte behind it: the argument itself, unless it holds several and no object has it as a
+   whole, as one may have a command line. */
+static enum outcome pasted_split(struct search *search, const char *argument, struct buf *values) {
+    const size_t start = values->size;
+    uint64_t count = 0;
+    if (strpbrk(argument, " \t\r\n,;|") && extract_text(bytes_of_text(argument), pasted_add, values) != OK) values->failed = true;
+    bool several = !values->failed && values->size > start && start + strlen((const char *)values->data + start) + 1 < values->size;
+    if (several && !strchr(argument, '\n') && search_pack(search, bytes_of_text(argument))) {
+        const struct link_question question = {.type = FRAME_ASK_SEARCH, .body = &search->body};
+        enum outcome outcome = client_counts(&search->client, &question, object_pass, NULL, &count, 1);
+        if (outcome != OUTCOME_SUCCESS) return outcome;
+    }
+    if (!several || count > 0) {
+        values->size = start;
+        buf_put_raw(values, argument, strlen(argument) + 1);
+    }
+    return values->failed ? command_fail(search->client.invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY)) : OUTCOME_SUCCESS;
+}
+
+/* Success if any value is found. */
+static enum outcome search_each(struct search *search, const char *argument) {
+    struct buf values = {0};
+    enum outcome outcome = pasted_split(search, argument, &values);
+    for (size_t at = 0, next; outcome <= OUTCOME_NOT_FOUND && at < values.size; at = next) {
+        const char *value = (const char *)values.data + at;
+        next = at + strlen(value) + 1;
+        search->more = next < values.size;
+        if ((at > 0 || search->more) && !search->client.invocation->json)
+            buf_put_format(&search->out, "%s== %s\n", at > 0 ? "\n" : "", value);
+        outcome = search_one(search, value);
+        search->found += outcome == OUTCOME_SUCCESS;
+        search_sum_free(search->sum);
+        search_texts_free(&search->texts);
+        search->sum = NULL;
+        search->texts = (struct search_texts){0};
+        search->inside = 0;
+        buf_clear(&search->objects);
+    }
+    buf_free(&values);
+    return outcome == OUTCOME_NOT_FOUND && search->found > 0 ? OUTCOME_SUCCESS : outcome;
 }
 
 /* --- many values --- */
@@ -201,10 +272,12 @@ static enum outcome run(const struct invocation *invocation) {
     if (many == (invocation->argument_count == 1)) return command_usage(invocation, "give one VALUE, or --stdin for one per line");
     if (many && command_has(invocation, "texts"))
         return command_usage(invocation, "--texts reads all texts for one VALUE: give it without --stdin");
+    if (many && command_has(invocation, "below"))
+        return command_usage(invocation, "--below reads all objects for one VALUE: give it without --stdin");
     struct search *search = calloc(1, sizeof *search);
     if (!search) return command_fail(invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
     enum outcome outcome = client_open(&search->client, invocation);
-    if (outcome == OUTCOME_SUCCESS) outcome = many ? search_many(search) : search_one(search, invocation->arguments[0]);
+    if (outcome == OUTCOME_SUCCESS) outcome = many ? search_many(search) : search_each(search, invocation->arguments[0]);
     for (size_t i = 0; i < PIPELINE_MAX; i++) free(search->waiting[i]);
     client_close(&search->client);
     arena_free(&search->arena);
@@ -221,6 +294,7 @@ static const struct command_option options[] = {
     {"explain", NULL, "show how the score is calculated, term by term; with --json, print this instead of the objects"},
     {"texts", NULL,
      "also search the texts of all objects for URLs at a host, an address or a number; always done for names and other words"},
+    {"below", NULL, "of a domain, also find the names and URLs below it; reads all objects"},
     {"stdin", NULL, "read values from standard input, one per line; print VALUE TAB COUNT for each"},
     {0},
 };
@@ -232,11 +306,13 @@ const struct command cmd_search = {
     .details =
         "A summary comes before the objects: which agencies report the value and since when, which saw it, whether it may be\n"
         "blocked, and a score from 0 to 100. The score itself blocks nothing. An address is also found inside stored networks.\n"
+        "A network also finds the addresses and networks inside it (not with --stdin). Several values that are pasted as one\n"
+        "VALUE are looked up one by one.\n"
         "Defanged forms (hxxp, [.]) are understood. In the texts of objects, alerts and requests, a name is also found in another\n"
         "word order, transliterated, without accents or with one typing error.\n"
         "Exit 0 means that an object has the value, or that a person was found: a full name in any text, or one word in the name\n"
         "of an identity, threat actor or account. Other matches in texts are shown, and give exit 0 only with --texts.\n"
-        "The last lines say which data was searched and which was not. --json prints one object per line.",
+        "One line says which data was not searched. --json prints one object per line.",
     .arguments_max = 1,
     .prints_json = true,
     .looks = "*",

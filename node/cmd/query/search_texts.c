@@ -1,6 +1,5 @@
 #include "node/cmd/query/search_texts.h"
 
-#include "node/cmd/cli/human.h"
 #include "node/cmd/cli/print.h"
 #include "node/control/requests_sharing.h"
 #include "node/engine/ledger/ledger_scan.h"
@@ -26,8 +25,8 @@ bool search_texts_wanted(const char *value) { return kind_of(value) == OBSERVABL
 
 /* --- objects --- */
 
-static bool shown_before(const struct search_texts *search, uint64_t cursor) {
-    for (size_t at = 0; at < search->shown.size; at += 8)
+bool search_texts_shown(const struct search_texts *search, uint64_t cursor, size_t count) {
+    for (size_t at = 0; at < 8 * count; at += 8)
         if (get_be64(search->shown.data + at) == cursor) return true;
     return false;
 }
@@ -54,7 +53,7 @@ static bool called_so(const struct person_wanted *wanted, const struct item *ite
 
 static enum err object_take(void *context, const struct answer *answer) {
     struct search_texts *search = context;
-    if (shown_before(search, answer->cursor)) return OK;
+    if (search_texts_shown(search, answer->cursor, search->shown.size / 8)) return OK;
     search->more |= search->found >= SHOWN_MAX;
     if (search->found >= SHOWN_MAX) return OK;
     struct person_wanted wanted;
@@ -82,7 +81,6 @@ static enum outcome objects_ask(struct search_texts *search) {
             client_counts(search->client, QUESTION_OF(SEARCH, ask_values, &ask), client_answer, &answers, counts, 4);
         buf_free(&list);
         if (outcome != OUTCOME_SUCCESS) return outcome;
-        search->read += counts[3];
     } while (counts[2] != 0 && !search->more);
     return OUTCOME_SUCCESS;
 }
@@ -130,16 +128,9 @@ static enum outcome requests_ask(struct search_texts *search) {
 /* --- both --- */
 
 static void words_put(struct search_texts *search) {
-    char count[HUMAN_BYTES];
-    const enum observable_kind kind = kind_of(search->value);
-    /* The index has only whole URLs, so the texts are searched for URLs at a host. */
-    const bool host = kind == OBSERVABLE_DOMAIN || kind == OBSERVABLE_IPV4 || kind == OBSERVABLE_IPV6;
-    human_count(count, search->read);
-    buf_put_text(&search->words, "searched: the index of values, requests for information");
-    if (search->read_objects) buf_put_format(&search->words, ", %s texts of objects and alerts", count);
-    buf_put_format(&search->words, "\nnot searched: %s%s%s", search->read_objects || !host ? "" : "URLs at this host, and other ",
-                   search->read_objects ? "" : "texts of objects and alerts (--texts reads them); ",
-                   "objects waiting to be sent; titles of groups and agreements; other nodes of this agency\n");
+    const bool below = kind_of(search->value) == OBSERVABLE_DOMAIN && !command_has(search->client->invocation, "below");
+    buf_put_format(&search->words, "not searched: %s%sunsent objects, titles of groups and agreements, other nodes\n",
+                   below ? "what is below it (--below), " : "", search->read_objects ? "" : "texts (--texts), ");
 }
 
 enum outcome search_texts_run(struct search_texts *search) {

@@ -1,5 +1,5 @@
 /* search_texts: the part of `comity search` beyond the index of values: the texts of objects and alerts, where a name may be
-   spelled differently, and requests for information. Reports which data was searched and which was not. */
+   spelled differently, and requests for information. Reports which data was not searched. */
 #ifndef NODE_SEARCH_TEXTS_H
 #define NODE_SEARCH_TEXTS_H
 
@@ -11,11 +11,12 @@ struct search_texts {
     const char *value;
     bool read_objects;     /* also scan the texts of objects */
     struct buf shown;      /* cursors of objects that were shown, 8 bytes each: those of the index come first */
-    uint64_t read, found;  /* texts scanned; objects found only through their texts */
+    size_t indexed;        /* how many of `shown` came from the index */
+    uint64_t found;        /* objects that only their texts led to */
     uint64_t persons;      /* those of `found` and `requests` that mention a person of this name */
     uint64_t requests;     /* requests that mention the value */
     bool more;             /* there are more than are shown */
-    struct buf out, words; /* words: a readable list of the data that was searched */
+    struct buf out, words; /* words: a line on the data that was not searched */
 };
 
 /* True for a name or other word, for which texts are scanned by default. An address needs no scan: its index is complete. */
@@ -23,6 +24,8 @@ bool search_texts_wanted(const char *value);
 
 /* Prints what it finds. */
 enum outcome search_texts_run(struct search_texts *search) MUST_USE;
+/* Is the object among the first `count` that were shown? */
+bool search_texts_shown(const struct search_texts *search, uint64_t cursor, size_t count);
 void search_texts_free(struct search_texts *search);
 
 #endif
