@@ -115,11 +115,9 @@ struct extracting {
     bool failed;
 };
 
-/* Authors defang all addresses or none, and likewise names, URLs and e-mail addresses. */
+/* Authors who defang names do the same to URLs and e-mail addresses, but often not to IP addresses. */
 static enum observable_kind kind_group(enum observable_kind kind) {
-    return kind == OBSERVABLE_IPV6                              ? OBSERVABLE_IPV4
-           : kind == OBSERVABLE_URL || kind == OBSERVABLE_EMAIL ? OBSERVABLE_DOMAIN
-                                                                : kind;
+    return kind == OBSERVABLE_URL || kind == OBSERVABLE_EMAIL ? OBSERVABLE_DOMAIN : kind;
 }
 
 /* Only the value's own characters count, not the code around it; nor does a backslash, as in a regular expression. */
