@@ -23,7 +23,7 @@ Q := $(if $(V),,@)
 # Debian packages: what the program links, and what building and testing need. tests/README.md says why each.
 PACKAGES_BUILD = gcc make pkg-config libc6-dev libzmq3-dev libczmq-dev libsodium-dev libmsgpack-dev librocksdb-dev libzstd-dev \
                  libyajl-dev libyaml-dev libidn2-dev libpsl-dev publicsuffix libgnutls28-dev libp11-kit-dev nettle-dev libmicrohttpd-dev zlib1g-dev libseccomp-dev libsystemd-dev libqrencode-dev libpcre2-dev libunistring-dev \
-                 liblzma-dev libbz2-dev libminizip-dev
+                 liblzma-dev libbz2-dev libminizip-dev libssl-dev
 PACKAGES_TEST  = libcmocka-dev clang-format clang-tidy shellcheck pyflakes3 mypy python3 python3-zmq python3-msgpack python3-cryptography curl zstd binutils procps \
                  bind9-utils unbound nftables python3-jsonschema python3-nacl python3-zstandard mandoc dpkg-dev zsh poppler-utils xlsx2csv docx2txt valgrind softhsm2
 PACKAGES_DEMO  = jq
@@ -67,12 +67,21 @@ ALL_CFLAGS  = -std=gnu11 -I. -Ibuild/generated -MMD -MP $(WARNINGS) $(if $(IN_TE
 SAN_OPTIONS = $(if $(SAN),$(B)/tests/sanitizers.o)
 ALL_LDFLAGS = $(if $(SAN),-no-pie $(SAN_OPTIONS),-pie) -Wl,-z,relro,-z,now $(SANFLAGS) $(LDFLAGS)
 
-LIBS_CRYPTO = -lsodium -lzstd
+# ML-KEM is OpenSSL's from version 3.5 on, and otherwise the project's own. MLKEM=libcrypto and MLKEM=own decide; after a change, `make clean`.
+ifeq ($(origin MLKEM),undefined)
+MLKEM := $(if $(shell pkg-config --atleast-version=3.5 libcrypto 2>/dev/null && echo yes),libcrypto,own)
+endif
+ifeq ($(MLKEM),libcrypto)
+MLKEM_LIBS := $(shell pkg-config --libs libcrypto)
+%/crypto/mlkem_libcrypto.o: PKG_CFLAGS += -DMLKEM_LIBCRYPTO $(shell pkg-config --cflags libcrypto)
+endif
+
+LIBS_CRYPTO = -lsodium -lzstd $(MLKEM_LIBS)
 LIBS_GOSSIP = $(if $(filter msgpack-c,$(MSGPACK)),-lmsgpack-c,-lmsgpackc)
 LIBS_NODE   = -lczmq -lzmq -lrocksdb -lgnutls -lp11-kit -lmicrohttpd -lseccomp -lsystemd -lqrencode -lpcre2-8 \
               -lyajl -lyaml -lidn2 -lunistring -lpsl -lnettle -lminizip -llzma -lbz2 -lz -lpthread -lm
 
-CRYPTO_SOURCES = $(wildcard crypto/*.c)
+CRYPTO_SOURCES = $(filter-out $(if $(MLKEM_LIBS),crypto/mlkem.c,crypto/mlkem_libcrypto.c),$(wildcard crypto/*.c))
 GOSSIP_SOURCES = $(wildcard gossip/*/*.c)
 NODE_SOURCES   = $(filter-out node/main.c,$(wildcard node/*.c node/*/*.c node/*/*/*.c))
 objects = $(patsubst %.c,$(B)/%.o,$(1))

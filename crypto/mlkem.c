@@ -234,6 +234,10 @@ static void halves_of(uint8_t out[static 64], const uint8_t *message, const uint
     keccak_hash(out, 64, SHA3_512_RATE, SHA3_PADDING, bytes_of(message, 32), bytes_of(hash, sizeof hash));
 }
 
+const char *mlkem_implementation(void) { return "built-in"; }
+
+bool mlkem_available(void) { return true; }
+
 void mlkem_public_of_seed(uint8_t out[static MLKEM_PUBLIC_BYTES], const uint8_t seed[static MLKEM_SEED_BYTES]) {
     key_make(NULL, out, seed);
 }

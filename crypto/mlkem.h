@@ -1,9 +1,8 @@
 /* mlkem: ML-KEM-1024 (FIPS 203), the half of a pair's secret that a quantum computer does not open. PROTOCOL.md 5.15
 
-   Debian 12 has no library with it: its libsodium, OpenSSL, GnuTLS, nettle and Botan are older than the standard. So it is written
-   here, for one parameter set, in the standard's own steps and without a branch or an index that depends on a secret
-   (tests/unit/crypto/test_mlkem, which also has the published vectors). Three functions are all that others use: libcrypto 3.5,
-   say, can take their place. */
+   The build uses OpenSSL's libcrypto where it finds version 3.5 or later (mlkem_libcrypto.c). Debian 12 has no library with ML-KEM.
+   For such systems mlkem.c implements this one parameter set, in the standard's own steps and without a branch or an index that
+   depends on a secret. tests/unit/crypto/test_mlkem runs the published vectors against whichever is built. */
 #ifndef CRYPTO_MLKEM_H
 #define CRYPTO_MLKEM_H
 
@@ -14,6 +13,11 @@
 #define MLKEM_CIPHERTEXT_BYTES 1568
 #define MLKEM_SHARED_BYTES     32
 #define MLKEM_SECRET_BYTES     3168 /* a key as the standard writes it out */
+
+/* Names the code that is in use, for people. */
+const char *mlkem_implementation(void);
+/* False: the library's configuration does not offer ML-KEM, and the functions below must not be called. */
+bool mlkem_available(void);
 
 void mlkem_public_of_seed(uint8_t out[static MLKEM_PUBLIC_BYTES], const uint8_t seed[static MLKEM_SEED_BYTES]);
 

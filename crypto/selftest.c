@@ -2,6 +2,7 @@
 #include "crypto/selftest.h"
 
 #include "crypto/hash.h"
+#include "crypto/mlkem.h"
 #include "crypto/verify.h"
 
 #include <sodium.h>
@@ -113,6 +114,31 @@ static bool check_x25519(void) {
     for (size_t i = 0; i < sizeof low / sizeof *low; i++)
         if (!hex_decode(point, 32, bytes_of_text(low[i])) || crypto_scalarmult(shared, secret, point) == 0) return false;
     return true;
+}
+
+/* The hash of a key, a ciphertext, its secret, and the secret of a changed ciphertext. The built-in code and OpenSSL agree on it. */
+static bool check_mlkem(void) {
+    struct {
+        uint8_t public_key[MLKEM_PUBLIC_BYTES], ciphertext[MLKEM_CIPHERTEXT_BYTES];
+        uint8_t sealed[MLKEM_SHARED_BYTES], opened[MLKEM_SHARED_BYTES], rejected[MLKEM_SHARED_BYTES];
+    } all;
+    uint8_t seed[MLKEM_SEED_BYTES], hash[32];
+    for (size_t i = 0; i < sizeof seed; i++) seed[i] = (uint8_t)i;
+    if (!mlkem_available()) return false;
+    mlkem_public_of_seed(all.public_key, seed);
+    if (mlkem_seal(all.ciphertext, all.sealed, all.public_key, seed + 16) != OK) return false;
+    mlkem_open(all.opened, all.ciphertext, seed);
+    all.ciphertext[0] ^= 1;
+    mlkem_open(all.rejected, all.ciphertext, seed);
+    crypto_generichash(hash, sizeof hash, (const uint8_t *)&all, sizeof all, NULL, 0);
+    return equals_hex(hash, sizeof hash, "912dce20b35398e9fe60195569e098b5c0036184019345ccc63e7b3dd5a82a7f");
+}
+
+enum err selftest_sealing(const char **what) {
+    enum err err = selftest_run(what);
+    if (err != OK || check_mlkem()) return err;
+    if (what != NULL) *what = "ML-KEM-1024";
+    return ERR_SELFTEST;
 }
 
 enum err selftest_run(const char **what) {

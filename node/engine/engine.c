@@ -265,7 +265,8 @@ int engine_free(struct engine *engine) {
 
 static int start(struct engine *engine, char why[static 256]) {
     const char *what = "libsodium";
-    if (selftest_run(&what) != OK) return snprintf(why, 256, "the cryptographic self-test '%s' failed", what), PROC_EXIT_INTERNAL;
+    if (selftest_sealing(&what) != OK)
+        return snprintf(why, 256, "the cryptographic self-test '%s' failed", what), PROC_EXIT_INTERNAL;
     if (policy_selftest(&what) != OK)
         return snprintf(why, 256, "the self-test of the policy failed at '%s'", what), PROC_EXIT_INTERNAL;
     int code = engine_prepare(engine, why);

@@ -538,7 +538,7 @@ int key_main(int parent_fd) {
     struct keyd *keyd = keyd_new(parent_fd, NULL);
     if (!keyd) return PROC_EXIT_FAILED;
     int code = 0;
-    if (selftest_run(&what) != OK)
+    if (selftest_sealing(&what) != OK)
         code = proc_child_fatal(&keyd->child, PROC_EXIT_INTERNAL, "the cryptographic self-test '%s' failed", what);
     else
         code = keyd_open(keyd);

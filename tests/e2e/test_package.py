@@ -136,7 +136,7 @@ def life(place):
         machine.shell("cat >/tmp/second.deb", input=second)
         said = does("dpkg -i /tmp/first.deb", "it installs")
         check("comity-setup --agency" in said, "it says what to do next", said)
-        check_equal(does("comity version", "the program runs").strip(), "comity " + VERSION, "it is this version")
+        check_equal(does("comity version", "the program runs").split("\n")[0], "comity " + VERSION, "it is this version")
         check_equal(does("stat -c '%a %U %G' /var/lib/comity /var/backups/comity /etc/comity", "its folders stand").split("\n")[:3],
                     ["700 comity comity", "700 comity comity", "750 root comity"], "they are whose they should be")
         does("getent passwd comity | grep -q '/usr/sbin/nologin$'", "its user cannot log in")

@@ -2,15 +2,16 @@
 #include "node/cmd/cli/cmd.h"
 #include "node/formats/json/document_map.h"
 #include "node/formats/json/json_out.h"
+#include "crypto/mlkem.h"
 #include "node/base/version.h"
 
 static enum outcome run(const struct invocation *invocation) {
     struct buf out = {0};
     if (invocation->json) {
         struct json_out json = json_out_of(&out);
-        json_out_map(&json, KEY("version", COMITY_VERSION));
+        json_out_map(&json, KEY("version", COMITY_VERSION), KEY("ml_kem", mlkem_implementation()));
     } else {
-        buf_put_text(&out, "comity " COMITY_VERSION);
+        buf_put_format(&out, "comity " COMITY_VERSION "\nML-KEM: %s", mlkem_implementation());
     }
     buf_put_text(&out, "\n");
     command_print_buf(&out);

@@ -15,6 +15,7 @@ static void test_passes(void **state) {
     assert_int_equal(error, OK);
     assert_non_null(what);
     assert_int_equal(selftest_run(NULL), OK);
+    assert_int_equal(selftest_sealing(&what), OK);
 }
 
 int main(void) {
