@@ -10,6 +10,9 @@ struct audience {
     struct epoch_reader *readers;
     size_t count, capacity;
     uint8_t key[HASH_BYTES]; /* names the set of nodes: hash_of("comity-audience", node ids) */
+    /* Set by whoever fills in the readers' pair secrets: */
+    unsigned strength;         /* of the weakest slot (gossip/records/strength.h) */
+    uint8_t slots[HASH_BYTES]; /* identifies what each slot is sealed with */
 };
 
 void audience_free(struct audience *audience);

@@ -12,7 +12,8 @@ static bool usable(const struct author_epoch *epoch, uint64_t now_ms) {
 struct author_epoch *author_epoch_find(struct author *author, const struct audience *audience, uint64_t now_ms) {
     for (size_t i = 0; i < AUTHOR_EPOCHS_MAX; i++) {
         struct author_epoch *epoch = &author->epochs[i];
-        if (usable(epoch, now_ms) && memcmp(epoch->audience_key, audience->key, HASH_BYTES) == 0) return epoch;
+        if (!usable(epoch, now_ms) || memcmp(epoch->audience_key, audience->key, HASH_BYTES) != 0) continue;
+        if (memcmp(epoch->slots, audience->slots, HASH_BYTES) == 0) return epoch;
     }
     return NULL;
 }
@@ -45,6 +46,7 @@ enum err author_epoch_start(struct author *author, struct buf *body, const struc
     memcpy(epoch->secret, secret, sizeof secret);
     secret_wipe(secret, sizeof secret);
     memcpy(epoch->audience_key, audience->key, HASH_BYTES);
+    memcpy(epoch->slots, audience->slots, HASH_BYTES);
     epoch->seq = seq;
     epoch->created_ms = epoch->used_ms = now_ms;
     *out = epoch;

@@ -1,4 +1,4 @@
-/* author: the epochs that this node publishes under. New at every start, on any change of audience, after a day or 65,536 blocks.
+/* author: the epochs that this node publishes under. New at every start, on any change of audience or of its slots' keys, after a day or 65,536 blocks.
    PROTOCOL.md 5.1 */
 #ifndef GOSSIP_AUTHOR_H
 #define GOSSIP_AUTHOR_H
@@ -11,8 +11,8 @@
 
 /* An open epoch. Lives in guarded memory with its secret. */
 struct author_epoch {
-    uint8_t audience_key[HASH_BYTES];
-    uint64_t seq; /* of the EPOCH entry; 0: free */
+    uint8_t audience_key[HASH_BYTES], slots[HASH_BYTES]; /* together, its identity */
+    uint64_t seq;                                        /* of the EPOCH entry; 0: free */
     uint8_t secret[EPOCH_SECRET_BYTES];
     uint64_t created_ms;
     uint64_t used_ms;

@@ -31,6 +31,7 @@ const struct policy_rule policy_rules[] = {
     {"tlp.green.community", rule_green_community, LOOK_LABEL | LOOK_READER, ANY},
     {"reader.label", rule_reader_label, LOOK_LABEL | LOOK_READER, ANY},
     {"keys.ml-kem", rule_reader_keys, LOOK_LABEL | LOOK_KEYS, ANY},
+    {"keys.pre-shared", rule_reader_preshared, LOOK_KEYS, ANY},
     {"group.unknown", rule_group_unknown, LOOK_GROUP, MARKED},
     {"group.member", rule_group_member, LOOK_GROUP | LOOK_READER, MARKED},
     {"group.removed", rule_group_removed, LOOK_GROUP | LOOK_READER, MARKED},

@@ -4,6 +4,7 @@
 
 #include "gossip/records/entry.h"
 #include "gossip/policy/policy_facts.h"
+#include "gossip/records/strength.h"
 
 /* What is decided about. */
 struct policy_object {
@@ -26,9 +27,11 @@ struct policy_reader {
     bool named;        /* each was named; false: "all that are pinned now" */
     /* What is declared about the agency. At exits that do not lead to another agency: about this node's own, or the local user. */
     const struct policy_agency *agency;
-    bool ml_kem;        /* each of its nodes can be sealed to with ML-KEM beside X25519 */
-    enum tlp label_max; /* it came by an introduction that no person has accepted: nothing above; TLP_NONE: no bound */
-    bool suspended;     /* a stolen node pinned it, and no person has confirmed that: it gets no label at all */
+    bool suspended;          /* a stolen node pinned it, and no person has confirmed that: it gets no label at all */
+    unsigned strength;       /* of an epoch for it: the weakest slot among its nodes and those of this node's agency */
+    unsigned strength_there; /* of the weakest slot among its nodes alone */
+    const char *keyless;     /* names the nodes without a pre-shared key, if one is required; may be null */
+    enum tlp label_max;      /* it came by an introduction that no person has accepted: nothing above; TLP_NONE: no bound */
     const struct policy_group *groups;
     size_t group_count;
     const struct policy_agreement *agreements; /* between this node's agency and the reader */

@@ -77,8 +77,10 @@ struct policy_agency {
     struct policy_names caveats;  /* that it holds */
     struct policy_names purposes; /* that it may work for; none: no bound */
     bool ml_kem;                  /* nothing is sealed to it with X25519 alone */
-    bool counts_said;             /* the file says as how many sources of a value it counts: */
-    unsigned counts_as;           /* for min_sources; not said: 1, of the own agency enough */
+    bool preshared,
+        preshared_said; /* objects go to it only in epochs whose slots all have a pre-shared key; the file says so or not */
+    bool counts_said;   /* the file says as how many sources of a value it counts: */
+    unsigned counts_as; /* for min_sources; not said: 1, of the own agency enough */
 };
 
 /* What holds for one label. */

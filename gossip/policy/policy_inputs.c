@@ -128,7 +128,7 @@ size_t policy_inputs(struct policy_input out[static POLICY_INPUTS_MAX], const st
     about_object(&list, object, object->marks ? object->marks : &none);
     put_reader(input(&list, LOOK_READER, "reader"), reader);
     if (reader->exit == POLICY_PUBLISH || reader->exit == POLICY_RESHARE)
-        put(input(&list, LOOK_KEYS, "sealed_with"), reader->ml_kem ? "X25519 and ML-KEM-1024" : "X25519");
+        put(input(&list, LOOK_KEYS, "sealed_with"), strength_name(reader->strength));
     char *recipients = input(&list, LOOK_RECIPIENTS, "recipients");
     if (recipients) snprintf(recipients, POLICY_REASON_BYTES, "%zu, %s", reader->recipients, reader->named ? "named" : "all");
     put_accreditations(input(&list, LOOK_ACCREDITATIONS, "accreditations"), reader->agency);

@@ -50,14 +50,22 @@ bool rule_reader_label(struct policy_question *question) {
                        tlp_name(question->object->tlp));
 }
 
+/* An older node of the own agency does not stop publishing: the policy file is about partners, and a matter names that node. */
 bool rule_reader_keys(struct policy_question *question) {
     enum tlp tlp = question->object->tlp;
     bool label = question->settings->labels[tlp].ml_kem, wanted = label || question->agency->ml_kem;
-    return policy_to_agency(question) && wanted && !question->reader->ml_kem &&
+    return policy_to_agency(question) && wanted && !(question->reader->strength_there & STRENGTH_ML_KEM) &&
            policy_deny(question,
                        "a node of %s runs a version without ML-KEM, or has announced no key yet, and the policy file lets "
                        "nothing%s%s be sealed to it with X25519 alone",
                        policy_reader_name(question), label ? " of " : "", label ? tlp_name(tlp) : "");
+}
+
+bool rule_reader_preshared(struct policy_question *question) {
+    const char *keyless = question->reader->keyless;
+    return policy_to_agency(question) && question->agency->preshared && !(question->reader->strength & STRENGTH_PRESHARED) &&
+           policy_deny(question, "the policy file requires a pre-shared key for %s, and it is missing at %s: see `comity matter`",
+                       policy_reader_name(question), keyless ? keyless : "a node");
 }
 
 bool rule_author_own(struct policy_question *question) {

@@ -52,6 +52,9 @@
 #include "node/engine/sharing/group_errands.h"
 #include "node/engine/objects/sighting_row.h"
 #include "node/engine/policy/permission_row.h"
+#include "node/engine/ownlog/slots.h"
+#include "node/engine/policy/sealing.h"
+#include "node/engine/trust/sealing_matters.h"
 
 /* A module's state in the engine, and in each connection (node/engine/runtime/state.h). */
 #define STATE(name)      .state = {&name##_slot, sizeof *name##_of(NULL)}
@@ -71,6 +74,7 @@ static const struct module list[] = {
     {.name = "expiry", .work = expiry_pump},
     {.name = "ML-KEM keys", STATE(kem_keys)},
     {.name = "pairs", STATE(pairs), .free = pairs_free},
+    {.name = "slots", STATE(slots), .matters = sealing_matters},
     {.name = "pre-shared keys", STATE(preshared), .free = preshared_free, .work = preshared_work, .matters = preshared_matters},
     {.name = "narrow", STATE(narrowing), .load = narrow_load, .free = narrow_free, .work = recall_ask_pump},
     {.name = "outbox", STATE(outbox), .load = outbox_load, .free = outbox_free, .stored = outbox_stored},

@@ -83,7 +83,7 @@ enum err publish_ask(struct engine *engine, struct client *client, const struct 
     enum err err = audience_take(engine, client, frame, &rows);
     if (err == OK) {
         versions_begin(engine); /* speeds up the check for items that are already stored */
-        audience_seal(&publication->audience);
+        recipients_close(engine, publication);
         publication->open = publication->parts = true;
         publication->recipients_changes = engine->recipients_changes;
         /* If all recipients are away and this node's prekey is due, a block has no reader. It waits until the prekey is renewed. */
@@ -142,6 +142,10 @@ static void stop(struct engine *engine, struct client *client, const char *why) 
     publisher_drop(engine, &publishing_of(client)->publication);
     publishing_of(client)->stalled = false;
     publishing_of(client)->over = why;
+}
+
+static const char *stop_reason(enum err err) {
+    return err == ERR_DENIED ? "a reader's keys changed, and no longer meet the policy file: see `comity matter`" : err_text(err);
 }
 
 /* Returns why the chosen recipients are out of date, or null if they are still valid. */
@@ -228,7 +232,7 @@ static enum err items_go_on(struct engine *engine, struct client *client) {
         }
         if (err != OK) {
             stop(engine, client, STOPPED);
-            return server_refuse(client, why ? ERR_DENIED : err, "publishing stopped: %s", why ? why : err_text(err));
+            return server_refuse(client, why ? ERR_DENIED : err, "publishing stopped: %s", why ? why : stop_reason(err));
         }
         item_counted(engine, client, &verdict);
         items_source(engine, client);
@@ -267,7 +271,7 @@ static enum err commit_go_on(struct engine *engine, struct client *client) {
     enum err err = publisher_flush(engine, publication);
     const char *why = err == ERR_BUSY ? publisher_barred(engine) : NULL;
     if (err == ERR_BUSY && !why) return OK;
-    if (err != OK) return server_refuse(client, why ? ERR_DENIED : err, "publishing stopped: %s", why ? why : err_text(err));
+    if (err != OK) return server_refuse(client, why ? ERR_DENIED : err, "publishing stopped: %s", why ? why : stop_reason(err));
     if (!outbox_durable(engine, publication)) return OK;
     if (publication->last_seq > publisher_of(engine)->durable && publisher_of(engine)->count > 0) return OK;
     if (publication->last_seq > publisher_of(engine)->durable)

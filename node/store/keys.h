@@ -69,6 +69,7 @@
 #define META_PRESHARED_PROOF   "secret/preshared-told/"   /* NODE: its proof that it holds the pre-shared key */
 #define META_EPOCH             "secret/ours/"             /* NODE/SEQ: "0": that epoch is not for this node; "1", then its secret */
 #define META_AUDIENCE          "secret/audience/"         /* SEQ: the ids of the nodes that can read this node's epoch */
+#define META_STRENGTH          "secret/strength/"         /* SEQ: what the weakest slot of this node's epoch is sealed with */
 #define META_GRANT_OWED        "grant/"                   /* NODE: epoch secrets are owed to that node */
 #define META_GRANTED           "secret/granted/"          /* NODE/SEQ: a received epoch secret, until its blocks are read */
 #define META_HEIR              "heir/"                    /* NODE: the successor of a lost node, not yet served */

@@ -17,10 +17,15 @@ PARTNER = os.path.join(ROOT, "..", "shared", "partner", "partner.py")
 class Version(Node):
     """A node of another build: its commands are that build's, too."""
 
-    def __init__(self, place, name, program):
+    def __init__(self, place, name, program, sister_of=None):
         super().__init__(place, name, relayed=False, init=False)
         self.program = program
-        self.init()
+        if not sister_of:
+            self.init()
+            return
+        address = "tcp://127.0.0.1:%d" % self.port
+        added = self("node", "add", "--from", sister_of.dir, "--listen", address, "--advertise", address, "--no-passphrase")
+        check_equal(added.code, OK, "%s becomes a node of %s's agency" % (name, sister_of.name), str(added))
 
     def __call__(self, *words, **more):
         more.setdefault("env", self.env)
@@ -128,6 +133,57 @@ def three_builds(place):
     place.link(*nodes)
     share(nodes, "later")
     must(lambda: (verdict(nodes[2], old) or [1])[0] == OK, 60, "now it tells, and both hold the same", lambda: nodes[2]("verify", "--with", old.name))
+
+
+def sealed_with(author, readers, partner, prefix):
+    """Publishes to the partner, waits until all readers have the object, and returns what `why` says about its seal."""
+    made, _ = indicators(prefix, 1)
+    must(lambda: author.publish(made, "TLP:AMBER", [partner]).code == OK, 60, "%s publishes" % author.name, author.log_tail)
+    for node in readers:
+        must(lambda: made[0]["id"] in node.feed_ids(), 60, "%s reads it" % node.name, node.log_tail)
+    inputs = author("why", made[0]["id"], partner.name, "--json").value["decisions"][0]["inputs"]
+    return next((each["value"] for each in inputs if each["name"] == "sealed_with"), None)
+
+
+@story
+def older_own_nodes(place):
+    """An agency has a node of each release. All read and publish, also under `ml_kem` and with a pre-shared key, and the newest node says how
+    much the older ones weaken its seal."""
+    try:
+        first_release, second_release = [commits.program(commit, BUILD, note, commits.PLAIN) for commit in commits.RELEASES]
+    except commits.Absent as why:
+        skip(str(why))
+    oldest, partner = Version(place, "oldest", first_release), Version(place, "partner", second_release)
+    older, newest = Version(place, "older", second_release, oldest), Version(place, "newest", COMITY, oldest)
+    own = [oldest, older, newest]
+    with open(oldest.card_path, "wb") as file:
+        file.write(newest("card").out)
+    partner.trust(oldest)
+    for node in own:
+        node.trust(partner)
+    for node in own + [partner]:
+        node.start()
+
+    def policy_set(settings):
+        newest.stop()
+        with open(os.path.join(newest.dir, "policy.yaml"), "w") as file:
+            file.write("version: 1\nagencies:\n  partner: {%s}\n" % settings)
+        newest.start()
+
+    copied = os.path.join(older.dir, "policy.yaml")
+    policy_set("ml_kem: yes")
+    must(lambda: os.path.exists(copied), 60, "the second release gets a policy that it knows", older.log_tail)
+    policy_set("ml_kem: yes, pre_shared_key: no")
+    key = os.path.join(place.dir, "psk")
+    check_equal(newest("trust", "psk", "partner", "--create", key).code, OK, "a pre-shared key is made")
+    check_equal(partner("trust", "psk", "oldest", "--file", key).code, OK, "and installed")
+    must(lambda: newest("trust", "psk", "--json").value["preshared"][0]["holding"] == 1, 60, "the partner proves it", newest.log_tail)
+    check_equal(sealed_with(newest, own + [partner], partner, "newest"), "X25519", "the first release weakens the epoch")
+    matters = newest("matter", "list", "--json").out.decode()
+    check(all(name in matters for name in ("trust-ml-kem-", "trust-keyless-", "trust-policy-keys-")), "matters say so", matters)
+    for node in (oldest, older):
+        sealed_with(node, own + [partner], partner, node.name)
+    check_equal(older("check-config").code, OK, "and no policy that it would refuse")
 
 
 @story

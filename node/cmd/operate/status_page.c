@@ -277,9 +277,12 @@ static void store_show(struct page *page) {
     human_size(room, number(page, "disk_free_bytes"));
     buf_put_format(page->out, "%-12s %s readable here; %s payloads and %s entries stored\n", "objects", items, payloads, entries);
     buf_put_format(page->out, "%-12s %s, and %s are free\n", "store", taken, room);
-    buf_put_format(page->out, "%-12s certificate for %llu days, prekey for %llu; ML-KEM shared with %llu nodes\n", "keys",
-                   (unsigned long long)number(page, "certificate_days"), (unsigned long long)number(page, "prekey_days"),
-                   (unsigned long long)number(page, "ml_kem_nodes"));
+    buf_put_format(page->out, "%-12s certificate for %llu days, prekey for %llu\n", "keys",
+                   (unsigned long long)number(page, "certificate_days"), (unsigned long long)number(page, "prekey_days"));
+    char strength[SAFE_BYTES];
+    if (document_string(page->document, "sealed_with").size > 0)
+        buf_put_format(page->out, "%-12s %s (the weakest objects of the last day, since the node started)\n", "sealed with",
+                       safe(strength, document_string(page->document, "sealed_with")));
     buf_put_format(page->out, "%-12s %s\n", "web", document_flag(page->document, "web") ? "web process on" : "web process off");
 }
 

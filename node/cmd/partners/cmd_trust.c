@@ -410,7 +410,7 @@ const struct command cmd_trust = {
         "`card` prints a pinned agency's newest card known to the running node, for a partner that has lost all its nodes.\n"
         "`psk` manages a pre-shared key that two agencies exchange on paper or a USB stick. Data sealed between their nodes then\n"
         "stays secret even from an attacker who breaks the mesh's own key exchange. Without arguments, `psk` lists the partners\n"
-        "with such a key.",
+        "with such a key. With this agency's own name, it sets the secret that the agency's own nodes share (DIR/agency.secret).",
     .prints_json = true,
     .options = options,
     .verbs = verbs,

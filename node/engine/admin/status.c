@@ -15,6 +15,7 @@
 #include "node/engine/sharing/exchange.h"
 #include "node/engine/blocking/neverblock.h"
 #include "node/engine/query/watch.h"
+#include "node/engine/ownlog/slots.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -205,6 +206,11 @@ static bool web_watches(const struct engine *engine) {
     return false;
 }
 
+static const char *sealed_with(struct engine *engine) {
+    unsigned strength;
+    return slots_weakest(engine, &strength) ? strength_name(strength) : "";
+}
+
 enum err status_node(struct engine *engine, struct client *client, const struct frame *frame) {
     struct buf body = {0};
     struct store_counts counts;
@@ -216,7 +222,7 @@ enum err status_node(struct engine *engine, struct client *client, const struct 
     store_counts(engine->store, &counts);
     const struct agency_node *self = agency_node_find(gossip_agency(engine->gossip, 0), engine->node_id);
     uint64_t now_ms = engine_wall_ms(engine);
-    pack_write_map(&body, 58);
+    pack_write_map(&body, 59);
     document_keys(&body, KEY("agency", engine->own_name), KEY("agencies_pinned", gossip_agency_count(engine->gossip) - 1),
                   KEY("agencies_split", agencies_split(engine)), KEY("caught_up", gossip_caught_up(engine->gossip)),
                   KEY("certificate_days", self ? days_left(agency_node_term(self, now_ms).not_after_ms, now_ms) : 0),
@@ -248,13 +254,13 @@ enum err status_node(struct engine *engine, struct client *client, const struct 
                   KEY("policy_changed", ledger_policy_changed(engine)), KEY("prekey_days", prekey_days(engine, now_ms)),
                   KEY("publishing", publishing), KEY("publishing_reason", why ? why : ""));
     put_recalls(engine, &body);
-    document_keys(&body, KEY("requests_overdue", inquiry_overdue(engine, now_ms)),
-                  KEY("restart_ago_s",
-                      engine->counters.restarted_ms ? (engine_monotonic_ms(engine) - engine->counters.restarted_ms) / 1000 : 0),
-                  KEY("restarts", restarts(engine)), KEY("revoked", (bool)(self && self->revoked)),
-                  KEY("showing", (bool)(!engine->replaying)), KEY("strangers_refused", engine->net_counts.refused),
-                  KEY("uptime_s", (engine_monotonic_ms(engine) - engine->started_monotonic_ms) / 1000),
-                  KEY("version", COMITY_VERSION));
+    document_keys(
+        &body, KEY("requests_overdue", inquiry_overdue(engine, now_ms)),
+        KEY("restart_ago_s",
+            engine->counters.restarted_ms ? (engine_monotonic_ms(engine) - engine->counters.restarted_ms) / 1000 : 0),
+        KEY("restarts", restarts(engine)), KEY("revoked", (bool)(self && self->revoked)), KEY("sealed_with", sealed_with(engine)),
+        KEY("showing", (bool)(!engine->replaying)), KEY("strangers_refused", engine->net_counts.refused),
+        KEY("uptime_s", (engine_monotonic_ms(engine) - engine->started_monotonic_ms) / 1000), KEY("version", COMITY_VERSION));
     owed_status(engine, &body);
     document_put_bool(&body, "web", web_watches(engine));
     return server_document(client, frame->tag, &body);

@@ -8,6 +8,8 @@
 #include "gossip/core/author.h"
 #include "node/engine/recall/recalls.h"
 #include "node/store/keys.h"
+#include "node/engine/ownlog/slots.h"
+#include "node/engine/policy/sealing.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -65,11 +67,24 @@ static enum err grant_text(struct buf *out, const struct giving *giving) {
     return lost_given_write(out, &back);
 }
 
+/* The secrets must travel as well protected as their epochs. ERR_BUSY: the recipient has not announced the keys for that yet. */
+static enum err giving_check(const struct giving *giving, struct gossip_log_view *log, unsigned *needs) {
+    struct engine *engine = giving->engine;
+    const struct agency *agency =
+        gossip_log_find(engine->gossip, giving->node_id, log) ? engine_agency(engine, log->agency_id) : NULL;
+    const struct agency_node *node = agency ? agency_node_find(agency, giving->node_id) : NULL;
+    if (!node || node->revoked) return ERR_NOT_FOUND;
+    *needs = giving->strength & sealing_expected(engine, agency->id);
+    return strength_covers(sealing_node(engine, agency->id, node->id), *needs) ? OK : ERR_BUSY;
+}
+
 static void giving_send(struct giving *giving) {
     struct buf text = {0};
-    struct gossip_log_view log;
+    struct gossip_log_view log = {0};
+    unsigned needs = STRENGTH_X25519;
     if (giving->epochs.size == 0 || giving->err != OK) return;
-    giving->err = gossip_log_find(giving->engine->gossip, giving->node_id, &log) ? grant_text(&text, giving) : ERR_NOT_FOUND;
+    giving->err = giving_check(giving, &log, &needs);
+    if (giving->err == OK) giving->err = grant_text(&text, giving);
     const struct statement statement = {.type = giving->author ? LOST_GIVEN_TYPE : GRANT_TYPE,
                                         .text = bytes_of_buf(&text),
                                         .agencies = log.agency_id,
@@ -77,7 +92,8 @@ static void giving_send(struct giving *giving) {
                                         .tlp = TLP_AMBER_STRICT,
                                         .carriage = CARRIAGE_DIRECT,
                                         .over_link = true,
-                                        .node_id = giving->node_id};
+                                        .node_id = giving->node_id,
+                                        .needs = needs};
     if (giving->err == OK) giving->err = statement_publish(giving->engine, giving->batch, &statement);
     if (text.size > 0) secret_wipe(text.data, text.size);
     buf_free(&text);
@@ -88,6 +104,8 @@ static void giving_send(struct giving *giving) {
 void giving_put(struct giving *giving, uint64_t epoch, const uint8_t secret[static EPOCH_SECRET_BYTES]) {
     buf_put_u64(&giving->epochs, epoch);
     buf_put_raw(&giving->epochs, secret, EPOCH_SECRET_BYTES);
+    /* Only its author knows how strong an epoch is. */
+    giving->strength |= giving->author ? STRENGTH_ALL : slots_of_epoch(giving->engine, epoch);
     if (giving->epochs.size == (size_t)GRANT_BYTES * GRANTS_MAX) giving_send(giving);
 }
 

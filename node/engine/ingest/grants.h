@@ -45,6 +45,7 @@ struct giving {
     const uint8_t *author;  /* the author of the epochs; null: this node */
     struct store_batch *batch;
     struct buf epochs;
+    unsigned strength; /* everything that one of these epochs may be sealed with */
     enum err err;
 };
 /* Calls `visit` for each row of an author's epochs (ownlog/epochs.h). `visit` calls giving_put for the epochs to send. */

@@ -45,7 +45,7 @@ void ledger_out(struct engine *engine, struct store_batch *batch, const struct d
     struct buf marks = {0};
     random_bytes(&engine->random, salt, sizeof salt);
     const uint64_t left_out = values ? ledger_values_put(&marks, salt, draft->block) : 0;
-    pack_write_map(&details, 10u + answers + values + 2u * by + cases + grounds + (left_out > 0));
+    pack_write_map(&details, 11u + answers + values + 2u * by + cases + grounds + (left_out > 0));
     put_texts(&details, "agreements", cause->clauses[0], LEDGER_CLAUSES_MAX, LEDGER_CLAUSE_BYTES);
     if (answers) put_texts(&details, "answers", cause->answers[0], LEDGER_ANSWERS_MAX, LEDGER_ANSWER_BYTES);
     if (values) {
@@ -62,6 +62,7 @@ void ledger_out(struct engine *engine, struct store_batch *batch, const struct d
     put_texts(&details, "purposes", cause->purposes[0], LEDGER_PURPOSES_MAX, sizeof cause->purposes[0]);
     document_put_bin(&details, "root", draft->body.seal.root, HASH_BYTES);
     put_texts(&details, "rules", cause->rules[0], LEDGER_RULES_MAX, LEDGER_RULE_BYTES);
+    document_put_text(&details, "sealed_with", strength_name(draft->strength));
     document_put_uint(&details, "seq", draft->seq);
     document_put_bins(&details, "to", bytes_of_buf(&draft->recipients), AGENCY_ID_BYTES);
     if (by) document_put_uint(&details, "uid", cause->uid);

@@ -3,9 +3,8 @@
 #include "crypto/pair.h"
 #include "crypto/secret.h"
 #include "node/engine/runtime/runtime.h"
-#include "node/engine/ownlog/preshared.h"
 #include "node/engine/ownlog/publisher.h"
-#include "node/engine/policy/facts.h"
+#include "node/engine/policy/sealing.h"
 #include "node/store/keys.h"
 
 #include <stdio.h>
@@ -92,20 +91,43 @@ static bool kem_key(struct engine *engine, const struct epoch_reader *reader, st
            get_be32(out->data) == reader->prekey_id;
 }
 
+bool pairs_fill(const struct engine *engine, struct epoch_reader *reader) {
+    const struct pair_row *row = row_find(pairs_of(engine), reader->node_id);
+    const bool shared = row && row->prekey_id == reader->prekey_id;
+    memset(reader->pair_secret, 0, sizeof reader->pair_secret); /* the reader may have been sealed to before */
+    if (shared) memcpy(reader->pair_secret, row->secret, sizeof reader->pair_secret);
+    return shared;
+}
+
+/* Can a new secret be shared with this reader, if `reserved` more rows are taken already? */
+static bool due(const struct engine *engine, const struct epoch_reader *reader, size_t reserved) {
+    const struct pair_row *row = row_find(pairs_of(engine), reader->node_id);
+    if (row ? row->prekey_id == reader->prekey_id : pairs_of(engine)->count + reserved >= PAIRS_MAX) return false;
+    return row != &pairs_of(engine)->rows[OWN_ROW] && sealing_kem_known(engine, reader->node_id, reader->prekey_id);
+}
+
+bool pairs_due(const struct engine *engine, const struct audience *audience) {
+    for (size_t i = 0; i < audience->count; i++)
+        if (due(engine, &audience->readers[i], 0)) return true;
+    return false;
+}
+
+/* Reads an announced key, which may still be on its way to the disk. */
+static bool announced_key(struct engine *engine, const struct epoch_reader *reader, struct buf *out) {
+    if (kem_key(engine, reader, out)) return true;
+    store_wait(engine->store);
+    return kem_key(engine, reader, out);
+}
+
 enum err pairs_share(struct engine *engine, struct audience *audience, struct buf *body, struct buf *kept) {
     static struct buf keys[PAIR_TEXTS_MAX];
     struct pairs *pairs = pairs_of(engine);
     struct pair fresh[PAIR_TEXTS_MAX];
     struct epoch_author self;
     size_t count = 0;
-    for (size_t i = 0; i < audience->count; i++) {
+    for (size_t i = 0; i < audience->count && count < PAIR_TEXTS_MAX; i++) {
         struct epoch_reader *reader = &audience->readers[i];
-        const struct pair_row *row = row_find(pairs, reader->node_id);
-        bool shared = row && row->prekey_id == reader->prekey_id;
-        memset(reader->pair_secret, 0, sizeof reader->pair_secret); /* the audience may have been sealed to before */
-        if (shared) memcpy(reader->pair_secret, row->secret, sizeof reader->pair_secret);
-        if (shared || count == PAIR_TEXTS_MAX || memcmp(reader->node_id, engine->node_id, NODE_ID_BYTES) == 0) continue;
-        if ((!row && pairs->count + count >= PAIRS_MAX) || !kem_key(engine, reader, &keys[count])) continue;
+        if (!due(engine, reader, count) || !announced_key(engine, reader, &keys[count])) continue;
         fresh[count] = (struct pair){reader, keys[count].data + 4};
         count++;
     }
@@ -120,7 +142,6 @@ enum err pairs_share(struct engine *engine, struct audience *audience, struct bu
         memcpy(row->secret, fresh[i].reader->pair_secret, sizeof row->secret);
         buf_put_raw(kept, row, sizeof *row);
     }
-    for (size_t i = 0; err == OK && i < audience->count; i++) preshared_mix(engine, &audience->readers[i]);
     return err;
 }
 

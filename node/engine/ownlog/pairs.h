@@ -41,8 +41,12 @@ void pairs_free(struct engine *engine);
 bool pairs_look(struct engine *engine, uint64_t now_ms);
 void pairs_key(struct engine *engine, uint32_t prekey_id, struct bytes body); /* the key process replied; empty: no key */
 
-/* Sets the shared secret of each reader in the audience. Ciphertexts for new secrets go into `body`, for an entry before the EPOCH
-   entry. The new secrets go into `kept`; pass it to pairs_keep when that entry is stored. */
+/* Sets the reader's pair secret to the secret that is shared with it. False: there is none, and the pair secret is zeros. */
+bool pairs_fill(const struct engine *engine, struct epoch_reader *reader);
+/* Has a reader announced an ML-KEM key for which no secret is shared yet? */
+bool pairs_due(const struct engine *engine, const struct audience *audience);
+/* Shares secrets with some of those readers. Their ciphertexts go into `body`, for an entry before the EPOCH entry. The secrets go
+   into `kept`; pass it to pairs_keep when that entry is stored. */
 enum err pairs_share(struct engine *engine, struct audience *audience, struct buf *body, struct buf *kept) MUST_USE;
 void pairs_keep(const struct engine *engine, struct store_batch *batch, struct bytes kept);
 

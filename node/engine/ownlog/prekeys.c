@@ -4,7 +4,7 @@
 #include "node/engine/ownlog/announced.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/ownlog/pairs.h"
-#include "node/engine/policy/facts.h"
+#include "node/engine/policy/sealing.h"
 #include "node/store/keys.h"
 
 #include <string.h>

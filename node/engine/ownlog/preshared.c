@@ -18,24 +18,7 @@ static bool is_own(const struct engine *engine, const uint8_t *agency_id) {
     return memcmp(agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0;
 }
 
-static struct preshared_key *key_find(const struct engine *engine, const uint8_t *agency_id) {
-    for (size_t i = 0; i < preshared_of(engine)->count; i++)
-        if (memcmp(preshared_of(engine)->keys[i].agency_id, agency_id, AGENCY_ID_BYTES) == 0) return &preshared_of(engine)->keys[i];
-    return NULL;
-}
-
-const uint8_t *preshared_with(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]) {
-    const struct preshared_key *key = key_find(engine, agency_id);
-    return key && !sodium_is_zero(key->keys[0], PRESHARED_BYTES) ? key->keys[0] : NULL;
-}
-
-/* --- announcements of partners' nodes --- */
-
-struct preshared_told *preshared_told_by(const struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES]) {
-    for (size_t i = 0; i < preshared_of(engine)->told_count; i++)
-        if (memcmp(preshared_of(engine)->told[i].node_id, node_id, NODE_ID_BYTES) == 0) return &preshared_of(engine)->told[i];
-    return NULL;
-}
+/* --- announcements of other nodes --- */
 
 static struct preshared_told *told_get(struct engine *engine, const uint8_t *node_id) {
     struct preshared *preshared = preshared_of(engine);
@@ -49,12 +32,6 @@ static struct preshared_told *told_get(struct engine *engine, const uint8_t *nod
     told = &preshared->told[preshared->told_count++];
     memcpy(told->node_id, node_id, NODE_ID_BYTES);
     return told;
-}
-
-bool preshared_same(const struct engine *engine, const struct preshared_told *told, const uint8_t key[static PRESHARED_BYTES]) {
-    uint8_t proof[HASH_BYTES];
-    pair_proof(proof, key, told->agency_id, told->node_id, engine->agency_id);
-    return sodium_memcmp(proof, told->proof, sizeof proof) == 0;
 }
 
 /* Tells all nodes of that agency whether this node holds a key. With a null batch the statement is committed at once. */
@@ -86,6 +63,7 @@ void preshared_take(struct engine *engine, struct store_batch *batch, const stru
     memcpy(told->agency_id, seen->agency_id, AGENCY_ID_BYTES);
     memset(told->proof, 0, sizeof told->proof);
     if (word.proof.size > 0) memcpy(told->proof, word.proof.data, sizeof told->proof);
+    engine->facts_changes++;
     hex_encode(hex, bytes_of(seen->node_id, NODE_ID_BYTES));
     snprintf(name, sizeof name, META_PRESHARED_PROOF "%s", hex);
     store_batch_meta(batch, name, bytes_of(told->agency_id, sizeof told->agency_id + sizeof told->proof));
@@ -94,23 +72,10 @@ void preshared_take(struct engine *engine, struct store_batch *batch, const stru
                       engine_agency_name(engine, seen->agency_id));
 }
 
-/* --- sealing --- */
-
-bool preshared_held(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES],
-                    const uint8_t node_id[static NODE_ID_BYTES]) {
-    const uint8_t *key = preshared_with(engine, agency_id);
-    if (!key) return false;
-    if (memcmp(node_id, engine->node_id, NODE_ID_BYTES) == 0) return true;
-    const struct preshared_told *told = preshared_told_by(engine, node_id);
-    return told && preshared_same(engine, told, key);
-}
-
-void preshared_mix(const struct engine *engine, struct epoch_reader *reader) {
-    if (preshared_held(engine, reader->agency_id, reader->node_id)) pair_mix(reader, preshared_with(engine, reader->agency_id));
-}
+/* --- opening --- */
 
 void preshared_give(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES], struct buf *out) {
-    const struct preshared_key *key = key_find(engine, agency_id);
+    const struct preshared_key *key = preshared_find(engine, agency_id);
     const size_t at = out->size;
     buf_put_u8(out, 0);
     for (size_t i = 0; key && i <= PRESHARED_FORMER; i++) {
@@ -149,7 +114,7 @@ static void key_replace(struct preshared_key *key, struct bytes wanted) {
 
 enum err preshared_set(struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES], struct bytes wanted) {
     struct preshared *preshared = preshared_of(engine);
-    struct preshared_key *key = key_find(engine, agency_id), before;
+    struct preshared_key *key = preshared_find(engine, agency_id), before;
     if (!key && wanted.size == 0) return ERR_NOT_FOUND;
     if (is_own(engine, agency_id) && wanted.size == 0) return ERR_DENIED;
     if (!key && preshared->count == KEYS_MAX) return ERR_FULL;
@@ -168,6 +133,7 @@ enum err preshared_set(struct engine *engine, const uint8_t agency_id[static AGE
         store_batch_free(batch);
         *key = before;
     }
+    engine->facts_changes++;
     secret_wipe(&before, sizeof before);
     return err;
 }
@@ -220,7 +186,7 @@ static bool told_load(void *context, const char *name, struct bytes value) {
 
 /* The file decides which secret is in use, because it outlives the store. The row adds the former secrets. */
 static enum err agency_secret_load(struct engine *engine) {
-    struct preshared_key *key = key_find(engine, engine->agency_id);
+    struct preshared_key *key = preshared_find(engine, engine->agency_id);
     uint8_t secret[PRESHARED_BYTES];
     if (key)
         memcpy(secret, key->keys[0], sizeof secret);

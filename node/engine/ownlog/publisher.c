@@ -6,6 +6,7 @@
 #include "node/engine/ownlog/epochs.h"
 #include "node/engine/policy/lifetime.h"
 #include "node/store/keys.h"
+#include "node/engine/ownlog/slots.h"
 
 #include <sodium.h>
 #include <stdio.h>
@@ -113,14 +114,16 @@ enum err publisher_entry(struct engine *engine, enum entry_type type, struct byt
 static enum err secrets_share(struct engine *engine, struct audience *audience) {
     struct publisher *publisher = publisher_of(engine);
     enum err err = OK;
-    for (bool more = true; more && err == OK;) {
-        if (publisher->count + 3 > PUBLISHER_DRAFTS_MAX) return ERR_BUSY;
+    for (bool more = true; more && err == OK && pairs_due(engine, audience);) {
+        err = publisher_room(engine, 3);
+        if (err != OK) return err;
         struct buf body = {0}, kept = {0};
         err = pairs_share(engine, audience, &body, &kept);
         more = err == OK && body.size > 0;
         struct draft *draft = more ? draft_new(engine, ENTRY_KEM_TEXTS, bytes_of_buf(&body)) : NULL;
         if (more && !draft) err = ERR_MEMORY;
         if (draft) buf_put(&draft->readers, bytes_of_buf(&kept));
+        if (draft) publisher->shared_seq = draft->seq;
         if (draft) draft_sign(engine, draft);
         if (kept.size > 0) secret_wipe(kept.data, kept.size);
         buf_free(&kept);
@@ -129,7 +132,14 @@ static enum err secrets_share(struct engine *engine, struct audience *audience) 
     return err;
 }
 
-/* Returns the epoch of an audience. Drafts an EPOCH entry first if a new epoch is due. */
+enum err publisher_slots(struct engine *engine, struct audience *audience) {
+    slots_renew(engine, audience);
+    enum err err = secrets_share(engine, audience);
+    if (err == OK) slots_fill(engine, audience);
+    return err;
+}
+
+/* Returns the epoch of an audience whose slots are filled. Drafts an EPOCH entry first if a new epoch is due. */
 static enum err epoch_get(struct engine *engine, struct audience *audience, struct author_epoch **out) {
     struct publisher *publisher = publisher_of(engine);
     uint64_t now_ms = engine_wall_ms(engine);
@@ -138,18 +148,29 @@ static enum err epoch_get(struct engine *engine, struct audience *audience, stru
     uint8_t previous[HASH_BYTES];
     *out = author_epoch_find(publisher->author, audience, now_ms);
     if (*out) return OK;
-    enum err err = secrets_share(engine, audience);
-    if (err != OK) return err;
     memcpy(self.agency_id, engine->agency_id, AGENCY_ID_BYTES);
     memcpy(self.node_id, engine->node_id, NODE_ID_BYTES);
     uint64_t seq = (publisher->count ? publisher->head : gossip_own_next(engine->gossip, previous) - 1) + 1;
-    err = author_epoch_start(publisher->author, &body, &self, audience, seq, now_ms, &engine->random, out);
+    enum err err = author_epoch_start(publisher->author, &body, &self, audience, seq, now_ms, &engine->random, out);
     struct draft *draft = err == OK ? draft_new(engine, ENTRY_EPOCH, bytes_of_buf(&body)) : NULL;
     if (err == OK && !draft) err = ERR_MEMORY;
     for (size_t i = 0; draft && i < audience->count; i++) buf_put_raw(&draft->readers, audience->readers[i].node_id, NODE_ID_BYTES);
+    if (draft) draft->strength = audience->strength;
     if (draft) draft_sign(engine, draft);
     buf_free(&body);
     return err;
+}
+
+/* Returns the epoch for the publication's next block. ERR_DENIED: it would be weaker than required. */
+static enum err epoch_for(struct engine *engine, struct publication *publication, unsigned labels, struct author_epoch **out) {
+    struct audience *audience = &publication->audience;
+    const bool objects = publication->decision.verdict.rule != NULL;
+    enum err err = publisher_slots(engine, audience);
+    if (err != OK) return err;
+    if (!strength_covers(audience->strength, publication->needs)) return ERR_DENIED;
+    if (objects && !slots_allowed(engine, audience, labels)) return ERR_DENIED;
+    if (objects) slots_used(engine, audience);
+    return epoch_get(engine, audience, out);
 }
 
 static enum err block_draft(struct engine *engine, struct publication *publication, enum carriage carriage) {
@@ -159,7 +180,7 @@ static enum err block_draft(struct engine *engine, struct publication *publicati
     uint8_t bytes[BLOCK_BODY_BYTES];
     struct buf payload = {0};
     enum err err = publisher_room(engine, 2);
-    if (err == OK) err = epoch_get(engine, &publication->audience, &epoch);
+    if (err == OK) err = epoch_for(engine, publication, builder->cause.labels, &epoch);
     if (err != OK) return err;
     uint64_t now_ms = engine_wall_ms(engine);
     body.epoch_seq = epoch->seq;
@@ -176,6 +197,7 @@ static enum err block_draft(struct engine *engine, struct publication *publicati
             draft->payload = payload;
             draft->block = builder->block;
             draft->body = body;
+            draft->strength = publication->audience.strength;
             draft->cause = builder->cause;
             ledger_recipients(engine, publication, &draft->recipients);
             buf_put(&draft->withheld, bytes_of_buf(&publication->withheld));
@@ -452,6 +474,7 @@ const struct draft *publisher_store_entries(struct engine *engine, const struct 
     if (draft->type == ENTRY_EPOCH) {
         snprintf(name, sizeof name, META_AUDIENCE "%016llx", (unsigned long long)entry.seq);
         store_batch_meta(draft->batch, name, bytes_of_buf(&draft->readers));
+        slots_keep(draft->batch, entry.seq, draft->strength);
         const struct author_epoch *epoch = author_epoch_of(publisher->author, entry.seq);
         if (epoch) epochs_own(engine, draft->batch, entry.seq, epoch->secret);
     }

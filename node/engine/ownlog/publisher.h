@@ -35,6 +35,7 @@ struct draft {
     struct store_batch *batch; /* set while the draft is being passed to the core */
     struct block_body body;
     struct buf readers;          /* EPOCH: node ids of the audience; KEM_TEXTS: for pairs_keep */
+    unsigned strength;           /* EPOCH, BLOCK: of the epoch's weakest slot */
     struct buf recipients;       /* BLOCK: agency ids, for the ledger */
     struct buf withheld;         /* BLOCK: the exclusion list (node/engine/ownlog/exclusion.h) */
     struct ledger_basis cause;   /* BLOCK: the disclosure basis, for the ledger */
@@ -111,6 +112,7 @@ struct publication {
     bool everybody;              /* for all agencies that are pinned now, and nobody was left out */
     bool copy;                   /* a copy of objects published before, for agencies that lack them */
     struct audience audience;
+    unsigned needs;          /* the strength without which no block is made */
     struct sender user;      /* unset: the node republishes items that were approved before */
     struct bytes references; /* of the current item, as the client found them */
     struct bytes answers;    /* answers about the item's markings, for the ledger; empty: none were needed */
@@ -140,7 +142,8 @@ struct publisher {
     size_t first, count;
     uint64_t head; /* last drafted */
     uint8_t head_id[HASH_BYTES];
-    uint64_t durable; /* last own entry that is synced */
+    uint64_t shared_seq; /* last KEM_TEXTS entry that was drafted */
+    uint64_t durable;    /* last own entry that is synced */
     uint64_t joined_tickets[PUBLISHER_DRAFTS_MAX];
     size_t joined_count; /* drafts passed to the core whose batch is about to be committed */
     struct block *pool[2 * PUBLISHER_DRAFTS_MAX + 2 * CONTROL_CLIENTS_MAX];
@@ -167,6 +170,9 @@ enum err publisher_init(struct engine *engine) MUST_USE;
 void publisher_free(struct engine *engine);
 /* Drafts an entry. ERR_BUSY: no draft is free, or this node's log is behind: try again later. */
 enum err publisher_entry(struct engine *engine, enum entry_type type, struct bytes body) MUST_USE;
+/* Prepares the audience for sealing: drafts the entries that share ML-KEM secrets with new readers, then fills the slots
+   (slots.h). ERR_BUSY: no draft is free for those entries now. */
+enum err publisher_slots(struct engine *engine, struct audience *audience) MUST_USE;
 /* Adds a statement's item to the publication's block, unless it is already published. `cause`: the disclosure basis of the object
    that the statement carries, if any. ERR_BUSY, ERR_MEMORY. */
 enum err publisher_statement(struct engine *engine, struct publication *publication, struct bytes encoded, enum carriage carriage,
@@ -180,7 +186,8 @@ enum err publisher_room(struct engine *engine, size_t drafts) MUST_USE;
 /* Adds an encoded item to the block for this carriage. */
 enum err publisher_block_put(struct engine *engine, struct publication *publication, enum carriage carriage,
                              const struct item *item, struct bytes encoded) MUST_USE;
-enum err publisher_flush(struct engine *engine, struct publication *publication) MUST_USE; /* closes its blocks; ERR_BUSY */
+/* Closes the publication's blocks. ERR_BUSY. ERR_DENIED: a reader's keys have changed, and no longer meet the requirements. */
+enum err publisher_flush(struct engine *engine, struct publication *publication) MUST_USE;
 void publisher_drop(struct engine *engine, struct publication *publication);
 void publisher_signed(struct engine *engine, uint64_t seq, const uint8_t *signature);
 void witness_work(struct engine *engine);    /* witness.c: publishes the end of the ledger to partners */

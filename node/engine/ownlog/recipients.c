@@ -8,6 +8,8 @@
 #include "node/engine/ownlog/publisher.h"
 #include "node/engine/ownlog/statement.h"
 #include "node/engine/policy/suspended.h"
+#include "node/engine/ownlog/slots.h"
+#include "node/engine/policy/sealing.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -67,6 +69,12 @@ enum err recipients_add(struct engine *engine, struct publication *publication, 
             away ? away_reason(agency, err) : NULL);
     publication->recipients++;
     return OK;
+}
+
+void recipients_close(struct engine *engine, struct publication *publication) {
+    slots_apart(engine, &publication->audience, &publication->away);
+    if (publication->away.failed) engine_fail(engine, "out of memory for a publication");
+    audience_seal(&publication->audience);
 }
 
 /* --- expressions --- */
@@ -265,7 +273,7 @@ enum err recipients_say(struct engine *engine, struct store_batch *batch, const 
         const uint8_t *id = statement->agencies + i * AGENCY_ID_BYTES;
         size_t index;
         if (!pinned(engine, id, &index) || index == 0) continue;
-        if (!recipients_unreachable(engine, id)) {
+        if (!recipients_unreachable(engine, id) && !(statement->cause && sealing_needs_key(engine, id))) {
             memcpy(now[ready++], id, AGENCY_ID_BYTES);
         } else {
             part.agencies = id, part.agency_count = 1;

@@ -18,6 +18,10 @@ const char *recipients_unreachable(const struct engine *engine, const uint8_t ag
    (node/engine/ownlog/owed.h). `rows` receives the agency's row of ANSWER_AUDIENCE, and may be null. ERR_LIMIT, ERR_MEMORY. */
 enum err recipients_add(struct engine *engine, struct publication *publication, size_t index, struct buf *rows) MUST_USE;
 
+/* Call it after the last recipient was added. A partner that requires a pre-shared key shares no epoch with other partners: it is
+   treated as away, and gets its copy at once. */
+void recipients_close(struct engine *engine, struct publication *publication);
+
 #define RECIPIENTS_PROBLEM_MAX 480
 /* Resolves all recipient expressions (gossip/policy/setexpr.h) together into the publication's audience, agencies and group. `rows`
    receives each agency's row of ANSWER_AUDIENCE. On an error `problem` says what is wrong and what to do: ERR_SYNTAX,
@@ -26,7 +30,7 @@ enum err recipients_resolve(struct engine *engine, struct publication *publicati
                             struct buf *rows, char problem[static RECIPIENTS_PROBLEM_MAX]) MUST_USE;
 
 /* Like statement_publish, but a reader without a usable key does not delay the others: it gets a separate statement, which waits
-   for its key. Agencies that are not pinned are left out. */
+   for its key. So does a partner that requires a pre-shared key, if the statement carries an object. Agencies that are not pinned are left out. */
 enum err recipients_say(struct engine *engine, struct store_batch *batch, const struct statement *statement) MUST_USE;
 /* The same for a record that is only for these agencies, under TLP:AMBER+STRICT. */
 enum err recipients_tell(struct engine *engine, struct store_batch *batch, const char *type, const struct schema *schema,

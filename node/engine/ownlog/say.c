@@ -117,19 +117,37 @@ static void queue_leave(struct engine *engine, struct say_queue *queue, bool gon
         store_batch_free(batch);
 }
 
+/* Moves a statement to the log's queue, where it waits for a strong enough epoch without delaying others. ERR_NOT_FOUND: it has
+   left this queue. ERR_NO_PREKEY: try later. */
+static enum err record_move(struct engine *engine, const char *name, struct bytes record) {
+    struct store_batch *batch = store_batch_new(engine->store);
+    if (!batch) return ERR_NO_PREKEY;
+    if (statement_again_publish(engine, batch, record) != OK) {
+        store_batch_free(batch);
+        return ERR_NO_PREKEY;
+    }
+    store_batch_meta_delete(batch, name);
+    store_commit(engine->store, batch, 0);
+    return ERR_NOT_FOUND;
+}
+
 /* OK: sent. ERR_BUSY: the record is still being written, or the session is not ready. ERR_NO_PREKEY: try later. Any other error:
    the record is missing, damaged or too old. */
 static enum err record_send(struct engine *engine, const struct say_queue *queue, uint64_t number) {
     struct event event = {.kind = EVENT_SAY, .say = {.node_id = queue->node_id, .number = number}};
     struct buf record = {0}, sealed = {0};
     struct bytes item;
+    unsigned needs;
     char name[STORE_META_KEY_BYTES_MAX + 1];
     name_of(name, queue->node_id, number);
     enum err err = store_meta_settled(engine->store, name, &record);
-    if (err == OK && !statement_record_item(engine, bytes_of_buf(&record), &item)) err = ERR_CORRUPT;
+    if (err == OK && !statement_record_item(engine, bytes_of_buf(&record), &item, &needs)) err = ERR_CORRUPT;
     if (err == OK) {
-        err = say_seal(engine, queue->node_id, number, item, &sealed);
-        if (err != OK && err != ERR_BUSY) err = ERR_NO_PREKEY;
+        err = say_seal(engine, queue->node_id, number, item, needs, &sealed);
+        if (err == ERR_DENIED)
+            err = record_move(engine, name, bytes_of_buf(&record));
+        else if (err != OK && err != ERR_BUSY)
+            err = ERR_NO_PREKEY;
     }
     event.say.item = bytes_of_buf(&sealed);
     if (err == OK) engine_must_step(engine, &event);
@@ -138,12 +156,19 @@ static enum err record_send(struct engine *engine, const struct say_queue *queue
     return err;
 }
 
+/* Sends an unconfirmed statement again. One that has left the queue meanwhile is no longer waited for. */
+static bool record_resend(struct engine *engine, struct say_queue *queue, unsigned place) {
+    enum err err = record_send(engine, queue, queue->first + place);
+    if (err == ERR_NOT_FOUND) queue->open &= ~(1ull << place);
+    return err == OK;
+}
+
 static void queue_send(struct engine *engine, struct say_queue *queue, uint64_t now_ms) {
     bool again = queue->open != 0 && now_ms >= queue->answer_ms, sent = false;
     enum err err = OK;
     if (again) say_session_again(engine, queue->node_id); /* the peer may have forgotten the session */
     for (unsigned i = 0; again && i < WINDOW; i++)
-        if (queue->open & 1ull << i) sent |= record_send(engine, queue, queue->first + i) == OK;
+        if (queue->open & 1ull << i) sent |= record_resend(engine, queue, i);
     if (queue->open == 0) queue->first = queue->at;
     while (queue->at < queue->next && queue->at < queue->first + WINDOW) {
         err = record_send(engine, queue, queue->at);
@@ -250,10 +275,10 @@ static void item_take(struct engine *engine, const uint8_t *node_id, uint64_t nu
 }
 
 /* ERR_BUSY: retry after the key process has replied. The peer repeats a message that cannot be opened. */
-static enum err message_take(struct engine *engine, const uint8_t *node_id, uint64_t number, struct bytes sealed) {
+static enum err message_take(struct engine *engine, const uint8_t *node_id, uint64_t number, struct bytes sealed, bool again) {
     struct buf item = {0};
     const struct meter meter = meter_start(node_id);
-    enum err err = say_open(engine, node_id, number, sealed, &item);
+    enum err err = say_open(engine, node_id, number, sealed, again, &item);
     if (err == OK) item_take(engine, node_id, number, bytes_of_buf(&item));
     meter_stop(engine, &meter, sealed.size);
     buf_free(&item);
@@ -262,7 +287,7 @@ static enum err message_take(struct engine *engine, const uint8_t *node_id, uint
 
 void say_heard(struct engine *engine, const struct action *action) {
     struct says *says = says_of(engine);
-    if (!says || message_take(engine, action->said.node_id, action->said.number, action->said.item) != ERR_BUSY) return;
+    if (!says || message_take(engine, action->said.node_id, action->said.number, action->said.item, false) != ERR_BUSY) return;
     if (says->waiting_count == SAY_WAITING_MAX) return;
     struct say_waiting *waiting = &says->waiting[says->waiting_count++];
     *waiting = (struct say_waiting){.number = action->said.number};
@@ -282,8 +307,8 @@ void say_answered(struct engine *engine, uint64_t which, const struct frame *fra
         bool other = memcmp(waiting.node_id, node_id, NODE_ID_BYTES) != 0;
         /* A session that cannot be opened was sealed to a deleted prekey. The peer sends the statement again, sealed to the prekey
            that it knows by then. */
-        bool busy =
-            other || (ready && message_take(engine, waiting.node_id, waiting.number, bytes_of_buf(&waiting.sealed)) == ERR_BUSY);
+        bool busy = other || (ready && message_take(engine, waiting.node_id, waiting.number, bytes_of_buf(&waiting.sealed), true) ==
+                                           ERR_BUSY);
         if (busy)
             says->waiting[kept++] = waiting;
         else

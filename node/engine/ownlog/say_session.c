@@ -6,6 +6,10 @@
 #include "node/engine/ownlog/pairs.h"
 #include "node/engine/ownlog/say.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/engine/ownlog/announced.h"
+#include "node/engine/ownlog/preshared.h"
+#include "node/engine/ownlog/publisher.h"
+#include "node/engine/ownlog/slots.h"
 
 #include <sodium.h>
 #include <string.h>
@@ -54,7 +58,7 @@ static void subject_of(struct sign_subject *subject, const uint8_t *agency_id, c
 
 /* --- to a node --- */
 
-/* Describes the node as an epoch reader, with the ML-KEM secret that is already shared with it, if any. */
+/* Describes the node as an epoch reader. */
 static enum err epoch_reader_of(struct engine *engine, const uint8_t *node_id, struct epoch_reader *out) {
     struct audience all = {0};
     struct gossip_log_view log;
@@ -71,15 +75,27 @@ static enum err epoch_reader_of(struct engine *engine, const uint8_t *node_id, s
         break;
     }
     audience_free(&all);
-    for (size_t i = 0; err == OK && i < pairs_of(engine)->count; i++) {
-        const struct pair_row *row = &pairs_of(engine)->rows[i];
-        if (row->prekey_id == out->prekey_id && memcmp(row->node_id, node_id, NODE_ID_BYTES) == 0)
-            memcpy(out->pair_secret, row->secret, sizeof out->pair_secret);
-    }
     return err;
 }
 
-static enum err session_make(struct engine *engine, const uint8_t *node_id, struct epoch_reader *reader) {
+/* Fills the reader's slot. A new ML-KEM secret is shared only on demand, because its entry in the log shows that this node has
+   something to say. */
+static enum err slot_fill(struct engine *engine, struct epoch_reader *reader, unsigned needs, unsigned *strength) {
+    struct audience one = {.readers = reader, .count = 1};
+    uint32_t features = 0;
+    enum err err = needs & STRENGTH_ML_KEM ? publisher_slots(engine, &one) : OK;
+    if (err != OK) return err;
+    /* The reader cannot open the session before it has that entry. */
+    if ((needs & STRENGTH_ML_KEM) && publisher_of(engine)->durable < publisher_of(engine)->shared_seq) return ERR_BUSY;
+    /* Earlier releases try no pre-shared key when they open a session. */
+    if (announced_find(announced_of(engine), reader->node_id, &features) && (features & FEATURE_STRENGTH))
+        *strength = slots_fill_one(engine, reader);
+    else
+        *strength = pairs_fill(engine, reader) ? STRENGTH_ML_KEM : STRENGTH_X25519;
+    return strength_covers(*strength, needs) ? OK : ERR_DENIED;
+}
+
+static enum err session_make(struct engine *engine, const uint8_t *node_id, struct epoch_reader *reader, unsigned strength) {
     struct epoch_author self;
     struct sign_subject subject;
     struct buf body = {0};
@@ -93,6 +109,7 @@ static enum err session_make(struct engine *engine, const uint8_t *node_id, stru
         struct say_session *session = session_place(engine, node_id, true);
         session->state = SAY_SESSION_ASKED;
         session->prekey_id = reader->prekey_id;
+        session->strength = strength;
         session->created_ms = engine_wall_ms(engine);
         memcpy(session->secret, secret, sizeof secret);
         memcpy(session->opening, body.data, EPOCH_BYTES);
@@ -110,17 +127,19 @@ static void nonce_of(uint8_t nonce[static crypto_aead_xchacha20poly1305_ietf_NPU
 }
 
 enum err say_seal(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t number, struct bytes item,
-                  struct buf *out) {
+                  unsigned needs, struct buf *out) {
     struct say_session *session = session_find(engine, node_id, true);
     uint8_t nonce[crypto_aead_xchacha20poly1305_ietf_NPUBBYTES], key[32];
     const struct prekey *prekey = gossip_prekey(engine->gossip, node_id);
     uint64_t now_ms = engine_wall_ms(engine);
     bool old = session && (now_ms - session->created_ms >= SAY_SESSION_MS || !prekey || prekey->id != session->prekey_id);
-    if (!session || old) {
+    if (!session || old || !strength_covers(session->strength, needs)) {
         struct epoch_reader reader = {0};
+        unsigned strength = STRENGTH_X25519;
         enum err err = epoch_reader_of(engine, node_id, &reader);
-        if (session) secret_wipe(session, sizeof *session);
-        if (err == OK) err = session_make(engine, node_id, &reader);
+        if (err == OK) err = slot_fill(engine, &reader, needs, &strength);
+        if (session && (old || err == OK)) secret_wipe(session, sizeof *session);
+        if (err == OK) err = session_make(engine, node_id, &reader, strength);
         secret_wipe(&reader, sizeof reader);
         return err;
     }
@@ -155,18 +174,19 @@ static enum err session_take(struct engine *engine, const uint8_t *node_id, cons
     buf_put_raw(&frame, log.agency_id, AGENCY_ID_BYTES);
     buf_put_raw(&frame, node_id, NODE_ID_BYTES);
     pairs_give(engine, node_id, &frame);
-    buf_put_u8(&frame, 0); /* no pre-shared keys: the session must open before the two nodes know which of them holds one */
+    preshared_give(engine, log.agency_id, &frame);
     buf_put_raw(&frame, opening, EPOCH_BYTES);
     if (frame.failed)
         session->state = SAY_SESSION_NONE;
     else
         engine_to_key(engine, FRAME_KEY_OPEN, tag_of(engine, session), bytes_of_buf(&frame));
+    if (frame.size > 0) secret_wipe(frame.data, frame.size);
     buf_free(&frame);
     return ERR_BUSY;
 }
 
 enum err say_open(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t number, struct bytes sealed,
-                  struct buf *out) {
+                  bool again, struct buf *out) {
     struct cursor cursor = cursor_of(sealed);
     uint8_t nonce[crypto_aead_xchacha20poly1305_ietf_NPUBBYTES], key[32];
     bool known = cursor_u8(&cursor) == VERSION;
@@ -174,6 +194,7 @@ enum err say_open(struct engine *engine, const uint8_t node_id[static NODE_ID_BY
     if (!known || cursor.failed || cursor.left < crypto_aead_xchacha20poly1305_ietf_ABYTES) return ERR_FORMAT;
     struct say_session *session = session_find(engine, node_id, false);
     if (opening && (!session || memcmp(session->commitment, opening + 4, sizeof session->commitment) != 0)) {
+        if (again) return ERR_NOT_FOUND;
         if (session) secret_wipe(session, sizeof *session);
         return session_take(engine, node_id, opening);
     }

@@ -7,6 +7,7 @@
 #include "node/engine/ownlog/statement.h"
 
 #include "node/store/keys.h"
+#include "node/engine/policy/sealing.h"
 
 #include <assert.h>
 #include <stdio.h>
@@ -81,15 +82,26 @@ struct statement_record {
     enum { CAUSE_UNTOLD = 1, GROUNDS_UNTOLD = 2, ALL_TOLD = 3 } version;
     enum tlp tlp;
     enum carriage carriage;
+    uint8_t needs; /* strength; earlier releases wrote 0 */
     uint64_t created_ms;
     struct bytes readers; /* agency ids */
 };
 LAYOUT_OF(statement_record, statement_record, U8(version, CAUSE_UNTOLD, ALL_TOLD), U8(tlp),
-          U8(carriage, CARRIAGE_RELAY, CARRIAGE_DIRECT), IS8(0), U64(created_ms), IDS16(readers, AGENCY_ID_BYTES));
+          U8(carriage, CARRIAGE_RELAY, CARRIAGE_DIRECT), U8(needs, 0, STRENGTH_ALL), U64(created_ms),
+          IDS16(readers, AGENCY_ID_BYTES));
+
+/* An object that a statement carries needs a pre-shared key where the policy file requires one. */
+static uint8_t strength_needed(const struct engine *engine, const struct statement *statement) {
+    unsigned needs = statement->needs;
+    for (size_t i = 0; statement->cause && i < statement->agency_count; i++)
+        if (sealing_needs_key(engine, statement->agencies + i * AGENCY_ID_BYTES)) needs |= STRENGTH_PRESHARED;
+    return (uint8_t)needs;
+}
 
 static void record_write(struct engine *engine, struct buf *out, const struct statement *statement) {
     const struct bytes readers = bytes_of(statement->agencies, statement->agency_count * AGENCY_ID_BYTES);
-    const struct statement_record record = {ALL_TOLD, statement->tlp, statement->carriage, engine_wall_ms(engine), readers};
+    const struct statement_record record = {
+        ALL_TOLD, statement->tlp, statement->carriage, strength_needed(engine, statement), engine_wall_ms(engine), readers};
     schema_write(out, statement_record_schema(), &record);
     ledger_basis_write(out, statement->cause);
     if (statement_item(engine, out, statement) != OK) out->failed = true;
@@ -180,10 +192,11 @@ static bool record_read(struct record *out, struct bytes bytes) {
     return !reader.cursor.failed;
 }
 
-bool statement_record_item(struct engine *engine, struct bytes bytes, struct bytes *item) {
+bool statement_record_item(struct engine *engine, struct bytes bytes, struct bytes *item, unsigned *needs) {
     struct record record;
     if (!record_read(&record, bytes) || record.head.created_ms + STATEMENT_WAIT_MS < engine_wall_ms(engine)) return false;
     *item = record.item;
+    *needs = record.head.needs;
     return true;
 }
 
@@ -204,6 +217,13 @@ static enum err audience_resolve(struct engine *engine, struct audience *audienc
     return found > 0 || readers.size == 0 ? OK : ERR_NOT_FOUND;
 }
 
+/* ERR_DENIED: an epoch for this audience would be too weak now. ERR_BUSY. */
+static enum err strength_check(struct engine *engine, struct audience *audience, unsigned needs) {
+    if (needs == STRENGTH_X25519) return OK;
+    enum err err = publisher_slots(engine, audience);
+    return err != OK || strength_covers(audience->strength, needs) ? err : ERR_DENIED;
+}
+
 static void number_taken(struct statements *waiting) { waiting->taken[waiting->taken_count++] = waiting->at++; }
 
 /* Puts the record at `at` into the current block, or opens a block for it. False: try later. */
@@ -217,9 +237,11 @@ static bool record_put(struct engine *engine) {
     }
     if (!waiting->open) {
         enum err err = audience_resolve(engine, &waiting->publication.audience, record.head.readers);
+        if (err == OK) err = strength_check(engine, &waiting->publication.audience, record.head.needs);
         if (err != OK) {
             audience_free(&waiting->publication.audience);
             waiting->publication.audience = (struct audience){0};
+            if (err == ERR_BUSY) return false;
             if (err == ERR_NOT_FOUND)
                 number_taken(waiting);
             else
@@ -229,8 +251,10 @@ static bool record_put(struct engine *engine) {
         buf_clear(&waiting->readers);
         buf_put(&waiting->readers, record.head.readers);
         waiting->carriage = record.head.carriage;
+        waiting->publication.needs = record.head.needs;
         waiting->open = true;
-    } else if (record.head.carriage != waiting->carriage || !bytes_equal(record.head.readers, bytes_of_buf(&waiting->readers))) {
+    } else if (record.head.carriage != waiting->carriage || record.head.needs != waiting->publication.needs ||
+               !bytes_equal(record.head.readers, bytes_of_buf(&waiting->readers))) {
         return false;
     }
     if (publisher_statement(engine, &waiting->publication, record.item, record.head.carriage, &record.cause) != OK) return false;
@@ -272,6 +296,15 @@ static void taken_forget(struct engine *engine) {
     waiting->open = false;
 }
 
+/* Gives up the current block. Its statements are still queued. */
+static void block_drop(struct engine *engine) {
+    struct statements *waiting = statements_of(engine);
+    publisher_drop(engine, &waiting->publication);
+    waiting->at = waiting->first;
+    waiting->taken_count = 0;
+    waiting->open = false;
+}
+
 /* Only one block is in progress at a time. Statements that are queued meanwhile go into the next block together. */
 void statement_drain(struct engine *engine) {
     struct statements *waiting = statements_of(engine);
@@ -286,7 +319,9 @@ void statement_drain(struct engine *engine) {
         while (waiting->taken_count < STATEMENT_BATCH_MAX && record_next(engine) && record_put(engine)) {
         }
     if (waiting->taken_count == 0) return;
-    if (publisher_flush(engine, &waiting->publication) != OK) return;
+    enum err err = publisher_flush(engine, &waiting->publication);
+    if (err == ERR_DENIED) block_drop(engine);
+    if (err != OK) return;
     if (waiting->publication.last_seq > publisher_of(engine)->durable) return;
     taken_forget(engine);
 }
@@ -294,7 +329,5 @@ void statement_drain(struct engine *engine) {
 void statement_again(struct engine *engine) {
     struct statements *waiting = statements_of(engine);
     waiting->again_ms = 0;
-    if (!waiting->open || waiting->publication.last_seq > 0) return;
-    publisher_drop(engine, &waiting->publication);
-    waiting->at = waiting->first, waiting->taken_count = 0, waiting->open = false;
+    if (waiting->open && waiting->publication.last_seq == 0) block_drop(engine);
 }

@@ -38,6 +38,7 @@ struct statement {
     const uint8_t *uuid;              /* 16 bytes for the item's id; null: a random UUID */
     bool over_link;                   /* it reveals who received what: keep it out of the log if the readers support that (say.h) */
     const uint8_t *node_id;           /* with over_link: the only recipient node; null: all nodes of the readers */
+    unsigned needs;                   /* it waits until it can be sealed with this strength (gossip/records/strength.h) */
     const struct ledger_basis *cause; /* the disclosure basis of the object that it carries, for the ledger; null: no object */
 };
 
@@ -68,9 +69,9 @@ void statement_arrived(struct engine *engine, struct store_batch *batch,
    depend on their author's signature are not allowed over a link. */
 bool statement_take_said(struct engine *engine, struct store_batch *batch, const struct statement_seen *seen);
 
-/* For a record that say_keep queued: statement_record_item returns its item, or false if it is too old. statement_again_publish
+/* For a record that say_keep queued: statement_record_item returns its item and the strength that it needs, or false if it is too old. statement_again_publish
    queues it for the log instead. */
-bool statement_record_item(struct engine *engine, struct bytes record, struct bytes *item);
+bool statement_record_item(struct engine *engine, struct bytes record, struct bytes *item, unsigned *needs);
 enum err statement_again_publish(struct engine *engine, struct store_batch *batch, struct bytes record) MUST_USE;
 
 enum err statement_load(struct engine *engine) MUST_USE; /* once the store is open */

@@ -4,6 +4,7 @@
 #include "node/engine/policy/agreements.h"
 #include "node/engine/policy/groups.h"
 #include "node/engine/policy/suspended.h"
+#include "node/engine/policy/preshared_keys.h"
 
 #include <string.h>
 
@@ -11,21 +12,16 @@
 
 enum { SLOT_READER, SLOT_AUTHOR }; /* of agreements */
 
-/* Can each node of this agency be sealed to with ML-KEM beside X25519? */
-static bool ml_kem_reaches(const struct engine *engine, const uint8_t *agency_id) {
-    const struct agency *agency = engine_agency(engine, agency_id);
-    size_t nodes = 0, reached = 0;
-    for (size_t i = 0; agency && i < agency->node_count; i++) {
-        const uint8_t *node_id = agency->nodes[i].id;
-        const struct prekey *prekey = agency->nodes[i].revoked ? NULL : gossip_prekey(engine->gossip, node_id);
-        if (!prekey || memcmp(node_id, engine->node_id, NODE_ID_BYTES) == 0) continue;
-        nodes++;
-        for (size_t k = 0; k < kem_keys_of(engine)->count; k++) {
-            const struct pair_key *key = &kem_keys_of(engine)->list[k];
-            reached += memcmp(key->node_id, node_id, NODE_ID_BYTES) == 0 && key->prekey_id == prekey->id;
-        }
-    }
-    return nodes > 0 && reached == nodes;
+static void strength_fill(struct policy_facts *facts, struct engine *engine) {
+    struct policy_reader *reader = &facts->reader;
+    reader->strength_there = sealing_agency(engine, reader->agency_id);
+    reader->strength = reader->strength_there & sealing_agency(engine, engine->agency_id);
+    if (!reader->agency || !reader->agency->preshared) return;
+    if (!preshared_with(engine, reader->agency_id))
+        reader->keyless = "this node";
+    else if (sealing_weak_nodes(engine, reader->agency_id, STRENGTH_PRESHARED, facts->keyless) ||
+             sealing_weak_nodes(engine, engine->agency_id, STRENGTH_PRESHARED, facts->keyless))
+        reader->keyless = facts->keyless;
 }
 
 static uint64_t serials;
@@ -40,7 +36,7 @@ void policy_context_fill(struct policy_facts *out, struct engine *engine, enum p
         reader->agency = policy_settings_agency(&engine->policy, reader->name);
         reader->suspended = partner_suspended(engine, agency_id);
         if (engine_agency_by_policy(engine, agency_id)) reader->label_max = engine->policy.introductions.label_max;
-        if (exit == POLICY_PUBLISH || exit == POLICY_RESHARE) reader->ml_kem = ml_kem_reaches(engine, agency_id);
+        if (exit == POLICY_PUBLISH || exit == POLICY_RESHARE) strength_fill(out, engine);
         reader->agreement_count = agreements_facts(engine, SLOT_READER, agency_id, &reader->agreements);
     }
     /* A group whose roster this node lacks is not in the facts, so its objects are refused. */

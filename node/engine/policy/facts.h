@@ -5,7 +5,7 @@
 
 #include "gossip/records/item.h"
 #include "gossip/policy/policy.h"
-#include "node/engine/runtime/state.h"
+#include "node/engine/policy/sealing.h"
 
 struct engine;
 
@@ -13,6 +13,7 @@ struct engine;
 struct policy_facts {
     struct policy_reader reader;
     struct policy_context context;
+    char keyless[SEALING_NAMES_BYTES]; /* for reader.keyless */
     uint64_t serial; /* identifies this fill: a decision stays valid for the same facts and the same kind of object */
 };
 
@@ -32,16 +33,5 @@ bool policy_object_of(struct policy_object *out, struct marks *marks, const stru
    the author's objects. Views are borrowed until a record changes. Returns the count. */
 size_t permission_facts(const struct engine *engine, struct policy_permission *out, size_t max, const uint8_t *leaf,
                         const uint8_t author[static AGENCY_ID_BYTES], const uint8_t reader[static AGENCY_ID_BYTES]);
-
-/* A prekey for which its node announced an ML-KEM key. */
-struct pair_key {
-    uint8_t node_id[NODE_ID_BYTES];
-    uint32_t prekey_id;
-};
-struct kem_keys {
-    struct pair_key *list; /* loaded from "kem/NODE" in the store (ownlog/pairs.c) */
-    size_t count, capacity;
-};
-MODULE_STATE(kem_keys);
 
 #endif

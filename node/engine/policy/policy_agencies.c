@@ -170,6 +170,7 @@ static YAML_TABLE(agency_table, policy_agency, "setting of an agency", NULL,
                       JSON_FLAG("community", community),
                       LABEL("label_max", label_max),
                       FLAG("ml_kem", ml_kem, "no", "yes"),
+                      FLAG("pre_shared_key", preshared, "no", "yes", .said_at = offsetof(record, preshared_said)),
                   });
 
 bool policy_agency_read(struct yaml_tree *tree, const struct yaml_node *node, void *record) {

@@ -180,7 +180,7 @@ static void audience_again(struct engine *engine, struct publication *publicatio
         bool reads = index < gossip_agency_count(engine->gossip) && !removed(engine, publication, agencies.data + at);
         if (!reads || recipients_add(engine, publication, index, NULL) != OK) left_out++;
     }
-    audience_seal(&publication->audience);
+    recipients_close(engine, publication);
     if (left_out > 0)
         engine_event(engine, LOG_OUTBOX_DROPPED, LOG_FIELDS(LOG_NUMBER("recipients", left_out)),
                      "%zu recipient%s of objects in the outbox %s no longer pinned or a member: left out", left_out,

@@ -4,6 +4,7 @@
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/publish/outbox.h"
 #include "node/engine/recall/recalls.h"
+#include "node/engine/policy/sealing.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -25,6 +26,7 @@ static bool readers_resolve(struct engine *engine, struct owed_sending *sending)
     audience_free(&sending->all);
     free(sending->lacks);
     sending->lacks = NULL;
+    if (sealing_awaits_key(engine, sending->agency_id)) return false;
     for (size_t i = 0; i < gossip_agency_count(engine->gossip); i++) {
         if (memcmp(gossip_agency(engine->gossip, i)->id, sending->agency_id, AGENCY_ID_BYTES) != 0) continue;
         if (audience_add(&sending->all, engine->gossip, i, now_ms) != OK || sending->all.count == 0) return false;

@@ -18,6 +18,7 @@
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/blocking/neverblock.h"
 #include "node/engine/ledger/ledger.h"
+#include "node/engine/ownlog/slots.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -54,13 +55,23 @@ static void put_input(struct buf *out, const struct policy_input *input) {
                  KEY("value", time ? text : input->value));
 }
 
+/* What is known about the sending of an own object. */
+struct sent {
+    const char *state;       /* see sent_state */
+    const char *sealed_with; /* null: the strength of a new epoch applies */
+};
+
 /* `more`, `more_count`: additional inputs, already encoded, and their number. */
 static void put_inputs(struct buf *out, const struct verdict *verdict, const struct policy_object *object,
-                       const struct policy_facts *facts, struct bytes more, uint32_t more_count) {
+                       const struct policy_facts *facts, const struct sent *sent, struct bytes more, uint32_t more_count) {
     static struct policy_input inputs[POLICY_INPUTS_MAX];
     size_t count = policy_inputs(inputs, verdict, object, &facts->reader, &facts->context);
     document_put_array(out, "inputs", count + more_count);
-    for (size_t i = 0; i < count; i++) put_input(out, &inputs[i]);
+    for (size_t i = 0; i < count; i++) {
+        if (sent->sealed_with && strcmp(inputs[i].name, "sealed_with") == 0)
+            snprintf(inputs[i].value, sizeof inputs[i].value, "%s", sent->sealed_with);
+        put_input(out, &inputs[i]);
+    }
     buf_put(out, more);
 }
 
@@ -86,14 +97,18 @@ static void held_put(struct engine *engine, const struct quarantine_verdict *hel
 }
 
 /* Has this node published this version of its own object to the agency? "yes", "no", or "waits": it will as soon as it can seal to
-   the agency (owed.h). "": another node published the object, or the target is an exit. */
-static const char *sent_state(struct engine *engine, const struct target *target, struct bytes id, const struct object_view *view) {
+   the agency (owed.h). "": another node published the object, or the target is an exit. The object is as strong as the weakest epoch
+   that carries it. */
+static struct sent sent_state(struct engine *engine, const struct target *target, struct bytes id, const struct object_view *view) {
     struct item item;
     const uint64_t modified_ms = view->item.modified_ms;
     uint64_t cursors[WHY_HITS_MAX];
     struct buf nodes = {0};
     bool waits = false;
-    if (target->exit || view->via || memcmp(view->head.node_id, engine->node_id, NODE_ID_BYTES) != 0) return "";
+    unsigned strength = STRENGTH_ALL;
+    if (target->exit || view->via || memcmp(view->author, engine->agency_id, AGENCY_ID_BYTES) != 0) return (struct sent){"", NULL};
+    if (memcmp(view->head.node_id, engine->node_id, NODE_ID_BYTES) != 0)
+        return (struct sent){"", "not known here: another node of this agency sealed it"};
     size_t hits = store_find_id(engine->store, id, cursors, WHY_HITS_MAX);
     for (size_t i = 0; i < hits; i++) {
         struct page_head head;
@@ -102,12 +117,14 @@ static const char *sent_state(struct engine *engine, const struct target *target
             item.modified_ms != modified_ms || memcmp(head.node_id, engine->node_id, NODE_ID_BYTES) != 0)
             continue;
         waits = waits || owed_has(engine, target->agency_id, cursors[i]);
+        strength &= slots_of_block(engine, head.seq);
         (void)!recall_block_readers(engine, head.seq, &nodes);
     }
     const struct agency *agency = engine_agency(engine, target->agency_id);
     bool reader = agency && exchange_is_reader(agency, bytes_of_buf(&nodes));
     buf_free(&nodes);
-    return reader ? "yes" : waits ? "waits" : "no";
+    if (!reader) strength &= sealing_agency(engine, target->agency_id);
+    return (struct sent){reader ? "yes" : waits ? "waits" : "no", strength_name(strength)};
 }
 
 /* Makes a decision and returns its inputs. `object` points to `marks`. */
@@ -127,7 +144,7 @@ static enum policy_exit decide(struct engine *engine, const struct target *targe
 }
 
 static void decision_put(struct engine *engine, struct buf *out, const struct target *target, const struct object_view *view,
-                         const struct quarantine_verdict *held, const char *sent) {
+                         const struct quarantine_verdict *held, const struct sent *sent) {
     const struct item *item = &view->item;
     struct policy_facts facts;
     struct verdict verdict;
@@ -141,8 +158,8 @@ static void decision_put(struct engine *engine, struct buf *out, const struct ta
     document_keys(out, KEY("author", engine_agency_name(engine, view->author)), KEY("label", tlp_name(item->tlp)),
                   KEY("exit", policy_exit_name(exit) ? policy_exit_name(exit) : "unknown"), KEY("allow", verdict.allow),
                   KEY("rule", verdict.rule), KEY("reason", verdict.reason));
-    put_inputs(out, &verdict, &object, &facts, bytes_of_buf(&stopped), stopped_count);
-    document_put_text(out, "sent", sent);
+    put_inputs(out, &verdict, &object, &facts, sent, bytes_of_buf(&stopped), stopped_count);
+    document_put_text(out, "sent", sent->state);
     buf_free(&stopped);
 }
 
@@ -195,12 +212,12 @@ static uint32_t decisions_put(struct engine *engine, const struct client *client
         const struct quarantine_object object = {&view.head, view.author, view.cursor, &view.item};
         struct quarantine_verdict held = {0};
         if (target->exit == POLICY_BLOCKING) held = quarantine_verdict(engine, &object);
-        const char *sent = sent_state(engine, target, id, &view);
+        const struct sent sent = sent_state(engine, target, id, &view);
         if (object_view_at(engine, &view, cursors[i]) != OK) { /* these calls may have evicted the page too */
             count--;
             continue;
         }
-        decision_put(engine, out, target, &view, &held, sent);
+        decision_put(engine, out, target, &view, &held, &sent);
     }
     return count;
 }

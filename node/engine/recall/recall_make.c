@@ -11,6 +11,7 @@
 #include "node/store/keys.h"
 #include "node/engine/policy/secrecy_of.h"
 #include "node/engine/recall/recall_secrecy.h"
+#include "node/engine/ownlog/slots.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -163,6 +164,9 @@ static void audience_again(struct making *making, struct audience *audience) {
                       audience_add(audience, engine->gossip, index, engine_wall_ms(engine)) != OK))
             left_out++;
     }
+    buf_clear(&readers);
+    slots_apart(engine, audience, &readers);
+    left_out += readers.size / AGENCY_ID_BYTES;
     if (left_out > 0)
         engine_notice(
             engine,

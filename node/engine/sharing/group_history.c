@@ -4,6 +4,7 @@
 #include "node/engine/policy/groups.h"
 #include "node/engine/sharing/exchange.h"
 #include "node/engine/sharing/group_errands.h"
+#include "node/engine/ownlog/recipients.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -44,7 +45,7 @@ static bool audience_open(struct engine *engine, const struct group_known *known
         buf_put_raw(&publication->agencies, id, AGENCY_ID_BYTES);
         publication->recipients++;
     }
-    audience_seal(&publication->audience);
+    recipients_close(engine, publication);
     buf_put_u8(&publication->withheld, EXCLUSION_COPY);
     return publication->recipients > 0 && !publication->withheld.failed;
 }

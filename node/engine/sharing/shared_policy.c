@@ -10,6 +10,7 @@
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/sharing/shared_access.h"
 #include "node/engine/policy/agreements.h"
+#include "node/engine/policy/sealing.h"
 #include "node/store/keys.h"
 #include "node/engine/sharing/two_persons.h"
 
@@ -17,6 +18,8 @@
 
 #define FILE_BYTES (36 * 1024) /* a longer file is not shared */
 #define BEFORE_MAX 16
+/* Added to the count if the file has a setting that earlier releases refuse. They ignore a text with so high a count. */
+#define NEW_SETTINGS 0x80
 
 struct told_policy {
     size_t count;
@@ -25,7 +28,7 @@ struct told_policy {
 
 static bool told_read(struct told_policy *out, struct bytes text) {
     struct cursor in = cursor_of(text);
-    out->count = cursor_u8(&in);
+    out->count = cursor_u8(&in) & (NEW_SETTINGS - 1);
     out->before = cursor_take(&in, out->count * HASH_BYTES);
     out->file = cursor_take(&in, in.left);
     return !in.failed && out->count <= BEFORE_MAX;
@@ -98,6 +101,15 @@ static void heard(struct engine *engine, const struct access_line *line) {
         engine_notice(engine, "the " DIR_POLICY " of another node of this agency cannot be written here: %s", err_text(err));
 }
 
+static bool has_new_settings(struct bytes file) {
+    static struct policy_settings settings; /* large; one thread */
+    char message[POLICY_FILE_ERROR_MAX];
+    if (policy_file_parse(&settings, file, DIR_POLICY, message) != OK) return false;
+    const bool found = sealing_policy_is_new(&settings);
+    policy_file_free(&settings);
+    return found;
+}
+
 static void tell(struct engine *engine, struct bytes file) {
     uint8_t here[HASH_BYTES], there[HASH_BYTES];
     struct buf before = {0}, text = {0};
@@ -110,7 +122,7 @@ static void tell(struct engine *engine, struct bytes file) {
         file_hash(there, told.file);
         if (first || !said || memcmp(there, before.data, HASH_BYTES) != 0) told = (struct told_policy){0};
         if (told.count == BEFORE_MAX) told.count--;
-        buf_put_u8(&text, (uint8_t)(told.count + !first));
+        buf_put_u8(&text, (uint8_t)(told.count + !first + (has_new_settings(file) ? NEW_SETTINGS : 0)));
         buf_put(&text, bytes_of_buf(&before));
         buf_put_raw(&text, told.before.data, told.count * HASH_BYTES);
         buf_put(&text, file);

@@ -128,6 +128,7 @@ static bool word_of_reader(struct policy_case *c, const char *key, char *value) 
     if (WORD("all")) THEN(c->reader.named = false);
     if (WORD("nobody")) THEN(c->reader.recipients = 0);
     if (WORD("undeclared")) THEN(c->reader.agency = NULL);
+    if (WORD("needs-key")) THEN(agency->preshared = true);
     if (WORD("up-to")) THEN(agency->label_max = label_of(value));
     if (WORD("community")) THEN(agency->community = true);
     if (WORD("client")) THEN(agency->client = true);
@@ -223,7 +224,9 @@ static bool word_of_settings(struct policy_case *c, const char *key, char *value
     if (WORD("green-to-communities")) THEN(c->settings.green_to_communities = true);
     if (WORD("label-named")) THEN(label->named = true);
     if (WORD("label-ml-kem")) THEN(label->ml_kem = true);
-    if (WORD("ml-kem")) THEN(c->reader.ml_kem = true);
+    if (WORD("ml-kem")) THEN(c->reader.strength_there |= STRENGTH_ML_KEM);
+    if (WORD("key-there")) THEN(c->reader.strength_there |= STRENGTH_PRESHARED);
+    if (WORD("key-everywhere")) THEN(c->reader.strength |= STRENGTH_PRESHARED);
     if (WORD("label-agreement")) THEN(label->agreement = true);
     if (WORD("label-keep")) THEN(label->retention_max_ms = time_of(value));
     if (WORD("known-purposes")) THEN(names_of(&c->settings.purposes, value));

@@ -1,0 +1,163 @@
+#include "node/engine/ownlog/slots.h"
+
+#include "crypto/secret.h"
+#include "gossip/core/author.h"
+#include "node/engine/ownlog/pairs.h"
+#include "node/engine/policy/preshared_keys.h"
+#include "node/engine/policy/sealing.h"
+#include "node/engine/runtime/runtime.h"
+#include "node/store/keys.h"
+
+#include <stdio.h>
+#include <string.h>
+
+static bool is_partner(const struct engine *engine, const struct epoch_reader *reader) {
+    return memcmp(reader->agency_id, engine->agency_id, AGENCY_ID_BYTES) != 0;
+}
+
+/* --- filling --- */
+
+void slots_renew(const struct engine *engine, struct audience *audience) {
+    for (size_t i = 0; i < audience->count; i++) {
+        struct epoch_reader *reader = &audience->readers[i];
+        const struct prekey *prekey = gossip_prekey(engine->gossip, reader->node_id);
+        if (!prekey || prekey->id <= reader->prekey_id || !sealing_kem_known(engine, reader->node_id, prekey->id)) continue;
+        reader->prekey_id = prekey->id;
+        memcpy(reader->prekey_public, prekey->public_key, PREKEY_PUBLIC_BYTES);
+    }
+}
+
+unsigned slots_fill_one(const struct engine *engine, struct epoch_reader *reader) {
+    unsigned strength = pairs_fill(engine, reader) ? STRENGTH_ML_KEM : STRENGTH_X25519;
+    if (!preshared_held(engine, reader->agency_id, reader->node_id)) return strength;
+    pair_mix(reader, preshared_with(engine, reader->agency_id));
+    /* The author's own slot has no key exchange to protect: the agency's secret alone does what ML-KEM does for the others. */
+    return memcmp(reader->node_id, engine->node_id, NODE_ID_BYTES) == 0 ? STRENGTH_ALL : strength | STRENGTH_PRESHARED;
+}
+
+/* `slots` covers each slot's strength and pre-shared key. It leaves out the ML-KEM secrets, which change with every prekey. */
+void slots_fill(const struct engine *engine, struct audience *audience) {
+    uint8_t next[HASH_BYTES];
+    audience->strength = STRENGTH_ALL;
+    memset(audience->slots, 0, sizeof audience->slots);
+    for (size_t i = 0; i < audience->count; i++) {
+        struct epoch_reader *reader = &audience->readers[i];
+        const unsigned strength = slots_fill_one(engine, reader);
+        uint8_t slot[1 + PRESHARED_BYTES] = {(uint8_t)strength};
+        if (strength & STRENGTH_PRESHARED) memcpy(slot + 1, preshared_with(engine, reader->agency_id), PRESHARED_BYTES);
+        hash_derive(next, audience->slots, "comity-slots", bytes_of(slot, sizeof slot));
+        memcpy(audience->slots, next, sizeof next);
+        secret_wipe(slot, sizeof slot);
+        audience->strength &= strength;
+    }
+}
+
+static unsigned strength_of(const struct engine *engine, const struct epoch_reader *reader) {
+    struct epoch_reader copy = *reader;
+    const unsigned strength = slots_fill_one(engine, &copy);
+    secret_wipe(&copy, sizeof copy);
+    return strength;
+}
+
+/* --- the policy --- */
+
+bool slots_allowed(const struct engine *engine, const struct audience *audience, unsigned labels) {
+    bool for_label = false;
+    if (audience->strength == STRENGTH_ALL) return true;
+    for (unsigned label = 0; label <= TLP_RED; label++)
+        for_label = for_label || ((labels >> label & 1) && engine->policy.labels[label].ml_kem);
+    for (size_t i = 0; i < audience->count; i++) {
+        const struct epoch_reader *reader = &audience->readers[i];
+        if (!is_partner(engine, reader)) continue;
+        const struct policy_agency *agency = policy_settings_agency(&engine->policy, engine_agency_name(engine, reader->agency_id));
+        if (agency && agency->preshared && !(audience->strength & STRENGTH_PRESHARED)) return false;
+        if ((for_label || (agency && agency->ml_kem)) && !(strength_of(engine, reader) & STRENGTH_ML_KEM)) return false;
+    }
+    return true;
+}
+
+static bool several_partners(const struct engine *engine, const struct audience *audience) {
+    const uint8_t *first = NULL;
+    for (size_t i = 0; i < audience->count; i++) {
+        if (!is_partner(engine, &audience->readers[i])) continue;
+        if (!first) first = audience->readers[i].agency_id;
+        if (memcmp(first, audience->readers[i].agency_id, AGENCY_ID_BYTES) != 0) return true;
+    }
+    return false;
+}
+
+void slots_apart(const struct engine *engine, struct audience *audience, struct buf *apart) {
+    size_t kept = 0;
+    if (!several_partners(engine, audience)) return;
+    for (size_t i = 0; i < audience->count; i++) {
+        const struct epoch_reader *reader = &audience->readers[i];
+        size_t at = 0;
+        if (!is_partner(engine, reader) || !sealing_needs_key(engine, reader->agency_id)) {
+            audience->readers[kept++] = *reader;
+            continue;
+        }
+        while (at < apart->size && memcmp(apart->data + at, reader->agency_id, AGENCY_ID_BYTES) != 0) at += AGENCY_ID_BYTES;
+        if (at == apart->size) buf_put_raw(apart, reader->agency_id, AGENCY_ID_BYTES);
+    }
+    audience->count = kept;
+}
+
+/* --- what was written --- */
+
+void slots_used(struct engine *engine, const struct audience *audience) {
+    unsigned partners = STRENGTH_ALL;
+    bool any = false;
+    slots_of(engine)->used_ms[audience->strength] = engine_wall_ms(engine);
+    for (size_t i = 0; i < audience->count && partners != audience->strength; i++) {
+        if (!is_partner(engine, &audience->readers[i])) continue;
+        partners &= strength_of(engine, &audience->readers[i]);
+        any = true;
+    }
+    /* Without a partner, nobody expects a pre-shared key. */
+    slots_of(engine)->weakened |= (any ? partners : STRENGTH_ML_KEM) & ~audience->strength;
+}
+
+bool slots_weakest(struct engine *engine, unsigned *strength) {
+    bool any = false;
+    *strength = STRENGTH_ALL;
+    for (unsigned each = 0; each <= STRENGTH_ALL; each++) {
+        const uint64_t used_ms = slots_of(engine)->used_ms[each];
+        if (used_ms == 0 || used_ms + AUTHOR_EPOCH_MS < engine_wall_ms(engine)) continue;
+        *strength &= each;
+        any = true;
+    }
+    return any;
+}
+
+static void name_of(char out[static STORE_META_KEY_BYTES_MAX + 1], uint64_t epoch) {
+    snprintf(out, STORE_META_KEY_BYTES_MAX + 1, META_STRENGTH "%016llx", (unsigned long long)epoch);
+}
+
+void slots_keep(struct store_batch *batch, uint64_t epoch, unsigned strength) {
+    char name[STORE_META_KEY_BYTES_MAX + 1];
+    const uint8_t value = (uint8_t)strength;
+    name_of(name, epoch);
+    store_batch_meta(batch, name, bytes_of(&value, 1));
+}
+
+unsigned slots_of_epoch(struct engine *engine, uint64_t epoch) {
+    char name[STORE_META_KEY_BYTES_MAX + 1];
+    struct buf value = {0};
+    name_of(name, epoch);
+    const bool known = store_meta(engine->store, name, &value) == OK && value.size == 1;
+    const unsigned strength = known ? value.data[0] & STRENGTH_ALL : STRENGTH_X25519;
+    buf_free(&value);
+    return strength;
+}
+
+unsigned slots_of_block(struct engine *engine, uint64_t block) {
+    struct buf bytes = {0};
+    struct entry entry;
+    struct block_body body;
+    bool verified;
+    const bool found = store_entry(engine->store, engine->node_id, block, &bytes, &verified) == OK &&
+                       entry_parse(&entry, bytes_of_buf(&bytes)) == OK && entry.type == ENTRY_BLOCK &&
+                       block_body_read(&body, entry.body) == OK;
+    buf_free(&bytes);
+    return found ? slots_of_epoch(engine, body.epoch_seq) : STRENGTH_X25519;
+}

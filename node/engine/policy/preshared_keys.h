@@ -1,0 +1,48 @@
+/* preshared_keys: the pre-shared keys of this node, and which other nodes have proved that they hold them. ownlog/preshared.h
+   stores and changes both. PROTOCOL.md 5.17 */
+#ifndef NODE_PRESHARED_KEYS_H
+#define NODE_PRESHARED_KEYS_H
+
+#include "crypto/pair.h"
+#include "node/engine/runtime/state.h"
+
+#define PRESHARED_MAX    256  /* partners with a pre-shared key */
+#define PRESHARED_FORMER 3    /* former keys that are kept */
+#define PRESHARED_TOLD   4096 /* nodes whose announcement is kept */
+
+struct engine;
+
+/* Contains only bytes, so that it has the layout of its stored row. */
+struct preshared_key {
+    uint8_t agency_id[AGENCY_ID_BYTES];
+    uint8_t told_as[NODE_ID_BYTES]; /* this node's id when it announced the key; a restored node has another id */
+    uint8_t keys[1 + PRESHARED_FORMER][PRESHARED_BYTES];
+};
+/* The last announcement of another node. */
+struct preshared_told {
+    uint8_t node_id[NODE_ID_BYTES];
+    uint8_t agency_id[AGENCY_ID_BYTES];
+    uint8_t proof[HASH_BYTES];
+};
+struct preshared {
+    struct preshared_key *keys; /* guarded */
+    size_t count;
+    struct preshared_told *told;
+    size_t told_count;
+    bool due;
+};
+MODULE_STATE(preshared);
+
+/* Returns the keys for this agency, former ones included; null: it never had one. */
+struct preshared_key *preshared_find(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]);
+/* The key in use with this agency; null: there is none. */
+const uint8_t *preshared_with(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]);
+/* Returns the node's last announcement; null: it sent none. */
+struct preshared_told *preshared_told_by(const struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES]);
+/* Does the announcement prove this key? */
+bool preshared_same(const struct engine *engine, const struct preshared_told *told, const uint8_t key[static PRESHARED_BYTES]);
+/* Does that node hold the key that is in use with its agency? True for this node itself. */
+bool preshared_held(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES],
+                    const uint8_t node_id[static NODE_ID_BYTES]);
+
+#endif

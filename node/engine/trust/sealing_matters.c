@@ -1,0 +1,89 @@
+#include "node/engine/trust/sealing_matters.h"
+
+#include "node/engine/ownlog/announced.h"
+#include "node/engine/ownlog/slots.h"
+#include "node/engine/policy/preshared_keys.h"
+#include "node/engine/policy/sealing.h"
+#include "node/engine/runtime/runtime.h"
+#include "node/identity/agency_secret.h"
+
+#include <string.h>
+
+static struct matter matter_about(const uint8_t *agency_id, const char *what) {
+    struct matter matter = {.source = secrecy_of_agency()};
+    char fingerprint[AGENCY_FINGERPRINT_CHARS + 1];
+    agency_fingerprint(fingerprint, agency_id);
+    matter_id(&matter, MATTER_TRUST, "%s-%.9s", what, fingerprint);
+    return matter;
+}
+
+static void partner_look(struct engine *engine, const struct matter_visitor *visitor, const uint8_t *agency_id) {
+    const bool required = sealing_needs_key(engine, agency_id);
+    const bool here = preshared_with(engine, agency_id) != NULL;
+    const char *name = engine_agency_name(engine, agency_id);
+    char nodes[SEALING_NAMES_BYTES];
+    if ((!required && !here) || !sealing_weak_nodes(engine, agency_id, STRENGTH_PRESHARED, nodes)) return;
+    struct matter matter = matter_about(agency_id, "keyless");
+    memcpy(matter.agency_id, agency_id, AGENCY_ID_BYTES);
+    if (here) {
+        matter_cause(&matter, "the pre-shared key is missing at %s: %s until the key is installed there", nodes,
+                     required ? "no object goes to that agency" : "it protects no object for that agency");
+        matter_command(&matter, "comity trust psk");
+    } else {
+        matter_cause(&matter, "the policy file requires a pre-shared key for %s, and this node has none: no object goes there",
+                     name);
+        matter_command(&matter, "comity trust psk %s --file FILE", name);
+    }
+    visitor->visit(visitor->context, &matter);
+}
+
+static void own_nodes_look(struct engine *engine, const struct matter_visitor *visitor) {
+    const bool required = sealing_needs_key(engine, engine->agency_id);
+    const unsigned weakened = slots_of(engine)->weakened;
+    char nodes[SEALING_NAMES_BYTES];
+    if ((weakened & STRENGTH_ML_KEM) && sealing_weak_nodes(engine, engine->agency_id, STRENGTH_ML_KEM, nodes)) {
+        struct matter matter = matter_about(engine->agency_id, "ml-kem");
+        matter_cause(&matter,
+                     "ML-KEM does not protect what this agency publishes, because there is no ML-KEM key of %s: upgrade and start "
+                     "such a node, or revoke it",
+                     nodes);
+        matter_command(&matter, "comity node list");
+        visitor->visit(visitor->context, &matter);
+    }
+    if ((required || (weakened & STRENGTH_PRESHARED)) && sealing_weak_nodes(engine, engine->agency_id, STRENGTH_PRESHARED, nodes)) {
+        struct matter matter = matter_about(engine->agency_id, "keyless");
+        matter_cause(&matter,
+                     "%s, because this node's " AGENCY_SECRET_FILE " is missing at %s: upgrade such a node if it runs an earlier "
+                     "release, bring it the file by other means than the mesh, and run the command there",
+                     required ? "no object goes to partners that require a pre-shared key" : "pre-shared keys protect nothing",
+                     nodes);
+        matter_command(&matter, "comity trust psk %s --file " AGENCY_SECRET_FILE, engine->own_name);
+        visitor->visit(visitor->context, &matter);
+    }
+}
+
+static void policy_look(struct engine *engine, const struct matter_visitor *visitor) {
+    const struct agency *own = gossip_agency(engine->gossip, 0);
+    for (size_t i = 0; sealing_policy_is_new(&engine->policy) && i < own->node_count; i++) {
+        uint32_t features;
+        char hex[9];
+        if (own->nodes[i].revoked || !announced_find(announced_of(engine), own->nodes[i].id, &features)) continue;
+        if (features & FEATURE_STRENGTH) continue;
+        struct matter matter = matter_about(own->id, "policy-keys");
+        hex_encode(hex, bytes_of(own->nodes[i].id, 4));
+        matter_cause(&matter,
+                     "node %s of this agency runs an earlier release, which does not know `pre_shared_key`: it does not get this "
+                     "policy file, and publishes under its old one until it is upgraded",
+                     hex);
+        matter_command(&matter, "comity node list");
+        visitor->visit(visitor->context, &matter);
+        return;
+    }
+}
+
+void sealing_matters(struct engine *engine, const struct matter_visitor *visitor) {
+    for (size_t i = 1; i < gossip_agency_count(engine->gossip); i++)
+        partner_look(engine, visitor, gossip_agency(engine->gossip, i)->id);
+    own_nodes_look(engine, visitor);
+    policy_look(engine, visitor);
+}

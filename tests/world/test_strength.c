@@ -1,0 +1,411 @@
+/* The strength of epochs. An attacker who has recorded every log tries every slot of every epoch, with the secrets that a break of
+   X25519 would yield, and then with those of ML-KEM as well. What a node says about an epoch must match what opens it. */
+#include "tests/world/parts.h"
+
+#include "crypto/keyfile.h"
+#include "crypto/pair.h"
+#include "node/base/dir.h"
+#include "node/engine/ownlog/announced.h"
+#include "node/engine/ownlog/say.h"
+#include "node/engine/ownlog/slots.h"
+#include "node/engine/runtime/runtime.h"
+#include "node/identity/agency_secret.h"
+
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stdio.h>
+#include <string.h>
+#include <cmocka.h>
+
+#define HYBRID "\"X25519 and ML-KEM-1024\""
+#define KEYED  "\"X25519, ML-KEM-1024 and a pre-shared key\""
+
+/* --- the attacker --- */
+
+enum broken { X25519, X25519_AND_ML_KEM };
+
+struct attack {
+    struct engine *author;
+    struct epoch_author self;
+    struct bytes epoch;
+    struct epoch_reader reader;
+    const struct keyfile_prekey *prekey;
+    uint8_t kem_seed[MLKEM_SEED_BYTES];
+    bool opened;
+};
+
+static void slot_try(struct attack *attack) {
+    uint8_t secret[EPOCH_SECRET_BYTES];
+    attack->opened |= epoch_open(secret, attack->epoch, &attack->self, &attack->reader, attack->prekey->secret) == OK;
+}
+
+static bool ciphertext_try(void *context, uint64_t seq, bool verified, struct bytes bytes) {
+    struct attack *attack = context;
+    struct entry entry;
+    (void)seq;
+    (void)verified;
+    if (bytes.data[1] != ENTRY_KEM_TEXTS) return true;
+    assert_int_equal(entry_parse(&entry, bytes), OK);
+    const uint8_t *text = pair_find(entry.body, &attack->self, &attack->reader, attack->prekey->secret);
+    if (!text) return true;
+    pair_open(&attack->reader, &attack->self, text, attack->kem_seed);
+    slot_try(attack);
+    return true;
+}
+
+static void node_try(struct attack *attack, const char *dir, enum broken broken) {
+    static struct keyfile keys;
+    struct buf file = {0};
+    uint8_t sign_public[SIGN_PUBLIC_BYTES];
+    assert_int_equal(dir_read(&file, dir, DIR_NODE_KEY, KEYFILE_BYTES_MAX), OK);
+    assert_int_equal(keyfile_open(&keys, bytes_of_buf(&file), bytes_of(NULL, 0)), OK);
+    buf_free(&file);
+    sign_public_of_seed(sign_public, keys.sign_seed);
+    for (size_t i = 0; i < keys.prekey_count; i++) {
+        attack->prekey = &keys.prekeys[i];
+        attack->reader = (struct epoch_reader){.prekey_id = attack->prekey->public_half.id};
+        memcpy(attack->reader.agency_id, keys.agency_id, AGENCY_ID_BYTES);
+        agency_node_id(attack->reader.node_id, keys.agency_id, sign_public);
+        memcpy(attack->reader.prekey_public, attack->prekey->public_half.public_key, PREKEY_PUBLIC_BYTES);
+        slot_try(attack);
+        if (broken == X25519) continue;
+        assert_int_equal(keyfile_kem_seed(attack->kem_seed, attack->prekey), OK);
+        pair_own(&attack->reader, attack->kem_seed);
+        slot_try(attack);
+        assert_int_equal(store_entries(attack->author->store, attack->self.node_id, 1, ciphertext_try, attack), OK);
+    }
+}
+
+/* Does any node's slot of this EPOCH body open? */
+static bool opens(struct world *world, size_t author, struct bytes epoch, enum broken broken) {
+    struct attack attack = {.author = world->nodes[author].engine, .epoch = epoch};
+    memcpy(attack.self.agency_id, attack.author->agency_id, AGENCY_ID_BYTES);
+    memcpy(attack.self.node_id, attack.author->node_id, NODE_ID_BYTES);
+    for (size_t node = 0; node < world->node_count; node++) node_try(&attack, world_dir(world, node), broken);
+    return attack.opened;
+}
+
+static uint64_t head_of(const struct world *world, size_t node) {
+    const struct engine *engine = world->nodes[node].engine;
+    uint8_t id[HASH_BYTES];
+    return gossip_own_next(engine->gossip, id) - 1;
+}
+
+static void entry_get(struct world *world, size_t node, uint64_t seq, struct buf *bytes, struct entry *entry) {
+    struct engine *engine = world->nodes[node].engine;
+    bool verified;
+    buf_clear(bytes);
+    assert_int_equal(store_entry(engine->store, engine->node_id, seq, bytes, &verified), OK);
+    assert_int_equal(entry_parse(entry, bytes_of_buf(bytes)), OK);
+}
+
+/* The strength of an epoch as the attacker finds it. */
+static unsigned found_strength(struct world *world, size_t author, struct bytes epoch) {
+    if (opens(world, author, epoch, X25519)) return STRENGTH_X25519;
+    return opens(world, author, epoch, X25519_AND_ML_KEM) ? STRENGTH_ML_KEM : STRENGTH_ALL;
+}
+
+/* No epoch of any running node is weaker than that node has recorded. */
+static void all_epochs_check(struct world *world) {
+    struct buf bytes = {0};
+    struct entry entry;
+    unsigned epochs = 0;
+    for (size_t node = 0; node < world->node_count; node++)
+        for (uint64_t seq = 1; world->nodes[node].engine && seq <= head_of(world, node); seq++) {
+            entry_get(world, node, seq, &bytes, &entry);
+            if (entry.type != ENTRY_EPOCH) continue;
+            const unsigned recorded = slots_of_epoch(world->nodes[node].engine, seq);
+            assert_true(strength_covers(found_strength(world, node, entry.body), recorded));
+            epochs++;
+        }
+    assert_true(epochs > 0);
+    buf_free(&bytes);
+}
+
+/* The number of the epoch of a's last entry, which must be a block. */
+static uint64_t last_epoch(struct world *world) {
+    struct buf bytes = {0};
+    struct entry entry;
+    struct block_body body;
+    entry_get(world, A, head_of(world, A), &bytes, &entry);
+    assert_int_equal(entry.type, ENTRY_BLOCK);
+    assert_int_equal(block_body_read(&body, entry.body), OK);
+    buf_free(&bytes);
+    return body.epoch_seq;
+}
+
+static unsigned last_strength(struct world *world) {
+    struct buf bytes = {0};
+    struct entry entry;
+    entry_get(world, A, last_epoch(world), &bytes, &entry);
+    const unsigned strength = found_strength(world, A, entry.body);
+    buf_free(&bytes);
+    return strength;
+}
+
+/* Publishes from a. Returns the strength that the attacker finds for the last block that this makes. */
+static unsigned published(struct world *world, const char *value, const char *to) {
+    world_publish(world, A, value, "amber", to);
+    world_run(world, 10 * SECOND);
+    assert_true(world_finds(world, B, value));
+    return last_strength(world);
+}
+
+/* --- operators --- */
+
+static const char *why(struct world *world, size_t node, const char *value) {
+    char id[64];
+    (void)snprintf(id, sizeof id, "%s", world_id(world, node, value));
+    return world_must(world, node, "why %s b --json", id);
+}
+
+static bool has_matter(struct world *world, const char *id) { return strstr(world_must(world, A, "matter list --json"), id); }
+
+static const char *key_path(struct world *world, const char *name) {
+    static char path[512];
+    (void)snprintf(path, sizeof path, "%s/../%s", world_dir(world, A), name);
+    return path;
+}
+
+static void key_share(struct world *world, const char *name) {
+    world_must(world, A, "trust psk b --create %s", key_path(world, name));
+    world_must(world, B, "trust psk a --file %s", key_path(world, name));
+    world_run(world, MINUTE);
+}
+
+static void policy_set(struct world *world, const char *text) {
+    world_stop(world, A);
+    assert_int_equal(dir_write(world_dir(world, A), DIR_POLICY, bytes_of_text(text), 0600), OK);
+    world_start(world, A);
+    world_run(world, MINUTE);
+}
+
+static size_t sibling(struct world *world, size_t first) {
+    size_t node = world_join(world, "--from %s", world_dir(world, first));
+    world_start(world, node);
+    world_run(world, 2 * MINUTE);
+    return node;
+}
+
+static const char *short_id(const struct world *world, size_t node) {
+    static char hex[9];
+    hex_encode(hex, bytes_of(world->nodes[node].engine->node_id, 4));
+    return hex;
+}
+
+static bool nobody(size_t by, size_t whom) {
+    (void)by;
+    (void)whom;
+    return false;
+}
+
+/* --- stories --- */
+
+/* Better keys start a new epoch at once, and each object keeps the strength that it was sealed with. */
+static void test_every_slot(void **state) {
+    struct world *world = *state = world_open_where(2, 301, nobody);
+    world_cut(world, A, B);
+    world_must(world, A, "trust add %s/../b.card --as b --yes", world_dir(world, A));
+    world_must(world, B, "trust add %s/../a.card --as a --yes", world_dir(world, B));
+    world_publish(world, A, "early.example", "amber", "b");
+    world_run(world, MINUTE);
+    assert_int_equal(last_strength(world), STRENGTH_X25519);
+    world_heal(world, A, B);
+    world_run(world, 2 * MINUTE);
+    assert_int_equal(published(world, "hybrid.example", "b"), STRENGTH_ML_KEM);
+    key_share(world, "ab.key");
+    assert_int_equal(published(world, "keyed.example", "b"), STRENGTH_ALL);
+    const size_t second = sibling(world, A);
+    assert_int_equal(published(world, "both.example", "b"), STRENGTH_ALL);
+    assert_non_null(strstr(why(world, A, "early.example"), "\"X25519\""));
+    assert_non_null(strstr(why(world, A, "hybrid.example"), HYBRID));
+    assert_non_null(strstr(why(world, A, "keyed.example"), KEYED));
+    assert_null(strstr(why(world, second, "both.example"), "X25519"));
+    assert_non_null(strstr(world_must(world, A, "status --json"), "\"sealed_with\":\"X25519\""));
+    assert_non_null(strstr(world_must(world, A, "ledger show --json"), "\"sealed_with\":" KEYED));
+    all_epochs_check(world);
+    world_close(world);
+}
+
+/* A replaced key starts a new epoch, although the strength stays the same. */
+static void test_identity(void **state) {
+    struct world *world = *state = world_open(2, 302);
+    world_run(world, MINUTE);
+    key_share(world, "one.key");
+    published(world, "first.example", "b");
+    const uint64_t epoch = last_epoch(world);
+    published(world, "second.example", "b");
+    assert_int_equal(last_epoch(world), epoch);
+    key_share(world, "two.key");
+    assert_int_equal(published(world, "third.example", "b"), STRENGTH_ALL);
+    assert_int_not_equal(last_epoch(world), epoch);
+    world_close(world);
+}
+
+/* An own node without an ML-KEM key weakens the epoch. The publisher is told, and a policy with `ml_kem` still publishes. */
+static void test_weak_own_node(void **state) {
+    struct world *world = *state = world_open(2, 303);
+    policy_set(world, "version: 1\nlabels:\n  TLP:AMBER: {ml_kem: yes}\n");
+    const size_t second = world_join(world, "--from %s", world_dir(world, A));
+    world_run(world, MINUTE);
+    assert_int_equal(published(world, "weak.example", "b"), STRENGTH_X25519);
+    assert_non_null(strstr(why(world, A, "weak.example"), "\"X25519\""));
+    assert_true(has_matter(world, "trust-ml-kem-"));
+    world_start(world, second);
+    world_run(world, 2 * MINUTE);
+    assert_int_equal(published(world, "strong.example", "b"), STRENGTH_ML_KEM);
+    assert_false(has_matter(world, "trust-ml-kem-"));
+    all_epochs_check(world);
+    world_close(world);
+}
+
+static void refused_for(struct world *world, const char *node) {
+    char named[64];
+    (void)snprintf(named, sizeof named, "%s", node);
+    world_refused(world, A, "keys.pre-shared", "publish %s --format list --tlp amber --to b",
+                  world_file(world, "v", "no.example\n"));
+    assert_true(strstr(world_said(world), named) || strstr(world_blamed(world), named));
+    assert_true(has_matter(world, "trust-keyless-"));
+}
+
+/* With a required key, the partner has an epoch of its own, and gets nothing while a node of either agency lacks its key. */
+static void test_required(void **state) {
+    struct world *world = *state = world_open(3, 304);
+    policy_set(world, "version: 1\nagencies:\n  b: {pre_shared_key: yes}\n");
+    refused_for(world, "this node");
+    key_share(world, "ab.key");
+    assert_int_equal(published(world, "all.example", "b,c"), STRENGTH_ALL);
+    assert_true(world_finds(world, C, "all.example"));
+    assert_non_null(strstr(why(world, A, "all.example"), HYBRID)); /* c's copy */
+    const size_t theirs = sibling(world, B);
+    refused_for(world, short_id(world, theirs));
+    world_must(world, theirs, "trust psk a --file %s", key_path(world, "ab.key"));
+    const size_t ours = sibling(world, A);
+    assert_int_equal(published(world, "four.example", "b"), STRENGTH_ALL);
+    assert_true(world_finds(world, theirs, "four.example") && world_finds(world, ours, "four.example"));
+    world_must(world, A, "trust psk a --create %s", key_path(world, "own.key"));
+    world_run(world, MINUTE);
+    refused_for(world, short_id(world, ours));
+    world_must(world, ours, "trust psk a --file %s", key_path(world, "own.key"));
+    world_run(world, MINUTE);
+    assert_int_equal(published(world, "again.example", "b"), STRENGTH_ALL);
+    assert_true(world_finds(world, ours, "again.example"));
+    assert_false(has_matter(world, "trust-keyless-"));
+    all_epochs_check(world);
+    world_close(world);
+}
+
+/* The keys get worse between the policy's decision and the block: no block is made. */
+static void test_keys_change_meanwhile(void **state) {
+    struct world *world = *state = world_open(2, 305);
+    struct audience audience = {0};
+    policy_set(world, "version: 1\nagencies:\n  b: {pre_shared_key: yes}\n");
+    key_share(world, "ab.key");
+    struct engine *engine = world->nodes[A].engine;
+    for (size_t i = 0; i < 2; i++) assert_int_equal(audience_add(&audience, engine->gossip, i, world_now_ms(world)), OK);
+    slots_fill(engine, &audience);
+    assert_true(slots_allowed(engine, &audience, 1u << TLP_AMBER));
+    world_must(world, B, "trust psk a --remove");
+    world_run(world, MINUTE);
+    slots_fill(engine, &audience);
+    assert_false(slots_allowed(engine, &audience, 1u << TLP_AMBER));
+    audience_free(&audience);
+    world_close(world);
+}
+
+/* b is lost, and its successor is restored from a backup. Returns the successor, which does not run yet. */
+static size_t succeeded(struct world *world) {
+    char dir[WORLD_DIR_BYTES];
+    world_must(world, B, "backup %s", key_path(world, "b.backup"));
+    world_stop(world, A); /* the backup has the secret of the open epoch */
+    world_start(world, A);
+    world_run(world, MINUTE);
+    assert_int_equal(published(world, "late.example", "b"), STRENGTH_ALL);
+    world_crash(world, B);
+    (void)snprintf(dir, sizeof dir, "%s/../restored", world_dir(world, A));
+    const size_t heir = world_add(world, dir);
+    world_must(world, heir, "restore %s --listen tcp://192.0.2.9:7000 --advertise tcp://192.0.2.9:7000",
+               key_path(world, "b.backup"));
+    world_must(world, A, "trust update %s", world_file(world, "new.card", world_must(world, heir, "card")));
+    return heir;
+}
+
+static const struct say_session *session_to(const struct world *world, size_t node) {
+    for (size_t i = 0; i < SAY_SESSIONS_MAX; i++) {
+        const struct say_session *session = &says_of(world->nodes[A].engine)->sessions[i];
+        if (session->out && memcmp(session->node_id, world->nodes[node].engine->node_id, NODE_ID_BYTES) == 0) return session;
+    }
+    return NULL;
+}
+
+/* The secrets that a restored node gets over the link are protected like their epochs. The backup has kept the agency's secret. */
+static void test_secrets_over_the_link(void **state) {
+    struct world *world = *state = world_open(2, 306);
+    uint8_t lost[PRESHARED_BYTES] = {1};
+    uint8_t kept[PRESHARED_BYTES] = {2};
+    world_run(world, MINUTE);
+    key_share(world, "ab.key");
+    const size_t heir = succeeded(world);
+    assert_int_equal(agency_secret_get(lost, world_dir(world, B)), OK);
+    assert_int_equal(agency_secret_get(kept, world_dir(world, heir)), OK);
+    assert_memory_equal(lost, kept, sizeof kept);
+    world_start(world, heir);
+    world_run(world, 5 * MINUTE);
+    assert_true(world_finds(world, heir, "late.example"));
+    const struct say_session *session = session_to(world, heir);
+    assert_non_null(session);
+    assert_int_equal(session->strength, STRENGTH_ALL);
+    assert_int_equal(found_strength(world, A, bytes_of(session->opening, sizeof session->opening - SIGN_BYTES)), STRENGTH_ALL);
+    world_close(world);
+}
+
+/* The previous release opens no session with a pre-shared key: it gets the secrets through the log, in an epoch with that key. */
+static void test_secrets_through_the_log(void **state) {
+    struct world *world = *state = world_open(2, 307);
+    world_run(world, MINUTE);
+    key_share(world, "ab.key");
+    const size_t heir = succeeded(world);
+    const uint64_t head = head_of(world, A);
+    struct announced *announced = announced_of(world->nodes[A].engine);
+    world_start(world, heir);
+    for (int i = 0; i < 180; i++) {
+        for (size_t k = 0; k < announced->count; k++) announced->nodes[k].features &= ~FEATURE_STRENGTH;
+        world_run(world, SECOND);
+    }
+    assert_true(world_finds(world, heir, "late.example"));
+    assert_true(head_of(world, A) > head);
+    assert_int_equal(last_strength(world), STRENGTH_ALL);
+    world_close(world);
+}
+
+/* A successor without the key gets no secrets of epochs that had it, until the key is installed. */
+static void test_secrets_wait_for_the_key(void **state) {
+    struct world *world = *state = world_open(2, 308);
+    world_run(world, MINUTE);
+    key_share(world, "ab.key");
+    const size_t heir = succeeded(world);
+    world_cut(world, A, heir);
+    world_start(world, heir);
+    world_must(world, heir, "trust psk a --remove");
+    world_heal(world, A, heir);
+    world_run(world, 5 * MINUTE);
+    assert_false(world_finds(world, heir, "late.example"));
+    world_must(world, heir, "trust psk a --file %s", key_path(world, "ab.key"));
+    world_run(world, 3 * MINUTE);
+    assert_true(world_finds(world, heir, "late.example"));
+    world_close(world);
+}
+
+int main(void) {
+    const struct CMUnitTest tests[] = {
+        world_test(test_every_slot),
+        world_test(test_identity),
+        world_test(test_weak_own_node),
+        world_test(test_required),
+        world_test(test_keys_change_meanwhile),
+        world_test(test_secrets_over_the_link),
+        world_test(test_secrets_through_the_log),
+        world_test(test_secrets_wait_for_the_key),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
