@@ -149,8 +149,14 @@ enum unescape_backslashes unescape_backslashes(struct bytes line, bool inner) {
 bool unescape_line(struct buf *out, struct bytes line, bool backslashes) {
     static const bool begins[256] = {
         ['\\'] = true, [ESC] = true, ['&'] = true, ['('] = true, [0] = true, ['#'] = true, ['['] = true};
-    size_t copied = 0;
-    for (size_t at = 0; at < line.size; at++) {
+    static const char marks[] = "\\\x1b&(#["; /* and the zero behind them */
+    size_t copied = 0, first = line.size;
+    /* Most lines have none, which memchr sees several times faster than a loop. */
+    for (size_t i = 0; i < sizeof marks && first > 0; i++) {
+        const uint8_t *mark = memchr(line.data, marks[i], first);
+        if (mark) first = (size_t)(mark - line.data);
+    }
+    for (size_t at = first; at < line.size; at++) {
         if (!begins[line.data[at]]) continue;
         const struct escape escape = escape_at(line, at, backslashes);
         if (escape.size == 0) continue;

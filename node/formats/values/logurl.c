@@ -8,7 +8,7 @@
 #include <ctype.h>
 
 #define URL_BYTES_MAX (3 * ITEM_VALUE_BYTES_MAX) /* that are looked at: each byte of a held URL may be escaped */
-#define CUTS_MAX      32                         /* places in one URL where it may end */
+#define CUTS_MAX      12                         /* places in one URL where it may end */
 #define HOSTS_MAX     64                         /* of one record */
 #define PATHS_MAX     16
 #define PORTS_MAX     16
@@ -18,6 +18,8 @@ static const char *const schemes[] = {"http://", "https://"};
 
 static const uint8_t *end_of(struct bytes text) { return text.data + text.size; }
 static bool among(uint8_t byte, const char *marks) { return byte && strchr(marks, byte); }
+
+static struct bytes capped(struct bytes url) { return bytes_of(url.data, url.size < URL_BYTES_MAX ? url.size : URL_BYTES_MAX); }
 
 /* The text in front of the first of these marks. */
 static struct bytes until(struct bytes text, const char *marks) {
@@ -89,7 +91,7 @@ static bool url_look(struct logline *line, struct bytes url, uint8_t before, enu
 static struct bytes url_make(struct logline *line, const char *scheme, struct bytes host, struct bytes port, struct bytes path) {
     const bool ipv6 = memchr(host.data, ':', host.size) != NULL;
     const struct bytes parts[] = {
-        bytes_of_text(scheme), bytes_of("[", ipv6), host, bytes_of("]", ipv6), bytes_of(":", port.size > 0), port, until(path, "")};
+        bytes_of_text(scheme), bytes_of("[", ipv6), host, bytes_of("]", ipv6), bytes_of(":", port.size > 0), port, capped(path)};
     size_t size = 0;
     for (size_t i = 0; i < sizeof parts / sizeof *parts; i++) size += parts[i].size;
     arena_reset(&line->scan->arena);
@@ -121,7 +123,7 @@ void logurl_whole(struct logline *line, const struct valuescan_token *url) {
     const struct bytes rest = bytes_of(end_of(url->host), (size_t)(end_of(url->text) - end_of(url->host)));
     for (size_t i = 0; i < (bare ? SCHEME_COUNT : 1); i++) {
         arena_reset(&line->scan->arena);
-        struct bytes text = bare ? url_make(line, schemes[i], url->host, bytes_of(NULL, 0), rest) : until(url->text, "");
+        struct bytes text = bare ? url_make(line, schemes[i], url->host, bytes_of(NULL, 0), rest) : capped(url->text);
         if (text.size > 4 && memcmp(text.data, "hxxp", 4) == 0) text = observable_refang(text, &line->scan->arena);
         if (meets) url_meet(line, text, before);
         if (held) (void)url_look(line, text, before, LOGSCAN_SURE);

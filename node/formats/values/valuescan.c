@@ -273,7 +273,8 @@ static struct bytes email_look(struct scan *scan, struct bytes word) {
 
 static void word_look(struct scan *scan, struct bytes word, unsigned has) {
     if (!(has & (DOT | COLON))) {
-        if (word.size >= 32) hashes_look(scan, word);
+        if (word.size >= 32 && (!(has & LETTER) || (has & (DASH | PLUS | AT)) || memcmp(word.data, "0x", 2) == 0))
+            hashes_look(scan, word);
         return;
     }
     if (!(has & (COLON | AT | PLUS))) {
