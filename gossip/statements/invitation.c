@@ -115,7 +115,8 @@ static enum err host_read(struct invitation_code *out, char *host, char problem[
         port = port_read(colon + 1);
         *colon = 0;
     }
-    if (port == 0 || !*host || strlen(host) >= sizeof out->host) {
+    const bool bracketed = host[0] == '[' && host[strlen(host) - 1] == ']';
+    if (port == 0 || !*host || strchr(host, '/') || (!bracketed && strpbrk(host, ":[]")) || strlen(host) >= sizeof out->host) {
         snprintf(problem, INVITATION_PROBLEM_BYTES,
                  "an address must come before the last '/', such as node.cert.example or node.cert.example:7447");
         return ERR_SYNTAX;

@@ -22,8 +22,11 @@ static void on_refuse(void *context, const struct intake_place *place, const cha
 static enum err on_read_back(void *context, const struct item *item, const struct intake_place *place) {
     struct count *count = context;
     (void)place;
-    const struct observable *a = &item->observables[0], *b = &count->expected->observables[0];
-    if (item->observable_count != 1 || a->kind != b->kind || !bytes_equal(a->value, b->value)) abort();
+    if (item->observable_count != count->expected->observable_count) abort();
+    for (size_t i = 0; i < item->observable_count; i++) {
+        const struct observable *a = &item->observables[i], *b = &count->expected->observables[i];
+        if (a->kind != b->kind || !bytes_equal(a->value, b->value)) abort();
+    }
     if (!bytes_equal(item->text, count->expected->text) || item->tlp != count->expected->tlp) abort();
     count->items++;
     return OK;

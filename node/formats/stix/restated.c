@@ -112,7 +112,7 @@ static void lasting_put(struct buf *out, struct bytes text) {
         if (!any && !out->failed) out->size = before;
         from = at = any ? end : comma_drop(out, text, end);
     }
-    buf_put(out, bytes_of(text.data + from, text.size - from));
+    if (from < text.size) buf_put(out, bytes_of(text.data + from, text.size - from));
 }
 
 static void plain_put(struct buf *out, struct bytes text, bool converted) {

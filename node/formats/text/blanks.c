@@ -12,6 +12,7 @@ static bool wide(const uint8_t *at) {
 static bool narrow(const uint8_t *at) { return at[0] == 0xc2 && (at[1] == 0xa0 || at[1] == 0xad); }
 
 struct bytes blanks_off(struct bytes text) {
+    if (text.size == 0) return text;
     const uint8_t *at = text.data, *end = text.data + text.size;
     while (at < end) {
         size_t size = plain(*at) ? 1 : *at < 0x80 ? 0 : end - at >= 2 && narrow(at) ? 2 : end - at >= 3 && wide(at) ? 3 : 0;
