@@ -65,7 +65,7 @@ bool agency_released(struct buf *out, struct bytes chain) {
     return false;
 }
 
-bool agency_released_good(struct buf *out, struct bytes chain) {
+bool agency_released_accepts(struct buf *out, struct bytes chain) {
     const size_t start = out->size;
     struct agency *agency = malloc(sizeof *agency);
     bool good = agency && agency_released(out, chain) && buf_result(out) == OK &&

@@ -27,7 +27,7 @@ bool agency_contains(struct bytes chain, struct bytes other);
 bool agency_released(struct buf *out, struct bytes chain);
 /* Like agency_released, but also false if a record after the charter is one that released versions refuse, such as a new
    certificate for a node that the charter reinstated. */
-bool agency_released_good(struct buf *out, struct bytes chain);
+bool agency_released_accepts(struct buf *out, struct bytes chain);
 /* Appends only the chain's ROOTs. Followed by a new ROOT and its charter, they form a shorter chain with room for new records.
    Released versions cannot read such a chain. */
 enum err agency_roots(struct buf *out, struct bytes chain) MUST_USE;

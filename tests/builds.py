@@ -10,7 +10,7 @@ ONLY_PLAIN = {
     "tidy/lint", "tidy/tidy",
     "e2e/test_cli", "e2e/test_conventions", "e2e/test_manual", "e2e/test_package", "e2e/test_readme", "e2e/test_service", "e2e/test_versions",
     # Time and memory, which the sanitizers change, and code for wide registers, which they leave out.
-    "unit/node/formats/test_glance", "unit/crypto/test_mlkem_time", "e2e/test_doors",
+    "unit/node/formats/test_prescan", "unit/crypto/test_mlkem_time", "e2e/test_doors",
     # Long stories. The sanitizers see their subjects in unit tests, world tests and shorter stories.
     "e2e/test_absence", "e2e/test_clocks", "e2e/test_closed", "e2e/test_confidential", "e2e/test_conformance", "e2e/test_console",
     "e2e/test_delivery", "e2e/test_erasure", "e2e/test_full_disk", "e2e/test_groups", "e2e/test_kill", "e2e/test_ledger", "e2e/test_mesh",

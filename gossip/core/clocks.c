@@ -3,10 +3,11 @@
 #include <stdlib.h>
 #include <string.h>
 
-void clocks_hear(struct clocks *clocks, const uint8_t agency_id[static AGENCY_ID_BYTES], uint64_t clock_ms, uint64_t monotonic_ms) {
-    struct clocks_word *word = NULL, *oldest = NULL;
+void clocks_record(struct clocks *clocks, const uint8_t agency_id[static AGENCY_ID_BYTES], uint64_t clock_ms,
+                   uint64_t monotonic_ms) {
+    struct clocks_report *word = NULL, *oldest = NULL;
     for (size_t i = 0; i < clocks->word_count && !word; i++) {
-        struct clocks_word *each = &clocks->words[i];
+        struct clocks_report *each = &clocks->words[i];
         if (memcmp(each->agency_id, agency_id, AGENCY_ID_BYTES) == 0) word = each;
         if (!oldest || each->heard_ms < oldest->heard_ms) oldest = each;
     }
@@ -39,7 +40,7 @@ static void steady_look(struct clocks *clocks, uint64_t clock_ms, uint64_t monot
     clocks->steady_ms = monotonic_ms;
 }
 
-bool clocks_word_ahead(const struct clocks *clocks, const struct clocks_word *word, int64_t *ahead_ms) {
+bool clocks_report_ahead(const struct clocks *clocks, const struct clocks_report *word, int64_t *ahead_ms) {
     *ahead_ms = word->apart_ms - clocks->apart_ms;
     return clocks->looked_ms - word->heard_ms <= CLOCKS_WORD_MS;
 }
@@ -56,7 +57,7 @@ static void words_look(struct clocks *clocks) {
     clocks->told = clocks->differ = 0;
     clocks->partners_ms = 0;
     for (size_t i = 0; i < clocks->word_count; i++) {
-        if (!clocks_word_ahead(clocks, &clocks->words[i], &ahead_ms[clocks->told])) continue;
+        if (!clocks_report_ahead(clocks, &clocks->words[i], &ahead_ms[clocks->told])) continue;
         clocks->differ += !clocks_alike(ahead_ms[clocks->told]);
         clocks->told++;
     }
@@ -66,7 +67,7 @@ static void words_look(struct clocks *clocks) {
     clocks->partners_ms = llabs(low) <= llabs(high) ? low : high;
 }
 
-bool clocks_look(struct clocks *clocks, uint64_t clock_ms, uint64_t monotonic_ms, size_t partners) {
+bool clocks_evaluate(struct clocks *clocks, uint64_t clock_ms, uint64_t monotonic_ms, size_t partners) {
     uint64_t since_ms = clocks->looked_ms ? monotonic_ms - clocks->looked_ms : 0;
     clocks->looked_ms = monotonic_ms;
     steady_look(clocks, clock_ms, monotonic_ms);
@@ -102,7 +103,7 @@ uint64_t clocks_earliest_ms(const struct clocks *clocks, uint64_t clock_ms, uint
     if (erase_ms != 0) return erase_ms;
     if (monotonic_ms - clocks->steady_ms < CLOCKS_TELL_MS) return 0;
     for (size_t i = 0; i < clocks->word_count; i++)
-        if (clocks_word_ahead(clocks, &clocks->words[i], &ahead_ms) && ahead_ms < least_ms) least_ms = ahead_ms;
+        if (clocks_report_ahead(clocks, &clocks->words[i], &ahead_ms) && ahead_ms < least_ms) least_ms = ahead_ms;
     return clock_ms + (uint64_t)least_ms;
 }
 

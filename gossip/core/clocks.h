@@ -23,7 +23,7 @@
 #define CLOCKS_LAW_MS  (168ull * 3600 * 1000) /* a legally required erasure waits at most this long for a confirmed clock: 7 days */
 
 /* An agency's reported time, stored as its clock minus our monotonic clock. */
-struct clocks_word {
+struct clocks_report {
     uint8_t agency_id[AGENCY_ID_BYTES];
     uint64_t heard_ms; /* monotonic */
     int64_t apart_ms;
@@ -40,7 +40,7 @@ enum clocks_why {
 
 /* Zero-initialise. */
 struct clocks {
-    struct clocks_word words[CLOCKS_WORDS_MAX];
+    struct clocks_report words[CLOCKS_WORDS_MAX];
     size_t word_count;
     bool begun, settled, by_person; /* the last two are cleared when the clock jumps */
     int64_t anchor_ms;              /* this clock minus the monotonic one at its last jump */
@@ -49,7 +49,7 @@ struct clocks {
     uint64_t waited_ms;             /* how long the clock has been unconfirmed; the caller may keep this over a restart */
     uint64_t looked_ms;             /* monotonic */
 
-    /* What clocks_look found. */
+    /* What clocks_evaluate found. */
     bool confirmed;
     enum clocks_why why;
     unsigned told, differ; /* agencies that reported a time, and those of them that disagree */
@@ -57,9 +57,10 @@ struct clocks {
     int64_t partners_ms;   /* the median of their clocks minus this one */
 };
 
-void clocks_hear(struct clocks *clocks, const uint8_t agency_id[static AGENCY_ID_BYTES], uint64_t clock_ms, uint64_t monotonic_ms);
+void clocks_record(struct clocks *clocks, const uint8_t agency_id[static AGENCY_ID_BYTES], uint64_t clock_ms,
+                   uint64_t monotonic_ms);
 
-/* Call after the first clocks_look, with the wall and monotonic times of a confirmation before this start. The monotonic clock
+/* Call after the first clocks_evaluate, with the wall and monotonic times of a confirmation before this start. The monotonic clock
    counts from the machine's boot: if both clocks advanced equally, nobody has set the wall clock since. */
 void clocks_resume(struct clocks *clocks, uint64_t clock_ms, uint64_t monotonic_ms, bool by_person);
 
@@ -70,10 +71,10 @@ void clocks_vouch(struct clocks *clocks);
 bool clocks_jumped(const struct clocks *clocks, uint64_t clock_ms, uint64_t monotonic_ms);
 
 /* Evaluates the clock again. `partners`: the number of pinned agencies. */
-bool clocks_look(struct clocks *clocks, uint64_t clock_ms, uint64_t monotonic_ms, size_t partners);
+bool clocks_evaluate(struct clocks *clocks, uint64_t clock_ms, uint64_t monotonic_ms, size_t partners);
 
 /* How far the reported clock is ahead of ours; false: the report is too old to count. */
-bool clocks_word_ahead(const struct clocks *clocks, const struct clocks_word *word, int64_t *ahead_ms);
+bool clocks_report_ahead(const struct clocks *clocks, const struct clocks_report *word, int64_t *ahead_ms);
 static inline bool clocks_alike(int64_t ahead_ms) {
     return ahead_ms <= (int64_t)CLOCKS_APART_MS && ahead_ms >= -(int64_t)CLOCKS_APART_MS;
 }

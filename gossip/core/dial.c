@@ -1,4 +1,4 @@
-#include "gossip/core/lapse.h"
+#include "gossip/core/expired_link.h"
 
 /* PROTOCOL.md 7.1: whom to dial. Few nodes are all dialled; beyond, a dozen links are kept, some of them our own choice, and now and
    then somebody is asked at random whether there is news: so halves of a mesh find each other again, however long they were apart. */
@@ -23,7 +23,7 @@ bool dial_full(const struct gossip *gossip) { return gossip->peers.count <= OVER
 static bool dialable(const struct gossip *gossip, const struct peer *peer, bool probe) {
     if (peer == gossip->self || peer->dial_link != 0 || peer->node->endpoint_count == 0 || peer->slot >= 0) return false;
     if (gossip->monotonic_ms < peer->dial_next_ms || !peer_vouched(peer, gossip->monotonic_ms)) return false;
-    if (!probe && !dial_full(gossip) && lapse_between(gossip, peer)) return false;
+    if (!probe && !dial_full(gossip) && expired_link_with(gossip, peer)) return false;
     return overlay_links_of(gossip, peer) == 0;
 }
 

@@ -1,4 +1,4 @@
-#include "gossip/core/lapse.h"
+#include "gossip/core/expired_link.h"
 #include "gossip/core/sister.h"
 
 #include <stdlib.h>
@@ -83,8 +83,8 @@ static void on_message(struct gossip *gossip, const struct event *event) {
     enum err err = wire_decode(&message, event->message.bytes);
     bool handshake = err == OK && (message.kind == MESSAGE_HELLO || message.kind == MESSAGE_PROOF);
     /* The network can lose a PROOF, so what comes before one is no misdeed; nobody says HELLO twice. */
-    if (err == OK && lapse_link(link) && !handshake && !lapse_takes(message.kind)) return;
-    if (err == OK && !handshake && link->state != LINK_OPEN && !lapse_link(link)) err = ERR_BUSY;
+    if (err == OK && expired_link_is(link) && !handshake && !expired_link_accepts(message.kind)) return;
+    if (err == OK && !handshake && link->state != LINK_OPEN && !expired_link_is(link)) err = ERR_BUSY;
     if (err == OK && handshake && link->state == LINK_OPEN) err = ERR_FORMAT;
     if (err == OK) err = recv_table[message.kind](gossip, link, &message);
     if (err == OK || links_find(&gossip->links, number) != link) return;

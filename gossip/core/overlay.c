@@ -1,4 +1,4 @@
-#include "gossip/core/lapse.h"
+#include "gossip/core/expired_link.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -238,10 +238,10 @@ static void links_check(struct gossip *gossip) {
         struct link *link = &gossip->links.list[i];
         if (link->number == 0) continue;
         struct peer *peer = overlay_peer(gossip, link);
-        if (!peer || !peer_vouched(peer, gossip->monotonic_ms) || (link_open(link) && lapse_between(gossip, peer)))
+        if (!peer || !peer_vouched(peer, gossip->monotonic_ms) || (link_open(link) && expired_link_with(gossip, peer)))
             overlay_drop(gossip, link, "no longer admitted");
         else if (link->state != LINK_OPEN && gossip->monotonic_ms - link->since_ms > LIMIT_HANDSHAKE_MS)
-            overlay_drop(gossip, link, lapse_link(link) ? "no newer certificate arrived" : "the handshake took too long");
+            overlay_drop(gossip, link, expired_link_is(link) ? "no newer certificate arrived" : "the handshake took too long");
         else if (link->state == LINK_OPEN && !link->generation_heard && !link->trust_due_ms &&
                  gossip->monotonic_ms - link->since_ms > 2 * LIMIT_HANDSHAKE_MS)
             overlay_drop(gossip, link, "it never sent its trust list");

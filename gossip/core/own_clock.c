@@ -8,13 +8,13 @@ static void word_hear(struct gossip *gossip, const struct link *link, uint64_t m
     const struct peer *peer = link->number != 0 && link_open(link) ? overlay_peer(gossip, link) : NULL;
     uint64_t told_ms = peer ? features_time_ms(link->instance_peer) : 0;
     if (told_ms != 0)
-        clocks_hear(&gossip->clocks, gossip->peers.members[peer->member]->agency->id, told_ms + (monotonic_ms - link->hello_ms),
-                    monotonic_ms);
+        clocks_record(&gossip->clocks, gossip->peers.members[peer->member]->agency->id, told_ms + (monotonic_ms - link->hello_ms),
+                      monotonic_ms);
 }
 
 void own_clock_hear(struct gossip *gossip, const struct link *link) {
     word_hear(gossip, link, gossip->monotonic_ms);
-    clocks_look(&gossip->clocks, gossip->now_ms, gossip->monotonic_ms, gossip->peers.member_count - 1);
+    clocks_evaluate(&gossip->clocks, gossip->now_ms, gossip->monotonic_ms, gossip->peers.member_count - 1);
 }
 
 struct clocks *gossip_clocks(struct gossip *gossip, uint64_t now_ms, uint64_t monotonic_ms) {
@@ -24,7 +24,7 @@ struct clocks *gossip_clocks(struct gossip *gossip, uint64_t now_ms, uint64_t mo
     if (begun && monotonic_ms - clocks->looked_ms < LOOK_MS && !clocks_jumped(clocks, now_ms, monotonic_ms)) return clocks;
     gossip->clock_set = gossip->clock_set || (begun && clocks_jumped(clocks, now_ms, monotonic_ms));
     for (size_t i = 0; i < gossip->links.end; i++) word_hear(gossip, &gossip->links.list[i], monotonic_ms);
-    clocks_look(clocks, now_ms, monotonic_ms, gossip->peers.member_count - 1);
+    clocks_evaluate(clocks, now_ms, monotonic_ms, gossip->peers.member_count - 1);
     /* While the clock was ahead, valid payloads were treated as expired: look for them again. */
     for (size_t i = 0; begun && clocks->apart_ms < before_ms - (int64_t)CLOCKS_APART_MS && i < gossip->peers.count; i++) {
         gossip->peers.list[i]->log.rescan = true;

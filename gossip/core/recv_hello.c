@@ -1,4 +1,4 @@
-#include "gossip/core/lapse.h"
+#include "gossip/core/expired_link.h"
 
 #include "crypto/hash.h"
 
@@ -55,7 +55,7 @@ enum err recv_hello(struct gossip *gossip, struct link *link, struct message *me
 
 static void open_when_proved(struct gossip *gossip, struct link *link) {
     if (!link->proof_sent || !link->proof_verified) return;
-    if (lapse_between(gossip, overlay_peer(gossip, link)))
+    if (expired_link_with(gossip, overlay_peer(gossip, link)))
         tell_trust(gossip, link);
     else
         overlay_link_open(gossip, link);

@@ -1,4 +1,4 @@
-#include "gossip/core/lapse.h"
+#include "gossip/core/expired_link.h"
 
 #include "crypto/agency_choice.h"
 #include "crypto/hash.h"
@@ -55,7 +55,7 @@ static void tags_send(struct gossip *gossip, struct link *link) {
     }
     size_t told = 0;
     for (size_t i = 0; i < count; i++) {
-        if (!lapse_tells(gossip, link, i)) continue;
+        if (!expired_link_sends_chain(gossip, link, i)) continue;
         link_tag_agency(pairs[told].tag, link, gossip->peers.members[i]->agency->id, true);
         pairs[told++].number = chain_number(gossip, link, gossip->peers.members[i]);
     }
@@ -111,7 +111,7 @@ void tell_trust(struct gossip *gossip, struct link *link) {
 bool tell_chain(struct gossip *gossip, struct link *link, const uint8_t agency_id[static AGENCY_ID_BYTES], struct bytes chain) {
     struct buf released = {0}, *message;
     if (!tell_charters(gossip, link)) {
-        bool readable = agency_released_good(&released, chain);
+        bool readable = agency_released_accepts(&released, chain);
         chain = bytes_of_buf(&released);
         if (!readable && buf_result(&released) == OK)
             return true; /* there is nothing that it could follow: status tells of such partners */
@@ -128,7 +128,7 @@ bool tell_chain(struct gossip *gossip, struct link *link, const uint8_t agency_i
 void tell_chains(struct gossip *gossip, struct link *link) {
     for (size_t i = 0; i < gossip->peers.member_count && link->peer_agency_count > 0; i++) {
         const struct member *member = gossip->peers.members[i];
-        struct wire_pair *told = lapse_tells(gossip, link, i) ? link_peer_agency(link, member->agency->id) : NULL;
+        struct wire_pair *told = expired_link_sends_chain(gossip, link, i) ? link_peer_agency(link, member->agency->id) : NULL;
         uint64_t number = chain_number(gossip, link, member);
         if (!told || told->number == CHAIN_FROZEN || number == told->number) continue;
         if (member->rival) {
@@ -168,8 +168,8 @@ void tell_trust_changed(struct gossip *gossip) {
             overlay_cut(gossip, link, "revoked");
         else if (link_open(link))
             tell_trust_later(gossip, link, TRUST_DELAY_MS);
-        else if (lapse_link(link))
-            lapse_again(gossip, link);
+        else if (expired_link_is(link))
+            expired_link_recheck(gossip, link);
     }
 }
 

@@ -109,7 +109,7 @@ enum err card_armour(struct buf *out, struct bytes binary) {
     struct bytes chain, prekeys, sum, charter = {0};
     struct buf released = {0}, card = {0}, more = {0};
     if (parts_find(binary, &chain, &prekeys, &sum) == OK) charter = agency_charter_of(chain);
-    bool apart = charter.size > 0 && agency_released_good(&released, chain);
+    bool apart = charter.size > 0 && agency_released_accepts(&released, chain);
     enum err err = apart ? write_known(&card, &more, bytes_of_buf(&released), prekeys) : buf_result(&released);
     if (err == OK) err = armour_write(out, CARD_ARMOUR, apart ? bytes_of_buf(&card) : binary);
     if (err == OK && apart) err = armour_write(out, CHARTER_ARMOUR, charter);

@@ -50,7 +50,7 @@ enum err link_answer(struct link *link, const struct link_question *question, st
     return schema_read(question->told, question->told_schema, frame.body) == OK ? OK : ERR_FORMAT;
 }
 
-enum err link_hear(struct link *link, link_part *part, void *context, int timeout_ms) {
+enum err link_receive(struct link *link, link_part *part, void *context, int timeout_ms) {
     struct frame frame;
     enum err err = channel_wait(&link->channel, &frame, timeout_ms);
     if (err != OK) return err;

@@ -62,7 +62,7 @@ enum err link_answer(struct link *link, const struct link_question *question, st
 
 /* For a request that never ends (FRAME_ASK_WATCH): waits up to `timeout_ms` for the next reply, then passes all available replies
    to `part`. ERR_TIMEOUT: there was none. */
-enum err link_hear(struct link *link, link_part *part, void *context, int timeout_ms) MUST_USE;
+enum err link_receive(struct link *link, link_part *part, void *context, int timeout_ms) MUST_USE;
 
 /* A `part` for ANSWER_DOCUMENT replies: appends them to `context`, a struct buf, unless it is null. */
 enum err link_document(void *context, const struct frame *frame);

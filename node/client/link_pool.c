@@ -57,8 +57,8 @@ enum err link_pool_ask(struct link_pool *pool, struct bytes as, const struct lin
     return end->err == ERR_CLOSED ? ERR_INTERNAL : end->err; /* ERR_CLOSED is reserved for this connection */
 }
 
-void link_pool_hear(struct link_pool *pool, link_part *part, void *context) {
-    enum err err = link_hear(&pool->watch, part, context, 0);
+void link_pool_receive(struct link_pool *pool, link_part *part, void *context) {
+    enum err err = link_receive(&pool->watch, part, context, 0);
     if (err != OK && err != ERR_TIMEOUT) link_pool_break(pool, "its connection ended");
 }
 

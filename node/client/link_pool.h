@@ -35,7 +35,7 @@ void link_pool_give(struct link *link);
 enum err link_pool_ask(struct link_pool *pool, struct bytes as, const struct link_question *question, struct link_end *end,
                        struct buf *done) MUST_USE;
 /* Handles the frames that the engine has sent over `watch` so far. */
-void link_pool_hear(struct link_pool *pool, link_part *part, void *context);
+void link_pool_receive(struct link_pool *pool, link_part *part, void *context);
 
 /* Marks the pool as broken, logs that once, and wakes the main thread from its wait for the engine. Callable from any thread. */
 void link_pool_break(struct link_pool *pool, const char *why);

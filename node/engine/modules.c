@@ -5,7 +5,7 @@
 #include "node/engine/admin/allowances.h"
 #include "node/engine/admin/node_matters.h"
 #include "node/engine/trust/foreign_records.h"
-#include "node/engine/ingest/heirs.h"
+#include "node/engine/ingest/successors.h"
 #include "node/engine/trust/introductions.h"
 #include "node/engine/trust/invitations.h"
 #include "node/engine/trust/preshared_ask.h"
@@ -82,7 +82,7 @@ static const struct module list[] = {
     {.name = "statements over links", LATE_STATE(says), .load = say_load, .free = say_free, .work = say_work, .stored = say_stored},
     {.name = "prekeys", STATE(prekeys), .load = prekeys_load},
     {.name = "grants", STATE(grants), .load = grants_load, .work = grants_work},
-    {.name = "heirs of lost nodes", .load = heirs_load, .work = heirs_work},
+    {.name = "heirs of lost nodes", .load = successors_load, .work = successors_work},
     {.name = "lost epochs", .load = lost_epochs_load, .work = lost_epochs_work, .matters = lost_epochs_matters},
     {.name = "groups",
      STATE(groups),
@@ -241,7 +241,7 @@ static const struct message_type messages[] = {
     {PRESHARED_TYPE, preshared_take, false},
     {GRANT_ASK_TYPE, grants_asked, true},
     {GRANT_TYPE, grants_taken, true},
-    {HEIR_TYPE, heirs_take, true},
+    {HEIR_TYPE, successors_take, true},
     {LOST_ASK_TYPE, lost_epochs_asked, true},
     {LOST_GIVEN_TYPE, lost_epochs_given, true},
     {QUESTION_TYPE, node_question_take, true},

@@ -80,28 +80,30 @@ enum err derived_begin(struct derived *derived, const struct intake_options *opt
     intake_free(derived->intake);
     derived->intake = NULL;
     derived->options = *options;
-    derived->glance = (struct glance){0};
+    derived->prescan = (struct prescan){0};
     derived->active = derived->values = derived->full = derived->unlabelled = false;
     randombytes_buf(derived->strictest.key, sizeof derived->strictest.key);
     return format_find(derived, head);
 }
 
-bool derived_glances(const struct derived *derived) {
+bool derived_wants_prescan(const struct derived *derived) {
     return derived->options.format == INTAKE_STIX || derived->options.format == INTAKE_LIST ||
            (derived->options.format == INTAKE_CSV && derived->unlabelled);
 }
 
-size_t derived_look(struct derived *derived, struct bytes window, bool last) { return glance_look(&derived->glance, window, last); }
+size_t derived_prescan(struct derived *derived, struct bytes window, bool last) {
+    return prescan_feed(&derived->prescan, window, last);
+}
 
 static bool answered(const struct answers *answers) { return answers && answers->count > 0; }
 
 /* The prescan is not enough for tables and MISP events, whose labels have too many forms, or if the operator has defined markings,
    which can be any text. */
-bool derived_reads(struct derived *derived) {
+bool derived_wants_full_pass(struct derived *derived) {
     enum intake_format format = derived->options.format;
-    derived->values =
-        !derived_glances(derived) || answered(derived->options.answers) || glance_mixed(&derived->glance, derived->options.tlp);
-    derived->active = derived->values || (format == INTAKE_STIX && derived->glance.refers);
+    derived->values = !derived_wants_prescan(derived) || answered(derived->options.answers) ||
+                      prescan_mixed(&derived->prescan, derived->options.tlp);
+    derived->active = derived->values || (format == INTAKE_STIX && derived->prescan.refers);
     return derived->active;
 }
 
@@ -118,7 +120,7 @@ enum err derived_finish(struct derived *derived) {
 }
 
 bool derived_containers(const struct derived *derived) {
-    return derived->options.format != INTAKE_LIST && (!derived_glances(derived) || derived->glance.refers);
+    return derived->options.format != INTAKE_LIST && (!derived_wants_prescan(derived) || derived->prescan.refers);
 }
 
 /* --- one object --- */

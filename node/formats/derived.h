@@ -1,11 +1,11 @@
 /* derived: checks whether an object of an input mentions, by a reference or a value, something that the same input marks more
    strictly. The position in the input does not matter: the input is examined before its first object is published, by a quick scan
-   (glance.h) and, if that is not enough, by an extra full pass. Also finds the references that the engine compares with the node's
+   (prescan.h) and, if that is not enough, by an extra full pass. Also finds the references that the engine compares with the node's
    stored objects. Pure. */
 #ifndef NODE_DERIVED_H
 #define NODE_DERIVED_H
 
-#include "node/formats/stix/glance.h"
+#include "node/formats/stix/prescan.h"
 #include "node/formats/intake.h"
 #include "node/formats/strictest.h"
 
@@ -16,7 +16,7 @@
 
 struct derived {
     struct intake_options options; /* as for the intake that publishes; only format, labels and sizes are used */
-    struct glance glance;
+    struct prescan prescan;
     struct strictest strictest;
     struct intake *intake; /* the intake of the extra pass */
     bool unlabelled;       /* a table without a column for labels */
@@ -29,12 +29,12 @@ void derived_free(struct derived *derived);
 
 /* Starts a new input and discards the state of the previous one. `head`: its first bytes (all, or at least 64 KB). ERR_MEMORY. */
 enum err derived_begin(struct derived *derived, const struct intake_options *options, struct bytes head) MUST_USE;
-/* True if the prescan can help. If not, derived_reads gives its answer at once. */
-bool derived_glances(const struct derived *derived);
-/* Like glance_look; call it for the whole input. */
-size_t derived_look(struct derived *derived, struct bytes window, bool last);
+/* True if the prescan can help. If not, derived_wants_full_pass gives its answer at once. */
+bool derived_wants_prescan(const struct derived *derived);
+/* Like prescan_feed; call it for the whole input. */
+size_t derived_prescan(struct derived *derived, struct bytes window, bool last);
 /* True if the whole input must now be read with derived_feed and derived_finish. */
-bool derived_reads(struct derived *derived);
+bool derived_wants_full_pass(struct derived *derived);
 /* Like intake_feed and intake_finish, but objects are not reported and bad ones are skipped. An error is a fault in the input,
    which the publication will report, unless `full` is set or it is ERR_MEMORY. */
 enum err derived_feed(struct derived *derived, struct bytes chunk) MUST_USE;

@@ -61,7 +61,7 @@ enum err strictest_note(struct strictest *strictest, const struct item *item, bo
     enum err err = note(strictest, KIND_ID, item->id, item->tlp);
     for (size_t i = 0; err == OK && values && i < item->observable_count; i++) {
         struct observable observable = item->observables[i];
-        if (!strictest_tells(observable)) continue;
+        if (!strictest_distinctive(observable)) continue;
         err = note(strictest, (uint8_t)observable.kind, observable.value, item->tlp);
         if (err == OK && scoid_of(id, observable)) err = note(strictest, KIND_ID, bytes_of_text(id), item->tlp);
     }
@@ -77,10 +77,10 @@ static enum tlp find(const struct strictest *strictest, uint8_t kind, struct byt
 enum tlp strictest_id(const struct strictest *strictest, struct bytes id) { return find(strictest, KIND_ID, id); }
 
 enum tlp strictest_value(const struct strictest *strictest, struct observable observable) {
-    return strictest_tells(observable) ? find(strictest, (uint8_t)observable.kind, observable.value) : TLP_NONE;
+    return strictest_distinctive(observable) ? find(strictest, (uint8_t)observable.kind, observable.value) : TLP_NONE;
 }
 
-bool strictest_tells(struct observable observable) {
+bool strictest_distinctive(struct observable observable) {
     if (observable.kind != OBSERVABLE_TEXT) return true;
     bool letters = false;
     for (size_t i = 0; i < observable.value.size; i++) letters = letters || observable.value.data[i] >= 'A';

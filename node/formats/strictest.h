@@ -25,6 +25,6 @@ enum tlp strictest_value(const struct strictest *strictest, struct observable ob
 
 /* True if a value is distinctive. Numbers and short words, such as ports and file names, are not: two objects that share one reveal
    nothing about each other. */
-bool strictest_tells(struct observable observable);
+bool strictest_distinctive(struct observable observable);
 
 #endif

@@ -230,7 +230,7 @@ static int loop(struct hooks *hooks) {
         poll(fds, 3, due || hooks->leave_ms > 0 ? REPORT_MS : LOOK_MS);
         if (fds[0].revents != 0 && !parent_read(hooks)) return 0;
         if ((fds[1].revents & POLLOUT) != 0 && channel_flush(watch) != OK) return PROC_EXIT_FAILED;
-        if ((fds[1].revents & ~POLLOUT) != 0) link_pool_hear(&hooks->links, watch_take, hooks);
+        if ((fds[1].revents & ~POLLOUT) != 0) link_pool_receive(&hooks->links, watch_take, hooks);
         if (atomic_load(&hooks->links.broken)) return PROC_EXIT_FAILED;
         if (left(hooks)) return 0;
         if (report_due(hooks)) due = true;

@@ -5,7 +5,7 @@
 
 #include <string.h>
 
-bool node_signing_apart(const struct keyfile *keys) {
+bool node_signing_in_token(const struct keyfile *keys) {
     static const uint8_t none[SIGN_SEED_BYTES] = {0};
     return memcmp(keys->sign_seed, none, sizeof none) == 0;
 }
@@ -13,7 +13,7 @@ bool node_signing_apart(const struct keyfile *keys) {
 enum err node_signing_public(uint8_t out[static SIGN_PUBLIC_BYTES], const char *dir, const struct keyfile *keys) {
     struct buf file = {0};
     struct keyref ref;
-    if (!node_signing_apart(keys)) {
+    if (!node_signing_in_token(keys)) {
         sign_public_of_seed(out, keys->sign_seed);
         return OK;
     }

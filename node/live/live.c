@@ -75,7 +75,7 @@ static enum err watch_take(void *context, const struct frame *frame) {
 static bool watch_begin(struct live *live) {
     struct link *watch = &live->links.watch;
     enum err err = link_send(watch, QUESTION(WATCH, ask_watch, CONTROL_WATCH_CLIENTS | CONTROL_WATCH_SAYS));
-    while (err == OK && !live->newest_known) err = link_hear(watch, watch_take, live, ENGINE_MS);
+    while (err == OK && !live->newest_known) err = link_receive(watch, watch_take, live, ENGINE_MS);
     return err == OK;
 }
 
@@ -163,7 +163,7 @@ static int turn(struct live *live) {
     uint64_t now_ms = clock_monotonic_ms();
     bool sending = false;
     parent_read(live);
-    link_pool_hear(&live->links, watch_take, live);
+    link_pool_receive(&live->links, watch_take, live);
     for (size_t i = 0; i < LIVE_LINKS && !live->links.broken; i++) live_link_read(live, &live->asks[i], now_ms);
     door_step(live, now_ms);
     live_pub_step(live, now_ms);

@@ -418,7 +418,7 @@ static enum err secrets_load(struct keyd *keyd, struct buf *file) {
     keyd->secrets = secret_new(sizeof *keyd->secrets);
     if (!keyd->secrets) return ERR_MEMORY;
     err = keyfile_open_keep(&keyd->secrets->keys, &keyd->secrets->lock, bytes_of_buf(file), settings.passphrase);
-    if (err == OK && !node_signing_apart(&keyd->secrets->keys))
+    if (err == OK && !node_signing_in_token(&keyd->secrets->keys))
         sign_public_of_seed(keyd->sign_public, keyd->secrets->keys.sign_seed);
     else if (err == OK)
         err = signing_load(keyd, settings.key_path, &settings);

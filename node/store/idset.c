@@ -1,20 +1,20 @@
 #include "node/store/idset.h"
 
-#include "node/base/wide.h"
+#include "node/base/huge_pages.h"
 
 #define BYTES (IDSET_PLACES / 8)
 
 bool idset_init(struct idset *set) {
-    set->once = wide_new(BYTES);
-    set->several = wide_new(BYTES);
+    set->once = huge_pages_new(BYTES);
+    set->several = huge_pages_new(BYTES);
     if (set->once && set->several) return true;
     idset_free(set);
     return false;
 }
 
 void idset_free(struct idset *set) {
-    wide_free(set->once, BYTES);
-    wide_free(set->several, BYTES);
+    huge_pages_free(set->once, BYTES);
+    huge_pages_free(set->several, BYTES);
     *set = (struct idset){0};
 }
 

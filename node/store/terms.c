@@ -1,6 +1,6 @@
 #include "node/store/terms.h"
 
-#include "node/base/wide.h"
+#include "node/base/huge_pages.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -29,8 +29,8 @@ struct terms *terms_new(size_t count, uint64_t cursor_base) {
     while (terms->bucket_bits < BUCKET_BITS_MAX && (size_t)1 << terms->bucket_bits < count) terms->bucket_bits++;
     terms->capacity = count + 16;
     terms->entries = malloc(terms->capacity * sizeof *terms->entries);
-    terms->chains = wide_new(chains_bytes(terms));
-    terms->seen = wide_new(seen_bytes(terms));
+    terms->chains = huge_pages_new(chains_bytes(terms));
+    terms->seen = huge_pages_new(seen_bytes(terms));
     if (terms->entries == NULL || terms->chains == NULL || terms->seen == NULL) {
         terms_free(terms);
         return NULL;
@@ -41,8 +41,8 @@ struct terms *terms_new(size_t count, uint64_t cursor_base) {
 void terms_free(struct terms *terms) {
     if (terms == NULL) return;
     free(terms->entries);
-    wide_free(terms->chains, chains_bytes(terms));
-    wide_free(terms->seen, seen_bytes(terms));
+    huge_pages_free(terms->chains, chains_bytes(terms));
+    huge_pages_free(terms->seen, seen_bytes(terms));
     free(terms);
 }
 

@@ -7,7 +7,7 @@
 #include "node/control/post_status.h"
 #include "node/formats/derived.h"
 #include "node/formats/json/json.h"
-#include "node/web/web_away.h"
+#include "node/web/web_offline.h"
 #include "node/web/web_markings.h"
 #include "node/web/web_state.h"
 
@@ -45,7 +45,7 @@ struct post {
     struct row *rows;
     size_t row_count, row_capacity;
     uint64_t total, successes, failures;
-    char away[WEB_AWAY_BYTES]; /* recipients that get it later; "" */
+    char away[WEB_OFFLINE_BYTES]; /* recipients that get it later; "" */
 };
 
 struct web_publisher {
@@ -117,7 +117,7 @@ static void verdicts_read(struct work *work, struct bytes body) {
 static enum err answer_read(void *context, const struct frame *frame) {
     struct work *work = context;
     if (frame->type == FRAME_ANSWER_ITEMS) verdicts_read(work, frame->body);
-    if (frame->type == FRAME_ANSWER_AUDIENCE) web_away(work->post->away, frame->body);
+    if (frame->type == FRAME_ANSWER_AUDIENCE) web_offline(work->post->away, frame->body);
     return OK;
 }
 
@@ -244,8 +244,8 @@ static bool body_look(struct work *work, const struct intake_options *options) {
     struct bytes body = bytes_of_buf(&work->post->body);
     struct derived *derived = &work->derived;
     enum err err = derived_begin(derived, options, body);
-    if (err == OK && derived_glances(derived)) derived_look(derived, body, true);
-    if (err == OK && derived_reads(derived)) err = derived_feed(derived, body);
+    if (err == OK && derived_wants_prescan(derived)) derived_prescan(derived, body, true);
+    if (err == OK && derived_wants_full_pass(derived)) err = derived_feed(derived, body);
     if (err == OK) err = derived_finish(derived);
     if (err != ERR_MEMORY && !derived->full) return true; /* bad input is told of when it is read again */
     if (row_add(work->post, bytes_of(NULL, 0), 0, err_text(err)) == SIZE_MAX) work->failed = true;

@@ -1,5 +1,5 @@
 /* A partner's JSON object in the readers that follow its structure. Valid JSON equals itself, and is valid for all of them. */
-#include "node/formats/json/meaning.h"
+#include "node/formats/json/json_equal.h"
 #include "node/formats/pattern/observed.h"
 #include "node/formats/stix/references.h"
 #include "node/formats/stix/restated.h"
@@ -32,7 +32,7 @@ static void valid_json_read(struct bytes text) {
     struct stixcheck *check = stixcheck_new();
     struct buf plain = {0};
     char reason[STIXCHECK_REASON_BYTES];
-    assert(meaning_same(text, text));
+    assert(json_equal(text, text));
     assert(references_each(text, on_reference, NULL) == OK);
     restated_plain(&plain, text);
     item.text = text;

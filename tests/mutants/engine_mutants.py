@@ -234,8 +234,8 @@ MUTANTS = [
     ("world/test_sisters", "an erasure stays with its own node", "    if (outcome == OUTCOME_SUCCESS) outcome = erase_elsewhere(", "    if (!invocation) outcome = erase_elsewhere("),
     ("world/test_sisters", "an erasure counts as done before it is", "    if (err == OK && ((erasures->rounds == 0 && erasure.left.size == 0) || erasures->held > 0)) {",
      "    if (err == OK && erasures->rounds > 99) {"),
-    ("world/test_sisters", "a node that returns erases what was said after the erasure", "    if (before_ms > 0 && ledger_said_ms(",
-     "    if (before_ms == 1 && ledger_said_ms("),
+    ("world/test_sisters", "a node that returns erases what was said after the erasure", "    if (before_ms > 0 && ledger_written_ms(",
+     "    if (before_ms == 1 && ledger_written_ms("),
     ("world/test_switch", "added_after passes over what another node had not", "    return shown_matters(engine) && shown < cursor ? shown : cursor;",
      "    return shown ? cursor : cursor;"),
     ("world/test_switch", "a position of another node is taken for one's own", "    if (another || position_unmarked(engine)) tombstones_anew(",
@@ -258,7 +258,7 @@ MUTANTS = [
     ("test_module", "a request to wake lasts for ever", "    engine->wake_ms = UINT64_MAX;\n    for", "    for"),
     ("test_jsonpick", "a nested property counts as a top-level one", "pick->left || pick->depth != pick->entered", "pick->left"),
     ("test_jsonpick", "an escape hides a property", ' || memmem(text.data, text.size, "\\\\u", 2);', ";"),
-    ("test_glance", "a list of references is taken for a creator", '"_by") || at[4] == \'s\')', '"_by"))'),
+    ("test_prescan", "a list of references is taken for a creator", '"_by") || at[4] == \'s\')', '"_by"))'),
     ("test_module", "the last module's due time counts, not the earliest", "        if (due_ms < earliest_ms) earliest_ms = due_ms;", "        if (module->due_ms) earliest_ms = due_ms;"),
 ]
 

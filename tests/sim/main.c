@@ -18,7 +18,7 @@ static int long_stories(void) {
 #ifdef __SANITIZE_ADDRESS__
     return 0;
 #else
-    return test_lapse() + test_survive_weeks();
+    return test_expired_link() + test_survive_weeks();
 #endif
 }
 

@@ -52,7 +52,7 @@ static void a_payload_lost_in_a_crash(void **state) {
     story_end(world);
 }
 
-/* Jumps ahead and simulates only the last six hours. A story in test_lapse.c simulates a whole absence. */
+/* Jumps ahead and simulates only the last six hours. A story in test_expired_link.c simulates a whole absence. */
 static void days_pass(struct world *world, uint64_t days) {
     world->now_ms += days * DAYS - DAYS / 4;
     world_run(world, DAYS / 4);

@@ -44,7 +44,7 @@ static bool told_right(const struct world *world, const struct clocks *clocks, u
     unsigned right = 0;
     int64_t ahead_ms;
     for (size_t i = 0; i < clocks->word_count; i++)
-        right += clocks_word_ahead(clocks, &clocks->words[i], &ahead_ms) &&
+        right += clocks_report_ahead(clocks, &clocks->words[i], &ahead_ms) &&
                  close(clock_ms + (uint64_t)ahead_ms, WORLD_EPOCH_MS + world->now_ms);
     return clocks->told >= CLOCKS_QUORUM && 2 * right > clocks->told;
 }

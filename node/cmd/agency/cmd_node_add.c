@@ -56,7 +56,7 @@ static enum outcome add_new(const struct invocation *invocation) {
                   !sealed   ? "request"
                   : running ? "running"
                             : "stopped");
-    if (outcome == OUTCOME_SUCCESS) node_rules_told(invocation, from, complete);
+    if (outcome == OUTCOME_SUCCESS) node_rules_print(invocation, from, complete);
     adding_free(&adding);
     return outcome;
 }

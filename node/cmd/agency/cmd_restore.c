@@ -3,7 +3,7 @@
 #include "crypto/secret.h"
 #include "node/cmd/agency/adding.h"
 #include "node/engine/admin/backup.h"
-#include "node/engine/ingest/heirs.h"
+#include "node/engine/ingest/successors.h"
 #include "node/cmd/cli/cmd.h"
 #include "node/base/dir.h"
 #include "node/cmd/agency/cmd_node.h"
@@ -76,7 +76,7 @@ static void heir_put(struct buf *out, const struct keyfile *old, const struct ad
     agency_node_id(node_id, agency->id, adding->node.sign_public);
     heir_subject(&subject, &heir, agency->id, node_id);
     sign_make(heir.signature, &subject, old->sign_seed);
-    heirs_mark_put(out, &heir);
+    successors_mark_put(out, &heir);
 }
 
 /* The configuration comes last (adding_write): before, the directory holds no node. */

@@ -6,7 +6,7 @@
 #include "node/identity/offer.h"
 #include "node/identity/rotation.h"
 #include "node/cmd/agency/ownchain.h"
-#include "node/cmd/agency/root_apart.h"
+#include "node/cmd/agency/root_in_token.h"
 #include "node/cmd/cli/setup.h"
 #include "node/cmd/agency/signer.h"
 
@@ -34,7 +34,7 @@ static bool committed(const struct agency *agency, const struct keyfile *keys) {
 }
 
 /* Opens the next root key, which signer->key then is, and gets what follows it: that key, and a new next one. Both are on disk, as FILE.next, before
-   anybody can hear of them; a file that waits there already is used again. *out has no kind where each key has a file of its own (root_apart.h). */
+   anybody can hear of them; a file that waits there already is used again. *out has no kind where each key has a file of its own (root_in_token.h). */
 static enum outcome step_make(const struct invocation *invocation, const struct agency *agency, struct signer *signer,
                               struct keyfile **out, struct offer *offer) {
     char path[DIR_PATH_MAX];
@@ -49,10 +49,10 @@ static enum outcome step_make(const struct invocation *invocation, const struct 
     enum outcome outcome = signer_open_file(signer, invocation, path, KEYFILE_ROOT);
     if (outcome == OUTCOME_SUCCESS) {
         enum err err = random && *out ? signer_settle(signer, agency, *out) : ERR_MEMORY;
-        if ((err == OK || err == ERR_EXISTS) && root_apart(invocation, signer)) {
+        if ((err == OK || err == ERR_EXISTS) && root_in_token(invocation, signer)) {
             secret_free(random);
             secret_wipe(*out, sizeof **out);
-            return root_apart_make(invocation, agency, signer, offer);
+            return root_in_token_make(invocation, agency, signer, offer);
         }
         if (err == OK && !committed(agency, signer->keys)) {
             outcome = command_fail(
@@ -272,7 +272,7 @@ static enum outcome ops_new(const struct invocation *invocation, struct agency_r
     if (err == OK && url) {
         secret_free(ops);
         secret_free(random);
-        return root_apart_ops(invocation, agency, url, path, draft->ops_public[0]);
+        return root_in_token_ops(invocation, agency, url, path, draft->ops_public[0]);
     }
     if (err == OK) {
         random_init_kernel(random);
@@ -318,7 +318,7 @@ static enum outcome files_settle(const struct invocation *invocation, const stru
     snprintf(waiting, sizeof waiting, "%s.next", signer->path);
     enum err err = one ? root_places(invocation, signer->path, places->root, places->next) : ERR_MEMORY;
     const bool apart = keys->kind == 0;
-    if (err == OK && apart) err = root_apart_settle(signer, agency, places->root, places->next);
+    if (err == OK && apart) err = root_in_token_settle(signer, agency, places->root, places->next);
     if (err == OK && !apart) {
         *one = (struct keyfile){.kind = KEYFILE_ROOT};
         memcpy(one->agency_id, keys->agency_id, AGENCY_ID_BYTES);

@@ -96,7 +96,7 @@ enum outcome node_rules_bring(const struct invocation *invocation, const char *f
     return command_fail(invocation, command_outcome(err), "writing %s/" DIR_JOINED ": %s", invocation->dir, err_text(err));
 }
 
-void node_rules_told(const struct invocation *invocation, const char *from, bool complete) {
+void node_rules_print(const struct invocation *invocation, const char *from, bool complete) {
     if (!from)
         command_fail(invocation, OUTCOME_SUCCESS,
                      "copy the first node's " DIR_POLICY " and " AGENCY_SECRET_FILE " to %s before the new one runs",

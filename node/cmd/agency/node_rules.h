@@ -9,6 +9,6 @@
    (node/engine/sharing/common_records.h). */
 enum outcome node_rules_bring(const struct invocation *invocation, const char *from, bool *complete) MUST_USE;
 /* Prints what the new node still waits for, and what the operator must do. */
-void node_rules_told(const struct invocation *invocation, const char *from, bool complete);
+void node_rules_print(const struct invocation *invocation, const char *from, bool complete);
 
 #endif

@@ -105,7 +105,7 @@ enum err signer_settle(struct signer *signer, const struct agency *agency, struc
         if (err == OK) *signer->keys = *next;
         if (err == OK) signer->ref = ref;
     } else if (err == OK && signer_alone(next, &ref)) {
-        if (waiting) err = ERR_EXISTS; /* see node/cmd/agency/root_apart.h */
+        if (waiting) err = ERR_EXISTS; /* see node/cmd/agency/root_in_token.h */
     } else if (err == OK && next->kind == KEYFILE_ROOT &&
                memcmp(next->sign_seed, offer_committed(signer->keys), SIGN_SEED_BYTES) != 0) {
         err = ERR_EXISTS;

@@ -3,7 +3,7 @@
 #include "node/base/log.h"
 #include "node/cmd/cli/client.h"
 #include "node/cmd/cli/cmd.h"
-#include "node/cmd/partners/guest_line.h"
+#include "node/cmd/partners/guest_link.h"
 #include "node/cmd/partners/newcomer.h"
 #include "node/cmd/cli/setup.h"
 #include "node/identity/card_text.h"
@@ -30,7 +30,7 @@ struct join {
     struct other *others;
     uint32_t other_count, more; /* more: the number that the host offers */
     const struct invocation *invocation;
-    struct guest_line line;
+    struct guest_link line;
     struct card_file own, host;
     char name[TRUST_NAME_BYTES_MAX + 1];
     bool running;
@@ -75,10 +75,10 @@ static enum outcome answer_bad(struct join *join, const struct invitation_messag
 /* Connects and exchanges the cards. */
 static enum outcome cards_swap(struct join *join) {
     struct invitation_message message = {.kind = INVITATION_CARD, .card = bytes_of_buf(&join->own.binary)};
-    enum err err = guest_line_open(&join->line);
+    enum err err = guest_link_open(&join->line);
     if (err != OK) return command_fail(join->invocation, OUTCOME_REFUSED, "%s", join->line.problem);
-    err = guest_line_say(&join->line, &message);
-    if (err == OK) err = guest_line_hear(&join->line, &message, ANSWER_MS);
+    err = guest_link_send(&join->line, &message);
+    if (err == OK) err = guest_link_receive(&join->line, &message, ANSWER_MS);
     if (err != OK || message.kind != INVITATION_CARD) return answer_bad(join, &message, err);
     join->more = message.more;
     card_file_free(&join->host);
@@ -104,8 +104,8 @@ static enum outcome others_take(struct join *join) {
     join->others = command_has(join->invocation, "alone") ? NULL : calloc(join->more + 1, sizeof *join->others);
     for (uint32_t i = 0; join->others && i < join->more; i++) {
         struct other *other = &join->others[join->other_count];
-        enum err err = guest_line_say(&join->line, &(struct invitation_message){.kind = INVITATION_INTRODUCED, .more = i});
-        if (err == OK) err = guest_line_hear(&join->line, &message, ANSWER_MS);
+        enum err err = guest_link_send(&join->line, &(struct invitation_message){.kind = INVITATION_INTRODUCED, .more = i});
+        if (err == OK) err = guest_link_receive(&join->line, &message, ANSWER_MS);
         if (err != OK || message.kind != INVITATION_INTRODUCED || message.more != i) return answer_bad(join, &message, err);
         buf_put(&other->file.binary, message.card);
         err = buf_result(&other->file.binary);
@@ -174,9 +174,9 @@ static enum outcome agree(struct join *join) {
     bool said = false;
     enum err err;
     for (;;) {
-        err = guest_line_say(&join->line, &(struct invitation_message){.kind = INVITATION_AGREED});
+        err = guest_link_send(&join->line, &(struct invitation_message){.kind = INVITATION_AGREED});
         while (err == OK) {
-            err = guest_line_hear(&join->line, &message, said ? ANSWER_MS : WAIT_SAID_MS);
+            err = guest_link_receive(&join->line, &message, said ? ANSWER_MS : WAIT_SAID_MS);
             if (err == OK && message.kind == INVITATION_AGREED) return OUTCOME_SUCCESS;
             if (err != ERR_TIMEOUT) break;
             if (clock_monotonic_ms() >= deadline_ms)
@@ -207,8 +207,8 @@ static enum outcome pin(struct join *join) {
     outcome = others_pin(join);
     if (outcome != OUTCOME_SUCCESS) return outcome;
     /* Even without an answer both sides are pinned; the code just stays open there until it expires. */
-    join->confirmed = guest_line_say(&join->line, &(struct invitation_message){.kind = INVITATION_PINNED}) == OK &&
-                      guest_line_hear(&join->line, &message, LAST_WORD_MS) == OK;
+    join->confirmed = guest_link_send(&join->line, &(struct invitation_message){.kind = INVITATION_PINNED}) == OK &&
+                      guest_link_receive(&join->line, &message, LAST_WORD_MS) == OK;
     return OUTCOME_SUCCESS;
 }
 
@@ -251,7 +251,7 @@ static enum outcome run(const struct invocation *invocation) {
         outcome = command_usage(invocation, "there is no terminal to ask on: --yes pins without asking");
     if (outcome == OUTCOME_SUCCESS) {
         invitation_keys_make(&keys, code.secret);
-        guest_line_start(&join.line, &code, &keys);
+        guest_link_start(&join.line, &code, &keys);
         outcome = cards_swap(&join);
         if (outcome == OUTCOME_SUCCESS) outcome = judge(&join);
         if (outcome == OUTCOME_SUCCESS) outcome = others_take(&join);
@@ -260,7 +260,7 @@ static enum outcome run(const struct invocation *invocation) {
         if (outcome == OUTCOME_SUCCESS) outcome = agree(&join);
         if (outcome == OUTCOME_SUCCESS) outcome = pin(&join);
         if (outcome == OUTCOME_SUCCESS) done_print(&join);
-        guest_line_end(&join.line);
+        guest_link_end(&join.line);
     }
     for (uint32_t i = 0; i < join.other_count; i++) card_file_free(&join.others[i].file);
     free(join.others);

@@ -6,7 +6,7 @@
 #include "gossip/codec/pack.h"
 #include "node/base/clock.h"
 #include "node/cmd/cli/cmd.h"
-#include "node/cmd/publish/forewarn.h"
+#include "node/cmd/publish/neverblock_warning.h"
 #include "node/cmd/publish/forked_again.h"
 #include "node/cmd/cli/history.h"
 #include "node/base/dir.h"
@@ -22,7 +22,7 @@
 #include "node/base/progress.h"
 #include "node/cmd/publish/publish_questions.h"
 #include "node/cmd/publish/publish_report.h"
-#include "node/cmd/publish/publish_sound.h"
+#include "node/cmd/publish/publish_validate.h"
 #include "node/cmd/cli/setup.h"
 #include "node/cmd/publish/still_recalled.h"
 
@@ -225,13 +225,13 @@ static enum err on_accept(void *context, const struct item *item, const struct i
     struct marking_talk *talk = work->task->talk;
     char why[STIXCHECK_REASON_BYTES];
     if (talk && !marking_talk_takes(talk)) return OK;
-    if (!publish_sound(work, item, place, why)) {
+    if (!publish_validate(work, item, place, why)) {
         work->refused_here++;
         on_engine_refused(context, &here, item->id, bytes_of_text("stix.invalid"), bytes_of_text(why));
         return OK;
     }
     if (work->ids) id_add(work->ids, item->id);
-    forewarn_item(work->forewarn, item);
+    neverblock_warning_item(work->neverblock_warning, item);
     if (talk) publication_answers(work->publication, bytes_of_buf(&talk->used));
     enum err err = publication_add(work->publication, item, &here);
     if (talk) marking_talk_next(talk);
@@ -330,7 +330,7 @@ static enum outcome publish(struct work *work, struct client *client, const stru
         outcome = command_fail(work->invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
     if (outcome == OUTCOME_SUCCESS) {
         progress_start(&work->progress, command_has(work->invocation, "quiet"));
-        if (!command_has(work->invocation, "quiet")) work->forewarn = forewarn_new(work->invocation->dir);
+        if (!command_has(work->invocation, "quiet")) work->neverblock_warning = neverblock_warning_new(work->invocation->dir);
         outcome = work->folder ? folder_read(work) : input_read(work, fd);
         commit = publication_commit(work->publication, &work->counts);
         progress_end(&work->progress);
@@ -340,8 +340,8 @@ static enum outcome publish(struct work *work, struct client *client, const stru
             publish_report_json(work, bytes_of_buf(&audience), commit == OUTCOME_SUCCESS);
         else
             publish_report_text(work, bytes_of_buf(&audience), request, commit == OUTCOME_SUCCESS);
-        forewarn_end(work->forewarn, work->invocation);
-        work->forewarn = NULL;
+        neverblock_warning_end(work->neverblock_warning, work->invocation);
+        work->neverblock_warning = NULL;
         if (work->task->talk && !told_before(work))
             work->task->talk->others = work->counts.refused + work->refused_here - work->task->talk->objects;
         if (work->task->missing) *work->task->missing = work->losses.kept;

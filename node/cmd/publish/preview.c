@@ -1,6 +1,6 @@
 #include "node/cmd/publish/preview.h"
 
-#include "node/cmd/publish/glance_source.h"
+#include "node/cmd/publish/prescan_source.h"
 
 #include <errno.h>
 #include <stdlib.h>
@@ -22,8 +22,8 @@ enum outcome preview(struct derived *derived, const struct invocation *invocatio
     uint8_t *window = malloc(WINDOW_BYTES);
     ssize_t got = window ? source_read(source, window, WINDOW_BYTES) : 0;
     enum err err = !window ? ERR_MEMORY : got < 0 ? ERR_IO : derived_begin(derived, options, bytes_of(window, (size_t)got));
-    if (err == OK && derived_glances(derived)) err = glance_source(&derived->glance, source, GLANCE_HALVED_MIN);
-    if (err == OK && derived_reads(derived)) err = read_whole(derived, source, window);
+    if (err == OK && derived_wants_prescan(derived)) err = prescan_source(&derived->prescan, source, PRESCAN_HALVED_MIN);
+    if (err == OK && derived_wants_full_pass(derived)) err = read_whole(derived, source, window);
     int error = errno;
     free(window);
     if (derived->full)

@@ -3,7 +3,7 @@
 #define NODE_PUBLISH_REPORT_H
 
 #include "node/cmd/publish/cmd_publish.h"
-#include "node/cmd/publish/forewarn.h"
+#include "node/cmd/publish/neverblock_warning.h"
 #include "node/cmd/publish/misp_folder.h"
 #include "node/cmd/publish/misp_losses.h"
 #include "node/cmd/publish/misp_side.h"
@@ -16,8 +16,8 @@
 /* One publication from its file to its report. */
 struct work {
     const struct invocation *invocation;
-    struct forewarn *forewarn; /* null: no warnings */
-    const char *path;          /* "standard input" for - */
+    struct neverblock_warning *neverblock_warning; /* null: no warnings */
+    const char *path;                              /* "standard input" for - */
     struct publication *publication;
     struct publication_counts counts;
     struct derived derived; /* the label check on the current input as a whole */

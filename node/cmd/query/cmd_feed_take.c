@@ -209,7 +209,7 @@ static enum outcome wait_news(struct feeding *feeding) {
     const struct fetch_position *at = &feeding->end.at;
     enum outcome outcome = OUTCOME_SUCCESS;
     while (outcome == OUTCOME_SUCCESS && !stopped && feeding->newest.cursor <= at->cursor && feeding->newest.gone <= at->gone) {
-        enum err err = link_hear(&feeding->watch.link, newest_take, feeding, LOOK_MS);
+        enum err err = link_receive(&feeding->watch.link, newest_take, feeding, LOOK_MS);
         if (err == ERR_TIMEOUT)
             outcome = acknowledge(feeding, 0, false);
         else if (err != OK)

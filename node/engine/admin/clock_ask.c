@@ -11,7 +11,7 @@ static void partners_put(struct engine *engine, struct buf *out, const struct cl
     char apart[64];
     document_put_array(out, "partners", clocks->told);
     for (size_t i = 0; i < clocks->word_count; i++) {
-        if (!clocks_word_ahead(clocks, &clocks->words[i], &ahead_ms)) continue;
+        if (!clocks_report_ahead(clocks, &clocks->words[i], &ahead_ms)) continue;
         bool alike = clocks_alike(ahead_ms);
         clock_apart_text(apart, sizeof apart, ahead_ms);
         document_map(out, KEY("agency", engine_agency_name(engine, clocks->words[i].agency_id)), KEY("agrees", alike),

@@ -75,7 +75,7 @@ static void target_add(struct erasing *erasing, const struct page_head *head, ui
     memcpy(target->agency_id, head->agency_id, AGENCY_ID_BYTES);
 }
 
-uint64_t ledger_said_ms(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq) {
+uint64_t ledger_written_ms(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq) {
     struct buf text = {0};
     struct entry entry;
     bool verified,
@@ -87,7 +87,7 @@ uint64_t ledger_said_ms(struct engine *engine, const uint8_t node_id[static NODE
 /* An item of this node is recalled; any other item is removed here. */
 static void item_add(struct erasing *erasing, const struct page_head *head, uint64_t cursor, const struct item *item) {
     const uint64_t before_ms = erasing->asked.before_ms;
-    if (before_ms > 0 && ledger_said_ms(erasing->engine, head->node_id, head->seq) > before_ms) return;
+    if (before_ms > 0 && ledger_written_ms(erasing->engine, head->node_id, head->seq) > before_ms) return;
     ledger_id_add(&erasing->ids, item->id);
     if (memcmp(head->node_id, erasing->engine->node_id, NODE_ID_BYTES) != 0) {
         target_add(erasing, head, cursor);

@@ -1,7 +1,7 @@
 #include "node/engine/admin/recovery.h"
 
 #include "node/base/dir.h"
-#include "node/engine/ingest/heirs.h"
+#include "node/engine/ingest/successors.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/publish/outbox.h"
 #include "node/engine/ingest/lost_epochs.h"
@@ -160,7 +160,7 @@ void recovery_tick(struct engine *engine, uint64_t monotonic_ms) {
     struct buf mark = {0};
     enum err err = dir_read(&mark, engine->settings.dir, DIR_RESTORED, MARK_BYTES_MAX);
     buf_put_u8(&mark, 0);
-    if (err == OK && !mark.failed) heirs_tell(engine, (const char *)mark.data);
+    if (err == OK && !mark.failed) successors_announce(engine, (const char *)mark.data);
     buf_free(&mark);
     lost_epochs_begin(engine);
     store_wait(engine->store);

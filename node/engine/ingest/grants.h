@@ -33,7 +33,7 @@ struct grants {
     /* The granted epoch whose blocks are being read: its row ("" for none) and the next entry to read. */
     char row[STORE_META_KEY_BYTES_MAX + 1];
     uint64_t next;
-    bool heirs; /* a node may have succeeded a lost node (heirs.h) */
+    bool heirs; /* a node may have succeeded a lost node (successors.h) */
     struct lost_epochs lost;
 };
 MODULE_STATE(grants);

@@ -13,7 +13,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define SOON_MS   60000 /* other nodes of this agency send their own epochs' secrets unasked (heirs.h) */
+#define SOON_MS   60000 /* other nodes of this agency send their own epochs' secrets unasked (successors.h) */
 #define ANSWER_MS 20000
 #define GATHER_MS 5000                      /* repeated requests within this time get one reply */
 #define LOOK_MS   (10ull * 60 * 1000)       /* entries of the lost node may still arrive */

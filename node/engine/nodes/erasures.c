@@ -123,7 +123,7 @@ static void found(void *context, const struct subject_look *look, const struct f
         erasures->row_count++;
     }
     if (frame->type != FRAME_ANSWER_HELD || !told_held_read(&held, frame->body) || item_decode(&item, held.encoded) != OK) return;
-    if (ledger_said_ms(erasures->engine, held.node_id, held.seq) > erasures->before_ms) return;
+    if (ledger_written_ms(erasures->engine, held.node_id, held.seq) > erasures->before_ms) return;
     bool named = look->part == SUBJECT_INDEX || person_said(ledger_words(&item, &scratch), bytes_of_buf(&look->value));
     if (named && look->part == SUBJECT_TEXTS) {
         pack_write_uint(&erasures->cursors, held.cursor);

@@ -88,7 +88,7 @@ bool announced_agency(const struct engine *engine, const struct agency *agency, 
     return true;
 }
 
-bool announced_reads(struct engine *engine, struct bytes agencies, const struct item *item, struct verdict *out) {
+bool readers_support_item(struct engine *engine, struct bytes agencies, const struct item *item, struct verdict *out) {
     const char *what = "a part of it";
     uint32_t needed = forms_needed(item, &what);
     for (size_t at = 0; needed != 0 && at < agencies.size; at += AGENCY_ID_BYTES) {

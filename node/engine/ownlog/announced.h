@@ -33,6 +33,6 @@ bool announced_find(const struct announced *announced, const uint8_t node_id[sta
 bool announced_agency(const struct engine *engine, const struct agency *agency, uint32_t needed);
 /* Can all unrevoked nodes of these agencies (concatenated ids) open the item? If not, *out is a refusal that names the first agency
    that cannot. A node that never announced features counts as the released version. */
-bool announced_reads(struct engine *engine, struct bytes agencies, const struct item *item, struct verdict *out);
+bool readers_support_item(struct engine *engine, struct bytes agencies, const struct item *item, struct verdict *out);
 
 #endif

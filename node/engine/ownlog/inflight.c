@@ -1,6 +1,6 @@
 #include "node/engine/ownlog/inflight.h"
 
-#include "node/base/wide.h"
+#include "node/base/huge_pages.h"
 #include "node/control/protocol.h"
 
 #include <sodium.h>
@@ -11,7 +11,7 @@
 #define GONE 2   /* a slot whose mark was removed: lookups continue past it (marks are odd) */
 
 void inflight_free(struct inflight *inflight) {
-    wide_free(inflight->slots, inflight->capacity * sizeof *inflight->slots);
+    huge_pages_free(inflight->slots, inflight->capacity * sizeof *inflight->slots);
     inflight->slots = NULL;
     inflight->count = inflight->capacity = 0;
 }
@@ -36,13 +36,13 @@ static size_t slot_of(const uint64_t *slots, size_t capacity, uint64_t mark) {
 
 static bool grow(struct inflight *inflight) {
     size_t capacity = inflight->capacity ? 2 * inflight->capacity : KEPT;
-    uint64_t *grown = wide_new(capacity * sizeof *grown);
+    uint64_t *grown = huge_pages_new(capacity * sizeof *grown);
     if (!grown) return false;
     for (size_t i = 0; i < inflight->capacity; i++) {
         uint64_t mark = inflight->slots[i];
         if (mark && mark != GONE) grown[slot_of(grown, capacity, mark)] = mark;
     }
-    wide_free(inflight->slots, inflight->capacity * sizeof *inflight->slots);
+    huge_pages_free(inflight->slots, inflight->capacity * sizeof *inflight->slots);
     inflight->slots = grown, inflight->capacity = capacity;
     return true;
 }

@@ -1,6 +1,6 @@
 #include "node/engine/policy/agreement_file.h"
 
-#include "node/engine/policy/lapsed.h"
+#include "node/engine/policy/ended_agreements.h"
 #include "node/base/moment.h"
 #include "node/formats/yaml/yaml_table.h"
 

@@ -2,7 +2,7 @@
 
 #include "node/base/clock.h"
 #include "gossip/codec/schema_table.h"
-#include "node/engine/policy/lapsed.h"
+#include "node/engine/policy/ended_agreements.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/runtime/records.h"
 #include "node/store/keys.h"
@@ -156,7 +156,7 @@ size_t agreements_facts(struct engine *engine, unsigned slot, const uint8_t agen
             const struct agreement_known *known = agreements_of(engine)->list[i];
             int own = agreement_party(&known->agreement, engine->agency_id), other = agreement_party(&known->agreement, agency_id);
             if (own < 0 || other < 0 || own == other) continue;
-            bool counts = over ? lapsed_is(engine, known, now_ms)
+            bool counts = over ? ended_agreements_has(engine, known, now_ms)
                                : agreement_phase(&known->state, &known->agreement, now_ms) == AGREEMENT_IN_FORCE;
             if (!counts) continue;
             struct policy_agreement *fact = &facts[slot & 1][count++];

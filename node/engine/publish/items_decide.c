@@ -70,7 +70,7 @@ const struct verdict *items_decide(struct engine *engine, struct publication *pu
     /* Agreements need the exact end of validity; without them it only matters whether the item is still valid. */
     uint64_t until_ms = item->valid_until_ms;
     if (!decision->agreements && until_ms > now_ms) until_ms = UINT64_MAX;
-    if (!announced_reads(engine, bytes_of_buf(&publication->agencies), item, &unreadable)) return &unreadable;
+    if (!readers_support_item(engine, bytes_of_buf(&publication->agencies), item, &unreadable)) return &unreadable;
     if (decided_before(engine, decision, item, object.tlp, until_ms, now_ms)) return &decision->verdict;
     if (marks_decode(&marks, item->marks) != OK) object.tlp = TLP_NONE; /* cannot happen: the item was decoded */
     if (item->marks.size == 0) object.marks = NULL;

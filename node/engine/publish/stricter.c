@@ -81,7 +81,7 @@ static bool value_found(const struct look *look, struct observable value, struct
 static bool value_held(const struct look *look, struct observable value, struct strict *out) {
     uint8_t room[ITEM_VALUE_BYTES_MAX];
     const struct observable same = sought_same(value, room);
-    if (!strictest_tells(value)) return false;
+    if (!strictest_distinctive(value)) return false;
     if (held_known(look->engine) && (heldlabels_lookup(heldlabels_of(look->engine), value) & look->above) == 0) return false;
     return value_found(look, value, out) || (!bytes_equal(same.value, value.value) && value_found(look, same, out));
 }

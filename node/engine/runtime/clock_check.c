@@ -90,10 +90,10 @@ static void tell(struct engine *engine, struct clock_check *check) {
 /* While this node's clock is confirmed, a partner's clock that differs counts as wrong. */
 static void tell_partners(struct engine *engine, struct clock_check *check) {
     for (size_t i = 0; i < check->clocks.word_count; i++) {
-        const struct clocks_word *word = &check->clocks.words[i];
+        const struct clocks_report *word = &check->clocks.words[i];
         int64_t ahead_ms;
         char apart[64];
-        bool wrong = clocks_word_ahead(&check->clocks, word, &ahead_ms) && !clocks_alike(ahead_ms) && check->clocks.confirmed;
+        bool wrong = clocks_report_ahead(&check->clocks, word, &ahead_ms) && !clocks_alike(ahead_ms) && check->clocks.confirmed;
         clock_apart_text(apart, sizeof apart, ahead_ms);
         if (wrong && !check->wrong[i])
             engine_notice(engine, "the clock of %s is %s of this node's, which is confirmed: tell them",
@@ -110,7 +110,7 @@ void clock_wrong_text(struct engine *engine, char *out, size_t size) {
         int64_t ahead_ms;
         char apart[64];
         if (!check->wrong[i]) continue;
-        clocks_word_ahead(&check->clocks, &check->clocks.words[i], &ahead_ms);
+        clocks_report_ahead(&check->clocks, &check->clocks.words[i], &ahead_ms);
         clock_apart_text(apart, sizeof apart, ahead_ms);
         int more = snprintf(out + used, size - used, "%s%s %s", used ? ", " : "",
                             engine_agency_name(engine, check->clocks.words[i].agency_id), apart);
@@ -124,7 +124,7 @@ static void look(struct engine *engine, struct clock_check *check, bool vouched)
     bool before = check->clocks.confirmed, first = !check->loaded;
     if (first) last_load(engine, check, clocks);
     if (vouched) clocks_vouch(clocks);
-    if (first || vouched) clocks_look(clocks, wall_ms, monotonic_ms, engine->name_count);
+    if (first || vouched) clocks_evaluate(clocks, wall_ms, monotonic_ms, engine->name_count);
     check->clocks = *clocks;
     check->looked_ms = monotonic_ms;
     reason_write(check);

@@ -61,7 +61,7 @@ void exchange_matters(struct engine *engine, const struct matter_visitor *visito
     const struct topic *permissions = &topic_permissions, *inquiries = &topic_inquiries;
     struct permission_row asked;
     struct inquiry_row row;
-    lapsed_matters(engine, visitor);
+    ended_agreements_matters(engine, visitor);
     for (size_t i = 0; (i = topic_next(engine, permissions, i, NULL, 0, &asked)) != SIZE_MAX; i++)
         if (asked.head.of_us && topic_open(permissions, &asked, visitor->now_ms))
             permission_tell(engine, visitor, topic_records(engine, permissions)->rows[i].number, &asked);

@@ -24,7 +24,7 @@ void exchange_matters(struct engine *engine, const struct matter_visitor *visito
 /* Agreements that this agency has not signed, and those in force that end soon. */
 void agreement_matters(struct engine *engine, const struct matter_visitor *visitor);
 /* Agreements that are over and block access to the objects that they covered. */
-void lapsed_matters(struct engine *engine, const struct matter_visitor *visitor);
+void ended_agreements_matters(struct engine *engine, const struct matter_visitor *visitor);
 /* Changes of groups that wait for this agency's signature as an admin. */
 void group_matters(struct engine *engine, const struct matter_visitor *visitor);
 

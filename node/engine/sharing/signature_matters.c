@@ -3,7 +3,7 @@
 
 #include "node/engine/policy/agreements.h"
 #include "node/engine/policy/groups.h"
-#include "node/engine/policy/lapsed.h"
+#include "node/engine/policy/ended_agreements.h"
 #include "node/engine/sharing/group_change.h"
 #include "node/engine/sharing/sharing_matters.h"
 
@@ -110,13 +110,13 @@ static bool followed(const struct engine *engine, const struct agreement *over, 
     return false;
 }
 
-void lapsed_matters(struct engine *engine, const struct matter_visitor *visitor) {
+void ended_agreements_matters(struct engine *engine, const struct matter_visitor *visitor) {
     for (size_t i = 0; i < agreements_of(engine)->count; i++) {
         const struct agreement_known *known = agreements_of(engine)->list[i];
         const struct agreement *agreement = &known->agreement;
         struct matter matter = {.source = secrecy_of_agency(), .since_ms = agreement->until_ms};
         char id[9];
-        if (!lapsed_is(engine, known, visitor->now_ms) || followed(engine, agreement, visitor->now_ms)) continue;
+        if (!ended_agreements_has(engine, known, visitor->now_ms) || followed(engine, agreement, visitor->now_ms)) continue;
         hex_encode(id, bytes_of(known->id, 4));
         matter_id(&matter, MATTER_AGREEMENT, "%s", id);
         matter_cause(&matter, "the agreement \"%.*s\" has ended, and sharing under it is refused until a new one is signed",

@@ -5,7 +5,7 @@
 #include "node/base/moment.h"
 #include "node/formats/stix/stix.h"
 #include "node/formats/markings/marklabel.h"
-#include "node/formats/markings/unclear.h"
+#include "node/formats/markings/unknown_markings.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -27,7 +27,7 @@ struct misp {
     uint64_t index;
     bool refused;       /* the STIX of it was */
     struct marks marks; /* the options', and what tags say that may not leave: `inner` adds them to the object */
-    struct unclear unclear;
+    struct unknown_markings unclear;
     struct left {
         char reason[REASON_BYTES];
         uint64_t count;
@@ -133,9 +133,9 @@ static void private_tags(struct misp *misp, struct misp_put *put) {
             if (misp->inner.marks != &misp->marks) misp->marks = misp->options->marks ? *misp->options->marks : (struct marks){0};
             misp->inner.marks = &misp->marks;
             if (scheme_tag(event->all_tags[i].name, &said, &put->tlp) == SCHEME_UNKNOWN)
-                unclear_marking(&misp->unclear, event->all_tags[i].name, bytes_of(NULL, 0), &misp->marks, &put->tlp);
+                unknown_markings_add(&misp->unclear, event->all_tags[i].name, bytes_of(NULL, 0), &misp->marks, &put->tlp);
             else
-                unclear_merge(&misp->marks, &said);
+                unknown_markings_merge(&misp->marks, &said);
         }
 }
 
@@ -357,7 +357,7 @@ static enum err attribute_take(struct misp *misp, const struct misp_event *event
     withdraw(misp, form == MISP_INDICATOR ? MISP_OBSERVED : MISP_INDICATOR, attribute->uuid);
     misp->refused = false;
     private_tags(misp, &put);
-    if (unclear_tell(&misp->unclear, &misp->place, attribute->uuid)) return OK;
+    if (unknown_markings_report(&misp->unclear, &misp->place, attribute->uuid)) return OK;
     misp_put_attribute(&misp->text, &put, form);
     err = deliver(misp);
     return err == OK && !misp->refused ? sightings_take(misp, &put) : err;

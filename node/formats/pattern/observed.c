@@ -204,6 +204,6 @@ uint32_t observed_find(const struct observed *observed, const struct observation
     return 0;
 }
 
-bool observed_says(const struct observed *observed, struct bytes text) {
+bool observed_has_text(const struct observed *observed, struct bytes text) {
     return slot_of(observed->texts, observed->text_slots, hashed(observed, text))->node != 0;
 }

@@ -53,6 +53,6 @@ enum err observed_end(struct observed *observed) MUST_USE;
 /* The object of this id in this observation; 0: none. */
 uint32_t observed_find(const struct observed *observed, const struct observation *observation, struct bytes id);
 /* False if no string in the input equals this text. */
-bool observed_says(const struct observed *observed, struct bytes text);
+bool observed_has_text(const struct observed *observed, struct bytes text);
 
 #endif

@@ -67,13 +67,13 @@ static bool path_fits(const struct walk *walk, uint32_t node, uint32_t at, enum 
 /* A quick check whether the comparison can be true for any object: most constants of most patterns appear in no observation. */
 static bool comparison_possible(const struct pattern_match *match, const struct pattern_part *part) {
     const struct pattern_plan *plan = match->plan;
-    if (!observed_says(match->observed, part->object)) return false;
+    if (!observed_has_text(match->observed, part->object)) return false;
     if (part->negated || (part->relation != PATTERN_EQUAL && part->relation != PATTERN_IN)) return true;
     for (size_t i = 0; i < part->step_count; i++)
         if (coding_of(plan->steps[part->step + i].name) != PATTERN_PLAIN) return true;
     for (size_t i = 0; i < part->constant_count; i++) {
         const struct pattern_constant *constant = &plan->constants[part->constant + i];
-        if (constant->literal != PATTERN_STRING || observed_says(match->observed, constant->text)) return true;
+        if (constant->literal != PATTERN_STRING || observed_has_text(match->observed, constant->text)) return true;
     }
     return false;
 }

@@ -2,7 +2,7 @@
 #include "node/formats/stix/restated.h"
 
 #include "node/formats/markings/markrefs.h"
-#include "node/formats/json/meaning.h"
+#include "node/formats/json/json_equal.h"
 
 #include <string.h>
 #include <strings.h>
@@ -169,7 +169,7 @@ bool restated_same(struct bytes a, struct bytes b, bool converted) {
     plain_put(&plain_b, b, converted);
     bool same = !plain_a.failed && !plain_b.failed && bytes_equal(bytes_of_buf(&plain_a), bytes_of_buf(&plain_b));
     if (!same && !plain_a.failed && !plain_b.failed && !converted)
-        same = meaning_same(bytes_of_buf(&plain_a), bytes_of_buf(&plain_b));
+        same = json_equal(bytes_of_buf(&plain_a), bytes_of_buf(&plain_b));
     buf_free(&plain_a);
     buf_free(&plain_b);
     return same;

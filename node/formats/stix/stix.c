@@ -90,7 +90,7 @@ static bool may_be_held(struct stix *stix) {
 
 /* *waits false: there is no room for more, and it must do with what is known now. */
 static enum err set_aside(struct stix *stix, const struct intake_place *place, bool *waits) {
-    enum err error = setaside_add(&stix->aside, stix->object.text, place);
+    enum err error = deferred_objects_add(&stix->aside, stix->object.text, place);
     *waits = error == OK;
     if (*waits && stix->object.refs.size > 0) stix->holders_wait = true;
     return error == ERR_LIMIT ? OK : error;
@@ -113,7 +113,7 @@ static void alert_index(struct stix *stix) {
 
 static enum err finish(struct stix *stix, const struct intake_place *place) {
     struct intake_place shaped = *place;
-    if (unclear_tell(&stix->unclear, place, stix->item.id)) return OK;
+    if (unknown_markings_report(&stix->unclear, place, stix->item.id)) return OK;
     shaped.shape = jsonwalk_shape(stix->walk);
     stix->item.tlp = tlp_stricter(stix->item.tlp, stix->options->tlp);
     alert_index(stix);
@@ -164,12 +164,12 @@ static enum err holder_learn(void *context, struct bytes text, const struct inta
 static enum err waiting_take(struct stix *stix) {
     enum err error = OK;
     stix->last = true;
-    if (!setaside_empty(&stix->aside)) {
-        if (stix->holders_wait) error = setaside_each(&stix->aside, holder_learn, stix);
-        if (error == OK) error = holders_settle(&stix->holders);
-        if (error == OK) error = setaside_each(&stix->aside, on_value, stix);
+    if (!deferred_objects_empty(&stix->aside)) {
+        if (stix->holders_wait) error = deferred_objects_each(&stix->aside, holder_learn, stix);
+        if (error == OK) error = container_labels_settle(&stix->holders);
+        if (error == OK) error = deferred_objects_each(&stix->aside, on_value, stix);
     }
-    setaside_free(&stix->aside);
+    deferred_objects_free(&stix->aside);
     return error;
 }
 
@@ -227,8 +227,8 @@ void stix_free(struct stix *stix) {
     buf_free(&stix->encoded);
     buf_free(&stix->labelled);
     stixobject_free(&stix->object);
-    setaside_free(&stix->aside);
-    holders_free(&stix->holders);
+    deferred_objects_free(&stix->aside);
+    container_labels_free(&stix->holders);
     arena_free(&stix->arena);
     free(stix);
 }

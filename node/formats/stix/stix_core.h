@@ -2,13 +2,13 @@
 #ifndef NODE_STIX_CORE_H
 #define NODE_STIX_CORE_H
 
-#include "node/formats/markings/holders.h"
+#include "node/formats/markings/container_labels.h"
 #include "node/formats/markings/markings.h"
-#include "node/formats/stix/setaside.h"
+#include "node/formats/stix/deferred_objects.h"
 #include "node/formats/stix/stix.h"
 #include "node/formats/markings/stixmarks.h"
 #include "node/formats/stix/stixrules.h"
-#include "node/formats/markings/unclear.h"
+#include "node/formats/markings/unknown_markings.h"
 
 struct stix {
     const struct intake_options *options;
@@ -22,15 +22,15 @@ struct stix {
     struct stixobject object;
     struct item item;
     struct marks marks;
-    struct unclear unclear;
+    struct unknown_markings unclear;
     struct buf encoded;  /* marks */
     struct buf labelled; /* the current object's text with its label added */
 
-    struct setaside aside;  /* objects that wait for a marking-definition, or for a holder that refers to them */
-    struct holders holders; /* the holders among the objects so far */
-    int containers;         /* whether the input can have holders; -1: not asked yet */
-    bool holders_wait;      /* some of the waiting objects are holders */
-    bool last;              /* the input has ended: anything still missing stays unknown */
+    struct deferred_objects aside;   /* objects that wait for a marking-definition, or for a holder that refers to them */
+    struct container_labels holders; /* the holders among the objects so far */
+    int containers;                  /* whether the input can have holders; -1: not asked yet */
+    bool holders_wait;               /* some of the waiting objects are holders */
+    bool last;                       /* the input has ended: anything still missing stays unknown */
 };
 
 /* stixlabel.c: stores the meaning of a marking-definition of this stream for the objects that refer to it. */

@@ -12,10 +12,10 @@ enum err stixlabel_learn(struct stix *stix) {
     return err == ERR_LIMIT ? OK : err; /* a definition beyond the limit stays unknown, like a missing one */
 }
 
-static void marks_add(struct stix *stix, const struct marks *more) { unclear_merge(&stix->marks, more); }
+static void marks_add(struct stix *stix, const struct marks *more) { unknown_markings_merge(&stix->marks, more); }
 
 static void unknown_add(struct stix *stix, struct bytes name, struct bytes id) {
-    unclear_marking(&stix->unclear, name, id, &stix->marks, &stix->item.tlp);
+    unknown_markings_add(&stix->unclear, name, id, &stix->marks, &stix->item.tlp);
 }
 
 /* Records the selector of the part whose marking determines the whole object's label. */
@@ -59,12 +59,12 @@ static enum err extension_add(struct stix *stix) {
 }
 
 /* Adds the labels that the object inherits from its holders. */
-static void holders_add_label(struct stix *stix) {
-    struct holders_label label;
+static void inherited_label_add(struct stix *stix) {
+    struct container_label label;
     struct marks marks;
     if (stix->holders.full)
         marks_add(stix, &(struct marks){.unknown = bytes_of_text("of too many reports and the like: split the input")});
-    if (stix->holders.full || !holders_find(&stix->holders, stix->item.id, &label)) return;
+    if (stix->holders.full || !container_labels_find(&stix->holders, stix->item.id, &label)) return;
     stix->item.tlp = tlp_stricter(stix->item.tlp, label.tlp);
     if (label.unsure.size > 0) {
         unknown_add(stix, label.unsure, label.unsure_id);
@@ -111,18 +111,19 @@ enum err stixlabel_collect(struct stix *stix, bool *complete) {
     bool definition = bytes_equal_text(object->values[STIX_TYPE].text, "marking-definition");
     enum err err = object->extended && !definition ? extension_add(stix) : OK;
     /* A marking-definition may have given the object a label. */
-    if (held && stixlabel_missing(stix)) holders_add_label(stix);
+    if (held && stixlabel_missing(stix)) inherited_label_add(stix);
     return err == OK ? marks_put(stix) : err;
 }
 
-static enum err hold(struct stix *stix, struct bytes id, const struct holders_label *label, bool own) {
+static enum err hold(struct stix *stix, struct bytes id, const struct container_label *label, bool own) {
     const struct buf *refs = &stix->object.refs;
     if (refs->failed) return ERR_MEMORY;
-    return holders_add(&stix->holders, id, (const uint64_t *)(const void *)refs->data, refs->size / sizeof(uint64_t), label, own);
+    return container_labels_add(&stix->holders, id, (const uint64_t *)(const void *)refs->data, refs->size / sizeof(uint64_t),
+                                label, own);
 }
 
 enum err stixlabel_hold(struct stix *stix) {
-    struct holders_label label = {.tlp = stix->item.tlp};
+    struct container_label label = {.tlp = stix->item.tlp};
     struct buf encoded = {0};
     enum err err = OK;
     if (stix->object.refs.size == 0) return OK;
@@ -147,7 +148,7 @@ enum err stixlabel_hold(struct stix *stix) {
 enum err stixlabel_hold_refused(struct stix *stix) {
     const struct stixobject *object = &stix->object;
     struct buf encoded = {0};
-    struct holders_label label = {.tlp = tlp_stricter(object->tlp_object, tlp_stricter(object->tlp_granular, object->label_tlp))};
+    struct container_label label = {.tlp = tlp_stricter(object->tlp_object, tlp_stricter(object->tlp_granular, object->label_tlp))};
     if (object->refs.size == 0) return OK;
     enum err err = OK;
     if (object->marking_malformed || object->marking_bad.data) {

@@ -1,6 +1,6 @@
 #include "node/formats/stix/stixobject.h"
 
-#include "node/formats/markings/holders.h"
+#include "node/formats/markings/container_labels.h"
 #include "node/formats/text/input.h"
 #include "node/formats/values/observable.h"
 #include "node/formats/markings/stixmarks.h"
@@ -287,7 +287,7 @@ static void on_string(void *context, struct bytes value) {
     case MARKING_REFS: stixobject_marking(object, value); break;
     case LABELS: stixnaming_label(object, value); break;
     case OBJECT_REFS: {
-        uint64_t key = holders_key(value);
+        uint64_t key = container_labels_key(value);
         buf_put_raw(&object->refs, &key, sizeof key);
         break;
     }

@@ -89,7 +89,7 @@ struct stixobject {
 
     struct stix_marking markings[STIX_MARKINGS_MAX]; /* not TLP, by id */
     struct marks label_marks;                        /* if labelled */
-    struct buf refs;                /* keys (holders.h) of its object_refs, 8 bytes each; freed by stixobject_free */
+    struct buf refs;                /* keys (container_labels.h) of its object_refs, 8 bytes each; freed by stixobject_free */
     struct memo names, free_labels; /* enum scheme_name of properties; labels that follow no scheme */
 
     /* Walking state. */

@@ -16,7 +16,7 @@ void generate_init(struct generate *generate, const struct intake_options *optio
     char agency[2 * INTAKE_AGENCY_BYTES + 1];
     memset(generate, 0, offsetof(struct generate, item));
     generate->options = options;
-    generate->unclear = (struct unclear){.options = options, .source = options->source};
+    generate->unclear = (struct unknown_markings){.options = options, .source = options->source};
     buf_init(&generate->text, ITEM_TEXT_BYTES_MAX);
     buf_init(&generate->scratch, 0);
     buf_init(&generate->marks, 0);
@@ -177,7 +177,7 @@ static bool conditions_comment(struct generate *generate, struct bytes text) {
     if (text.size <= size || memcmp(text.data, begin, size) != 0) return false;
     struct marks marks = {0};
     if (conditions_line_read(&marks, arena_copy(&generate->texts, bytes_of(text.data + size, text.size - size))))
-        unclear_merge(&heading->marks, &marks), heading->said = true;
+        unknown_markings_merge(&heading->marks, &marks), heading->said = true;
     else
         snprintf(heading->unknown, sizeof heading->unknown, "%.*s", (int)text.size, (const char *)text.data);
     return true;
@@ -202,27 +202,27 @@ void generate_comment(struct generate *generate, struct bytes text) {
 static enum err put_marks(struct generate *generate, const struct generate_source *source) {
     struct marks marks = {0}, label;
     struct item *item = &generate->item;
-    struct unclear *unclear = &generate->unclear;
+    struct unknown_markings *unclear = &generate->unclear;
     unclear->count = 0;
     item->marks = bytes_of(NULL, 0);
     if (!generate->options->marks && source->label_count == 0 && !source->marks && source->unknown_count == 0 &&
         !generate->heading.said && !generate->heading.unknown[0])
         return OK;
     if (generate->options->marks) marks = *generate->options->marks;
-    if (source->marks) unclear_merge(&marks, source->marks);
-    if (generate->heading.said) unclear_merge(&marks, &generate->heading.marks);
+    if (source->marks) unknown_markings_merge(&marks, source->marks);
+    if (generate->heading.said) unknown_markings_merge(&marks, &generate->heading.marks);
     item->tlp = tlp_stricter(item->tlp, generate->heading.tlp);
     for (size_t i = 0; i < source->label_count; i++) {
         label = (struct marks){0};
         if (marklabel_read(source->labels[i], &label, &item->tlp) != SCHEME_UNKNOWN)
-            unclear_merge(&marks, &label);
+            unknown_markings_merge(&marks, &label);
         else
-            unclear_marking(unclear, source->labels[i], bytes_of(NULL, 0), &marks, &item->tlp);
+            unknown_markings_add(unclear, source->labels[i], bytes_of(NULL, 0), &marks, &item->tlp);
     }
     for (size_t i = 0; i < source->unknown_count; i++)
-        unclear_marking(unclear, source->unknown[i], bytes_of(NULL, 0), &marks, &item->tlp);
+        unknown_markings_add(unclear, source->unknown[i], bytes_of(NULL, 0), &marks, &item->tlp);
     if (generate->heading.unknown[0])
-        unclear_marking(unclear, bytes_of_text(generate->heading.unknown), bytes_of(NULL, 0), &marks, &item->tlp);
+        unknown_markings_add(unclear, bytes_of_text(generate->heading.unknown), bytes_of(NULL, 0), &marks, &item->tlp);
     if (marks_empty(&marks)) return OK;
     buf_clear(&generate->marks);
     enum err err = marks_write(&generate->marks, &marks);
@@ -250,7 +250,7 @@ enum err generate_indicator(struct generate *generate, const struct generate_sou
     if (generate->unclear.count > 0) {
         buf_clear(text);
         buf_put_format(text, "%s--%s", type, id);
-        if (unclear_tell(&generate->unclear, &place, bytes_of_buf(text))) return OK;
+        if (unknown_markings_report(&generate->unclear, &place, bytes_of_buf(text))) return OK;
     }
     if (source->to_ids_known) other_withdraw(generate, source, id, &place);
     buf_clear(text);

@@ -7,7 +7,7 @@
 #include "node/formats/text/input.h"
 #include "node/base/moment.h"
 #include "node/formats/table/repeats.h"
-#include "node/formats/markings/unclear.h"
+#include "node/formats/markings/unknown_markings.h"
 #include "node/formats/text/uuid.h"
 
 /* 2b8ef6e5-5a0c-4f0e-9c64-0d9f1e3a7b52 */
@@ -42,9 +42,9 @@ struct generate {
     char now[MOMENT_TEXT_BYTES];
     struct buf text, scratch, marks;
     struct repeats repeats;
-    struct unclear unclear;   /* of the value under way */
-    struct arena texts;       /* of the heading's marks */
-    struct generate_heading { /* markings from the comments so far; they apply to all later values */
+    struct unknown_markings unclear; /* of the value under way */
+    struct arena texts;              /* of the heading's marks */
+    struct generate_heading {        /* markings from the comments so far; they apply to all later values */
         struct marks marks;
         enum tlp tlp;
         bool said;

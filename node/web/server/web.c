@@ -102,7 +102,7 @@ static enum err watch_take(void *context, const struct frame *frame) {
 static bool watch_begin(struct web *web) {
     struct link *watch = &web->links.watch;
     enum err err = link_send(watch, QUESTION(WATCH, ask_watch, CONTROL_WATCH_TOKENS | CONTROL_WATCH_SAYS));
-    while (err == OK && atomic_load(&web->news) == 0) err = link_hear(watch, watch_take, web, WEB_ENGINE_MS);
+    while (err == OK && atomic_load(&web->news) == 0) err = link_receive(watch, watch_take, web, WEB_ENGINE_MS);
     return err == OK;
 }
 
@@ -182,7 +182,7 @@ static int loop(struct web *web) {
             told_ms = now_ms;
         }
         if (fds[0].revents != 0 && !parent_read(web)) return 0;
-        if (fds[1].revents != 0) link_pool_hear(&web->links, watch_take, web);
+        if (fds[1].revents != 0) link_pool_receive(&web->links, watch_take, web);
         if (atomic_load(&web->links.broken)) return PROC_EXIT_FAILED;
     }
 }

@@ -17,14 +17,14 @@
 static void hear(struct clocks *clocks, const int *days, uint64_t monotonic_ms) {
     for (size_t i = 0; days[i] != NOBODY; i++) {
         uint8_t agency_id[AGENCY_ID_BYTES] = {(uint8_t)i};
-        clocks_hear(clocks, agency_id, NOW_MS + 777, monotonic_ms); /* an agency's earlier report does not count */
-        clocks_hear(clocks, agency_id, (uint64_t)((int64_t)(NOW_MS + monotonic_ms - START_MS) + days[i] * DAY_MS), monotonic_ms);
+        clocks_record(clocks, agency_id, NOW_MS + 777, monotonic_ms); /* an agency's earlier report does not count */
+        clocks_record(clocks, agency_id, (uint64_t)((int64_t)(NOW_MS + monotonic_ms - START_MS) + days[i] * DAY_MS), monotonic_ms);
     }
 }
 
 /* Evaluates our clock `after_ms` after the start, when it is `ahead_ms` ahead. It was right at the start. */
 static bool look(struct clocks *clocks, uint64_t after_ms, int64_t ahead_ms, size_t partners) {
-    return clocks_look(clocks, (uint64_t)((int64_t)(NOW_MS + after_ms) + ahead_ms), START_MS + after_ms, partners);
+    return clocks_evaluate(clocks, (uint64_t)((int64_t)(NOW_MS + after_ms) + ahead_ms), START_MS + after_ms, partners);
 }
 
 static void test_median(void **state) {
@@ -111,10 +111,10 @@ static void test_resume(void **state) {
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
         struct clocks clocks = {0};
         uint64_t clock_ms = NOW_MS + (uint64_t)cases[i].ahead_ms;
-        assert_false(clocks_look(&clocks, clock_ms, START_MS + 5 * HOUR_MS, 3));
+        assert_false(clocks_evaluate(&clocks, clock_ms, START_MS + 5 * HOUR_MS, 3));
         /* Confirmed two hours ago. `machine_ms`: the machine was rebooted, which reset its monotonic clock. */
         clocks_resume(&clocks, NOW_MS - 2 * HOUR_MS, START_MS + 3 * HOUR_MS + (uint64_t)cases[i].machine_ms, false);
-        assert_int_equal(clocks_look(&clocks, clock_ms, START_MS + 5 * HOUR_MS, 3), cases[i].confirmed);
+        assert_int_equal(clocks_evaluate(&clocks, clock_ms, START_MS + 5 * HOUR_MS, 3), cases[i].confirmed);
     }
 }
 
@@ -143,7 +143,7 @@ static void test_law(void **state) {
         for (uint64_t day = 0; day <= 7; day++) {
             uint64_t clock_ms = NOW_MS + day * DAY_MS + (uint64_t)(cases[i].ours * DAY_MS), monotonic_ms = START_MS + day * DAY_MS;
             hear(&clocks, cases[i].theirs, monotonic_ms);
-            assert_false(clocks_look(&clocks, clock_ms, monotonic_ms, partners));
+            assert_false(clocks_evaluate(&clocks, clock_ms, monotonic_ms, partners));
             uint64_t erase_ms = clocks_erase_ms(&clocks, clock_ms, monotonic_ms);
             assert_true(erase_ms == (day < 7 ? 0 : NOW_MS + day * DAY_MS + (uint64_t)(cases[i].erased * DAY_MS)));
         }
@@ -171,7 +171,7 @@ static void test_earliest(void **state) {
         for (uint64_t after_ms = 0; after_ms <= CLOCKS_TELL_MS; after_ms += CLOCKS_TELL_MS / 2) {
             uint64_t now_ms = NOW_MS + after_ms, clock_ms = now_ms + (uint64_t)(cases[i].ours * DAY_MS);
             hear(&clocks, cases[i].theirs, START_MS + after_ms);
-            clocks_look(&clocks, clock_ms, START_MS + after_ms, partners ? partners : 1);
+            clocks_evaluate(&clocks, clock_ms, START_MS + after_ms, partners ? partners : 1);
             uint64_t known_ms = now_ms + (uint64_t)(cases[i].earliest * DAY_MS);
             uint64_t earliest_ms = clocks_earliest_ms(&clocks, clock_ms, START_MS + after_ms);
             assert_true(earliest_ms == (cases[i].at_once || after_ms == CLOCKS_TELL_MS ? known_ms : 0));
@@ -205,8 +205,8 @@ static void test_renewal(void **state) {
         struct clocks clocks = {0};
         uint64_t clock_ms = NOW_MS + (uint64_t)cases[i].ahead * DAY_MS, begun_ms = NOW_MS - (uint64_t)cases[i].days * DAY_MS;
         struct agency_node node = {.not_before_ms = begun_ms, .not_after_ms = begun_ms + 90 * DAY_MS};
-        if (cases[i].told) clocks_hear(&clocks, (const uint8_t[AGENCY_ID_BYTES]){1}, NOW_MS, START_MS);
-        clocks_look(&clocks, clock_ms, START_MS, 1);
+        if (cases[i].told) clocks_record(&clocks, (const uint8_t[AGENCY_ID_BYTES]){1}, NOW_MS, START_MS);
+        clocks_evaluate(&clocks, clock_ms, START_MS, 1);
         uint64_t selection_ms = cases[i].due ? NOW_MS : 0;
         assert_true(clocks_renew_ms(&clocks, &node, clock_ms) == selection_ms);
         assert_true(clocks_date_ms(&clocks, clock_ms) == (cases[i].told ? NOW_MS : 0));

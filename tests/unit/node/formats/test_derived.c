@@ -77,8 +77,8 @@ static void look(struct looked *looked, enum tlp tlp) {
     struct bytes input = bytes_of_text(looked->input);
     looked->seen = 0;
     assert_int_equal(derived_begin(&looked->derived, &options, input), OK);
-    if (derived_glances(&looked->derived)) assert_int_equal(derived_look(&looked->derived, input, true), input.size);
-    looked->read_whole = derived_reads(&looked->derived);
+    if (derived_wants_prescan(&looked->derived)) assert_int_equal(derived_prescan(&looked->derived, input, true), input.size);
+    looked->read_whole = derived_wants_full_pass(&looked->derived);
     if (looked->read_whole) {
         assert_int_equal(derived_feed(&looked->derived, input), OK);
         assert_int_equal(derived_finish(&looked->derived), OK);
@@ -125,8 +125,8 @@ static void a_table_has_labels_of_its_own(void **state) {
     struct bytes input = bytes_of_text("value,tlp\nhushed.test,red\nopen.test,green\n");
     (void)state;
     assert_int_equal(derived_begin(&derived, &options, input), OK);
-    assert_false(derived_glances(&derived));
-    assert_true(derived_reads(&derived));
+    assert_false(derived_wants_prescan(&derived));
+    assert_true(derived_wants_full_pass(&derived));
     assert_int_equal(derived_feed(&derived, input), OK);
     assert_int_equal(derived_finish(&derived), OK);
     assert_int_equal(strictest_value(&derived.strictest, (struct observable){OBSERVABLE_DOMAIN, bytes_of_text("hushed.test")}),
@@ -140,10 +140,10 @@ static void a_table_has_labels_of_its_own(void **state) {
 /* Ports and short names appear in unrelated objects, so sharing one reveals nothing. */
 static void some_values_tell_nothing(void **state) {
     (void)state;
-    assert_false(strictest_tells((struct observable){OBSERVABLE_TEXT, bytes_of_text("443")}));
-    assert_false(strictest_tells((struct observable){OBSERVABLE_TEXT, bytes_of_text("cmd.exe")}));
-    assert_false(strictest_tells((struct observable){OBSERVABLE_TEXT, bytes_of_text("2025-11-03 08:00:00")}));
-    assert_true(strictest_tells((struct observable){OBSERVABLE_TEXT, bytes_of_text("Global\\a-mutex-of-its-own")}));
+    assert_false(strictest_distinctive((struct observable){OBSERVABLE_TEXT, bytes_of_text("443")}));
+    assert_false(strictest_distinctive((struct observable){OBSERVABLE_TEXT, bytes_of_text("cmd.exe")}));
+    assert_false(strictest_distinctive((struct observable){OBSERVABLE_TEXT, bytes_of_text("2025-11-03 08:00:00")}));
+    assert_true(strictest_distinctive((struct observable){OBSERVABLE_TEXT, bytes_of_text("Global\\a-mutex-of-its-own")}));
 }
 
 int main(void) {

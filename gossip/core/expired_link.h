@@ -1,0 +1,24 @@
+/* expired_link: links on which either node's certificate has expired. The pinned root still vouches for the keys, so the two nodes
+   may connect, but they exchange only newer chains of their own agencies. PROTOCOL.md 6.1 */
+#ifndef GOSSIP_EXPIRED_LINK_H
+#define GOSSIP_EXPIRED_LINK_H
+
+#include "gossip/core/core.h"
+
+/* True if the peer's certificate or our own has expired, so that a link between the two carries only chains. */
+bool expired_link_with(const struct gossip *gossip, const struct peer *peer);
+
+/* True if the link carries only chains: both sides are authenticated, but the link is not open. */
+static inline bool expired_link_is(const struct link *link) {
+    return link->number != 0 && link->state == LINK_PROOF && link->proof_sent && link->proof_verified;
+}
+/* The message kinds accepted on such a link. Others are ignored, because the peer may think that the link is open. */
+static inline bool expired_link_accepts(enum message_kind kind) {
+    return kind == MESSAGE_TRUST || kind == MESSAGE_TAGS || kind == MESSAGE_CHAIN;
+}
+/* True if this agency's chain is sent on this link. */
+bool expired_link_sends_chain(const struct gossip *gossip, const struct link *link, size_t member);
+/* Call when a chain has grown. The link opens if both certificates are now valid; otherwise the new records are sent. */
+void expired_link_recheck(struct gossip *gossip, struct link *link);
+
+#endif

@@ -1,0 +1,158 @@
+#include "node/cmd/partners/guest_link.h"
+
+#include "node/base/clock.h"
+#include "node/net/net.h"
+#include "node/net/reach.h"
+
+#include <netdb.h>
+#include <stdio.h>
+
+#define ADDRESSES_MAX 8
+#define CONNECT_MS    10000
+#define REACH_MS      1500
+#define TRIES_MAX     6 /* the first connection only tells the node where a guest calls from: node/net/net_invite.c */
+#define TRY_PAUSE_MS  250
+
+void guest_link_start(struct guest_link *line, const struct invitation_code *code, const struct invitation_keys *keys) {
+    *line = (struct guest_link){.code = code, .keys = keys, .socket.fd = -1, .monitor.fd = -1};
+    curve_socket_setup();
+}
+
+static void line_close(struct guest_link *line) {
+    if (line->socket.sock != NULL) zmq_socket_monitor(line->socket.handle, NULL, 0);
+    curve_socket_close(&line->monitor);
+    curve_socket_close(&line->socket);
+}
+
+void guest_link_end(struct guest_link *line) {
+    line_close(line);
+    buf_free(&line->heard);
+    curve_socket_teardown();
+}
+
+/* --- connecting --- */
+
+enum attempt { ATTEMPT_UP, ATTEMPT_STRANGER, ATTEMPT_SILENT };
+
+/* Waits until ZeroMQ reports the result of the connection attempt. */
+static enum attempt attempt_wait(struct guest_link *line) {
+    uint64_t deadline_ms = clock_monotonic_ms() + CONNECT_MS;
+    bool connected = false;
+    for (;;) {
+        uint64_t now_ms = clock_monotonic_ms();
+        zmq_pollitem_t item = {line->monitor.handle, 0, ZMQ_POLLIN, 0};
+        unsigned event;
+        uint32_t value;
+        while (curve_monitor_next(&line->monitor, &event, &value)) {
+            if (event == ZMQ_EVENT_HANDSHAKE_SUCCEEDED) return ATTEMPT_UP;
+            if (event == ZMQ_EVENT_CONNECTED) connected = true;
+            if (event == ZMQ_EVENT_DISCONNECTED || event == ZMQ_EVENT_HANDSHAKE_FAILED_AUTH) return ATTEMPT_STRANGER;
+            if (event == ZMQ_EVENT_CLOSED && !connected) return ATTEMPT_SILENT;
+        }
+        if (now_ms >= deadline_ms) return connected ? ATTEMPT_STRANGER : ATTEMPT_SILENT;
+        if (zmq_poll(&item, 1, (long)(deadline_ms - now_ms)) < 0) return ATTEMPT_SILENT;
+    }
+}
+
+static enum attempt attempt(struct guest_link *line, const char *endpoint) {
+    line_close(line);
+    if (curve_socket_dealer(&line->socket, &net_limits, line->keys->guest_public, line->keys->guest_secret,
+                            line->keys->host_public) != OK ||
+        curve_socket_monitor(&line->monitor, &line->socket) != OK || zmq_connect(line->socket.handle, endpoint) != 0)
+        return ATTEMPT_SILENT;
+    return attempt_wait(line);
+}
+
+/* Describes why no connection could be made. */
+static const char *silence(const char *endpoint) {
+    enum reach reach = REACH_SILENT;
+    int fd = reach_ask(endpoint, &reach);
+    uint64_t deadline_ms = clock_monotonic_ms() + REACH_MS;
+    while (fd >= 0 && !reach_step(fd, clock_monotonic_ms() >= deadline_ms, &reach)) zclock_sleep(20);
+    return reach_text(reach);
+}
+
+static size_t resolve(struct guest_link *line, char out[][ENDPOINT_BYTES_MAX]) {
+    char host[INVITATION_HOST_BYTES], address[NI_MAXHOST];
+    struct addrinfo wanted = {.ai_socktype = SOCK_STREAM}, *found = NULL;
+    const char *name = line->code->host;
+    size_t count = 0;
+    snprintf(host, sizeof host, "%s", name[0] == '[' ? name + 1 : name);
+    if (name[0] == '[' && strchr(host, ']')) *strchr(host, ']') = 0;
+    int failed = getaddrinfo(host, NULL, &wanted, &found);
+    if (failed != 0) {
+        snprintf(line->problem, sizeof line->problem,
+                 "the address in the code, %s, cannot be resolved (%s): compare the part before the '/', or ask for the address",
+                 name, gai_strerror(failed));
+        return 0;
+    }
+    for (const struct addrinfo *at = found; at && count < ADDRESSES_MAX; at = at->ai_next) {
+        if (getnameinfo(at->ai_addr, at->ai_addrlen, address, sizeof address, NULL, 0, NI_NUMERICHOST) != 0) continue;
+        int size = snprintf(out[count], ENDPOINT_BYTES_MAX, at->ai_family == AF_INET6 ? "tcp://[%s]:%u" : "tcp://%s:%u", address,
+                            (unsigned)line->code->port);
+        if (size > 0 && size < ENDPOINT_BYTES_MAX) count++;
+    }
+    freeaddrinfo(found);
+    return count;
+}
+
+enum err guest_link_open(struct guest_link *line) {
+    char endpoints[ADDRESSES_MAX][ENDPOINT_BYTES_MAX];
+    size_t count = resolve(line, endpoints);
+    bool answered = false;
+    for (size_t i = 0; i < count; i++) {
+        for (int tries = 0; tries < TRIES_MAX; tries++) {
+            enum attempt result = attempt(line, endpoints[i]);
+            if (result == ATTEMPT_UP) return OK;
+            if (result == ATTEMPT_SILENT) break;
+            answered = true;
+            zclock_sleep(TRY_PAUSE_MS);
+        }
+    }
+    line_close(line);
+    if (answered) {
+        snprintf(line->problem, sizeof line->problem,
+                 "%s answers, but not to this code: it was mistyped, has been used, is older than an hour or was cancelled.\n"
+                 "Compare it with your partner's, character by character; else ask for a new one (`comity invite`)",
+                 line->code->host);
+        return ERR_KEY;
+    }
+    if (count > 0)
+        snprintf(line->problem, sizeof line->problem,
+                 "no connection to %s, port %u: %s.\nIs the address before the '/' right, and your partner's node running?",
+                 line->code->host, (unsigned)line->code->port, silence(endpoints[0]));
+    return ERR_NOT_FOUND;
+}
+
+/* --- talking --- */
+
+enum err guest_link_send(struct guest_link *line, struct invitation_message *message) {
+    struct buf body = {0};
+    enum err err = invitation_write(&body, line->keys, false, message);
+    if (err == OK && zmq_send(line->socket.handle, body.data, body.size, ZMQ_DONTWAIT) < 0) err = ERR_CLOSED;
+    buf_free(&body);
+    return err;
+}
+
+enum err guest_link_receive(struct guest_link *line, struct invitation_message *out, unsigned timeout_ms) {
+    uint64_t deadline_ms = clock_monotonic_ms() + timeout_ms;
+    zmq_msg_t message;
+    zmq_msg_init(&message);
+    for (;;) {
+        if (zmq_msg_recv(&message, line->socket.handle, ZMQ_DONTWAIT) >= 0) {
+            buf_clear(&line->heard);
+            buf_put_raw(&line->heard, zmq_msg_data(&message), zmq_msg_size(&message));
+            zmq_msg_close(&message);
+            enum err err = buf_result(&line->heard);
+            return err == OK ? invitation_read(out, line->keys, true, bytes_of_buf(&line->heard)) : err;
+        }
+        unsigned event;
+        uint32_t value;
+        while (curve_monitor_next(&line->monitor, &event, &value))
+            if (event == ZMQ_EVENT_DISCONNECTED) return ERR_CLOSED;
+        uint64_t now_ms = clock_monotonic_ms();
+        if (now_ms >= deadline_ms) return ERR_TIMEOUT;
+        zmq_pollitem_t items[] = {{line->socket.handle, 0, ZMQ_POLLIN, 0}, {line->monitor.handle, 0, ZMQ_POLLIN, 0}};
+        if (zmq_poll(items, 2, (long)(deadline_ms - now_ms)) < 0) return ERR_CLOSED;
+    }
+}

@@ -1,0 +1,28 @@
+/* guest_link: the connection of `comity join` to the node that invites (gossip/statements/invitation.h). It reconnects after a
+   break. */
+#ifndef NODE_GUEST_LINK_H
+#define NODE_GUEST_LINK_H
+
+#include "gossip/statements/invitation.h"
+#include "node/curve/curve_socket.h"
+
+struct guest_link {
+    struct curve_socket socket, monitor;
+    const struct invitation_code *code;
+    const struct invitation_keys *keys;
+    struct buf heard; /* the last message received: its views point into this buffer */
+    char problem[512];
+};
+
+void guest_link_start(struct guest_link *line, const struct invitation_code *code, const struct invitation_keys *keys);
+void guest_link_end(struct guest_link *line);
+
+/* ERR_NOT_FOUND: the name or address does not answer; ERR_KEY: a node answers, and does not know the code. `problem` says what to
+   do. */
+enum err guest_link_open(struct guest_link *line) MUST_USE;
+/* ERR_CLOSED: the connection broke. */
+enum err guest_link_send(struct guest_link *line, struct invitation_message *message) MUST_USE;
+/* ERR_TIMEOUT, ERR_CLOSED, and what invitation_read returns. */
+enum err guest_link_receive(struct guest_link *line, struct invitation_message *out, unsigned timeout_ms) MUST_USE;
+
+#endif

@@ -1,0 +1,17 @@
+/* neverblock_warning: warns the publisher that some values will not be blocked: they are on this node's never-block list, and so
+   probably on most partners' lists. The objects are published anyway. */
+#ifndef NODE_NEVERBLOCK_WARNING_H
+#define NODE_NEVERBLOCK_WARNING_H
+
+#include "gossip/records/item.h"
+#include "node/cmd/cli/command.h"
+
+struct neverblock_warning;
+
+/* Loads DIR's never-block list as the running node has it. Returns null if there is none; nothing is reported then. */
+struct neverblock_warning *neverblock_warning_new(const char *dir);
+void neverblock_warning_item(struct neverblock_warning *neverblock_warning, const struct item *item);
+/* Prints one line for each list on standard error, with a count and the first value. Frees `neverblock_warning`. */
+void neverblock_warning_end(struct neverblock_warning *neverblock_warning, const struct invocation *invocation);
+
+#endif

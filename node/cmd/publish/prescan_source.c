@@ -1,0 +1,68 @@
+#include "node/cmd/publish/prescan_source.h"
+
+#include <errno.h>
+#include <pthread.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define WINDOW_BYTES (512 * 1024)
+
+/* A range of the input. It covers the matches that begin in it. */
+struct part {
+    const struct source *source;
+    uint64_t from, end; /* end UINT64_MAX: to the end of the input */
+    struct prescan prescan;
+    enum err err;
+    int error; /* errno of this thread */
+    pthread_t thread;
+};
+
+static void *part_look(void *context) {
+    struct part *part = context;
+    uint8_t *window = malloc(WINDOW_BYTES);
+    size_t have = 0;
+    bool more = window != NULL;
+    part->err = window ? OK : ERR_MEMORY;
+    while (more) {
+        ssize_t got = source_read_at(part->source, part->from + have, window + have, WINDOW_BYTES - have);
+        bool last = got >= 0 && (size_t)got < WINDOW_BYTES - have;
+        if (got < 0) {
+            part->err = ERR_IO;
+            part->error = errno;
+        }
+        if (got < 0) break;
+        have += (size_t)got;
+        /* Read past the range's end only as far as a match that begins inside it can reach. */
+        uint64_t wanted = part->end == UINT64_MAX ? UINT64_MAX : part->end + PRESCAN_AHEAD - part->from;
+        more = have < wanted && !last;
+        if (have >= wanted) {
+            have = (size_t)wanted;
+            last = false;
+        }
+        size_t done = prescan_feed(&part->prescan, bytes_of(window, have), last);
+        if (!more) break;
+        memmove(window, window + done, have - done);
+        part->from += done;
+        have -= done;
+    }
+    free(window);
+    return NULL;
+}
+
+enum err prescan_source(struct prescan *prescan, const struct source *source, uint64_t halved_min) {
+    uint64_t size = source_size(source), middle = size / 2;
+    struct part first = {.source = source, .end = UINT64_MAX}, second = {.source = source, .end = UINT64_MAX};
+    if (size >= halved_min) {
+        /* The ranges overlap, because the first may leave unread as many bytes as the scan looks back. */
+        second.from = middle - 2 * PRESCAN_BACK;
+        second.prescan.seen = PRESCAN_BACK;
+        if (pthread_create(&second.thread, NULL, part_look, &second) == 0) first.end = middle;
+    }
+    part_look(&first);
+    if (first.end != UINT64_MAX) pthread_join(second.thread, NULL);
+    prescan_join(prescan, &first.prescan);
+    prescan_join(prescan, &second.prescan);
+    const struct part *failed = first.err != OK ? &first : &second;
+    errno = failed->error;
+    return failed->err;
+}

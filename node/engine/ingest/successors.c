@@ -1,0 +1,150 @@
+#include "node/engine/ingest/successors.h"
+
+#include "crypto/verify.h"
+#include "node/engine/runtime/runtime.h"
+#include "node/engine/ingest/grants.h"
+#include "node/engine/ingest/reader.h"
+#include "node/store/keys.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define ROW_BYTES (8 + NODE_ID_BYTES)
+#define MARK      "heir "
+
+/* --- the successor --- */
+
+void successors_mark_put(struct buf *out, const struct heir *heir) {
+    struct buf text = {0};
+    if (heir_write(&text, heir) == OK) {
+        buf_put_text(out, MARK);
+        for (size_t i = 0; i < text.size; i++) buf_put_format(out, "%02x", text.data[i]);
+        buf_put_text(out, "\n");
+    }
+    buf_free(&text);
+}
+
+static bool mark_read(struct heir *heir, const char *mark) {
+    static uint8_t text[sizeof *heir + 64];
+    const char *at = strstr(mark, "\n" MARK);
+    if (!at) return false;
+    at += strlen("\n" MARK);
+    const size_t size = strcspn(at, "\n") / 2;
+    return size > 0 && size <= sizeof text && hex_decode(text, size, bytes_of(at, 2 * size)) &&
+           heir_read(heir, bytes_of(text, size));
+}
+
+void successors_announce(struct engine *engine, const char *mark) {
+    struct heir heir;
+    enum err err = mark_read(&heir, mark) ? OK : ERR_NOT_FOUND;
+    for (size_t i = 0; err == OK && i < gossip_agency_count(engine->gossip); i++) {
+        const struct agency *agency = gossip_agency(engine->gossip, i);
+        for (size_t k = 0; err == OK && k < agency->node_count; k++) {
+            const struct agency_node *node = &agency->nodes[k];
+            const struct statement statement = {.type = HEIR_TYPE,
+                                                .schema = heir_schema(),
+                                                .record = &heir,
+                                                .agencies = agency->id,
+                                                .agency_count = i > 0,
+                                                .tlp = TLP_AMBER,
+                                                .carriage = CARRIAGE_RELAY,
+                                                .over_link = true,
+                                                .node_id = node->id};
+            if (node->revoked || memcmp(node->id, heir.lost, NODE_ID_BYTES) == 0 ||
+                memcmp(node->id, engine->node_id, NODE_ID_BYTES) == 0)
+                continue;
+            err = statement_publish(engine, NULL, &statement);
+        }
+    }
+    if (err != OK && err != ERR_NOT_FOUND)
+        engine_notice(engine, "cannot ask all partners for the epochs that they sealed to the lost node: %s", err_text(err));
+}
+
+/* --- authors --- */
+
+void successors_take(struct engine *engine, struct store_batch *batch, const struct statement_seen *seen) {
+    const struct agency *agency = engine_agency(engine, seen->agency_id);
+    struct heir heir;
+    struct sign_subject subject;
+    char name[STORE_META_KEY_BYTES_MAX + 1], hex[2 * NODE_ID_BYTES + 1];
+    uint8_t row[ROW_BYTES];
+    if (!agency || !heir_read(&heir, seen->item->text)) return;
+    const struct agency_node *lost = agency_node_find(agency, heir.lost);
+    heir_subject(&subject, &heir, agency->id, seen->node_id);
+    /* The signature of a revoked key is accepted too: after a restore that key is revoked, and the agency's root key has certified
+       the successor. This requires a charter: without one, an ops key could have certified the successor. */
+    if (!lost || (lost->revoked && !agency->chartered) || verify_signature(heir.signature, &subject, lost->sign_public) != OK) {
+        engine->counters.blocks_bad++;
+        return;
+    }
+    hex_encode(hex, bytes_of(seen->node_id, NODE_ID_BYTES));
+    snprintf(name, sizeof name, META_HEIR "%s", hex);
+    put_be64(row, heir.since_ms);
+    memcpy(row + 8, heir.lost, NODE_ID_BYTES);
+    store_batch_meta(batch, name, bytes_of(row, sizeof row));
+    grants_of(engine)->heirs = true;
+}
+
+struct inheriting {
+    struct engine *engine;
+    struct store_batch *batch;
+    const uint8_t *lost;
+    uint8_t node_id[NODE_ID_BYTES];
+};
+
+static bool in(struct bytes readers, const uint8_t *node_id) {
+    for (size_t at = 0; at + NODE_ID_BYTES <= readers.size; at += NODE_ID_BYTES)
+        if (memcmp(readers.data + at, node_id, NODE_ID_BYTES) == 0) return true;
+    return false;
+}
+
+/* Adds the successor to the readers of one own epoch. From then on it also owes receipts, because it holds the lost node's
+   blocks. */
+static bool audience_grow(void *context, const char *key, struct bytes readers) {
+    const struct inheriting *inheriting = context;
+    struct event event = {.kind = EVENT_AUDIENCE};
+    struct buf grown = {0};
+    if (!in(readers, inheriting->lost) || in(readers, inheriting->node_id)) return true;
+    buf_put(&grown, readers);
+    buf_put_raw(&grown, inheriting->node_id, NODE_ID_BYTES);
+    store_batch_meta(inheriting->batch, key, bytes_of_buf(&grown));
+    event.audience.epoch_seq = strtoull(key + strlen(META_AUDIENCE), NULL, 16);
+    event.audience.readers = bytes_of_buf(&grown);
+    engine_must_step(inheriting->engine, &event);
+    buf_free(&grown);
+    return true;
+}
+
+static bool heir_serve(void *context, const char *key, struct bytes row) {
+    struct engine *engine = context;
+    struct inheriting inheriting = {.engine = engine};
+    if (row.size != ROW_BYTES || !hex_decode(inheriting.node_id, NODE_ID_BYTES, bytes_of_text(key + strlen(META_HEIR))))
+        return true;
+    if (gossip_node_waits(engine->gossip, inheriting.node_id))
+        return true; /* trust_changed retries when an operator has confirmed the node */
+    inheriting.lost = row.data + 8;
+    inheriting.batch = store_batch_new(engine->store);
+    if (!inheriting.batch) return false;
+    if (store_meta_each(engine->store, META_AUDIENCE, audience_grow, &inheriting) != OK) {
+        store_batch_free(inheriting.batch);
+        return false;
+    }
+    grants_owe(engine, inheriting.batch, inheriting.node_id, get_be64(row.data));
+    store_batch_meta_delete(inheriting.batch, key);
+    store_commit(engine->store, inheriting.batch, 0);
+    return true;
+}
+
+void successors_work(struct engine *engine) {
+    if (!grants_of(engine)->heirs) return;
+    grants_of(engine)->heirs = false;
+    store_wait(engine->store);
+    if (store_meta_each(engine->store, META_HEIR, heir_serve, engine) != OK)
+        engine_event(engine, LOG_STORE_DAMAGED, NULL, "the list of successors of lost nodes cannot be read");
+}
+
+enum err successors_load(struct engine *engine) {
+    grants_of(engine)->heirs = true;
+    return OK;
+}

@@ -1,0 +1,52 @@
+#include "node/engine/policy/ended_agreements.h"
+
+#include "node/engine/runtime/runtime.h"
+#include "node/engine/runtime/records.h"
+#include "node/store/keys.h"
+
+static bool signed_by_all(const struct agreement_known *known) {
+    for (size_t i = 0; i < known->agreement.party_count; i++)
+        if (known->state.signed_ms[i] == 0) return false;
+    return true;
+}
+
+static bool policy_follows(const struct agreement *agreement) {
+    for (size_t i = 0; i < agreement->level_count; i++)
+        if (bytes_equal_text(agreement->levels[i].authority, AGREEMENT_ON_END) &&
+            bytes_equal_text(agreement->levels[i].level, AGREEMENT_ON_END_POLICY))
+            return true;
+    return false;
+}
+
+/* After expiry, a partner's statement that ends the agreement permanently has no effect here. */
+static bool ended(const struct engine *engine, const struct agreement_known *known) {
+    const struct agreement_state *state = &known->state;
+    if (state->ended_ms == 0) return false;
+    return state->ended_ms < known->agreement.until_ms || state->ended_by == agreement_party(&known->agreement, engine->agency_id);
+}
+
+bool ended_agreements_has(const struct engine *engine, const struct agreement_known *known, uint64_t now_ms) {
+    uint64_t until_ms = known->agreement.until_ms;
+    return until_ms != 0 && until_ms <= now_ms && until_ms >= agreements_of(engine)->lapse_since_ms && !ended(engine, known) &&
+           signed_by_all(known) && !policy_follows(&known->agreement);
+}
+
+enum err ended_agreements_load(struct engine *engine) {
+    uint64_t now_ms = engine_wall_ms(engine);
+    enum err err = meta_numbers(engine->store, META_LAPSE_SINCE, &agreements_of(engine)->lapse_since_ms, 1);
+    if (err != ERR_NOT_FOUND) return err;
+    agreements_of(engine)->lapse_since_ms = now_ms;
+    for (size_t i = 0; i < agreements_of(engine)->count; i++) {
+        const struct agreement_known *known = agreements_of(engine)->list[i];
+        char id[9];
+        if (known->agreement.until_ms == 0 || known->agreement.until_ms > now_ms || !signed_by_all(known)) continue;
+        hex_encode(id, bytes_of(known->id, 4));
+        engine_notice(engine, "agreement %s has ended, so the policy file alone decides: propose a new agreement if you need one",
+                      id);
+    }
+    struct store_batch *batch = store_batch_new(engine->store);
+    if (!batch) return ERR_MEMORY;
+    meta_numbers_put(batch, META_LAPSE_SINCE, &now_ms, 1);
+    store_commit(engine->store, batch, 0);
+    return OK;
+}

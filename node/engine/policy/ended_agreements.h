@@ -1,0 +1,19 @@
+/* ended_agreements: an expired agreement blocks the sharing that it covered until somebody decides how to continue: with a new
+   agreement, with another legal basis for a single object, or by ending the agreement permanently. With `on_end: policy` the
+   parties agreed that the policy file alone decides after expiry. */
+#ifndef NODE_ENDED_AGREEMENTS_H
+#define NODE_ENDED_AGREEMENTS_H
+
+#include "node/engine/policy/agreements.h"
+
+/* An agreement stores `on_end: policy` under these names, as a row in its table of equivalent levels. Other versions keep the row
+   and ignore it. */
+#define AGREEMENT_ON_END        "comity:on-end"
+#define AGREEMENT_ON_END_POLICY "policy"
+
+/* Agreements that expired before the first start of a version with this rule do not block anything. They are reported once. */
+enum err ended_agreements_load(struct engine *engine) MUST_USE;
+
+bool ended_agreements_has(const struct engine *engine, const struct agreement_known *known, uint64_t now_ms);
+
+#endif

@@ -1,0 +1,31 @@
+/* deferred_objects: a compressed queue of the objects that must wait for the end of the input, in their order. Pure. */
+#ifndef NODE_DEFERRED_OBJECTS_H
+#define NODE_DEFERRED_OBJECTS_H
+
+#include "node/formats/text/input.h"
+
+#define DEFERRED_OBJECTS_BYTES_MAX (256 * 1024 * 1024) /* compressed: some gigabytes of STIX */
+
+struct deferred_objects_piece;
+
+/* Zero-initialise it; release it with deferred_objects_free. */
+struct deferred_objects {
+    struct buf filling; /* records: place, size, text */
+    struct deferred_objects_piece *pieces;
+    size_t count, capacity;
+    size_t bytes; /* compressed size of all pieces */
+};
+
+void deferred_objects_free(struct deferred_objects *aside);
+static inline bool deferred_objects_empty(const struct deferred_objects *aside) {
+    return aside->count == 0 && aside->filling.size == 0;
+}
+
+/* ERR_LIMIT: there is no room for more, and nothing was added. ERR_MEMORY. */
+enum err deferred_objects_add(struct deferred_objects *aside, struct bytes text, const struct intake_place *place) MUST_USE;
+
+/* Visits all objects, from the first at every call. Stops and returns the result of `visit` if that is not OK. ERR_MEMORY. */
+typedef enum err deferred_objects_visit(void *context, struct bytes text, const struct intake_place *place);
+enum err deferred_objects_each(const struct deferred_objects *aside, deferred_objects_visit *visit, void *context) MUST_USE;
+
+#endif
