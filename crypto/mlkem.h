@@ -12,7 +12,7 @@
 #define MLKEM_PUBLIC_BYTES     1568
 #define MLKEM_CIPHERTEXT_BYTES 1568
 #define MLKEM_SHARED_BYTES     32
-#define MLKEM_SECRET_BYTES     3168 /* a key as the standard writes it out */
+#define MLKEM_SECRET_BYTES     3168 /* a decapsulation key in the standard's encoding */
 
 /* Names the code that is in use, for people. */
 const char *mlkem_implementation(void);

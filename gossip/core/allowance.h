@@ -10,11 +10,11 @@
 
 #define ALLOWANCE_DAY_MS (24ull * 3600 * 1000)
 
-/* The same for each foreign agency. 0: no limit. */
+/* The limits for each other agency, the same for all. 0: no limit. */
 struct allowance_limits {
     uint64_t disk_bytes;  /* entries, payloads and objects together; beyond it, new payloads are refused */
     uint64_t entry_bytes; /* a day */
-    uint64_t work_us;     /* processor time, a day */
+    uint64_t work_us;     /* processor time per day */
 };
 
 /* The used part of one daily allowance. Zeroed, it is full. */
@@ -26,7 +26,7 @@ struct allowance {
 
 uint64_t allowance_used(const struct allowance *allowance, uint64_t per_day, uint64_t now_ms);
 void allowance_charge(struct allowance *allowance, uint64_t per_day, uint64_t now_ms, uint64_t amount);
-/* Is nothing left? */
+/* True if nothing of the allowance is left. */
 bool allowance_spent(const struct allowance *allowance, uint64_t per_day, uint64_t now_ms);
 /* Was it spent recently? A member that keeps sending uses each refill at once, so `spent` alone would flicker. */
 bool allowance_strained(const struct allowance *allowance, uint64_t per_day, uint64_t now_ms);

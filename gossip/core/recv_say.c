@@ -39,7 +39,7 @@ enum err recv_say(struct gossip *gossip, struct link *link, struct message *mess
     if (!bucket_take(&link->bytes, gossip->monotonic_ms, message->say.item.size, LIMIT_RATE_BYTES_PER_S, LIMIT_RATE_BYTES_BURST))
         return ERR_LIMIT;
     const struct peer *peer = overlay_peer(gossip, link);
-    if (peer && !account_takes_entries(gossip, peer)) return OK; /* not confirmed, so it is said again */
+    if (peer && !account_takes_entries(gossip, peer)) return OK; /* not confirmed, so the sender repeats it */
     return heard(gossip, link, message, ACTION_HEARD);
 }
 

@@ -22,7 +22,7 @@
 #define FEATURE_KEPT          32u  /* receipts that say that a recalled object is kept as evidence */
 #define FEATURE_CHARTERS      64u  /* chains with a charter, and the matching forms of TRUST and TAGS */
 #define FEATURE_SAY           128u /* SAY: receipts over the link, so that no log shows who answered */
-#define FEATURE_GIVES_BACK    256u /* an agency's new node gets back what another one of its nodes had sealed to this one */
+#define FEATURE_GIVES_BACK    256u /* returns to an agency's new node what another of its nodes had sealed to this node */
 #define FEATURE_STRENGTH      512u /* sessions of SAY that use a pre-shared key; `pre_shared_key` in the policy file */
 #define FEATURES_HERE                                                                                                              \
     (FEATURE_SKIPS_UNKNOWN | FEATURE_LACKS | FEATURE_PERSON_KINDS | FEATURE_KEPT | FEATURE_CHARTERS | FEATURE_SAY |                \

@@ -40,7 +40,8 @@ struct matter {
     enum matter_kind kind;
     char id[MATTER_ID_BYTES];           /* "request-17": stable while the matter is open, also across restarts */
     uint8_t agency_id[AGENCY_ID_BYTES]; /* the partner concerned; zeros: none */
-    struct secrecy source;              /* of what it tells about: secrecy_of_agency(), or that of the object or message */
+    /* the secrecy of the matter's subject: secrecy_of_agency(), or that of the object or message */
+    struct secrecy source;
     bool urgent;                        /* comes before other matters, whatever its deadline */
     bool once;                          /* a past event that does not end by itself: acknowledging settles it */
     uint64_t since_ms, deadline_ms;     /* wall clock; 0: start unknown, or no deadline */

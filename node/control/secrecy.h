@@ -20,7 +20,7 @@ SCHEMA_FOR(secrecy);
 /* The agency's own affairs, which come from no object or message: keys, certificates, clocks, disks, partners, agreements. They
    stay inside the organisation. */
 struct secrecy secrecy_of_agency(void);
-/* The same for the affairs of one group. */
+/* The secrecy of one group's internal affairs. */
 struct secrecy secrecy_of_group(const uint8_t group_id[static HASH_BYTES]);
 /* The source is gone or cannot be read, so it may have any label and group. */
 struct secrecy secrecy_unknown(void);

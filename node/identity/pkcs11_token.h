@@ -22,7 +22,7 @@ struct pkcs11_token {
     bool opened; /* there is a session */
     P11KitUri *url;
     char label[PKCS11_LABEL_BYTES];
-    uint8_t *pin; /* guarded; that of the login, until it is known that the key does not want it again. Null: none */
+    uint8_t *pin; /* the login's PIN in guarded memory, until it is known that the key does not need it again; null: none */
     size_t pin_bytes;
 };
 
@@ -42,7 +42,7 @@ enum err pkcs11_open(struct pkcs11_token *out, const char *url, char problem[sta
 enum pkcs11_pin pkcs11_pin_state(const struct pkcs11_token *token);
 /* ERR_PASSPHRASE: a wrong PIN, or a locked one. `pin` is ignored if the token has its own PIN pad. */
 enum err pkcs11_login(struct pkcs11_token *token, struct bytes pin, char problem[static PKCS11_PROBLEM_MAX]) MUST_USE;
-/* Can pkcs11_login_again give a PIN: one that was kept, or from the token's own keys? */
+/* True if pkcs11_login_again can supply a PIN: a kept one, or one from the token's PIN pad. */
 bool pkcs11_pin_at_hand(const struct pkcs11_token *token);
 /* Gives the PIN once more, for the signature that was just begun. A PIN that is refused is forgotten, so that it cannot lock the
    token. Errors as pkcs11_login. */

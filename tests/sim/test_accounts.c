@@ -30,7 +30,7 @@ static void publish_slowly(struct world *world, size_t node, size_t count) {
     }
 }
 
-/* Leaves the member so much of an allowance of entries that refills by ten bytes a second. */
+/* Leaves the member this much of its allowance of entries, which refills by ten bytes a second. */
 static void entries_left(struct world *world, uint64_t bytes) {
     core(world)->limits.entry_bytes = 864000;
     const struct gossip_cost cost = {.entry_bytes = 864000 - bytes - account_of(world, 0).used.entry_bytes};

@@ -1,4 +1,4 @@
-/* One account for each member, as the operator meets it. */
+/* One account for each member, from the operator's view. */
 #include "node/engine/runtime/runtime.h"
 #include "tests/sim/real.h"
 #include "tests/world/parts.h"
@@ -11,7 +11,7 @@
 
 #include <cmocka.h>
 
-/* A number in the account of this agency at B. */
+/* Reads one number from this agency's account at B. */
 static uint64_t figure(struct world *world, const char *agency, const char *key) {
     char text[64];
     snprintf(text, sizeof text, "\"agency\":\"%s\"", agency);

@@ -67,7 +67,7 @@ static void test_export(void **unused) {
     }
     assert_non_null(strstr(audited_with(world, path, "evil.example", "good.example", &code), "in words"));
     assert_int_equal(code, 1);
-    /* Whatever the exporter claims stays on its line, behind all that was signed. */
+    /* The exporter's own claims stay on their line, after all signed data. */
     static const char *const claims[] = {"author", "received", "via", "withdrawn", "to"};
     for (size_t i = 0; i < sizeof claims / sizeof *claims; i++) {
         char from[64], to[128];

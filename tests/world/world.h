@@ -48,7 +48,7 @@ void world_sleep(struct world *world, uint64_t ms);
 uint64_t world_now_ms(const struct world *world); /* wall clock */
 /* Sets this node's clock ahead of the true time, or behind it. */
 void world_clock_set(struct world *world, size_t node, int64_t ahead_ms);
-/* From now on each piece of work that this node measures takes so much processor time. At first it takes none. */
+/* From now on each piece of work that this node measures takes this much processor time. By default it takes none. */
 void world_work_costs(struct world *world, size_t node, uint64_t ms);
 /* The time `ms` from now, formatted for command options; valid until the next call. */
 const char *world_date(const struct world *world, uint64_t ms);
@@ -62,7 +62,7 @@ void world_refused(struct world *world, size_t node, const char *why, const char
 /* Another person types the next commands. */
 void world_user(struct world *world, unsigned number);
 const char *world_said(const struct world *world);   /* standard output of the last command */
-const char *world_blamed(const struct world *world); /* its standard error */
+const char *world_blamed(const struct world *world); /* standard error of the last command */
 
 /* Writes a file with this text. Returns its path, valid until the next file. */
 const char *world_file(struct world *world, const char *name, const char *text);

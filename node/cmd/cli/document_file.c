@@ -10,7 +10,7 @@
 
 #define PIECE_BYTES   65536
 #define NOT_INSTALLED 127
-#define SHEET_MARK    '\f' /* xlsx2csv puts it in front of each sheet's name; XML cannot hold it */
+#define SHEET_MARK    '\f' /* xlsx2csv writes this before each sheet's name; it cannot occur in XML */
 
 struct job {
     struct buf *out;
@@ -61,7 +61,7 @@ static bool blank(struct bytes text) {
     return true;
 }
 
-/* The file is a stranger's: the program gets it as standard input, and no name of it. */
+/* The file is untrusted, so the converter gets it on standard input and never sees its name. */
 static enum err convert(const struct job *job, const struct converter *converter) {
     const char *program = converter->arguments[0];
     int ends[2], status = 0;

@@ -5,10 +5,10 @@
 
 #include "crypto/bytes.h"
 
-#define DOCUMENT_FILE_BYTES_MAX    (1024u << 20) /* of the file, and of what it holds */
+#define DOCUMENT_FILE_BYTES_MAX    (1024u << 20) /* size limit of the file, and of its unpacked content */
 #define DOCUMENT_FILE_REASON_BYTES 256
 
-/* Does a ZIP archive or a PDF document begin here? */
+/* True if the data begins like a ZIP archive or a PDF document. */
 bool document_file_begins(struct bytes head);
 
 /* Appends the content of `file`, a descriptor of a file without a name. With `table`, the result is to be published: a report is

@@ -5,7 +5,7 @@
 #define COLUMNS      100
 #define NAME_COLUMNS 16
 
-/* Each name stands between blanks. A command that no group names goes into the last one. */
+/* Each name has a space on both sides. A command that no group names goes into the last group. */
 static const struct group {
     const char *title, *names;
 } groups[] = {
@@ -28,7 +28,7 @@ static size_t group_of(const struct command *command) {
     return group;
 }
 
-/* A long summary goes on below its own beginning. */
+/* A long summary wraps, indented to its own start. */
 static void row_print(FILE *out, const char *name, const char *summary) {
     for (; *summary; name = "") {
         size_t size = strlen(summary);

@@ -41,7 +41,7 @@ static enum err fd_read(struct textfile *file, uint8_t *out, size_t room, size_t
     return size < 0 ? fail(file, ERR_IO, strerror(errno)) : OK;
 }
 
-/* Appends to `raw`, all of which is unused then. */
+/* Reads more input into `raw`, all of which is then unconsumed. */
 static enum err raw_fill(struct textfile *file, size_t *got) {
     *got = 0;
     if (!buf_reserve(&file->raw, RAW_BYTES)) return fail(file, ERR_MEMORY, err_text(ERR_MEMORY));
@@ -51,7 +51,7 @@ static enum err raw_fill(struct textfile *file, size_t *got) {
     return err;
 }
 
-/* Copies the input into a file in memory, and replaces `raw` by what that holds. */
+/* Copies the input into a file in memory, and replaces `raw` with the document's text. */
 static enum err document_read(struct textfile *file) {
     int copy = memfd_create("document", MFD_CLOEXEC);
     enum err err = copy < 0 ? fail(file, ERR_IO, strerror(errno)) : OK;
@@ -67,7 +67,7 @@ static enum err document_read(struct textfile *file) {
     return err;
 }
 
-/* Finds the container. A short line in a pipe is not held back for that. */
+/* Detects compression or a document format, without delaying a short line in a pipe. */
 static enum err begin(struct textfile *file) {
     enum err err;
     size_t got;
@@ -151,7 +151,7 @@ enum err textfile_read(struct textfile *file, uint8_t *out, size_t room, size_t 
     while (file->text_left.size == 0) {
         size_t size = 0;
         for (size_t more = 1; file->error == OK && more > 0 && size < room; size += more) {
-            /* The first piece decides on the encoding, so it must not end where a short packed part does. */
+            /* The encoding is detected from the first piece, so that must not end early with a short compressed part. */
             if (size > 0 && (file->decoding || !file->packed || size >= RAW_BYTES)) break;
             file->error = unpacked_read(file, out + size, room - size, &more);
         }

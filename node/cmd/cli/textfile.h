@@ -11,15 +11,15 @@
 struct textfile {
     int fd;                                  /* borrowed */
     bool table;                              /* as in document_file_read */
-    uint64_t bytes_max;                      /* that packed input may become; 0: any size, if it is not packed implausibly well */
-    char reason[DOCUMENT_FILE_REASON_BYTES]; /* of the last error */
+    uint64_t bytes_max;                      /* the most that compressed input may expand to; 0: any size, with a plausible ratio */
+    char reason[DOCUMENT_FILE_REASON_BYTES]; /* the message of the last error */
 
     enum err error;            /* sticky */
-    bool begun, decoding;      /* the container is known; the encoding, too */
-    bool packed;               /* it is no plain file, so it is not written on */
+    bool begun, decoding;      /* the container format is known; the encoding is known too */
+    bool packed;               /* compressed or a document, so it will not grow */
     struct buf raw;            /* as read from `fd`, or a document's content */
-    struct bytes raw_left;     /* of `raw` */
-    const char *format;        /* of `stream` */
+    struct bytes raw_left;     /* the unconsumed part of `raw` */
+    const char *format;        /* the name of the compression format */
     struct decompress *stream; /* null: the input is not compressed */
     uint64_t bytes_read, bytes_unpacked;
     struct encoding encoding;
@@ -28,14 +28,14 @@ struct textfile {
 
 void textfile_close(struct textfile *file);
 
-/* Reads at most `room` bytes, and waits only if there are none. *got 0: the input has ended; a plain file that grows may be read on.
-   The text before an error is handed out first. */
+/* Reads at most `room` bytes, and waits only if there are none. *got 0: the input has ended; a plain file that grows may be read
+   on. The text before an error is handed out first. */
 enum err textfile_read(struct textfile *file, uint8_t *out, size_t room, size_t *got) MUST_USE;
 
-/* Appends all of it. */
+/* Appends the whole text. */
 enum err textfile_read_all(struct textfile *file, struct buf *out) MUST_USE;
 
-/* May a file that begins so be read as it is, apart from its encoding? */
+/* True if a file with this beginning needs no unpacking, only perhaps a change of encoding. */
 bool textfile_plain(struct bytes head);
 
 #endif

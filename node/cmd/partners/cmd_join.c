@@ -34,7 +34,7 @@ struct join {
     struct card_file own, host;
     char name[TRUST_NAME_BYTES_MAX + 1];
     bool running;
-    bool confirmed;                   /* the other side heard that it is pinned here */
+    bool confirmed;                   /* the other side has acknowledged that it is pinned here */
     struct trust_admission admission; /* of the agency that invites */
 };
 

@@ -75,7 +75,7 @@ static enum err system_fail(struct source *source) {
     return ERR_IO;
 }
 
-/* The input's text to its end, into the temporary file. */
+/* Copies the rest of the input's text into the temporary file. */
 static enum err keep(struct source *source, int from) {
     struct textfile input = {.fd = from, .table = true, .bytes_max = SOURCE_UNPACKED_MAX};
     uint8_t *piece = malloc(PIECE_BYTES);

@@ -19,7 +19,7 @@ struct source {
 
 #define SOURCE_UNPACKED_MAX (4ull << 30) /* the most bytes that gzip input may expand to */
 
-/* Reads a pipe or a packed file to its end; the temporary file stands in `dir`. Any error comes with `reason`. */
+/* Reads a pipe or a compressed file to its end, into a temporary file in `dir`. Any error comes with `reason`. */
 enum err source_open(struct source *source, int fd, struct bytes data, const char *dir) MUST_USE;
 void source_close(struct source *source);
 

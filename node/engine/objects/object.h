@@ -35,7 +35,7 @@ enum err object_view_newest(struct engine *engine, struct object_view *out, stru
 
 /* The secrecy of data that is derived from the object. */
 struct secrecy object_secrecy(struct engine *engine, const struct object_view *view);
-/* The same for all stored versions by this author together; zero: there is none. Reads pages. */
+/* Like object_secrecy, for all stored versions by this author together; zero: there is none. Reads pages. */
 struct secrecy object_secrecy_of_id(struct engine *engine, struct bytes id, const uint8_t author[static AGENCY_ID_BYTES]);
 
 /* Does `other` supersede `view`? Both must be versions of one object by one author. */

@@ -10,7 +10,7 @@
 
 #define PERMISSIONS_MAX 256
 
-enum { SLOT_READER, SLOT_AUTHOR }; /* of agreements */
+enum { SLOT_READER, SLOT_AUTHOR }; /* slots for the reader's and the author's agreements */
 
 static void strength_fill(struct policy_facts *facts, struct engine *engine) {
     struct policy_reader *reader = &facts->reader;

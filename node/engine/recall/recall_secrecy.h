@@ -10,12 +10,13 @@ struct engine;
 
 /* Adds `source` to the secrecy of the block's recall. */
 void recall_secrecy_keep(struct engine *engine, struct store_batch *batch, uint64_t block, struct secrecy source);
-/* Unknown for a recall that an earlier release made. */
+/* Returns the secrecy of a block's recall; unknown if an earlier release made the recall. */
 struct secrecy recall_secrecy(struct engine *engine, uint64_t block);
-/* Of all versions of this agency's object, whether they are stored or were recalled by this node. */
+/* The combined secrecy of all versions of this agency's object, whether they are stored or were recalled by this node. */
 struct secrecy recall_secrecy_of_id(struct engine *engine, struct bytes id);
 
-/* A node got an object of the recalled block from `via`. Must its name be left out, because it may be a fellow member of a hidden group? */
+/* A node got an object of the recalled block from `via`. Must its name be left out, because it may be a fellow member of a hidden
+   group? */
 bool recall_conceals(struct engine *engine, uint64_t block, const uint8_t node_id[static NODE_ID_BYTES],
                      const uint8_t via[static AGENCY_ID_BYTES]);
 

@@ -68,7 +68,7 @@ struct recall_task {
     bool active;
     enum recall_cause cause;
     struct buf reason;
-    struct secrecy source; /* of all its items: the reason may speak of any of them */
+    struct secrecy source; /* the combined secrecy of its items: the reason may mention any of them */
     struct recall_item *items;
     size_t item_count, item_capacity, at;
     size_t sorted; /* number of items that are sorted */

@@ -110,7 +110,7 @@ enum err introductions_load(struct engine *engine) {
 struct newcomer {
     uint8_t agency_id[AGENCY_ID_BYTES];
     struct card_file file;                /* the longest chain received; released by newcomer_free */
-    char name[AGENCY_NAME_BYTES_MAX + 1]; /* in that card */
+    char name[AGENCY_NAME_BYTES_MAX + 1]; /* the name in that card */
     char names[TRUST_ORIGIN_BYTES];
     unsigned listed; /* number of introducers that the policy file lists */
     bool removed;    /* the agency was pinned once: only a person can pin it again */

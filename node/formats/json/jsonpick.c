@@ -6,18 +6,18 @@
 #include <string.h>
 
 struct pick {
-    /* The question. */
+    /* What to look for. */
     const char *wanted; /* may be null */
     uint8_t *room;      /* may be null */
     size_t room_bytes;
-    /* The position. */
+    /* The current position in the text. */
     const char *rest; /* the keys of the path that were not met yet; null: all were */
     size_t depth;     /* of open objects and lists */
     size_t entered;   /* how many of them lie on the path */
     bool next;        /* the next value lies on the path */
     bool in_list;     /* the member at the path is a list, which is open */
     bool left;        /* the walk is past the place of the member; no key stands twice, so that place does not come again */
-    /* The answer. */
+    /* The result. */
     bool exists, is_true, has;
     size_t size; /* of the string in `room` */
 };

@@ -2,8 +2,8 @@
 
 #include <stdlib.h>
 
-#define SHARE_STEPS        10000 /* free for each pattern, to compile it and again to match it */
-#define SHARE_OBJECT_STEPS 100   /* and for each observed object */
+#define SHARE_STEPS        10000 /* free steps for each pattern, to compile it and again to match it */
+#define SHARE_OBJECT_STEPS 100   /* further free steps for each observed object */
 
 struct pattern_account *pattern_account_of(struct pattern_accounts *accounts, struct bytes author) {
     for (size_t i = 0; i < accounts->count; i++)

@@ -48,7 +48,7 @@ struct pattern_plan {
     struct pattern_constant *constants;
     size_t constant_count, constant_capacity;
     uint64_t compile_max;        /* set by the caller: steps for compiling; 0: PATTERN_COMPILE_STEPS */
-    uint64_t compile_left;       /* of them, afterwards */
+    uint64_t compile_left;       /* the steps left after compiling */
     struct pattern_fault *fault; /* set only while the plan is built */
     struct bytes text;
     enum err err;

@@ -190,7 +190,7 @@ static void pattern_read_values(struct blockable_reader *reader, struct bytes pa
     }
     struct pattern_walk walk = {.reader = reader};
     arena_reset(&reader->arena);
-    /* 2.0 takes what 2.1 does, and more. */
+    /* The STIX 2.0 grammar accepts everything that 2.1 does. */
     if (pattern_read_joined(pattern, PATTERN_20, &reader->arena, on_comparison, on_join, &walk, &fault) != OK)
         reader->broken = true;
     reader->out->joined = walk.conjuncts.narrowed || reader->broken;

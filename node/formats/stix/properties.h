@@ -9,7 +9,7 @@
 struct bytes property_creator(struct bytes text, uint8_t room[static UUID_CHARS]);
 /* The MISP event of which the object was an attribute. */
 struct bytes property_event(struct bytes text, uint8_t room[static UUID_CHARS]);
-/* The same for a withdrawn object, whose text the engine has replaced by its type, id and event. */
+/* Like property_event, for a withdrawn object, whose text the engine has replaced by its type, id and event. */
 struct bytes property_withdrawn_event(struct bytes text, uint8_t room[static UUID_CHARS]);
 
 #endif

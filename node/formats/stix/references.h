@@ -19,7 +19,7 @@ struct reference {
 };
 SCHEMA_FOR(reference);
 
-/* Where an id stands. */
+/* Where in an object an id appears. */
 enum reference_kind {
     REFERENCE_PROPERTY, /* in a property whose name ends in _ref or _refs, at any depth, other than a marking or a creator */
     REFERENCE_CREATOR,  /* in one that ends in _by_ref: who made or changed the object */

@@ -334,7 +334,7 @@ static void test_compile_cost(void **state) {
     pattern_plan_free(&plan);
 }
 
-/* An author whose pool is empty keeps its cheap patterns, and other authors keep their dear ones. */
+/* An author whose pool is empty can still use cheap patterns, and other authors can still use expensive ones. */
 static void test_accounts(void **state) {
     const struct bytes dear = bytes_of_text("[file:name MATCHES '(?i)[a-\xef\xbf\xbd]']"),
                        cheap = bytes_of_text("[file:name MATCHES 'exe$']");
