@@ -26,7 +26,7 @@ static void question_try(struct bytes body) {
     if (acknowledge_question_read(&taken, body)) {
         buf_clear(&text);
         acknowledge_question_write(&text, &taken);
-        assert(text.failed || bytes_equal(bytes_of_buf(&text), body));
+        assert(text.failed || acknowledge_question_read(&taken, bytes_of_buf(&text))); /* optional zeros at its end are dropped */
     }
     if (fetch_end_read(&end, body)) {
         buf_clear(&text);

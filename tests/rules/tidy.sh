@@ -116,6 +116,9 @@ for script in tests/mutants/sim_mutants.py tests/mutants/policy_mutants.py tests
 done >"$found"
 verdict "planted bugs name code that stands exactly once"
 
+/usr/bin/python3 -B tests/rules/named_tests.py deploy/manual/*.md >"$found" 2>&1
+verdict "the tests that the manual names exist"
+
 # --- style, in files that the first release did not have --------------------------------------------------------------------
 newer() { files "$@" | grep -vxFf tests/rules/first-release.txt; }
 newer '*.c' '*.h' | xargs -r /usr/bin/python3 -B tests/rules/statements.py >"$found" 2>&1
