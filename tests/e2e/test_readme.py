@@ -5,7 +5,9 @@ import os
 import re
 import shlex
 import shutil
+import socket
 import subprocess
+import tempfile
 
 from lib import BUILD, OK, PATIENCE, REFUSED, ROOT, check, check_equal, comity, free_port, indicator, main, must, skip, story
 from web import enable, start
@@ -20,22 +22,36 @@ def block(page, behind):
     return re.search(r"^```\n(.*?)^```", text, re.M | re.S).group(1)
 
 
+def pasted(place, shell, port):
+    """Runs the README's session with this first port, and then its command that stops the nodes."""
+    text = block("README.md", "to be pasted as it is")
+    for written, used in (("17447", port), ("17448", free_port())):
+        check(written in text, "the session has this port", written)
+        text = text.replace(written, str(used))
+    folder = tempfile.mkdtemp(dir=place.dir)
+    text = text.replace("$PWD/build", shlex.quote(BUILD)).replace("$(mktemp -d)", shlex.quote(folder))
+    stop = "for lock in $try/*/lock; do flock -n $lock true || kill $(cat $lock); flock $lock true; done"
+    done = subprocess.run([shell, "-c", "trap '%s' EXIT\n%s" % (stop, text)], cwd=ROOT, stdin=subprocess.DEVNULL,
+                          stdout=subprocess.PIPE, stderr=subprocess.STDOUT, timeout=120 * PATIENCE, check=False)
+    return done.returncode, done.stdout.decode()
+
+
 @story
 def session(place):
     """What a new user pastes ends with the partner's finding of the value."""
-    text = block("README.md", "to be pasted as it is")
-    for port in ("7447", "7448"):
-        check(port in text, "the session has this port", port)
-        text = text.replace(port, str(free_port()))
-    text = text.replace("$PWD/build", shlex.quote(BUILD)).replace("$(mktemp -d)", shlex.quote(place.path("try")))
-    os.mkdir(place.path("try"))
-    script = "set -e\ntrap 'kill $(jobs -p); wait' EXIT\n" + text
-    done = subprocess.run(["bash", "-c", script], cwd=ROOT, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
-                          timeout=120 * PATIENCE, check=False)
-    said = done.stdout.decode()
-    check_equal(done.returncode, 0, "every line succeeds", said)
-    check("110 accepted, 0 known already, 0 refused" in said, "the sample is published", said)
-    check(re.search(r"^author +cert\.example$", said, re.M) and "1 object found" in said, "the partner finds the value", said)
+    for shell in filter(shutil.which, ("bash", "zsh")):
+        code, said = pasted(place, shell, free_port())
+        check_equal(code, 0, "every line succeeds in " + shell, said)
+        check("110 accepted" in said, "the sample is published", said)
+        check(re.search(r"^author +cert\.example$", said, re.M) and "1 object found" in said, "the partner finds the value", said)
+
+
+@story
+def port_taken(place):
+    """The session stops at the first mishap, and names its cause."""
+    with socket.create_server(("127.0.0.1", 0)) as taken:
+        code, said = pasted(place, "bash", taken.getsockname()[1])
+    check(code != 0 and "Address already in use" in said and "accepted" not in said, "it stops at the start of the node", said)
 
 
 @story

@@ -2,6 +2,8 @@
 #include "node/control/answer.h"
 #include "node/control/bodies.h"
 #include "node/cmd/cli/client.h"
+#include "node/base/clock.h"
+#include "node/base/fields.h"
 #include "node/cmd/cli/cmd.h"
 #include "node/cmd/query/search_sum.h"
 #include "node/cmd/query/search_texts.h"
@@ -13,9 +15,11 @@
 #include "node/formats/values/observable.h"
 
 #include <inttypes.h>
+#include <poll.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #define PIPELINE_MAX   512         /* questions on the way at once with --stdin */
 #define LINE_BYTES_MAX (16 * 1024) /* a value of ITEM_VALUE_BYTES_MAX, however defanged */
@@ -267,6 +271,23 @@ static enum outcome search_many(struct search *search) {
     return outcome == OUTCOME_SUCCESS && search->found == 0 ? OUTCOME_NOT_FOUND : outcome;
 }
 
+#define WAIT_SECONDS_MAX 3600
+#define PAUSE_MS_MAX     5000
+
+/* Returns once an object has the value, or the time is over. The pauses grow, because the ledger records each look. */
+static enum outcome value_await(struct search *search, const char *value, uint64_t seconds) {
+    const struct link_question question = {.type = FRAME_ASK_SEARCH, .body = &search->body};
+    const uint64_t end_ms = clock_monotonic_ms() + 1000 * seconds;
+    if (!search_pack(search, bytes_of_text(value))) return OUTCOME_SUCCESS; /* the search itself says what is wrong with it */
+    for (uint64_t pause_ms = 100;; pause_ms = MIN(2 * pause_ms, PAUSE_MS_MAX)) {
+        uint64_t count = 0;
+        enum outcome outcome = client_counts(&search->client, &question, object_pass, NULL, &count, 1);
+        const uint64_t now_ms = clock_monotonic_ms();
+        if (outcome != OUTCOME_SUCCESS || count > 0 || now_ms >= end_ms) return outcome;
+        poll(NULL, 0, (int)MIN(pause_ms, end_ms - now_ms));
+    }
+}
+
 static enum outcome run(const struct invocation *invocation) {
     bool many = command_has(invocation, "stdin");
     if (many == (invocation->argument_count == 1)) return command_usage(invocation, "give one VALUE, or --stdin for one per line");
@@ -274,9 +295,14 @@ static enum outcome run(const struct invocation *invocation) {
         return command_usage(invocation, "--texts reads all texts for one VALUE: give it without --stdin");
     if (many && command_has(invocation, "below"))
         return command_usage(invocation, "--below reads all objects for one VALUE: give it without --stdin");
+    const char *wait = command_value(invocation, "wait");
+    uint64_t seconds = 0;
+    if (wait && (many || !fields_number(&seconds, bytes_of_text(wait), WAIT_SECONDS_MAX)))
+        return command_usage(invocation, "--wait takes at most %d seconds, and one VALUE without --stdin", WAIT_SECONDS_MAX);
     struct search *search = calloc(1, sizeof *search);
     if (!search) return command_fail(invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
     enum outcome outcome = client_open(&search->client, invocation);
+    if (outcome == OUTCOME_SUCCESS && wait) outcome = value_await(search, invocation->arguments[0], seconds);
     if (outcome == OUTCOME_SUCCESS) outcome = many ? search_many(search) : search_each(search, invocation->arguments[0]);
     for (size_t i = 0; i < PIPELINE_MAX; i++) free(search->waiting[i]);
     client_close(&search->client);
@@ -295,6 +321,7 @@ static const struct command_option options[] = {
     {"texts", NULL,
      "also search the texts of all objects for URLs at a host, an address or a number; always done for names and other words"},
     {"below", NULL, "of a domain, also find the names and URLs below it; reads all objects"},
+    {"wait", "SECONDS", "if no object has the value yet, wait so long for one to arrive"},
     {"stdin", NULL, "read values from standard input, one per line; print VALUE TAB COUNT for each"},
     {0},
 };
