@@ -1,6 +1,6 @@
-/* pattern_account: the work that each author's patterns may take in one run over many patterns. Every pattern has a small share for
-   free. What it needs beyond that, to be compiled and matched, comes from its author's pool, so costly patterns crowd out only those
-   of the same author. */
+/* pattern_account: the work that each author's patterns may take in one run over many patterns. Every pattern has a small share
+   for free. What it needs beyond that, to be compiled and matched, comes from its author's pool, so costly patterns crowd out
+   only those of the same author. */
 #ifndef NODE_PATTERN_ACCOUNT_H
 #define NODE_PATTERN_ACCOUNT_H
 
