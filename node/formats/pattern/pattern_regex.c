@@ -118,8 +118,9 @@ struct steps {
 /* One item may run over the whole rest of the value, and a long class takes longer for each character. */
 static int on_step(pcre2_callout_block *block, void *context) {
     const struct steps *steps = context;
-    const uint64_t rest = block->subject_length - block->current_position, weight = 1 + block->next_item_length / 16;
-    return spend(steps->budget, weight + weight * rest / 64 + steps->frame_bytes / 512) ? 0 : PCRE2_ERROR_CALLOUT;
+    const uint64_t rest = block->subject_length - block->current_position, length = block->next_item_length;
+    const uint64_t cost = 1 + length / 16 + (1 + length / 4) * rest / 64 + steps->frame_bytes / 512;
+    return spend(steps->budget, cost) ? 0 : PCRE2_ERROR_CALLOUT;
 }
 
 /* The caller has paid compile_cost. Counted repetitions make long code of a short expression, which is paid here. */
