@@ -278,7 +278,7 @@ def done(words):
 def flags(build):
     """How the Makefile compiles and links, and what tests of tests/world are linked with besides."""
     said = subprocess.run(["make", "-s", "--eval", "said: ; @echo '$(PKG_CFLAGS)'; echo '$(LIBS_NODE) $(LIBS_GOSSIP) $(LIBS_CRYPTO)'; "
-                           "echo '$(WORLD_PARTS) $(WORLD_WRAPS)'", "B=" + build, "said"],
+                           "echo '$(WORLD_PARTS) $(B)/tests/sim/real.o $(WORLD_WRAPS) $(SIM_KNOWN)'", "B=" + build, "said"],
                           cwd=ROOT, stdout=subprocess.PIPE, check=True)
     return [shlex.split(line) for line in said.stdout.decode().splitlines()[-3:]]
 
