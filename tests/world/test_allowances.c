@@ -110,9 +110,8 @@ static void test_disk(void **state) {
     assert_int_equal(figure(world, "a", "object_bytes"), more);
     world_must(world, A, "recall %s --reason wrong", world_id(world, A, "second.example"));
     world_run(world, MINUTE);
-    /* The notice of the recall is an object too, so only the withdrawal can explain a sum below three objects. */
     assert_false(world_finds(world, B, "second.example"));
-    assert_true(figure(world, "a", "object_bytes") < more + objects / 2);
+    assert_int_equal(figure(world, "a", "object_bytes"), objects);
     world_close(world);
 }
 
