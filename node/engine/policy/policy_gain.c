@@ -131,6 +131,8 @@ static void agency_back(const struct policy_settings *settings, struct policy_ag
     BACK(permissions, caveats);
     BACK(choices, purposes);
     BACK(requirement, ml_kem);
+    BACK(requirement, preshared);
+    now->preshared_said |= now->preshared;
     if (after->nation[0]) RESTORE(nation);
     accreditations_back(settings, now, before, after);
     if (counts_as(after) <= counts_as(before) || counts_as(now) <= counts_as(before)) return;

@@ -20,6 +20,7 @@ static const char *const pairs[][2] = {
     {V1 "agencies:\n  b: {label_max: TLP:GREEN, ml_kem: yes, purposes: [one]}\n", V1 "agencies:\n  b: {}\n"},
     {V1 "agencies:\n  b: {}\n", V1 "agencies:\n  b: {police: yes, client: yes, nation: DE, caveats: [ATOMAL], counts_as: 3}\n"},
     {V1 LEVELS "agencies:\n  b: {accreditations: {X: low}}\n", V1 LEVELS "agencies:\n  b: {accreditations: {X: high}}\n"},
+    {V1 "agencies:\n  b: {pre_shared_key: yes}\n", V1 "agencies:\n  b: {pre_shared_key: no}\n"},
     {V1, V1 LEVELS},
     {V1 "agencies:\n  b: {}\n  c: {}\ncommunities: {all: [b]}\n", V1 "communities: {all: [b, c]}\n"},
     {V1 "agencies:\n  b: {}\ncommunities: {all: [b]}\n", V1 "agencies:\n  b: {}\n"},
