@@ -31,12 +31,12 @@ static enum err state_words(struct buf *out, struct bytes document) {
     uint64_t days = document_number(document, "days");
     struct bytes purpose = document_string(document, "purpose");
     if (days == 0) {
-        buf_put_text(out, "This node remembers nothing of logs. `comity observed start --purpose TEXT` turns it on.\n");
+        buf_put_text(out, "This node does not record values from logs. `comity observed start --purpose TEXT` turns that on.\n");
         return buf_result(out);
     }
     buf_put_format(out, "Values of logs are remembered for %" PRIu64 " days. Purpose: ", days);
     buf_put(out, purpose);
-    buf_put_format(out, "\n%" PRIu64 " indicators came after their value was seen here (`comity matter --kind seen`)\n",
+    buf_put_format(out, "\n%" PRIu64 " indicators arrived after their value was seen here (`comity matter --kind seen`)\n",
                    document_number(document, "seen"));
     document_each(document, "remembered", day_put, out);
     return buf_result(out);
@@ -61,7 +61,7 @@ static enum outcome look(const struct invocation *invocation) {
     size_t count = observable_guess(candidates, bytes_of_text(invocation->arguments[1]), &arena);
     const struct ask_look ask = {bytes_of_text("look"), observables_list(&values, candidates, count)};
     enum outcome outcome = count > 0 ? client_fetch(invocation, QUESTION_OF(OBSERVED, ask_look, &ask), &document)
-                                     : command_usage(invocation, "this is nothing to look for: the value is empty, or too long");
+                                     : command_usage(invocation, "invalid search: the value is empty, or too long");
     if (outcome == OUTCOME_SUCCESS) outcome = client_document_print(invocation, bytes_of_buf(&document), look_words);
     if (outcome == OUTCOME_SUCCESS && document_number(bytes_of_buf(&document), "days") == 0) outcome = OUTCOME_NOT_FOUND;
     arena_free(&arena);
@@ -75,7 +75,7 @@ static enum outcome start(const struct invocation *invocation) {
     char *end = NULL;
     unsigned long days = days_text ? strtoul(days_text, &end, 10) : DAYS_USUAL;
     if (!purpose || !*purpose || !pack_utf8_valid(bytes_of_text(purpose)))
-        return command_usage(invocation, "--purpose: say what it is for; the ledger keeps that");
+        return command_usage(invocation, "--purpose: state the purpose; the ledger records it");
     if (days == 0 || days > DAYS_USUAL || (end && (*end || days_text[0] < '0' || days_text[0] > '9')))
         return command_usage(invocation, "--days %s: give 1 to %d", days_text, DAYS_USUAL);
     return client_once(invocation, QUESTION(OBSERVED, ask_observed_start, bytes_of_text(purpose), days), NULL, 0);

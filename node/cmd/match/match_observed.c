@@ -230,9 +230,9 @@ static enum outcome look(struct matching *matching, char *const *paths, size_t c
         return command_fail(matching->invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
     if (matching->observed.unusable > 0)
         (void)command_fail(matching->invocation, OUTCOME_SUCCESS,
-                           "%zu observations say no time, or were observed 0 times: left out", matching->observed.unusable);
+                           "%zu observations have no time, or were observed 0 times: left out", matching->observed.unusable);
     if (matching->observed.count == 0)
-        return command_fail(matching->invocation, OUTCOME_USAGE, "no observed-data that can be used is in %s%s", paths[0],
+        return command_fail(matching->invocation, OUTCOME_USAGE, "no usable observed-data in %s%s", paths[0],
                             count > 1 ? " and the other files" : "");
     outcome = client_open(&matching->client, matching->invocation);
     return outcome == OUTCOME_SUCCESS ? indicators_look(matching) : outcome;

@@ -130,7 +130,7 @@ static enum err zone_read(struct blockfile *file, struct bytes line) {
     if (origin > 1 && name.size > origin + 1 && memcmp(name.data + name.size - origin, file->origin, origin) == 0)
         name.size -= origin + 1; /* written in full */
     if (target.size == 0) return refuse(file, "no CNAME record: a zone blocks by these");
-    if (begins(target, "rpz-passthru")) return refuse(file, "the zone lets this name pass, so it is no indicator");
+    if (begins(target, "rpz-passthru")) return refuse(file, "the zone allows this name, so it is not an indicator");
     if (begins(name, "*.")) name = bytes_of(name.data + 2, name.size - 2);
     if (bytes_equal_text(name, file->last)) return OK;
     keep(file->last, name);
@@ -188,7 +188,7 @@ static enum err line_read(struct blockfile *file, struct bytes line) {
     case GRAMMAR_SURICATA: return rule_read(file, line);
     case GRAMMAR_NONE: break;
     }
-    return refuse(file, "no line of a response policy zone, of nftables or of Suricata");
+    return refuse(file, "not a line of a response policy zone, of nftables or of Suricata");
 }
 
 enum err blockfile_feed(struct blockfile *file, struct bytes chunk) {

@@ -57,7 +57,7 @@ static const char *fault_text(enum csvrow_fault fault) {
     switch (fault) {
     case CSVROW_TOO_LONG: return "the row is longer than 65536 bytes (is a quote left open?)";
     case CSVROW_TOO_MANY: return "the row has more than 256 fields";
-    case CSVROW_BEHIND_QUOTE: return "text stands behind a closing quote; write a quote inside a field twice";
+    case CSVROW_BEHIND_QUOTE: return "text follows a closing quote; write a quote inside a field twice";
     case CSVROW_OPEN_QUOTE: return "a quote is opened and not closed; write a quote inside a field twice";
     case CSVROW_GOOD: break;
     }
@@ -92,7 +92,7 @@ static bool row_sound(struct csv *csv) {
     }
     if (csv->source.windows && !csv->windows_told && csv->options->note)
         csv->options->note(csv->options->context, &csv->place,
-                           "this is no UTF-8 and read as Windows-1252; if letters come out wrong, save the table as UTF-8");
+                           "this is not UTF-8 and is read as Windows-1252; if letters come out wrong, save the table as UTF-8");
     csv->windows_told = csv->windows_told || csv->source.windows;
     return true;
 }
@@ -242,7 +242,7 @@ static void until_note(const struct csv *csv, const struct intake_place *place) 
     }
     if (found == SIZE_MAX) return;
     snprintf(text, sizeof text,
-             "column %zu has dates to come: if the values are valid until then, say so with --column %zu=valid_until", found + 1,
+             "column %zu has future dates: if the values are valid until then, say so with --column %zu=valid_until", found + 1,
              found + 1);
     csv->options->note(csv->options->context, place, text);
 }

@@ -123,7 +123,7 @@ static bool action_read(struct csvsource *reader, struct bytes cell) {
                                            "autoriser", "autorisé",   "permitir", "permitido", "consentire", "consentito",
                                            "toestaan",  "toegestaan", NULL};
     return cell.size == 0 || !among(cell, allowing) ||
-           refuse_use(reader, COLUMN_ACTION, cell, "the table allows the value, so it is no indicator");
+           refuse_use(reader, COLUMN_ACTION, cell, "the table allows the value, so it is not an indicator");
 }
 
 static bool statuses_read(struct csvsource *reader, const struct csvrow *row) {
@@ -166,8 +166,8 @@ static bool until_read(struct csvsource *reader, struct bytes cell, struct gener
     case DATE_NONE:
         return refuse_use(reader, COLUMN_VALID_UNTIL, cell,
                           day_number(cell)
-                              ? "is a spreadsheet's number of a day: format the column as dates there, and save the table again"
-                              : "is no valid UTC timestamp (YYYY-MM-DDThh:mm:ssZ), nor a date that is read as one");
+                              ? "is a spreadsheet date serial number: format the column as dates there, and save the table again"
+                              : "is not a valid UTC timestamp (YYYY-MM-DDThh:mm:ssZ), nor a recognised date");
     case DATE_UNCLEAR:
         return refuse_use(reader, COLUMN_VALID_UNTIL, cell,
                           "could be two dates; say which with --dates day-first or --dates month-first");
@@ -199,10 +199,10 @@ bool csvsource_row(struct csvsource *reader, const struct csvrow *row, struct ge
     if (!action_read(reader, cell_of(reader, row, COLUMN_ACTION)) || !statuses_read(reader, row)) return false;
     csvmarks_read(&reader->marks, row, &reader->arena, source);
     if (tlp.size > 0 && !reader->options->unsure && !label_known(tlp))
-        return refuse(reader, (size_t)reader->tlp, tlp, "is none of clear, green, amber, amber+strict, red");
+        return refuse(reader, (size_t)reader->tlp, tlp, "is not one of clear, green, amber, amber+strict, red");
     if (!until_read(reader, cell_of(reader, row, COLUMN_VALID_UNTIL), source)) return false;
     if (confidence.size > 0 && !tablecells_empty(confidence) && !confidence_read(confidence, &source->confidence))
-        return refuse_use(reader, COLUMN_CONFIDENCE, confidence, "is no whole number from 0 to 100");
+        return refuse_use(reader, COLUMN_CONFIDENCE, confidence, "is not a whole number from 0 to 100");
     source->description = cell_of(reader, row, COLUMN_DESCRIPTION);
     if (source->description.size > DESCRIPTION_BYTES_MAX)
         return refuse_use(reader, COLUMN_DESCRIPTION, source->description, "is longer than 4096 bytes");
@@ -265,7 +265,7 @@ static bool value_read(struct csvsource *reader, size_t field, struct bytes cell
     if (err != OK && several_read(reader, cell, kinds, out)) return true;
     if (err == OK &&
         (single(kinds) == OBSERVABLE_TEXT || observable_normalise(&ignored, single(kinds), cell, &reader->arena, &reason) == OK)) {
-        snprintf(none, sizeof none, "is none of %s", kindwords_text(kinds));
+        snprintf(none, sizeof none, "is not one of %s", kindwords_text(kinds));
         reason = none;
     }
     return refuse(reader, field, cell, reason);
@@ -370,9 +370,9 @@ enum csvsource_said csvsource_values(struct csvsource *reader, const struct csvr
         const enum kindwords_said kind = type_read(reader, type, &said);
         if (kind != KINDWORDS_KINDS) {
             refuse_use(reader, COLUMN_TYPE, type,
-                       kind == KINDWORDS_OTHER ? "is none of ipv4, ipv6, domain, url, email, md5, sha1, sha256, sha512; publish "
+                       kind == KINDWORDS_OTHER ? "is not one of ipv4, ipv6, domain, url, email, md5, sha1, sha256, sha512; publish "
                                                  "such values as STIX, or in a MISP event"
-                                               : "is none of ipv4, ipv6, domain, url, email, md5, sha1, sha256, sha512");
+                                               : "is not one of ipv4, ipv6, domain, url, email, md5, sha1, sha256, sha512");
             return CSVSOURCE_REFUSED;
         }
         if (said & kinds) kinds &= said;

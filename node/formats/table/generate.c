@@ -275,7 +275,7 @@ enum err generate_indicator(struct generate *generate, const struct generate_sou
     if (buf_result(text) != OK) return buf_result(text);
     if (generate->options->leave_out && repeats_add(&generate->repeats, random, bytes_of_buf(text)) == REPEATS_OTHER) {
         generate->options->leave_out(generate->options->context, &place,
-                                     "the value stands further up with other details, which count", 1);
+                                     "the value appears earlier with different details; the earlier ones apply", 1);
         return OK;
     }
     item->type = bytes_of_text(type);

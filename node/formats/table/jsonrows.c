@@ -223,12 +223,13 @@ static enum err record_take(struct jsonrows *records, struct bytes text, const s
     struct jsonwalk_fault fault;
     enum err err = record_read(&records->record, records->walk, text, &fault);
     if (err == ERR_MEMORY) return err;
-    const char *reason = err != OK                ? fault.reason
-                         : records->record.nested ? "the object holds others: it is no row of a table, and neither STIX nor MISP"
-                         : records->record.full   ? "the object has more than 256 members"
-                         : key_late(records)      ? "the object has a key that matters and that no object of the first 64 KB has: "
-                                                    "move it to the top, or publish it from a file of its own"
-                                                  : NULL;
+    const char *reason = err != OK ? fault.reason
+                         : records->record.nested
+                             ? "the object has nested objects: it is not a table row, and neither STIX nor MISP"
+                         : records->record.full ? "the object has more than 256 members"
+                         : key_late(records)    ? "the object has a key that matters and that no object of the first 64 KB has: "
+                                                  "move it to the top, or publish it from a file of its own"
+                                                : NULL;
     if (!reason) return row_feed(records, place);
     records->options->refuse(records->options->context, place, NULL, reason);
     return OK;

@@ -123,7 +123,7 @@ static struct bytes name_bared(struct bytes text) {
 }
 
 static enum err value_read(struct list *list, struct reading *out, struct bytes text, const char **reason) {
-    if (starts(text, "@@")) *reason = "an exception of an ad blocker's list is nothing to block";
+    if (starts(text, "@@")) *reason = "an exception in an ad blocker's list is not an indicator";
     if (starts(text, "@@")) return ERR_SYNTAX;
     return reading_value(out, OBSERVABLE_TEXT, READING_PUBLISH, name_bared(text), &list->arena, reason);
 }

@@ -244,7 +244,7 @@ static bool generics_settle(struct judging *judging) {
             return fail_two(table, first, i, "the values");
     }
     if (source != SIZE_MAX && destination != SIZE_MAX)
-        return fail_two(table, source, destination, "the values, and one side is no attacker's");
+        return fail_two(table, source, destination, "the values, and one side is not the attacker's");
     return true;
 }
 

@@ -94,7 +94,7 @@ static enum err host(struct bytes *out, struct bytes text, struct arena *arena, 
     if (text.size == 0) return refuse(reason, "the URL has no host");
     if (text.data[0] == '[') {
         if (text.data[text.size - 1] != ']' || !address_ipv6(address, bytes_of(text.data + 1, text.size - 2)))
-            return refuse(reason, "the URL's host is no valid IPv6 address");
+            return refuse(reason, "the URL's host is not a valid IPv6 address");
         *out = lowered(text, arena);
         return out->size == 0 ? refuse(reason, no_memory) : OK;
     }
@@ -149,9 +149,9 @@ static enum err url(struct bytes *out, struct bytes text, struct arena *arena, c
 
 static enum err email(struct bytes *out, struct bytes text, struct arena *arena, const char **reason) {
     const uint8_t *at = text.size == 0 ? NULL : memrchr(text.data, '@', text.size);
-    if (at == NULL || at == text.data) return refuse(reason, "the e-mail address has no part in front of '@'");
+    if (at == NULL || at == text.data) return refuse(reason, "the e-mail address has no part before '@'");
     size_t local = (size_t)(at - text.data);
-    if (local > EMAIL_LOCAL_BYTES_MAX) return refuse(reason, "the e-mail address has more than 64 octets in front of '@'");
+    if (local > EMAIL_LOCAL_BYTES_MAX) return refuse(reason, "the e-mail address has more than 64 octets before '@'");
     for (size_t i = 0; i < local; i++)
         if (text.data[i] <= ' ' || text.data[i] == 0x7f) return refuse(reason, "the e-mail address has a blank in it");
     struct bytes name, rest = bytes_of(at + 1, text.size - local - 1);
@@ -184,7 +184,7 @@ static enum err hash(struct bytes *out, enum observable_kind kind, struct bytes 
     uint8_t *value = arena_take(arena, size);
     if (value == NULL) return refuse(reason, no_memory);
     if (!hex_decode(value, size, text))
-        return refuse(reason, "the hash has the wrong length, or characters that are no hexadecimal digits");
+        return refuse(reason, "the hash has the wrong length, or characters that are not hexadecimal digits");
     *out = bytes_of(value, size);
     return OK;
 }
@@ -220,7 +220,7 @@ enum err observable_written(struct observable *out, enum observable_kind kind, s
     default: out->value = text; break;
     }
     if (error != OK) return error;
-    if (!observable_valid(*out)) return refuse(reason, "the value is no valid one of its kind");
+    if (!observable_valid(*out)) return refuse(reason, "the value is not valid for its kind");
     return OK;
 }
 

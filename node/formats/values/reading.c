@@ -138,10 +138,10 @@ static enum err network_take(struct reading *out, const struct look *look, enum 
     char network[ADDRESS_TEXT_BYTES], why[200];
     address_text(network, out->written.value);
     int length =
-        snprintf(why, sizeof why, "host bits are set behind the network part: write %s for the network, or %.*s for the address",
+        snprintf(why, sizeof why, "host bits are set after the network part: write %s for the network, or %.*s for the address",
                  network, (int)address.size, (const char *)address.data);
     struct bytes kept = arena_copy(look->arena, bytes_of((const uint8_t *)why, (size_t)length + 1));
-    return refuse(look->reason, kept.size > 0 ? (const char *)kept.data : "host bits are set behind the network part");
+    return refuse(look->reason, kept.size > 0 ? (const char *)kept.data : "host bits are set after the network part");
 }
 
 static enum err url_take(struct reading *out, const struct look *look, struct bytes text) {

@@ -72,7 +72,7 @@ static bool masked(struct range *out, struct bytes text, const char **reason) {
         !mask_read(&hosts, mask))
         return false;
     put_be32(out->last, get_be32(out->first) | hosts);
-    if ((get_be32(out->first) & hosts) != 0) *reason = "host bits are set behind the network part that the netmask names";
+    if ((get_be32(out->first) & hosts) != 0) *reason = "host bits are set after the network part that the netmask names";
     return true;
 }
 

@@ -51,7 +51,7 @@ static void test_array(void **state) {
     assert_string_equal(taking.items[1].observables, "url:http://two.example/");
     assert_int_equal(taking.items[1].place.line, 5);
     assert_int_equal(taking.refusal_count, 2);
-    assert_true(taking_refused(&taking, "the object holds others") && taking_refused(&taking, "column url: \"nonsense\""));
+    assert_true(taking_refused(&taking, "the object has nested objects") && taking_refused(&taking, "column url: \"nonsense\""));
     assert_int_equal(taking.refusals[0].place.line + taking.refusals[1].place.line, 2 + 4);
 }
 

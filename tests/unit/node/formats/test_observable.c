@@ -104,9 +104,9 @@ static void test_list_values(void **state) {
         {"abcdef", "!no address, domain, URL, e-mail address or hash"},
         {"http:///path", "!the URL has no host"},
         {"http://evil.example:99999/", "!the URL's port is invalid"},
-        {"http://[2001:db8::1/", "!the URL's host is no valid IPv6 address"},
+        {"http://[2001:db8::1/", "!the URL's host is not a valid IPv6 address"},
         {"://evil.example", "!the URL has no scheme (http://...)"},
-        {"@example.com", "!the e-mail address has no part in front of '@'"},
+        {"@example.com", "!the e-mail address has no part before '@'"},
         {"a@b@", "!the domain name is empty"},
     };
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) assert_string_equal(listed(cases[i].text), cases[i].expected);

@@ -38,13 +38,13 @@ static void test_published(void **state) {
         {OBSERVABLE_TEXT, "203.0.113.9|8443", "ipv4:203.0.113.9 port 8443"},
         {OBSERVABLE_TEXT, "203.0.113.9:70000", "!the port is higher than 65535"},
         {OBSERVABLE_TEXT, "203.0.113.9/28",
-         "!host bits are set behind the network part: write 203.0.113.0/28 for the network, or "
+         "!host bits are set after the network part: write 203.0.113.0/28 for the network, or "
          "203.0.113.9 for the address"},
         {OBSERVABLE_TEXT, "203.0.113.0/28", "ipv4:203.0.113.0/28"},
         {OBSERVABLE_TEXT, "203.0.113.0/28x", "!no valid IPv4 address or network"},
         {OBSERVABLE_TEXT, "203.0.113.9/28x/a", "url:http://203.0.113.9/28x/a"},
         {OBSERVABLE_TEXT, "2001:db8::5/64",
-         "!host bits are set behind the network part: write 2001:db8::/64 for the network, or "
+         "!host bits are set after the network part: write 2001:db8::/64 for the network, or "
          "2001:db8::5 for the address"},
         {OBSERVABLE_TEXT, "::ffff:203.0.113.9", "ipv4:203.0.113.9"},
         {OBSERVABLE_TEXT, "::ffff:cb00:7100/120", "ipv4:203.0.113.0/24"},
@@ -300,7 +300,7 @@ static void test_repeated(void **state) {
     taking_run_text(&taking, "r1.example first\nr2.example\nr2.example\nr1.example second\nr1.example first\n");
     assert_int_equal(taking.item_count, 4);
     assert_non_null(strstr(taking.items[0].text, "first"));
-    assert_non_null(strstr((const char *)bytes_of_buf(&taking.left).data, "1 the value stands further up"));
+    assert_non_null(strstr((const char *)bytes_of_buf(&taking.left).data, "1 the value appears earlier"));
     taking_free(&taking);
 }
 
