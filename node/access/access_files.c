@@ -12,7 +12,7 @@
 #include <unistd.h>
 
 static const struct access_kind kinds[ACCESS_FILE_END] = {
-    [ACCESS_TOKENS] = {DIR_TOKENS, TOKENS_FILE_BYTES_MAX, 2, false}, /* a name may have a token of each node */
+    [ACCESS_TOKENS] = {DIR_TOKENS, TOKENS_FILE_BYTES_MAX, 2, false}, /* one name may have a token from each node */
     [ACCESS_USERS] = {DIR_USERS, USERS_FILE_BYTES_MAX, 1, false},
     [ACCESS_CLIENTS] = {DIR_CLIENTS, LIVE_CLIENTS_FILE_BYTES_MAX, 1, true},
 };
@@ -61,7 +61,7 @@ bool access_is_elsewhere(struct bytes text, struct bytes name) {
 void access_without(struct buf *out, struct bytes text, struct bytes name) {
     while (text.size > 0) {
         struct bytes line = fields_split(&text, '\n'), rest = text, next = fields_split(&rest, '\n');
-        bool mark = bytes_equal_text(line, ACCESS_ELSEWHERE); /* goes with the line behind it */
+        bool mark = bytes_equal_text(line, ACCESS_ELSEWHERE); /* the comment belongs to the next line */
         if (name.size > 0 && bytes_equal(access_key(mark ? next : line, 1), name)) continue;
         buf_put(out, line);
         buf_put_text(out, "\n");

@@ -1,6 +1,6 @@
-/* access_files: the files in DIR that say who may use the node's services: a line each, that begins with a name, with tabs between
-   its fields. Lines that the agency's other nodes told of stand in them as well (node/engine/sharing/shared_access.h), each behind
-   the comment ACCESS_ELSEWHERE. Commands and the engine change these files, one at a time. */
+/* access_files: the files in DIR that say who may use the node's services. Each line begins with a name and has tab-separated
+   fields. Lines received from the agency's other nodes (node/engine/sharing/shared_access.h) are in the same files, each after the
+   comment ACCESS_ELSEWHERE. Commands and the engine change these files, one at a time. */
 #ifndef NODE_ACCESS_FILES_H
 #define NODE_ACCESS_FILES_H
 
@@ -9,8 +9,8 @@
 #define ACCESS_LOCK      "access.lock" /* in DIR; flock */
 #define ACCESS_ELSEWHERE "# from another node of this agency:"
 
-/* Numbers are told to other nodes: never used twice. A new file is a row in access_files.c. Behind the files stands what is shared
-   like their lines, and kept elsewhere. */
+/* These numbers are sent to other nodes; never reuse one. A new file needs a row in access_files.c. The values after the files are
+   for data that is shared like their lines but stored elsewhere. */
 enum access_file {
     ACCESS_TOKENS = 1,
     ACCESS_CLIENTS = 2,
@@ -33,10 +33,10 @@ enum access_file {
 struct access_kind {
     const char *name; /* in DIR */
     size_t bytes_max;
-    unsigned key_fields; /* so many first fields make a line what it is; the others may change */
+    unsigned key_fields; /* the number of leading fields that identify a line; the others may change */
     bool second_once;    /* no two lines may have the same second field */
 };
-/* Null: a file of a later version. */
+/* Returns null for a file of a later version. */
 const struct access_kind *access_kind(uint64_t file);
 
 /* Locks all access files. A caller that reads a file in order to rewrite it holds this lock meanwhile. Without `wait`, returns
@@ -44,13 +44,13 @@ const struct access_kind *access_kind(uint64_t file);
 enum err access_hold(int *fd, const char *dir, bool wait) MUST_USE;
 void access_let_go(int *fd);
 
-/* The next line; *elsewhere: another node told of it. False: no more. */
+/* Reads the next line; false at the end. *elsewhere: the line came from another node. */
 bool access_next(struct bytes *line, bool *elsewhere, struct bytes *text);
-/* Its first `fields` fields, with the tabs between them. */
+/* Returns the line's first `fields` fields, with the tabs between them. */
 struct bytes access_key(struct bytes line, unsigned fields);
 /* Does every line of this name come from another node? */
 bool access_is_elsewhere(struct bytes text, struct bytes name);
-/* Appends the file without the lines of a name (no data: with all of them). Comments stay. */
+/* Appends the file without the lines of a name (no data: keeps all lines). Comments are kept. */
 void access_without(struct buf *out, struct bytes text, struct bytes name);
 
 #endif

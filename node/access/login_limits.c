@@ -1,9 +1,9 @@
 #include "node/access/login_limits.h"
 
-#define WAYS 8 /* places that one key may have */
+#define WAYS 8 /* slots that one key may use */
 
 static const struct {
-    uint32_t tries, every_ms; /* at once, and one more after so long */
+    uint32_t tries, every_ms; /* burst size, and the interval at which one try is regained */
 } rates[LOGIN_LIMIT_COUNT] = {[LOGIN_ADDRESS] = {20, 10000}, [LOGIN_ACCOUNT] = {10, 30000}, [LOGIN_DEVICE] = {10, 15000}};
 
 static uint32_t full(enum login_limit kind) { return rates[kind].tries * rates[kind].every_ms; }
@@ -13,8 +13,8 @@ static uint32_t left_of(const struct login_bucket *bucket, enum login_limit kind
     return bucket->key != 0 && left_ms < full(kind) ? (uint32_t)left_ms : full(kind);
 }
 
-/* The key's bucket; without one, the bucket that would make room for it. That is the fullest, so that attempts with other names do not
-   give a name its attempts back. */
+/* The key's bucket; without one, the bucket that would make room for it. That is the fullest, so that attempts with other names do
+   not give a name its attempts back. */
 static struct login_bucket *place_of(struct login_limits *limits, enum login_limit kind, uint64_t key, uint64_t now_ms) {
     struct login_bucket *set = &limits->buckets[kind][(key >> 1) % (LOGIN_LIMITS_PLACES / WAYS) * WAYS], *found = set;
     for (size_t i = 0; i < WAYS; i++) {

@@ -28,11 +28,11 @@ struct login_try {
     uint64_t device;  /* 0: the browser is not known to this account */
 };
 
-/* How long it has to wait for its next try; 0: it may try now. */
+/* How long this attempt must wait; 0: it may proceed now. */
 uint64_t login_limits_wait(struct login_limits *limits, const struct login_try *by, uint64_t now_ms);
-/* Takes a try. One that had to wait is refused, and costs nothing. */
+/* Uses up one try. An attempt that should have waited is refused, and costs nothing. */
 bool login_limits_take(struct login_limits *limits, const struct login_try *by, uint64_t now_ms);
-/* It was good: gives that try back. */
+/* The login succeeded: returns its try to the buckets. */
 void login_limits_good(struct login_limits *limits, const struct login_try *by);
 
 #endif

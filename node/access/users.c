@@ -86,7 +86,7 @@ void users_free(struct users *users) {
 
 /* --- looking up, adding, removing --- */
 
-/* Where the name stands, or would stand. */
+/* The index at which the name is, or would be inserted. */
 static size_t place_of(const struct users *users, struct bytes name) {
     size_t low = 0, high = users->count;
     while (low < high) {
@@ -104,7 +104,7 @@ struct user *users_of_name(const struct users *users, struct bytes name) {
     return at < users->count && bytes_equal_text(name, users->items[at].name) ? &users->items[at] : NULL;
 }
 
-/* All are compared, each in the same time. */
+/* Compares all of them, each in constant time. */
 struct user *users_of_link(const struct users *users, const uint8_t link[static HASH_BYTES], uint64_t now_ms) {
     struct user *found = NULL;
     for (size_t i = 0; i < users->count; i++) {

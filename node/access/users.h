@@ -11,16 +11,17 @@
 #define USERS_MAX            1024
 #define USERS_FILE_BYTES_MAX (2 * 1024 * 1024)
 #define USERS_SALT_BYTES     16
-#define USERS_SECRET_BYTES   32                        /* of a link, a session, and the key that Argon2id makes of a passphrase */
-#define USERS_LINK_MS        (3ull * 24 * 3600 * 1000) /* a link that nobody used is over then */
-#define USERS_DEVICE_BYTES   (USERS_SALT_BYTES + HASH_BYTES) /* by which a browser is known again */
+/* size of a link, of a session secret, and of the key derived from a passphrase */
+#define USERS_SECRET_BYTES 32
+#define USERS_LINK_MS      (3ull * 24 * 3600 * 1000)       /* an unused link expires after this time */
+#define USERS_DEVICE_BYTES (USERS_SALT_BYTES + HASH_BYTES) /* size of the cookie by which a browser is recognised */
 
-/* Each may what the ones before it may. */
+/* Each role includes the rights of the roles before it. */
 enum user_role {
-    USER_READER,   /* objects, as far as label and groups reach */
-    USER_ANALYST,  /* also why an agency may read one, the mesh, and what waits for a person */
-    USER_OFFICER,  /* also the ledger */
-    USER_OPERATOR, /* also this node's own state */
+    USER_READER,   /* sees objects, within the user's label and groups */
+    USER_ANALYST,  /* also sees the mesh, open matters, and why an agency may read an object */
+    USER_OFFICER,  /* also sees the ledger */
+    USER_OPERATOR, /* also sees this node's own state */
     USER_ROLE_COUNT
 };
 const char *user_role_name(enum user_role role);
@@ -33,7 +34,7 @@ struct user {
     char scope[TOKENS_SCOPE_MAX + 1]; /* as a token's collections */
     uint64_t made_ms;
     uint8_t salt[USERS_SALT_BYTES];
-    bool keyed, linked;       /* it has a passphrase; it has a link: */
+    bool keyed, linked;       /* the user has a passphrase; the user has a link */
     uint8_t key[HASH_BYTES];  /* user_key_hash of the key */
     uint8_t link[HASH_BYTES]; /* user_link_hash of the link */
     uint64_t link_ends_ms;
@@ -45,7 +46,7 @@ struct users {
     size_t count, capacity;
 };
 
-/* ERR_SYNTAX with the number of the bad line, ERR_EXISTS (a name stands twice), ERR_LIMIT, ERR_MEMORY; release with users_free,
+/* ERR_SYNTAX with the number of the bad line, ERR_EXISTS (a name appears twice), ERR_LIMIT, ERR_MEMORY; release with users_free,
    also after an error. */
 enum err users_parse(struct users *out, struct bytes file, size_t *line) MUST_USE;
 void users_free(struct users *users);
@@ -66,7 +67,7 @@ void user_link_hash(uint8_t out[static HASH_BYTES], const uint8_t link[static US
    derived from it. */
 void user_session_hash(uint8_t out[static HASH_BYTES], const uint8_t session[static USERS_SECRET_BYTES]);
 
-/* Known again: a browser in which this user has logged in with the passphrase of today. `random` makes a new one. */
+/* The device cookie marks a browser in which this user has logged in with the current passphrase. `random` makes a new cookie. */
 void user_device_make(uint8_t out[static USERS_DEVICE_BYTES], const struct user *user,
                       const uint8_t random[static USERS_SALT_BYTES]);
 bool user_device_good(const struct user *user, struct bytes device);

@@ -1,4 +1,4 @@
-/* comity match: which lines of these logs tell of something that is held? */
+/* comity match: finds the log lines that contain a stored value. */
 #include "node/base/clock.h"
 #include "node/cmd/cli/cmd.h"
 #include "node/cmd/cli/day_option.h"
@@ -21,7 +21,7 @@
 #include <string.h>
 
 #define FILES_MAX  64
-#define REFRESH_MS 2000 /* indicators come and go meanwhile */
+#define REFRESH_MS 2000 /* interval for fetching new and withdrawn indicators */
 
 struct matching {
     const struct invocation *invocation;
@@ -29,7 +29,7 @@ struct matching {
     struct match_scan *scan;
     struct match_logs logs;
     struct buf out, value;
-    struct buf last; /* kind and value of the hit before, and its line: one line tells of each value once */
+    struct buf last; /* kind, value and line of the previous hit: a line reports each value once */
     uint64_t last_line, found;
     uint64_t active_ms;                  /* monotonic: when a log last had new lines */
     bool exact, remembers, tells, again; /* again: these lines were remembered before */
@@ -72,7 +72,7 @@ static void hit_text(struct matching *matching, const struct match_log *log, con
     buf_put_u8(&matching->out, '\n');
 }
 
-/* A line tells of each value once; a possible hit gives way to a sure one of the same value. */
+/* A line reports each value once, and a certain hit replaces a possible one of the same value. */
 static bool passed_over(struct matching *matching, const struct match_hit *hit) {
     struct buf *last = &matching->last;
     if (hit->doubt != LOGSCAN_SURE && (matching->exact || match_scan_sure_follows(matching->scan, hit))) return true;
@@ -113,14 +113,14 @@ static enum outcome hits_print(struct matching *matching, const struct match_log
     return OUTCOME_SUCCESS;
 }
 
-/* Never 1, which would say that nothing was found in it. */
+/* Never exits with 1, which would mean that nothing was found in the log. */
 static enum outcome open_fail(const struct matching *matching, const char *path, enum err err) {
     if (err == ERR_DENIED) return setup_unreadable(matching->invocation, path, err);
     return command_fail(matching->invocation, err == ERR_NOT_FOUND ? OUTCOME_USAGE : command_outcome(err), "%s: %s", path,
                         err == ERR_MEMORY ? err_text(err) : strerror(errno));
 }
 
-/* With --follow: if the node went away, waits for it and reads the values that it has gained. False: *outcome stands. */
+/* With --follow: if the node has stopped, waits for it and fetches its new values. False: *outcome is final. */
 static bool node_back(struct matching *matching, enum outcome *outcome) {
     while (match_logs_await(&matching->logs, &matching->held.client, *outcome)) {
         *outcome = match_held_again(&matching->held);
@@ -145,7 +145,7 @@ static enum outcome hand_in(struct matching *matching, bool now) {
     return outcome;
 }
 
-/* Whole lines of a log, which may all have been remembered before. */
+/* Scans whole lines of a log, which may all have been remembered before. */
 static enum outcome lines_look(struct matching *matching, struct match_log *log, struct bytes lines, bool again) {
     enum outcome outcome;
     uint64_t count;
@@ -162,7 +162,7 @@ static enum outcome lines_look(struct matching *matching, struct match_log *log,
     return outcome;
 }
 
-/* All that is there now. *unreadable: the error is the log's own. */
+/* Reads all data that is available now. *unreadable: the error comes from the log itself. */
 static enum outcome log_look(struct matching *matching, struct match_log *log, bool *unreadable) {
     struct bytes lines;
     enum err err;

@@ -1,4 +1,4 @@
-/* comity observed: whether this node remembers what its agency's own logs showed, for how long and what for; and what it knows of a
+/* comity observed: controls whether this node remembers the values in its agency's logs, for how long and why; and looks up a
    value. */
 #include "gossip/codec/pack.h"
 #include "node/cmd/cli/client.h"

@@ -86,7 +86,7 @@ void match_held_free(struct match_held *held) {
 }
 
 enum outcome match_held_again(struct match_held *held) {
-    held->asked_count = 0; /* questions of a connection that was lost */
+    held->asked_count = 0; /* drop the requests of a lost connection */
     answers_forget(held);
     return values_read(held);
 }
@@ -102,7 +102,7 @@ struct summary {
     bool expired;
 };
 
-/* Names with ", " behind each. */
+/* Names, each followed by ", ". */
 static bool author_listed(struct bytes authors, struct bytes author) {
     while (authors.size > 0) {
         const uint8_t *end = memmem(authors.data, authors.size, ", ", 2);
@@ -159,7 +159,7 @@ static size_t key_of(uint8_t key[static 1 + ITEM_VALUE_BYTES_MAX], struct observ
     return 1 + value.value.size;
 }
 
-/* Where it stands, or will. */
+/* The value's slot, or the free slot where it belongs. */
 static struct match_answer *answer_at(struct match_held *held, const uint8_t *key, size_t size) {
     uint64_t hash = valueset_begin(&held->set);
     for (size_t i = 0; i < size; i++) hash = valueset_byte(hash, key[i]);

@@ -7,13 +7,13 @@
 #include "node/control/answer.h"
 #include "node/formats/values/valueset.h"
 
-#define MATCH_ANSWERS_MAX 65536 /* that are remembered */
-#define MATCH_ASKED_MAX   256   /* on the way at once */
+#define MATCH_ANSWERS_MAX 65536 /* the most cached answers */
+#define MATCH_ASKED_MAX   256   /* the most requests in flight */
 
 struct match_held {
     struct client client;
     struct valueset set;
-    bool all; /* also values of objects that are no indicators */
+    bool all; /* also match values of objects that are not indicators */
     uint64_t after;
     struct match_answer {
         uint8_t *value; /* kind and value; null: free */
@@ -25,14 +25,15 @@ struct match_held {
     size_t asked_count;
 };
 
-/* Reads all values. Says what went wrong; match_held_free also then. */
+/* Fetches all values, and prints any error. Call match_held_free even after a failure. */
 enum outcome match_held_open(struct match_held *held, const struct invocation *invocation) MUST_USE;
 void match_held_free(struct match_held *held);
-/* Reads those that came since, and forgets what was answered: some of it may be recalled. */
+/* Fetches the values added since, and drops the cached answers, which may have been recalled. */
 enum outcome match_held_again(struct match_held *held) MUST_USE;
-/* Asks what is held of this value, unless it is known: many questions go out together before match_held_text reads an answer. */
+/* Requests the objects with this value, unless they are cached. Many requests are pipelined before match_held_text reads an
+   answer. */
 enum outcome match_held_ask(struct match_held *held, struct observable value) MUST_USE;
-enum outcome match_held_settle(struct match_held *held) MUST_USE; /* reads what was asked */
+enum outcome match_held_settle(struct match_held *held) MUST_USE; /* reads the pending answers */
 /* The stored data about this value, as a line's columns or JSON; empty if none is left. Valid until the next call. */
 enum outcome match_held_text(struct match_held *held, struct observable value, struct bytes *text) MUST_USE;
 

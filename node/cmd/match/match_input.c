@@ -10,7 +10,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#define CUT_SEARCH_BYTES 8192 /* more than any value has */
+#define CUT_SEARCH_BYTES 8192 /* longer than any value */
 
 enum err match_input_open(struct match_input *input, const char *path) {
     bool standard = strcmp(path, "-") == 0;
@@ -30,7 +30,7 @@ void match_input_close(struct match_input *input) {
     *input = (struct match_input){.fd = -1};
 }
 
-/* The bytes in front of the place where reading goes on. */
+/* Reads the bytes just before the position where reading continues. */
 static size_t tail_read(const struct match_input *input, uint8_t out[static MATCH_TAIL_BYTES]) {
     off_t at = lseek(input->fd, 0, SEEK_CUR), size = at < MATCH_TAIL_BYTES ? at : MATCH_TAIL_BYTES;
     ssize_t got = at > 0 ? pread(input->fd, out, (size_t)size, at - size) : 0;
@@ -85,7 +85,7 @@ enum err match_input_next(struct match_input *input, struct bytes *lines) {
 void match_input_again(struct match_input *input) {
     uint8_t tail[MATCH_TAIL_BYTES];
     if (input->fd == STDIN_FILENO || input->text.packed || input->cut || lseek(input->fd, 0, SEEK_CUR) < 0) return;
-    /* The size alone does not tell: the file may have grown again since it was emptied. */
+    /* The size alone is not enough: the file may have grown again since it was truncated. */
     input->cut =
         input->tail_size > 0 && !bytes_equal(bytes_of(tail, tail_read(input, tail)), bytes_of(input->tail, input->tail_size));
     input->ended = input->cut;

@@ -12,8 +12,8 @@ struct match_input {
     const char *path; /* "-": standard input */
     int fd;
     bool follow;  /* set by the caller: a last line without an end waits for the rest */
-    bool ended;   /* for now */
-    bool cut;     /* the file was emptied: what it holds now is another log */
+    bool ended;   /* no more data is available for now */
+    bool cut;     /* the file was truncated: its content is now a new log */
     enum err err; /* told when the lines before it were */
     struct textfile text;
     uint8_t *data;
@@ -28,13 +28,13 @@ struct match_input {
 enum err match_input_open(struct match_input *input, const char *path) MUST_USE;
 void match_input_close(struct match_input *input);
 
-/* The next whole lines; empty: none is there now. An error has its reason in `text`. */
+/* Returns the next whole lines; empty if none is available now. After an error, `text` has the reason. */
 enum err match_input_next(struct match_input *input, struct bytes *lines) MUST_USE;
 
-/* For a file that is written on: reading goes on at its end, unless it was emptied meanwhile (`cut`). */
+/* For a growing file: continues at its end, unless it was truncated meanwhile (`cut`). */
 void match_input_again(struct match_input *input);
 
-/* Does another file stand under its name now? */
+/* True if the path now names another file. */
 bool match_input_replaced(const struct match_input *input);
 
 #endif

@@ -70,7 +70,8 @@ void match_logs_prune(struct match_logs *logs) {
             log_free(log);
             continue;
         }
-        /* It is read once more, for a last line without an end. The oldest ones make room. */
+        /* A log is read once more before it is closed, for a last line without a newline. The oldest logs are closed to make
+           room. */
         if ((log->retired && log->input.cut) || abandoned(log, logs->count - i > MATCH_LOGS_MAX / 2)) log->input.follow = false;
         logs->list[kept++] = log;
     }

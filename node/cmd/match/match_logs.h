@@ -15,7 +15,7 @@ struct match_log {
     struct match_input input;
     struct match_place place; /* with --remember */
     char name[PATH_MAX];      /* for hits: the path that was given, or the one that the file was renamed to */
-    bool retired;             /* a later log of the list stands for its path */
+    bool retired;             /* a later log in the list has taken over its path */
     uint64_t active_ms;       /* monotonic: when it was retired, or last had new lines */
 };
 

@@ -21,7 +21,7 @@
 #include <unistd.h>
 
 #define HEAD_BYTES        4096
-#define OBJECT_BYTES      (64 * 1024 * 1024) /* of one observed-data, with all that is in it */
+#define OBJECT_BYTES      (64 * 1024 * 1024) /* size limit of one observed-data object, including its contents */
 #define TEXT_SHOWN        120
 #define OBSERVED_SHOWN    3
 #define UNEVALUATED_SHOWN 100
@@ -141,7 +141,7 @@ static void hit_json(struct matching *matching, const struct answer *answer, str
     json_out_line(&json);
 }
 
-/* Safe for a terminal; a long text is cut. */
+/* Appends a text, escaped for a terminal and truncated if long. */
 static void text_put(struct buf *out, struct bytes text) {
     char safe[TEXT_SHOWN];
     log_escape(safe, sizeof safe, text);

@@ -1,14 +1,14 @@
-/* match_observed: `comity match` on STIX observed data: which held indicators' patterns match what was observed, all their
-   conditions taken together. */
+/* match_observed: `comity match` on STIX observed data: finds the stored indicators whose whole pattern matches the
+   observations. */
 #ifndef NODE_MATCH_OBSERVED_H
 #define NODE_MATCH_OBSERVED_H
 
 #include "node/cmd/cli/command.h"
 
-/* Does this file begin as STIX does: a bundle, or observed data? Only regular files are looked at. */
+/* True if the file begins like a STIX bundle or observed data. Only regular files are examined. */
 bool match_observed_likely(const char *path);
 
-/* The whole of the command for these files: they are one set of observations. */
+/* Runs the command on these files, as one set of observations. */
 enum outcome match_observed(const struct invocation *invocation, char *const *paths, size_t count) MUST_USE;
 
 #endif

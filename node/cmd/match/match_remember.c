@@ -9,11 +9,11 @@
 #include <poll.h>
 #include <stdlib.h>
 
-#define PLACES     (1u << 21) /* 25 MB; half of them may be taken */
+#define PLACES     (1u << 21) /* 25 MB; at most half of the slots are used */
 #define PART_COUNT (128u * 1024)
 #define DAY_MS     (24ull * 3600 * 1000)
 #define BUSY_MS    200
-#define BUSY_MAX   150 /* tries */
+#define BUSY_MAX   150 /* the most retries while the node is busy */
 
 static uint32_t today(void) { return (uint32_t)(clock_wall_ms() / DAY_MS); }
 
@@ -52,7 +52,7 @@ static int compare(const void *a, const void *b) {
     return x < y ? -1 : x > y;
 }
 
-/* Sorted, with how often in the last byte; they stand at the beginning of `places` then. */
+/* Sorts the fingerprints to the front of `places`, each with its count in the last byte. */
 static void sort(struct match_remember *remember) {
     size_t count = 0;
     for (size_t i = 0; i < PLACES; i++)
@@ -115,7 +115,7 @@ enum outcome match_remember_add(struct match_remember *remember, struct bytes fi
         remember->places[at] = fingerprint;
         if (remember->counts[at] < UINT32_MAX) remember->counts[at]++;
         if (remember->count < PLACES / 2) continue;
-        bool fresh; /* the day's end is noticed between two pieces of a log */
+        bool fresh; /* a new day is noticed between two pieces of a log */
         uint32_t wanted = remember->wanted_day;
         remember->wanted_day = remember->day;
         enum outcome outcome = match_remember_hand(remember, true, &fresh);

@@ -1,12 +1,12 @@
-/* match_remember: collects which values lines showed, as fingerprints with counts, and hands them to the node: when many have come,
-   when some time has passed, and at the end. The node keeps no value itself (node/engine/observed/retro.h). */
+/* match_remember: collects the values in log lines as fingerprints with counts, and sends them to the node when there are many,
+   after some time, and at the end. The node stores no values (node/engine/observed/retro.h). */
 #ifndef NODE_MATCH_REMEMBER_H
 #define NODE_MATCH_REMEMBER_H
 
 #include "node/cmd/cli/client.h"
 #include "node/formats/values/fingerprint.h"
 
-#define MATCH_REMEMBER_MS 30000 /* of values that wait here; at most OBSERVED_LATE_MS */
+#define MATCH_REMEMBER_MS 30000 /* the longest that values wait here; at most OBSERVED_LATE_MS */
 
 struct match_logs;
 
@@ -21,12 +21,12 @@ struct match_remember {
     uint64_t due_ms; /* monotonic */
 };
 
-/* Asks the node for the key of the day. Says what went wrong; match_remember_close also then. */
+/* Fetches the day's key from the node, and prints any error. Call match_remember_close even after a failure. */
 enum outcome match_remember_open(struct match_remember *remember, const struct invocation *invocation, uint32_t day) MUST_USE;
 void match_remember_close(struct match_remember *remember);
-/* uint64_t, one behind the other. */
+/* Adds fingerprints, given as an array of uint64_t. */
 enum outcome match_remember_add(struct match_remember *remember, struct bytes fingerprints) MUST_USE;
-/* To the node, if it is time or `now`. *fresh: the key is another one since. */
+/* Sends the fingerprints to the node if that is due, or if `now`. *fresh: the day's key has changed. */
 enum outcome match_remember_hand(struct match_remember *remember, bool now, bool *fresh) MUST_USE;
 
 #endif

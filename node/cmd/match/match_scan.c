@@ -9,14 +9,14 @@
 #include <unistd.h>
 
 #define LOOK_AHEAD_MAX   64          /* hits */
-#define PART_BYTES_LEAST (64 * 1024) /* less is looked at sooner than another thread wakes up */
+#define PART_BYTES_LEAST (64 * 1024) /* a smaller part is scanned faster than a thread wakes up */
 
 struct worker {
     struct match_scan *scan;
     struct logscan logscan;
     struct bytes lines;
-    uint64_t first;   /* lines of the parts before */
-    struct buf found; /* struct found, each with its value behind it, then padding */
+    uint64_t first;   /* number of lines in the earlier parts */
+    struct buf found; /* struct found records, each followed by its value and padding */
     struct buf met;   /* fingerprints */
     pthread_t thread;
     bool started;
@@ -32,10 +32,10 @@ struct found {
 struct match_scan {
     struct worker workers[MATCH_WORKERS_MAX];
     size_t worker_count;
-    size_t reading, read; /* the next hit: worker, bytes of its `found` */
-    pthread_mutex_t lock; /* of all that follows */
+    size_t reading, read; /* position of the next hit: the worker, and the offset in its `found` */
+    pthread_mutex_t lock; /* protects all following members */
     pthread_cond_t changed;
-    uint64_t run; /* number */
+    uint64_t run; /* number of the current run */
     size_t parts, busy;
     bool over;
     uint8_t key[FINGERPRINT_KEY_BYTES];
@@ -125,7 +125,7 @@ void match_scan_free(struct match_scan *scan) {
     free(scan);
 }
 
-/* Into parts of whole lines, of about the same size. Returns how many. */
+/* Splits the text into parts of whole lines, of about equal size. Returns their number. */
 static size_t split(struct match_scan *scan, struct bytes lines) {
     size_t parts = lines.size / PART_BYTES_LEAST + 1, count = 0;
     if (parts > scan->worker_count) parts = scan->worker_count;

@@ -9,20 +9,20 @@
 struct match_scan;
 
 struct match_hit {
-    uint64_t line; /* 1: the first one of this piece */
+    uint64_t line; /* counted from 1 within this piece */
     struct bytes text;
     struct observable value;
     enum logscan_doubt doubt;
 };
 
-/* Null without memory. The set stays the caller's, who changes it only between calls. */
+/* Null if out of memory. The caller owns the set, and may change it only between calls. */
 struct match_scan *match_scan_new(const struct valueset *set);
-void match_scan_free(struct match_scan *scan); /* null is fine */
+void match_scan_free(struct match_scan *scan); /* null is ignored */
 
-/* Looks at whole lines; returns how many. False: no memory for what was found. */
+/* Scans whole lines and counts them. False if memory for the hits runs out. */
 bool match_scan_run(struct match_scan *scan, struct bytes lines, uint64_t *count) MUST_USE;
-/* From now on it notes the fingerprints of all values of the lines, too, under this key (node/formats/values/fingerprint.h); null:
-   no more. */
+/* From now on, also collects the fingerprints of all values in the lines, under this key (node/formats/values/fingerprint.h). Null
+   turns that off. */
 void match_scan_remember(struct match_scan *scan, const uint8_t *key);
 /* The fingerprints that worker 0, 1, ... of MATCH_WORKERS_MAX noted in the last run: an array of uint64_t. */
 struct bytes match_scan_met(const struct match_scan *scan, size_t worker);
@@ -31,6 +31,6 @@ struct bytes match_scan_met(const struct match_scan *scan, size_t worker);
 bool match_scan_next(struct match_scan *scan, struct match_hit *hit);
 /* Is one of the next hits a sure one of the same line and value? */
 bool match_scan_sure_follows(struct match_scan *scan, const struct match_hit *hit);
-void match_scan_again(struct match_scan *scan); /* from the first one on */
+void match_scan_again(struct match_scan *scan); /* restarts at the first hit */
 
 #endif

@@ -1,4 +1,4 @@
-/* match_tell: in how many lines each held value stood, for its author. The node decides who hears of it
+/* match_tell: counts the lines in which each stored value appeared, as sightings for its author. The node decides who is told
    (node/engine/observed/retro_ask.c). */
 #ifndef NODE_MATCH_TELL_H
 #define NODE_MATCH_TELL_H
@@ -6,21 +6,21 @@
 #include "node/cmd/cli/client.h"
 #include "gossip/records/item.h"
 
-#define MATCH_TELL_MS  60000 /* between two times that authors hear of a log that is followed */
-#define MATCH_TELL_MAX 4096  /* values; more wait until they are met again */
+#define MATCH_TELL_MS  60000 /* interval between reports while a log is followed */
+#define MATCH_TELL_MAX 4096  /* the most values counted at once; others wait until they appear again */
 
 struct match_tell {
     struct match_told {
         struct observable value; /* its bytes are owned */
         uint64_t lines;
-        bool handed; /* the node has it: a call that failed later can be repeated */
-    } * values;      /* by hash, as many places as 2 * MATCH_TELL_MAX */
+        bool handed; /* already sent to the node, so that a call that failed later can be repeated */
+    } * values;      /* a hash table with 2 * MATCH_TELL_MAX slots */
     size_t count;
     uint64_t due_ms; /* monotonic */
 };
 
 bool match_tell_add(struct match_tell *tell, struct observable value) MUST_USE; /* false: no memory */
-/* If it is time, or `now`. The client has no other question under way. */
+/* Sends the counts if that is due, or if `now`. The client must have no other request pending. */
 enum outcome match_tell_hand(struct match_tell *tell, struct client *client, bool now) MUST_USE;
 void match_tell_free(struct match_tell *tell);
 

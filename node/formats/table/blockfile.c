@@ -21,8 +21,8 @@ struct blockfile {
     const struct intake_options *options;
     enum grammar grammar;
     struct buf line;         /* the incomplete line at the end of the last chunk */
-    char last[NAME_BYTES];   /* the name of the line before: "*.name" behind it says nothing new */
-    char origin[NAME_BYTES]; /* of the zone, with its dots around */
+    char last[NAME_BYTES];   /* the previous line's name: a following "*.name" adds nothing */
+    char origin[NAME_BYTES]; /* the zone's name, with a dot on each side */
     struct blockrule rule;
     struct intake_place place;
     struct arena arena;
@@ -128,7 +128,7 @@ static enum err zone_read(struct blockfile *file, struct bytes line) {
     }
     size_t origin = strlen(file->origin);
     if (origin > 1 && name.size > origin + 1 && memcmp(name.data + name.size - origin, file->origin, origin) == 0)
-        name.size -= origin + 1; /* written in full */
+        name.size -= origin + 1; /* the name is fully qualified */
     if (target.size == 0) return refuse(file, "no CNAME record: a zone blocks by these");
     if (begins(target, "rpz-passthru")) return refuse(file, "the zone allows this name, so it is not an indicator");
     if (begins(name, "*.")) name = bytes_of(name.data + 2, name.size - 2);

@@ -1,5 +1,5 @@
-/* blockfile: files that make resolvers, firewalls and sensors block, read back: response policy zones, sets of nftables, and
-   Suricata rules as `comity export` writes them; generated indicators out. Pure. */
+/* blockfile: reads blocking files back and generates indicators from them: response policy zones, nftables sets, and Suricata rules
+   as `comity export` writes them. Pure. */
 #ifndef NODE_BLOCKFILE_H
 #define NODE_BLOCKFILE_H
 
@@ -7,13 +7,13 @@
 
 struct blockfile;
 
-/* As list_new, list_feed and list_finish: a line that says something else is refused by itself. */
+/* Like list_new, list_feed and list_finish. A line that is not understood is refused alone. */
 struct blockfile *blockfile_new(const struct intake_options *options, uint64_t offset_first);
 void blockfile_free(struct blockfile *file);
 enum err blockfile_feed(struct blockfile *file, struct bytes chunk) MUST_USE;
 enum err blockfile_finish(struct blockfile *file) MUST_USE;
 
-/* Is it one of these? The first line that is no comment tells. */
+/* True if the first line that is not a comment looks like one of these formats. */
 bool blockfile_likely(struct bytes head);
 
 #endif

@@ -17,7 +17,7 @@ static struct bytes behind(struct bytes text, const uint8_t *at, size_t more) {
 
 static int digit(uint8_t c) { return c >= '0' && c <= '9' ? c - '0' : c >= 'a' && c <= 'f' ? c - 'a' + 10 : -1; }
 
-/* The inside of content:"...", where |0d 0a| are bytes. Returns what stands behind it. */
+/* Decodes the inside of content:"...", where |0d 0a| are bytes. Returns the text after it. */
 static struct bytes content_read(struct buf *out, struct bytes text) {
     bool bytes = false;
     size_t i = 0;
@@ -37,7 +37,8 @@ static struct bytes content_read(struct buf *out, struct bytes text) {
 /* The values that a request is compared with. */
 struct request {
     struct buf host, header, path, sent; /* http.host, http.host.raw, http.uri, http.uri.raw */
-    size_t header_below;                 /* the header has fewer bytes: those of the host and of the usual port tell the scheme */
+    /* the Host header is shorter than this; the length shows the default port, and so the scheme */
+    size_t header_below;
 };
 
 static void request_read(struct request *request, struct bytes rule) {

@@ -7,7 +7,7 @@
 
 #include <string.h>
 
-#define NAME_BYTES 64 /* folded; a longer name is a text that words decide on */
+#define NAME_BYTES 64 /* after folding; a longer name is judged by its individual words */
 
 #define DOMAIN KINDS_OF(OBSERVABLE_DOMAIN)
 #define URL    KINDS_OF(OBSERVABLE_URL)

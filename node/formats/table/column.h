@@ -9,9 +9,9 @@
 enum column_use {
     COLUMN_LEFT_OUT,
     COLUMN_VALUE,
-    COLUMN_TYPE,   /* of which kind the row's values are */
-    COLUMN_PREFIX, /* the length or mask of the network whose address stands beside it */
-    COLUMN_END,    /* the last address of the range whose first one stands beside it */
+    COLUMN_TYPE,   /* the kind of the row's values */
+    COLUMN_PREFIX, /* the prefix length or mask for the address in another column */
+    COLUMN_END,    /* the last address of a range that starts in another column */
     COLUMN_MARKING,
     COLUMN_VALID_UNTIL,
     COLUMN_DESCRIPTION,
@@ -26,18 +26,18 @@ enum column_use {
 
 struct column {
     enum column_use use;
-    unsigned kinds; /* of COLUMN_VALUE; of several kinds when the value's form decides */
-    bool exact;     /* the name means this and nothing else; otherwise words of it do, and the cells have to agree */
+    unsigned kinds; /* for COLUMN_VALUE; with several kinds, the value's form decides */
+    bool exact;     /* the whole name has this meaning; otherwise only some words do, and the cells must agree */
 };
 
-/* By its name, in any case and spelling. */
+/* Finds a column's meaning from its name, in any case and spelling. */
 struct column column_of_name(struct bytes name);
 
-/* By the word that an operator uses for it ("sha256", "valid_until", "none"). False: it is none. */
+/* Parses an operator's word for a column ("sha256", "valid_until", "none"). False if the word is unknown. */
 bool column_of_word(struct bytes word, struct column *out);
-extern const char column_words[]; /* all of them, for a message */
+extern const char column_words[]; /* all valid words, for error messages */
 
-/* "SHA-256 hashes", "description". */
+/* Describes a column for people: "SHA-256 hashes", "description". */
 const char *column_text(struct column column);
 
 /* The operator's choice for a column of a table. */

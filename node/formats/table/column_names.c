@@ -2,13 +2,13 @@
 
 #include <string.h>
 
-/* Folded (fold.h). After the English ones those in German, French, Spanish, Portuguese, Italian, Dutch and Polish, also without
-   their accents where people leave them out. */
+/* Folded names (fold.h): English, then German, French, Spanish, Portuguese, Italian, Dutch and Polish, also without accents where
+   people omit them. */
 static const struct {
     enum column_use use;
     unsigned kinds;
     const char *names;
-    bool cells; /* have to agree: in some language the name means something else */
+    bool cells; /* the cells must agree, because the name has another meaning in some language */
 } columns[] = {
     {COLUMN_VALUE, KINDS_ANY,
      "|value|values|indicator|indicators|indicator value|ioc|iocs|ioc value|observable|observables|observable value"
@@ -48,7 +48,7 @@ static const struct {
     {COLUMN_TO_IDS, 0, "|to ids|", false},
     {COLUMN_ACTION, 0, "|action|aktion|acción|accion|ação|azione|actie|", false},
     {COLUMN_MARKING, 0, "|meta desc|conditions of use|",
-     false}, /* of Zeek, where `comity export` writes label and id; as `comity export csv` writes them */
+     false}, /* Zeek's column in which `comity export` writes label and id; and the column of `comity export csv` */
     {COLUMN_ID, 0, "|id|", false},
 };
 

@@ -4,7 +4,7 @@
 
 #include "node/formats/table/column.h"
 
-/* `folded`: the whole name, by fold(). False: other words have to tell. */
+/* `folded`: the whole name after fold(). False if it is not a known name. */
 bool column_named(const char *folded, struct column *out);
 
 #endif

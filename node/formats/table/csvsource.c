@@ -80,7 +80,7 @@ static bool among(struct bytes text, const char *const *words) {
     return false;
 }
 
-/* The words of STIX 2.1's scale "None / Low / Med / High", with its values, also as colleagues abroad write them. */
+/* Reads the words of STIX 2.1's scale "None / Low / Med / High", also in other languages, as that scale's values. */
 static bool confidence_word(struct bytes text, int *out) {
     static const char *const low[] = {"low",   "niedrig", "gering", "faible", "bajo", "baja",
                                       "baixo", "baixa",   "basso",  "bassa",  "laag", NULL},
@@ -96,7 +96,7 @@ static bool confidence_read(struct bytes text, int *out) {
     char number[16];
     unsigned value;
     if (text.size == 2 && text.data[0] >= '1' && text.data[0] <= '9' && text.data[1] >= '0' && text.data[1] <= '9') {
-        *out = (text.data[0] - '0') * 10 + text.data[1] - '0'; /* as nearly all are written */
+        *out = (text.data[0] - '0') * 10 + text.data[1] - '0'; /* fast path for the usual two digits */
         return true;
     }
     if (text.size > 0 && text.data[text.size - 1] == '%') text = blanks_off(bytes_of(text.data, text.size - 1));
@@ -108,7 +108,7 @@ static bool confidence_read(struct bytes text, int *out) {
     return true;
 }
 
-/* MISP's word on whether anybody is to be alarmed by the value. An empty cell says nothing. */
+/* Reads MISP's to_ids flag: whether the value is for alerting. An empty cell leaves it unset. */
 static bool to_ids_read(struct csvsource *reader, struct bytes cell, struct generate_source *source) {
     static const char *const off[] = {"0", "0 0", "false", "no", "n", NULL}, *const on[] = {"1", "1 0", "true", "yes", "y", NULL};
     if (cell.size == 0) return true;
@@ -153,7 +153,7 @@ static bool labels_read(struct csvsource *reader, struct bytes cell, struct gene
     return true;
 }
 
-/* 47879 is 2031-01-31 in most spreadsheets, and another day in some. */
+/* True for a spreadsheet's date serial number. 47879 is 2031-01-31 in most spreadsheets, but another day in some. */
 static bool day_number(struct bytes cell) {
     size_t digits = 0;
     while (digits < cell.size && cell.data[digits] >= '0' && cell.data[digits] <= '9') digits++;
@@ -216,7 +216,7 @@ static enum observable_kind single(unsigned kinds) {
     return (kinds & (kinds - 1)) == 0 ? (enum observable_kind)__builtin_ctz(kinds) : OBSERVABLE_TEXT;
 }
 
-/* "192.0.2.16-31" and the like: several networks. False: it is no range, or *reason says what is wrong with it. */
+/* Reads a range such as "192.0.2.16-31" as several networks. False if it is not a range, or if *reason says why it is invalid. */
 static bool range_read(struct csvsource *reader, struct bytes cell, struct csvsource_values *out, const char **reason) {
     struct observable networks[READING_NETWORKS_MAX];
     const char *why = NULL;
@@ -256,7 +256,7 @@ static bool value_read(struct csvsource *reader, size_t field, struct bytes cell
     const char *reason = NULL;
     char none[96];
     enum err err = reading_value(reading, single(kinds), READING_PUBLISH, cell, &reader->arena, &reason);
-    /* A mapped address is called one of IPv6, and is one of IPv4. */
+    /* An IPv4-mapped address is declared as IPv6, but is really IPv4. */
     if (err == OK && (kinds_accepted(kinds) & (KINDS_OF(reading->value.kind) | KINDS_OF(reading->written.kind)))) {
         out->count++;
         return true;
@@ -271,7 +271,7 @@ static bool value_read(struct csvsource *reader, size_t field, struct bytes cell
     return refuse(reader, field, cell, reason);
 }
 
-/* As kindwords_type, whose answer is remembered: a table has few types and many rows. */
+/* Like kindwords_type, with a cache: a table has few types and many rows. */
 static enum kindwords_said type_read(struct csvsource *reader, struct bytes type, unsigned *kinds) {
     struct csvsource_type *known = &reader->types[(type.size + type.data[0] + type.data[type.size - 1]) % CSVSOURCE_TYPES];
     if (type.size > sizeof known->text) return kindwords_type(type, kinds);
@@ -284,7 +284,7 @@ static enum kindwords_said type_read(struct csvsource *reader, struct bytes type
     return known->said;
 }
 
-/* The length of a network, or the end of a range, stands in a column of its own: "24", "255.255.255.0", "192.0.2.31". */
+/* Joins an address with a prefix length or range end from another column: "24", "255.255.255.0", "192.0.2.31". */
 static struct bytes network(struct csvsource *reader, const struct csvrow *row, struct bytes cell) {
     struct bytes prefix = cell_of(reader, row, COLUMN_PREFIX), end = cell_of(reader, row, COLUMN_END);
     bool mask = prefix.size > 0 && memchr(prefix.data, '.', prefix.size);
@@ -332,7 +332,7 @@ static struct bytes part_next(struct bytes *rest) {
     return blanks_off(part);
 }
 
-/* MISP's "filename|sha256" beside "x.exe|...": each part has a type. */
+/* Reads MISP's composite values, such as type "filename|sha256" with "x.exe|...": each part has its own type. */
 static enum csvsource_said parts_read(struct csvsource *reader, size_t field, struct bytes type, struct bytes cell,
                                       struct csvsource_values *out) {
     struct bytes types = type;

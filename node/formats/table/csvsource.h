@@ -14,10 +14,10 @@
 struct csvsource_column {
     size_t field;
     unsigned kinds;
-    bool typed; /* the row's type says more about it */
+    bool typed; /* the row's type column narrows its kind */
 };
 
-/* A type that was met before, and what it means. */
+/* A cache of the types seen so far, with their meanings. */
 #define CSVSOURCE_TYPES 16
 struct csvsource_type {
     char text[32];
@@ -29,7 +29,7 @@ struct csvsource_type {
 struct csvsource {
     const struct intake_options *options; /* borrowed, as is the table */
     const struct table *table;
-    int fields[COLUMN_USE_COUNT]; /* which field holds it, or -1 */
+    int fields[COLUMN_USE_COUNT]; /* for each use, the index of its field, or -1 */
     int tlp;                      /* the field whose cells have to be TLP labels, or -1 */
     struct csvsource_column values[CSV_COLUMNS_MAX];
     size_t value_count;
@@ -40,8 +40,8 @@ struct csvsource {
     size_t status_count;
     struct csvmarks marks;
     struct csvsource_type types[CSVSOURCE_TYPES];
-    bool windows;       /* the row was no UTF-8: letters beyond ASCII are a guess, which no value may rest on */
-    struct arena arena; /* of the row under way */
+    bool windows;       /* the row was not UTF-8: non-ASCII letters are a guess, so no value may contain one */
+    struct arena arena; /* for the current row */
     char reason[CSVSOURCE_REASON_BYTES];
 };
 
@@ -54,21 +54,21 @@ bool csvsource_row(struct csvsource *reader, const struct csvrow *row, struct ge
 
 enum csvsource_said { CSVSOURCE_NOTHING, CSVSOURCE_VALUES, CSVSOURCE_REFUSED };
 
-/* The values of one cell: several in a range of addresses, and of a type such as "domain|ip". */
+/* The values of one cell. An address range, or a type such as "domain|ip", gives several. */
 struct csvsource_values {
     struct reading list[READING_NETWORKS_MAX];
     size_t count;
 };
 
-/* Of the column `index` of those that hold values. REFUSED: `reason` says why. */
+/* Reads the value column number `index`. If the cell is refused, `reason` says why. */
 enum csvsource_said csvsource_values(struct csvsource *reader, const struct csvrow *row, size_t index,
                                      struct csvsource_values *out) MUST_USE;
 
-/* Is this value, of the column `index`, only the host of a URL in another column of the row, or the domain above that host? Blocking it would
-   block everybody else on a shared site. A column that the operator chose is believed. */
+/* Is this value, of the column `index`, only the host of a URL in another column of the row, or the domain above that host?
+   Blocking it would block everybody else on a shared site. A column that the operator chose is believed. */
 bool csvsource_context(struct csvsource *reader, const struct csvrow *row, size_t index, struct observable value);
 
-/* Has a row without any value to be refused? Not where each kind of value has a column of its own. */
+/* True if a row without any value must be refused. That is not so if each kind of value has its own column. */
 bool csvsource_needs_value(const struct csvsource *reader);
 
 #endif

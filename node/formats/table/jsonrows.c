@@ -10,9 +10,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define SAMPLE_BYTES (64 * 1024) /* of objects, whose keys become the columns */
+#define SAMPLE_BYTES (64 * 1024) /* size of the sample of objects whose keys become the columns */
 
-/* One object taken apart. */
+/* One parsed object. */
 struct record {
     struct bytes keys[CSV_COLUMNS_MAX], values[CSV_COLUMNS_MAX];
     size_t count, depth;
@@ -23,16 +23,16 @@ struct record {
 
 struct jsonrows {
     const struct intake_options *options; /* of the caller */
-    struct intake_options own;            /* the same, with places of the table's rows turned back into those of the objects */
+    struct intake_options own;            /* a copy that maps positions in the generated table back to the objects */
     struct json *json;
     struct jsonwalk *walk;
     struct csv *csv;
     struct record record;
-    struct buf waiting;     /* objects, one behind the other, until the columns are known */
-    struct buf sizes;       /* of each: size_t */
-    struct buf rows;        /* of the objects that went into the table and may still be told of: struct row */
-    uint64_t next_line;     /* of the table */
-    struct buf names, line; /* each key and a zero byte; a row */
+    struct buf waiting;     /* concatenated objects that wait until the columns are known */
+    struct buf sizes;       /* each waiting object's size, as size_t */
+    struct buf rows;        /* a struct row for each object in the table that may still be reported */
+    uint64_t next_line;     /* the next line of the generated table */
+    struct buf names, line; /* the keys, each followed by a zero byte; the row being built */
     size_t name_count;
     bool begun; /* the columns are known */
 };
@@ -60,7 +60,7 @@ static void on_key(void *context, struct bytes key) {
     record->values[record->count++] = bytes_of(NULL, 0);
 }
 
-/* The values of a list stand in one cell, with commas between them. */
+/* The values of a list go into one cell, separated by commas. */
 static void value_add(struct record *record, struct bytes value) {
     if (record->count == 0 || record->full || value.size == 0) return;
     struct bytes *into = &record->values[record->count - 1];
@@ -92,13 +92,13 @@ static enum err record_read(struct record *record, struct jsonwalk *walk, struct
 
 #define ROWS_MAX 65536
 
-/* Where an object stands, and the line of the table that it became. */
+/* An object's position in the input, and its line in the generated table. */
 struct row {
     struct intake_place place;
     uint64_t line;
 };
 
-/* Rows are told of soon after they were read: the search begins at the last one. */
+/* Maps a table position back to the input. Rows are reported soon after they are read, so the search starts at the last one. */
 static struct intake_place place_back(const struct jsonrows *records, const struct intake_place *here) {
     struct intake_place place = *here;
     struct row row = {0};
@@ -161,7 +161,7 @@ static void cell_put(struct buf *out, struct bytes text) {
 
 static const uint8_t *name_next(const uint8_t *name) { return name + strlen((const char *)name) + 1; }
 
-/* The column of this key; name_count: it has none. */
+/* The column of this key; name_count if it has none. */
 static size_t name_find(const struct jsonrows *records, struct bytes key) {
     const uint8_t *name = records->names.data;
     size_t at = 0;
@@ -172,7 +172,7 @@ static size_t name_find(const struct jsonrows *records, struct bytes key) {
     return at;
 }
 
-/* Does the record say something that matters, such as its TLP, under a key that the first records did not have? */
+/* True if the record has an important key, such as its TLP, that the first records lacked. */
 static bool key_late(const struct jsonrows *records) {
     const struct record *record = &records->record;
     for (size_t i = 0; i < record->count; i++) {
@@ -200,7 +200,7 @@ static enum err line_feed(struct jsonrows *records) {
     return records->line.failed ? ERR_MEMORY : csv_feed(records->csv, bytes_of_buf(&records->line));
 }
 
-/* The record under way as a row. One with none of the columns (a feed's last line about itself) is a blank row. */
+/* Feeds the current record to the table as a row. A record with none of the columns, such as a feed's trailer, is a blank row. */
 static enum err row_feed(struct jsonrows *records, const struct intake_place *place) {
     const struct record *record = &records->record;
     const uint8_t *name = records->names.data;
@@ -211,7 +211,7 @@ static enum err row_feed(struct jsonrows *records, const struct intake_place *pl
             if (bytes_equal_text(record->keys[at], (const char *)name)) cell_put(&records->line, record->values[at]);
     }
     struct row row = {*place, records->next_line};
-    if (records->rows.size == ROWS_MAX * sizeof row) { /* the older half was told of long ago */
+    if (records->rows.size == ROWS_MAX * sizeof row) { /* the older half was reported long ago */
         records->rows.size /= 2;
         memcpy(records->rows.data, records->rows.data + records->rows.size, records->rows.size);
     }
@@ -235,7 +235,7 @@ static enum err record_take(struct jsonrows *records, struct bytes text, const s
     return OK;
 }
 
-/* The first objects are there: their keys are the columns. */
+/* Starts the table, with the keys of the first objects as its columns. */
 static enum err begin(struct jsonrows *records) {
     struct jsonwalk_fault fault;
     const uint8_t *text;
@@ -341,7 +341,7 @@ enum err jsonrows_finish(struct jsonrows *records) {
 
 /* --- is it one? --- */
 
-/* The end of the object that begins the text; 0: it is still to come. */
+/* The size of the object at the start of the text; 0 if it is incomplete. */
 static size_t object_size(struct bytes text) {
     size_t depth = 0;
     bool quoted = false;
@@ -375,7 +375,7 @@ bool jsonrows_likely(struct bytes head, bool *more) {
     while (key < head.size && head.data[key] <= ' ') key++;
     *more = head.size - key < sizeof "\"objects\"";
     if (key < head.size && head.data[key] != '"') *more = false;
-    /* As nearly all STIX begins: nobody has to wait for the end of the object. */
+    /* Nearly all STIX begins like this, so there is no need to wait for the object's end. */
     if (*more || head.data[key] != '"' || begins(head, key, "\"type\"") || begins(head, key, "\"objects\"")) return false;
     size_t size = object_size(bytes_of(head.data + at, head.size - at));
     *more = size == 0;

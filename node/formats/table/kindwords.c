@@ -4,7 +4,7 @@
 
 #include <string.h>
 
-#define WORDS_BYTES 160 /* of a name; a longer one is a text */
+#define WORDS_BYTES 160 /* size limit of a name; anything longer is prose */
 
 #define DOMAIN KINDS_OF(OBSERVABLE_DOMAIN)
 #define URL    KINDS_OF(OBSERVABLE_URL)
@@ -98,7 +98,7 @@ static unsigned noun(const char *word, size_t size) {
     return 0;
 }
 
-/* "sha 256" and "e mail" are one word each. */
+/* Joins "sha 256" and "e mail" into one word each. */
 static void join(char *words) {
     static const char *const pairs[] = {"sha 1", "sha 256", "sha 512", "md 5", "e mail", "ip v4", "ip v6"};
     for (size_t i = 0; i < sizeof pairs / sizeof *pairs; i++) {
@@ -116,21 +116,21 @@ static bool words_of(char words[static WORDS_BYTES], struct bytes name) {
     return words[0] != 0;
 }
 
-/* "MD5 hash" is an MD5: of a set, the single kind of hash counts. */
+/* "MD5 hash" means MD5: a specific hash kind narrows the set. */
 static unsigned narrowed(unsigned kinds, unsigned more) {
     if ((kinds & KINDS_HASH) == KINDS_HASH && (more & KINDS_HASH)) return (kinds & ~KINDS_HASH) | more;
     if ((more & KINDS_HASH) == KINDS_HASH && (kinds & KINDS_HASH)) return kinds;
     return kinds | more;
 }
 
-/* The size of the next word, at which *word then stands; 0: there is none. */
+/* Moves *word to the next word and returns its size; 0 at the end. */
 static size_t next(const char **word) {
     while (**word == ' ') ++*word;
     return strcspn(*word, " ");
 }
 
 enum kindwords_said kindwords_type(struct bytes type, unsigned *kinds) {
-    /* Words that change nothing beside those above. */
+    /* Filler words, which do not change the meaning of the words above. */
     static const char *const fillers[] = {
         "address", "addr",    "name",      "value",       "port",        "path",       "dst",         "src",   "intel",
         "type",    "file",    "source",    "dest",        "indicator",   "observable", "destination", "full",  "host",
@@ -146,7 +146,7 @@ enum kindwords_said kindwords_type(struct bytes type, unsigned *kinds) {
     static const char *const threats[] = {"phishing", "malware", "botnet",  "c2",         "cc",      "ransomware", "trojan",
                                           "spam",     "scanner", "payload", "exploit",    "dropper", "loader",     "stealer",
                                           "rat",      "scam",    "fraud",   "suspicious", NULL};
-    /* Alone they stand for values, beside other words for nothing. */
+    /* Words that name a kind of value only if they are alone. */
     static const struct noun alone[] = {{"address", KINDS_ADDRESS},    {"addr", KINDS_ADDRESS}, {"network", KINDS_ADDRESS},
                                         {"intel addr", KINDS_ADDRESS}, {"file", KINDS_HASH},    {"ioc", KINDS_ANY},
                                         {"indicator", KINDS_ANY}};
@@ -188,7 +188,8 @@ bool kindwords_fingerprint(struct bytes name) {
 }
 
 unsigned kindwords_column(struct bytes name) {
-    /* The column is about something else: a property of the value, the report that named it, or somebody who is no attacker. */
+    /* Words that show that a column is about something else: a property of the value, the report that named it, or somebody other
+       than the attacker. */
     static const char *const others[] = {
         "status",     "type",       "types",       "use",        "usage",        "purpose",     "count",       "counts",
         "number",     "total",      "port",        "ports",      "asn",          "country",     "city",        "region",
@@ -228,8 +229,8 @@ unsigned kindwords_column(struct bytes name) {
     }
     if (fold_find(words, "c c") || fold_find(words, "command and control")) kinds = kinds ? kinds : KINDS_PLACE;
     if ((kinds & KINDS_HASH) && !(kinds & ~KINDS_HASH) && kindwords_fingerprint(name)) return 0;
-    if (named && !(kinds & DOMAIN)) return 0;  /* "File name", against "Domain name" */
-    return source && kinds == URL ? 0 : kinds; /* where the report stands */
+    if (named && !(kinds & DOMAIN)) return 0;  /* "File name" is not a column of values, unlike "Domain name" */
+    return source && kinds == URL ? 0 : kinds; /* a source URL is the report's address, not an indicator */
 }
 
 const char *kindwords_text(unsigned kinds) {

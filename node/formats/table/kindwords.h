@@ -1,5 +1,5 @@
-/* kindwords: which kinds of values a name speaks of, whatever its spelling: the name of a column ("SHA256 Hash", "dst_ip", "C2
-   Server") or a type beside a value ("IPV4:PORT", "FileHash-SHA256", "hostname"). Pure. */
+/* kindwords: finds the kinds of values that a name refers to, in any spelling. The name is that of a column ("SHA256 Hash",
+   "dst_ip", "C2 Server"), or a type given with a value ("IPV4:PORT", "FileHash-SHA256", "hostname"). Pure. */
 #ifndef NODE_KINDWORDS_H
 #define NODE_KINDWORDS_H
 
@@ -9,10 +9,11 @@
 #define KINDS_ADDRESS  (KINDS_OF(OBSERVABLE_IPV4) | KINDS_OF(OBSERVABLE_IPV6))
 #define KINDS_HASH                                                                                                                 \
     (KINDS_OF(OBSERVABLE_MD5) | KINDS_OF(OBSERVABLE_SHA1) | KINDS_OF(OBSERVABLE_SHA256) | KINDS_OF(OBSERVABLE_SHA512))
-#define KINDS_PLACE (KINDS_ADDRESS | KINDS_OF(OBSERVABLE_DOMAIN) | KINDS_OF(OBSERVABLE_URL)) /* where something answers */
+/* kinds that name a network location */
+#define KINDS_PLACE (KINDS_ADDRESS | KINDS_OF(OBSERVABLE_DOMAIN) | KINDS_OF(OBSERVABLE_URL))
 #define KINDS_ANY   (KINDS_PLACE | KINDS_OF(OBSERVABLE_EMAIL) | KINDS_HASH)
 
-/* An address among names is an address: nobody means anything else by it. */
+/* A column of names also accepts addresses, which are unambiguous. */
 static inline unsigned kinds_accepted(unsigned kinds) {
     return kinds & KINDS_OF(OBSERVABLE_DOMAIN) ? kinds | KINDS_ADDRESS : kinds;
 }
@@ -20,7 +21,7 @@ static inline unsigned kinds_accepted(unsigned kinds) {
 enum kindwords_said {
     KINDWORDS_UNKNOWN,
     KINDWORDS_KINDS, /* *kinds holds them */
-    KINDWORDS_OTHER, /* something that is no such value: a file name, a mutex, a CVE */
+    KINDWORDS_OTHER, /* not a supported kind of value: a file name, a mutex, a CVE */
     KINDWORDS_THREAT /* a sort of threat ("phishing", "botnet_cc"), which says nothing of the value's form */
 };
 

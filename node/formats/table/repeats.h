@@ -1,5 +1,5 @@
-/* repeats: did a value stand in this input before, and with the same details? A node keeps one version of it: the first one.
-   Pure. */
+/* repeats: detects whether a value has appeared in this input before, and with the same details. A node keeps only the first
+   version. Pure. */
 #ifndef NODE_REPEATS_H
 #define NODE_REPEATS_H
 
@@ -9,14 +9,14 @@ enum repeats_said { REPEATS_NEW, REPEATS_SAME, REPEATS_OTHER };
 
 struct repeats_slot;
 
-/* Begin with zeros; release with repeats_free. Takes 16 bytes a value, and room for as many again. */
+/* Zero-initialise; release with repeats_free. Takes 16 bytes for each value, and as much again in reserve. */
 struct repeats {
     struct repeats_slot *slots;
     size_t count, capacity;
 };
 
 void repeats_free(struct repeats *repeats);
-/* `id`: 8 random bytes of the value's id; `text`: all that is said of it. Without memory every value is new. */
+/* `id`: 8 random bytes of the value's id; `text`: all its details. If memory runs out, every value counts as new. */
 enum repeats_said repeats_add(struct repeats *repeats, uint64_t id, struct bytes text);
 
 #endif

@@ -10,11 +10,11 @@
 #include <string.h>
 
 #define SAMPLE_ROWS 400
-#define NAMES_ROWS  40 /* so many rows of titles and texts may stand above the first values */
+#define NAMES_ROWS  40 /* the most rows of titles and prose above the first values */
 
 /* --- the delimiter --- */
 
-/* "sep=;" in the first line, which spreadsheets write and understand. Returns what it takes. */
+/* Reads the line "sep=;" that spreadsheets write and understand. Returns its size. */
 static size_t separator_line(struct bytes text, char *delimiter) {
     const uint8_t *newline = text.size > 0 ? memchr(text.data, '\n', text.size) : NULL;
     struct bytes line = bytes_of(text.data, newline ? (size_t)(newline - text.data) : text.size);
@@ -25,12 +25,12 @@ static size_t separator_line(struct bytes text, char *delimiter) {
     return newline ? (size_t)(newline - text.data) + 1 : text.size;
 }
 
-/* How a table looks when this delimiter parts its fields. */
+/* The result of splitting the sample at one candidate delimiter. */
 struct split {
     char delimiter;
-    size_t fields;  /* that most rows have */
-    unsigned share; /* of the rows that have so many, in percent */
-    bool named;     /* a row of names holds one for values */
+    size_t fields;  /* the most common field count */
+    unsigned share; /* percentage of rows with that count */
+    bool named;     /* a header row names a column of values */
 };
 
 /* A field's name in IntelMQ or the Elastic Common Schema, which may also be a valid domain: "source.network", "host.name". */
@@ -56,8 +56,8 @@ static bool names_cell_below(struct bytes cell, struct bytes below, struct table
     return says_more && kind == OBSERVABLE_TEXT && below.size > 0 && column_of_name(below).use != column.use;
 }
 
-/* Is the walk's row a header, although some of its cells could be domains? It is if all of those are names of fields, or if the next
-   row has what one of its cells announces. */
+/* Is the walk's row a header, although some of its cells could be domains? It is if all those cells are field names, or if the next
+   row has the kind of value that one of its cells names. */
 static bool names_despite_domains(const struct tablerows *walk, struct tablecells *cells) {
     const struct csvrow *row = &walk->row;
     struct tablerows below;
@@ -74,7 +74,7 @@ static bool names_despite_domains(const struct tablerows *walk, struct tablecell
     return followed && (paths || announced);
 }
 
-/* May the cells be names of columns? `known`: how many say what their column holds. `walk` stands at the row; null: no row follows. */
+/* True if the cells may be column names. *known: how many are known names. `walk` is at the row; null: no row follows. */
 static bool names_row(const struct csvrow *row, const struct tablerows *walk, struct tablecells *cells, unsigned *known,
                       bool *values) {
     bool domains = false;
@@ -122,7 +122,7 @@ static struct split split_find(struct bytes text, bool last, struct tablecells *
     struct split best = {.delimiter = ',', .fields = 1};
     for (size_t i = 0; i < sizeof delimiters - 1; i++) {
         struct split split = split_by(text, last, delimiters[i], cells);
-        /* A list has a delimiter in a line here and there. */
+        /* A list may have a delimiter in a few lines, so most rows must agree. */
         if (split.fields > 1 && (split.named || split.share > 50) && better(&split, &best)) best = split;
     }
     return best;
@@ -139,7 +139,7 @@ static void names_take(struct table *table, const struct csvrow *row, uint64_t l
     }
 }
 
-/* A comment may name the columns of the rows behind it. */
+/* A comment may name the columns of the rows after it. */
 static bool names_in_comment(struct table *table, const struct tablerows *walk, size_t fields, struct tablecells *cells,
                              struct arena *arena) {
     struct csvrow row;
@@ -157,7 +157,7 @@ static bool names_in_comment(struct table *table, const struct tablerows *walk, 
     return taken;
 }
 
-/* How many columns it names, if it can be a row of names that nobody knows: short texts, and no number among them. */
+/* If the row may be a header of unknown names (short texts, no numbers), returns how many columns it names. */
 static size_t names_perhaps(const struct csvrow *row) {
     size_t filled = 0;
     for (size_t i = 0; i < row->field_count; i++) {
@@ -169,8 +169,8 @@ static size_t names_perhaps(const struct csvrow *row) {
     return filled;
 }
 
-/* Finds the row of names above the first values: the one with most known names, else the one that names most columns. Titles and
-   texts may stand around it. */
+/* Finds the header above the first values: the row with the most known names, or else the one that names the most columns. Titles
+   and prose may surround it. */
 static void names_find(struct table *table, struct tablerows *walk, size_t fields, struct tablecells *cells, struct arena *arena) {
     struct csvrow *row = &walk->row;
     unsigned most = 0, known;
@@ -190,7 +190,7 @@ static void names_find(struct table *table, struct tablerows *walk, size_t field
     }
     if (most > 0) return;
     bool commented = names_in_comment(table, walk, fields, cells, arena);
-    if (!commented && table->names_line > 0 && data) return; /* names that nobody knows */
+    if (!commented && table->names_line > 0 && data) return; /* a header of unknown names */
     table->first_at = walk->start;
     table->first_line = walk->start_line;
     if (!commented) {
@@ -248,7 +248,7 @@ bool table_likely(struct bytes text, bool last) {
     bool likely = false;
     if (!table) return false;
     bool learned = table_learn(table, (struct table_sample){text, last, false}, NULL, &arena);
-    /* Unclear ones, too: the table's reader says why. */
+    /* An ambiguous table counts too: the table's reader reports the ambiguity. */
     if (table->count > 1) likely = learned ? tablecells_tells(table) : table->unclear;
     arena_free(&arena);
     free(table);

@@ -16,13 +16,13 @@
 struct seen {
     unsigned filled, kinds[OBSERVABLE_KIND_COUNT];
     unsigned numbers, dates;
-    uint64_t latest_ms;      /* of the dates */
+    uint64_t latest_ms;      /* the latest date among the cells */
     unsigned blanks;         /* cells of several words */
-    unsigned types, threats; /* words for kinds of values, those of no use here included; words for sorts of threats */
+    unsigned types, threats; /* cells that name a kind of value, supported or not; cells that name a sort of threat */
     unsigned kinded;         /* words for kinds of values that can be published */
-    unsigned ids;            /* of STIX objects */
-    unsigned labels;         /* TLP and PAP, named in full */
-    unsigned alone;          /* no other column of values had something in this row */
+    unsigned ids;            /* cells that are STIX ids */
+    unsigned labels;         /* cells that are full TLP or PAP labels */
+    unsigned alone;          /* rows in which no other value column was filled */
     unsigned orders[3];      /* dates that prove an order */
 };
 
@@ -149,7 +149,7 @@ static void leave_out(struct table_column *column, const char *doubt) {
     column->doubt = doubt;
 }
 
-/* "2", or the name in any case. */
+/* True if the operator's choice means this column: by its number ("2") or its name, ignoring case. */
 static bool chosen(const struct table_column *column, size_t index, struct bytes name) {
     char a[160], b[160], number[24];
     snprintf(number, sizeof number, "%zu", index + 1);
@@ -183,7 +183,7 @@ static bool free_to_judge(const struct table_column *column, enum column_use use
     return column->by != TABLE_BY_OPERATOR && column->column.use == use;
 }
 
-/* In some tables the column "indicator" says of which kind the value beside it is. */
+/* Finds the type column. In some tables the column "indicator" holds the kind of the value next to it. */
 static void types_settle(struct judging *judging) {
     struct table *table = judging->table;
     size_t best = SIZE_MAX;
@@ -196,7 +196,7 @@ static void types_settle(struct judging *judging) {
             column->column = (struct column){COLUMN_TYPE, 0, true};
         if (column->column.use != COLUMN_TYPE) continue;
         unsigned weight = column->by == TABLE_BY_OPERATOR ? UINT32_MAX : seen->types + 1;
-        /* Many words, and none for a kind of value: it is the type of something else. */
+        /* A column with many words but no kind of value is the type of something else. */
         if (column->by != TABLE_BY_OPERATOR && seen->types == 0 && (seen->filled > 2 || seen->threats > 0)) {
             leave_out(column, NULL);
         } else if (weight > most) {
@@ -217,7 +217,7 @@ static bool begins(struct bytes name, const char *const *words) {
     return false;
 }
 
-/* Several columns that could each hold the values: those that do so by name and cells, or nobody knows. */
+/* If several columns could hold the values, uses those whose name and cells both say so; otherwise the table is ambiguous. */
 static bool generics_settle(struct judging *judging) {
     static const char *const sources[] = {"src", "source", NULL}, *const destinations[] = {"dst", "dest", NULL};
     struct table *table = judging->table;
@@ -248,7 +248,7 @@ static bool generics_settle(struct judging *judging) {
     return true;
 }
 
-/* Names that say it by a word are believed when the cells agree. */
+/* A column whose name only contains a word for a kind is accepted if its cells agree. */
 static void named_settle(struct judging *judging) {
     static const char *const contacts[] = {"email", "e mail", "emails", NULL};
     struct table *table = judging->table;
@@ -277,7 +277,7 @@ static void named_settle(struct judging *judging) {
     }
 }
 
-/* Nothing but the cells tells: the first column of hosts and URLs counts, and the first of each kind of hash. */
+/* With only the cells to go by, uses the first column of hosts or URLs, and the first of each kind of hash. */
 static void cells_settle(struct judging *judging) {
     struct table *table = judging->table;
     unsigned taken = 0;
@@ -323,7 +323,7 @@ static void labels_settle(struct judging *judging) {
     }
 }
 
-/* A table says each of these once. */
+/* These meanings may each have only one column. */
 static bool singles_settle(struct judging *judging) {
     struct table *table = judging->table;
     size_t seen[COLUMN_USE_COUNT];
@@ -384,7 +384,8 @@ static bool delimiter_unclear(const struct judging *judging, const struct column
     return true;
 }
 
-/* No column holds values, by its name or its cells. One in which half of the cells do shows that this is a table nevertheless. */
+/* Fails because no column holds values, by name or cells. A column in which half of the cells are values still shows that the input
+   is a table. */
 static bool fail_none(struct judging *judging) {
     struct table *table = judging->table;
     table->fault_line = table->names_line ? table->names_line : table->first_line;

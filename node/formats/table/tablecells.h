@@ -6,22 +6,22 @@
 
 struct tablecells;
 
-struct tablecells *tablecells_new(void); /* null without memory */
+struct tablecells *tablecells_new(void); /* null if out of memory */
 void tablecells_free(struct tablecells *cells);
 
 /* The kind of value that a cell holds; OBSERVABLE_TEXT: none. */
 enum observable_kind tablecells_kind(struct tablecells *cells, struct bytes cell);
 
-/* Nothing is said: "n/a", "-", "none". */
+/* True for a placeholder: "n/a", "-", "none". */
 bool tablecells_empty(struct bytes cell);
 
-/* Looks at a row of values; the columns say what their names mean. */
+/* Adds a row of values to the statistics. The columns must already have the meanings of their names. */
 void tablecells_add(struct tablecells *cells, const struct table *table, const struct csvrow *row);
 
 /* Settles the columns. False: table->reason says which ones are unclear, and which option settles it. */
 bool tablecells_judge(struct tablecells *cells, struct table *table, const struct column_choices *choices) MUST_USE;
 
-/* Is it a table also for somebody who was not told so? */
+/* True if the input is evidently a table, even without being declared as one. */
 bool tablecells_tells(const struct table *table);
 
 #endif

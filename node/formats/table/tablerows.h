@@ -1,16 +1,16 @@
-/* tablerows: the rows of a table's begin, one after the other, to learn from: blank ones and comments are passed over. Pure. */
+/* tablerows: iterates over a table's first rows, to learn its layout. Blank rows and comments are skipped. Pure. */
 #ifndef NODE_TABLEROWS_H
 #define NODE_TABLEROWS_H
 
 #include "node/formats/text/csvrow.h"
 
 struct tablerows {
-    struct csvrow row; /* the one under way */
+    struct csvrow row; /* the current row */
     struct bytes text;
     bool last;       /* the text ends where the input does */
-    size_t at, next; /* where the row stands, and what follows it */
+    size_t at, next; /* offsets of the current row and of the next */
     uint64_t line;   /* from 1 */
-    size_t start;    /* of the first row */
+    size_t start;    /* offset of the first row */
     uint64_t start_line;
     struct bytes names; /* the last comment, without its mark: it may name the columns */
     uint64_t names_line;
@@ -20,10 +20,10 @@ void tablerows_begin(struct tablerows *rows, struct bytes text, bool last, char 
 void tablerows_end(struct tablerows *rows);
 bool tablerows_next(struct tablerows *rows);
 
-/* Goes on at a place where a row begins. */
+/* Continues at an offset where a row begins. */
 void tablerows_from(struct tablerows *rows, size_t at, uint64_t line);
 
-/* Does a comment begin here? One with a semicolon is known by its place: nothing stands in front of it. */
+/* True if a comment begins here. A semicolon starts a comment only at the very start of a line. */
 bool tablerows_comment(struct bytes text, char delimiter);
 
 #endif

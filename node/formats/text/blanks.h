@@ -1,5 +1,5 @@
-/* blanks: a text without the blanks around it, those included that nobody sees: no-break spaces, zero-width ones, a byte order
-   mark. Pure. */
+/* blanks: trims white space around a text, including invisible kinds: no-break spaces, zero-width spaces, a byte order mark.
+   Pure. */
 #ifndef NODE_BLANKS_H
 #define NODE_BLANKS_H
 

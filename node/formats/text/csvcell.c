@@ -2,7 +2,7 @@
 
 #include <string.h>
 
-/* Spreadsheets of some countries take the wide forms of = + - @ for the narrow ones. */
+/* Some locales' spreadsheets treat the full-width forms of = + - @ like the ASCII ones. */
 static bool wide_operator(struct bytes text) {
     static const char *const operators[] = {"\xef\xbc\x9d", "\xef\xbc\x8b", "\xef\xbc\x8d", "\xef\xbc\xa0"};
     for (size_t i = 0; text.size >= 3 && i < sizeof operators / sizeof *operators; i++)
@@ -10,7 +10,7 @@ static bool wide_operator(struct bytes text) {
     return false;
 }
 
-/* Does it begin like a formula, also behind blanks and quotes, which some programs take away? */
+/* True if the text begins like a formula, even after spaces and quotes, which some programs strip. */
 static bool formula_like(struct bytes text) {
     size_t at = 0;
     while (at < text.size && (text.data[at] == ' ' || text.data[at] == '\'' || text.data[at] == '"')) at++;

@@ -30,20 +30,20 @@ static bool take(struct reader *reader, char c) {
     return true;
 }
 
-/* Also "de" in "31 de diciembre de 2031". */
+/* Skips white space, and the "de" in "31 de diciembre de 2031". */
 static void blanks(struct reader *reader) {
     while (take(reader, ' ') || take(reader, ',')) continue;
     if (reader->end - reader->at > 3 && memcmp(reader->at, "de ", 3) == 0) reader->at += 3;
 }
 
-/* How many digits it had, at most `most`; 0: none stands here, or more than that. */
+/* Reads a number and returns its digit count; 0 if there is no number, or it has more than `most` digits. */
 static unsigned number(struct reader *reader, unsigned most, unsigned *out) {
     unsigned count = 0;
     for (*out = 0; left(reader) && digit(*reader->at) && count <= most; count++) *out = *out * 10 + (unsigned)(*reader->at++ - '0');
     return count > most ? 0 : count;
 }
 
-/* "Jan", "January"; 0: no month. */
+/* Reads a month's name ("Jan", "January"); 0 if there is none. */
 static unsigned month_word(struct reader *reader) {
     size_t size = 0;
     while (reader->at + size < reader->end && letter(reader->at[size])) size++;
@@ -56,7 +56,7 @@ static unsigned month_word(struct reader *reader) {
 
 static unsigned whole_year(unsigned year, unsigned digits) { return digits > 2 ? year : year + (year < 70 ? 2000 : 1900); }
 
-/* "Wed, 02 Dec 2026", "31-Jan-2031", "January 31st, 2031": the month is a word. */
+/* Reads a date whose month is a word: "Wed, 02 Dec 2026", "31-Jan-2031", "January 31st, 2031". */
 static bool worded(struct reader *reader, struct day *out) {
     static const char *const endings[] = {"st", "nd", "rd", "th", "er"};
     struct reader trial = *reader;
@@ -84,7 +84,7 @@ static bool worded(struct reader *reader, struct day *out) {
     return true;
 }
 
-/* The month is a number. */
+/* Reads a date whose month is a number. */
 static enum date_said numbered(struct reader *reader, enum date_order order, struct day *out, enum date_order *proved) {
     unsigned parts[3], digits[3];
     char separator = 0;
@@ -96,7 +96,7 @@ static enum date_said numbered(struct reader *reader, enum date_order order, str
     *out = (struct day){parts[0], parts[1], parts[2]};
     if (digits[0] == 4 && digits[1] <= 2 && digits[2] <= 2) return DATE_GOOD;
     if (digits[0] > 2 || digits[1] > 2 || digits[2] == 3 || digits[2] == 1) return DATE_NONE;
-    if (separator == '-' && digits[2] == 2) return DATE_NONE; /* 26-02-17 can be anything */
+    if (separator == '-' && digits[2] == 2) return DATE_NONE; /* 26-02-17 is too ambiguous */
     *out = (struct day){whole_year(parts[2], digits[2]), parts[1], parts[0]};
     if (separator == '.') return DATE_GOOD;
     if (parts[0] > 12 || parts[1] > 12) *proved = order = parts[0] > 12 ? DATE_DAY_FIRST : DATE_MONTH_FIRST;
@@ -132,7 +132,7 @@ static bool zone(struct reader *reader, long *east) {
     return (digits == 2 || digits == 4) && hours <= 14 && minutes < 60;
 }
 
-/* The time behind a day, if there is one; the zone behind it. */
+/* Reads the time after a date, if there is one, and the zone after that. */
 static bool clock_time(struct reader *reader, struct tm *out, unsigned *ms, long *east) {
     unsigned hour, minute, second = 0, weight = 100;
     *ms = 0;
@@ -168,7 +168,7 @@ static bool epoch(struct bytes text, uint64_t *out_ms) {
     return size == 10 || size == 13;
 }
 
-/* `whole_day`: no time stands behind the day. */
+/* `whole_day`: the date has no time. */
 static enum date_said parse(uint64_t *out_ms, struct bytes text, enum date_order order, enum date_order *proved, bool *whole_day) {
     struct reader reader;
     struct day day = {0};
@@ -186,7 +186,8 @@ static enum date_said parse(uint64_t *out_ms, struct bytes text, enum date_order
     *whole_day = !left(&reader);
     if (!clock_time(&reader, &tm, &ms, &east) || left(&reader)) return DATE_NONE;
     time_t seconds = timegm(&tm);
-    if (!gmtime_r(&seconds, &back) || back.tm_mon != (int)day.month - 1) return DATE_NONE; /* the 31st of April */
+    /* an impossible date, such as 31 April */
+    if (!gmtime_r(&seconds, &back) || back.tm_mon != (int)day.month - 1) return DATE_NONE;
     int64_t total = ((int64_t)seconds - east) * 1000 + ms;
     *out_ms = total < 1 ? 1 : (uint64_t)total;
     return said;

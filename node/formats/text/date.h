@@ -1,5 +1,5 @@
-/* date: a moment as people and spreadsheets write it in a table: "2031-01-31", "31.01.2031", "Jan 31, 2031 9:41 PM", "2031-01-31
-   10:00:00 +02:00", seconds since 1970. Without a zone it is UTC, without a time the day's first moment. Pure. */
+/* date: parses a time as people and spreadsheets write it in a table: "2031-01-31", "31.01.2031", "Jan 31, 2031 9:41 PM",
+   "2031-01-31 10:00:00 +02:00", seconds since 1970. Without a zone it is UTC, without a time the start of the day. Pure. */
 #ifndef NODE_DATE_H
 #define NODE_DATE_H
 
@@ -10,12 +10,12 @@ enum date_order { DATE_ORDER_UNKNOWN, DATE_DAY_FIRST, DATE_MONTH_FIRST };
 
 enum date_said {
     DATE_NONE,   /* no date */
-    DATE_GOOD,   /* *out_ms holds it: never 0, and 1 for what lies before 1970 */
-    DATE_UNCLEAR /* it could be two days, and the order that would tell is not known */
+    DATE_GOOD,   /* *out_ms has the time: never 0, and 1 for times before 1970 */
+    DATE_UNCLEAR /* ambiguous: the order of day and month is not known */
 };
 
 enum date_said date_parse(uint64_t *out_ms, struct bytes text, enum date_order order) MUST_USE;
-/* The same of a date until which something holds: a day without a time is over when it has passed, not when it begins. */
+/* Like date_parse, for an end date: a date without a time means the end of that day. */
 enum date_said date_parse_until(uint64_t *out_ms, struct bytes text, enum date_order order) MUST_USE;
 
 /* The order that this text proves: "31/01/2031" has the day first. */

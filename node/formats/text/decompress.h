@@ -4,7 +4,7 @@
 
 #include "crypto/bytes.h"
 
-#define DECOMPRESS_MAGIC_BYTES 10 /* so many bytes tell the format */
+#define DECOMPRESS_MAGIC_BYTES 10 /* bytes needed to detect the format */
 
 struct decompress;
 

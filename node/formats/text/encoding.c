@@ -16,7 +16,7 @@ bool encoding_find(struct encoding *encoding, struct bytes head) {
     if (at[0] == 0xfe && at[1] == 0xff) encoding->form = ENCODING_UTF16_BIG;
     if (encoding->form != ENCODING_PLAIN || (at[0] && at[1])) return true;
     if (head.size < 4) return false;
-    /* No text has zero bytes; of two ASCII characters in UTF-16 every other byte is one. */
+    /* Text has no zero bytes, but in UTF-16 every other byte of ASCII characters is zero. */
     if (at[0] && at[2] && !at[3]) encoding->form = ENCODING_UTF16_LITTLE;
     if (at[1] && at[3] && !at[2]) encoding->form = ENCODING_UTF16_BIG;
     return true;
@@ -50,7 +50,7 @@ static uint32_t unit_at(const struct encoding *encoding, const uint8_t *at) {
     return encoding->form == ENCODING_UTF16_LITTLE ? at[0] | (uint32_t)at[1] << 8 : at[1] | (uint32_t)at[0] << 8;
 }
 
-/* One character from `left` bytes; returns how many it took; 0: the rest of it is to come. */
+/* Decodes one character from `left` bytes, and returns its size; 0 if it is incomplete. */
 static size_t character_take(struct encoding *encoding, const uint8_t *at, size_t left) {
     if (left < 2) return 0;
     uint32_t first = unit_at(encoding, at);

@@ -16,7 +16,7 @@ struct encoding {
 
 void encoding_free(struct encoding *encoding);
 
-/* Finds the form from the input's first bytes; byte order marks are left in the text. False: more of them have to be seen. */
+/* Detects the encoding from the input's first bytes; a byte order mark stays in the text. False: more bytes are needed. */
 bool encoding_find(struct encoding *encoding, struct bytes head) MUST_USE;
 
 /* Finds out how lines end, from the input's first lines in UTF-8 (`last`: there are no more). */
@@ -26,8 +26,7 @@ void encoding_find_lines(struct encoding *encoding, struct bytes text, bool last
    sequences become U+FFFD. */
 struct bytes encoding_read(struct encoding *encoding, struct bytes piece);
 
-/* Appends text in Windows-1252, as which spreadsheets save where nobody asks for UTF-8. False: it has bytes that mean nothing
-   there. */
+/* Appends Windows-1252 text as UTF-8; spreadsheets save in that encoding by default. False if it has undefined bytes. */
 bool encoding_windows(struct buf *out, struct bytes text) MUST_USE;
 
 /* The text as UTF-8: the text itself, or its conversion from Windows-1252 in `room`, which is cleared first. Text in neither

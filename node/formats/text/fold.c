@@ -2,8 +2,8 @@
 
 #include <string.h>
 
-/* How many bytes of UTF-8 here are a space, a dash or another mark that parts words; 0: none. U+00A0 to U+00BF, U+2000 to U+206F,
-   U+3000. */
+/* The size in bytes of a space, dash or other word separator at this position; 0: there is none. Covers U+00A0 to U+00BF, U+2000 to
+   U+206F and U+3000. */
 static size_t mark_size(struct bytes text, size_t at) {
     const uint8_t *c = text.data + at;
     if (at + 1 < text.size && c[0] == 0xc2) return 2;
@@ -13,7 +13,7 @@ static size_t mark_size(struct bytes text, size_t at) {
 
 static bool letter(uint8_t c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c >= 0x80; }
 
-/* ASCII capitals, and those of U+00C0 to U+00DE, whose second byte this is. */
+/* Lower-cases ASCII capitals, and the second byte of those from U+00C0 to U+00DE. */
 static uint8_t lower(uint8_t before, uint8_t c) {
     if (c >= 'A' && c <= 'Z') return c | 0x20;
     return before == 0xc3 && c >= 0x80 && c <= 0x9e && c != 0x97 ? c + 0x20 : c;

@@ -4,11 +4,12 @@
 
 #include "crypto/bytes.h"
 
-/* Letters and digits stay, ASCII and beyond; anything else, no-break spaces and dashes too, parts words. `camel`: so does the step
-   from a small to a capital letter ("tlpMarking"). Ends with a zero byte. False: `out` was too small, and holds what fitted. */
+/* Letters and digits are kept, also non-ASCII ones; anything else separates words, including no-break spaces and dashes. With
+   `camel`, so does a change from lower to upper case ("tlpMarking"). The result is zero-terminated. False: `out` was too small and
+   is truncated. */
 bool fold(char *out, size_t room, struct bytes text, bool camel);
 
-/* Do these words stand in folded text, whole? Returns where, or null. */
+/* Finds these whole words in folded text; null if they are absent. */
 const char *fold_find(const char *folded, const char *words);
 
 #endif

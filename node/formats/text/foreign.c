@@ -54,7 +54,7 @@ bool foreign_noise(struct bytes head) {
         high += byte >= 0x80;
         controls += byte > 0 && byte < ' ' && !strchr("\t\n\v\f\r\x1b", byte);
     }
-    /* Some logs part their fields by a control character, and a crash leaves runs of zeros in others. */
+    /* Some logs separate their fields with a control character, and a crash leaves runs of zeros in others. */
     return controls > 3 && controls * 25 > head.size - zeros && (zeros > 0 || high * 4 > head.size);
 }
 

@@ -1,4 +1,5 @@
-/* foreign: files that are no text of values, and what makes one of them: office documents, web pages, STIX 1 and others. Pure. */
+/* foreign: recognises files that are not lists of values (office documents, web pages, STIX 1 and others), and says how to convert
+   them. Pure. */
 #ifndef NODE_FOREIGN_H
 #define NODE_FOREIGN_H
 
@@ -7,7 +8,7 @@
 /* Describes the file type that begins with `head`, and how to get its values; null: unknown type. */
 const char *foreign_file(struct bytes head);
 
-/* The same of those types that are no text at all. */
+/* Like foreign_file, for only the binary file types. */
 const char *foreign_binary(struct bytes head);
 
 /* Is this binary data of an unknown type? `head` is not UTF-16. */

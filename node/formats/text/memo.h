@@ -10,13 +10,13 @@
 
 struct memo {
     struct memo_place {
-        uint8_t size; /* of the text; 0: nothing is remembered here */
+        uint8_t size; /* size of the text; 0: the slot is empty */
         uint8_t value;
         uint8_t text[MEMO_TEXT_BYTES_MAX];
     } places[MEMO_PLACES];
 };
 
-/* In the header: it stands in the way of every property of every object. */
+/* Inline, because it runs for every property of every object. */
 static inline struct memo_place *memo_place_of(struct memo *memo, struct bytes text) {
     uint64_t first = 0, last = 0;
     size_t part = text.size < 8 ? text.size : 8;
@@ -25,7 +25,7 @@ static inline struct memo_place *memo_place_of(struct memo *memo, struct bytes t
     return &memo->places[((first ^ (last << 1) ^ text.size) * 0x9e3779b97f4a7c15ull) >> 56];
 }
 
-/* -1: it is not remembered. */
+/* Returns the cached result, or -1. */
 static inline int memo_find(struct memo *memo, struct bytes text) {
     if (text.size == 0 || text.size > MEMO_TEXT_BYTES_MAX) return -1;
     const struct memo_place *place = memo_place_of(memo, text);

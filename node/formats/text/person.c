@@ -4,11 +4,11 @@
 
 #define EXCERPT_BYTES 150
 
-#define WORD_BYTES 96 /* of a word before its key is made; longer ones are cut */
+#define WORD_BYTES 96 /* size limit of a word before its key is made; longer ones are truncated */
 
 /* --- letters: their plain Latin equivalents --- */
 
-/* From U+00C0 to U+017F. */
+/* Transliterations of U+00C0 to U+017F. */
 static const char *const latin[] = {
     "a", "a", "a", "a", "a", "a", "a", "c", "e", "e", "e", "e", "i", "i", "i", "i", "d", "n", "o", "o", "o", "o", "o", "",
     "o", "u", "u", "u", "u", "y", "t", "s", "a", "a", "a", "a", "a", "a", "a", "c", "e", "e", "e", "e", "i", "i", "i", "i",
@@ -19,18 +19,18 @@ static const char *const latin[] = {
     "o", "o", "o", "o", "r", "r", "r", "r", "r", "r", "s", "s", "s", "s", "s", "s", "s", "s", "t", "t", "t", "t", "t", "t",
     "u", "u", "u", "u", "u", "u", "u", "u", "u", "u", "u", "u", "w", "w", "y", "y", "y", "z", "z", "z", "z", "z", "z", "s"};
 
-/* From U+0430 on, the small letters; large ones stand 32 before. Then those from U+0450. */
+/* Transliterations of the lower-case letters from U+0430 (capitals are 32 lower), then of those from U+0450. */
 static const char *const cyrillic[] = {"a", "b", "v", "g", "d", "e", "zh", "z",  "i",  "i",  "k", "l",  "m", "n", "o",  "p",
                                        "r", "s", "t", "u", "f", "h", "ts", "ch", "sh", "sh", "",  "i",  "",  "e", "iu", "ia",
                                        "e", "e", "d", "g", "e", "z", "i",  "i",  "i",  "l",  "n", "ch", "k", "i", "u",  "dz"};
 
-/* From U+03B1 on. */
+/* Transliterations from U+03B1 on. */
 static const char *const greek[] = {"a", "v", "g", "d", "e", "z", "i", "th", "i",  "k", "l", "m", "n", "x", "o",
                                     "p", "r", "s", "s", "t", "u", "f", "h",  "ps", "o", "i", "u", "o", "u", "o"};
 
 #define COUNT(table) (sizeof(table) / sizeof *(table))
 
-/* Null: it is no letter of these scripts. "" is a letter that is not written. */
+/* A letter's transliteration; null if it is not a letter of these scripts, "" if the letter is dropped. */
 static const char *plain(uint32_t letter) {
     if (letter >= 0xc0 && letter < 0xc0 + COUNT(latin)) return latin[letter - 0xc0];
     if (letter >= 0x410 && letter < 0x430) letter += 32;
@@ -40,7 +40,7 @@ static const char *plain(uint32_t letter) {
     if (letter >= 0x386 && letter < 0x390) return &"a\0?\0e\0i\0i\0?\0o\0?\0u\0o"[2 * (letter - 0x386)];
     if (letter >= 0x3ac && letter < 0x3b0) return &"a\0e\0i\0i"[2 * (letter - 0x3ac)];
     if (letter >= 0x3b1 && letter < 0x3b1 + COUNT(greek)) return greek[letter - 0x3b1];
-    return letter >= 0x300 && letter < 0x370 ? "" : NULL; /* accents that stand behind their letter */
+    return letter >= 0x300 && letter < 0x370 ? "" : NULL; /* combining accents are dropped */
 }
 
 /* --- the next character --- */
@@ -49,7 +49,7 @@ static int digit(uint8_t byte) {
     return byte >= '0' && byte <= '9' ? byte - '0' : (byte | 0x20) >= 'a' && (byte | 0x20) <= 'f' ? (byte | 0x20) - 'a' + 10 : -1;
 }
 
-/* "\u00fc" at the text's begin; 0: it is none. */
+/* Decodes an escape such as "\u00fc" at the start of the text; 0 if there is none. */
 static uint32_t escaped(struct bytes text) {
     uint32_t letter = 0;
     if (text.size < 6 || text.data[0] != '\\' || text.data[1] != 'u') return 0;
@@ -122,14 +122,14 @@ static size_t key_of(char key[static PERSON_KEY_BYTES], const char *word, size_t
         }
         for (; *to; to++)
             if (length == 0 || key[length - 1] != *to || (*to >= '0' && *to <= '9'))
-                key[length++] = *to; /* a doubled letter is one */
+                key[length++] = *to; /* a doubled letter counts once */
         at += taken;
     }
     key[length] = 0;
     return length;
 }
 
-/* One letter more, less, another, or two exchanged. */
+/* True if the words differ by at most one inserted, deleted or replaced letter, or one transposition. */
 static bool nearly(const char *a, size_t a_size, const char *b, size_t b_size) {
     size_t same = 0, end = 0;
     if (a_size > b_size) return nearly(b, b_size, a, a_size);
@@ -145,11 +145,11 @@ static bool nearly(const char *a, size_t a_size, const char *b, size_t b_size) {
 
 #define LETTER(letter) (1u << ((letter) - 'a'))
 #define DIGIT          (1u << 26)
-#define SPECIAL        (1u << 27) /* part of a word perhaps, but not as it stands there */
+#define SPECIAL        (1u << 27) /* possibly part of a word, but it must be decoded first */
 
 #define BOTH(letter, bits) [(letter)] = (bits), [(letter) - 'a' + 'A'] = (bits)
 
-/* The letters that a key may have because this one stands in the word. 0: it parts words. */
+/* For each ASCII character, the letters that it may contribute to a word's key. 0: it separates words. */
 static const uint32_t GIVES[128] = {
     BOTH('a', LETTER('a')), BOTH('b', LETTER('b')), BOTH('c', LETTER('k')), BOTH('d', LETTER('d')),
     BOTH('e', LETTER('e')), BOTH('f', LETTER('f')), BOTH('g', LETTER('g')), BOTH('h', LETTER('h')),
@@ -170,12 +170,12 @@ static uint32_t letters_of(const char *key) {
     return letters;
 }
 
-/* A key under which a word of the text has to stand. */
+/* A key that some word of the text must have. */
 struct wanted {
     const char *key;
     size_t size;
     uint32_t letters;
-    bool exact; /* numbers and short words forgive no typing error */
+    bool exact; /* numbers and short words allow no typing error */
 };
 
 static struct wanted wanted_of(const char *key) {
@@ -184,7 +184,7 @@ static struct wanted wanted_of(const char *key) {
     return wanted;
 }
 
-/* With one error at most, one of the letters may be missing. */
+/* A quick filter on a word's set of letters: one typing error can remove at most one. */
 static bool may_be(const struct wanted *wanted, uint32_t letters) {
     const uint32_t missing = wanted->letters & ~letters;
     return missing == 0 || (!wanted->exact && (missing & (missing - 1)) == 0);
@@ -198,7 +198,7 @@ static bool word_is(const struct wanted *wanted, const char *word, size_t size) 
     return !wanted->exact && length > 3 && nearly(key, length, wanted->key, wanted->size);
 }
 
-/* Where it stands, or a little before; null: nowhere. */
+/* Finds the word in the text. Returns its position or one shortly before; null if it is absent. */
 static const uint8_t *word_in(const struct wanted *wanted, struct bytes text) {
     const uint8_t *at = text.data, *const end = text.data + text.size;
     char word[WORD_BYTES];
@@ -218,7 +218,7 @@ static const uint8_t *word_in(const struct wanted *wanted, struct bytes text) {
             at++; /* skip the word separator */
             if (size < 3 || !may_be(wanted, letters)) continue;
             if (size > WORD_BYTES) size = WORD_BYTES;
-            for (size_t i = 0; i < size; i++) word[i] = (char)(first[i] | 0x20); /* digits have that bit */
+            for (size_t i = 0; i < size; i++) word[i] = (char)(first[i] | 0x20); /* digits already have this bit set */
         }
         if (word_is(wanted, word, size)) return first;
     }
@@ -227,7 +227,7 @@ static const uint8_t *word_in(const struct wanted *wanted, struct bytes text) {
 
 /* --- the name --- */
 
-/* The rarest word first: most texts end with it. */
+/* Sorts the rarest word first, because it rules out most texts. */
 static unsigned weight(const char *key) {
     unsigned weight = 0;
     for (uint32_t letters = letters_of(key) & (DIGIT - 1); letters; letters &= letters - 1) weight++;

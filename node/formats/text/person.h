@@ -8,23 +8,23 @@
 #define PERSON_WORDS_MAX 8
 #define PERSON_KEY_BYTES 32
 
-/* The words of a name, each as the key under which its spellings are alike; the rarest first. */
+/* The words of a name, rarest first, each as a key that all its spellings share. */
 struct person {
     char keys[PERSON_WORDS_MAX][PERSON_KEY_BYTES];
     size_t count;
 };
 
-/* False: there is no word of three letters or more in it. Shorter ones ("de", "J.") are passed over. */
+/* False if the name has no word of three or more letters. Shorter words ("de", "J.") are ignored. */
 bool person_parse(struct person *out, struct bytes name);
 
 /* Does the text contain all the words? JSON escapes (\u00fc) are decoded. Any character other than a letter or digit separates
    words. */
 bool person_in(const struct person *person, struct bytes text);
 
-/* Does the value itself stand in the text, as a word of its own, in small or large letters? */
+/* True if the text contains the value itself as a whole word, ignoring case. */
 bool person_said(struct bytes text, struct bytes value);
 
-/* A value that is looked for in texts: as it stands, and as a name where it may be one. */
+/* A value to search for in texts: literally, and as a name if it may be one. */
 struct person_wanted {
     struct bytes value; /* a view */
     struct person person;
@@ -33,7 +33,7 @@ struct person_wanted {
 
 void person_wanted_of(struct person_wanted *out, struct bytes value);
 bool person_told(const struct person_wanted *wanted, struct bytes text);
-/* The words around it, for a person who judges: of a text that tells of it. */
+/* For a text that matches: the words around the match, for a person to judge. */
 struct bytes person_excerpt(const struct person_wanted *wanted, struct bytes text);
 
 #endif

@@ -4,7 +4,7 @@
 #include <unistr.h>
 
 #define ESC                0x1b
-#define SEQUENCE_BYTES_MAX 64 /* of a terminal's sequence */
+#define SEQUENCE_BYTES_MAX 64 /* size limit of a terminal escape sequence */
 #define LABEL_BYTES_MAX    63
 
 /* One escape: its size, and the character that it stands for. Size 0: there is none. */
@@ -104,7 +104,7 @@ static struct escape dns_label(struct bytes line, size_t at) {
     return character(size, inside ? '.' : ' ');
 }
 
-/* UTF-16 that was appended to a log of another encoding has a zero behind each letter. */
+/* UTF-16 that was appended to a log in another encoding has a zero byte after each letter. */
 static struct escape zero(struct bytes line, size_t at) {
     bool alone = at > 0 && at + 1 < line.size && line.data[at - 1] && line.data[at + 1];
     bool alternating = (at >= 2 && !line.data[at - 2]) || (at + 2 < line.size && !line.data[at + 2]);
@@ -193,8 +193,8 @@ static const uint8_t *parameter_find(struct bytes text, uint8_t *mark) {
     return wrapped ? wrapped : at < end ? at : NULL;
 }
 
-/* The value of a query's parameter is taken whole. Of a URL that is none, only a segment is: its escapes are its own, and undoing them
-   would make another URL of it. */
+/* The value of a query's parameter is taken whole. Of a URL that is none, only a segment is: its escapes are its own, and undoing
+   them would make another URL of it. */
 static const uint8_t *parameter_start(struct bytes text, const uint8_t *escape) {
     const uint8_t *start = escape, *segment = NULL;
     for (; start > text.data && !parts_parameters(start[-1]); start--)

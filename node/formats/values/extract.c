@@ -13,7 +13,7 @@
 #include <string.h>
 #include <strings.h>
 
-#define NEAR_BYTES (4 * ITEM_VALUE_BYTES_MAX) /* of a word without blanks, in which a value is looked for as it was written */
+#define NEAR_BYTES (4 * ITEM_VALUE_BYTES_MAX) /* size limit of a word in which values are looked for, before refanging */
 
 static bool is_blank(uint8_t byte) { return byte <= ' '; }
 
@@ -102,16 +102,16 @@ enum mark { SEEN, DEFANGED, LISTED, FIRM, MARK_COUNT }; /* FIRM: somewhere it is
 
 struct extracting {
     struct bytes text;
-    struct bytes word, plain; /* the word under way, and the same without defanging */
+    struct bytes word, plain; /* the current word, as written and refanged */
     struct buf bare;          /* that word without backslashes */
     struct buf unescaped;
     const uint8_t *covered; /* in `plain`: the end of the last value, whose parts are no values */
-    bool alone;             /* the word is all of its line, but for a list's mark */
+    bool alone;             /* the word is alone on its line, apart from a bullet */
     enum prose_heading section;
     struct valueset marks[MARK_COUNT];
     bool defangs[OBSERVABLE_KIND_COUNT]; /* by kind_group */
     struct buf firsts, values;
-    struct arena words, arena; /* of the word; of one value */
+    struct arena words, arena; /* for the current word, and for one value */
     bool failed;
 };
 
@@ -131,7 +131,7 @@ static bool is_defanged(struct extracting *extracting, struct bytes text) {
     return !memmem(extracting->bare.data + from, reach, text.data, query ? (size_t)(query - text.data) : text.size);
 }
 
-/* "WScript.Shell", "os.open(", "C:\x\a.zip", "$env.name", "setup.py" */
+/* True if it looks like code or a file name: "WScript.Shell", "os.open(", "C:\x\a.zip", "$env.name", "setup.py". */
 static bool like_code(const struct extracting *extracting, struct bytes name) {
     const uint8_t before = name.data > extracting->plain.data ? name.data[-1] : 0;
     const uint8_t behind = end_of(name) < end_of(extracting->plain) ? *end_of(name) : 0;
@@ -178,7 +178,7 @@ static struct bytes token_text(const struct extracting *extracting, const struct
     return address_ipv6(network, with_length) && memcmp(network, token->value.value.data, 16) == 0 ? with_length : text;
 }
 
-/* Is a valid value that is not defanged meant as one? */
+/* True if a valid value that is not defanged is probably meant as a value. */
 static bool plausible(const struct extracting *extracting, const struct valuescan_token *token) {
     if (token->unsure) return false;
     if (token->kind != VALUESCAN_ADDRESS) return true;
@@ -203,7 +203,7 @@ static void token_take(void *context, const struct valuescan_token *token) {
             valuescan_text(bytes_of(text.data, (size_t)(at - text.data)), token_take, context);
         return;
     }
-    if (scheme) extracting->covered = end_of(text); /* even if it is none, its host is not meant */
+    if (scheme) extracting->covered = end_of(text); /* even if it is not a valid value, its host is not reported separately */
     if (scheme && !memchr(host.data, '.', host.size) && !memchr(host.data, ':', host.size)) return;
     arena_reset(&extracting->arena);
     if (reading_value(&reading, OBSERVABLE_TEXT, READING_PUBLISH, text, &extracting->arena, &reason) != OK) return;

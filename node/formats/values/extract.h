@@ -1,4 +1,4 @@
-/* extract: the values that a report tells of, each with the sentence around it. Pure. */
+/* extract: the values in a report, each with the sentence around it. Pure. */
 #ifndef NODE_EXTRACT_H
 #define NODE_EXTRACT_H
 
@@ -6,26 +6,26 @@
 
 #define EXTRACT_SENTENCE_BYTES 400
 
-/* Why a value may be no indicator. */
+/* Reasons why a value may not be an indicator. */
 enum extract_aside {
     EXTRACT_INDICATOR,
-    EXTRACT_PLAIN, /* it is not defanged, as others of its kind are: a source, victim or vendor */
-    EXTRACT_CITED, /* it stands only among the references */
-    EXTRACT_CODE   /* it is a valid domain, but stands only where a file's name or an identifier would */
+    EXTRACT_PLAIN, /* not defanged, unlike others of its kind: probably a source, victim or vendor */
+    EXTRACT_CITED, /* it appears only in the references section */
+    EXTRACT_CODE   /* a valid domain that appears only where a file name or an identifier would */
 };
 
 struct extract_value {
     struct observable value;
-    bool defanged; /* somewhere in the text (refang.h) */
+    bool defanged; /* it is defanged somewhere in the text (refang.h) */
     enum extract_aside aside;
     struct bytes sentence; /* of its first occurrence: on one line, at most EXTRACT_SENTENCE_BYTES */
 };
 
-/* Views end with the call. */
+/* The views are valid only during the call. */
 typedef void extract_found(void *context, const struct extract_value *found);
 
-/* Reports each value once, in the order of the text. A value is what valuescan.h finds and could be published; values that were wrapped over
-   lines are joined first (unwrap.h). */
+/* Reports each value once, in the order of the text. A value is what valuescan.h finds and could be published; values that were
+   wrapped over lines are joined first (unwrap.h). */
 enum err extract_text(struct bytes text, extract_found *found, void *context) MUST_USE;
 
 /* The text of an HTML page: without tags, scripts and styles, with a line end for each block. */

@@ -7,7 +7,7 @@
 #include <sodium.h>
 #include <string.h>
 
-#define IPV4_SHIFT 31 /* one bit tells IPv4 from hashes */
+#define IPV4_SHIFT 31 /* one bit distinguishes IPv4 addresses from hashes */
 
 static uint64_t hashed(const uint8_t *key, enum observable_kind kind, struct bytes value) {
     uint8_t text[1 + ITEM_VALUE_BYTES_MAX], hash[crypto_shorthash_BYTES];
@@ -25,7 +25,7 @@ static uint64_t ipv6(const uint8_t *key, const uint8_t *address, unsigned length
     return hashed(key, OBSERVABLE_IPV6, bytes_of(value, sizeof value));
 }
 
-/* The name, and those above it that have a dot: a listed one finds all below it. */
+/* Fingerprints the name and its parent domains that have a dot, so that a listed domain also finds its subdomains. */
 static size_t names(uint64_t *out, const uint8_t *key, struct bytes name) {
     size_t count = 0;
     while (count < FINGERPRINTS_MAX) {

@@ -50,7 +50,7 @@ static bool normal(const struct logline *line, struct observable *out, enum obse
 
 /* --- names --- */
 
-/* Is it a name, and not a file or a version? Its last label has letters only, or is an international one. */
+/* Reports a word if it is a name rather than a file or a version: its last label has only letters, or is internationalised. */
 static void name_meet(const struct logline *line, struct bytes name) {
     uint8_t lowered[NAME_BYTES_MAX];
     const uint8_t *dot = memrchr(name.data, '.', name.size);

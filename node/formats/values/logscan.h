@@ -6,9 +6,9 @@
 #include "node/formats/text/arena.h"
 #include "node/formats/values/valueset.h"
 
-#define LOGSCAN_LAYERS 5 /* of escapes, one inside the other */
+#define LOGSCAN_LAYERS 5 /* the most nested layers of escapes */
 
-/* Why a line may or may not tell of a value. */
+/* Reasons why a line may only possibly contain a value. */
 enum logscan_doubt {
     LOGSCAN_SURE,
     LOGSCAN_NO_QUERY, /* the log shows the URL without its query */
@@ -16,13 +16,13 @@ enum logscan_doubt {
     LOGSCAN_NO_PATH,  /* the log shows only the host of an encrypted request */
     LOGSCAN_AMBIGUOUS /* the characters can also be read in another way */
 };
-/* "no-query", and the same for people. */
+/* A doubt's keyword, such as "no-query", and its sentence for people. */
 const char *logscan_doubt_name(enum logscan_doubt doubt);
 const char *logscan_doubt_text(enum logscan_doubt doubt);
 
 /* `held`: the set's entry, in normal form: for a name, the listed name; for an address in a network, that address. `line`: the line
-   as it is in the log, without the line ending. Views are valid during the call only. The same value may be reported several times for
-   one line. */
+   as it is in the log, without the line ending. Views are valid during the call only. The same value may be reported several times
+   for one line. */
 typedef void logscan_found(void *context, struct bytes line, struct observable held, enum logscan_doubt doubt);
 
 /* Any value of a line, held or not, in normal form. A URL is one where it stands whole; names are told once, without those above
@@ -37,7 +37,7 @@ struct logscan {
     struct arena arena;
     struct buf layers[LOGSCAN_LAYERS];
     uint64_t lines; /* looked at so far */
-    bool failed;    /* for want of memory, some line was not looked at fully */
+    bool failed;    /* memory ran out, so some line was not fully scanned */
 };
 
 /* Whole lines: each ends with a line end, but perhaps the last. */

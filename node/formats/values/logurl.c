@@ -7,7 +7,7 @@
 
 #include <ctype.h>
 
-#define URL_BYTES_MAX (3 * ITEM_VALUE_BYTES_MAX) /* that are looked at: each byte of a held URL may be escaped */
+#define URL_BYTES_MAX (3 * ITEM_VALUE_BYTES_MAX) /* the most bytes examined: each byte of a stored URL may be escaped */
 #define CUTS_MAX      12                         /* places in one URL where it may end */
 #define HOSTS_MAX     64                         /* of one record */
 #define PATHS_MAX     16
@@ -21,7 +21,7 @@ static bool among(uint8_t byte, const char *marks) { return byte && strchr(marks
 
 static struct bytes capped(struct bytes url) { return bytes_of(url.data, url.size < URL_BYTES_MAX ? url.size : URL_BYTES_MAX); }
 
-/* The text in front of the first of these marks. */
+/* The text before the first of these characters. */
 static struct bytes until(struct bytes text, const char *marks) {
     size_t size = 0;
     while (size < text.size && size < URL_BYTES_MAX && !among(text.data[size], marks)) size++;
@@ -65,7 +65,8 @@ static void beginning_tell(struct logline *line, enum valueset_beginning which, 
 /* Does `mark` end a field or bracket that `before` began? 0: nothing stands before. */
 static bool closes(uint8_t before, uint8_t mark) { return before == 0 || before == mark || before == '=' || among(mark, "|)]}&"); }
 
-/* `url` has a scheme, and may go on into what follows it. `before`: the byte in front of it in the line. Returns whether it is held. */
+/* `url` has a scheme, and may go on into what follows it. `before`: the byte in front of it in the line. Returns whether it is
+   held. */
 static bool url_look(struct logline *line, struct bytes url, uint8_t before, enum logscan_doubt doubt) {
     struct bytes whole = url;
     bool held = url_tell(line, whole, doubt);
@@ -75,7 +76,7 @@ static bool url_look(struct logline *line, struct bytes url, uint8_t before, enu
     }
     for (size_t i = 8, cuts = 0; i < whole.size && cuts < CUTS_MAX; i++) {
         if (!among(url.data[i], "?,;|&)]}")) continue;
-        const bool wrapped = url.data[i] == ';' && memcmp(url.data + i - 2, "__", 2) == 0; /* by Proofpoint */
+        const bool wrapped = url.data[i] == ';' && memcmp(url.data + i - 2, "__", 2) == 0; /* as Proofpoint wraps URLs */
         const bool sure = url.data[i] == '?' || wrapped || closes(before, url.data[i]);
         held |= url_tell(line, bytes_of(url.data, wrapped ? i - 2 : i), sure ? doubt : LOGSCAN_AMBIGUOUS);
         cuts++;
@@ -146,7 +147,7 @@ void logurl_host(struct logline *line, struct bytes host) {
     const uint8_t *behind = end_of(host), *end = end_of(line->text);
     if (behind < end && *behind == ']') behind++;
     const struct bytes port = behind < end && *behind == ':' ? digits_at(behind + 1, end) : bytes_of(NULL, 0);
-    /* The method may stand in another field than the host and its port. */
+    /* The method may be in a different field than the host and its port. */
     const size_t near = (size_t)(host.data - line->text.data) < 256 ? (size_t)(host.data - line->text.data) : 256;
     const size_t after = (size_t)(end - behind) < 256 ? (size_t)(end - behind) : 256;
     bool connect = strcmp(key, "connect") == 0 || (port.size > 0 && !isdigit(host.data[host.size - 1]));
@@ -204,8 +205,8 @@ static void field_add(void *context, const struct valuescan_token *token) {
     record->keyed |= role == REQUESTED;
 }
 
-/* Without keys, a request's host is the last name in front of its path. If there is none, it is an address in front of it (but not the
-   client, which begins a web server's line), or the first name behind it. */
+/* Without keys, a request's host is the last name in front of its path. If there is none, it is an address in front of it (but not
+   the client, which begins a web server's line), or the first name behind it. */
 static bool placed_for(const struct record *record, const struct host *host, struct bytes path) {
     const struct host *before = NULL, *behind = NULL;
     for (const struct host *other = record->hosts; other < record->hosts + record->host_count; other++) {

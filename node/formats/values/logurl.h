@@ -1,5 +1,5 @@
-/* logurl: the part of logscan.h that finds held URLs: whole, without a scheme, between separators, with another query or none, as the
-   host of a tunnel, or with host and path in different fields of one request. Pure. */
+/* logurl: the part of logscan.h that finds held URLs: whole, without a scheme, between separators, with another query or none, as
+   the host of a tunnel, or with host and path in different fields of one request. Pure. */
 #ifndef NODE_LOGURL_H
 #define NODE_LOGURL_H
 
@@ -21,10 +21,10 @@ void logline_tell(const struct logline *line, struct observable held, enum logsc
 /* Reports an e-mail address or URL if it is held, as its author wrote it or in the form of sought.h. */
 bool logline_sought(const struct logline *line, struct observable value, enum logscan_doubt doubt);
 
-/* A token of the kind VALUESCAN_URL. */
+/* Looks up a token of the kind VALUESCAN_URL. */
 void logurl_whole(struct logline *line, const struct valuescan_token *url);
 
-/* A name or address of the line. */
+/* Records a name or address of the line as a possible host. */
 void logurl_host(struct logline *line, struct bytes host);
 
 /* After all tokens: joins hosts and paths. */

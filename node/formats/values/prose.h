@@ -1,5 +1,5 @@
-/* prose: what tells a report from a list: sentences, the headings above its references and file names, and names that are more likely
-   those of files. Pure. */
+/* prose: what tells a report from a list: sentences, the headings above its references and file names, and names that are more
+   likely those of files. Pure. */
 #ifndef NODE_PROSE_H
 #define NODE_PROSE_H
 
@@ -10,7 +10,7 @@ bool prose_mostly(struct bytes text);
 
 enum prose_heading { PROSE_NO_HEADING, PROSE_REFERENCES, PROSE_FILES, PROSE_OTHER };
 
-/* What stands below this line, if it is a heading. */
+/* If this line is a heading, returns the kind of section that it begins. */
 enum prose_heading prose_heading(struct bytes line);
 
 /* Is this valid domain as likely a file's name ("invoice.zip", "setup.py")? */

@@ -22,8 +22,8 @@ static enum err refuse(const char **reason, const char *why) {
 
 /* --- names --- */
 
-/* Names that resolve outside the public DNS, or are kept for examples (RFC 6761, RFC 7686, RFC 8375, RFC 9476, and roots of their
-   own), which malware and notes about it use. */
+/* Names that resolve outside the public DNS, or are kept for examples (RFC 6761, RFC 7686, RFC 8375, RFC 9476, and alternative
+   roots), which malware and notes about it use. */
 static bool top_special(const char *top) {
     static const char *const names[] = {"example", "test", "invalid", "localhost", "local",   "internal", "onion", "alt",
                                         "i2p",     "bit",  "bazar",   "coin",      "emc",     "lib",      "eth",   "crypto",
@@ -42,7 +42,8 @@ bool reading_top_known(struct bytes name) {
     for (size_t i = 0; i < name.size; i++) text[i] = (char)tolower(name.data[i]);
     text[name.size] = 0;
     const char *dot = strrchr(text, '.'), *top = dot ? dot + 1 : text;
-    if (strcmp(top, "com") == 0 || strcmp(top, "net") == 0 || strcmp(top, "org") == 0) return true; /* most are */
+    /* shortcut for the most common ones */
+    if (strcmp(top, "com") == 0 || strcmp(top, "net") == 0 || strcmp(top, "org") == 0) return true;
     const psl_ctx_t *known = psl_builtin();
     if (!known || top_special(top)) return true;
     for (size_t i = name.size; i-- > 0;)
@@ -110,7 +111,7 @@ static bool ends_in_number(struct bytes text) {
 }
 
 struct look {
-    enum observable_kind kind; /* as the input calls it */
+    enum observable_kind kind; /* the kind that the input declares */
     enum reading_purpose purpose;
     struct arena *arena;
     const char **reason;
@@ -125,7 +126,7 @@ static enum err take(struct reading *out, const struct look *look, enum observab
     return err;
 }
 
-/* "192.0.2.7/24" is the address of a machine with its network, or the network: one address, or 256. */
+/* "192.0.2.7/24" is ambiguous: one machine with its netmask, or a network of 256 addresses. */
 static enum err network_take(struct reading *out, const struct look *look, enum observable_kind kind, struct bytes text) {
     uint8_t whole[ADDRESS_IPV6_BYTES];
     enum err err = take(out, look, kind, text);
@@ -191,7 +192,7 @@ static enum err host_take(struct reading *out, const struct look *look, struct b
     return name_take(out, look, host);
 }
 
-/* "value", <value>, value, and value; are the value. */
+/* Strips quotes, angle brackets, and a trailing comma or semicolon. */
 static struct bytes unquoted(struct bytes text) {
     while (text.size > 1 && (text.data[text.size - 1] == ',' || text.data[text.size - 1] == ';')) text.size--;
     if (text.size < 3) return text;
@@ -201,7 +202,7 @@ static struct bytes unquoted(struct bytes text) {
     return pair ? bytes_of(text.data + 1, text.size - 2) : text;
 }
 
-/* "*.name", and ".name" as squid has it: all below a name, which is what a listed name stands for. */
+/* Strips the prefix of "*.name", and of squid's ".name": a listed name covers its subdomains anyway. */
 static struct bytes below_bared(struct bytes text) {
     size_t front = text.size > 2 && text.data[0] == '*' ? 1 : 0;
     bool below = text.size > front + 1 && text.data[front] == '.' && text.data[front + 1] != '.' && !has(text, '/');
@@ -236,7 +237,7 @@ enum err reading_value(struct reading *out, enum observable_kind kind, enum read
 
 /* --- blanks --- */
 
-/* The size of a blank beyond ASCII at the front of `text`, 0: none; *wide: it has a width. */
+/* The size of a non-ASCII space at the front of `text`; 0: there is none. *wide: it has a width. */
 static size_t odd_blank(struct bytes text, bool *wide) {
     const uint8_t *at = text.data;
     *wide = false;

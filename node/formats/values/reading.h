@@ -1,11 +1,11 @@
-/* reading: one value as people write it into lists and tables: its kind, its normal form, and what stands beside it. Either all of
-   it is understood, or it is refused with the cause. Pure but for the list of top-level domains that libpsl brings. */
+/* reading: parses one value as people write it in lists and tables: its kind, its normal form, and extras such as a port. Either
+   all of it is understood, or it is refused with the reason. Pure, apart from libpsl's list of top-level domains. */
 #ifndef NODE_READING_H
 #define NODE_READING_H
 
 #include "node/formats/values/observable.h"
 
-#define READING_NETWORKS_MAX 254 /* that one range of IPv6 addresses can need */
+#define READING_NETWORKS_MAX 254 /* the most that one range of IPv6 addresses can need */
 
 enum reading_purpose {
     READING_PUBLISH, /* refuses what probably means something else: a network with host bits, a name that ends like a file's */
@@ -15,7 +15,7 @@ enum reading_purpose {
 struct reading {
     struct observable value;   /* in normal form */
     struct observable written; /* in form 1 (observable.h) */
-    struct bytes port;         /* digits that stood behind an address or a name; empty: none */
+    struct bytes port;         /* the port after an address or a name; empty: none */
 };
 
 /* `kind`: the kind that the input declares; OBSERVABLE_TEXT: none, so the value's form decides. Addresses, names and URLs are
@@ -35,8 +35,8 @@ bool reading_top_known(struct bytes name);
 size_t reading_networks(struct observable out[static READING_NETWORKS_MAX], struct bytes text, struct arena *arena,
                         const char **reason);
 
-/* `text` without the blanks around it, of whatever kind (no-break space, zero width space, ...); in its middle they become plain
-   spaces, or go if they have no width. */
+/* Trims white space of any kind (no-break space, zero-width space, ...). Inside the text, such spaces become plain ones, or are
+   dropped if they have no width. */
 struct bytes reading_plain(struct bytes text, struct arena *arena);
 
 #endif

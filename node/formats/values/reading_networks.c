@@ -6,7 +6,7 @@
 #include <string.h>
 
 struct range {
-    size_t bytes; /* of an address: 4 or 16 */
+    size_t bytes; /* size of an address: 4 or 16 */
     uint8_t first[16], last[16];
 };
 
@@ -26,7 +26,7 @@ static size_t address_read(uint8_t out[static 16], struct bytes text) {
     return size;
 }
 
-/* "31" behind 192.0.2.16: the last octet. */
+/* Reads the "31" of 192.0.2.16-31: the range's last octet. */
 static bool octet_read(uint8_t *out, struct bytes text) {
     unsigned number = 0;
     text = trimmed(text);
@@ -54,7 +54,7 @@ static bool dashed(struct range *out, struct bytes text) {
     return false;
 }
 
-/* 255.255.255.0, or as routers' access lists have it 0.0.0.255. */
+/* Reads a netmask (255.255.255.0), or a wildcard mask as in routers' access lists (0.0.0.255). */
 static bool mask_read(uint32_t *hosts, const uint8_t mask[static 4]) {
     uint32_t bits = get_be32(mask);
     *hosts = mask[0] == 255 ? ~bits : bits;
@@ -76,7 +76,7 @@ static bool masked(struct range *out, struct bytes text, const char **reason) {
     return true;
 }
 
-/* "192.0.2.*" */
+/* Reads "192.0.2.*". */
 static bool starred(struct range *out, struct bytes text) {
     char address[16] = "";
     size_t stars = 0, dots = 0;
@@ -96,7 +96,7 @@ static bool starred(struct range *out, struct bytes text) {
 
 /* --- the fewest networks --- */
 
-/* All bits behind `prefix` set. */
+/* The network's last address: all bits after `prefix` are set. */
 static void last_of(uint8_t *out, const uint8_t *first, size_t bytes, size_t prefix) {
     for (size_t i = 0; i < bytes; i++) {
         unsigned keep = prefix >= 8 * (i + 1) ? 0 : prefix <= 8 * i ? 0xff : 0xffu >> (prefix - 8 * i);
@@ -104,7 +104,7 @@ static void last_of(uint8_t *out, const uint8_t *first, size_t bytes, size_t pre
     }
 }
 
-/* Adds one; false: it was the highest of all. */
+/* Increments the address; false if it was the highest. */
 static bool next(uint8_t *address, size_t bytes) {
     for (size_t i = bytes; i-- > 0;)
         if (++address[i] != 0) return true;

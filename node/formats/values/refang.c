@@ -4,7 +4,7 @@
 
 static const struct fang {
     const char *from, *to;
-    bool blanks; /* may stand around it */
+    bool blanks; /* spaces may surround this form */
 } fangs[] = {
     {"[.]", ".", true},   {"(.)", ".", true},    {"{.}", ".", true},      {"[dot]", ".", true}, {"(dot)", ".", true},
     {"{dot}", ".", true}, {"[@]", "@", true},    {"(@)", "@", true},      {"[at]", "@", true},  {"(at)", "@", true},
@@ -23,8 +23,8 @@ static bool starts(struct bytes text, const char *start) {
     return true;
 }
 
-/* "hxxp", "h**p", "h[tt]p", "[hxxp", "meow": the scheme's letters decide, whatever stands between them. Returns its size in `out`,
-   0: none of these. */
+/* Recognises a defanged scheme ("hxxp", "h**p", "h[tt]p", "[hxxp", "meow") by its letters, ignoring anything between them. Returns
+   the size of the real scheme in `out`; 0 if there is none. */
 static size_t scheme_of(char out[static 6], struct bytes text) {
     char letters[6] = "";
     size_t count = 0;
@@ -45,13 +45,13 @@ static size_t scheme_of(char out[static 6], struct bytes text) {
 
 static bool word_edge(uint8_t c) { return c <= ' ' || strchr("\"'<>,;|", c); }
 
-/* Behind ':' at `at`: is it the mark between a scheme and a host? */
+/* True if the ':' at `at` begins the separator between a scheme and a host. */
 static bool mark_at(struct bytes text, size_t at) {
     return text.size - at > 3 && text.data[at] == ':' &&
            (memcmp(text.data + at + 1, "//", 2) == 0 || memcmp(text.data + at + 1, "\\\\", 2) == 0);
 }
 
-/* The schemes of all URLs in a text; it never grows by that. */
+/* Restores the schemes of all URLs in a text, in place; the text never grows. */
 static size_t schemes_mend(uint8_t *text, size_t size) {
     size_t kept = 0, word = 0;
     bool backslashes = false;
@@ -89,7 +89,7 @@ static bool fanged(struct bytes text) {
 
 struct bytes observable_refang(struct bytes text, struct arena *arena) {
     if (!fanged(text)) return text;
-    uint8_t *out = arena_take(arena, text.size); /* every form is longer than what it stands for */
+    uint8_t *out = arena_take(arena, text.size); /* every defanged form is longer than its original */
     if (out == NULL) return text;
     size_t size = 0, i = 0;
     while (i < text.size) {

@@ -1,4 +1,4 @@
-/* refang: undoes what people do to values so that nobody follows them by accident: hxxp://evil[.]example. Pure. */
+/* refang: undoes defanging, by which people keep others from following a value by accident: hxxp://evil[.]example. Pure. */
 #ifndef NODE_REFANG_H
 #define NODE_REFANG_H
 
@@ -8,7 +8,7 @@
    http:\\name\path. Returns `text` itself where there is nothing to undo. */
 struct bytes observable_refang(struct bytes text, struct arena *arena);
 
-/* Of "evil [dot] example": the size of such a mark at the front of `text` with the blanks around it; 0: there is none. */
+/* For "evil [dot] example": the size of such a marker at the front of `text`, with the spaces around it; 0: there is none. */
 size_t observable_fang_apart(struct bytes text);
 
 #endif

@@ -13,7 +13,7 @@ static struct bytes lowered(struct bytes text, uint8_t *room) {
     return changed ? bytes_of(room, text.size) : text;
 }
 
-/* "hkey_local_machine\\..." is "hklm\\...". */
+/* Abbreviates the hive: "hkey_local_machine\\..." becomes "hklm\\...". */
 static struct bytes hive_cut(struct bytes text, uint8_t *room) {
     static const struct {
         const char *full, *usual;

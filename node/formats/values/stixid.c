@@ -2,7 +2,7 @@
 
 #include "node/formats/text/uuid.h"
 
-#define VERSION_AT 14 /* of the UUID's text */
+#define VERSION_AT 14 /* offset of the version in a UUID's text */
 
 static bool well_formed(struct bytes id) {
     return id.size > UUID_CHARS + 2 && id.data[id.size - UUID_CHARS - 1] == '-' && id.data[id.size - UUID_CHARS - 2] == '-' &&

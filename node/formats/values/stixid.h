@@ -4,10 +4,10 @@
 
 #include "crypto/bytes.h"
 
-struct bytes stixid_type(struct bytes id); /* "indicator"; empty: this is no STIX id */
-struct bytes stixid_uuid(struct bytes id); /* its last 36 characters; likewise */
+struct bytes stixid_type(struct bytes id); /* "indicator"; empty if this is not a STIX id */
+struct bytes stixid_uuid(struct bytes id); /* its last 36 characters; empty if this is not a STIX id */
 
-/* Was the UUID made of a name (versions 3 and 5 of RFC 4122)? Then whoever knows the name gets the same one. */
+/* True for a name-based UUID (versions 3 and 5 of RFC 4122), which anybody who knows the name can compute. */
 bool stixid_named(struct bytes id);
 
 /* Is this the type of a cyber observable (STIX 2.1, part 6)? */

@@ -7,23 +7,23 @@
 #include <strings.h>
 
 #define PIECES_MAX      8
-#define PIECE_BYTES_MIN 8    /* of a hash's first piece */
+#define PIECE_BYTES_MIN 8    /* minimum size of a wrapped hash's first piece */
 #define LABEL_REACH     300  /* bytes from a label such as "SHA-256", or from the last hash below it */
-#define WRAP_WIDTH_MIN  40   /* a shorter line was not broken by a margin */
-#define LINE_BYTES_MAX  1024 /* nor was a longer one */
+#define WRAP_WIDTH_MIN  40   /* a shorter line was not wrapped at a margin */
+#define LINE_BYTES_MAX  1024 /* a longer line was not wrapped either */
 
 struct unwrap {
     uint8_t *text;
     size_t size;
     size_t line;     /* where the current line begins */
-    size_t digits;   /* that hashes have here, by a label; 0: unknown */
+    size_t digits;   /* the hash length that a label announced; 0: unknown */
     size_t label_at; /* where that was last confirmed */
 };
 
 static bool hash_size(size_t digits) { return digits == 32 || digits == 40 || digits == 64 || digits == 128; }
 static bool blank(uint8_t c) { return c == ' ' || c == '\t' || c == '\r'; }
 
-/* Behind the end of the line in which `at` stands; the text's size if there is no other line. */
+/* The start of the line after the one that contains `at`; the text's size if there is none. */
 static size_t line_next(const struct unwrap *unwrap, size_t at) {
     const size_t reach = unwrap->size - at < LINE_BYTES_MAX ? unwrap->size - at : LINE_BYTES_MAX;
     const uint8_t *newline = memchr(unwrap->text + at, '\n', reach);
@@ -87,8 +87,8 @@ static bool decimal(const struct unwrap *unwrap, struct piece piece) {
     return true;
 }
 
-/* How many pieces, from the first one on, make one hash; 1: it stands alone. Without a label, a piece that could be a hash by itself is
-   one, unless it is followed by digits that could be nothing else. */
+/* How many pieces, from the first one on, make one hash; 1: it stands alone. Without a label, a piece that could be a hash by
+   itself is one, unless it is followed by digits that could be nothing else. */
 static size_t pieces_find(const struct unwrap *unwrap, struct piece pieces[static PIECES_MAX]) {
     const size_t wanted = pieces[0].at - unwrap->label_at <= LABEL_REACH ? unwrap->digits : 0, column = pieces[0].at - unwrap->line;
     const bool whole = hash_size(pieces[0].size);

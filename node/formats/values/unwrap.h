@@ -1,10 +1,10 @@
-/* unwrap: puts values together again that a narrow column or a page's margin broke over lines. Pure. */
+/* unwrap: rejoins values that a narrow column or a page's margin broke across lines. Pure. */
 #ifndef NODE_UNWRAP_H
 #define NODE_UNWRAP_H
 
 #include "crypto/bytes.h"
 
-/* Appends `text` with such values joined. `text` is changed on the way. */
+/* Appends `text` with such values joined. `text` is modified. */
 void unwrap_text(struct buf *out, uint8_t *text, size_t size);
 
 #endif

@@ -59,7 +59,7 @@ static bool unreserved(int c) {
     return (c >= '0' && c <= '9') || ((c | 0x20) >= 'a' && (c | 0x20) <= 'z') || c == '-' || c == '.' || c == '_' || c == '~';
 }
 
-/* Where a '%' begins no escape, undoing others could make one of it: then all stay. */
+/* If a '%' begins no escape, decoding others could turn it into one, so nothing is decoded then. */
 static bool escapes_sound(struct bytes text) {
     for (size_t i = 0; i < text.size; i++)
         if (text.data[i] == '%' && (text.size - i < 3 || digit(text.data[i + 1]) < 0 || digit(text.data[i + 2]) < 0)) return false;
@@ -72,7 +72,7 @@ static size_t escapes_put(uint8_t *out, struct bytes text) {
     for (size_t i = 0; i < text.size; i++) {
         unsigned byte = text.data[i];
         if (byte == '%') {
-            /* Both are digits: escapes_sound() looked. */
+            /* escapes_sound() has checked that both are hexadecimal digits. */
             byte = ((unsigned)digit(text.data[i + 1]) << 4 | (unsigned)digit(text.data[i + 2])) & 255;
             i += 2;
             if (unreserved((int)byte)) {
@@ -92,7 +92,7 @@ static size_t escapes_put(uint8_t *out, struct bytes text) {
 
 /* --- "." and ".." (RFC 3986 5.2.4) --- */
 
-/* In place; the path begins with a slash, and is not empty. */
+/* Resolves "." and ".." in place. The path must begin with a slash. */
 static size_t dots_resolve(uint8_t *path, size_t size) {
     size_t kept = 0;
     for (size_t at = 0, end; at < size; at = end) {
@@ -137,7 +137,7 @@ static size_t letters_beyond(struct bytes text) {
     return count;
 }
 
-/* Of almost every URL. */
+/* True if the URL needs no change, which holds for almost all. */
 static bool plain(const struct parts *parts) {
     bool port = parts->port.size == 1 || bytes_equal_text(parts->port, parts->usual_port);
     return !port && parts->path.size > 0 && parts->host.size > 0 && parts->host.data[0] != '[' &&

@@ -32,7 +32,7 @@ static const uint16_t classes[256] = {
 
 struct scan {
     const uint8_t *start, *end;
-    const uint8_t *url_end; /* of the last URL or path: those inside it end there, too */
+    const uint8_t *url_end; /* end of the last URL or path: URLs inside it end there too */
     valuescan_found *found;
     void *context;
 };
@@ -46,7 +46,7 @@ static unsigned classes_of(struct bytes text) {
     return has;
 }
 
-/* Takes what stands before the next byte of these classes off *text, and that byte. */
+/* Consumes and returns the text before the next byte of these classes, and consumes that byte too. */
 static struct bytes part_take(struct bytes *text, unsigned separators) {
     size_t size = 0;
     while (size < text->size && !(classes[text->data[size]] & separators)) size++;
@@ -110,7 +110,7 @@ static void url_look(struct scan *scan, const uint8_t *word, const uint8_t *colo
     if (name.size > 0) tell(scan, (struct valuescan_token){.kind = VALUESCAN_URL, .text = url, .host = name});
 }
 
-/* A host with a path behind it, and no scheme in front. */
+/* Handles a host that has a path after it and no scheme before it. */
 static void bare_url_look(struct scan *scan, struct bytes host) {
     const uint8_t *at = end_of(host);
     if (at < scan->end && *at == ':')

@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define PLACES_FIRST 4096 /* a power of two, as all sizes */
+#define PLACES_FIRST 4096 /* initial slot count; like all sizes, a power of two */
 
 static uint64_t hash_of(const struct valueset *set, unsigned kind, struct bytes value) {
     uint64_t hash = valueset_begin(set);
@@ -15,7 +15,7 @@ static uint64_t hash_of(const struct valueset *set, unsigned kind, struct bytes 
 }
 
 static bool tables_make(struct valueset *set, size_t places) {
-    size_t bits = places * 8; /* of places, half may be taken */
+    size_t bits = places * 8; /* at most half of the slots are used */
     set->places = calloc(places, sizeof *set->places);
     set->bits = calloc(bits / 64, sizeof *set->bits);
     set->mask = places - 1;

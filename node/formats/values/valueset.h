@@ -6,16 +6,16 @@
 #include "gossip/records/item.h"
 #include "node/formats/values/urlindex.h"
 
-/* Beside enum observable_kind: the host of a held URL, as text; the same of URLs that name a port. */
+/* Extra kinds after enum observable_kind: the host of a stored URL, as text; and the host of a URL with a port. */
 #define VALUESET_URL_HOST OBSERVABLE_KIND_COUNT
 #define VALUESET_URL_PORT (OBSERVABLE_KIND_COUNT + 1)
 
 struct valueset {
-    uint64_t seed;    /* random: nobody can write names that all stand in one place */
+    uint64_t seed;    /* random, so that nobody can provoke collisions */
     uint64_t *places; /* hashes; 0: free */
     size_t mask, count;
     uint64_t *
-        /* sixteen for each place that may be taken: small enough for the processor's cache, and nearly all questions end there */
+        /* A bit filter with sixteen bits for each usable slot. It fits the processor's cache, and answers nearly all queries. */
         bits;
     size_t bit_mask;
     uint64_t ipv4, ipv6[3]; /* bit n: there are networks of this length */
@@ -25,13 +25,13 @@ struct valueset {
 
 bool valueset_init(struct valueset *set, uint64_t seed) MUST_USE; /* false: no memory */
 void valueset_free(struct valueset *set);
-/* In normal form (node/formats/values/observable.h). False: no memory. */
+/* Adds a value in normal form (node/formats/values/observable.h). False if out of memory. */
 bool valueset_add(struct valueset *set, struct observable value) MUST_USE;
-/* The same, for logs: also in the form of sought.h, and a URL for valueset_urls. */
+/* Like valueset_add, for matching logs: also adds the value's search key (sought.h), and a URL for valueset_urls. */
 bool valueset_add_sought(struct valueset *set, struct observable value) MUST_USE;
 
-/* A value's hash is taken from its end on, so that a name and all names above it take one pass: begin, each byte from the last to
-   the first, end. */
+/* A value is hashed from its end, so that a name and all its parent domains take one pass: begin, each byte from last to first,
+   end. */
 #define VALUESET_FACTOR 0x9e3779b97f4a7c15ull
 static inline uint64_t valueset_begin(const struct valueset *set) { return set->seed; }
 static inline uint64_t valueset_byte(uint64_t hash, uint8_t byte) { return (hash ^ byte) * VALUESET_FACTOR; }
@@ -48,19 +48,19 @@ static inline bool valueset_has_hash(const struct valueset *set, uint64_t hash) 
     return false;
 }
 
-/* Of a URL: between "//" and the port, path, query or fragment, behind a user's name; empty: it has none. */
+/* A URL's host: after "//" and any user name, up to the port, path, query or fragment. Empty if it has none. */
 struct bytes valueset_url_host(struct bytes url);
 
 enum valueset_beginning {
     VALUESET_ORIGIN, /* "https://host:port/", of URLs whose path a proxy cannot see */
     VALUESET_PATH    /* all but the query, of URLs that have one */
 };
-/* Some held URLs that begin so, in normal form. Returns how many. */
+/* Finds some stored URLs with this prefix, in normal form. Returns their number. */
 size_t valueset_urls(const struct valueset *set, enum valueset_beginning which, struct bytes beginning,
                      struct bytes out[static URLINDEX_FOUND_MAX]);
 
 bool valueset_has(const struct valueset *set, unsigned kind, struct bytes value);
-/* Is it held, or a network around it? Of OBSERVABLE_IPV4 or _IPV6. */
+/* True if the set has this OBSERVABLE_IPV4 or _IPV6 address, or a network that contains it. */
 bool valueset_has_address(const struct valueset *set, struct observable address);
 
 #endif
