@@ -1,7 +1,7 @@
 #include "node/formats/strictest.h"
 
 #include "node/formats/values/scoid.h"
-#include "node/formats/values/sought.h"
+#include "node/formats/values/search_key.h"
 
 #include <sodium.h>
 #include <stdlib.h>
@@ -20,7 +20,7 @@ void strictest_free(struct strictest *strictest) {
 
 static uint64_t hash_of_term(const struct strictest *strictest, uint8_t kind, struct bytes value) {
     uint8_t term[1 + ITEM_VALUE_BYTES_MAX], hash[crypto_shorthash_BYTES], room[ITEM_VALUE_BYTES_MAX];
-    if (kind != KIND_ID) value = sought_same((struct observable){(enum observable_kind)kind, value}, room).value;
+    if (kind != KIND_ID) value = search_key_for_identity((struct observable){(enum observable_kind)kind, value}, room).value;
     size_t size = value.size <= ITEM_VALUE_BYTES_MAX ? value.size : ITEM_VALUE_BYTES_MAX;
     term[0] = kind;
     if (size > 0) memcpy(term + 1, value.data, size);

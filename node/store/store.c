@@ -3,7 +3,7 @@
 #include "crypto/secret.h"
 #include "gossip/statements/share.h"
 #include "node/formats/stix/references.h"
-#include "node/formats/values/sought.h"
+#include "node/formats/values/search_key.h"
 #include "node/store/waltail.h"
 #include "node/store/keys.h"
 
@@ -336,7 +336,7 @@ bool store_terms_of(const struct store *store, const struct item *item, uint64_t
     *at++ = (struct term){.hash = index_hash_id(store->vault, item->id), .cursor = cursor};
     for (size_t i = 0; i < item->observable_count; i++) {
         uint8_t room[ITEM_VALUE_BYTES_MAX];
-        const struct observable value = item->observables[i], sought = sought_form(value, room);
+        const struct observable value = item->observables[i], sought = search_key_of(value, room);
         *at++ = (struct term){.hash = index_hash_observable(store->vault, value, lengths), .cursor = cursor};
         if (!bytes_equal(sought.value, value.value))
             *at++ = (struct term){.hash = index_hash_observable(store->vault, sought, NULL), .cursor = cursor};

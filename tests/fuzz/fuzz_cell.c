@@ -22,7 +22,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
     fold(folded, sizeof folded, text, true);
     assert(strlen(folded) < sizeof folded);
     person_wanted_of(&wanted, head);
-    if (person_told(&wanted, text)) assert(person_excerpt(&wanted, text).size <= size);
+    if (person_mentioned(&wanted, text)) assert(person_excerpt(&wanted, text).size <= size);
     assert(reading_networks(networks, text, &arena, &reason) <= READING_NETWORKS_MAX);
     for (enum reading_purpose purpose = READING_PUBLISH; purpose <= READING_SEARCH; purpose++)
         if (reading_value(&reading, OBSERVABLE_TEXT, purpose, text, &arena, &reason) == OK) assert(reading.value.value.size > 0);

@@ -1,5 +1,5 @@
-/* Any bytes as a log: escapes, values and URLs are read without a fault, all that is reported is a valid value, and a held name on a line
-   of its own behind them is found. */
+/* Any bytes as a log: escapes, values and URLs are read without a fault, all that is reported is a valid value, and a held name on
+   a line of its own behind them is found. */
 #include "node/formats/values/logscan.h"
 
 #include <stdlib.h>
@@ -22,11 +22,11 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
     static const uint8_t all_ipv4[5] = {0}, all_ipv6[17] = {0};
     struct valueset set;
     bool found = false, held = valueset_init(&set, 1);
-    held = held && valueset_add_sought(&set, (struct observable){OBSERVABLE_DOMAIN, bytes_of_text(NAME)});
-    held = held && valueset_add_sought(&set, (struct observable){OBSERVABLE_IPV4, bytes_of(all_ipv4, sizeof all_ipv4)});
-    held = held && valueset_add_sought(&set, (struct observable){OBSERVABLE_IPV6, bytes_of(all_ipv6, sizeof all_ipv6)});
+    held = held && valueset_add_with_search_key(&set, (struct observable){OBSERVABLE_DOMAIN, bytes_of_text(NAME)});
+    held = held && valueset_add_with_search_key(&set, (struct observable){OBSERVABLE_IPV4, bytes_of(all_ipv4, sizeof all_ipv4)});
+    held = held && valueset_add_with_search_key(&set, (struct observable){OBSERVABLE_IPV6, bytes_of(all_ipv6, sizeof all_ipv6)});
     for (size_t i = 0; i < sizeof urls / sizeof *urls; i++)
-        held = held && valueset_add_sought(&set, (struct observable){OBSERVABLE_URL, bytes_of_text(urls[i])});
+        held = held && valueset_add_with_search_key(&set, (struct observable){OBSERVABLE_URL, bytes_of_text(urls[i])});
     if (!held) abort();
     struct logscan scan = {.set = &set, .found = on_found, .met = size % 2 ? on_met : NULL, .context = &found};
     logscan_lines(&scan, bytes_of(data, size));

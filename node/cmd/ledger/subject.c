@@ -28,7 +28,7 @@ static bool personal_is(struct bytes encoded) {
 static bool named_is(struct bytes encoded, struct bytes value) {
     struct item item;
     struct buf scratch = {0};
-    bool named = item_decode(&item, encoded) == OK && person_said(ledger_words(&item, &scratch), value);
+    bool named = item_decode(&item, encoded) == OK && person_exact_in(ledger_words(&item, &scratch), value);
     buf_free(&scratch);
     return named;
 }

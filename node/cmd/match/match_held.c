@@ -23,7 +23,8 @@ static bool values_add(struct valueset *set, struct bytes body) {
     while (in.left > 0 && !in.failed) {
         enum observable_kind kind = (enum observable_kind)cursor_u8(&in);
         struct bytes value = cursor_take(&in, cursor_u16(&in));
-        if (!in.failed && kind < OBSERVABLE_KIND_COUNT && !valueset_add_sought(set, (struct observable){kind, value})) return false;
+        if (!in.failed && kind < OBSERVABLE_KIND_COUNT && !valueset_add_with_search_key(set, (struct observable){kind, value}))
+            return false;
     }
     return !in.failed;
 }

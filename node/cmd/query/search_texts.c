@@ -46,7 +46,7 @@ static bool called_so(const struct person_wanted *wanted, const struct item *ite
     if (!person || jsontree_init(&tree) != OK) return false;
     if (jsontree_add(&tree, item->text, &root, &fault) == OK)
         for (size_t i = 0; i < sizeof keys / sizeof *keys; i++)
-            called |= person_told(wanted, jsontree_string(&tree, root, keys[i]));
+            called |= person_mentioned(wanted, jsontree_string(&tree, root, keys[i]));
     jsontree_free(&tree);
     return called;
 }
@@ -97,7 +97,8 @@ static void request_take(void *context, struct bytes row) {
     static const char *const keys[] = {"about", "text", "reason", "delay", "case"};
     struct asking *asking = context;
     bool told = false;
-    for (size_t i = 0; i < sizeof keys / sizeof *keys; i++) told |= person_told(&asking->wanted, document_string(row, keys[i]));
+    for (size_t i = 0; i < sizeof keys / sizeof *keys; i++)
+        told |= person_mentioned(&asking->wanted, document_string(row, keys[i]));
     if (!told) return;
     buf_put(&asking->rows, row);
     asking->count++;

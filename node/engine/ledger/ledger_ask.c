@@ -4,7 +4,7 @@
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/ledger/ledger.h"
-#include "node/formats/values/sought.h"
+#include "node/formats/values/search_key.h"
 #include "node/control/requests_ledger.h"
 
 #include <stdio.h>
@@ -150,7 +150,7 @@ void ledger_ask_signed(struct engine *engine, enum err err) {
 bool ledger_asked_tells(const struct item *item, struct observable asked) {
     if (asked.kind == 0) return bytes_equal(item->id, asked.value);
     for (size_t i = 0; i < item->observable_count; i++)
-        if (sought_equal(item->observables[i], asked)) return true;
+        if (search_key_equal(item->observables[i], asked)) return true;
     return false;
 }
 

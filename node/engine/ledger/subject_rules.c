@@ -18,7 +18,7 @@ enum subject_match subject_in_kept(const struct item *item, struct bytes value) 
     struct person person;
     const struct bytes words = ledger_words(item, &scratch);
     enum subject_match match = SUBJECT_ABSENT;
-    if (person_said(words, value) || bytes_equal(item->id, value))
+    if (person_exact_in(words, value) || bytes_equal(item->id, value))
         match = SUBJECT_EXACT;
     else if (person_parse(&person, value) && person_in(&person, words))
         match = SUBJECT_SIMILAR_NAME;

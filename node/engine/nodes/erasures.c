@@ -124,7 +124,7 @@ static void found(void *context, const struct subject_look *look, const struct f
     }
     if (frame->type != FRAME_ANSWER_HELD || !told_held_read(&held, frame->body) || item_decode(&item, held.encoded) != OK) return;
     if (ledger_written_ms(erasures->engine, held.node_id, held.seq) > erasures->before_ms) return;
-    bool named = look->part == SUBJECT_INDEX || person_said(ledger_words(&item, &scratch), bytes_of_buf(&look->value));
+    bool named = look->part == SUBJECT_INDEX || person_exact_in(ledger_words(&item, &scratch), bytes_of_buf(&look->value));
     if (named && look->part == SUBJECT_TEXTS) {
         pack_write_uint(&erasures->cursors, held.cursor);
         erasures->cursor_count++;

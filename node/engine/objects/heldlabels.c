@@ -1,6 +1,6 @@
 #include "node/engine/objects/heldlabels.h"
 
-#include "node/formats/values/sought.h"
+#include "node/formats/values/search_key.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -42,7 +42,7 @@ void heldlabels_note(struct heldlabels *held, const struct item *item) {
     }
     for (size_t i = 0; i < item->observable_count; i++) {
         uint8_t room[ITEM_VALUE_BYTES_MAX];
-        uint32_t place = (uint32_t)hash_of_value(held, sought_same(item->observables[i], room)) & (places_of(tlp) - 1);
+        uint32_t place = (uint32_t)hash_of_value(held, search_key_for_identity(item->observables[i], room)) & (places_of(tlp) - 1);
         struct heldlabels_place *ahead = &held->ahead[held->ahead_next++ % HELDLABELS_AHEAD];
         if (ahead->word) *ahead->word |= ahead->bit;
         *ahead = (struct heldlabels_place){&held->places[tlp][place / 64], UINT64_C(1) << place % 64};
@@ -60,7 +60,7 @@ static void ahead_write(struct heldlabels *held) {
 unsigned heldlabels_lookup(struct heldlabels *held, struct observable observable) {
     uint8_t room[ITEM_VALUE_BYTES_MAX];
     ahead_write(held);
-    uint64_t hash = hash_of_value(held, sought_same(observable, room));
+    uint64_t hash = hash_of_value(held, search_key_for_identity(observable, room));
     unsigned labels = held->blind;
     for (int tlp = TLP_GREEN; tlp <= TLP_RED; tlp++) {
         uint32_t place = (uint32_t)hash & (places_of(tlp) - 1);

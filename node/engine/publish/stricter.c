@@ -7,7 +7,7 @@
 #include "node/formats/stix/references.h"
 #include "node/formats/stix/properties.h"
 #include "node/formats/values/scoid.h"
-#include "node/formats/values/sought.h"
+#include "node/formats/values/search_key.h"
 #include "node/formats/values/stixid.h"
 #include "node/engine/objects/versions.h"
 #include "node/engine/ownlog/publisher.h"
@@ -80,7 +80,7 @@ static bool value_found(const struct look *look, struct observable value, struct
 /* Also finds another spelling of the same value. */
 static bool value_held(const struct look *look, struct observable value, struct strict *out) {
     uint8_t room[ITEM_VALUE_BYTES_MAX];
-    const struct observable same = sought_same(value, room);
+    const struct observable same = search_key_for_identity(value, room);
     if (!strictest_distinctive(value)) return false;
     if (held_known(look->engine) && (heldlabels_lookup(heldlabels_of(look->engine), value) & look->above) == 0) return false;
     return value_found(look, value, out) || (!bytes_equal(same.value, value.value) && value_found(look, same, out));

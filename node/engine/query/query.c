@@ -7,7 +7,7 @@
 #include "node/engine/blocking/egress.h"
 #include "node/engine/query/query.h"
 #include "node/formats/stix/references.h"
-#include "node/formats/values/sought.h"
+#include "node/formats/values/search_key.h"
 #include "node/engine/sources/sources.h"
 #include "node/engine/objects/versions.h"
 #include "node/engine/runtime/request_answers.h"
@@ -92,7 +92,7 @@ bool query_item_has(const struct item *item, struct observable asked) {
         if (held.kind != asked.kind) continue;
         if (asked.kind == OBSERVABLE_IPV4 || asked.kind == OBSERVABLE_IPV6) {
             if (held.value.size == asked.value.size && addresses_match(held, asked)) return true;
-        } else if (sought_is(held, asked)) {
+        } else if (search_key_matches(held, asked)) {
             return true;
         }
     }

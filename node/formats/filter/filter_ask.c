@@ -1,5 +1,5 @@
 #include "node/formats/filter/filter_tree.h"
-#include "node/formats/values/sought.h"
+#include "node/formats/values/search_key.h"
 
 #include <ctype.h>
 #include <string.h>
@@ -69,7 +69,7 @@ static bool networks_meet(struct bytes a, struct bytes b) {
 
 static bool observable_is(struct observable held, struct observable asked) {
     bool address = held.kind == OBSERVABLE_IPV4 || held.kind == OBSERVABLE_IPV6;
-    return address ? held.kind == asked.kind && networks_meet(held.value, asked.value) : sought_equal(held, asked);
+    return address ? held.kind == asked.kind && networks_meet(held.value, asked.value) : search_key_equal(held, asked);
 }
 
 static bool below(struct observable held, struct bytes dotted) {

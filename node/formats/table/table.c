@@ -249,7 +249,7 @@ bool table_likely(struct bytes text, bool last) {
     if (!table) return false;
     bool learned = table_learn(table, (struct table_sample){text, last, false}, NULL, &arena);
     /* An ambiguous table counts too: the table's reader reports the ambiguity. */
-    if (table->count > 1) likely = learned ? tablecells_tells(table) : table->unclear;
+    if (table->count > 1) likely = learned ? tablecells_evident_table(table) : table->unclear;
     arena_free(&arena);
     free(table);
     return likely;

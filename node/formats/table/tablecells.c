@@ -437,7 +437,7 @@ bool tablecells_judge(struct tablecells *cells, struct table *table, const struc
     return values || fail_none(&judging);
 }
 
-bool tablecells_tells(const struct table *table) {
+bool tablecells_evident_table(const struct table *table) {
     for (size_t i = 0; i < table->count; i++)
         if (table->columns[i].column.use == COLUMN_VALUE && table->columns[i].by == TABLE_BY_NAME) return true;
     return table->texts || table->delimiter != '\t';

@@ -22,6 +22,6 @@ void tablecells_add(struct tablecells *cells, const struct table *table, const s
 bool tablecells_judge(struct tablecells *cells, struct table *table, const struct column_choices *choices) MUST_USE;
 
 /* True if the input is evidently a table, even without being declared as one. */
-bool tablecells_tells(const struct table *table);
+bool tablecells_evident_table(const struct table *table);
 
 #endif

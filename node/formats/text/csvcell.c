@@ -43,7 +43,7 @@ void csvcell_put(struct buf *out, struct bytes text) {
     if (asked) buf_put_u8(out, '"');
 }
 
-struct bytes csvcell_bare(struct bytes field) {
+struct bytes csvcell_unguard(struct bytes field) {
     if (field.size < 2 || field.data[0] != '\'') return field;
     struct bytes bare = bytes_of(field.data + 1, field.size - 1);
     return formula_like(bare) ? bare : field;

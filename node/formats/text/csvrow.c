@@ -128,7 +128,7 @@ size_t csvrow_first_line(struct csvrow *row) {
 struct bytes csvrow_field(const struct csvrow *row, size_t index) {
     if (index >= row->field_count) return bytes_of(NULL, 0);
     struct bytes field = blanks_off(row->fields[index]);
-    if (field.size > 0 && field.data[0] == '\'') field = blanks_off(csvcell_bare(field));
+    if (field.size > 0 && field.data[0] == '\'') field = blanks_off(csvcell_unguard(field));
     return field.size == 0 ? bytes_of(NULL, 0) : field;
 }
 

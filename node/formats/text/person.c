@@ -272,7 +272,7 @@ static bool begins_with(struct bytes text, struct bytes value) {
     return !joins(behind) && !(part && text.size > 0 && joins(next(&text)));
 }
 
-bool person_said(struct bytes text, struct bytes value) {
+bool person_exact_in(struct bytes text, struct bytes value) {
     struct bytes rest = value;
     const uint32_t first = value.size > 0 ? small(next(&rest)) : 0;
     uint32_t before = ' ';
@@ -323,6 +323,6 @@ struct bytes person_excerpt(const struct person_wanted *wanted, struct bytes tex
     return bytes_of(from, (size_t)(until - from));
 }
 
-bool person_told(const struct person_wanted *wanted, struct bytes text) {
-    return wanted->named ? person_in(&wanted->person, text) : person_said(text, wanted->value);
+bool person_mentioned(const struct person_wanted *wanted, struct bytes text) {
+    return wanted->named ? person_in(&wanted->person, text) : person_exact_in(text, wanted->value);
 }

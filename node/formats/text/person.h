@@ -22,7 +22,7 @@ bool person_parse(struct person *out, struct bytes name);
 bool person_in(const struct person *person, struct bytes text);
 
 /* True if the text contains the value itself as a whole word, ignoring case. */
-bool person_said(struct bytes text, struct bytes value);
+bool person_exact_in(struct bytes text, struct bytes value);
 
 /* A value to search for in texts: literally, and as a name if it may be one. */
 struct person_wanted {
@@ -32,7 +32,7 @@ struct person_wanted {
 };
 
 void person_wanted_of(struct person_wanted *out, struct bytes value);
-bool person_told(const struct person_wanted *wanted, struct bytes text);
+bool person_mentioned(const struct person_wanted *wanted, struct bytes text);
 /* For a text that matches: the words around the match, for a person to judge. */
 struct bytes person_excerpt(const struct person_wanted *wanted, struct bytes text);
 

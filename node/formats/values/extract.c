@@ -243,7 +243,7 @@ static void line_look(struct extracting *extracting, struct bytes line) {
         while (is_blank(line.data[at])) at++;
         const size_t start = at;
         for (size_t size = 1; at < line.size && size > 0; at += size)
-            size = is_blank(line.data[at]) ? observable_fang_apart(bytes_of(line.data + at, line.size - at)) : 1;
+            size = is_blank(line.data[at]) ? observable_spaced_fang_size(bytes_of(line.data + at, line.size - at)) : 1;
         const struct bytes word = bytes_of(line.data + start, at - start);
         extracting->alone = first && at == line.size && isalnum(word.data[0]) && isalnum(line.data[at - 1]);
         first = first && word.size < 4 && !isalpha(word.data[0]);

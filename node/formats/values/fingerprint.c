@@ -2,7 +2,7 @@
 #include "node/formats/values/fingerprint.h"
 
 #include "node/formats/values/address.h"
-#include "node/formats/values/sought.h"
+#include "node/formats/values/search_key.h"
 
 #include <sodium.h>
 #include <string.h>
@@ -66,6 +66,6 @@ bool fingerprint_range(struct fingerprint_range *out, const uint8_t key[static F
         return length == 128 || length == 64 || length == 48;
     }
     uint8_t room[ITEM_VALUE_BYTES_MAX];
-    out->first = out->last = hashed(key, value.kind, sought_form(value, room).value);
+    out->first = out->last = hashed(key, value.kind, search_key_of(value, room).value);
     return value.kind != OBSERVABLE_TEXT;
 }

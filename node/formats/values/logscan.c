@@ -4,7 +4,7 @@
 #include "node/formats/text/unescape.h"
 #include "node/formats/values/logurl.h"
 #include "node/formats/values/observable.h"
-#include "node/formats/values/sought.h"
+#include "node/formats/values/search_key.h"
 
 #include <strings.h>
 
@@ -31,7 +31,7 @@ void logline_tell(const struct logline *line, struct observable held, enum logsc
 
 bool logline_sought(const struct logline *line, struct observable value, enum logscan_doubt doubt) {
     uint8_t room[ITEM_VALUE_BYTES_MAX];
-    if (!valueset_has(line->scan->set, value.kind, value.value)) value = sought_form(value, room);
+    if (!valueset_has(line->scan->set, value.kind, value.value)) value = search_key_of(value, room);
     if (!valueset_has(line->scan->set, value.kind, value.value)) return false;
     logline_tell(line, value, doubt);
     return true;

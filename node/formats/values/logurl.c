@@ -3,7 +3,7 @@
 
 #include "node/formats/values/observable.h"
 #include "node/formats/values/reading.h"
-#include "node/formats/values/sought.h"
+#include "node/formats/values/search_key.h"
 
 #include <ctype.h>
 
@@ -58,7 +58,7 @@ static void beginning_tell(struct logline *line, enum valueset_beginning which, 
     uint8_t room[ITEM_VALUE_BYTES_MAX];
     struct bytes found[URLINDEX_FOUND_MAX];
     struct observable value;
-    size_t count = normal(line, &value, url) ? valueset_urls(line->scan->set, which, sought_form(value, room).value, found) : 0;
+    size_t count = normal(line, &value, url) ? valueset_urls(line->scan->set, which, search_key_of(value, room).value, found) : 0;
     for (size_t i = 0; i < count; i++) logline_tell(line, (struct observable){OBSERVABLE_URL, found[i]}, doubt);
 }
 

@@ -18,7 +18,7 @@ struct logline {
 
 void logline_tell(const struct logline *line, struct observable held, enum logscan_doubt doubt);
 
-/* Reports an e-mail address or URL if it is held, as its author wrote it or in the form of sought.h. */
+/* Reports an e-mail address or URL if it is held, as its author wrote it or in the form of search_key.h. */
 bool logline_sought(const struct logline *line, struct observable value, enum logscan_doubt doubt);
 
 /* Looks up a token of the kind VALUESCAN_URL. */

@@ -1,7 +1,7 @@
 /* Guesses the kind of a value, for searches and for the node's own lists. Implements the second half of observable.h. */
 #include "node/formats/values/address.h"
 #include "node/formats/values/reading.h"
-#include "node/formats/values/sought.h"
+#include "node/formats/values/search_key.h"
 
 #include <string.h>
 
@@ -55,9 +55,9 @@ static void address_before(struct guesses *guesses, struct bytes address) {
     add(guesses, (struct observable){OBSERVABLE_IPV6, arena_copy(guesses->arena, bytes_of(mapped, sizeof mapped))});
 }
 
-static void sought_add(struct guesses *guesses, struct observable value) {
+static void search_key_add(struct guesses *guesses, struct observable value) {
     uint8_t room[ITEM_VALUE_BYTES_MAX];
-    const struct observable sought = sought_same(value, room);
+    const struct observable sought = search_key_for_identity(value, room);
     if (!bytes_equal(sought.value, value.value))
         add(guesses, (struct observable){sought.kind, arena_copy(guesses->arena, sought.value)});
 }
@@ -71,12 +71,12 @@ size_t observable_guess(struct observable out[static OBSERVABLE_CANDIDATES_MAX],
     if (reading_value(&reading, OBSERVABLE_TEXT, READING_SEARCH, text, arena, &reason) == OK) {
         struct observable value = reading.value;
         add(&guesses, value);
-        sought_add(&guesses, value);
+        search_key_add(&guesses, value);
         if (value.kind == OBSERVABLE_URL || value.kind == OBSERVABLE_IPV4) add(&guesses, reading.written);
         if (value.kind == OBSERVABLE_URL) url_before(&guesses, value.value);
         if (value.kind == OBSERVABLE_IPV4) address_before(&guesses, value.value);
     }
-    if (text.size > 0 && text.size <= ITEM_VALUE_BYTES_MAX) sought_add(&guesses, (struct observable){OBSERVABLE_TEXT, text});
+    if (text.size > 0 && text.size <= ITEM_VALUE_BYTES_MAX) search_key_add(&guesses, (struct observable){OBSERVABLE_TEXT, text});
     if (observable_normalise(&out[guesses.count], OBSERVABLE_TEXT, text, arena, &reason) == OK) guesses.count++;
     return guesses.count;
 }

@@ -108,7 +108,7 @@ struct bytes observable_refang(struct bytes text, struct arena *arena) {
     return bytes_of(out, schemes_mend(out, size));
 }
 
-size_t observable_fang_apart(struct bytes text) {
+size_t observable_spaced_fang_size(struct bytes text) {
     size_t fang = 0, i = 0, count = sizeof fangs / sizeof *fangs;
     while (i < text.size && blank(text.data[i])) i++;
     struct bytes rest = bytes_of(text.data + i, text.size - i);

@@ -9,6 +9,6 @@
 struct bytes observable_refang(struct bytes text, struct arena *arena);
 
 /* For "evil [dot] example": the size of such a marker at the front of `text`, with the spaces around it; 0: there is none. */
-size_t observable_fang_apart(struct bytes text);
+size_t observable_spaced_fang_size(struct bytes text);
 
 #endif

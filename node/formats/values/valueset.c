@@ -1,7 +1,7 @@
 #define _GNU_SOURCE /* memmem, memrchr */
 #include "node/formats/values/valueset.h"
 
-#include "node/formats/values/sought.h"
+#include "node/formats/values/search_key.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -115,9 +115,9 @@ size_t valueset_urls(const struct valueset *set, enum valueset_beginning which, 
     return urlindex_find(&set->urls, hash_of(set, which, beginning), out);
 }
 
-bool valueset_add_sought(struct valueset *set, struct observable value) {
+bool valueset_add_with_search_key(struct valueset *set, struct observable value) {
     uint8_t room[ITEM_VALUE_BYTES_MAX];
-    const struct observable sought = sought_form(value, room);
+    const struct observable sought = search_key_of(value, room);
     if (value.kind == OBSERVABLE_URL && !valueset_has(set, sought.kind, sought.value) && !beginnings_add(set, sought.value))
         return false;
     return valueset_add(set, value) && (bytes_equal(sought.value, value.value) || valueset_add(set, sought));

@@ -27,8 +27,8 @@ bool valueset_init(struct valueset *set, uint64_t seed) MUST_USE; /* false: no m
 void valueset_free(struct valueset *set);
 /* Adds a value in normal form (node/formats/values/observable.h). False if out of memory. */
 bool valueset_add(struct valueset *set, struct observable value) MUST_USE;
-/* Like valueset_add, for matching logs: also adds the value's search key (sought.h), and a URL for valueset_urls. */
-bool valueset_add_sought(struct valueset *set, struct observable value) MUST_USE;
+/* Like valueset_add, for matching logs: also adds the value's search key (search_key.h), and a URL for valueset_urls. */
+bool valueset_add_with_search_key(struct valueset *set, struct observable value) MUST_USE;
 
 /* A value is hashed from its end, so that a name and all its parent domains take one pass: begin, each byte from last to first,
    end. */

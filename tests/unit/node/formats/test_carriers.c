@@ -1,5 +1,5 @@
-/* Random values in every carrier, escape and encoding: each reader finds exactly these values. The seed of a failure is printed; COMITY_SEED
-   replays it. Packed files are tried by the story `containers` of e2e/test_match.py. */
+/* Random values in every carrier, escape and encoding: each reader finds exactly these values. The seed of a failure is printed;
+   COMITY_SEED replays it. Packed files are tried by the story `containers` of e2e/test_match.py. */
 #include "node/cmd/cli/textfile.h"
 #include "node/formats/values/extract.h"
 #include "node/formats/values/logscan.h"
@@ -172,7 +172,7 @@ static void hold(struct valueset *set, const char *text) {
     struct observable value;
     const char *reason;
     assert_int_equal(observable_of_list(&value, bytes_of_text(text), &arena, &reason), OK);
-    assert_true(valueset_add_sought(set, value));
+    assert_true(valueset_add_with_search_key(set, value));
     arena_free(&arena);
 }
 

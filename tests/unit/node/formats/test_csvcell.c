@@ -44,7 +44,7 @@ static void test_cells(void **state) {
             field[size++] = (char)out.data[at];
             if (from && out.data[at] == '"') at++;
         }
-        assert_true(bytes_equal_text(csvcell_bare(bytes_of(field, size)), cases[i].text));
+        assert_true(bytes_equal_text(csvcell_unguard(bytes_of(field, size)), cases[i].text));
         buf_free(&out);
     }
 }

@@ -29,7 +29,7 @@ static void hold(struct valueset *set, const char *text) {
     struct observable value;
     const char *reason = "";
     if (observable_of_list(&value, bytes_of_text(text), &arena, &reason) != OK) fail_msg("%s: %s", text, reason);
-    assert_true(valueset_add_sought(set, value));
+    assert_true(valueset_add_with_search_key(set, value));
     arena_free(&arena);
 }
 

@@ -49,13 +49,13 @@ static void test_not_found(void **state) {
 static void test_said(void **state) {
     const struct bytes mail = bytes_of_text("two@example.nl");
     (void)state;
-    assert_true(person_said(bytes_of_text("{\"text\":\"Two@Example.nl.\"}"), mail));
-    assert_true(person_said(bytes_of_text("two@example.nl"), mail));
-    assert_false(person_said(bytes_of_text("notwo@example.nl"), mail));
-    assert_false(person_said(bytes_of_text("not-two@example.nl"), mail));
-    assert_false(person_said(bytes_of_text("two@example.nl.example"), mail));
-    assert_true(person_said(bytes_of_text("M\\u00fcller"), bytes_of_text("m\xc3\xbcller")));
-    assert_false(person_said(bytes_of_text("two"), bytes_of_text("")));
+    assert_true(person_exact_in(bytes_of_text("{\"text\":\"Two@Example.nl.\"}"), mail));
+    assert_true(person_exact_in(bytes_of_text("two@example.nl"), mail));
+    assert_false(person_exact_in(bytes_of_text("notwo@example.nl"), mail));
+    assert_false(person_exact_in(bytes_of_text("not-two@example.nl"), mail));
+    assert_false(person_exact_in(bytes_of_text("two@example.nl.example"), mail));
+    assert_true(person_exact_in(bytes_of_text("M\\u00fcller"), bytes_of_text("m\xc3\xbcller")));
+    assert_false(person_exact_in(bytes_of_text("two"), bytes_of_text("")));
 }
 
 /* Arbitrary bytes do not end a word list early, and are read to their end. */
@@ -77,14 +77,14 @@ static void test_told(void **state) {
     struct person_wanted wanted;
     (void)state;
     person_wanted_of(&wanted, bytes_of_text("Mueller, Jurgen"));
-    assert_true(wanted.named && person_told(&wanted, text));
+    assert_true(wanted.named && person_mentioned(&wanted, text));
     assert_non_null(strstr((const char *)person_excerpt(&wanted, text).data, "M\\u00fcller"));
     person_wanted_of(&wanted, bytes_of_text("two@example.nl"));
-    assert_true(!wanted.named && person_told(&wanted, text));
+    assert_true(!wanted.named && person_mentioned(&wanted, text));
     person_wanted_of(&wanted, bytes_of_text("tvo@example.nl"));
-    assert_false(person_told(&wanted, text));
+    assert_false(person_mentioned(&wanted, text));
     person_wanted_of(&wanted, bytes_of_text("0171/4711"));
-    assert_true(person_told(&wanted, text));
+    assert_true(person_mentioned(&wanted, text));
 }
 
 /* A long text is cut at a character boundary. */
@@ -96,7 +96,7 @@ static void test_excerpt(void **state) {
     for (size_t i = 0; i < sizeof text; i++) text[i] = (char)(i % 2 ? 0xa9 : 0xc3);
     for (size_t i = 0; name[i]; i++) text[501 + i] = name[i];
     person_wanted_of(&wanted, bytes_of_text("vries"));
-    assert_true(person_told(&wanted, bytes_of(text, sizeof text)));
+    assert_true(person_mentioned(&wanted, bytes_of(text, sizeof text)));
     const struct bytes part = person_excerpt(&wanted, bytes_of(text, sizeof text));
     assert_true(part.size > 100 && part.size < 200);
     assert_true((part.data[0] & 0xc0) != 0x80 && part.data + part.size < (const uint8_t *)text + sizeof text);

@@ -1,5 +1,5 @@
 #define _GNU_SOURCE /* memmem, memrchr */
-#include "node/formats/values/sought.h"
+#include "node/formats/values/search_key.h"
 
 #include <string.h>
 
@@ -48,7 +48,7 @@ static struct bytes url_form_sent(struct bytes url, uint8_t *room) {
     return bytes_of(room, front + rest);
 }
 
-struct observable sought_form(struct observable value, uint8_t room[static ITEM_VALUE_BYTES_MAX]) {
+struct observable search_key_of(struct observable value, uint8_t room[static ITEM_VALUE_BYTES_MAX]) {
     if (value.value.size > ITEM_VALUE_BYTES_MAX) return value;
     if (value.kind == OBSERVABLE_EMAIL) value.value = lowered(value.value, room);
     if (value.kind == OBSERVABLE_TEXT) value.value = hive_cut(lowered(value.value, room), room);
@@ -56,17 +56,17 @@ struct observable sought_form(struct observable value, uint8_t room[static ITEM_
     return value;
 }
 
-bool sought_is(struct observable held, struct observable asked) {
+bool search_key_matches(struct observable held, struct observable asked) {
     uint8_t room[ITEM_VALUE_BYTES_MAX];
     if (held.kind != asked.kind) return false;
-    return bytes_equal(held.value, asked.value) || bytes_equal(sought_form(held, room).value, asked.value);
+    return bytes_equal(held.value, asked.value) || bytes_equal(search_key_of(held, room).value, asked.value);
 }
 
-struct observable sought_same(struct observable value, uint8_t room[static ITEM_VALUE_BYTES_MAX]) {
-    return value.kind == OBSERVABLE_URL ? value : sought_form(value, room);
+struct observable search_key_for_identity(struct observable value, uint8_t room[static ITEM_VALUE_BYTES_MAX]) {
+    return value.kind == OBSERVABLE_URL ? value : search_key_of(value, room);
 }
 
-bool sought_equal(struct observable a, struct observable b) {
+bool search_key_equal(struct observable a, struct observable b) {
     uint8_t room[ITEM_VALUE_BYTES_MAX], other[ITEM_VALUE_BYTES_MAX];
-    return a.kind == b.kind && bytes_equal(sought_same(a, room).value, sought_same(b, other).value);
+    return a.kind == b.kind && bytes_equal(search_key_for_identity(a, room).value, search_key_for_identity(b, other).value);
 }

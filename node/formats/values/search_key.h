@@ -1,21 +1,21 @@
-/* sought: the search key of a value: the one form under which logs and people find it, however its author wrote it. E-mail
+/* search_key: the search key of a value: the one form under which logs and people find it, however its author wrote it. E-mail
    addresses, file names, registry keys and other texts are in lower case, HKEY_LOCAL_MACHINE is HKLM, and a URL is reduced to what
    a client sends, without user and fragment. Exports and texts keep the author's form. Pure. */
-#ifndef NODE_SOUGHT_H
-#define NODE_SOUGHT_H
+#ifndef NODE_SEARCH_KEY_H
+#define NODE_SEARCH_KEY_H
 
 #include "gossip/records/item.h"
 
 /* `value` must be in normal form (observable.h). Returns it unchanged if that is its search key, or else the key, written into
    `room`. */
-struct observable sought_form(struct observable value, uint8_t room[static ITEM_VALUE_BYTES_MAX]);
+struct observable search_key_of(struct observable value, uint8_t room[static ITEM_VALUE_BYTES_MAX]);
 
 /* True if `asked` matches `held`, literally or by its search key. */
-bool sought_is(struct observable held, struct observable asked);
+bool search_key_matches(struct observable held, struct observable asked);
 
 /* The form under which values count as the same for labels and erasures. URLs are not reduced: two that a client sends alike may
    belong to two people. */
-struct observable sought_same(struct observable value, uint8_t room[static ITEM_VALUE_BYTES_MAX]);
-bool sought_equal(struct observable a, struct observable b);
+struct observable search_key_for_identity(struct observable value, uint8_t room[static ITEM_VALUE_BYTES_MAX]);
+bool search_key_equal(struct observable a, struct observable b);
 
 #endif
