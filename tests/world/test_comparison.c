@@ -153,6 +153,8 @@ static void open_after(const struct story *story) {
     struct world *world = story->world;
     publish(world, B, ID(3), "released.example", 2, "--tlp green --to a");
     world_run(world, 5 * SECOND);
+    publish(world, B, ID(c), "common.example", 1, "--tlp green --to a"); /* a filter on scores examines only the newest objects */
+    world_run(world, 5 * SECOND);
     publish(world, A, ID(b), "mistake.example", 1, "--tlp green --to b");
     world_run(world, 5 * SECOND);
     world_must(world, A, "recall " ID(b) " --reason 'a typing error'");
