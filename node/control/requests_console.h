@@ -16,8 +16,8 @@ VERB(ASK_USER, "sessions", "user sessions", TABLE(ask_verb), BY_LOGIN, 0, accoun
 VERB(ASK_USER, "self", "user self", TABLE(ask_verb), BY_USERS, 0, accounts_ask_self)
 /* As `end`, for the user's own sessions. */
 VERB(ASK_USER, "logout", "user logout", TABLE(ask_verb_number), BY_USERS, CHANGES, accounts_ask_logout)
-/* A login with name and passphrase has two steps. `salt`: DONE [salt bin, the browser is known bool]. `login`, with the key that Argon2id derives from the
-   passphrase: DONE [session bin, device bin, ends_ms uint]. */
+/* A login with name and passphrase has two steps. `salt`: DONE [salt bin, the browser is known bool]. `login`, with the key that
+   Argon2id derives from the passphrase: DONE [session bin, device bin, ends_ms uint]. */
 VERB(ASK_USER, "salt", "user salt", TABLE(ask_login), BY_WEB, 0, accounts_ask_salt)
 VERB(ASK_USER, "login", "user login", TABLE(ask_login), BY_WEB, 0, accounts_ask_login)
 /* The same two steps with a link. `welcome`: DONE [name str, salt bin]. `passphrase`: as `login`. */

@@ -23,7 +23,8 @@ void asker_close(struct asker *asker);
 #define ASKER_PERIOD_MS (10 * MINUTE)
 
 /* Appends all frames of the answer to `out` as one line of text, and returns false if it ends in an error. What differs between two
-   runs of one story is left out: the cursors of objects, the node's own numbers of matters, random ids, and times within a period. */
+   runs of one story is left out: the cursors of objects, the node's own numbers of matters, random ids, and times within a
+   period. */
 bool asker_ask(struct asker *asker, enum frame_type type, struct bytes body, struct buf *out);
 /* The same for a record. Returns the text, until the next call. */
 const char *asker_text(struct asker *asker, enum frame_type type, const struct schema *schema, const void *record);

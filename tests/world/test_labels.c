@@ -1,4 +1,5 @@
-/* Derived data and side effects keep to the label, groups and marks of their source: the cases that test_comparison.c cannot have. */
+/* Derived data and side effects keep to the label, groups and marks of their source: the cases that test_comparison.c cannot
+   have. */
 #include "node/base/dir.h"
 #include "node/control/items_body.h"
 #include "node/control/requests.h"
@@ -101,7 +102,8 @@ static void test_seen_here_heeds_marks(void **state) {
     world_close(world);
 }
 
-/* Under an agreement that lets data go from a to b only, b may report on a's object and ask to pass it on, and send nothing else. */
+/* Under an agreement that lets data go from a to b only, b may report on a's object and ask to pass it on, and send nothing
+   else. */
 static void test_replies_pass_a_one_way_agreement(void **state) {
     (void)state;
     struct world *world = world_open(3, 3);

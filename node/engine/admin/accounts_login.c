@@ -34,7 +34,8 @@ static uint64_t address_key(struct bytes address) {
     return key_of("comity-login-address", inet_pton(AF_INET6, text, six) == 1 ? bytes_of(six, 8) : address);
 }
 
-/* A name is limited whether or not it exists, so that the limit does not tell. Its key is secret: nobody can pick names that compete for one place. */
+/* A name is limited whether or not it exists, so that the limit does not tell. Its key is secret: nobody can pick names that
+   compete for one place. */
 static struct login_try try_of(const struct engine *engine, const struct user *user, const struct ask_login *ask) {
     struct login_try by = {.address = address_key(ask->address), .account = store_id_mark(engine->store, ask->name) | 1};
     if (user && user_device_good(user, ask->device)) by.device = key_of("comity-login-device", ask->device);

@@ -286,7 +286,8 @@ static void put_link_state(struct engine *engine, struct buf *out, size_t index)
     gossip_link_view(engine->gossip, index, &view);
     document_map(out, KEY("agency", engine_agency_name(engine, view.agency_id)), KEY("direction", view.outbound ? "out" : "in"),
                  KEY_HEX("node", view.node_id, NODE_ID_BYTES), KEY("rtt_ms", view.rtt_ms),
-                 KEY("since_s", (engine_monotonic_ms(engine) - view.since_ms) / 1000), KEY("state", view.open ? "open" : "handshake"));
+                 KEY("since_s", (engine_monotonic_ms(engine) - view.since_ms) / 1000),
+                 KEY("state", view.open ? "open" : "handshake"));
 }
 
 static const char *node_state(const struct gossip_peer_view *view, uint64_t now_ms, uint64_t monotonic_ms) {

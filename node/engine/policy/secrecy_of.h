@@ -10,8 +10,8 @@
 
 struct engine;
 
-/* Of an object or message by this author; an object that is being passed on has that of the original. `grant`: the author's permission under which it was
-   passed on to this agency; null: none. Reads no page. */
+/* Of an object or message by this author; an object that is being passed on has that of the original. `grant`: the author's
+   permission under which it was passed on to this agency; null: none. Reads no page. */
 struct secrecy secrecy_of_item(struct engine *engine, const struct item *item, const uint8_t author[static AGENCY_ID_BYTES],
                                const struct permit *grant);
 

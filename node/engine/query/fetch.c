@@ -228,7 +228,8 @@ static bool item_take(struct engine *engine, struct client *client, const struct
     if (object_view_of(engine, &view, head, cursor, encoded, &why) != OK) return true;
     enum taking taking = judge(engine, take, facts, &view);
     if (taking == TAKE_PASS) return true;
-    if (take->keeps && taking != TAKE_NO_MATCH && item_within(&view.item, take->selection.labels, &take->scope)) fetch_until_object(&take->until_ms, &view.item, facts->context.now_ms);
+    if (take->keeps && taking != TAKE_NO_MATCH && item_within(&view.item, take->selection.labels, &take->scope))
+        fetch_until_object(&take->until_ms, &view.item, facts->context.now_ms);
     if (taking != TAKE_GIVE && (take->test || take->began == 0)) {
         take->matched += taking == TAKE_REFUSED;
         take->refused += taking == TAKE_REFUSED;

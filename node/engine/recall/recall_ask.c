@@ -50,7 +50,8 @@ static void noting_free(struct noting *noting) {
     buf_free(&noting->returning), buf_free(&noting->ordered), buf_free(&noting->lost);
 }
 
-/* Adds the requested versions of the object that nodes of this agency published. A version that the client may not see counts as not stored. */
+/* Adds the requested versions of the object that nodes of this agency published. A version that the client may not see counts as
+   not stored. */
 static enum err object_add(struct engine *engine, struct client *client, struct bytes id, const struct ask_recall *asked,
                            struct noting *noting) {
     struct item item;

@@ -249,7 +249,8 @@ static int compare(const void *a, const void *b) {
     return x->yes - y->yes;
 }
 
-/* Makes the votes on values that several agencies report, from the sorted words up to this level. If a source says both yes and no, its vote is no. */
+/* Makes the votes on values that several agencies report, from the sorted words up to this level. If a source says both yes and no,
+   its vote is no. */
 static void votes_make(struct sources *sources, unsigned level) {
     const struct word *words = sources->words;
     sources->vote_count = 0;

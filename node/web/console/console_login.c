@@ -1,4 +1,5 @@
-/* console_login: passphrases. Argon2id is computed here, one at a time: attempts cost this process 64 MiB at most, and those of strangers one of its threads. */
+/* console_login: passphrases. Argon2id is computed here, one at a time: attempts cost this process 64 MiB at most, and those of
+   strangers one of its threads. */
 #include "node/web/console/console.h"
 
 #include "node/access/users.h"
