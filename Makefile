@@ -52,9 +52,22 @@ ifeq ($(origin WERROR),undefined)
 WERROR := $(if $(and $(filter 12,$(shell $(CC) -dumpversion)),$(filter file,$(origin CFLAGS))),1)
 endif
 WARNINGS = -Wall -Wextra $(WERROR:1=-Werror) -Wshadow -Wmissing-prototypes -Wstrict-prototypes -Wpointer-arith -Wcast-qual -Wwrite-strings \
-           -Wconversion -Wno-sign-conversion -Wundef -Wvla -Wformat=2 -Wold-style-definition -Wimplicit-fallthrough
-# Under sanitizers the program has a fixed address, so that addr2line finds the addresses of a report.
-HARDEN   = -fstack-protector-strong $(if $(SAN),-fno-pie,-fPIE $(if $(IN_TESTS),,-D_FORTIFY_SOURCE=2))
+           -Wconversion -Wno-sign-conversion -Wundef -Wvla -Wformat=2 -Wold-style-definition -Wimplicit-fallthrough \
+           -Werror=format-security -Werror=implicit -Werror=incompatible-pointer-types -Werror=int-conversion
+# OpenSSF's Compiler Options Hardening Guide. The options in HARDEN_IF_KNOWN depend on the processor or on the compiler's version.
+HARDEN_IF_KNOWN := $(shell for flag in -fcf-protection=full -mbranch-protection=standard -ftrivial-auto-var-init=zero -fstrict-flex-arrays=3 \
+                     -fzero-init-padding-bits=all -Wtrampolines -Wbidi-chars=any; do $(CC) -Werror $$flag -E -x c /dev/null >/dev/null 2>&1 && echo $$flag; done)
+HARDEN_CODE = -U_FORTIFY_SOURCE -D_FORTIFY_SOURCE=3 -fstack-clash-protection -fno-delete-null-pointer-checks -fno-strict-overflow -fno-strict-aliasing \
+              $(filter-out $(if $(IN_ENGINE),-ftrivial-auto-var-init=zero),$(HARDEN_IF_KNOWN))
+# The engine decodes each object into 24 KB on the stack. Zeroing that first would cost it half as much processor time again.
+IN_ENGINE = $(filter $(B)/node/engine/% $(B)/node/store/%,$@)
+HARDEN_LINK = -Wl,-z,relro,-z,now,-z,noexecstack,-z,nodlopen -Wl,--as-needed,--no-copy-dt-needed-entries
+# The compiler takes the folder's name from PWD, which may lead through a link.
+export PWD := $(CURDIR)
+NO_FOLDER = '-ffile-prefix-map=$(CURDIR)=.'
+# The sanitizers go without HARDEN_CODE, which would hide faults from them. There the program has a fixed address, so that addr2line finds the addresses
+# of a report. No object names the folder that it was built in.
+HARDEN   = -fstack-protector-strong $(if $(SAN),-fno-pie,-fPIE $(if $(IN_TESTS),,$(HARDEN_CODE) $(NO_FOLDER)))
 # Undefined behaviour ends the program by an illegal instruction, and AddressSanitizer reports the place. With UBSAN_TRAP= the report also names the
 # fault, at the price of 9 MB of tables that take time to compile and to set up at every start.
 UBSAN_TRAP ?= -fsanitize-undefined-trap-on-error
@@ -65,7 +78,7 @@ SANFLAGS = $(if $(SAN),-fsanitize=address$(,)undefined $(UBSAN_TRAP) -fno-saniti
 # Without optimisation GCC does not know the range of a number, and warns wrongly that snprintf may cut it.
 ALL_CFLAGS  = -std=gnu11 -I. -Ibuild/generated -MMD -MP $(WARNINGS) $(if $(IN_TESTS),-Wno-format-truncation) $(HARDEN) $(SANFLAGS) $(PKG_CFLAGS) $(CFLAGS)
 SAN_OPTIONS = $(if $(SAN),$(B)/tests/sanitizers.o)
-ALL_LDFLAGS = $(if $(SAN),-no-pie $(SAN_OPTIONS),-pie) -Wl,-z,relro,-z,now $(SANFLAGS) $(LDFLAGS)
+ALL_LDFLAGS = $(if $(SAN),-no-pie $(SAN_OPTIONS),-pie) $(HARDEN_LINK) $(SANFLAGS) $(LDFLAGS)
 
 # ML-KEM is OpenSSL's from version 3.5 on, and otherwise the project's own. MLKEM=libcrypto and MLKEM=own decide; after a change, `make clean`.
 ifeq ($(origin MLKEM),undefined)

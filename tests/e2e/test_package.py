@@ -114,6 +114,60 @@ def contents(place):
     cryptography(os.path.join(place.path("files"), doc, "CRYPTOGRAPHY.md"))
 
 
+def built_in(folder, again):
+    """Links the program in another folder, from the objects at hand but for these, which are compiled there."""
+    os.mkdir(folder)
+    for name in ("Makefile", "crypto", "gossip", "node", "deploy", "tests"):
+        os.symlink(os.path.join(ROOT, name), os.path.join(folder, name))
+    for part in ("crypto", "gossip", "node"):
+        shutil.copytree(os.path.join(BUILD, part), os.path.join(folder, "build", part), ignore=shutil.ignore_patterns("*.d", "*.gz"))
+    for name in again:
+        os.unlink(os.path.join(folder, "build", name))
+    make("-C", folder, "CCACHE_DISABLE=1", "build/comity")
+    return digest(os.path.join(folder, "build", "comity"))
+
+
+@story
+def two_folders(place):
+    """Builds in two folders are the same. Only a sample is compiled twice; for the rest, the program shows that no object names its folder."""
+    if SANITIZED:
+        skip("this is about the build for use")
+    sample = ("node/main.o", "node/neverblock/shipped.o", "node/web/console/assets.o", "crypto/hash.o")
+    check_equal(built_in(place.path("here"), sample), built_in(place.path("somewhere else"), sample), "the same bytes")
+    with open(COMITY, "rb") as file:
+        check(os.fsencode(os.path.realpath(ROOT)) + b"\0" not in file.read(), "the program does not name its folder")
+
+
+@story
+def hardened(place):
+    """The protections of OpenSSF's guide are in the program."""
+    if SANITIZED or os.uname().machine != "x86_64":
+        skip("this is about the build for use, on x86-64")
+    headers, imported = output("readelf", "-W", "-h", "-l", "-d", "-n", COMITY), output("nm", "-D", COMITY)
+    for pattern, what in ((r"Type: +DYN", "position independent"), ("GNU_RELRO", "read-only relocations"), (r"Flags: NOW .*PIE", "bound at its start"),
+                          (r"GNU_STACK.* RW ", "no executable stack")):
+        check(re.search(pattern, headers), what, headers)
+    check(not re.search("TEXTREL|RPATH|RUNPATH| RWE ", headers), "no writable code, no library path of its own", headers)
+    check(all(name in imported for name in ("__stack_chk_fail", "__memcpy_chk", "__snprintf_chk")), "stack protector and fortified calls", imported)
+    with open(COMITY, "rb") as file:
+        program = file.read()
+    units = set(re.findall(rb"GNU C11 [^\0]*", program))  # the options of each compiled file, from the debugging information
+    for flag in (b"-fstack-protector-strong", b"-fstack-clash-protection", b"-fcf-protection=full", b"-fno-strict-overflow", b"-fno-strict-aliasing",
+                 b"-fno-delete-null-pointer-checks"):
+        check(units and all(flag in each for each in units), "every file has %s" % flag.decode(), units)
+    check(any(b"-ftrivial-auto-var-init=zero" in each for each in units), "local variables are zeroed outside the engine", units)
+    check(bytes.fromhex("4881ec0010000048830c2400") in program, "large stack frames are probed page by page")
+    check("endbr64" in output("objdump", "--disassemble=main", COMITY), "functions begin with CET's landing mark")
+    start_files = [output("cc", "-print-file-name=" + name).strip() for name in ("Scrt1.o", "crti.o", "crtn.o")]
+    check_equal("SHSTK" in headers, all("SHSTK" in output("readelf", "-n", path) for path in start_files), "it is marked for CET if the system's start files are")
+    # The program does not record the level of fortification. Only level 3 stops this, with the program's options.
+    place.path("probe.c", "#include <stdlib.h>\n#include <string.h>\nint main(int count, char **words) {\n    char *room = malloc(count);\n"
+                          "    if (room) memcpy(room, words[0], strlen(words[0]) % 2 + 4);\n    return room && room[0] == 0;\n}\n")
+    make("--eval", "probe: ; $(CC) $(ALL_CFLAGS) $(ALL_LDFLAGS) %s -o %s" % (place.path("probe.c"), place.path("probe")), "probe")
+    probed = subprocess.run([place.path("probe")], stderr=subprocess.PIPE, check=False)
+    check(b"buffer overflow detected" in probed.stderr, "a copy past a size that is known only at run time is stopped", probed)
+
+
 SUMS = "cd /var/lib/comity && find . -type f ! -name lock | sort | xargs sha256sum"
 
 
