@@ -179,6 +179,7 @@ static enum err zip_read(const struct job *job, unzFile zip, bool table) {
 enum err document_file_read(struct buf *out, int file, bool table, char reason[static DOCUMENT_FILE_REASON_BYTES]) {
     const struct job job = {out, file, reason};
     char path[32], first = 0;
+    reason[0] = 0;
     if (pread(file, &first, 1, 0) == 1 && first == '%') return report_read(&job, &pdf, table);
     snprintf(path, sizeof path, "/proc/self/fd/%d", file);
     unzFile zip = unzOpen64(path);

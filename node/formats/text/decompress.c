@@ -141,7 +141,8 @@ enum err decompress_step(struct decompress *stream, struct bytes *packed, uint8_
     }
     const size_t offered = packed->size < STEP_BYTES_MAX ? packed->size : STEP_BYTES_MAX;
     if (room > STEP_BYTES_MAX) room = STEP_BYTES_MAX;
-    struct step step = {.in = packed->data, .in_left = offered, .out = out, .out_left = room};
+    struct step step = {.in = packed->data, .in_left = offered, .out_left = room};
+    step.out = out;
     enum err err = stream->format == GZIP   ? gzip_step(&stream->gzip, &step)
                    : stream->format == ZSTD ? zstd_step(stream->zstd, &step)
                    : stream->format == XZ   ? xz_step(&stream->xz, &step)

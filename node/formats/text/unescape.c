@@ -184,6 +184,7 @@ static bool parts_parameters(uint8_t c) { return c <= ' ' || strchr("&=?\"'<>|",
 static const uint8_t *parameter_find(struct bytes text, uint8_t *mark) {
     const uint8_t *end = text.data + text.size, *at = text.data;
     uint32_t code;
+    if (!at) return NULL;
     while (at < end && (at = memchr(at, '%', (size_t)(end - at))) && !number(&code, bytes_of(at, (size_t)(end - at)), 1, 2, 16))
         at++;
     if (!at) at = end;

@@ -168,7 +168,8 @@ static size_t continuation(const struct unwrap *unwrap, const struct buf *out, s
 }
 
 void unwrap_text(struct buf *out, uint8_t *text, size_t size) {
-    struct unwrap unwrap = {.text = text, .size = size};
+    struct unwrap unwrap = {.size = size};
+    unwrap.text = text;
     if (size > 0) label_read(&unwrap);
     for (size_t at = 0; at < size && !out->failed;) {
         const size_t digits = at == 0 || !strchr("/=.-", text[at - 1]) ? digits_at(&unwrap, at) : 0;
