@@ -1,5 +1,5 @@
-/* search_within: the part of `comity search` that finds what lies inside a value: the addresses and networks of a network, and the names and
-   URLs below a domain. The index has keyed hashes only, so this reads all objects. */
+/* search_within: the part of `comity search` that finds what lies inside a value: the addresses and networks of a network, and the
+   names and URLs below a domain. The index has keyed hashes only, so this reads all objects. */
 #ifndef NODE_SEARCH_WITHIN_H
 #define NODE_SEARCH_WITHIN_H
 

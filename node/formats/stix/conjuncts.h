@@ -1,5 +1,6 @@
-/* conjuncts: does each value of a pattern mean something alone, although AND joins its comparisons? It does where the other side of each AND
-   only restates it: the type of the same reference (dst_ref.type = 'ipv4-addr'), or another hash or the size of the same file. Pure. */
+/* conjuncts: does each value of a pattern mean something alone, although AND joins its comparisons? It does where the other side of
+   each AND only restates it: the type of the same reference (dst_ref.type = 'ipv4-addr'), or another hash or the size of the same
+   file. Pure. */
 #ifndef NODE_CONJUNCTS_H
 #define NODE_CONJUNCTS_H
 

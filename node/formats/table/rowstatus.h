@@ -1,4 +1,5 @@
-/* rowstatus: cells that say that their row is no indicator, or none any more: revoked, benign, inactive, not for detection. Pure. */
+/* rowstatus: cells that say that their row is no indicator, or none any more: revoked, benign, inactive, not for detection. Pure.
+   */
 #ifndef NODE_ROWSTATUS_H
 #define NODE_ROWSTATUS_H
 

@@ -18,8 +18,8 @@ enum unescape_backslashes unescape_backslashes(struct bytes line, bool inner);
    blanks. False: the line has none of these, and `out` is untouched. */
 bool unescape_line(struct buf *out, struct bytes line, bool backslashes);
 
-/* Takes the next parameter that has %XX escapes, or Proofpoint's -XX, off *text and replaces `out` by what it means. False: there is
-   none. */
+/* Takes the next parameter that has %XX escapes, or Proofpoint's -XX, off *text and replaces `out` by what it means. False: there
+   is none. */
 bool unescape_parameter(struct buf *out, struct bytes *text);
 
 /* Appends the character of the XML or HTML entity at the front of `text`. Returns the entity's size; 0: there is none. */

@@ -1,6 +1,6 @@
-/* valuescan: finds what may be a value in running text, with its place. It decides where values begin and end, for logs (logscan.h),
-   reports and pasted text (extract.h) alike. Whether a name or URL is valid is left to the caller, who often needs not know. Escapes
-   and defanging have been undone. Pure. */
+/* valuescan: finds what may be a value in running text, with its place. It decides where values begin and end, for logs
+   (logscan.h), reports and pasted text (extract.h) alike. Whether a name or URL is valid is left to the caller, who often needs not
+   know. Escapes and defanging have been undone. Pure. */
 #ifndef NODE_VALUESCAN_H
 #define NODE_VALUESCAN_H
 
@@ -12,7 +12,8 @@ enum valuescan_kind { VALUESCAN_ADDRESS, VALUESCAN_HASH, VALUESCAN_NAME, VALUESC
 
 struct valuescan_token {
     enum valuescan_kind kind;
-    /* A view into the scanned text. A URL or path goes on to the next blank or quote: commas and brackets in it may end it, or not. */
+    /* A view into the scanned text. A URL or path goes on to the next blank or quote: commas and brackets in it may end it, or not.
+       */
     struct bytes text;
     struct observable value; /* of an address or hash, in normal form; valid during the call */
     struct bytes host;       /* of a URL; it begins where `text` does if the URL has no scheme */
