@@ -29,6 +29,8 @@ def includes(sources):
 def calls(sources, build):
     """(file, name, defining file) for each function or variable that a file takes from another one."""
     objects = {os.path.join(build, path[:-2] + ".o"): path for path in sources if path.endswith(".c")}
+    # Only one of the two implementations of ML-KEM is built.
+    objects = {name: path for name, path in objects.items() if os.path.exists(name) or not path.startswith("crypto/mlkem")}
     listing = subprocess.run(["nm", "-A", *objects], check=True, capture_output=True, text=True).stdout
     defined, used = {}, []
     for line in listing.splitlines():

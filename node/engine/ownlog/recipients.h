@@ -30,7 +30,8 @@ enum err recipients_resolve(struct engine *engine, struct publication *publicati
                             struct buf *rows, char problem[static RECIPIENTS_PROBLEM_MAX]) MUST_USE;
 
 /* Like statement_publish, but a reader without a usable key does not delay the others: it gets a separate statement, which waits
-   for its key. So does a partner that requires a pre-shared key, if the statement carries an object. Agencies that are not pinned are left out. */
+   for its key. So does a partner that requires a pre-shared key, if the statement carries an object. Agencies that are not pinned
+   are left out. */
 enum err recipients_say(struct engine *engine, struct store_batch *batch, const struct statement *statement) MUST_USE;
 /* The same for a record that is only for these agencies, under TLP:AMBER+STRICT. */
 enum err recipients_tell(struct engine *engine, struct store_batch *batch, const char *type, const struct schema *schema,

@@ -28,12 +28,13 @@ struct say_session {
     uint8_t opening[EPOCH_HEAD_BYTES + EPOCH_SLOTS_MIN * EPOCH_SLOT_BYTES + SIGN_BYTES];
 };
 
-/* Seals an item for that node under its number. ERR_BUSY: the session is being made. ERR_DENIED: no session with that node has the strength `needs`. ERR_NO_PREKEY and other errors: nothing can
-   be sealed to the node. */
+/* Seals an item for that node under its number. ERR_BUSY: the session is being made. ERR_DENIED: no session with that node has the
+   strength `needs`. ERR_NO_PREKEY and other errors: nothing can be sealed to the node. */
 enum err say_seal(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t number, struct bytes item,
                   unsigned needs, struct buf *out) MUST_USE;
 /* Opens a sealed item. ERR_BUSY: the session is being opened; retry the message after say_answered. Any other error: the message
-   cannot be read, and the sender will repeat it with an opening. `again`: this is such a retry, which never replaces a newer session. */
+   cannot be read, and the sender will repeat it with an opening. `again`: this is such a retry, which never replaces a newer
+   session. */
 enum err say_open(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t number, struct bytes sealed,
                   bool again, struct buf *out) MUST_USE;
 

@@ -69,8 +69,8 @@ void statement_arrived(struct engine *engine, struct store_batch *batch,
    depend on their author's signature are not allowed over a link. */
 bool statement_take_said(struct engine *engine, struct store_batch *batch, const struct statement_seen *seen);
 
-/* For a record that say_keep queued: statement_record_item returns its item and the strength that it needs, or false if it is too old. statement_again_publish
-   queues it for the log instead. */
+/* For a record that say_keep queued: statement_record_item returns its item and the strength that it needs, or false if it is too
+   old. statement_again_publish queues it for the log instead. */
 bool statement_record_item(struct engine *engine, struct bytes record, struct bytes *item, unsigned *needs);
 enum err statement_again_publish(struct engine *engine, struct store_batch *batch, struct bytes record) MUST_USE;
 

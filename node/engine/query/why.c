@@ -97,8 +97,8 @@ static void held_put(struct engine *engine, const struct quarantine_verdict *hel
 }
 
 /* Has this node published this version of its own object to the agency? "yes", "no", or "waits": it will as soon as it can seal to
-   the agency (owed.h). "": another node published the object, or the target is an exit. The object is as strong as the weakest epoch
-   that carries it. */
+   the agency (owed.h). "": another node published the object, or the target is an exit. The object is as strong as the weakest
+   epoch that carries it. */
 static struct sent sent_state(struct engine *engine, const struct target *target, struct bytes id, const struct object_view *view) {
     struct item item;
     const uint64_t modified_ms = view->item.modified_ms;
