@@ -5,28 +5,19 @@
 #define COLUMNS      100
 #define NAME_COLUMNS 16
 
-/* Each name has a space on both sides. A command that no group names goes into the last group. */
+/* The heading of each task, and its first command in the table. */
 static const struct group {
-    const char *title, *names;
+    const char *title, *first;
 } groups[] = {
-    {"Set up a node", " init run card check-config version "},
-    {"Partners", " invite join introduce trust peers verify "},
-    {"Publish and recall", " publish extract lint recall "},
-    {"Look up and assess", " search get related today match observed source why "},
-    {"Work with other agencies", " group agreement request alert sighting permission share "},
-    {"Feed tools", " feed export subscription hook token client never-block held "},
-    {"Policy and audit", " policy ledger evidence user grant "},
-    {"Operate", ""},
+    {"Set up a node", "init"},
+    {"Partners", "invite"},
+    {"Publish and recall", "publish"},
+    {"Look up and assess", "search"},
+    {"Work with other agencies", "group"},
+    {"Feed tools", "feed"},
+    {"Policy and audit", "policy"},
+    {"Operate", "status"},
 };
-#define GROUP_COUNT (sizeof groups / sizeof *groups)
-
-static size_t group_of(const struct command *command) {
-    char name[NAME_COLUMNS + 3];
-    size_t group = 0;
-    snprintf(name, sizeof name, " %s ", command->name);
-    while (group + 1 < GROUP_COUNT && !strstr(groups[group].names, name)) group++;
-    return group;
-}
 
 /* A long summary wraps, indented to its own start. */
 static void row_print(FILE *out, const char *name, const char *summary) {
@@ -41,10 +32,10 @@ static void row_print(FILE *out, const char *name, const char *summary) {
 
 void overview_print(FILE *out, const struct command *const *table) {
     fprintf(out, "Usage: comity COMMAND [--dir DIR] [OPTIONS] [ARGUMENTS]\n\nCommands:\n");
-    for (size_t group = 0; group < GROUP_COUNT; group++) {
-        fprintf(out, "%s%s\n", group > 0 ? "\n" : "", groups[group].title);
-        for (const struct command *const *command = table; *command; command++)
-            if (group_of(*command) == group) row_print(out, (*command)->name, (*command)->summary);
+    for (; *table; table++) {
+        for (size_t i = 0; i < sizeof groups / sizeof *groups; i++)
+            if (strcmp(groups[i].first, (*table)->name) == 0) fprintf(out, "%s%s\n", i > 0 ? "\n" : "", groups[i].title);
+        row_print(out, (*table)->name, (*table)->summary);
     }
     row_print(out, "help",
               "explain a command, or find the command for a task: comity help wanted person; all tasks: comity help steps");
