@@ -1,5 +1,6 @@
 /* MISP events: cut in two at a place the input chooses, the result must be that of one piece; each object that is made is taken by the STIX
    reader as it stands, and the attribute comes back out of it. The same bytes as a feed's tables must not break anything either. */
+#include "node/formats/intake.h"
 #include "node/formats/misp/misp_back.h"
 #include "node/formats/misp/misp_manifest.h"
 

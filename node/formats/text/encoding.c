@@ -11,7 +11,7 @@ void encoding_free(struct encoding *encoding) {
 
 bool encoding_find(struct encoding *encoding, struct bytes head) {
     const uint8_t *at = head.data;
-    if (head.size < 2) return false;
+    if (head.size < 2 || (head.size == 2 && at[0] == 0xef)) return false; /* UTF-8's byte order mark has three bytes */
     if (at[0] == 0xff && at[1] == 0xfe) encoding->form = ENCODING_UTF16_LITTLE;
     if (at[0] == 0xfe && at[1] == 0xff) encoding->form = ENCODING_UTF16_BIG;
     if (encoding->form != ENCODING_PLAIN || (at[0] && at[1])) return true;
