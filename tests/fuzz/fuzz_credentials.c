@@ -1,6 +1,8 @@
 /* The file of console users, a reference to a key in a token, and an invitation's code: what is read can be written and read again. */
 #include "gossip/statements/invitation.h"
+#include "node/access/rights.h"
 #include "node/access/users.h"
+#include "node/identity/agency_secret.h"
 #include "node/identity/keyref.h"
 
 #include <assert.h>
@@ -18,6 +20,24 @@ static void users_try(struct bytes text) {
     users_free(&users);
     users_free(&again);
     buf_free(&written);
+}
+
+static void preshared_try(struct bytes text) {
+    uint8_t key[PRESHARED_BYTES], again[PRESHARED_BYTES];
+    struct buf written = {0};
+    if (!preshared_file_read(key, text)) return;
+    preshared_file_write(&written, key);
+    assert(preshared_file_read(again, bytes_of_buf(&written)) && memcmp(key, again, sizeof key) == 0);
+    buf_free(&written);
+}
+
+/* The input's first half is a line before a change, and its second half the line after it. */
+static void rights_try(struct bytes text) {
+    const struct bytes before = bytes_of(text.data, text.size / 2),
+                       after = bytes_of(text.data + before.size, text.size - before.size);
+    struct buf left = {0};
+    for (enum access_file file = ACCESS_TOKENS; file <= ACCESS_USERS; file++) rights_take_back(&left, file, after, before, after);
+    buf_free(&left);
 }
 
 static void keyref_try(struct bytes text) {
@@ -41,6 +61,8 @@ static void code_try(struct bytes text) {
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
     users_try(bytes_of(data, size));
+    preshared_try(bytes_of(data, size));
+    rights_try(bytes_of(data, size));
     keyref_try(bytes_of(data, size));
     code_try(bytes_of(data, size));
     return 0;

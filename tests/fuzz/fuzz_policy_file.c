@@ -1,5 +1,6 @@
 /* Whatever stands in a policy file: it is refused with a message, or what is shown of it parses to the same again. */
 #include "node/engine/policy/policy_file.h"
+#include "node/engine/policy/policy_gain.h"
 #include "node/formats/yaml/yaml_table.h"
 
 #include <stdlib.h>
@@ -20,6 +21,13 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
     if (!bytes_equal(bytes_of_buf(&first), bytes_of_buf(&second))) abort();
     policy_file_free(&settings);
     policy_file_free(&again);
+    /* Taking back a change from the defaults to this file gives a valid file. */
+    buf_clear(&second);
+    policy_file_take_back(&second, bytes_of_buf(&first), bytes_of("", 0), bytes_of_buf(&first));
+    if (second.size > 0) {
+        if (policy_file_parse(&again, bytes_of_buf(&second), "taken back", message) != OK) abort();
+        policy_file_free(&again);
+    }
     buf_free(&first);
     buf_free(&second);
     return 0;
