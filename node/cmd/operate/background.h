@@ -1,5 +1,5 @@
-/* background: `comity run --background`: the node goes on in a session of its own, and the command returns when the node is ready or
-   has failed. */
+/* background: `comity run --background`: the node goes on in a session of its own, and the command returns when the node is ready
+   or has failed. */
 #ifndef NODE_BACKGROUND_H
 #define NODE_BACKGROUND_H
 
