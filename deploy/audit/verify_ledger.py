@@ -142,14 +142,14 @@ class Signers:
     Whoever made the file may have left out the records that disown a node, so a card takes the place of the file's chain."""
 
     def __init__(self, chain, named):
-        self.suspended, self.by_card = {}, os.path.isfile(named)
+        word = named.replace("-", "").upper()  # a fingerprint or an id stays one, even if the exporter sent a file of that name along
+        self.suspended, self.by_card = {}, os.path.isfile(named) and not re.fullmatch("[A-Z2-7]{32}|[0-9A-F]{64}", word)
         self.agency, self.keys, self.cuts = chain_nodes(chain, self.suspended)
         self.limits = ["NOT CHECKED: whether the agency has revoked the signing node, or ever allowed it: the list of nodes is the file's own. Whoever holds "
                        "a stolen node key or ops key can make such a file. Give the agency's current card to check that."]
         if self.by_card:
             chain = self.card_take(card_chain(named), chain)
         else:
-            word = named.replace("-", "").upper()
             if len(word) not in (0, 32, 64):
                 sys.exit("AGENCY is a fingerprint, such as JE4O-..., an id of 64 hexadecimal digits, or the file of a card; there is no file %s" % shown(named))
             self.meant = word in ("", fingerprint(self.agency).replace("-", ""), self.agency.hex().upper())

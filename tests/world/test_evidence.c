@@ -99,6 +99,18 @@ static void card_keep(struct world *world, const char *name, char path[static 51
     snprintf(path, 512, "%s", world_file(world, name, world_must(world, A, "card")));
 }
 
+/* Another agency's fingerprint is given, and the exporter has sent its own card along under that file name. 0: it is refused. */
+static int against_planted(struct world *world, size_t node) {
+    static const char fingerprint[] = "AAAA-BBBB-CCCC-DDDD-EEEE-FFFF-GGGG-HHHH";
+    char card[512], line[2048];
+    snprintf(card, sizeof card, "%s", world_file(world, fingerprint, world_must(world, A, "card")));
+    snprintf(line, sizeof line,
+             "tool=$PWD/deploy/audit/verify_evidence.py; cd \"$(dirname '%s')\" || exit 9; "
+             "/usr/bin/python3 -B \"$tool\" '%s/exhibit' %s | grep -q '^NOT PROVEN.*its author is'",
+             card, world_dir(world, node), fingerprint);
+    return system(line);
+}
+
 /* A card decides which nodes count: not one that only the file knows, and not one that was revoked after the file was written. */
 static void test_card_decides(void **unused) {
     (void)unused;
@@ -117,6 +129,7 @@ static void test_card_decides(void **unused) {
     world_must(world, second, "ledger export %s/audit", world_dir(world, second));
     assert_int_equal(against(world, second, listed), 0);
     assert_int_equal(against(world, second, before), 1);
+    assert_int_equal(against_planted(world, second), 0);
     snprintf(path, sizeof path, "%s/exhibit", world_dir(world, second));
     const char *signer = strstr(audited(path, &code), " of node ");
     assert_true(signer && sscanf(signer, " of node %32[0-9a-f]", id) == 1);
