@@ -8,6 +8,9 @@
 #include "node/engine/ownlog/announced.h"
 #include "node/engine/ownlog/say.h"
 #include "node/engine/ownlog/slots.h"
+#include "node/engine/ownlog/owed.h"
+#include "node/engine/policy/preshared_keys.h"
+#include "node/engine/publish/outbox.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/identity/agency_secret.h"
 
@@ -396,6 +399,127 @@ static void test_secrets_wait_for_the_key(void **state) {
     world_close(world);
 }
 
+/* The same if a has replaced the key, and no node of b has the new one yet. */
+static void test_secrets_wait_for_a_new_key(void **state) {
+    struct world *world = *state = world_open(2, 309);
+    world_run(world, MINUTE);
+    key_share(world, "one.key");
+    const size_t heir = succeeded(world);
+    world_must(world, A, "trust psk b --create %s", key_path(world, "two.key"));
+    world_start(world, heir);
+    world_run(world, 5 * MINUTE);
+    assert_false(world_finds(world, heir, "late.example"));
+    assert_non_null(strstr(why(world, A, "late.example"), KEYED));
+    /* Without any key the secrets travel, and a no longer says that a key protects the object. */
+    world_must(world, A, "trust psk b --remove");
+    world_run(world, 3 * MINUTE);
+    assert_true(world_finds(world, heir, "late.example"));
+    assert_non_null(strstr(why(world, A, "late.example"), HYBRID));
+    world_close(world);
+}
+
+static void recalled(struct world *world, const char *value) {
+    char id[64];
+    (void)snprintf(id, sizeof id, "%s", world_id(world, A, value));
+    world_must(world, A, "recall %s --reason wrong", id);
+    world_run(world, MINUTE);
+    assert_false(world_finds(world, B, value));
+}
+
+/* A recall seals the rest of its block again. If the keys have got worse, so has the protection of those objects, for good. */
+static void test_recall_seals_again(void **state) {
+    struct world *world = *state = world_open(2, 310);
+    world_run(world, MINUTE);
+    key_share(world, "ab.key");
+    world_publish(world, A, "one.example\ntwo.example\nstays.example\n", "amber", "b");
+    world_run(world, MINUTE);
+    assert_non_null(strstr(why(world, A, "stays.example"), KEYED));
+    world_must(world, B, "trust psk a --remove");
+    world_run(world, MINUTE);
+    recalled(world, "one.example");
+    assert_non_null(strstr(why(world, A, "stays.example"), HYBRID));
+    assert_non_null(strstr(world_must(world, A, "status --json"), "\"sealed_with\":" HYBRID));
+    key_share(world, "new.key");
+    recalled(world, "two.example");
+    assert_non_null(strstr(why(world, A, "stays.example"), HYBRID));
+    world_close(world);
+}
+
+/* With a required key, an own node that lacks the agency's secret gets no slot for the rest of a recalled block. */
+static void test_recall_keeps_a_required_key(void **state) {
+    struct world *world = *state = world_open(2, 311);
+    policy_set(world, "version: 1\nagencies:\n  b: {pre_shared_key: yes}\n");
+    key_share(world, "ab.key");
+    const size_t ours = sibling(world, A);
+    world_publish(world, A, "one.example\nstays.example\n", "amber", "b");
+    world_must(world, ours, "trust psk a --create %s", key_path(world, "own.key"));
+    world_run(world, MINUTE);
+    recalled(world, "one.example");
+    assert_non_null(strstr(why(world, A, "stays.example"), KEYED));
+    assert_false(world_finds(world, ours, "one.example"));
+    assert_true(world_finds(world, ours, "stays.example") && world_finds(world, B, "stays.example"));
+    all_epochs_check(world);
+    world_close(world);
+}
+
+/* Publishes into a's outbox, has `node` change its key with a, and lets the outbox drain. */
+static void boxed_until(struct world *world, const char *value, size_t node, const char *change) {
+    world->nodes[A].engine->signing_away = true;
+    world_publish(world, A, value, "amber", "b,c");
+    world_must(world, node, "trust psk a %s", change);
+    world_run(world, MINUTE);
+    world->nodes[A].engine->signing_away = false;
+    world_run(world, 2 * MINUTE);
+    assert_false(world_finds(world, B, value));
+}
+
+/* Acknowledged objects wait for a required key that goes missing while they are in the outbox. */
+static void test_outbox_waits_for_the_key(void **state) {
+    struct world *world = *state = world_open(3, 312);
+    char create[600];
+    policy_set(world, "version: 1\nagencies:\n  b: {pre_shared_key: yes}\n");
+    key_share(world, "ab.key");
+    boxed_until(world, "theirs.example", B, "--remove");
+    assert_true(world_finds(world, C, "theirs.example"));
+    world_must(world, B, "trust psk a --file %s", key_path(world, "ab.key"));
+    world_run(world, MINUTE);
+    assert_true(world_finds(world, B, "theirs.example"));
+    const size_t ours = sibling(world, A);
+    (void)snprintf(create, sizeof create, "--create %s", key_path(world, "own.key"));
+    boxed_until(world, "ours.example", ours, create);
+    world_must(world, A, "trust psk a --file %s", key_path(world, "own.key"));
+    world_run(world, 2 * MINUTE);
+    assert_true(world_finds(world, B, "ours.example") && world_finds(world, C, "ours.example"));
+    world_close(world);
+}
+
+/* So does the rest of a partner's copies, if the key goes missing between two steps of sending them. */
+static void test_copies_wait_for_the_key(void **state) {
+    struct world *world = *state = world_open(3, 313);
+    char value[32];
+    policy_set(world, "version: 1\nagencies:\n  b: {pre_shared_key: yes}\n");
+    key_share(world, "ab.key");
+    struct engine *engine = world->nodes[A].engine;
+    owed_of(engine)->look_ms = UINT64_MAX;
+    for (int i = 0; i < 20; i++) { /* more pages than one step takes */
+        (void)snprintf(value, sizeof value, "n%d.example", i);
+        world_publish(world, A, value, "amber", "b,c");
+    }
+    owed_of(engine)->look_ms = 0;
+    owed_pump(engine);
+    store_wait(engine->store);
+    outbox_stored(engine, ticket_of(TICKET_OUTBOX, outbox_of(engine)->tickets));
+    owed_pump(engine);
+    assert_true(owed_of(engine)->sending.open && !owed_of(engine)->sending.flushing);
+    preshared_told_by(engine, world->nodes[B].engine->node_id)->proof[0] ^= 1;
+    engine->facts_changes++;
+    world_run(world, MINUTE);
+    assert_false(world_finds(world, B, value));
+    key_share(world, "new.key");
+    assert_true(world_finds(world, B, "n0.example") && world_finds(world, B, value));
+    world_close(world);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         world_test(test_every_slot),
@@ -406,6 +530,11 @@ int main(void) {
         world_test(test_secrets_over_the_link),
         world_test(test_secrets_through_the_log),
         world_test(test_secrets_wait_for_the_key),
+        world_test(test_secrets_wait_for_a_new_key),
+        world_test(test_recall_seals_again),
+        world_test(test_recall_keeps_a_required_key),
+        world_test(test_outbox_waits_for_the_key),
+        world_test(test_copies_wait_for_the_key),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -9,6 +9,7 @@
 #include "node/engine/recall/recalls.h"
 #include "node/store/keys.h"
 #include "node/engine/ownlog/slots.h"
+#include "node/engine/policy/preshared_keys.h"
 #include "node/engine/policy/sealing.h"
 
 #include <stdio.h>
@@ -75,7 +76,20 @@ static enum err giving_check(const struct giving *giving, struct gossip_log_view
     const struct agency_node *node = agency ? agency_node_find(agency, giving->node_id) : NULL;
     if (!node || node->revoked) return ERR_NOT_FOUND;
     *needs = giving->strength & sealing_expected(engine, agency->id);
+    /* Also wait for a key that no node of the partner has proved yet, as after a replacement. */
+    const bool partner = memcmp(agency->id, engine->agency_id, AGENCY_ID_BYTES) != 0;
+    if (sealing_needs_key(engine, agency->id) || (partner && !giving->author && preshared_with(engine, agency->id)))
+        *needs = giving->strength;
     return strength_covers(sealing_node(engine, agency->id, node->id), *needs) ? OK : ERR_BUSY;
+}
+
+/* An own epoch whose secret travels with less protection than its slots have is no stronger than that from then on. */
+static void strengths_lower(const struct giving *giving, unsigned needs) {
+    for (size_t at = 0; !giving->author && at < giving->epochs.size; at += GRANT_BYTES) {
+        const uint64_t epoch = get_be64(giving->epochs.data + at);
+        const unsigned strength = slots_of_epoch(giving->engine, epoch);
+        if (!strength_covers(needs, strength)) slots_keep(giving->batch, epoch, strength & needs);
+    }
 }
 
 static void giving_send(struct giving *giving) {
@@ -95,6 +109,7 @@ static void giving_send(struct giving *giving) {
                                         .node_id = giving->node_id,
                                         .needs = needs};
     if (giving->err == OK) giving->err = statement_publish(giving->engine, giving->batch, &statement);
+    if (giving->err == OK) strengths_lower(giving, needs);
     if (text.size > 0) secret_wipe(text.data, text.size);
     buf_free(&text);
     secret_wipe(giving->epochs.data, giving->epochs.size);

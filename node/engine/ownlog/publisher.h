@@ -111,6 +111,7 @@ struct publication {
     struct buf withheld;         /* the permanent exclusion list (node/engine/ownlog/exclusion.h); empty: nobody */
     bool everybody;              /* for all agencies that are pinned now, and nobody was left out */
     bool copy;                   /* a copy of objects published before, for agencies that lack them */
+    bool acknowledged;           /* its objects come from the outbox */
     struct audience audience;
     unsigned needs;          /* the strength without which no block is made */
     struct sender user;      /* unset: the node republishes items that were approved before */

@@ -129,26 +129,28 @@ bool slots_weakest(struct engine *engine, unsigned *strength) {
     return any;
 }
 
-static void name_of(char out[static STORE_META_KEY_BYTES_MAX + 1], uint64_t epoch) {
-    snprintf(out, STORE_META_KEY_BYTES_MAX + 1, META_STRENGTH "%016llx", (unsigned long long)epoch);
+static void name_of(char out[static STORE_META_KEY_BYTES_MAX + 1], uint64_t seq) {
+    snprintf(out, STORE_META_KEY_BYTES_MAX + 1, META_STRENGTH "%016llx", (unsigned long long)seq);
 }
 
-void slots_keep(struct store_batch *batch, uint64_t epoch, unsigned strength) {
+void slots_keep(struct store_batch *batch, uint64_t seq, unsigned strength) {
     char name[STORE_META_KEY_BYTES_MAX + 1];
     const uint8_t value = (uint8_t)strength;
-    name_of(name, epoch);
+    name_of(name, seq);
     store_batch_meta(batch, name, bytes_of(&value, 1));
 }
 
-unsigned slots_of_epoch(struct engine *engine, uint64_t epoch) {
+static unsigned stored_or(struct engine *engine, uint64_t seq, unsigned otherwise) {
     char name[STORE_META_KEY_BYTES_MAX + 1];
     struct buf value = {0};
-    name_of(name, epoch);
+    name_of(name, seq);
     const bool known = store_meta(engine->store, name, &value) == OK && value.size == 1;
-    const unsigned strength = known ? value.data[0] & STRENGTH_ALL : STRENGTH_X25519;
+    const unsigned strength = known ? value.data[0] & STRENGTH_ALL : otherwise;
     buf_free(&value);
     return strength;
 }
+
+unsigned slots_of_epoch(struct engine *engine, uint64_t epoch) { return stored_or(engine, epoch, STRENGTH_X25519); }
 
 unsigned slots_of_block(struct engine *engine, uint64_t block) {
     struct buf bytes = {0};
@@ -159,5 +161,5 @@ unsigned slots_of_block(struct engine *engine, uint64_t block) {
                        entry_parse(&entry, bytes_of_buf(&bytes)) == OK && entry.type == ENTRY_BLOCK &&
                        block_body_read(&body, entry.body) == OK;
     buf_free(&bytes);
-    return found ? slots_of_epoch(engine, body.epoch_seq) : STRENGTH_X25519;
+    return found ? slots_of_epoch(engine, body.epoch_seq) & stored_or(engine, block, STRENGTH_ALL) : STRENGTH_X25519;
 }

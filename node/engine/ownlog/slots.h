@@ -1,8 +1,8 @@
 /* slots: the secrets that go into each reader's slot, and the strength that results. Every epoch and every session of a link gets
    its readers' secrets here, so the strength is that of the slots which are written. PROTOCOL.md 5.18
 
-   Meta key "secret/strength/EPOCH": the strength of an epoch of this node, 1 byte. Earlier releases stored none; their epochs
-   have a slot that X25519 alone opens. */
+   Meta key "secret/strength/SEQ": the strength of an epoch of this node, 1 byte. Earlier releases stored none; their epochs
+   have a slot that X25519 alone opens. A block has such a row if a recall has sealed its objects in another epoch too. */
 #ifndef NODE_SLOTS_H
 #define NODE_SLOTS_H
 
@@ -38,8 +38,8 @@ void slots_used(struct engine *engine, const struct audience *audience);
 /* The strength of the weakest such block of the last day. False: there was none. */
 bool slots_weakest(struct engine *engine, unsigned *strength);
 
-void slots_keep(struct store_batch *batch, uint64_t epoch, unsigned strength);
-/* The stored strength of one of this node's epochs, or of the epoch of one of its blocks. */
+void slots_keep(struct store_batch *batch, uint64_t seq, unsigned strength);
+/* The stored strength of one of this node's epochs, or of the weakest epoch that has carried the objects of one of its blocks. */
 unsigned slots_of_epoch(struct engine *engine, uint64_t epoch);
 unsigned slots_of_block(struct engine *engine, uint64_t block);
 

@@ -31,6 +31,12 @@ static void decision_remember(struct decision *decision, const struct item *item
     decision->type[item->type.size] = 0;
 }
 
+static bool is_away(const struct publication *publication, const uint8_t *agency_id) {
+    for (size_t at = 0; at < publication->away.size; at += AGENCY_ID_BYTES)
+        if (memcmp(publication->away.data + at, agency_id, AGENCY_ID_BYTES) == 0) return true;
+    return false;
+}
+
 /* Decides for each agency. One refusal refuses the object, and one `direct` verdict makes it go direct. */
 static void decide_each(struct engine *engine, struct publication *publication, const struct policy_object *object,
                         struct policy_facts *facts, struct verdict *out) {
@@ -42,6 +48,8 @@ static void decide_each(struct engine *engine, struct publication *publication, 
         if (memcmp(id, engine->agency_id, AGENCY_ID_BYTES) == 0) continue;
         policy_context_fill(facts, engine, POLICY_PUBLISH, id);
         facts->reader.recipients = publication->recipients, facts->reader.named = publication->named;
+        /* A missing pre-shared key must not lose an acknowledged object. The partner's copy waits for the key. */
+        if (publication->acknowledged && is_away(publication, id)) facts->reader.strength |= STRENGTH_PRESHARED;
         policy_decide(out, object, &facts->reader, &facts->context);
         if (facts->reader.agreement_count > 0) publication->decision.agreements = true;
         if (!out->allow) return;

@@ -3,6 +3,7 @@
 #include "node/engine/publish/items.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/ownlog/recipients.h"
+#include "node/engine/policy/sealing.h"
 #include "node/engine/publish/outbox.h"
 
 #include "node/store/keys.h"
@@ -178,7 +179,12 @@ static void audience_again(struct engine *engine, struct publication *publicatio
                memcmp(gossip_agency(engine->gossip, index)->id, agencies.data + at, AGENCY_ID_BYTES) != 0)
             index++;
         bool reads = index < gossip_agency_count(engine->gossip) && !removed(engine, publication, agencies.data + at);
+        const size_t before = publication->audience.count;
         if (!reads || recipients_add(engine, publication, index, NULL) != OK) left_out++;
+        if (index == 0 || publication->audience.count == before || !sealing_awaits_key(engine, agencies.data + at)) continue;
+        /* The partner's pre-shared key went missing while the record waited: the objects are owed until it is back. */
+        publication->audience.count = before;
+        buf_put_raw(&publication->away, agencies.data + at, AGENCY_ID_BYTES);
     }
     recipients_close(engine, publication);
     if (left_out > 0)
@@ -236,7 +242,7 @@ static bool record_open(struct engine *engine) {
     outbox->items_left = cursor_of(record.items);
     outbox->record_items = items_count(record.items);
     outbox->open = true;
-    outbox->publication.parts = true;
+    outbox->publication.parts = outbox->publication.acknowledged = true;
     audience_again(engine, &outbox->publication, record.agencies);
     return true;
 }
@@ -262,12 +268,23 @@ static bool record_feed(struct engine *engine) {
     return publisher_flush(engine, &outbox->publication) == OK;
 }
 
+/* Does a recipient require a pre-shared key while a node of this agency lacks the agency's secret? Then any block would be too
+   weak, and the record waits. */
+static bool own_secret_awaited(struct engine *engine, const struct publication *publication) {
+    for (size_t at = 0; at < publication->agencies.size; at += AGENCY_ID_BYTES) {
+        const uint8_t *id = publication->agencies.data + at;
+        if (memcmp(id, engine->agency_id, AGENCY_ID_BYTES) != 0 && sealing_needs_key(engine, id))
+            return sealing_awaits_key(engine, engine->agency_id);
+    }
+    return false;
+}
+
 void outbox_drain(struct engine *engine) {
     struct outbox *outbox = outbox_of(engine);
     const char *why;
     while (outbox->first < outbox->next && publisher_open(engine, &why)) {
         if (!prekey_fresh(engine) || !record_open(engine)) return;
-        if (!record_feed(engine)) return;
+        if (own_secret_awaited(engine, &outbox->publication) || !record_feed(engine)) return;
         if (outbox->publication.last_seq > publisher_of(engine)->durable) return;
         /* Commits are ordered, so the record is deleted after the rows for its owed objects are stored. */
         record_forget(engine);

@@ -317,7 +317,8 @@ static void part_end(struct engine *engine, bool over) {
 /* True if the work can continue at once. */
 static bool go_on(struct engine *engine) {
     struct owed_sending *sending = &owed_of(engine)->sending;
-    if (!sending->open && !row_open(engine)) {
+    /* If a required pre-shared key goes missing midway, the policy would refuse the rest of the row for good. */
+    if (sealing_awaits_key(engine, sending->agency_id) || (!sending->open && !row_open(engine))) {
         session_end(engine);
         return false;
     }

@@ -112,6 +112,7 @@ static bool item_may_go(struct making *making, struct policy_facts *facts, const
     }
     /* A share was sent with its author's permission, but the roster of its group still applies. */
     if (!bytes_equal_text(item.type, SHARE_TYPE)) return true;
+    if (sealing_awaits_key(making->engine, agency_id)) return false;
     if (share_read(&share, &inside, item.text) != OK || marks_decode(&marks, inside.marks) != OK) return false;
     if (marks.group.size == 0) return true;
     known = groups_find(making->engine, marks.group.data);
@@ -147,6 +148,23 @@ static void asked_note(struct making *making, const struct item *item) {
     making->alike = key;
 }
 
+/* If the policy file requires pre-shared keys and the block had one, an own node without the agency's secret must not weaken the
+   remaining objects. Takes such nodes out of the audience, and returns their number. */
+static size_t keyless_remove(struct making *making, struct audience *audience) {
+    struct engine *engine = making->engine;
+    const size_t count = audience->count;
+    if (making->stays.size == 0 || !sealing_needs_key(engine, engine->agency_id)) return 0;
+    if (!(slots_of_block(engine, making->block) & STRENGTH_PRESHARED)) return 0;
+    audience->count = 0;
+    for (size_t i = 0; i < count; i++) {
+        const struct epoch_reader *reader = &audience->readers[i];
+        const bool own = memcmp(reader->agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0;
+        if (!own || (sealing_node(engine, reader->agency_id, reader->node_id) & STRENGTH_PRESHARED))
+            audience->readers[audience->count++] = *reader;
+    }
+    return count - audience->count;
+}
+
 /* Builds the audience: the block's readers that are still pinned, can be sealed to, and may read the remaining items. */
 static void audience_again(struct making *making, struct audience *audience) {
     struct engine *engine = making->engine;
@@ -166,7 +184,7 @@ static void audience_again(struct making *making, struct audience *audience) {
     }
     buf_clear(&readers);
     slots_apart(engine, audience, &readers);
-    left_out += readers.size / AGENCY_ID_BYTES;
+    left_out += readers.size / AGENCY_ID_BYTES + keyless_remove(making, audience);
     if (left_out > 0)
         engine_notice(
             engine,
@@ -344,6 +362,22 @@ static void ids_keep(struct making *making) {
     buf_free(&value);
 }
 
+/* The remaining objects are now in two epochs, and are as well protected as the weaker one. */
+static void strength_keep(struct making *making, const struct publication *publication) {
+    struct engine *engine = making->engine;
+    const unsigned strength = slots_of_block(engine, making->place.holder) & publication->audience.strength;
+    struct store_batch *batch = store_batch_new(engine->store);
+    if (!batch) {
+        engine_fail(engine, "out of memory for a recall");
+        return;
+    }
+    slots_keep(batch, making->place.holder, strength);
+    /* The items that did not fit into the replacement have a block of their own. */
+    if (publication->last_seq != making->recall.replacement) slots_keep(batch, publication->last_seq, strength);
+    store_commit(engine->store, batch, 0);
+    slots_used(engine, &publication->audience);
+}
+
 static enum err entries_draft(struct making *making) {
     struct engine *engine = making->engine;
     struct publication publication = {0};
@@ -367,6 +401,7 @@ static enum err entries_draft(struct making *making) {
     if (err == OK) ids_keep(making);
     if (err == OK) err = rest_put(making, &publication, bytes_of_buf(&rest));
     if (err == OK) err = publisher_flush(engine, &publication);
+    if (publication.last_seq != 0 && making->stays.size + rest.size > 0) strength_keep(making, &publication);
     /* Store the entries atomically. A replacement without its RECALL, or a RECALL without the items that did not fit, would leave
        the recall incomplete for ever. */
     publisher_join(engine, first);
