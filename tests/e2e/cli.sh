@@ -25,7 +25,7 @@ check() {
 
 a=$place/a b=$place/b
 check "a repeated --to is refused" 2 "given twice" "$comity" publish - --tlp green --to one.example --to two.example
-check "a mistyped command gets a suggestion" 2 "did you mean .publish." "$comity" pubilsh
+check "a mistyped command gets a suggestion" 2 "did you mean 'publish'" "$comity" pubilsh
 check "a mistyped option gets a suggestion" 2 "did you mean '--agency'" "$comity" init --agnecy one.example
 check "a mistyped verb gets a suggestion" 2 "did you mean 'remove'" "$comity" trust remvoe one.example
 check "no command is a usage error" 2 "Commands:" "$comity"
