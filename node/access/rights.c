@@ -3,6 +3,7 @@
 #include "node/access/users.h"
 
 #include <string.h>
+#include <strings.h>
 
 #define COLUMNS_MAX 9
 
@@ -11,6 +12,7 @@ enum order {
     ORDER_END,
     ORDER_IDENTITY, /* with another value, the line admits somebody else */
     ORDER_SECRET,   /* any new value admits whoever knows it; "-" admits nobody */
+    ORDER_LINK,     /* a secret whose holder can set the line's other secret, at any node */
     ORDER_LABEL,
     ORDER_ROLE,
     ORDER_NUMBER,
@@ -47,7 +49,7 @@ static const struct column columns[ACCESS_FILE_END][COLUMNS_MAX + 1] = {
                       {ORDER_IDENTITY, NULL},
                       {ORDER_IDENTITY, NULL},
                       {ORDER_SECRET, "a passphrase"},
-                      {ORDER_SECRET, "a link"},
+                      {ORDER_LINK, "a link"},
                       {ORDER_NUMBER, NULL}},
 };
 
@@ -60,7 +62,23 @@ unsigned rights_labels(enum tlp label_max) { return (1u << (label_max + 1)) - (1
 /* One field in the three versions of a line. */
 struct versions {
     struct bytes now, before, after;
+    bool link_made; /* the change gave the line a new link */
 };
+
+/* Secrets are hexadecimal. A node that rewrites the file changes upper case to lower case. */
+static bool same_secret(struct bytes one, struct bytes other) {
+    return one.size == other.size &&
+           (one.size == 0 || strncasecmp((const char *)one.data, (const char *)other.data, one.size) == 0);
+}
+
+static bool link_made(enum access_file file, struct bytes before, struct bytes after) {
+    for (const struct column *column = columns[file]; column->order != ORDER_END; column++) {
+        const struct bytes earlier = fields_split(&before, '\t');
+        const struct bytes later = fields_split(&after, '\t');
+        if (column->order == ORDER_LINK) return !same_secret(earlier, later) && !bytes_equal_text(later, "-");
+    }
+    return false;
+}
 
 /* A value that cannot be read counts as the widest. */
 static uint64_t rank(enum order order, struct bytes text) {
@@ -117,8 +135,9 @@ static bool field_take_back(struct buf *out, enum order order, const struct vers
         if (changed) return false;
         break;
     case ORDER_SECRET:
+    case ORDER_LINK:
         /* The earlier secret does not come back: it may have been replaced because it had leaked. */
-        if (changed && bytes_equal(field->now, field->after)) kept = bytes_of_text("-");
+        if (same_secret(field->now, field->after) ? changed : order == ORDER_SECRET && field->link_made) kept = bytes_of_text("-");
         break;
     case ORDER_LABEL:
     case ORDER_ROLE:
@@ -147,8 +166,8 @@ void rights_take_back(struct buf *out, enum access_file file, struct bytes now, 
     const size_t start = out->size;
     if (after.size == 0) buf_put(out, now);
     if (after.size == 0 || before.size == 0) return;
+    struct versions field = {.link_made = link_made(file, before, after)};
     for (const struct column *column = columns[file]; column->order != ORDER_END && now.size > 0; column++) {
-        struct versions field;
         field.now = fields_split(&now, '\t');
         field.before = fields_split(&before, '\t');
         field.after = fields_split(&after, '\t');
@@ -168,7 +187,7 @@ void rights_describe(struct buf *out, enum access_file file, struct bytes line) 
         if (!column->heading || bytes_equal_text(field, "-")) continue;
         buf_put_format(out, "%s%s", separator, column->heading);
         separator = ", ";
-        if (column->order == ORDER_SECRET) continue;
+        if (column->order == ORDER_SECRET || column->order == ORDER_LINK) continue;
         buf_put_text(out, " ");
         buf_put(out, field);
     }

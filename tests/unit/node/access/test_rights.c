@@ -8,6 +8,7 @@
 #include <cmocka.h>
 
 #define USER(role, label, scope, key) "desk\t" role "\tTLP:" label "\t" scope "\t5\tsalt\t" key "\t-\t0"
+#define LINKED(key, link)             "desk\treader\tTLP:GREEN\t*\t5\tsalt\t" key "\t" link "\t0"
 #define TOKEN(rights, expiry, to)     "siem\thash\tTLP:AMBER\t" rights "\t" expiry "\t50\t*\t" to
 #define CLIENT(key, subscriptions)    "ids\t" key "\tTLP:GREEN\t0\t" subscriptions
 
@@ -23,6 +24,11 @@ static const struct {
     {ACCESS_USERS, USER("reader", "GREEN", "*", "k1"), USER("officer", "GREEN", "*", "k2"), USER("officer", "AMBER", "*", "k3"),
      USER("reader", "AMBER", "*", "k3")},
     {ACCESS_USERS, USER("reader", "GREEN", "*", "k1"), USER("reader", "GREEN", "*", "k2"), NULL, USER("reader", "GREEN", "*", "-")},
+    {ACCESS_USERS, LINKED("a1", "-"), LINKED("B2", "-"), LINKED("b2", "-"), LINKED("-", "-")},
+    /* A link that is unused goes alone. One that was used, at any node, takes the new passphrase with it. */
+    {ACCESS_USERS, LINKED("a1", "-"), LINKED("a1", "c3"), NULL, LINKED("a1", "-")},
+    {ACCESS_USERS, LINKED("a1", "-"), LINKED("a1", "c3"), LINKED("b2", "-"), LINKED("-", "-")},
+    {ACCESS_USERS, LINKED("a1", "-"), LINKED("a1", "c3"), LINKED("a1", "d4"), LINKED("a1", "d4")},
     {ACCESS_USERS, USER("reader", "GREEN", "all,group:a", "-"), USER("reader", "GREEN", "green,group:b", "-"), NULL,
      USER("reader", "GREEN", "green", "-")},
     {ACCESS_USERS, USER("reader", "GREEN", "all,group:a", "-"), USER("reader", "GREEN", "*", "-"), NULL,
