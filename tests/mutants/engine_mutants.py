@@ -128,6 +128,7 @@ MUTANTS = [
     ("world/test_grants", "--after 0 does not imply --stolen", "(node->suspended ? node->suspended_seq : node->revoked_seq) == 0;", "false;"),
     ("world/test_grants", "the policy lets a suspended partner have objects", "reader->suspended = partner_suspended(engine, agency_id);", ""),
     ("world/test_grants", "a line gets in under another line's key", " && bytes_equal(access_key(line->text, kind->key_fields), line->key);", ";"),
+    ("world/test_grants", "a late suspension undoes a removal", "key, state, !by);", "key, state, false);"),
     ("world/test_grants", "a restart ends two_persons", "enforce(engine, state->in_force | state->in_file)", "enforce(engine, state->in_file)"),
     ("world/test_grants", "one person erases at the other nodes", "needs_two_persons(engine) && !by_two_persons(question.by)", "false"),
     ("test_rights", "a stolen node's restriction is undone too",

@@ -152,6 +152,32 @@ static void test_stolen_access(void **state) {
     world_close(world);
 }
 
+/* A node that was offline hears of the revocation before it hears of the removal, and narrows the line that it still has. */
+static void test_late_suspension_undoes_no_removal(void **state) {
+    (void)state;
+    struct world *world = world_open(2, 9);
+    const size_t stolen = sibling(world), third = sibling(world);
+    world_must(world, A, "user add desk --role reader");
+    world_run(world, 10 * SECOND);
+    world_must(world, stolen, "user change desk --role operator");
+    world_run(world, 10 * SECOND);
+    world_stop(world, third);
+    world_must(world, A, "user remove desk");
+    world_run(world, 10 * SECOND);
+    revoke_at_a(world, stolen, "--after 0");
+    world_stop(world, A);
+    world_stop(world, B);
+    world_start(world, third);
+    world_must(world, third, "trust update %s/card", world_dir(world, A));
+    world_run(world, MINUTE);
+    assert_true(says(world, third, "user list --json", "\"reader\""));
+    world_start(world, A);
+    world_start(world, B);
+    world_run(world, 5 * MINUTE);
+    assert_false(says(world, A, "user list", "desk") || says(world, third, "user list", "desk"));
+    world_close(world);
+}
+
 static void test_suspended_partner(void **state) {
     (void)state;
     struct world *world = world_open_where(3, 3, a_lacks_c);
@@ -312,6 +338,7 @@ static void test_erasure_by_one_person_waits(void **state) {
 int main(void) {
     const struct CMUnitTest tests[] = {world_test(test_origins),
                                        world_test(test_stolen_access),
+                                       world_test(test_late_suspension_undoes_no_removal),
                                        world_test(test_suspended_partner),
                                        world_test(test_stolen_policy),
                                        world_test(test_origin_is_the_signer),

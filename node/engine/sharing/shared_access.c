@@ -203,11 +203,15 @@ void access_say(struct engine *engine, uint64_t file, struct bytes key, struct b
     kept(engine, batch, batch ? row_change(engine, batch, at, &line) : OK);
 }
 
-enum err access_impose(struct engine *engine, uint64_t file, struct bytes key, struct bytes text) {
+enum err access_impose(struct engine *engine, uint64_t file, struct bytes key, struct bytes text, bool narrows) {
     struct access_line held, line = {.file = file, .changed_ms = engine_wall_ms(engine), .key = key, .text = text, .due = true};
     const size_t at = row_find(engine, file, key, &held);
     struct store_batch *batch = store_batch_new(engine->store);
     line.generation = at == SIZE_MAX ? 1 : held.generation + (text.size > 0);
+    if (narrows && at != SIZE_MAX && held.text.size > 0 && text.size > 0 && held.changed_ms < UINT64_MAX) {
+        line.generation = held.generation;
+        line.changed_ms = held.changed_ms + 1;
+    }
     enum err err = batch ? row_change(engine, batch, at, &line) : ERR_MEMORY;
     exchanges_of(engine)->access_changed |= access_kind(file) != NULL;
     exchanges_of(engine)->access_waits |= access_kind(file) == NULL;

@@ -26,8 +26,9 @@ bool access_said(const struct engine *engine, uint64_t file, struct bytes key, s
 bool access_each(const struct engine *engine, uint64_t file, size_t *at, struct access_line *out);
 /* What a line grants: its text, or of the policy's entry the file. */
 struct bytes access_state(const struct access_line *line);
-/* Changes a line or entry as if another node had done so: it is also applied here, by access_look or access_do. */
-enum err access_impose(struct engine *engine, uint64_t file, struct bytes key, struct bytes text) MUST_USE;
+/* Changes a line or entry as if another node had done so: it is also applied here, by access_look or access_do. `narrows`: the
+   change only takes rights from the stored version, so it gives way to a removal or a later version that has not arrived yet. */
+enum err access_impose(struct engine *engine, uint64_t file, struct bytes key, struct bytes text, bool narrows) MUST_USE;
 /* Merges another node's line, and records its origin (origins.h; null: none). */
 enum err access_take(struct engine *engine, struct store_batch *batch, struct bytes value, const struct origin *origin) MUST_USE;
 /* Calls `act` for each entry of this kind from other nodes that has not been applied here yet. */

@@ -109,10 +109,11 @@ static enum err state_read(struct buf *out, const struct engine *engine, uint64_
     return buf_result(out);
 }
 
+/* `by`: who confirmed the grant; null: it is being suspended. */
 static enum err state_write(struct engine *engine, uint64_t kind, struct bytes key, struct bytes state, const char *by) {
     if (kind == ACCESS_PIN) return OK;
-    origins_asked(engine, kind, by);
-    enum err err = kind == ACCESS_POLICY ? policy_impose(engine, state) : access_impose(engine, kind, key, state);
+    origins_asked(engine, kind, by ? by : "a suspension");
+    enum err err = kind == ACCESS_POLICY ? policy_impose(engine, state) : access_impose(engine, kind, key, state, !by);
     origins_asked_end(engine, kind);
     return err;
 }
@@ -177,7 +178,7 @@ static enum err suspend(struct engine *engine, const struct origin_row *first) {
         suspension.held = bytes_of_buf(&held);
         state_hash(suspension.left, bytes_of_buf(&left));
         if (suspension_write(&text, &suspension) == OK) access_say(engine, ACCESS_SUSPENDED, key, bytes_of_buf(&text), false);
-        err = state_write(engine, suspension.kind, suspension.key, bytes_of_buf(&left), "a suspension");
+        err = state_write(engine, suspension.kind, suspension.key, bytes_of_buf(&left), NULL);
     }
     if (err == OK) err = changes_mark(engine, &suspension, key);
     buf_free(&grant);
