@@ -209,6 +209,24 @@ static void test_suspended_partner(void **state) {
     world_close(world);
 }
 
+static bool a_lacks_c_and_d(size_t by, size_t whom) { return by != A || whom < C; }
+
+/* The policy names its introducers, and a stolen node chose who has that name. */
+static void test_suspended_partner_introduces_nobody(void **state) {
+    (void)state;
+    struct world *world = world_open_where(4, 10, a_lacks_c_and_d);
+    const size_t stolen = sibling(world);
+    policy_start(world, A, "version: 1\nintroductions: {accept: 1 of [c]}\n");
+    world_must(world, stolen, "trust add %s/../c.card --as c --yes", world_dir(world, A));
+    world_run(world, 5 * MINUTE);
+    revoke_at_a(world, stolen, "--stolen");
+    world_must(world, C, "introduce d --to a");
+    world_run(world, MINUTE);
+    assert_false(says(world, A, "trust list --json", "\"accepted_by_policy\":true"));
+    assert_true(says(world, A, "matter list --json", "trust-introduced-"));
+    world_close(world);
+}
+
 /* The policy is narrowed in the running node and in the file; the stolen node's restriction stays. */
 static void test_stolen_policy(void **state) {
     (void)state;
@@ -340,6 +358,7 @@ int main(void) {
                                        world_test(test_stolen_access),
                                        world_test(test_late_suspension_undoes_no_removal),
                                        world_test(test_suspended_partner),
+                                       world_test(test_suspended_partner_introduces_nobody),
                                        world_test(test_stolen_policy),
                                        world_test(test_origin_is_the_signer),
                                        world_test(test_introduced_at_all_nodes),

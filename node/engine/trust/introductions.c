@@ -4,6 +4,7 @@
 #include "gossip/records/features.h"
 #include "gossip/codec/schema_table.h"
 #include "node/engine/trust/pins.h"
+#include "node/engine/policy/suspended.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/sharing/reply.h"
 #include "node/identity/trust_origin.h"
@@ -112,7 +113,7 @@ struct newcomer {
     struct card_file file;                /* the longest chain received; released by newcomer_free */
     char name[AGENCY_NAME_BYTES_MAX + 1]; /* the name in that card */
     char names[TRUST_ORIGIN_BYTES];
-    unsigned listed; /* number of introducers that the policy file lists */
+    unsigned listed; /* number of introducers that the policy file lists, and that are not suspended */
     bool removed;    /* the agency was pinned once: only a person can pin it again */
     uint64_t since_ms;
     char note[INTRODUCTION_NOTE_BYTES + 1]; /* the first note */
@@ -124,7 +125,8 @@ static void word_add(const struct engine *engine, struct newcomer *out, size_t i
     const char *name = engine_agency_name(engine, introducer_at(engine, index));
     size_t size = strlen(out->names);
     snprintf(out->names + size, sizeof out->names - size, "%s%s", size ? ", " : "", name);
-    out->listed += policy_names_has(&engine->policy.introductions.by, bytes_of_text(name));
+    if (!partner_suspended(engine, introducer_at(engine, index)))
+        out->listed += policy_names_has(&engine->policy.introductions.by, bytes_of_text(name));
     if (out->since_ms == 0 || row->at_ms < out->since_ms) out->since_ms = row->at_ms;
     if (!out->note[0]) snprintf(out->note, sizeof out->note, "%.*s", (int)row->said.note.size, (const char *)row->said.note.data);
     /* Cards differ by age: a partner that sent an old card vouches for the same agency. */
