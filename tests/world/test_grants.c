@@ -255,6 +255,28 @@ static void test_stolen_policy(void **state) {
     world_close(world);
 }
 
+/* An invalid file between two valid ones must not hide what the second one widens. */
+static void test_stolen_policy_after_an_invalid_one(void **state) {
+    (void)state;
+    struct world *world = world_open(2, 11);
+    const size_t stolen = sibling(world);
+    const char *const files[] = {"not a policy\n", "version: 1\n"};
+    policy_start(world, A, "version: 1\nagencies:\n  b: {label_max: TLP:GREEN}\n");
+    for (size_t i = 0; i < 2; i++) {
+        assert_int_equal(policy_impose(world->nodes[stolen].engine, bytes_of_text(files[i])), OK);
+        world->nodes[stolen].awake = true;
+        world_run(world, 10 * SECOND);
+    }
+    world_stop(world, A);
+    world_start(world, A);
+    world_run(world, MINUTE);
+    world_publish(world, A, "wide.example", "amber", "b");
+    revoke_at_a(world, stolen, "--stolen");
+    world_refused(world, A, "reader.label", "publish %s --tlp amber --to b", world_file(world, "one.txt", "narrow.example\n"));
+    world_must(world, A, "policy show");
+    world_close(world);
+}
+
 /* Sends a line as a node of an earlier release does: without the statement that names its maker. */
 static void line_plant(struct world *world, size_t node, const struct access_line *line) {
     struct engine *engine = world->nodes[node].engine;
@@ -360,6 +382,7 @@ int main(void) {
                                        world_test(test_suspended_partner),
                                        world_test(test_suspended_partner_introduces_nobody),
                                        world_test(test_stolen_policy),
+                                       world_test(test_stolen_policy_after_an_invalid_one),
                                        world_test(test_origin_is_the_signer),
                                        world_test(test_introduced_at_all_nodes),
                                        world_test(test_two_persons_stay),

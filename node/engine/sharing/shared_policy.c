@@ -7,6 +7,7 @@
 #include "node/access/access_files.h"
 #include "node/base/dir.h"
 #include "node/engine/policy/policy_file.h"
+#include "node/engine/policy/policy_gain.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/sharing/shared_access.h"
 #include "node/engine/policy/agreements.h"
@@ -67,11 +68,24 @@ static enum err file_replace(struct engine *engine, struct bytes file) {
     return err;
 }
 
+static bool is_valid(struct bytes file) {
+    struct policy_settings *settings = policy_text_parse(file);
+    const bool valid = settings != NULL;
+    policy_text_free(settings);
+    return valid;
+}
+
 static void heard(struct engine *engine, const struct access_line *line) {
     uint8_t here[HASH_BYTES], there[HASH_BYTES];
     struct told_policy told;
     struct buf file = {0};
     if (!told_read(&told, line->text)) return;
+    /* With such a file the node could not start, and the next change could not be compared with it. */
+    if (!is_valid(told.file)) {
+        engine_notice(engine, "another node of this agency sent a " DIR_POLICY " that is not valid here, so it was not copied: "
+                              "run `comity policy check` there, and compare the releases");
+        return;
+    }
     two_persons_adopt(engine, told.file, false);
     enum err err = dir_read(&file, engine->settings.dir, DIR_POLICY, FILE_BYTES);
     file_hash(here, bytes_of_buf(&file));
