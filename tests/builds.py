@@ -1,24 +1,28 @@
 """builds: the build on which `make check` runs each test.
 
-A test runs once, under the sanitizers, unless it is listed here. To run all tests on both builds would take twice as long and mostly repeat work;
-`make check-plain` and `make SAN=1 check` do that.
+A test runs once, under the sanitizers, unless it is listed here. To run all tests on both builds would take twice as long and
+mostly repeat work; `make check-plain` and `make SAN=1 check` do that.
 """
 PLAIN, SANITIZED = "build", "build-san"
 
 ONLY_PLAIN = {
     # Sources, texts, packages and other versions.
     "tidy/lint", "tidy/tidy",
-    "e2e/test_cli", "e2e/test_conventions", "e2e/test_manual", "e2e/test_package", "e2e/test_readme", "e2e/test_service", "e2e/test_versions",
+    "e2e/test_cli", "e2e/test_conventions", "e2e/test_manual", "e2e/test_package", "e2e/test_readme", "e2e/test_service",
+    "e2e/test_versions",
     # Time and memory, which the sanitizers change, and code for wide registers, which they leave out.
     "unit/node/formats/test_prescan", "unit/crypto/test_mlkem_time", "e2e/test_doors",
     # Long stories. The sanitizers see their subjects in unit tests, world tests and shorter stories.
     "e2e/test_absence", "e2e/test_clocks", "e2e/test_closed", "e2e/test_confidential", "e2e/test_conformance", "e2e/test_console",
-    "e2e/test_delivery", "e2e/test_erasure", "e2e/test_full_disk", "e2e/test_groups", "e2e/test_kill", "e2e/test_ledger", "e2e/test_mesh",
-    "e2e/test_narrowed", "e2e/test_nodes", "e2e/test_outbox", "e2e/test_owed", "e2e/test_own_terms", "e2e/test_permits", "e2e/test_recall",
+    "e2e/test_delivery", "e2e/test_erasure", "e2e/test_full_disk", "e2e/test_groups", "e2e/test_kill", "e2e/test_ledger",
+    "e2e/test_mesh",
+    "e2e/test_narrowed", "e2e/test_nodes", "e2e/test_outbox", "e2e/test_owed", "e2e/test_own_terms", "e2e/test_permits",
+    "e2e/test_recall",
     "e2e/test_refusals", "e2e/test_roots", "e2e/test_slow_line", "e2e/test_subscribers", "e2e/test_taxii_clients", "e2e/test_trust",
     "sim/scale", "world/test_clocks", "world/test_sisters",
     # Thousands of rounds over code that world tests run under the sanitizers.
-    "unit/node/engine/test_exchange", "unit/node/engine/test_introducers", "unit/node/engine/test_matters", "unit/crypto/test_mlkem", "unit/node/store/test_store_faults", "unit/node/identity/test_thefts",
+    "unit/node/engine/test_exchange", "unit/node/engine/test_introducers", "unit/node/engine/test_matters",
+    "unit/crypto/test_mlkem", "unit/node/store/test_store_faults", "unit/node/identity/test_thefts",
     "unit/node/engine/test_volume",
 }
 
@@ -31,7 +35,8 @@ BOTH = {
     "unit/crypto/test_golden_crypto", "unit/crypto/test_hash",
 }
 
-# These stories run on the plain build, and the others of their file under the sanitizers. They measure memory, try the sandbox, or are long.
+# These stories run on the plain build, and the others of their file under the sanitizers. They measure memory, try the sandbox, or
+# are long.
 PLAIN_STORIES = {
     "e2e/test_backup": ["under_load", "outbox_recalled", "by_hand"],
     "e2e/test_bad_input": ["large_file", "large_string"],

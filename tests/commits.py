@@ -1,5 +1,5 @@
-"""commits: programs of other commits of this repository, built once from its history, below the build folder: for tests and figures that need a node
-of another version beside the one at hand."""
+"""commits: programs of other commits of this repository, built once from its history, below the build folder: for tests and figures
+that need a node of another version beside the one at hand."""
 import fcntl
 import filecmp
 import os
@@ -19,7 +19,8 @@ class Absent(RuntimeError):
 
 
 def _git(*words):
-    done = subprocess.run(["git", "-C", ROOT] + list(words), stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL,
+    done = subprocess.run(["git", "-C", ROOT] + list(words), stdin=subprocess.DEVNULL, stdout=subprocess.PIPE,
+                          stderr=subprocess.DEVNULL,
                           text=True, check=False)
     return done.stdout.strip() if done.returncode == 0 else None
 
@@ -39,15 +40,19 @@ def previous():
 
 def _run_make(folder, *words):
     # Not what a make around us was told: SAN=1 builds another program.
-    environment = {name: value for name, value in os.environ.items() if name != "SAN" and not name.startswith(("MAKE", "MFLAGS", "COMITY_"))}
-    return subprocess.run(["make", "-C", folder, *words, "build/comity"], env=environment, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE,
+    environment = {name: value for name, value in os.environ.items()
+                   if name != "SAN" and not name.startswith(("MAKE", "MFLAGS", "COMITY_"))}
+    return subprocess.run(["make", "-C", folder, *words, "build/comity"], env=environment, stdin=subprocess.DEVNULL,
+                          stdout=subprocess.PIPE,
                           stderr=subprocess.STDOUT, text=True, check=False)
 
 
 def _lend_objects(folder):
-    """What was compiled here of the same sources is not compiled again: a file that differs is newer than all objects, and make does the rest."""
+    """What was compiled here of the same sources is not compiled again: a file that differs is newer than all objects, and make
+    does the rest."""
     here = os.path.join(ROOT, "build")
-    if not filecmp.cmp(os.path.join(ROOT, "Makefile"), os.path.join(folder, "Makefile"), shallow=False) or _run_make(ROOT, "-q").returncode != 0:
+    if not filecmp.cmp(os.path.join(ROOT, "Makefile"), os.path.join(folder, "Makefile"), shallow=False) or _run_make(ROOT,
+            "-q").returncode != 0:
         return
     for part in ("crypto", "gossip", "node"):
         shutil.copytree(os.path.join(here, part), os.path.join(folder, "build", part), ignore=shutil.ignore_patterns("*.a"))
@@ -69,7 +74,8 @@ def _make(folder, flags):
 
 def _tidy(home):
     """Every commit has another one in front of it: the oldest programs go, but for the released ones."""
-    others = [os.path.join(home, name) for name in os.listdir(home) if os.path.exists(os.path.join(home, name, "comity")) and not name.startswith(RELEASES)]
+    others = [os.path.join(home, name) for name in os.listdir(home)
+              if os.path.exists(os.path.join(home, name, "comity")) and not name.startswith(RELEASES)]
     for folder in sorted(others, key=os.path.getmtime)[:-KEPT]:
         shutil.rmtree(folder)
 

@@ -1,14 +1,17 @@
 #!/usr/bin/python3
-"""verify_evidence.py FILE [AGENCY]: checks an object that `comity evidence export` wrote (EVIDENCE.md): that a node of its author signed it, in this wording,
-and who its author permitted to have it. AGENCY: the file of the author's current card, as you got it from the author; or, which proves less, its fingerprint
-or id in hexadecimal. Prints what the author signed, then what the exporter only claims, then what was not checked. Exit 0: every signature is good; 1: not,
-with each fault. Needs verify_ledger.py beside it, Python 3.7 and cryptography (Debian: python3-cryptography), and nothing of Comity."""
+"""verify_evidence.py FILE [AGENCY]: checks an object that `comity evidence export` wrote (EVIDENCE.md): that a node of its author
+signed it, in this wording, and who its author permitted to have it. AGENCY: the file of the author's current card, as you got it
+from the author; or, which proves less, its fingerprint or id in hexadecimal. Prints what the author signed, then what the exporter
+only claims, then what was not checked. Exit 0: every signature is good; 1: not, with each fault. Needs verify_ledger.py beside it,
+Python 3.7 and cryptography (Debian: python3-cryptography), and nothing of Comity."""
 import hashlib, json, sys
 from verify_ledger import DAMAGE, Signers, digest, escaped, moment, number, run, shown, signed, unpack
 
 LABELS = ["no label", "TLP:CLEAR", "TLP:GREEN", "TLP:AMBER", "TLP:AMBER+STRICT", "TLP:RED"]
-MARKS = {4: "handling codes", 5: "text of H3", 7: "purposes", 8: "legal basis", 9: "case", 10: "kept until", 11: "data (1 personal, 2 police, 3 both)"}
-CLAIMS = {"author": "its name for the author", "received": "received", "via": "passed on by", "withdrawn": "withdrawn", "withdrawn_because": "because"}
+MARKS = {4: "handling codes", 5: "text of H3", 7: "purposes", 8: "legal basis", 9: "case", 10: "kept until",
+         11: "data (1 personal, 2 police, 3 both)"}
+CLAIMS = {"author": "its name for the author", "received": "received", "via": "passed on by", "withdrawn": "withdrawn",
+          "withdrawn_because": "because"}
 
 class Fault(Exception):
     pass
@@ -18,7 +21,8 @@ def entries_of(log):
     while log:
         size = 104 + number(log[100:104])
         whole, signature = log[:size], log[size:size + 64]
-        yield {"id": digest("comity-entry", whole), "signature": signature, "type": whole[1], "agency": whole[4:36], "node": whole[36:52],
+        yield {"id": digest("comity-entry", whole), "signature": signature, "type": whole[1], "agency": whole[4:36],
+               "node": whole[36:52],
                "seq": number(whole[52:60]), "before": whole[60:92], "time": number(whole[92:100]), "body": whole[104:]}
         log = log[size + 64:]
 
@@ -58,7 +62,8 @@ def proven(proof, signers):
     if not cut and past(signers.suspended.get(node), last):
         raise Fault("the node that signed it had been revoked with the agency's ops key; its root keys have not decided yet")
     leaf = hashlib.blake2b(item, key=bytes.fromhex(salt), digest_size=32).digest()
-    if first["type"] != 3 or not stands_under(first["body"][50:82], leaf, index, count, [path[i:i + 32] for i in range(0, len(path), 32)]):
+    if first["type"] != 3 or not stands_under(first["body"][50:82], leaf, index, count,
+                                              [path[i:i + 32] for i in range(0, len(path), 32)]):
         raise Fault("the object is not in what was signed: it was changed")
     return unpack(item)[0], leaf, first
 
@@ -81,7 +86,8 @@ def signed_lines(version, signers):
     text = bytes.fromhex(item[6])
     name = item[7] if isinstance(item[7], str) else text[item[7][0]:][:item[7][1]].decode()
     lines = ["%s by agency %s, which calls itself %s" % (escaped(name), signers.agency.hex(), shown(signers.name)),
-             "  signed: %s, by its author's clock, as entry %d of node %s" % (moment(entry["time"]), entry["seq"], entry["node"].hex()),
+             "  signed: %s, by its author's clock, as entry %d of node %s"
+             % (moment(entry["time"]), entry["seq"], entry["node"].hex()),
              "  root: %s, which a reader's ledger has in a row \"in\"" % entry["body"][50:82].hex(),
              "  label: " + LABELS[item[4]]]
     for mark, value in (item[9] if len(item) > 9 else {}).items():
@@ -98,7 +104,8 @@ def signed_lines(version, signers):
     return lines + object_lines(text, version["object"])
 
 def claim_lines(told):
-    claims = [(words, told.get(key)) for key, words in CLAIMS.items()] + [("its name for a permitted recipient", each["to"]) for each in told["consents"]]
+    claims = [(words, told.get(key)) for key, words in CLAIMS.items()] + [("its name for a permitted recipient", each["to"])
+                                                                          for each in told["consents"]]
     return ["claimed by the exporter, not signed:"] + ["  %s: %s" % (words, shown(value)) for words, value in claims if value]
 
 def main():
@@ -118,11 +125,13 @@ def main():
             if not signers.meant:
                 raise Fault("its author is agency %s" % signers.agency.hex())
             lines = signed_lines(version, signers) + claim_lines(version["evidence"])
-            print("proven: version %d%s: %s" % (at, "" if signers.by_card else ", if the file's own list of nodes is true", "\n".join(lines)))
+            print("proven: version %d%s: %s" % (at, "" if signers.by_card else ", if the file's own list of nodes is true",
+                                                "\n".join(lines)))
         except (Fault, *DAMAGE) as fault:
             faults += 1
             print("NOT PROVEN: version %d: %s" % (at, fault if isinstance(fault, Fault) else "it is damaged"))
-    print("\n".join(limits + ["NOT CHECKED: whether the author has since changed or recalled the object, or withdrawn a permission."]))
+    print("\n".join(limits + ["NOT CHECKED: whether the author has since changed or recalled the object, or withdrawn a "
+                              "permission."]))
     sys.exit(1 if faults or not evidence["versions"] else 0)
 
 if __name__ == "__main__":

@@ -9,13 +9,16 @@ distribution=$(sed -n 's/^ID=//p' /etc/os-release 2>/dev/null | tr -d '"')
 # Lines of: reference, file.
 files=$(ldd "$program" | sed -n 's/^[[:space:]]*\([^ ]*\) => \(\/[^ ]*\) .*/\1 \2/p' | grep -v '^ld-' | sort)
 [ -n "$files" ] || { echo "sbom.sh: ldd lists no library of $program" >&2; exit 1; }
-files=$(printf 'msgpack /usr/include/msgpack.h\n%s\n' "$files" | while read -r name path; do echo "$name $(realpath -m "$path")"; done)
+files=$(printf 'msgpack /usr/include/msgpack.h\n%s\n' "$files" |
+    while read -r name path; do echo "$name $(realpath -m "$path")"; done)
 
-# Each question to dpkg reads its whole database, so there are only two. It knows files below /lib by that name, although the folder is a link.
+# Each question to dpkg reads its whole database, so there are only two. It knows files below /lib by that name, although the folder
+# is a link.
 # shellcheck disable=SC2016
 components() {
     dpkg-query -W -f 'package ${binary:Package} ${Package} ${Version} ${Architecture} ${source:Package}\n' 2>/dev/null || true
-    echo "$files" | awk '{ print $2; sub(/^\/usr/, "", $2); print $2 }' | xargs dpkg-query -S 2>/dev/null | sed 's/^/owner /; s/: / /'
+    echo "$files" | awk '{ print $2; sub(/^\/usr/, "", $2); print $2 }' | xargs dpkg-query -S 2>/dev/null |
+        sed 's/^/owner /; s/: / /'
     echo "$files" | sed 's/^/file /'
 }
 
@@ -30,7 +33,8 @@ components_json() {
             known = package in name
             printf ",\n    {\"type\": \"library\", \"bom-ref\": \"%s\", \"name\": \"%s\", ", $2, known ? name[package] : $2
             printf "\"description\": \"%s\"", $2 == "msgpack" ? "compiled in, from its headers" : "shared library " $2
-            if (known) printf ", \"version\": \"%s\", \"purl\": \"pkg:deb/%s/%s@%s%s\"", version[package], distribution, coded(name[package]),
+            if (known) printf ", \"version\": \"%s\", \"purl\": \"pkg:deb/%s/%s@%s%s\"",
+                version[package], distribution, coded(name[package]),
                 coded(version[package]), rest[package]
             printf "}"
         }'
@@ -51,11 +55,13 @@ cat <<END
   "metadata": {
     "timestamp": "$(date -u -d "@$epoch" +%Y-%m-%dT%H:%M:%SZ)",
     "lifecycles": [{"phase": "build"}],
-    "component": {"type": "application", "bom-ref": "comity", "name": "comity", "version": "$version", "licenses": [{"license": {"id": "Apache-2.0"}}]}
+    "component": {"type": "application", "bom-ref": "comity", "name": "comity", "version": "$version",
+      "licenses": [{"license": {"id": "Apache-2.0"}}]}
   },
   "components": [
 END
-printf '    {"type": "data", "bom-ref": "popular-names", "name": "The Majestic Million, first 1,000 names", "description": "compiled in", '
+printf '    {"type": "data", "bom-ref": "popular-names", "name": "The Majestic Million, first 1,000 names", '
+printf '"description": "compiled in", '
 printf '"licenses": [{"license": {"id": "CC-BY-3.0"}}]}'
 components_json
 printf '\n  ],\n  "dependencies": [\n'

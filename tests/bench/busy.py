@@ -1,5 +1,5 @@
-"""busy: how long one publication and one look-up take on an open connection while eight feeds read everything that is held and let nothing
-through: the longest questions that anybody may ask.
+"""busy: how long one publication and one look-up take on an open connection while eight feeds read everything that is held and let
+nothing through: the longest questions that anybody may ask.
 
 BENCH_BUSY_ITEMS gives other numbers of objects held, with commas between them."""
 import subprocess
@@ -18,7 +18,8 @@ def fill(node, first, count):
     words = [node.comity, "publish", "-", "--to-all", "--tlp", "green", "--quiet", "--dir", node.dir]
     with subprocess.Popen(words, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True) as process:
         for start in range(first, first + count, 10_000):
-            process.stdin.write("".join("h%08d.example.net\n" % number for number in range(start, min(start + 10_000, first + count))))
+            process.stdin.write("".join("h%08d.example.net\n" % number
+                                        for number in range(start, min(start + 10_000, first + count))))
         process.stdin.close()
         output = process.stdout.read()
     if process.returncode != 0:

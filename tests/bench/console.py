@@ -1,5 +1,6 @@
 #!/usr/bin/python3
-"""Figures of the console: how long its questions take where many objects are held, and what open pages cost while the node publishes.
+"""Figures of the console: how long its questions take where many objects are held, and what open pages cost while the node
+publishes.
 
 tests/bench/console.py [OBJECTS]       as many objects of a partner, 200,000 when not given
 tests/bench/console.py --node FOLDER PARTNER   folders of two nodes that know each other, which are written to: give copies"""
@@ -22,7 +23,8 @@ PAGES = 200
 ROUNDS = 8          # with open pages, and as many without
 PUBLISHED = 200000  # in each
 # What an open page asks for, and how often (seconds): app.js and feed.js.
-KINDS = [("today", (("today", {"hours": 24}), ("matters", {})), 15), ("work", (("matters", {"limit": 500}), ("work", {})), 15), ("feed", (("newest", {"limit": 200}),), 5)]
+KINDS = [("today", (("today", {"hours": 24}), ("matters", {})), 15), ("work", (("matters", {"limit": 500}), ("work", {})), 15),
+         ("feed", (("newest", {"limit": 200}),), 5)]
 # Notes the moment at which the page first shows something of this kind.
 WATCH = """
 addEventListener("DOMContentLoaded", () => new MutationObserver((_, watcher) => {
@@ -33,10 +35,16 @@ addEventListener("DOMContentLoaded", () => new MutationObserver((_, watcher) => 
 """
 # How long the browser waited for the node until then: the rest it took itself.
 WAITED = """
-const spans = [...performance.getEntriesByType("navigation"), ...performance.getEntriesByType("resource")].filter((each) => each.responseEnd < window.shown)
-  .map((each) => [each.requestStart, each.responseEnd]).sort((a, b) => a[0] - b[0]);
-let sum = 0, end = 0;
-for (const [from, to] of spans) { sum += Math.max(0, to - Math.max(from, end)); end = Math.max(end, to); }
+const spans = [...performance.getEntriesByType("navigation"), ...performance.getEntriesByType("resource")]
+  .filter((each) => each.responseEnd < window.shown)
+  .map((each) => [each.requestStart, each.responseEnd])
+  .sort((a, b) => a[0] - b[0]);
+let sum = 0,
+  end = 0;
+for (const [from, to] of spans) {
+  sum += Math.max(0, to - Math.max(from, end));
+  end = Math.max(end, to);
+}
 return sum;
 """
 SEARCH = """
@@ -64,7 +72,8 @@ def say(name, text, *values):
 
 def answers(asker, text):
     """Milliseconds until each question is answered."""
-    for question, fields in (("today", {}), ("matters", {}), ("search", {"value": text}), ("newest", {"limit": 200}), ("work", {}), ("ledger", {})):
+    for question, fields in (("today", {}), ("matters", {}), ("search", {"value": text}), ("newest", {"limit": 200}), ("work", {}),
+                             ("ledger", {})):
         took = []
         for _ in range(21):
             begin = time.monotonic()
@@ -122,7 +131,8 @@ class Pages:
         self.began, self.spent = time.monotonic(), 0
         for number in range(PAGES):
             _, questions, period = KINDS[number % len(KINDS)]
-            heapq.heappush(self.due, (time.monotonic() + random.random() * period, number, Asker(node, users[number % len(users)].cookies), questions, period, {}))
+            heapq.heappush(self.due, (time.monotonic() + random.random() * period, number,
+                                      Asker(node, users[number % len(users)].cookies), questions, period, {}))
         self.threads = [threading.Thread(target=self.run) for _ in range(8)]
         for each in self.threads:
             each.start()
@@ -195,10 +205,13 @@ def together(node, users):
         pages.close()
         spent.append(pages.spent / (time.monotonic() - pages.began) / os.cpu_count())
         took += pages.took
-    say("published a second", "%d alone, %d beside %d pages: %.3f of it", median(alone), median(beside), PAGES, median(beside) / median(alone))
-    say("the node's processors for each", "%.2f µs alone, %.2f µs beside them: %.3f", median(cost[0]), median(cost[1]), median(cost[0]) / median(cost[1]))
+    say("published a second", "%d alone, %d beside %d pages: %.3f of it", median(alone), median(beside), PAGES,
+        median(beside) / median(alone))
+    say("the node's processors for each", "%.2f µs alone, %.2f µs beside them: %.3f", median(cost[0]), median(cost[1]),
+        median(cost[0]) / median(cost[1]))
     say("taken by the pages' own scripts", "%.3f of the processors, which are the users' in truth", median(spent))
-    say("what an open page asks", "%.0f ms, 99 of 100 within %.0f ms", 1000 * median(took), 1000 * sorted(took)[len(took) * 99 // 100])
+    say("what an open page asks", "%.0f ms, 99 of 100 within %.0f ms", 1000 * median(took),
+        1000 * sorted(took)[len(took) * 99 // 100])
 
 
 def seen(node, users, text):
@@ -208,7 +221,9 @@ def seen(node, users, text):
     page = Browser()
     page.open(node)
     for name, content in users[-1].cookies.items():
-        page.driver.execute_cdp_cmd("Network.setCookie", {"name": name, "value": content, "url": "https://127.0.0.1:%d/console/" % node.web_port, "path": "/", "secure": True, "httpOnly": True})
+        page.driver.execute_cdp_cmd("Network.setCookie",
+                                    {"name": name, "value": content, "url": "https://127.0.0.1:%d/console/" % node.web_port,
+                                     "path": "/", "secure": True, "httpOnly": True})
     page.driver.execute_cdp_cmd("Page.addScriptToEvaluateOnNewDocument", {"source": WATCH})
     publishing, pages, over = Publishing(node), Pages(node, users[:-1]), threading.Event()
     if os.cpu_count() == 2:
@@ -231,7 +246,8 @@ def seen(node, users, text):
             views.append(wait_until(lambda: page.driver.execute_script("return window.shown"), 30))
             waited.append(page.driver.execute_script(WAITED))
             results.append(page.driver.execute_async_script(SEARCH, text))
-        say("first view, publishing " + load, "%.0f ms, at most %.0f; %.0f ms of it with the node", median(views), max(views), median(waited))
+        say("first view, publishing " + load, "%.0f ms, at most %.0f; %.0f ms of it with the node", median(views), max(views),
+            median(waited))
         say("search to result, publishing " + load, "%.0f ms, at most %.0f", median(results), max(results))
     over.set()
     thread.join()
@@ -252,7 +268,8 @@ def filled(place, count):
     node, partner = place.mesh("agency.a", "agency.b", start=False)
     web.enable(node)
     place.start(node, partner)
-    partner("publish", "-", "--format", "list", "--tlp", "green", "--to", node.name, input="".join(value(i) + "\n" for i in range(count)).encode(), seconds=600)
+    partner("publish", "-", "--format", "list", "--tlp", "green", "--to", node.name,
+            input="".join(value(i) + "\n" for i in range(count)).encode(), seconds=600)
     wait_until(lambda: node.now()["items"] >= count, 600, 0.5)
     return node, value(count // 2)
 
@@ -272,10 +289,12 @@ def given(place, *folders):
 
 def main():
     place = Place("console")
-    node, text = given(place, *sys.argv[2:4]) if sys.argv[1:2] == ["--node"] else filled(place, int(sys.argv[1]) if len(sys.argv) > 1 else 200000)
+    node, text = given(place, *sys.argv[2:4]) if sys.argv[1:2] == ["--node"] else filled(place,
+            int(sys.argv[1]) if len(sys.argv) > 1 else 200000)
     wait_until(lambda: web.listens(node), 30)
     users = [Asker(node).enter("user%d" % i, "officer") for i in range(9)]
-    text = text or next(each["object"]["pattern"].split("'")[1] for each in users[0]("newest")[1]["objects"] if "pattern" in each["object"])
+    text = text or next(each["object"]["pattern"].split("'")[1] for each in users[0]("newest")[1]["objects"]
+                        if "pattern" in each["object"])
     begin = time.monotonic()
     wait_until(lambda: not users[0]("today")[1]["counting"], 1200, 0.5)
     say("objects held", "%d, counted after %.0f s", node.now()["items"], time.monotonic() - begin)

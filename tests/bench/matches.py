@@ -1,4 +1,5 @@
-"""matches: how fast `comity match` reads a log, beside `grep -F -f` with the same names, which tells neither authors nor names below a listed one."""
+"""matches: how fast `comity match` reads a log, beside `grep -F -f` with the same names, which tells neither authors nor names
+below a listed one."""
 import random
 import resource
 import subprocess
@@ -19,8 +20,10 @@ def log_write(path, lines):
     octet = lambda: numbers.randrange(1, 224)
     with open(path, "w", encoding="ascii") as file:
         for i in range(lines):
-            name = "h%08d.example.net" % numbers.randrange(HELD) if i % MATCHING == 0 else "w%d.site%d.example" % (octet(), numbers.randrange(10**7))
-            line = "%d.%06d\t10.%d.%d.%d\t%d.%d.%d.%d\t443\ttcp\t%s\t" % (1733000000 + i // 1000, i % 1000, octet(), octet(), octet(), octet(),
+            name = "h%08d.example.net" % numbers.randrange(HELD) if i % MATCHING == 0 else "w%d.site%d.example" % (octet(),
+                    numbers.randrange(10**7))
+            line = "%d.%06d\t10.%d.%d.%d\t%d.%d.%d.%d\t443\ttcp\t%s\t" % (1733000000 + i // 1000, i % 1000, octet(), octet(),
+                                                                          octet(), octet(),
                                                                          octet(), octet(), octet(), name)
             file.write(line.ljust(LINE_BYTES - 1, "x") + "\n")
 
@@ -54,6 +57,8 @@ def figure(bench, runs, say):
     first, whole, _ = run(["grep", "-F", "-f", names, short])
     grep_rate = GREP_LINES / max(whole - first, 0.001)
     memory = resource.getrusage(resource.RUSAGE_CHILDREN).ru_maxrss  # the largest of all: grep's
-    bench.table.add("match, %d indicators held" % HELD, "lines/s", rates, at_least=1_000_000, beside=[("grep -F -f, once it runs", grep_rate)])
+    bench.table.add("match, %d indicators held" % HELD, "lines/s", rates, at_least=1_000_000,
+                    beside=[("grep -F -f, once it runs", grep_rate)])
     bench.table.add("match, until the first line", "s", firsts, at_most=1, beside=[("grep -F -f", first)])
-    bench.table.note("lines of %d bytes with two addresses and a name; grep takes up to %d MB of memory" % (LINE_BYTES, memory // 1024))
+    bench.table.note("lines of %d bytes with two addresses and a name; grep takes up to %d MB of memory"
+                     % (LINE_BYTES, memory // 1024))

@@ -1,5 +1,5 @@
-"""relations: how often what `comity related` shows together belongs to one malware family, beside "shares an address" alone, on maltrail's lists; and how long an
-answer takes with many objects held. BENCH_RELATED_ITEMS gives another number than a million."""
+"""relations: how often what `comity related` shows together belongs to one malware family, beside "shares an address" alone, on
+maltrail's lists; and how long an answer takes with many objects held. BENCH_RELATED_ITEMS gives another number than a million."""
 import os
 import re
 import subprocess
@@ -14,7 +14,8 @@ _ADDRESS = re.compile(r"(?:https?://)?(\d{1,3}(?:\.\d{1,3}){3})(?![\w.-]*[a-z])"
 def _reports():
     """(family, addresses, names) of each group of trails below one reference: what somebody reported together."""
     archive = os.path.join(make_stix.LISTS, "maltrail", "maltrail-trails-malware.tar.zst")
-    with subprocess.Popen(["zstd", "-dcq", archive], stdout=subprocess.PIPE) as packed, tarfile.open(fileobj=packed.stdout, mode="r|") as archived:
+    with subprocess.Popen(["zstd", "-dcq", archive], stdout=subprocess.PIPE) as packed, tarfile.open(fileobj=packed.stdout,
+            mode="r|") as archived:
         for member in archived:
             if member.isfile() and member.name.endswith(".txt"):
                 yield from _groups(member.name, archived.extractfile(member).read().decode("utf-8", "replace").splitlines())
@@ -48,15 +49,19 @@ _DATES = '"created":"2026-01-01T00:00:00Z","modified":"2026-01-01T00:00:00Z"'
 def _address(number):
     """Half of the addresses stand in 2 to 20 indicators, and a sinkhole in one of 100."""
     group = number // (2 + number // 64 % 19)
-    return "192.0.2.1" if number % 100 == 7 else "%d.%d.%d.%d" % (11 + (group >> 22) % 80, group >> 14 & 255, group >> 6 & 255, 1 + (group & 63) * 3)
+    return "192.0.2.1" if number % 100 == 7 else "%d.%d.%d.%d" % (11 + (group >> 22) % 80, group >> 14 & 255, group >> 6 & 255,
+                                                                  1 + (group & 63) * 3)
 
 
 def _object(number):
-    text = ('{"type":"indicator","spec_version":"2.1","id":"indicator--' + _ID + '",' + _DATES + ',"valid_from":"2026-01-01T00:00:00Z","pattern_type":"stix",'
-            '"pattern":"[domain-name:value = \'h%08d.example.net\' AND ipv4-addr:value = \'%s\']"}') % (number, number, _address(number))
+    text = ('{"type":"indicator","spec_version":"2.1","id":"indicator--' + _ID + '",' + _DATES
+            + ',"valid_from":"2026-01-01T00:00:00Z","pattern_type":"stix",'
+            '"pattern":"[domain-name:value = \'h%08d.example.net\' AND ipv4-addr:value = \'%s\']"}') % (number, number,
+                    _address(number))
     if number % 10_000 == 9_999:
         named = ",".join('"indicator--' + _ID % (number - 17 * i) + '"' for i in range(10))
-        text += (',{"type":"report","spec_version":"2.1","id":"report--' + _ID + '",' + _DATES + ',"published":"2026-01-01T00:00:00Z","name":"Report","object_refs":[%s]}') % (
+        text += (',{"type":"report","spec_version":"2.1","id":"report--' + _ID + '",' + _DATES
+                 + ',"published":"2026-01-01T00:00:00Z","name":"Report","object_refs":[%s]}') % (
             number, named)
     return text
 
@@ -83,7 +88,8 @@ def answers(bench, say):
         say("%d objects for one node" % count)
         _fill(pair.a, count)
         times = []
-        for asked in ("h%08d.example.net" % (count // 2), "h%08d.example.net" % (count - 1), _address(count // 3), "192.0.2.1", "report--" + _ID % (count - 1)):
+        for asked in ("h%08d.example.net" % (count // 2), "h%08d.example.net" % (count - 1), _address(count // 3), "192.0.2.1",
+                      "report--" + _ID % (count - 1)):
             begun = time.monotonic()
             pair.a.run("related", asked, "--all")
             times.append(time.monotonic() - begun)
@@ -101,12 +107,15 @@ def figure(bench, say):
     lines = []
     for family, addresses, names in _reports():
         if addresses and names:
-            lines += ["report " + family] + ["ip " + each for each in sorted(addresses)] + ["name " + each for each in sorted(names)]
+            lines += ["report " + family] + ["ip " + each for each in sorted(addresses)] + ["name " + each
+                    for each in sorted(names)]
     path = bench.path("reports")
     with open(path, "w", encoding="utf-8") as file:
         file.write("\n".join(lines) + "\n")
     got = bench.measure("bench_related", path)
     bench.table.add("related: reports of one malware family, of those shown together", "%", [100 * got["related"]], at_least=75,
                     beside=[("shared address alone", 100 * got["alone"])])
-    bench.table.note("related: %d blocks of reports that share an address; %d %% of the pairs of one family are shown; all pairs counted alike: %.0f %%, shared "
-                     "address alone %.0f %%" % (got["blocks"], 100 * got["same_kept"], 100 * got["pairs_related"], 100 * got["pairs_alone"]))
+    bench.table.note("related: %d blocks of reports that share an address; %d %% of the pairs of one family are shown; all pairs "
+                     "counted alike: %.0f %%, shared "
+                     "address alone %.0f %%" % (got["blocks"], 100 * got["same_kept"], 100 * got["pairs_related"],
+                                                100 * got["pairs_alone"]))

@@ -1,5 +1,6 @@
-"""released: publishing and exports beside commit a20d11e, the released version, in one run: the two programs take turns, so that a machine
-whose speed drifts treats both alike. The old program is built once, from this repository's history, below the build folder."""
+"""released: publishing and exports beside commit a20d11e, the released version, in one run: the two programs take turns, so that a
+machine whose speed drifts treats both alike. The old program is built once, from this repository's history, below the build
+folder."""
 import os
 import subprocess
 import sys
@@ -34,7 +35,8 @@ def figure(bench, pair_new, count, turns, publish_timed, say):
     took = {}
 
     def turn(number, each, seconds):
-        # Both programs do the same right after each other, and the one that begins changes: what else the machine does concerns both.
+        # Both programs do the same right after each other, and the one that begins changes: what else the machine does concerns
+        # both.
         for which in (("old", "new") if number % 2 == 0 else ("new", "old")):
             took.setdefault((each, which), []).append(seconds(which))
 

@@ -1,5 +1,5 @@
-"""The formats of sections 2 to 5 of gossip/PROTOCOL.md, bytes in and bytes out, written from its part A and not from the C code. No network: partner.py
-has that. Whatever breaks a rule raises Refused with the section that has it."""
+"""The formats of sections 2 to 5 of gossip/PROTOCOL.md, bytes in and bytes out, written from its part A and not from the C code. No
+network: partner.py has that. Whatever breaks a rule raises Refused with the section that has it."""
 import ast
 import base64
 import hashlib
@@ -130,7 +130,8 @@ def sign(seed, *subject):
 def good_key(key):
     """Canonical, on the curve and of prime order: (L-1)P = -P."""
     try:
-        return sodium.crypto_scalarmult_ed25519_noclamp((ORDER - 1).to_bytes(32, "little"), key) == key[:31] + bytes([key[31] ^ 0x80])
+        return sodium.crypto_scalarmult_ed25519_noclamp((ORDER - 1).to_bytes(32, "little"),
+                                                        key) == key[:31] + bytes([key[31] ^ 0x80])
     except Exception:
         return False
 
@@ -153,7 +154,8 @@ class Node:
         self.start, self.end = reader.number(8), reader.number(8)
         count = reader.number(1)
         need(count <= 4 and reader.take(3) == bytes(3), "3.2", "a node with more than four endpoints, or bytes that are not zero")
-        need(self.start < self.end <= self.start + 91 * DAY_MS, "3.2", "a certificate that ends before it begins, or later than 91 days after")
+        need(self.start < self.end <= self.start + 91 * DAY_MS, "3.2",
+             "a certificate that ends before it begins, or later than 91 days after")
         self.endpoints = [reader.take(reader.number(1)).decode() for _ in range(count)]
         self.id = hashed("comity-node", agency + self.key)[:16]
         self.cut, self.suspended = None, False
@@ -200,13 +202,15 @@ class Chain:
         new = {"generation": generation, "threshold": threshold, "next_threshold": next_threshold, "keys": reader.many(roots, 32),
                "next": reader.many(nexts, 32), "ops": reader.many(ops, 32)}
         staying, new["name"], old = reader.many(staying, 16), reader.take(name).decode(), self.root
-        need(1 <= threshold <= roots <= 8 and 1 <= next_threshold <= nexts <= 8 and ops <= 8, "3.1", "counts and thresholds that do not fit")
+        need(1 <= threshold <= roots <= 8 and 1 <= next_threshold <= nexts <= 8 and ops <= 8, "3.1",
+             "counts and thresholds that do not fit")
 
         def accept(signers):
             need(generation == (old["generation"] + 1 if old else 0), "3.1", "a ROOT of another generation than the next")
             need(all(key in new["keys"] for key in signers), "3.1", "a ROOT signed by who is no root key of it")
             need(len(signers) >= (old["next_threshold"] if old else threshold), "3.1", "a ROOT signed by too few")
-            need(not old or all(hashed("comity-next-root", key) in old["next"] for key in signers), "3.1", "root keys that the ROOT before did not commit to")
+            need(not old or all(hashed("comity-next-root", key) in old["next"] for key in signers), "3.1",
+                 "root keys that the ROOT before did not commit to")
             for node in self.nodes.values():
                 if node.id not in staying and not node.cut:
                     node.cut = (0, ZEROS)
@@ -229,7 +233,8 @@ class Chain:
         def accept(signers):
             by_root, old = self.entitled(signers), self.nodes.get(new.id)
             need(not (old and old.cut), "3.2", "a NODE that renews a revoked one")
-            need(all(node.curve != new.curve for node in self.nodes.values() if node is not old), "3.2", "the CURVE key of another node")
+            need(all(node.curve != new.curve for node in self.nodes.values() if node is not old), "3.2",
+                 "the CURVE key of another node")
             if not self.charter or by_root or old and old.curve == new.curve:
                 self.nodes[new.id] = new
             need(len(self.nodes) <= 16, "3.2", "more than 16 nodes")
@@ -253,13 +258,15 @@ class Chain:
             node = Node(self.id, reader)
             revoked = reader.number(1)
             node.cut = (reader.number(8), reader.take(32)) if revoked else None
-            need(revoked <= 1 and (not nodes or node.key > list(nodes.values())[-1].key), "3.9", "nodes of a charter that do not rise by their keys")
+            need(revoked <= 1 and (not nodes or node.key > list(nodes.values())[-1].key), "3.9",
+                 "nodes of a charter that do not rise by their keys")
             nodes[node.id] = node
         body = reader.data[:reader.at]
 
         def accept(signers):
             self.entitled(signers, root_only=True)
-            need(generation == self.root["generation"] and count <= 16, "3.9", "a charter of another generation than the ROOT in force")
+            need(generation == self.root["generation"] and count <= 16, "3.9",
+                 "a charter of another generation than the ROOT in force")
             need(not self.charter, "3.9", "a chain with two charters")
             self.nodes, self.charter = nodes, body
         return accept
@@ -281,7 +288,8 @@ def make_chain(name, nodes):
     before, start = agency, now() - 3600000
     for index, (seed, curve, endpoint) in enumerate(nodes, 1):
         address = bytes([len(endpoint)]) + endpoint.encode() if endpoint else b""
-        record, before = make_record(ops, 2, agency, index, before, public_of(seed) + curve + u64(start) + u64(start + 30 * DAY_MS) +
+        record, before = make_record(ops, 2, agency, index, before,
+                                     public_of(seed) + curve + u64(start) + u64(start + 30 * DAY_MS) +
                                      bytes([1 if endpoint else 0]) + bytes(3) + address)
         chain += record
     return chain
@@ -351,7 +359,8 @@ class Entry:
 
     def block(self):
         """The fields of a BLOCK entry's body."""
-        need(self.kind == BLOCK and len(self.body) == 102 and self.body[90:] == bytes(12), "4.1", "a BLOCK whose body has not its form")
+        need(self.kind == BLOCK and len(self.body) == 102 and self.body[90:] == bytes(12), "4.1",
+             "a BLOCK whose body has not its form")
         names = ("epoch", "index", "hash", "size", "plain_class", "carriage", "root", "expiry")
         return dict(zip(names, struct.unpack(">QI32sIBB32sQ12x", self.body)))
 
@@ -372,10 +381,13 @@ def read_fork(first, second, chain):
     """4.5: the number at which a node signed two entries."""
     runs = read_entries(first), read_entries(second)
     for run in runs:
-        need(run and all(after.follows(before) for before, after in zip(run, run[1:])), "4.5", "a run whose entries do not follow one another")
-        need([entry.signed_by(chain) for entry in run] == [False] * (len(run) - 1) + [True], "4.5", "a run that does not end at its first good signature")
+        need(run and all(after.follows(before) for before, after in zip(run, run[1:])), "4.5",
+             "a run whose entries do not follow one another")
+        need([entry.signed_by(chain) for entry in run] == [False] * (len(run) - 1) + [True], "4.5",
+             "a run that does not end at its first good signature")
     one, other = runs[0][0], runs[1][0]
-    need((one.node, one.number, one.before) == (other.node, other.number, other.before), "4.5", "runs that do not begin at one place")
+    need((one.node, one.number, one.before) == (other.node, other.number, other.before), "4.5",
+         "runs that do not begin at one place")
     need(one.id < other.id, "4.5", "runs in the wrong order, or the same entry twice")
     return one.number
 
@@ -400,7 +412,8 @@ def slot_key(shared, author, reader, prekey, ephemeral, pair=ZEROS):
 
 def open_epoch(body, author, reader, prekey, secret, pair=ZEROS):
     """The epoch's secret, or None: not for this reader."""
-    need(len(body) > 68 and body[:2] == b"\1\1" and 4 <= body[2] <= 10 and len(body) == 68 + (56 << body[2]), "5.1", "an EPOCH that has not its form")
+    need(len(body) > 68 and body[:2] == b"\1\1" and 4 <= body[2] <= 10 and len(body) == 68 + (56 << body[2]), "5.1",
+         "an EPOCH that has not its form")
     slots = {body[at:at + 8]: body[at + 8:at + 56] for at in range(68, len(body), 56)}
     need(list(slots) == sorted(slots) and len(slots) == 1 << body[2], "5.1", "hints that do not rise")
     commitment, ephemeral = body[4:36], body[36:68]
@@ -428,7 +441,8 @@ def make_epoch(author, readers):
 
 def find_text(body, context, secret):
     """5.15: the ciphertext for this reader, or None. `context`: author, reader and the prekey's id."""
-    need(len(body) > 36 and body[:2] == b"\1\1" and 1 <= body[2] <= 36 and body[3] == 0 and len(body) == 36 + 1576 * body[2], "5.15", "KEM_TEXTS that have not their form")
+    need(len(body) > 36 and body[:2] == b"\1\1" and 1 <= body[2] <= 36 and body[3] == 0 and len(body) == 36 + 1576 * body[2],
+         "5.15", "KEM_TEXTS that have not their form")
     texts = {body[at:at + 8]: body[at + 8:at + 1576] for at in range(36, len(body), 1576)}
     need(list(texts) == sorted(texts) and len(texts) == body[2], "5.15", "hints that do not rise")
     return texts.get(derived(sodium.crypto_scalarmult(secret, body[4:36]), "comity-pair-hint", context)[:8])
@@ -440,7 +454,8 @@ def read_dictionary(path):
         text = re.search(r"dictionary_bytes\[\d+\] =(.*?);\n", file.read(), re.S)[1]
     text = re.sub(r"(\\\\)|\\\?", lambda found: found[1] or "?", text)
     data = ast.literal_eval("(" + re.sub(r'^\s*"', ' b"', text, flags=re.M) + ")")
-    need(hashlib.blake2b(data, digest_size=32).hexdigest() == "56deba32e87cccccc88b13b0914e31299d20cf4446a170bdf17dff6a361d4129", "5.2", "another dictionary")
+    need(hashlib.blake2b(data, digest_size=32).hexdigest() == "56deba32e87cccccc88b13b0914e31299d20cf4446a170bdf17dff6a361d4129",
+         "5.2", "another dictionary")
     return zstandard.ZstdCompressionDict(data)
 
 
@@ -462,7 +477,8 @@ def size_classes():
 
 def open_block(secret, facts, payload, dictionary):
     """The items of a payload. `facts`: what the BLOCK entry says."""
-    need(len(payload) == facts["size"] and hashed("comity-payload", payload) == facts["hash"], "5.2", "a payload that is not the one named")
+    need(len(payload) == facts["size"] and hashed("comity-payload", payload) == facts["hash"], "5.2",
+         "a payload that is not the one named")
     need(len(payload) in size_classes(), "5.2", "a payload of no size class")
     index = u32(facts["index"])
     key = derived(secret, "comity-block", index)
@@ -472,7 +488,8 @@ def open_block(secret, facts, payload, dictionary):
     need(sum(plain for _, plain, _ in frames) <= 1 << facts["plain_class"] <= 4 << 20, "5.2", "more content than the entry says")
     for packed, plain, count in frames:
         need(1 <= count <= 32 and plain <= 200 * packed, "5.2", "a frame that is packed too well, or of more than 32 items")
-        frame = Reader(zstandard.ZstdDecompressor(dict_data=dictionary).decompress(reader.take(packed), max_output_size=plain), "5.2")
+        frame = Reader(zstandard.ZstdDecompressor(dict_data=dictionary).decompress(reader.take(packed), max_output_size=plain),
+                       "5.2")
         items += [frame.take(frame.number(4)) for _ in range(count)]
         frame.end()
     need(not any(reader.data[reader.at:]), "5.2", "padding that is not zero")
@@ -484,14 +501,16 @@ def make_block(secret, epoch, index, items, expiry, dictionary, carriage=RELAY):
     """A BLOCK entry's body and its payload, of one frame."""
     key = derived(secret, "comity-block", u32(index))
     plain = b"".join(u32(len(item)) + item for item in items)
-    packed = zstandard.ZstdCompressor(dict_data=dictionary, write_content_size=False, write_checksum=False, write_dict_id=False).compress(plain)
+    packed = zstandard.ZstdCompressor(dict_data=dictionary, write_content_size=False, write_checksum=False,
+                                      write_dict_id=False).compress(plain)
     missing = -(-len(plain) // 200) - len(packed)
     if missing > 0:  # RFC 8878, 3.1.2: a skippable frame
         packed += struct.pack("<II", 0x184D2A50, max(0, missing - 8)) + bytes(max(0, missing - 8))
     container = b"\1" + u16(1) + u32(len(packed)) + u32(len(plain)) + u16(len(items)) + packed
     size = next(size for size in size_classes() if size >= len(container) + 40)
     nonce = os.urandom(24)
-    payload = nonce + seal(derived(key, "comity-block-seal"), container.ljust(size - 40, b"\0"), b"comity-block" + u32(index), nonce)
+    payload = nonce + seal(derived(key, "comity-block-seal"), container.ljust(size - 40, b"\0"), b"comity-block" + u32(index),
+                           nonce)
     root = merkle([leaf_of(*pair) for pair in zip(salts(key, len(items)), items)])
     return struct.pack(">QI32sIBB32sQ12x", epoch, index, hashed("comity-payload", payload), len(payload),
                        max(12, (len(plain) - 1).bit_length()), carriage, root, expiry), payload
@@ -516,7 +535,8 @@ def read_recall(body, number):
     marked = reader.take(reader.number(2))
     reader.end()
     need(0 < len(marked) <= 512 and marked[-1], "5.6", "a map that is empty, too long, or ends in a zero")
-    need(0 < block < number and (not replacement or block < replacement < number), "5.6", "blocks that do not stand in front of the RECALL")
+    need(0 < block < number and (not replacement or block < replacement < number), "5.6",
+         "blocks that do not stand in front of the RECALL")
     return block, replacement, [item for item in range(8 * len(marked)) if marked[item // 8] >> item % 8 & 1]
 
 
@@ -532,12 +552,16 @@ def read_proof(data, chain):
     fields = unpack(data, "5.9")
     need(isinstance(fields, list) and len(fields) == 7 and fields[0] == 1, "5.9", "a proof of another version")
     _, entries, count, index, salt, path, item = fields
-    need(index < count <= 4096 and len(salt) == 32 and len(path) % 32 == 0 and len(path) <= 12 * 32, "5.9", "a proof whose fields are out of range")
+    need(index < count <= 4096 and len(salt) == 32 and len(path) % 32 == 0 and len(path) <= 12 * 32, "5.9",
+         "a proof whose fields are out of range")
     entries = read_entries(entries)
-    need(entries and all(after.follows(before) for before, after in zip(entries, entries[1:])), "5.9", "entries that do not follow one another")
-    need([entry.signed_by(chain) for entry in entries] == [False] * (len(entries) - 1) + [True], "5.9", "entries that this agency did not sign")
+    need(entries and all(after.follows(before) for before, after in zip(entries, entries[1:])), "5.9",
+         "entries that do not follow one another")
+    need([entry.signed_by(chain) for entry in entries] == [False] * (len(entries) - 1) + [True], "5.9",
+         "entries that this agency did not sign")
     cut = chain.nodes[entries[-1].node].cut
     need(not cut or entries[-1].number <= cut[0], "5.9", "an entry past its node's cut")
     leaf = leaf_of(salt, item)
-    need(root_of_path(leaf, index, count, path) == entries[0].block()["root"], "5.9", "an item that does not stand under the signed root")
+    need(root_of_path(leaf, index, count, path) == entries[0].block()["root"], "5.9",
+         "an item that does not stand under the signed root")
     return item, leaf, entries[0]

@@ -1,4 +1,5 @@
-"""Links of a small node (gossip/PROTOCOL.md 1.1 and 6): they answer what the other side asks by themselves, and keep what it said for the script."""
+"""Links of a small node (gossip/PROTOCOL.md 1.1 and 6): they answer what the other side asks by themselves, and keep what it said
+for the script."""
 import os
 import time
 
@@ -12,9 +13,11 @@ import formats
 from items import read_item
 from formats import BLOCK, EPOCH, PREKEY, RELAY, ZEROS, derived, hashed, need, u32, u64
 
-(HELLO, PROOF, TAGS, CHAIN, DIGEST, HEADS, GET, ENTRIES, WANT, PAYLOAD, PUSH, HAVE, ANNOUNCE, GRAFT, PRUNE, TRUST, FORK, VERIFY, VERIFIED, SUMS, STREAM,
+(HELLO, PROOF, TAGS, CHAIN, DIGEST, HEADS, GET, ENTRIES, WANT, PAYLOAD, PUSH, HAVE, ANNOUNCE, GRAFT, PRUNE, TRUST, FORK, VERIFY,
+ VERIFIED, SUMS, STREAM,
  LACKS, SAY, SAID) = range(1, 25)
-NAMES = ("", "HELLO", "PROOF", "TAGS", "CHAIN", "DIGEST", "HEADS", "GET", "ENTRIES", "WANT", "PAYLOAD", "PUSH", "HAVE", "ANNOUNCE", "GRAFT", "PRUNE",
+NAMES = ("", "HELLO", "PROOF", "TAGS", "CHAIN", "DIGEST", "HEADS", "GET", "ENTRIES", "WANT", "PAYLOAD", "PUSH", "HAVE", "ANNOUNCE",
+         "GRAFT", "PRUNE",
          "TRUST", "FORK", "VERIFY", "VERIFIED", "SUMS", "STREAM", "LACKS", "SAY", "SAID")
 ALL_BUCKETS = 2**64 - 1
 RANGE_BYTES = 255 << 10
@@ -70,7 +73,8 @@ def rows_hash(nonce, asker, lacking, rows):
 
 
 class Own:
-    """A node of our agency: its keys, its log and the payloads that it gives. `others`: chains that it trusts beside the two agencies'."""
+    """A node of our agency: its keys, its log and the payloads that it gives. `others`: chains that it trusts beside the two
+    agencies'."""
 
     def __init__(self, endpoint="", features=SKIPS_UNKNOWN, others=()):
         self.features, self.others = features, list(others)
@@ -86,7 +90,8 @@ class Own:
     def make(self, kind, body, number=0, before=None):
         """The next entry, which is not in the log yet; or one of another place."""
         before = before or (self.log[-1].id if self.log else ZEROS)
-        return formats.read_entries(formats.make_entry(self.seed, kind, self.agency, self.id, number or len(self.log) + 1, before, body))[0]
+        return formats.read_entries(formats.make_entry(self.seed, kind, self.agency, self.id, number or len(self.log) + 1, before,
+                                                       body))[0]
 
     def append(self, kind, body, payload=None):
         entry = self.make(kind, body)
@@ -141,7 +146,8 @@ class Mesh:
             if entry.number > len(log) + 1:
                 return False
             need(entry.follows(log[-1] if log else None), "4.3", "an entry that does not follow its log")
-            need(entry.signed_by(self.peer if entry.agency == self.peer.id else self.chain), "4.3", "an entry whose signature does not verify")
+            need(entry.signed_by(self.peer if entry.agency == self.peer.id else self.chain), "4.3",
+                 "an entry whose signature does not verify")
             log.append(entry)
         return True
 
@@ -235,10 +241,12 @@ class Link:
     def on_hello(self, version, agency, node, nonce, features):
         if self.peer:
             return
-        need(version == 1 and agency == self.mesh.peer.id and node in self.mesh.peer.nodes, "6.1", "a HELLO of another agency than the card's")
+        need(version == 1 and agency == self.mesh.peer.id and node in self.mesh.peer.nodes, "6.1",
+             "a HELLO of another agency than the card's")
         self.peer = self.mesh.peer.nodes[node]
         if self.side == 2:
-            need(self.user == z85.encode(self.peer.curve).decode(), "6.1", "a HELLO over a link with another CURVE key than the node's")
+            need(self.user == z85.encode(self.peer.curve).decode(), "6.1",
+                 "a HELLO over a link with another CURVE key than the node's")
             self.hello()
         self.announced = int.from_bytes(features[12:], "big") if features[:8] == b"comity+f" else 0
         self.features = self.own.features & self.announced
@@ -253,7 +261,8 @@ class Link:
         self.send(PROOF, self.proof)
 
     def on_proof(self, signature):
-        need(self.peer and formats.verifies(self.peer.key, signature, 3, self.other, self.mesh.peer.id, 0, self.to_prove), "6.1", "a PROOF that does not verify")
+        need(self.peer and formats.verifies(self.peer.key, signature, 3, self.other, self.mesh.peer.id, 0, self.to_prove), "6.1",
+             "a PROOF that does not verify")
         self.proved = True
         if self.side == 2:
             self.tell_trust()
@@ -273,7 +282,8 @@ class Link:
         """What makes it overrule another."""
         if not self.features & CHARTERS:
             return chain.records
-        return min(chain.root["generation"], 254) << 24 | bool(chain.charter) << 23 | min(chain.vouched, 127) << 16 | min(chain.records, 65535)
+        return min(chain.root["generation"], 254) << 24 | bool(chain.charter) << 23 | min(chain.vouched,
+                127) << 16 | min(chain.records, 65535)
 
     def trust_sum(self, side, chains):
         return trust_sum(self.key, side, [(chain.id, chain.records, self.tip(chain)) for chain in chains])
@@ -308,7 +318,8 @@ class Link:
 
     def digest(self):
         """What DIGEST says of the common logs: their digest, and the sum of their heads."""
-        logs = [(node, len(log), log[-1].id if log else ZEROS) for node, log in ((node, self.mesh.logs[node]) for node in self.common)]
+        logs = [(node, len(log), log[-1].id if log else ZEROS) for node,
+                log in ((node, self.mesh.logs[node]) for node in self.common)]
         return digest_of(self.key, logs), sum(head for _, head, _ in logs)
 
     def tell_digest(self, digest=None):
@@ -329,7 +340,8 @@ class Link:
         del theirs, ours, credit
         self.on_announce(pairs)
         told = {self.by_tag.get(tag): number for tag, number in pairs}
-        ahead = [[self.tag(node), len(self.mesh.logs[node])] for node in self.common if len(self.mesh.logs[node]) > told.get(node, 0)]
+        ahead = [[self.tag(node), len(self.mesh.logs[node])] for node in self.common
+                 if len(self.mesh.logs[node]) > told.get(node, 0)]
         if buckets and ahead:
             self.send(HEADS, self.generation, self.theirs, 0, 0, ahead)
 
@@ -371,7 +383,8 @@ class Link:
     # --- 6.7, 6.9 ---
 
     def on_verify(self, nonce):
-        rows = b"".join(node + u64(len(log)) + (log[-1].id if log else ZEROS) for node, log in ((node, self.mesh.logs[node]) for node in self.common))
+        rows = b"".join(node + u64(len(log)) + (log[-1].id if log else ZEROS) for node,
+                        log in ((node, self.mesh.logs[node]) for node in self.common))
         subject = rows_hash(nonce, self.peer.id, 0, rows)
         self.send(VERIFIED, nonce, 0, rows, formats.sign(self.own.seed, 4, 1, self.own.agency, 0, subject))
 
@@ -381,10 +394,13 @@ class Link:
         if reader.number(1):
             body, signature = reader.take(964), reader.take(64)
             subject = hashed("comity-say", body + self.own.id)
-            need(formats.verifies(self.peer.key, signature, 3, 3, self.mesh.peer.id, 0, subject), "6.9", "the opening of a session that the node did not sign")
-            self.session = formats.open_epoch(body, self.mesh.peer.id + self.peer.id, self.own.name, self.own.prekey, self.own.prekey_secret)
+            need(formats.verifies(self.peer.key, signature, 3, 3, self.mesh.peer.id, 0, subject), "6.9",
+                 "the opening of a session that the node did not sign")
+            self.session = formats.open_epoch(body, self.mesh.peer.id + self.peer.id, self.own.name, self.own.prekey,
+                                              self.own.prekey_secret)
         need(self.session, "6.9", "a SAY of a session that was not opened on this link, or not for this node")
-        self.said.append(read_item(formats.unseal(derived(self.session, "comity-say"), sealed[reader.at:], b"", "6.9", u64(number) + bytes(16))))
+        self.said.append(read_item(formats.unseal(derived(self.session, "comity-say"), sealed[reader.at:], b"", "6.9",
+                                                  u64(number) + bytes(16))))
         self.send(SAID, number)
 
     def publish(self, items, carriage=RELAY, tell=True):
@@ -400,7 +416,8 @@ class Link:
             self.send(PUSH, self.own.epoch[0].data, 2, None)
         epoch, secret, index = self.own.epoch
         self.own.epoch[2] += 1
-        body, payload = formats.make_block(secret, epoch.number, index, items, formats.now() + 30 * formats.DAY_MS, self.mesh.dictionary, carriage)
+        body, payload = formats.make_block(secret, epoch.number, index, items, formats.now() + 30 * formats.DAY_MS,
+                                           self.mesh.dictionary, carriage)
         entry = self.own.append(BLOCK, body, payload)
         if tell and carriage == RELAY and len(payload) <= 4096:
             self.send(PUSH, entry.data, 0, payload)

@@ -1,6 +1,6 @@
 #!/usr/bin/python3
-"""A scripted partner for a node that speaks the protocol of gossip/PROTOCOL.md: dials it and is dialled by it, and says of each step whether the node
-does as part A binds it. README.md beside this file tells how it is run."""
+"""A scripted partner for a node that speaks the protocol of gossip/PROTOCOL.md: dials it and is dialled by it, and says of each
+step whether the node does as part A binds it. README.md beside this file tells how it is run."""
 import argparse
 import json
 import os
@@ -16,7 +16,8 @@ import formats
 import link as links
 from formats import DIRECT, RECALL
 from items import make_item
-from link import CHARTERS, DIGEST, HAVE, HEADS, HELLO, PROOF, PUSH, SAYS, SKIPS_UNKNOWN, SUMS, TAGS, TRUST, VERIFIED, VERIFY, Link, Mesh, Own
+from link import CHARTERS, DIGEST, HAVE, HEADS, HELLO, PROOF, PUSH, SAYS, SKIPS_UNKNOWN, SUMS, TAGS, TRUST, VERIFIED, VERIFY, \
+    Link, Mesh, Own
 
 DICTIONARY = os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "..", "crypto", "dictionary.c")
 CLEAR, GREEN, RED = 1, 2, 5
@@ -51,7 +52,8 @@ class Script:
     # --- steps ---
 
     def step(self, name, section, expected, until, came="nothing", seconds=None, needed=False):
-        """Waits until this is true. `came`: what there is instead, or a function that says it. What was wrong since the step before counts, too."""
+        """Waits until this is true. `came`: what there is instead, or a function that says it. What was wrong since the step before
+        counts, too."""
         try:
             value = self.mesh.run(lambda: self.fault() or until(), self.options.patience if seconds is None else seconds)
             fault = self.fault()
@@ -82,14 +84,17 @@ class Script:
         self.mesh.run(lambda: time.monotonic() > self.asked + ASK_EVERY_S, 1)
         self.asked = time.monotonic()
         link.send(VERIFY, nonce)
-        answer = self.mesh.run(lambda: next((each for each in link.heard if each[0] == VERIFIED and each[1] == nonce), None), self.options.patience)
+        answer = self.mesh.run(lambda: next((each for each in link.heard if each[0] == VERIFIED and each[1] == nonce), None),
+                               self.options.patience)
         formats.need(answer, "6.7", "no VERIFIED")
         _, _, lacking, rows, signature = answer
         subject = links.rows_hash(nonce, link.own.id, lacking, rows)
-        formats.need(formats.verifies(link.peer.key, signature, 4, 1, self.mesh.peer.id, 0, subject), "6.7", "a VERIFIED whose signature does not verify")
+        formats.need(formats.verifies(link.peer.key, signature, 4, 1, self.mesh.peer.id, 0, subject), "6.7",
+                     "a VERIFIED whose signature does not verify")
         ids = [rows[at:at + 16] for at in range(0, len(rows), 56)]
         formats.need(ids == link.common, "6.7", "rows that are not those of all common logs in rising order")
-        return {rows[at:at + 16]: (int.from_bytes(rows[at + 16:at + 24], "big"), rows[at + 24:at + 56]) for at in range(0, len(rows), 56)}
+        return {rows[at:at + 16]: (int.from_bytes(rows[at + 16:at + 24], "big"), rows[at + 24:at + 56])
+                for at in range(0, len(rows), 56)}
 
     def held(self, link, entry):
         """Does the node hold our log up to this entry?"""
@@ -125,7 +130,8 @@ class Script:
                 link.tell_trust()
                 self.mesh.run(lambda: link.common or link.fault, self.options.patience)
         if not link.common:
-            self.fail("dialled: by another node", "6.2", "HELLO, PROOF and TRUST as before", link.fault or "no agreement on what is common")
+            self.fail("dialled: by another node", "6.2", "HELLO, PROOF and TRUST as before",
+                      link.fault or "no agreement on what is common")
             raise Stop("dialled: by another node")
         return link
 
@@ -146,7 +152,8 @@ class Script:
 
     def item(self, value, tlp=GREEN):
         name, made = "indicator--%s" % uuid.uuid4(), time.strftime("%Y-%m-%dT%H:%M:%S.000Z", time.gmtime())
-        text = json.dumps({"type": "indicator", "spec_version": "2.1", "id": name, "created": made, "modified": made, "valid_from": made,
+        text = json.dumps({"type": "indicator", "spec_version": "2.1", "id": name, "created": made, "modified": made,
+                           "valid_from": made,
                            "pattern": "[domain-name:value = '%s']" % value, "pattern_type": "stix"}, separators=(",", ":")).encode()
         modified = formats.now() // 1000 * 1000
         return name, make_item("indicator", tlp, text, name, [(3, value.encode())], modified=modified)
@@ -160,19 +167,23 @@ class Script:
         link.tell_trust()
         self.step("dialled: TRUST", "6.2", "TRUST", lambda: link.last(TRUST), needed=True)
         self.step("dialled: TAGS", "6.2", "TAGS with both agencies, as the sums differ", lambda: link.last(TAGS), needed=True)
-        self.step("dialled: DIGEST", "6.3", "a DIGEST of today's generations", lambda: (link.last(DIGEST) or [])[1:3] == [link.theirs, link.generation],
+        self.step("dialled: DIGEST", "6.3", "a DIGEST of today's generations",
+                  lambda: (link.last(DIGEST) or [])[1:3] == [link.theirs, link.generation],
                   lambda: short(link.last(DIGEST)))
         link.tell_digest(os.urandom(16))
-        self.step("dialled: HEADS", "6.3", "HEADS with all buckets, as the digests differ", lambda: (link.last(HEADS) or [0] * 4)[3] == links.ALL_BUCKETS,
+        self.step("dialled: HEADS", "6.3", "HEADS with all buckets, as the digests differ",
+                  lambda: (link.last(HEADS) or [0] * 4)[3] == links.ALL_BUCKETS,
                   lambda: short(link.last(HEADS)))
         self.step("dialled: ENTRIES", "6.4", "the entries that HEADS named, signed and chained", lambda: all(
             len(self.mesh.logs[link.by_tag[tag]]) >= number for tag, number in link.last(HEADS)[5]))
-        self.step("dialled: equal digests", "6.3", "no answer to a DIGEST that is equal, and our log in VERIFIED", lambda: self.agreed(link))
+        self.step("dialled: equal digests", "6.3", "no answer to a DIGEST that is equal, and our log in VERIFIED",
+                  lambda: self.agreed(link))
         self.read(link)
         self.write(link)
         if link.announced & CHARTERS:
             other = self.open(self.chartered)
-            self.step("dialled: TAGS with charters", "6.2", "both agencies, each with what its chain has to say", lambda: other.last(TAGS))
+            self.step("dialled: TAGS with charters", "6.2", "both agencies, each with what its chain has to say",
+                      lambda: other.last(TAGS))
             other.close()
         return link
 
@@ -186,7 +197,8 @@ class Script:
                     asked.add((node, number))
                     link.send(links.WANT, [[link.tag(node), number]])
             return [item for _, item in self.mesh.items(self.dialler) if not item["type"].startswith("comity-")]
-        items = self.step("dialled: an object of yours", "5", "an object published to %s" % self.options.name, found, seconds=self.options.wait)
+        items = self.step("dialled: an object of yours", "5", "an object published to %s" % self.options.name, found,
+                          seconds=self.options.wait)
         for item in items or []:
             print("# %s, %s" % (item["id"], ", ".join(value.decode(errors="replace") for _, value in item["observables"])))
 
@@ -199,7 +211,8 @@ class Script:
         link.publish([self.item("gap.%s" % self.options.name)[1]], tell=False)
         second = link.publish([self.item("behind.%s" % self.options.name)[1]])
         link.tell_heads(0)
-        self.step("dialled: an entry that it missed", "6.4", "GET, and our log up to the last entry in VERIFIED", lambda: self.held(link, second))
+        self.step("dialled: an entry that it missed", "6.4", "GET, and our log up to the last entry in VERIFIED",
+                  lambda: self.held(link, second))
         if link.features & SKIPS_UNKNOWN:
             link.send(60000, "of a later version")
             self.step("dialled: an unknown message", "6.8", "a link that goes on", lambda: self.held(link, second))
@@ -233,7 +246,8 @@ class Script:
         """What a node does with a partner that it dials."""
         def newest():
             return next((link for link in reversed(self.mesh.links) if link.own is self.listener and link.common), None)
-        link = self.step("dialling: HELLO, PROOF and TRUST", "6.1", "a link to %s" % self.options.listen, newest, seconds=self.options.wait, needed=True)
+        link = self.step("dialling: HELLO, PROOF and TRUST", "6.1", "a link to %s" % self.options.listen, newest,
+                         seconds=self.options.wait, needed=True)
         self.step("dialling: one HELLO and one PROOF", "6.1", "each once", lambda: (link.count(HELLO), link.count(PROOF)) == (1, 1))
         self.step("dialling: equal digests", "6.3", "no answer to a DIGEST that is equal", lambda: self.agreed(newest()))
         if link.features & SAYS:
@@ -314,10 +328,12 @@ def main():
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--peer", required=True, metavar="CARD", help="card of the agency whose node is tried")
     parser.add_argument("--card", required=True, metavar="FILE", help="where to write the partner's own card")
-    parser.add_argument("--listen", default="", metavar="ENDPOINT", help="tcp://HOST:PORT at which the node can dial the partner; without it only one direction is tried")
+    parser.add_argument("--listen", default="", metavar="ENDPOINT",
+                        help="tcp://HOST:PORT at which the node can dial the partner; without it only one direction is tried")
     parser.add_argument("--name", default="conformance.example", help="name of the partner's agency")
     parser.add_argument("--dictionary", default=DICTIONARY, help="crypto/dictionary.c")
-    parser.add_argument("--wait", type=float, default=300, metavar="SECONDS", help="for what an operator does: pin the card, publish an object")
+    parser.add_argument("--wait", type=float, default=300, metavar="SECONDS",
+                        help="for what an operator does: pin the card, publish an object")
     parser.add_argument("--patience", type=float, default=10, metavar="SECONDS", help="for what the node does by itself")
     parser.add_argument("--trace", action="store_true", help="print each message")
     sys.exit(Script(parser.parse_args()).run())

@@ -1,4 +1,5 @@
-"""browser: what the stories of the console are told with: Debian's Chromium, driven by python3-selenium, and the same questions without it."""
+"""browser: what the stories of the console are told with: Debian's Chromium, driven by python3-selenium, and the same questions
+without it."""
 import http.client
 import json
 import os
@@ -20,29 +21,53 @@ except ImportError:
 PICTURES = os.environ.get("COMITY_PICTURES")  # a folder for pictures of the pages
 
 
-# What WCAG 2.2 AA asks of every page, as far as a program can tell: names of what can be used (4.1.2), contrast of texts (1.4.3), their language (3.1.1), targets of
-# 24 pixels (2.5.8; links within a text may be smaller), headings without a gap (1.3.1).
+# What WCAG 2.2 AA asks of every page, as far as a program can tell: names of what can be used (4.1.2), contrast of texts (1.4.3),
+# their language (3.1.1), targets of 24 pixels (2.5.8; links within a text may be smaller), headings without a gap (1.3.1).
 FAULTS = r"""
-const light = (c) => { const [r, g, b] = c.map((v) => (v /= 255) <= 0.04045 ? v / 12.92 : ((v + 0.055) / 1.055) ** 2.4); return 0.2126 * r + 0.7152 * g + 0.0722 * b; };
+const light = (c) => {
+  const [r, g, b] = c.map((v) => ((v /= 255) <= 0.04045 ? v / 12.92 : ((v + 0.055) / 1.055) ** 2.4));
+  return 0.2126 * r + 0.7152 * g + 0.0722 * b;
+};
 const canvas = document.createElement("canvas").getContext("2d", { willReadFrequently: true });
-const colour = (text) => { canvas.clearRect(0, 0, 1, 1); canvas.fillStyle = text; canvas.fillRect(0, 0, 1, 1); return [...canvas.getImageData(0, 0, 1, 1).data]; };
-const behind = (node) => { for (; node; node = node.parentElement) { const c = colour(getComputedStyle(node).backgroundColor); if (c[3] > 200) return c; } return [255, 255, 255]; };
-const faults = [], seen = (node) => node.getClientRects().length > 0 && !node.closest(".unseen, svg");
-const named = (node) => (node.getAttribute("aria-label") || node.labels?.[0]?.textContent || node.alt || node.textContent || "").trim();
-for (const node of document.querySelectorAll("a, button, input, select, summary, img, [role=img], [role=region]")) if (node.getClientRects().length > 0 && !named(node)) faults.push("no name: " + node.outerHTML.slice(0, 120));
+const colour = (text) => {
+  canvas.clearRect(0, 0, 1, 1);
+  canvas.fillStyle = text;
+  canvas.fillRect(0, 0, 1, 1);
+  return [...canvas.getImageData(0, 0, 1, 1).data];
+};
+const behind = (node) => {
+  for (; node; node = node.parentElement) {
+    const c = colour(getComputedStyle(node).backgroundColor);
+    if (c[3] > 200) return c;
+  }
+  return [255, 255, 255];
+};
+const faults = [],
+  seen = (node) => node.getClientRects().length > 0 && !node.closest(".unseen, svg");
+const named = (node) =>
+  (node.getAttribute("aria-label") || node.labels?.[0]?.textContent || node.alt || node.textContent || "").trim();
+for (const node of document.querySelectorAll("a, button, input, select, summary, img, [role=img], [role=region]"))
+  if (node.getClientRects().length > 0 && !named(node)) faults.push("no name: " + node.outerHTML.slice(0, 120));
 for (const node of document.querySelectorAll("button, input, select, summary, nav a")) {
   const box = node.getBoundingClientRect();
-  if (seen(node) && !node.closest("label") && box.height < 23.5) faults.push("small: " + node.outerHTML.slice(0, 120) + " " + box.height);
+  if (seen(node) && !node.closest("label") && box.height < 23.5)
+    faults.push("small: " + node.outerHTML.slice(0, 120) + " " + box.height);
 }
 const texts = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
 while (texts.nextNode()) {
   const node = texts.currentNode.parentElement;
   if (!texts.currentNode.data.trim() || !seen(node) || node.closest("option, :disabled")) continue;
-  const a = light(colour(getComputedStyle(node).color).slice(0, 3)), b = light(behind(node).slice(0, 3)), ratio = (Math.max(a, b) + 0.05) / (Math.min(a, b) + 0.05);
+  const a = light(colour(getComputedStyle(node).color).slice(0, 3)),
+    b = light(behind(node).slice(0, 3)),
+    ratio = (Math.max(a, b) + 0.05) / (Math.min(a, b) + 0.05);
   if (ratio < 4.5) faults.push("contrast " + ratio.toFixed(1) + ": " + texts.currentNode.data.trim().slice(0, 60));
 }
 let level = 0;
-for (const node of document.querySelectorAll("h1, h2, h3")) { const now = Number(node.tagName[1]); if (now > level + 1) faults.push("heading: " + node.textContent.slice(0, 60)); level = now; }
+for (const node of document.querySelectorAll("h1, h2, h3")) {
+  const now = Number(node.tagName[1]);
+  if (now > level + 1) faults.push("heading: " + node.textContent.slice(0, 60));
+  level = now;
+}
 if (!document.documentElement.lang || !document.title) faults.push("no language or title");
 return [...new Set(faults)];
 """
@@ -90,8 +115,10 @@ class Browser:
             skip("python3-selenium and chromium-driver are not installed (tests/tools/chromium.sh)")
         self.profile = tempfile.mkdtemp()
         options = webdriver.ChromeOptions()
-        for each in ("--headless=new", "--no-sandbox", "--disable-dev-shm-usage", "--disable-gpu", "--lang=en-GB", "--user-data-dir=" + self.profile,
-                     "--disable-background-networking", "--disable-component-update", "--no-first-run", "--force-device-scale-factor=1",
+        for each in ("--headless=new", "--no-sandbox", "--disable-dev-shm-usage", "--disable-gpu", "--lang=en-GB",
+                     "--user-data-dir=" + self.profile,
+                     "--disable-background-networking", "--disable-component-update", "--no-first-run",
+                     "--force-device-scale-factor=1",
                      "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1", "--window-size=%d,%d" % (width, height)):
             options.add_argument(each)
         options.set_capability("acceptInsecureCerts", True)
@@ -104,7 +131,8 @@ class Browser:
         shutil.rmtree(self.profile, ignore_errors=True)
 
     def size(self, width, height=860):
-        self.driver.execute_cdp_cmd("Emulation.setDeviceMetricsOverride", {"width": width, "height": height, "deviceScaleFactor": 1, "mobile": width < 600})
+        self.driver.execute_cdp_cmd("Emulation.setDeviceMetricsOverride",
+                                    {"width": width, "height": height, "deviceScaleFactor": 1, "mobile": width < 600})
 
     def open(self, node, page=""):
         self.driver.get("https://127.0.0.1:%d/console/%s" % (node.web_port, page))
@@ -140,7 +168,8 @@ class Browser:
         return self.driver.execute_script(FAULTS)
 
     def dark(self, on):
-        self.driver.execute_cdp_cmd("Emulation.setEmulatedMedia", {"features": [{"name": "prefers-color-scheme", "value": "dark" if on else "light"}]})
+        self.driver.execute_cdp_cmd("Emulation.setEmulatedMedia",
+                                    {"features": [{"name": "prefers-color-scheme", "value": "dark" if on else "light"}]})
 
     def wrong(self):
         """What the browser complained about: errors of scripts, violations of the Content-Security-Policy."""

@@ -1,4 +1,5 @@
-"""capture: plain HTTP requests as a packet capture, so that sensors can read them: each on a connection of its own, from handshake to end."""
+"""capture: plain HTTP requests as a packet capture, so that sensors can read them: each on a connection of its own, from handshake
+to end."""
 import socket
 import struct
 
@@ -36,8 +37,10 @@ def write(path, requests):
             asked = b"GET " + target.encode() + b" HTTP/1.1\r\nHost: " + host.encode() + b"\r\n\r\n"
             answer = b"HTTP/1.1 200 OK\r\nContent-Length: 0\r\n\r\n"
             a, b = 1 + len(asked), 1 + len(answer)
-            for frame in (packet(client, server, 0, 0, syn), packet(server, client, 0, 1, syn | ack), packet(client, server, 1, 1, ack),
+            for frame in (packet(client, server, 0, 0, syn), packet(server, client, 0, 1, syn | ack),
+                          packet(client, server, 1, 1, ack),
                           packet(client, server, 1, 1, psh | ack, asked), packet(server, client, 1, a, psh | ack, answer),
-                          packet(client, server, a, b, fin | ack), packet(server, client, b, a + 1, fin | ack), packet(client, server, a + 1, b + 1, ack)):
+                          packet(client, server, a, b, fin | ack), packet(server, client, b, a + 1, fin | ack),
+                          packet(client, server, a + 1, b + 1, ack)):
                 moment += 1
                 file.write(struct.pack("<IIII", 1700000000 + moment // 1000, moment % 1000 * 1000, len(frame), len(frame)) + frame)

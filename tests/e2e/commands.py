@@ -1,8 +1,8 @@
-"""commands: runs a program to its end, many times, and pays once for its dynamic linker and its sanitizers: the program waits at the door of
-its main() (tests/e2e/forkserver/forkserver.c) and is copied for every command. What then runs is the program itself.
+"""commands: runs a program to its end, many times, and pays once for its dynamic linker and its sanitizers: the program waits at
+the door of its main() (tests/e2e/forkserver/forkserver.c) and is copied for every command. What then runs is the program itself.
 
-run() is used as subprocess.run(); what a copy cannot do (another kind of program, variables that the linker reads, very long words) is
-started in the usual way.
+run() is used as subprocess.run(); what a copy cannot do (another kind of program, variables that the linker reads, very long words)
+is started in the usual way.
 """
 import array
 import os
@@ -27,7 +27,8 @@ _servers = threading.local()  # one for each thread, as a server does one thing 
 
 
 def _built():
-    """Is the library there? It is made by the first story that needs it; without a compiler commands are started in the usual way."""
+    """Is the library there? It is made by the first story that needs it; without a compiler commands are started in the usual
+    way."""
     if os.path.exists(LIBRARY) and os.path.getmtime(LIBRARY) >= os.path.getmtime(SOURCE):
         return True
     fresh = "%s.%d" % (LIBRARY, os.getpid())
@@ -45,7 +46,8 @@ class Server:
         self.socket, theirs = socket.socketpair(socket.AF_UNIX, socket.SOCK_SEQPACKET)
         options = [os.environ.get("ASAN_OPTIONS", ""), "verify_asan_link_order=0", "detect_leaks=%d" % leaks]
         # What the dynamic linker would look up at a first call, it looks up once here, and not in every copy.
-        early = dict(os.environ, LD_BIND_NOW="1", LD_PRELOAD=LIBRARY, COMITY_FORKSERVER=str(theirs.fileno()), ASAN_OPTIONS=":".join(filter(None, options)))
+        early = dict(os.environ, LD_BIND_NOW="1", LD_PRELOAD=LIBRARY, COMITY_FORKSERVER=str(theirs.fileno()),
+                     ASAN_OPTIONS=":".join(filter(None, options)))
         self.process = subprocess.Popen([program], stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL, env=early,
                                         pass_fds=[theirs.fileno()])
         theirs.close()
@@ -118,7 +120,8 @@ def run(words, input, timeout, env):
     if len(input) <= PIPE_BYTES and sum(map(len, words)) < WORDS_BYTES and not early:
         server = _server(words)
     if server is None:
-        return subprocess.run(words, input=input, stdout=subprocess.PIPE, stderr=subprocess.PIPE, timeout=timeout, env=env, check=False)
+        return subprocess.run(words, input=input, stdout=subprocess.PIPE, stderr=subprocess.PIPE, timeout=timeout, env=env,
+                              check=False)
     pipes = [os.pipe() for _ in range(3)]
     theirs, ours = [pipes[0][0], pipes[1][1], pipes[2][1]], [pipes[1][0], pipes[2][0]]
     try:

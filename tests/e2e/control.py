@@ -1,5 +1,5 @@
-"""control: asks a running node at its control socket, as the program does (node/control/frame.h, node/control/protocol.h). For stories that wait:
-an answer costs no start of the program. What a story checks about a command, it has the command say."""
+"""control: asks a running node at its control socket, as the program does (node/control/frame.h, node/control/protocol.h). For
+stories that wait: an answer costs no start of the program. What a story checks about a command, it has the command say."""
 import os
 import socket
 import struct

@@ -16,7 +16,8 @@ import web  # noqa: E402
 from browser import Browser, Keys  # noqa: E402
 from lib import ROOT, check, check_equal, indicator, main, must, story  # noqa: E402
 
-KINDS = {"domain": "[domain-name:value = '%s.example']", "ip": "[ipv4-addr:value = '198.51.%d.%d']", "url": "[url:value = 'https://%s.example/login']",
+KINDS = {"domain": "[domain-name:value = '%s.example']", "ip": "[ipv4-addr:value = '198.51.%d.%d']",
+         "url": "[url:value = 'https://%s.example/login']",
          "hash": "[file:hashes.'SHA-256' = '%064x']"}
 
 
@@ -25,7 +26,8 @@ def objects(seed, kind, count):
     numbers = random.Random(seed)
     for _ in range(count):
         text = "%s-%06x" % (numbers.choice(["mail", "login", "cdn", "update", "docs"]), numbers.getrandbits(24))
-        value = (numbers.randrange(256), numbers.randrange(256)) if kind == "ip" else numbers.getrandbits(256) if kind == "hash" else text
+        value = (numbers.randrange(256),
+                 numbers.randrange(256)) if kind == "ip" else numbers.getrandbits(256) if kind == "hash" else text
         yield indicator(text, key=str(uuid.UUID(int=numbers.getrandbits(128))), pattern=KINDS[kind] % value, name=text)
 
 
@@ -53,9 +55,13 @@ def small(picture):
     deep = 4 if kind == 6 else 3
     rows = [[row[i:i + 3] for i in range(0, len(row), deep)] for row in unfiltered(zlib.decompress(chunks[b"IDAT"]), wide, deep)]
     colours = [each for each, _ in collections.Counter(pixel for row in rows for pixel in row).most_common(200)]
-    places = {pixel: min(range(len(colours)), key=lambda i, pixel=pixel: sum((a - b) ** 2 for a, b in zip(pixel, colours[i]))) for pixel in {pixel for row in rows for pixel in row}}
+    places = {pixel: min(range(len(colours)), key=lambda i, pixel=pixel: sum((a - b) ** 2 for a, b in zip(pixel, colours[i])))
+              for pixel in {pixel for row in rows for pixel in row}}
     data = b"".join(b"\0" + bytes(places[pixel] for pixel in row) for row in rows)
-    chunk = lambda name, content: struct.pack(">I", len(content)) + name + content + struct.pack(">I", zlib.crc32(name + content))  # noqa: E731
+
+    def chunk(name, content):
+        return struct.pack(">I", len(content)) + name + content + struct.pack(">I", zlib.crc32(name + content))
+
     return (picture[:8] + chunk(b"IHDR", struct.pack(">IIBBBBB", wide, high, 8, 3, 0, 0, 0)) + chunk(b"PLTE", b"".join(colours)) +
             chunk(b"IDAT", zlib.compress(data, 9)) + chunk(b"IEND", b""))
 
@@ -80,10 +86,14 @@ def picture(place):
     node("observed", "start", "--purpose", "find break-ins")
     node("match", "--remember", "-", input=b"10.0.0.7 GET http://update-5e11d0.example/load 200\n" * 30)
     ministry.publish_good([indicator("update-5e11d0.example")], "TLP:AMBER", [node])
-    police.publish_good([indicator("portal.cert.example", pattern="[url:value = 'https://portal.cert.example/login']", name="A copy of a login page")], "TLP:GREEN", [node])
-    police("request", "send", "--to", node.name, "--kind", "context", "--urgency", "immediate", "--text", "Is mail-04c1f2.example known to you, and from which campaign?")
-    ministry("request", "send", "--to", node.name, "--kind", "sample", "--deadline", "2d", "--text", "A sample of the loader, if you have one")
-    must(lambda: len(node("matter", "list", "--json").value["matters"]) >= 3, 30, "requests wait, and something was seen here", lambda: node("matter"))
+    police.publish_good([indicator("portal.cert.example", pattern="[url:value = 'https://portal.cert.example/login']",
+                                   name="A copy of a login page")], "TLP:GREEN", [node])
+    police("request", "send", "--to", node.name, "--kind", "context", "--urgency", "immediate", "--text",
+           "Is mail-04c1f2.example known to you, and from which campaign?")
+    ministry("request", "send", "--to", node.name, "--kind", "sample", "--deadline", "2d", "--text",
+             "A sample of the loader, if you have one")
+    must(lambda: len(node("matter", "list", "--json").value["matters"]) >= 3, 30, "requests wait, and something was seen here",
+         lambda: node("matter"))
     must(lambda: web.listens(node), 20, "the web process listens")
     link = node("user", "add", "anna", "--role", "officer", "--json").value["link"]
     page = Browser()

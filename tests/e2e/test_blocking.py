@@ -1,5 +1,6 @@
 #!/usr/bin/python3
-"""What blocks holds only what somebody wants blocked, at the time for which it is wanted, and rules alarm on the URLs that were meant."""
+"""What blocks holds only what somebody wants blocked, at the time for which it is wanted, and rules alarm on the URLs that were
+meant."""
 import csv
 import io
 import json
@@ -13,14 +14,19 @@ from lib import OK, PATIENCE, check, check_equal, indicator, main, must, must_ho
 from web import enable, listens, token
 
 REASONS = {
-    "observable": {"type": "domain-name", "spec_version": "2.1", "id": "domain-name--0d4c1b0e-7d3f-5a0a-9a3c-5f3f6f9b2a11", "value": "seen.example"},
+    "observable": {"type": "domain-name", "spec_version": "2.1", "id": "domain-name--0d4c1b0e-7d3f-5a0a-9a3c-5f3f6f9b2a11",
+                   "value": "seen.example"},
     "observation": {"type": "observed-data", "spec_version": "2.1", "id": "observed-data--8f0a3f50-6c7c-4c57-8b0f-0a5f5e9c7a21",
-                    "created": "2026-01-01T00:00:00.000Z", "modified": "2026-01-01T00:00:00.000Z", "first_observed": "2026-01-01T00:00:00Z",
-                    "last_observed": "2026-01-01T00:00:00Z", "number_observed": 1, "objects": {"0": {"type": "domain-name", "value": "hit.example"}}},
+                    "created": "2026-01-01T00:00:00.000Z", "modified": "2026-01-01T00:00:00.000Z",
+                    "first_observed": "2026-01-01T00:00:00Z",
+                    "last_observed": "2026-01-01T00:00:00Z", "number_observed": 1,
+                    "objects": {"0": {"type": "domain-name", "value": "hit.example"}}},
     "benign": indicator("harmless.example", indicator_types=["benign"]),
     "to-ids": indicator("told.example", labels=['misp:to_ids="0"']),
     "not-yet-valid": indicator("next-century.example", valid_from="2199-01-01T00:00:00Z"),
-    "expired": indicator("last-year.example", pattern="[domain-name:value = 'last-year.example'] START t'2025-03-01T00:00:00Z' STOP t'2025-04-01T00:00:00Z'"),
+    "expired": indicator("last-year.example",
+                         pattern="[domain-name:value = 'last-year.example'] START t'2025-03-01T00:00:00Z' STOP "
+                         "t'2025-04-01T00:00:00Z'"),
     "no-value": indicator("like.example", pattern="[domain-name:value MATCHES 'like.example$']"),
     "conjunction": indicator("twice.example", pattern="[domain-name:value = 'twice.example'] REPEATS 3 TIMES WITHIN 60 SECONDS"),
 }
@@ -32,7 +38,8 @@ def moment(seconds):
 
 @story
 def asked_for(place):
-    """Each exit that blocks leaves out what nobody asked to block, and says why; an indicator enters a hook's file and leaves it with the clock."""
+    """Each exit that blocks leaves out what nobody asked to block, and says why; an indicator enters a hook's file and leaves it
+    with the clock."""
     a, b = place.mesh("agency.a", "agency.b", start=False)
     enable(b)
     path = place.path("kept")
@@ -50,17 +57,21 @@ def asked_for(place):
     left = result.value["left_out"]
     check_equal(left, {reason: 1 for reason in REASONS}, "each is counted with its reason")
     check("left out 1: an indicator of something benign [benign]" in b("export", "rpz").err.decode(), "people are told, too")
-    names = lambda text: {word for word in text.replace("*.", " ").split() if word.endswith(".example") and not word.startswith(".")}
+    names = lambda text: {word for word in text.replace("*.", " ").split()
+                          if word.endswith(".example") and not word.startswith(".")}
     for form in ("hosts", "rpz", "zeek"):
         check_equal(names(b("export", form, "--quiet").out.decode()), {"wanted.example"}, form)
     soc = token(b, "soc")
-    lists = [subprocess.run(["curl", "-s", "--cacert", os.path.join(b.dir, "web.crt"), "-u", "soc:" + soc, "https://127.0.0.1:%d/lists/domain.%s" % (b.web_port, form)],
+    lists = [subprocess.run(["curl", "-s", "--cacert", os.path.join(b.dir, "web.crt"), "-u", "soc:" + soc,
+                             "https://127.0.0.1:%d/lists/domain.%s" % (b.web_port, form)],
                             stdout=subprocess.PIPE, check=True).stdout.decode() for form in ("txt", "csv")]
     check_equal(set(lists[0].split()), {"wanted.example"}, "the list that firewalls pull")
-    check({"seen.example", "hit.example", "told.example"} <= {row["value"] for row in csv.DictReader(io.StringIO(lists[1]))}, "the table tells all that is held")
+    check({"seen.example", "hit.example", "told.example"} <= {row["value"] for row in csv.DictReader(io.StringIO(lists[1]))},
+          "the table tells all that is held")
 
     began, ends = time.time() + 4, 4 + 5 * PATIENCE
-    turning = indicator("turning.example", pattern="[domain-name:value = 'turning.example'] START t'%s' STOP t'%s'" % (moment(4), moment(ends)))
+    turning = indicator("turning.example", pattern="[domain-name:value = 'turning.example'] START t'%s' STOP t'%s'"
+                        % (moment(4), moment(ends)))
     a.publish_good([turning], "TLP:GREEN", [b])
     must_hold(b, len(wanted) + 1, 60, "B has one that begins in a moment", b.log_tail)
     before = read()
@@ -69,17 +80,22 @@ def asked_for(place):
     must(lambda: read() == ["wanted.example"], 20, "and ends", read)
 
 
-HEAD = "%YAML 1.1\n---\nvars:\n  address-groups: {HOME_NET: any, EXTERNAL_NET: any}\noutputs:\n  - eve-log: {enabled: yes, filetype: regular, filename: eve.json, types: [alert]}\n"
+HEAD = "%YAML 1.1\n---\nvars:\n  address-groups: {HOME_NET: any, EXTERNAL_NET: any}\noutputs:\n  - eve-log: {enabled: yes, " \
+    "filetype: regular, filename: eve.json, types: [alert]}\n"
 # How Suricata undoes escapes depends on whose server it plays.
 SETTINGS = ["app-layer: {protocols: {http: {enabled: yes}}}\n",
             "app-layer: {protocols: {http: {enabled: yes, libhtp: {default-config: {personality: IDS}}}}}\n"]
 LONG = "/" + "long" * 90 + "?" + "%7C" * 80
 URLS = {  # what is published; requests that it means, others
-    "http://m1.example/a/../b%20c?d=%65#top": (["m1.example /b%20c?d=e", "M1.example /b%20c?d=%65"], ["m1.example /b%20c", "m1.example /b%20c?d=ee"]),
-    "http://user:word@m2.example:8080/x": (["m2.example:8080 /x", "M2.Example:8080 /x?more"], ["m2.example /x", "m2.example:8081 /x", "sub.m2.example:8080 /x"]),
-    "http://m3.example:80": (["m3.example /", "m3.example:80 /"], ["m3.example /index", "m3.example:8000 /", "m3.example.net /", "not-m3.example /"]),
+    "http://m1.example/a/../b%20c?d=%65#top": (["m1.example /b%20c?d=e", "M1.example /b%20c?d=%65"],
+                                               ["m1.example /b%20c", "m1.example /b%20c?d=ee"]),
+    "http://user:word@m2.example:8080/x": (["m2.example:8080 /x", "M2.Example:8080 /x?more"],
+                                           ["m2.example /x", "m2.example:8081 /x", "sub.m2.example:8080 /x"]),
+    "http://m3.example:80": (["m3.example /", "m3.example:80 /"],
+                             ["m3.example /index", "m3.example:8000 /", "m3.example.net /", "not-m3.example /"]),
     "https://M4.example:443?q": (["m4.example /?q", "m4.example:443 /?q"], ["m4.example /", "m4.example /?Q"]),
-    "http://[2001:0DB8::5:0]/six": (["[2001:db8::5:0] /six", "[2001:DB8::5:0]:80 /six"], ["[2001:db8::5:0]:8080 /six", "[2001:db8::5] /six", "2001 /six"]),
+    "http://[2001:0DB8::5:0]/six": (["[2001:db8::5:0] /six", "[2001:DB8::5:0]:80 /six"],
+                                    ["[2001:db8::5:0]:8080 /six", "[2001:db8::5] /six", "2001 /six"]),
     "http://[2001:db8::6]:81/": (["[2001:db8::6]:81 /"], ["[2001:db8::6] /", "[2001:db8::6]:81 /x"]),
     "http://m7.example/%C3%BCber//all%2Fes": (["m7.example /%C3%BCber//all%2Fes"], ["m7.example /ber/all/es"]),
     "http://m8.example" + LONG: (["m8.example " + LONG], ["m8.example " + LONG[:-3], "m8.example " + LONG + "x"]),
@@ -92,13 +108,15 @@ def alarms(place, rules, requests, settings):
     folder = place.path("suricata-%d" % settings)
     os.makedirs(folder)
     with open(os.path.join(folder, "conf"), "w", encoding="ascii") as file:
-        file.write(HEAD + "classification-file: %s/classes\nreference-config-file: %s/references\n" % (folder, folder) + SETTINGS[settings])
+        file.write(HEAD + "classification-file: %s/classes\nreference-config-file: %s/references\n" % (folder, folder)
+                   + SETTINGS[settings])
     with open(os.path.join(folder, "classes"), "w", encoding="ascii") as file:
         file.write("config classification: trojan-activity,A Network Trojan was detected,1\n")
     with open(os.path.join(folder, "references"), "w", encoding="ascii") as file:
         file.write("config reference: url http://\n")
     capture.write(os.path.join(folder, "pcap"), [request.split(" ") + [80] for request in requests])
-    run = subprocess.run(["suricata", "-c", os.path.join(folder, "conf"), "-S", rules, "-r", os.path.join(folder, "pcap"), "-l", folder, "-k", "none"],
+    run = subprocess.run(["suricata", "-c", os.path.join(folder, "conf"), "-S", rules, "-r", os.path.join(folder, "pcap"), "-l",
+                          folder, "-k", "none"],
                          stdout=subprocess.PIPE, stderr=subprocess.STDOUT, timeout=120, check=False)
     check(run.returncode == 0 and b"rror" not in run.stdout, "Suricata takes the rules", run.stdout.decode())
     with open(os.path.join(folder, "eve.json"), encoding="utf-8") as file:
@@ -108,14 +126,18 @@ def alarms(place, rules, requests, settings):
 
 @story
 def urls(place):
-    """Suricata's rules alarm on the requests that a URL means, and on no others; Zeek's entries are what Zeek makes of those requests."""
+    """Suricata's rules alarm on the requests that a URL means, and on no others; Zeek's entries are what Zeek makes of those
+    requests."""
     a, b = place.mesh("agency.a", "agency.b")
     result = a.publish("\n".join(URLS).encode(), "TLP:GREEN", [b])
     check_equal(result.code, OK, "a list of URLs is published", lambda: result)
     must_hold(b, len(URLS), 60, "B has them", b.log_tail)
-    zeek = [line.split("\t")[0] for line in b("export", "zeek", "--quiet").out.decode().splitlines()[1:] if not line.startswith("#")]
-    check_equal(set(zeek), {"m1.example/b c?d=e", "m2.example:8080/x", "m3.example/", "m4.example/?q", "[2001:db8::5:0]/six", "[2001:db8::6]:81/",
-                            "m7.example/\u00fcber//all/es", "m8.example" + LONG.replace("%7C", "|"), "m9.example/k;e:y=\"v\"|w"}, "Zeek's entries")
+    zeek = [line.split("\t")[0] for line in b("export", "zeek", "--quiet").out.decode().splitlines()[1:]
+            if not line.startswith("#")]
+    check_equal(set(zeek), {"m1.example/b c?d=e", "m2.example:8080/x", "m3.example/", "m4.example/?q", "[2001:db8::5:0]/six",
+                            "[2001:db8::6]:81/",
+                            "m7.example/\u00fcber//all/es", "m8.example" + LONG.replace("%7C", "|"), "m9.example/k;e:y=\"v\"|w"},
+                "Zeek's entries")
     if not shutil.which("suricata"):
         skip("suricata is not installed")
     rules = place.path("rules")
@@ -124,7 +146,8 @@ def urls(place):
     requests = sorted(meant | {request for _, others in URLS.values() for request in others})
     for settings in range(len(SETTINGS)):
         found = alarms(place, rules, requests, settings)
-        check_equal((sorted(meant - found), sorted(found - meant)), ([], []), "the requests that were meant, with settings %d" % settings)
+        check_equal((sorted(meant - found), sorted(found - meant)), ([], []),
+                    "the requests that were meant, with settings %d" % settings)
 
 
 @story
@@ -133,20 +156,24 @@ def texts(place):
     a, b = place.mesh("agency.a", "agency.b")
     hidden = "abc\u202egpj.exe\u2066\u200b\u061c\u0085\ufeff\U000e0041"
     mail = "+2+3@box.example"
-    objects = [indicator("shown.example", name=hidden, description=hidden), indicator(mail, pattern="[email-addr:value = '%s']" % mail),
+    objects = [indicator("shown.example", name=hidden, description=hidden),
+               indicator(mail, pattern="[email-addr:value = '%s']" % mail),
                indicator("mutex", pattern="[mutex:name = '%s']" % hidden), indicator("formula", pattern="[mutex:name = '=2+3']")]
     a.publish_good(objects, "TLP:GREEN", [b])
     must_hold(b, len(objects), 60, "B has the objects", b.log_tail)
     unseen = [letter for letter in hidden if ord(letter) > 126]
-    for words in (["feed"], ["feed", "--json"], ["search", "shown.example"], ["search", "shown.example", "--json"], ["search", hidden], ["search", hidden, "--json"],
+    for words in (["feed"], ["feed", "--json"], ["search", "shown.example"], ["search", "shown.example", "--json"],
+                  ["search", hidden], ["search", hidden, "--json"],
                   ["get", objects[0]["id"]], ["get", objects[0]["id"], "--json"], ["ledger", "show"], ["ledger", "show", "--json"]):
         result = b(*words)
         text = (result.out + result.err).decode()
-        check(result.code == OK and not [letter for letter in unseen if letter in text], "nothing hides in comity %s" % " ".join(words[::2] if hidden in words else words),
+        check(result.code == OK and not [letter for letter in unseen if letter in text],
+              "nothing hides in comity %s" % " ".join(words[::2] if hidden in words else words),
               lambda: result)
         if "--json" in words and words[0] in ("feed", "search", "get"):
             found = [json.loads(line)["object"] for line in text.splitlines()]
-            check(all(each["name"] == next(one["name"] for one in objects if one["id"] == each["id"]) for each in found), "and its JSON is the same")
+            check(all(each["name"] == next(one["name"] for one in objects if one["id"] == each["id"]) for each in found),
+                  "and its JSON is the same")
     refused = a.publish(b'[{"type":"indicator","id":"x\xe2\x80\xae","pattern":"\xe2\x80\xae"}]', "TLP:GREEN", [b])
     check("\u202e" not in (refused.out + refused.err).decode(), "nor in a refusal")
 

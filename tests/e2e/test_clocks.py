@@ -30,7 +30,8 @@ def restart(place, node, days, link=True):
 
 @story
 def ahead_erases_nothing(place):
-    """A reader, then the author, run with a clock 30 days ahead: what ends in ten days is hidden there, and is back with the right time."""
+    """A reader, then the author, run with a clock 30 days ahead: what ends in ten days is hidden there, and is back with the right
+    time."""
     a, b, c = place.mesh("agency.a", "agency.b", "agency.c")
     objects = ending("ten", 10) + ending("forty", 40)
     a.publish_good(objects, "TLP:GREEN", [b, c])
@@ -57,7 +58,8 @@ def keys_stay(place):
 
     before = told(a.card_path)
     restart(place, a, 80, link=False)
-    must(lambda: a.linked(b) and "80 days ahead" in a.status()["clock_reason"], 40, "A is linked, and knows that its clock is wrong", a.log_tail)
+    must(lambda: a.linked(b) and "80 days ahead" in a.status()["clock_reason"], 40,
+         "A is linked, and knows that its clock is wrong", a.log_tail)
     check(not happens(lambda: told(os.path.join(a.dir, "card")) != before, 4), "its card stays as it was", repr(before))
     restart(place, a, 0, link=False)
     place.link(a, b)
@@ -89,8 +91,8 @@ def clock_of(node, *words):
 
 @story
 def confirmed_wrongly(place):
-    """An operator confirms a clock that is 30 days ahead. The node erases and recalls what is over by it; partners keep what is valid, and
-    what the author takes back on purpose goes there at once."""
+    """An operator confirms a clock that is 30 days ahead. The node erases and recalls what is over by it; partners keep what is
+    valid, and what the author takes back on purpose goes there at once."""
     a, b, c = place.mesh("agency.a", "agency.b", "agency.c")
     ten, stays = ending("ten", 10), [indicator("stays%d.example" % i) for i in range(2)]
     a.publish_good(ten + stays, "TLP:GREEN", [b, c])
@@ -100,7 +102,8 @@ def confirmed_wrongly(place):
     restart(place, a, 30, link=False)
     place.link(a, b, c)
     apart = {"agency.b": "30 days behind", "agency.c": "30 days behind"}
-    must(lambda: {each["agency"]: each["apart"] for each in clock_of(a)["partners"]} == apart, 20, "30 days ahead it is told by how much", a.log_tail)
+    must(lambda: {each["agency"]: each["apart"] for each in clock_of(a)["partners"]} == apart, 20,
+         "30 days ahead it is told by how much", a.log_tail)
     check(not clock_of(a)["confirmed"], "and it is not confirmed")
     check(clock_of(a, "--confirm")["confirmed"], "an operator confirms it")
     must(lambda: "agency.a 30 days ahead" in b.status()["clocks_wrong"], 20, "B says whose clock is wrong", b.log_tail)
@@ -114,7 +117,8 @@ def confirmed_wrongly(place):
 
 @story
 def misdated_certificates(place):
-    """Renewed once with a clock 400 days behind and once 60 days ahead: the certificate of before still counts, at home and at the partner."""
+    """Renewed once with a clock 400 days behind and once 60 days ahead: the certificate of before still counts, at home and at the
+    partner."""
     a, b = place.mesh("agency.a", "agency.b")
     a.stop()
     before = a("node", "list", "--json").value[0]
@@ -125,7 +129,8 @@ def misdated_certificates(place):
     check_equal(a("node", "list", "--json").value[0], before, "what holds is the certificate of before")
     place.start(a, link=False)
     must(lambda: a.linked(b) and b.linked(a), 40, "A and B are linked again", a.log_tail, b.log_tail)
-    must(lambda: [row["valid_until"] for row in b("peers", "--json").value["nodes"] if row["agency"] == a.name] == [before["valid_until"]], 20,
+    must(lambda: [row["valid_until"] for row in b("peers", "--json").value["nodes"]
+                  if row["agency"] == a.name] == [before["valid_until"]], 20,
          "B goes by the same certificate", b.log_tail)
     # The partner may have heard of the new ones only through the link that the old one opened: without that it stays.
     b.stop()

@@ -1,5 +1,6 @@
 #!/usr/bin/python3
-"""The console: people log in, find, and are shown no more than they may see; in Debian's Chromium, with texts that would rather be something else."""
+"""The console: people log in, find, and are shown no more than they may see; in Debian's Chromium, with texts that would rather be
+something else."""
 import gzip
 import os
 import re
@@ -13,7 +14,8 @@ MARKUP = "<img src=x onerror=\"document.title='taken'\"><script>document.title='
 TURNED = "invoice\u202egnp.exe\u2066\u200b"
 LONG = "long " + "x" * 2000
 REASON = "withdrawn for the test " + MARKUP + TURNED + "y" * 300
-ASSETS = os.path.join(os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__)))), "node", "web", "console", "assets")
+ASSETS = os.path.join(os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__)))), "node", "web", "console",
+                      "assets")
 
 
 def looks(node):
@@ -30,11 +32,13 @@ def rights(node, green, amber):
         check_equal(reader(question, id=green["id"], to="agency.b")[0], 403, "a reader may not ask '%s'" % question)
     ids = lambda answer: sorted(each["object"]["id"] for each in answer[1]["objects"])  # noqa: E731
     check_equal(ids(reader("newest")), [green["id"]], "a reader's label is the limit of the newest objects")
-    check_equal(ids(reader("search", value="amber.example")) + ids(reader("search", value=amber["id"])) + ids(reader("newest", words="amber")), [], "of values, ids and words")
+    check_equal(ids(reader("search", value="amber.example")) + ids(reader("search", value=amber["id"]))
+                + ids(reader("newest", words="amber")), [], "of values, ids and words")
     check_equal(reader("today")[1]["now"], 1, "and of the sums")
     check_equal(officer("today")[1]["now"], 5, "an officer's reach further")
     concerns = lambda asker: [(each["value"], each["list"]) for each in asker("today")[1]["concerns"]]  # noqa: E731
-    check_equal((concerns(officer), concerns(reader)), ([("markup.agency.a", "this-node")], []), "what names the agency concerns it, as far as somebody may read it")
+    check_equal((concerns(officer), concerns(reader)), ([("markup.agency.a", "this-node")], []),
+                "what names the agency concerns it, as far as somebody may read it")
     check_equal(ids(officer("search", value="amber.example")), [amber["id"]], "and sees it")
     check_equal(reader("why", id=amber["id"], to="agency.b")[0], 403, "what is not seen has no reasons")
 
@@ -51,7 +55,8 @@ def rights(node, green, amber):
 
 
 def keyboard(page, node, amber):
-    """Four tasks, without a mouse: the next request that is due, who has not erased what was recalled, who reports a value, who may not read it and why."""
+    """Four tasks, without a mouse: the next request that is due, who has not erased what was recalled, who reports a value, who may
+    not read it and why."""
     page.sees("agency.b asks for information", "due in 3 hours")
     check(page.tab_to("Work"), "the way to the pages is a few tabs long")
     page.type(browser.Keys.ENTER)
@@ -92,7 +97,8 @@ def pages(page, node):
     page.open(node, "#ledger?kind=look")
     page.sees("user olga", "search")
     asked = {row["command"] for row in looks(node) if row["by"] == "user olga"}
-    check({"today", "matter", "search", "why", "work", "peers", "ledger"} <= asked, "the ledger names the user for every question of the pages", asked)
+    check({"today", "matter", "search", "why", "work", "peers", "ledger"} <= asked,
+          "the ledger names the user for every question of the pages", asked)
     page.picture("ledger")
 
 
@@ -124,7 +130,8 @@ def accessible(page, node):
         page.dark(dark)
         for name in ("today", "search?value=amber.example", "feed", "work", "mesh", "ledger"):
             page.open(node, "#" + name)
-            must(lambda: page.all("main h1") and page.all("main section, main table, main .rows li"), 20, "%s is shown" % name, page.text)
+            must(lambda: page.all("main h1") and page.all("main section, main table, main .rows li"), 20, "%s is shown" % name,
+                 page.text)
             check_equal(page.faults(), [], "and without faults, %s" % ("dark" if dark else "light"))
     page.dark(False)
 
@@ -132,7 +139,8 @@ def accessible(page, node):
 def far(page, node, partner):
     """The feed's scrollbar leads to the oldest objects without all those between."""
     rows = "".join("row-%04d.example\n" % number for number in range(3000)).encode()
-    check_equal(partner("publish", "-", "--format", "list", "--tlp", "green", "--to", node.name, input=rows).code, 0, "many objects come")
+    check_equal(partner("publish", "-", "--format", "list", "--tlp", "green", "--to", node.name, input=rows).code, 0,
+                "many objects come")
     must(lambda: node.now()["items"] > 3000, 30, "they are here")
     page.open(node, "#today")
     page.open(node, "#feed")
@@ -153,7 +161,8 @@ def console(place):
     must(lambda: web.listens(node), 20, "the web process listens", node.log_tail)
     green, amber = indicator("green.example"), indicator("amber.example")
     own = indicator("own.example")
-    strange = [indicator("markup.agency.a", name=MARKUP, description=MARKUP), indicator("turned.example", name=TURNED), indicator("long.example", name=LONG, description=LONG)]
+    strange = [indicator("markup.agency.a", name=MARKUP, description=MARKUP), indicator("turned.example", name=TURNED),
+               indicator("long.example", name=LONG, description=LONG)]
     first = Asker(node).enter("anna", "analyst")
     partner.publish_good([green], "TLP:GREEN", [node])
     partner.publish_good([amber] + strange, "TLP:AMBER", [node])
@@ -210,7 +219,8 @@ def small(place):
         response = asker.connection.getresponse()
         data = response.read()
         with open(os.path.join(ASSETS, name), "rb") as file:
-            check(response.status == 200 and gzip.decompress(data) == file.read(), "%s is served as it stands" % name, response.status)
+            check(response.status == 200 and gzip.decompress(data) == file.read(), "%s is served as it stands" % name,
+                  response.status)
         asker.connection.request("GET", "/console/" + name, headers={"If-None-Match": response.getheader("ETag")})
         again = asker.connection.getresponse()
         check_equal((again.status, again.read()), (304, b""), "and once")

@@ -16,7 +16,8 @@ NOW = "2026-01-02T00:00:00.000Z"
 
 
 def made(kind, **more):
-    return dict({"type": kind, "spec_version": "2.1", "id": "%s--%s" % (kind, uuid.uuid4()), "created": NOW, "modified": NOW}, **more)
+    return dict({"type": kind, "spec_version": "2.1", "id": "%s--%s" % (kind, uuid.uuid4()), "created": NOW, "modified": NOW},
+                **more)
 
 
 def of_domain(value, **more):
@@ -37,9 +38,11 @@ def id_of(value):
 
 def published(node, objects, tlp, to, *words, command="publish"):
     """{id: rule} of what was refused, and how many were not."""
-    text = objects if isinstance(objects, (str, bytes)) else json.dumps({"type": "bundle", "id": "bundle--%s" % uuid.uuid4(), "objects": objects})
+    text = objects if isinstance(objects, (str, bytes)) else json.dumps({"type": "bundle", "id": "bundle--%s" % uuid.uuid4(),
+                                                                         "objects": objects})
     label = ("--tlp", tlp) if tlp else ()
-    report = node(command, "-", *label, "--to", to, "--json", "--quiet", *words, input=text if isinstance(text, bytes) else text.encode())
+    report = node(command, "-", *label, "--to", to, "--json", "--quiet", *words,
+                  input=text if isinstance(text, bytes) else text.encode())
     rows = report.value["refusals" if command == "publish" else "objects"]
     refused = {each["id"]: each for each in rows if not each.get("allow")}
     check_equal(report.code, REFUSED if refused else OK, "the exit code says whether all went", report)
@@ -52,7 +55,8 @@ def rules(refused):
 
 @story
 def others_objects(place):
-    """B does not publish what A gave it, by whatever file it comes back; with A's permission it does. What is nobody's, or B's own, goes."""
+    """B does not publish what A gave it, by whatever file it comes back; with A's permission it does. What is nobody's, or B's own,
+    goes."""
     a, b, c = place.mesh("agency.a", "agency.b", "agency.c")
     theirs, technique = of_domain("theirs.test"), made("attack-pattern", name="a technique", created_by_ref=MITRE)
     check_equal(published(a, [theirs, technique], "amber", "agency.b")[1], 2, "A gives B two objects")
@@ -63,13 +67,16 @@ def others_objects(place):
     refused, went = published(b, [theirs, ours, technique], "amber", "agency.c")
     check_equal((list(refused), went), ([theirs["id"]], 2), "A's object stays, the rest goes")
     refusal = refused[theirs["id"]]
-    check("agency.a" in refusal["reason"] and "comity share" in refusal["reason"] and refusal["rule"] == "publish.foreign", "and it is said why", refusal)
-    check_equal(rules(published(b, [theirs, ours, technique], "amber", "agency.c", command="lint")[0]), ["publish.foreign"], "lint says the same")
+    check("agency.a" in refusal["reason"] and "comity share" in refusal["reason"] and refusal["rule"] == "publish.foreign",
+          "and it is said why", refusal)
+    check_equal(rules(published(b, [theirs, ours, technique], "amber", "agency.c", command="lint")[0]), ["publish.foreign"],
+                "lint says the same")
     for form, label in (("stix", None), ("misp", None), ("csv", None)):
         text = b("export", form, "--quiet", *(("--distribution", "1") if form == "misp" else ())).out
         refused, _ = published(b, text, label, "agency.c")
         check_equal(rules(refused)[:2], ["publish.foreign"] * 2, "nor does it go by %s" % form, refused)
-    check_equal(published(b, [dict(ours, modified="2026-01-03T00:00:00.000Z")], "amber", "agency.c")[1], 1, "B's own object gets a new version")
+    check_equal(published(b, [dict(ours, modified="2026-01-03T00:00:00.000Z")], "amber", "agency.c")[1], 1,
+                "B's own object gets a new version")
     check_equal(published(b, [theirs], "amber", "agency.a")[1], 1, "A may have its own back")
 
     b("permission", "ask", theirs["id"], "--from", "agency.a", "--to", "agency.c")
@@ -81,13 +88,16 @@ def others_objects(place):
 
 @story
 def stricter_ones(place):
-    """What is under a stricter label is not told of by others: in one input, whatever the order, and by what is held, unless B names a source."""
+    """What is under a stricter label is not told of by others: in one input, whatever the order, and by what is held, unless B
+    names a source."""
     a, b, _ = place.mesh("agency.a", "agency.b", "agency.c")
     held = of_domain("held.test")
     published(a, [held, of_address("Box@held.test")], "amber", "agency.b")
     must(lambda: len(b.feed()) == 2, 30, "B has A's objects", b.log_tail)
-    check_equal(rules(published(b, [of_address("BOX@held.test")], "green", "agency.c")[0]), ["derived.held"], "an address in another case is the same")
-    refused = published(b, [of_address("One@free.test", object_marking_refs=[AMBER]), of_address("one@free.test")], "green", "agency.c")[0]
+    check_equal(rules(published(b, [of_address("BOX@held.test")], "green", "agency.c")[0]), ["derived.held"],
+                "an address in another case is the same")
+    refused = published(b, [of_address("One@free.test", object_marking_refs=[AMBER]), of_address("one@free.test")], "green",
+                        "agency.c")[0]
     check_equal(rules(refused), ["derived.value"], "also within one input")
 
     hushed, repeats, free = of_domain("hushed.test", object_marking_refs=[AMBER]), of_domain("hushed.test"), of_domain("free.test")
@@ -100,9 +110,11 @@ def stricter_ones(place):
     value, to_object, to_value = of_domain("held.test"), related(held["id"], free["id"]), related(id_of("held.test"), free["id"])
     refused, _ = published(b, [value, to_object, to_value], "green", "agency.c")
     check_equal(rules(refused), ["derived.held", "derived.held", "derived.reference"], "nor what is held")
-    check("--own-source" in refused[value["id"]]["reason"] and "agency.a" in refused[value["id"]]["reason"], "and it is said what to do", refused)
+    check("--own-source" in refused[value["id"]]["reason"] and "agency.a" in refused[value["id"]]["reason"],
+          "and it is said what to do", refused)
     refused, went = published(b, [value, to_object, to_value], "green", "agency.c", "--own-source", "our own sinkhole")
-    check_equal((rules(refused), went), (["derived.reference"], 2), "with a source of its own a value may go, a reference to A's object not")
+    check_equal((rules(refused), went), (["derived.reference"], 2),
+                "with a source of its own a value may go, a reference to A's object not")
     rows = b("ledger", "show", "--json").out.decode()
     check("own source: our own sinkhole" in rows and "derived.own-source" in rows, "the ledger tells of it", rows[-2000:])
 
@@ -120,10 +132,12 @@ def who_may_not_read(place):
         where = API + "status/%s/" % answer.value["id"]
         return must(lambda: web(where).value if web(where).value["status"] == "complete" else None, 30, "it is published").copy()
 
-    status = posted("low", "TLP:GREEN", of_domain("secret.test"), of_domain("unheard.test"), related(id_of("secret.test"), id_of("unheard.test")))
+    status = posted("low", "TLP:GREEN", of_domain("secret.test"), of_domain("unheard.test"),
+                    related(id_of("secret.test"), id_of("unheard.test")))
     check_equal((status["success_count"], status["failure_count"]), (3, 0), "who may read up to TLP:GREEN hears nothing", status)
     status = posted("high", "TLP:AMBER", of_domain("secret.test"), of_domain("unheard.test"))
-    check_equal((status["success_count"], "derived.held" in status["failures"][0]["message"]), (1, True), "who may read it does", status)
+    check_equal((status["success_count"], "derived.held" in status["failures"][0]["message"]), (1, True), "who may read it does",
+                status)
 
 
 main()

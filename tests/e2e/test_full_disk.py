@@ -1,5 +1,6 @@
 #!/usr/bin/python3
-"""A disk that is nearly full: publications are refused with the reason, everything that reads goes on, and with room again everything comes."""
+"""A disk that is nearly full: publications are refused with the reason, everything that reads goes on, and with room again
+everything comes."""
 import os
 import subprocess
 
@@ -14,7 +15,8 @@ class Disk:
     def __init__(self, folder, size):
         os.mkdir(folder)
         self.folder = folder
-        if subprocess.run(["mount", "-t", "tmpfs", "-o", "size=%d,mode=0700" % size, "tmpfs", folder], stderr=subprocess.DEVNULL, check=False).returncode:
+        if subprocess.run(["mount", "-t", "tmpfs", "-o", "size=%d,mode=0700" % size, "tmpfs", folder], stderr=subprocess.DEVNULL,
+                          check=False).returncode:
             skip("a file system can be mounted by root only")
 
     def fill(self, leave):
@@ -43,7 +45,8 @@ def nearly_full(place):
     disk.fill(30 * MIB)
     more, _ = indicators("more", 5)
     must(lambda: "nearly full" in a("status").text, 20, "status tells it", lambda: a("status"))
-    must(lambda: "problem-disk" in a("matter", "list").text, 20, "it waits for somebody, at the console, too", lambda: a("matter", "list"))
+    must(lambda: "problem-disk" in a("matter", "list").text, 20, "it waits for somebody, at the console, too",
+         lambda: a("matter", "list"))
     refused = a.publish(more, "TLP:GREEN", "all")
     check_equal(refused.code, REFUSED, "publications are refused", refused)
     check("nearly full" in refused.err.decode(), "with the reason", refused)

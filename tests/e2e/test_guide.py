@@ -1,5 +1,6 @@
 #!/usr/bin/python3
-"""Officers find the command for what they want to do by `comity help` and their own words, and every command that it names exists."""
+"""Officers find the command for what they want to do by `comity help` and their own words, and every command that it names
+exists."""
 import re
 import shlex
 
@@ -76,7 +77,8 @@ def own_words(place):
         found = [" ".join(words[1:]) for _, words in steps(*asked.split())]
         check(any(each.startswith(command) for each in found), "help %s names %s" % (asked, command), found)
     near = comity("help", "missing", "zebra").text
-    check(near.startswith("No step has all of these words.") and "comity alert send" in near, "the nearest steps where none has all words", near)
+    check(near.startswith("No step has all of these words.") and "comity alert send" in near,
+          "the nearest steps where none has all words", near)
     refused = comity("help", "xyzzy")
     check_equal(refused.code, 2, "an unknown word")
     check(b"there is no command 'xyzzy'" in refused.err, "says so", refused.err)

@@ -22,7 +22,8 @@ def pinned(node):
 
 def joining(node, code):
     """`comity join` in the background."""
-    return subprocess.Popen([COMITY, "join", code, "--yes", "--dir", node.dir], stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
+    return subprocess.Popen([COMITY, "join", code, "--yes", "--dir", node.dir], stdin=subprocess.DEVNULL, stdout=subprocess.PIPE,
+                            stderr=subprocess.STDOUT)
 
 
 def place_policy(node, text):
@@ -32,7 +33,8 @@ def place_policy(node, text):
 
 @story
 def joined(place):
-    """A newcomer types a code, and shares with who invited it; the code counts once, and a partner of the inviter notices nothing."""
+    """A newcomer types a code, and shares with who invited it; the code counts once, and a partner of the inviter notices
+    nothing."""
     a, b = place.mesh("agency.a", "agency.b")
     c, d = place.node("agency.c"), place.node("agency.d")
     place.start(c, link=False)
@@ -41,11 +43,13 @@ def joined(place):
     spoken = code.lower().replace("0", "o").replace("-", " ") if "0" not in code.split("/")[0] else code.lower().replace("-", " ")
     result = c("join", *spoken.split(), "--yes")
     check_equal(result.code, OK, "the newcomer joins by what it heard", result, a.log_tail)
-    check_equal((pinned(a), pinned(c)), (["agency.b", "agency.c"], ["agency.a"]), "both have pinned each other, under their own names")
+    check_equal((pinned(a), pinned(c)), (["agency.b", "agency.c"], ["agency.a"]),
+                "both have pinned each other, under their own names")
     place.link(a, c)
     first, _ = indicators("first", 2)
     a.publish_good(first, "TLP:GREEN", [b, c])
-    must(lambda: len(c.feed()) == 2 and len(b.feed()) == 2, 20, "the newcomer reads what is for it, and so does the old partner", a.log_tail)
+    must(lambda: len(c.feed()) == 2 and len(b.feed()) == 2, 20, "the newcomer reads what is for it, and so does the old partner",
+         a.log_tail)
     late = d("join", code, "--yes")
     check_equal((late.code, pinned(d)), (REFUSED, []), "the code counts once", late)
     check(b"used" in late.err, "and who comes late is told", late)
@@ -58,7 +62,8 @@ def refused(place):
     place.start(a, link=False)
     code = invite(a, "--yes")
     host, secret = code.rsplit("/", 1)
-    for words, why in ((["x"], b"no '/'"), ([host + "/" + secret[:-1]], b"25 characters"), ([host + "/" + secret + "7"], b"27 characters"),
+    for words, why in ((["x"], b"no '/'"), ([host + "/" + secret[:-1]], b"25 characters"),
+                       ([host + "/" + secret + "7"], b"27 characters"),
                        ([host + "/" + secret[:-1] + "*"], b"'*'")):
         result = b("join", *words, "--yes")
         check(result.code == REFUSED and why in result.err, "refused: %s" % words[0], result)
@@ -82,13 +87,15 @@ def agreed(place):
     waiting = joining(b, code)
     matters = must(lambda: [each for each in a("matter", "--json").value["matters"] if "invite accept" in each["command"]], 20,
                    "who came is an open matter", a.log_tail)
-    check("agency.b" in matters[0]["cause"] and b.fingerprint() in matters[0]["cause"], "it names the agency and its fingerprint", matters)
+    check("agency.b" in matters[0]["cause"] and b.fingerprint() in matters[0]["cause"], "it names the agency and its fingerprint",
+          matters)
     check_equal((pinned(a), pinned(b)), ([], []), "nobody is pinned yet")
     waiting.send_signal(signal.SIGKILL)
     waiting.communicate()
     check_equal(a("invite", "accept", "--yes").code, OK, "the operator accepts")
     result = b("join", code, "--yes")
-    check_equal((result.code, pinned(a), pinned(b)), (OK, ["agency.b"], ["agency.a"]), "the same code goes on, and both are pinned", result, a.log_tail)
+    check_equal((result.code, pinned(a), pinned(b)), (OK, ["agency.b"], ["agency.a"]), "the same code goes on, and both are pinned",
+                result, a.log_tail)
     place.link(a, b)
 
 
@@ -139,32 +146,38 @@ def typed(place):
     host.types("y")
     host.sees("have pinned each other")
     guest.sees("have pinned each other")
-    check_equal((host.ends(), guest.ends(), pinned(a), pinned(b)), (OK, OK, ["agency.b"], ["agency.a"]), "both have pinned each other")
+    check_equal((host.ends(), guest.ends(), pinned(a), pinned(b)), (OK, OK, ["agency.b"], ["agency.a"]),
+                "both have pinned each other")
 
 
 @story
 def first_indicator(place):
-    """From a clean machine with the package to an indicator that the partner reads: five commands, the package's installation and the service's start among them."""
+    """From a clean machine with the package to an indicator that the partner reads: five commands, the package's installation and
+    the service's start among them."""
     partner = place.node("partner.example")
     place.start(partner, link=False)
     code = invite(partner, "--yes")
     new = place.node("new.example", relayed=False, init=False)
     listen = "tcp://127.0.0.1:%d" % new.port
-    commands = ["apt install ./comity.deb", ["init", "--agency", "new.example", "--listen", listen, "--no-passphrase"], "systemctl enable --now comity",
-                ["join", code, "--yes"], ["publish", place.path("list.txt", "evil.example\n"), "--tlp", "green", "--to", "partner.example"]]
+    commands = ["apt install ./comity.deb", ["init", "--agency", "new.example", "--listen", listen, "--no-passphrase"],
+                "systemctl enable --now comity",
+                ["join", code, "--yes"],
+                ["publish", place.path("list.txt", "evil.example\n"), "--tlp", "green", "--to", "partner.example"]]
     for command in commands:
         if command == "systemctl enable --now comity":
             place.start(new, link=False)
         elif isinstance(command, list):
             result = new(*command)
             check_equal(result.code, OK, "comity " + command[0], result, new.log_tail())
-    must(lambda: partner.finds("evil.example"), 30, "the partner reads it after %d commands" % len(commands), partner.log_tail, new.log_tail)
+    must(lambda: partner.finds("evil.example"), 30, "the partner reads it after %d commands" % len(commands), partner.log_tail,
+         new.log_tail)
     check(len(commands) <= 5, "no more than five")
 
 
 @story
 def counted(place):
-    """A new agency shares with all partners of a hub after two commands, and one at each partner, or none where its policy accepts the hub's word."""
+    """A new agency shares with all partners of a hub after two commands, and one at each partner, or none where its policy accepts
+    the hub's word."""
     hub, person, policy = place.mesh("hub.example", "person.example", "policy.example", start=False)
     place_policy(policy, "version: 1\nintroductions: {accept: 1 of [hub.example], label_max: TLP:GREEN}\n")
     new = place.node("new.example")
@@ -182,7 +195,8 @@ def counted(place):
     operator(new, "join", code, "--yes")
     check_equal(pinned(new), ["hub.example", "person.example", "policy.example"], "the newcomer has pinned all of them")
     must(lambda: "new.example" in pinned(policy), 20, "the policy has accepted it", policy.log_tail)
-    matter = must(lambda: [each for each in person("matter", "--json").value["matters"] if "trust accept" in each["command"]], 20, "a person sees who vouches",
+    matter = must(lambda: [each for each in person("matter", "--json").value["matters"] if "trust accept" in each["command"]], 20,
+                  "a person sees who vouches",
                   person.log_tail)[0]
     operator(person, *matter["command"].split()[1:])
     place.link(new, hub, person, policy)
@@ -196,7 +210,8 @@ def counted(place):
 
 @story
 def removed_stay_out(place):
-    """`join` does not pin an introduced agency that was removed, and limits the others; `invite --yes` does not let a removed one back in."""
+    """`join` does not pin an introduced agency that was removed, and limits the others; `invite --yes` does not let a removed one
+    back in."""
     hub, old, fresh = place.mesh("hub.example", "old.example", "fresh.example", start=False)
     guest = place.node("guest.example")
     place_policy(guest, "version: 1\nintroductions: {accept: 1 of [hub.example], label_max: TLP:GREEN}\n")

@@ -62,7 +62,8 @@ def on_day(node, day):
 
 @story
 def a_hundred_days(place):
-    """A is away for 100 days. Meanwhile its certificate ends, and so does the one that it knows of B. Each renews its own, and that is enough."""
+    """A is away for 100 days. Meanwhile its certificate ends, and so does the one that it knows of B. Each renews its own, and that
+    is enough."""
     a, b = place.mesh("agency.a", "agency.b")
     first, _ = indicators("before", 3)
     b.publish_good(first, "TLP:GREEN", [a])
@@ -85,7 +86,8 @@ def cause(node, other):
 
 @story
 def why_there_is_no_link(place):
-    """A partner that has not pinned us, one that is down, one that only dials out: status, peers, trust list and publish say the cause."""
+    """A partner that has not pinned us, one that is down, one that only dials out: status, peers, trust list and publish say the
+    cause."""
     a, b, c = [place.node(name, relayed=False) for name in ("agency.a", "agency.b", "agency.c")]
     d = dials_out(place, "agency.d")
     a.trust(b, c, d)
@@ -97,14 +99,16 @@ def why_there_is_no_link(place):
     status = a("status").text
     check("All is well" not in status, "status does not say that all is well", status)
     for other in (b, c, d):
-        check("no link with %s: %s" % (other.name, cause(a, other)[1]) in status, "status names the cause for %s" % other.name, status)
+        check("no link with %s: %s" % (other.name, cause(a, other)[1]) in status, "status names the cause for %s" % other.name,
+              status)
         check("no link: %s" % cause(a, other)[1] in a("trust", "list").text, "so does trust list", a("trust", "list").text)
     b.trust(a)
     must(lambda: a.linked(b), 40, "pinned, B is linked", a.log_tail)
     check_equal(cause(a, b), ("", ""), "and nothing is missing")
     objects, _ = indicators("waits", 1)
     said = a("publish", "-", "--tlp", "green", "--to", "agency.b,agency.c", input=bundle(objects))
-    check(said.code == OK and "On disk" in said.text and "Waiting for a link to agency.c" in said.text, "publish says for whom it waits", str(said))
+    check(said.code == OK and "On disk" in said.text and "Waiting for a link to agency.c" in said.text,
+          "publish says for whom it waits", str(said))
     check("link to agency.b" not in said.text, "and not for whom it does not", str(said))
     b.stop()
     must(lambda: cause(a, b)[0] in ("ended", "refused"), 30, "a link that ended is told as such", lambda: cause(a, b))
@@ -112,8 +116,8 @@ def why_there_is_no_link(place):
 
 @story
 def two_copies(place):
-    """A's directory is copied, and both copies run and publish, each among other partners. The log is forked; under a new key A gives again what
-    it had acknowledged and nobody takes."""
+    """A's directory is copied, and both copies run and publish, each among other partners. The log is forked; under a new key A
+    gives again what it had acknowledged and nobody takes."""
     a, b, c = place.mesh("agency.a", "agency.b", "agency.c")
     # What the first key of A shares with the others is worth nothing under the next one.
     must(lambda: all(log["head"] >= 3 for log in a.status()["logs"]), 30, "A knows the others' keys for ML-KEM", a.log_tail)
@@ -135,10 +139,13 @@ def two_copies(place):
     a.publish_good(lost, "TLP:GREEN", [b, c])
     must_hold(c, 4, 30, "which has what that one publishes")
     b.start()
-    must(lambda: "`comity node add`" in a("status").text, 90, "the fork is found, and status says what to do", a.log_tail, b.log_tail)
-    check("under it; make a new node key with `comity node add`" in a("status").text, "the notice ends with what to do", a("status").text)
+    must(lambda: "`comity node add`" in a("status").text, 90, "the fork is found, and status says what to do", a.log_tail,
+         b.log_tail)
+    check("under it; make a new node key with `comity node add`" in a("status").text, "the notice ends with what to do",
+          a("status").text)
     check(not b.finds(values[0]), "B takes nothing behind it")
-    added = a("node", "add", "--listen", "tcp://127.0.0.1:%d" % a.port, "--advertise", "tcp://127.0.0.1:%d" % a.relay.port, "--no-passphrase")
+    added = a("node", "add", "--listen", "tcp://127.0.0.1:%d" % a.port, "--advertise", "tcp://127.0.0.1:%d" % a.relay.port,
+              "--no-passphrase")
     check_equal(added.code, OK, "A gets a new key", str(added))
     old, shared = next((log["node"], log["head"]) for log in b.status()["logs"] if log["agency"] == "agency.a" and log["frozen"])
     a.stop()
@@ -156,14 +163,16 @@ def two_copies(place):
 
 @story
 def the_web_certificate(place):
-    """Tools stop trusting a web certificate that has ended: the node renews its own when it is started, and status warns of an operator's."""
+    """Tools stop trusting a web certificate that has ended: the node renews its own when it is started, and status warns of an
+    operator's."""
     a = place.node("agency.a", relayed=False)
     configure(a, "web.listen", "127.0.0.1:%d" % free_port())
     given = Authority(a.dir, "authority").client("tools", days=9, server=True)
     configure(a, "web.certificate", given.certificate)
     configure(a, "web.key", given.key)
     a.start()
-    check("the web certificate expires in" in a("status").text, "status warns before the end of an operator's certificate", a("status").text)
+    check("the web certificate expires in" in a("status").text, "status warns before the end of an operator's certificate",
+          a("status").text)
     check("ends on" in a("check-config", "--json").value["web_certificate_problem"], "and so does check-config")
     a.stop()
     configure(a, "web.certificate", "")
@@ -193,7 +202,8 @@ def why_it_stopped(place):
         check("cannot listen" in a("status", "--json").value["stopped_reason"], "also for programs")
     a.start()
     a.stop()
-    check_equal((a("status").text, a("status", "--json").value["stopped_reason"]), ("", None), "after a good start there is no reason left")
+    check_equal((a("status").text, a("status", "--json").value["stopped_reason"]), ("", None),
+                "after a good start there is no reason left")
     configure(a, "cache", "much")
     a.spawn()
     must(lambda: a.process.poll() is not None, 30, "a mistake in comity.yaml", a.log_tail)

@@ -1,5 +1,6 @@
 #!/usr/bin/python3
-"""Markings that nobody here understands: one question each, answers that are kept for their source, and what the ledger says of them."""
+"""Markings that nobody here understands: one question each, answers that are kept for their source, and what the ledger says of
+them."""
 import json
 import os
 import pty
@@ -23,7 +24,8 @@ def definition():
 
 
 def typed(words, answers, seconds=30):
-    """Runs a command at a terminal, answers each time that it waits behind a question, and returns its exit code and all that it said."""
+    """Runs a command at a terminal, answers each time that it waits behind a question, and returns its exit code and all that it
+    said."""
     pid, terminal = pty.fork()
     if pid == 0:
         os.execv(words[0], words)
@@ -53,11 +55,15 @@ def one_question_for_a_marking(place):
 
     done = a(*words)
     check_equal(done.code, REFUSED, "without an answer the objects are refused", str(done))
-    check(done.text.count("is not understood") == 1 and "30 objects" in done.text, "once for the marking, with their number", done.text)
-    check("--marking 'House: it'\\''s yellow=TLP:AMBER'" in done.text, "the refusal names the option that answers, as a shell takes it", done.text)
+    check(done.text.count("is not understood") == 1 and "30 objects" in done.text, "once for the marking, with their number",
+          done.text)
+    check("--marking 'House: it'\\''s yellow=TLP:AMBER'" in done.text,
+          "the refusal names the option that answers, as a shell takes it", done.text)
     told = a(*words, "--json").value
-    check_equal([(each["marking"], each["objects"], each["sources"]) for each in told["markings"]], [("House: it's yellow", 30, [AUTHOR])], "as JSON")
-    check_equal(len([each for each in told["refusals"] if each["rule"] == "marking.unknown"]), 30, "where each object is told of as well")
+    check_equal([(each["marking"], each["objects"], each["sources"]) for each in told["markings"]],
+                [("House: it's yellow", 30, [AUTHOR])], "as JSON")
+    check_equal(len([each for each in told["refusals"] if each["rule"] == "marking.unknown"]), 30,
+                "where each object is told of as well")
     check_equal(a(*words, "--marking", "House: it's yellow=mauve").code, USAGE, "a meaning that is none is a usage error")
     check_equal(a(*words, "--remember").code, USAGE, "and so is --remember without an answer")
 
@@ -66,7 +72,8 @@ def one_question_for_a_marking(place):
     check(said.count("It means:") == 2 and "none of these" in said, "one question, put again after an answer that is none", said)
     must(lambda: label_at(b, "y29.example") == "TLP:AMBER", 20, "the answer is their label")
     rows = [row["details"] for row in a("ledger", "show", "--json").values if row.get("kind") == "out"]
-    check(any("House: it's yellow = TLP:AMBER" in row.get("answers", []) for row in rows), "the ledger's row names the answer", str(rows))
+    check(any("House: it's yellow = TLP:AMBER" in row.get("answers", []) for row in rows), "the ledger's row names the answer",
+          str(rows))
 
     one, other = yellow("kept.example"), dict(yellow("other.example"), created_by_ref=AUTHOR[:-1] + "1")
     path = place.path("next.json", bundle([one, other, definition()]))
@@ -78,8 +85,10 @@ def one_question_for_a_marking(place):
     posted = [yellow("posted.example"), dict(yellow("strange.example"), created_by_ref=AUTHOR[:-1] + "2"), definition()]
     answer = writer(writer.collection("amber") + "objects/", method="POST", body=json.dumps({"objects": posted}).encode())
     where = "/taxii2/api/status/%s/" % answer.value["id"]
-    status = must(lambda: next((each for each in [writer(where).value] if each["status"] == "complete"), None), 20, "a POST is done")
-    check_equal([each["id"] for each in status["failures"]], [posted[1]["id"]], "what is posted over TAXII is judged by the same answers", str(status))
+    status = must(lambda: next((each for each in [writer(where).value] if each["status"] == "complete"), None), 20,
+                  "a POST is done")
+    check_equal([each["id"] for each in status["failures"]], [posted[1]["id"]],
+                "what is posted over TAXII is judged by the same answers", str(status))
     check("markings.yaml" in status["failures"][0]["message"], "a refusal tells the poster who can answer", str(status))
     must(lambda: label_at(b, "posted.example") == "TLP:AMBER", 20, "and published under them")
 

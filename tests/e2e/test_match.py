@@ -1,5 +1,6 @@
 #!/usr/bin/python3
-"""Logs in which held indicators are looked for: whole files, packed ones, pipes, and a file that goes on. Reports from which they are taken."""
+"""Logs in which held indicators are looked for: whole files, packed ones, pipes, and a file that goes on. Reports from which they
+are taken."""
 import bz2
 import csv
 import gzip
@@ -18,14 +19,17 @@ from lib import COMITY, NOT_FOUND, OK, check, check_equal, indicator, main, must
 def observed(place, b, joined):
     """Observed data is matched with whole patterns: both parts, in their order."""
     def observation(number, second, scos):
-        return {"type": "observed-data", "id": "observed-data--%d" % number, "number_observed": 1, "object_refs": [sco["id"] for sco in scos],
+        return {"type": "observed-data", "id": "observed-data--%d" % number, "number_observed": 1,
+                "object_refs": [sco["id"] for sco in scos],
                 "first_observed": "2026-03-01T10:00:%02dZ" % second, "last_observed": "2026-03-01T10:00:%02dZ" % second}
     name = {"type": "domain-name", "id": "domain-name--1", "value": "joined.example"}
     process = {"type": "process", "id": "process--1", "command_line": "run -xx now"}
-    bundle = {"type": "bundle", "id": "bundle--1", "objects": [observation(1, 5, [name]), observation(2, 9, [process]), name, process]}
+    bundle = {"type": "bundle", "id": "bundle--1",
+              "objects": [observation(1, 5, [name]), observation(2, 9, [process]), name, process]}
     path = place.path("observed.json", json.dumps(bundle))
     found = [json.loads(line) for line in b("match", path, "--json").text.splitlines()]
-    check_equal([(each["id"], each["observed"]) for each in found], [(joined["id"], ["observed-data--1", "observed-data--2"])], "a pattern matches as a whole")
+    check_equal([(each["id"], each["observed"]) for each in found], [(joined["id"], ["observed-data--1", "observed-data--2"])],
+                "a pattern matches as a whole")
     check("FOLLOWEDBY" in b("match", path).text, "and is printed")
     bundle["objects"][:2] = [observation(1, 9, [name]), observation(2, 5, [process])]
     check_equal(b("match", place.path("turned.json", json.dumps(bundle))).code, NOT_FOUND, "in the other order it does not")
@@ -33,7 +37,8 @@ def observed(place, b, joined):
 
 @story
 def logs(place):
-    """A log of a partner's values: whose they are, under which label, where. What was recalled is found no more; a file that is followed may be replaced."""
+    """A log of a partner's values: whose they are, under which label, where. What was recalled is found no more; a file that is
+    followed may be replaced."""
     a, b = place.mesh("agency.a", "agency.b")
     listed = indicator("listed.example")
     a.publish_good([listed], "TLP:AMBER", [b])
@@ -42,10 +47,13 @@ def logs(place):
     a.publish_good([indicator("public.example"), joined], "TLP:GREEN", [b])
     must(lambda: b.finds("listed.example") and b.finds("public.example"), 20, "B holds both", b.log_tail)
     said = b("search", "listed.example", "--explain")
-    check(said.text.startswith("reported by  agency.a\n") and "of 60 days)" in said.text, "a search begins with what its objects say together", said)
-    check_equal(len(b("search", "listed.example", "--json").value["object"]["id"]), len(listed["id"]), "as JSON it gives the objects, as ever")
+    check(said.text.startswith("reported by  agency.a\n") and "of 60 days)" in said.text,
+          "a search begins with what its objects say together", said)
+    check_equal(len(b("search", "listed.example", "--json").value["object"]["id"]), len(listed["id"]),
+                "as JSON it gives the objects, as ever")
     below = b("search", "www.listed.example")
-    check("a parent domain is stored: comity search listed.example\n" in below.text, "who asks for a name below it hears of the listed one", below)
+    check("a parent domain is stored: comity search listed.example\n" in below.text,
+          "who asks for a name below it hears of the listed one", below)
     check_equal(below.code, NOT_FOUND, "which is another one")
     text = "10.0.0.1 GET other.example\n10.0.0.2 GET www.listed.example twice listed.example\n\x1b[2J public.example"
     path = place.path("proxy.log", text)
@@ -53,7 +61,8 @@ def logs(place):
     check_equal(result.code, OK, "something is found")
     rows = [line.split("\t") for line in result.text.splitlines()]
     check_equal([(row[0], row[1], row[2], row[4]) for row in rows],
-                [("listed.example", "agency.a", "TLP:AMBER", path + ":2"), ("public.example", "agency.a", "TLP:GREEN", path + ":3")],
+                [("listed.example", "agency.a", "TLP:AMBER", path + ":2"),
+                 ("public.example", "agency.a", "TLP:GREEN", path + ":3")],
                 "each value once a line, with author, label and place")
     check("\x1b" not in result.text, "nothing in a log reaches the terminal as a command", result.text)
     with gzip.open(path + ".1.gz", "wb") as file:
@@ -64,7 +73,8 @@ def logs(place):
     missing = b("match", place.path("missing.log"))
     check(missing.code not in (OK, NOT_FOUND) and "missing.log" in str(missing), "a file that is not there is named", missing)
     damaged = place.path("cut.gz", open(path + ".1.gz", "rb").read()[:-12])
-    check("ends early" in str(b("match", damaged)), "a packed log that ends early is told from one without matches", b("match", damaged))
+    check("ends early" in str(b("match", damaged)), "a packed log that ends early is told from one without matches",
+          b("match", damaged))
     observed(place, b, joined)
     rows = b("ledger", "show", "--json").text
     check('"match"' in rows, "the ledger tells of it", rows[-2000:])
@@ -112,13 +122,16 @@ def workbook(*sheets):
     numbers = range(1, len(sheets) + 1)
     files = {"[Content_Types].xml": '<Types xmlns="http://schemas.openxmlformats.org/package/2006/content-types">'
              f'<Override PartName="/xl/workbook.xml" ContentType="{kind}sheet.main+xml"/>'
-             + "".join(f'<Override PartName="/xl/worksheets/sheet{n}.xml" ContentType="{kind}worksheet+xml"/>' for n in numbers) + "</Types>",
+             + "".join(f'<Override PartName="/xl/worksheets/sheet{n}.xml" ContentType="{kind}worksheet+xml"/>' for n in numbers)
+             + "</Types>",
              "xl/workbook.xml": f'<workbook {space} xmlns:r="{relations}"><fileVersion appName="xl"/><workbookPr/><sheets>'
              + "".join(f'<sheet name="S{n}" sheetId="{n}" r:id="rId{n}"/>' for n in numbers) + "</sheets></workbook>",
              "xl/_rels/workbook.xml.rels": '<Relationships xmlns="http://schemas.openxmlformats.org/package/2006/relationships">'
-             + "".join(f'<Relationship Id="rId{n}" Type="{relations}/worksheet" Target="worksheets/sheet{n}.xml"/>' for n in numbers) + "</Relationships>"}
+             + "".join(f'<Relationship Id="rId{n}" Type="{relations}/worksheet" Target="worksheets/sheet{n}.xml"/>'
+                       for n in numbers) + "</Relationships>"}
     for number, rows in enumerate(sheets, 1):
-        cells = "".join(f'<row r="{at}">' + "".join(f'<c r="{"AB"[i]}{at}" t="inlineStr"><is><t>{cell}</t></is></c>' for i, cell in enumerate(row))
+        cells = "".join(f'<row r="{at}">' + "".join(f'<c r="{"AB"[i]}{at}" t="inlineStr"><is><t>{cell}</t></is></c>' for i,
+                                                    cell in enumerate(row))
                         + "</row>" for at, row in enumerate(rows, 1))
         files[f"xl/worksheets/sheet{number}.xml"] = f"<worksheet {space}><sheetData>{cells}</sheetData></worksheet>"
     return zipped(files)
@@ -130,23 +143,29 @@ def containers(place):
     a, _ = place.mesh("agency.a", "agency.b")
     values = ["first.example", "45.77.1.9"]
     packings = {"plain": bytes, "gz": gzip.compress, "xz": lzma.compress, "bz2": bz2.compress, "zst": zstandard.compress,
-                "zip": lambda data: zipped({"in/": "", "in/a.txt": data}), "parts": lambda data: lzma.compress(data[:20]) + lzma.compress(data[20:])}
+                "zip": lambda data: zipped({"in/": "", "in/a.txt": data}),
+                "parts": lambda data: lzma.compress(data[:20]) + lzma.compress(data[20:])}
     encodings = [("utf-8", "\n"), ("utf-8-sig", "\r\n"), ("utf-16", "\r\n"), ("utf-16-be", "\r")]
-    files = {f"{encoding}.{name}": pack((end.join(values) + end).encode(encoding)) for name, pack in packings.items() for encoding, end in encodings}
+    files = {f"{encoding}.{name}": pack((end.join(values) + end).encode(encoding)) for name, pack in packings.items() for encoding,
+             end in encodings}
     files["book.xlsx"] = workbook([[value] for value in values], [])
-    check_equal(a("publish", place.path("book.xlsx", files["book.xlsx"]), "--tlp", "green", "--to-all").code, OK, "a workbook is published")
+    check_equal(a("publish", place.path("book.xlsx", files["book.xlsx"]), "--tlp", "green", "--to-all").code, OK,
+                "a workbook is published")
     for name, data in files.items():
         path = place.path(name, data)
-        check_equal([(hit["line"], hit["value"]) for hit in a("match", path, "--json").values], list(enumerate(values, 1)), "match reads " + name)
+        check_equal([(hit["line"], hit["value"]) for hit in a("match", path, "--json").values], list(enumerate(values, 1)),
+                    "match reads " + name)
         check_equal([row["value"] for row in a("extract", path, "--json").values], values, "extract reads " + name)
         check_equal(a("lint", path, "--json").value["objects_read"], 2, "lint reads " + name)
     check_equal(len(a("match", "--json", input=files["utf-16.zip"]).values), 2, "an archive in a pipe")
     unreadable = {name: files["utf-8." + name][:-5] for name in ("gz", "xz", "bz2", "zst", "zip")}
-    unreadable |= {"two.zip": zipped({"a": "x", "b": "y"}), "twice.gz": gzip.compress(files["utf-8.xz"]), "noise": bytes(range(256)) * 9,
+    unreadable |= {"two.zip": zipped({"a": "x", "b": "y"}), "twice.gz": gzip.compress(files["utf-8.xz"]),
+                   "noise": bytes(range(256)) * 9,
                    "events.evtx": b"ElfFile\0" + bytes(99), "bomb.zst": zstandard.compress(b"\n" * (1 << 20)) * 400}
     for name, data in unreadable.items():
         path = place.path(name, data)
-        for words in (("match", path), ("extract", path), ("publish", path, "--tlp", "green", "--to-all"))[2 * (name == "bomb.zst"):]:
+        for words in (("match", path), ("extract", path),
+                      ("publish", path, "--tlp", "green", "--to-all"))[2 * (name == "bomb.zst"):]:
             result = a(*words)
             check(result.code > NOT_FOUND and name in str(result), "%s names %s as unreadable" % (words[0], name), result)
     both = a("match", place.path("noise"), place.path("utf-8.gz"), "--json")
@@ -154,16 +173,20 @@ def containers(place):
     sheets = place.path("sheets.xlsx", workbook([[values[0]]], [[values[1]]]))
     check(a("publish", sheets, "--tlp", "green", "--to-all").code > NOT_FOUND, "a second sheet is not dropped")
     check_equal(len(a("extract", sheets, "--json").values), 2, "and extract reads both")
-    word = zipped({"word/document.xml": "<w:document><w:body><w:p><w:r><w:t>It calls first[.]example daily.</w:t></w:r></w:p></w:body></w:document>",
+    word = zipped(
+        {"word/document.xml": "<w:document><w:body><w:p><w:r><w:t>It calls first[.]example "
+         "daily.</w:t></w:r></w:p></w:body></w:document>",
                    "word/_rels/document.xml.rels": "<Relationships/>"})
-    check_equal([row["value"] for row in a("extract", place.path("report.docx", word), "--json").values], values[:1], "a Word document")
+    check_equal([row["value"] for row in a("extract", place.path("report.docx", word), "--json").values], values[:1],
+                "a Word document")
     long = place.path("long.log", "x " * 3000000 + "first.example\n45.77.1.9\n")
     check_equal([hit["line"] for hit in a("match", long, "--json").values], [1, 2], "a very long line has one number")
 
 
 @story
 def following(place):
-    """No line is lost when a log is renamed while its writer goes on, is emptied and grows again, or is rotated while the node is down."""
+    """No line is lost when a log is renamed while its writer goes on, is emptied and grows again, or is rotated while the node is
+    down."""
     a, b = place.mesh("agency.a", "agency.b")
     a.publish_good([indicator("listed.example")], "TLP:GREEN", [b])
     path, output, errors = place.path("dns.log", ""), place.path("followed"), place.path("errors")
@@ -207,7 +230,8 @@ def following(place):
 def questions(place):
     """A network finds what is inside and around it, a domain what is below it, and pasted values are looked up one by one."""
     a, _ = place.mesh("agency.a", "agency.b")
-    held = ["45.77.1.9", "45.77.1.64/26", "45.77.0.0/16", "45.78.1.9", "2a01:4f8::7", "top.example", "www.top.example", "http://a.top.example/x",
+    held = ["45.77.1.9", "45.77.1.64/26", "45.77.0.0/16", "45.78.1.9", "2a01:4f8::7", "top.example", "www.top.example",
+            "http://a.top.example/x",
             "stop.example", "http://other.example/top.example"]
     check_equal(a("publish", place.path("list", "\n".join(held)), "--tlp", "green", "--to-all").code, OK, "they are published")
 
@@ -220,7 +244,8 @@ def questions(place):
     check_equal(found("top.example"), held[5:6], "a domain alone")
     check_equal(found("top.example", "--below"), sorted(held[5:8]), "and with what is below it")
     check_equal(found("stop[.]example, 45.78.1.9\nabsent.example"), ["45.78.1.9", "stop.example"], "pasted values")
-    check_equal([a("search", text).code for text in ("stop.example absent.example", "none.example absent.example")], [OK, NOT_FOUND], "one is enough")
+    check_equal([a("search", text).code for text in ("stop.example absent.example", "none.example absent.example")],
+                [OK, NOT_FOUND], "one is enough")
 
 
 @story
@@ -229,7 +254,8 @@ def spellings(place):
     a, b = place.mesh("agency.a", "agency.b")
     written = {"Invoice.Box@mail.example": "invoice.box@mail.example",
                "http://user:pw@panel.example:8080/L\u00f6g?a=1#top": "http://panel.example:8080/L%C3%B6g?a=1"}
-    check_equal(a("publish", place.path("list.txt", "\n".join(written) + "\n"), "--tlp", "green", "--to", "agency.b").code, OK, "both are published")
+    check_equal(a("publish", place.path("list.txt", "\n".join(written) + "\n"), "--tlp", "green", "--to", "agency.b").code, OK,
+                "both are published")
     log = place.path("log", "".join("x %s y\n" % value for value in written.values()))
     for value, wanted in written.items():
         must(lambda: b.finds(value), 20, "B finds it as it was written", b.log_tail)  # pylint: disable=cell-var-from-loop
@@ -266,10 +292,12 @@ def pdf(lines):
 @story
 def reports(place):
     """Text, HTML, UTF-16 and PDF give the same values, as a table that publishes as it is."""
-    page = "<html><head><title>bad[.]org</title></head><body><p>" + REPORT.replace("&", "&amp;").replace("\n", "<br>") + "<script>x[.]org</script>"
+    page = "<html><head><title>bad[.]org</title></head><body><p>" + REPORT.replace("&", "&amp;").replace("\n",
+            "<br>") + "<script>x[.]org</script>"
     wanted = {"https://drop.listed.example/a?b=1", "203.0.113.9", "bad.com"}
     for name, data in (("text", REPORT), ("html", page), ("utf16", REPORT.encode("utf-16")), ("pdf", pdf(REPORT.splitlines()))):
-        result = subprocess.run([COMITY, "extract", place.path(name, data), "--dir", place.path("none")], stdout=subprocess.PIPE, check=False, timeout=60)
+        result = subprocess.run([COMITY, "extract", place.path(name, data), "--dir", place.path("none")], stdout=subprocess.PIPE,
+                                check=False, timeout=60)
         rows = list(csv.reader(io.StringIO(result.stdout.decode())))
         check_equal({row[0] for row in rows[1:]}, wanted, "the values of a report as %s" % name)
         check(not any(row[1].startswith("=") for row in rows), "no sentence is a spreadsheet's formula", rows)
@@ -278,7 +306,8 @@ def reports(place):
     check("3 objects, 0 refused" in lint, "the table could be published", lint)
     prose = subprocess.run([COMITY, "lint", place.path("text")], stdout=subprocess.PIPE, check=False, timeout=60).stdout.decode()
     check("comity extract" in prose, "who publishes the report itself learns what to do", prose)
-    damaged = subprocess.run([COMITY, "extract", place.path("bad.pdf", b"%PDF-1.4 nothing")], stderr=subprocess.PIPE, check=False, timeout=60)
+    damaged = subprocess.run([COMITY, "extract", place.path("bad.pdf", b"%PDF-1.4 nothing")], stderr=subprocess.PIPE, check=False,
+                             timeout=60)
     check(damaged.returncode > 1 and b"cannot read" in damaged.stderr, "a damaged PDF is no report without values", damaged)
 
 

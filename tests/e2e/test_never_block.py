@@ -1,5 +1,6 @@
 #!/usr/bin/python3
-"""No partner can make this agency block what everybody needs: the never-block list, by every way in which values reach files that block."""
+"""No partner can make this agency block what everybody needs: the never-block list, by every way in which values reach files that
+block."""
 import os
 import subprocess
 
@@ -7,7 +8,8 @@ from lib import OK, REFUSED, check, check_equal, main, must, must_hold, story
 from web import enable, listens, token
 
 BAD = ["bad.example.org", "evil.github.com", "45.83.1.9"]
-SPARED = ["WWW.Wikipedia.org", "wikipedia.org", "149.112.112.112", "149.112.112.0/24", "2620:fe::fe", "::ffff:208.67.222.222", "s3.amazonaws.com"]
+SPARED = ["WWW.Wikipedia.org", "wikipedia.org", "149.112.112.112", "149.112.112.0/24", "2620:fe::fe", "::ffff:208.67.222.222",
+          "s3.amazonaws.com"]
 
 
 def write(node, name, text):
@@ -17,8 +19,8 @@ def write(node, name, text):
 
 @story
 def spared(place):
-    """A partner's list names popular names, resolvers in several spellings, and this agency's own: none of them reaches a file, a hook's file or a list
-    that a firewall pulls, and everybody hears by which list."""
+    """A partner's list names popular names, resolvers in several spellings, and this agency's own: none of them reaches a file, a
+    hook's file or a list that a firewall pulls, and everybody hears by which list."""
     a, b = place.mesh("agency.a", "agency.b", start=False)
     enable(b)
     path = place.path("kept")
@@ -26,10 +28,12 @@ def spared(place):
     write(b, "never-block.txt", "# list: house\npayroll.example.net\nhttp://wrong.example/\n")
     place.start(a, b)
     must(lambda: listens(b), 20, "the web process listens", b.log_tail)
-    rows = ["%s," % value for value in BAD + SPARED + ["payroll.example.net"]] + ["agency.b,domain"]  # which has no top-level domain
+    # which has no top-level domain
+    rows = ["%s," % value for value in BAD + SPARED + ["payroll.example.net"]] + ["agency.b,domain"]
     told = a("publish", "-", "--tlp", "green", "--to", "agency.b", input=("value,type\n" + "\n".join(rows) + "\n").encode())
     check_equal(told.code, OK, "all of it may be published", told)
-    check("on the never-block list popular-names" in told.err.decode() and "and 2 more" in told.err.decode(), "with a warning for each list", told)
+    check("on the never-block list popular-names" in told.err.decode() and "and 2 more" in told.err.decode(),
+          "with a warning for each list", told)
     must_hold(b, len(BAD) + len(SPARED) + 2, 60, "B has the objects", b.log_tail)
     read = lambda: sorted(open(path, encoding="utf-8").read().split()) if os.path.exists(path) else None
     must(lambda: read() == sorted(BAD), 10, "the hook's file has what is bad", read)
@@ -37,7 +41,8 @@ def spared(place):
     check_equal(sorted(open(place.path("list"), encoding="utf-8").read().split()), sorted(BAD), "so has an export", result)
     check_equal(result.value["never_block"].get("house"), 1, "which counts by list", result)
     soc = token(b, "soc")
-    pulled = subprocess.run(["curl", "-s", "--cacert", os.path.join(b.dir, "web.crt"), "-u", "soc:" + soc, "https://127.0.0.1:%d/lists/all.txt" % b.web_port],
+    pulled = subprocess.run(["curl", "-s", "--cacert", os.path.join(b.dir, "web.crt"), "-u", "soc:" + soc,
+                             "https://127.0.0.1:%d/lists/all.txt" % b.web_port],
                             stdout=subprocess.PIPE, check=True).stdout.decode()
     check_equal(sorted(pulled.split()), sorted(BAD), "and the list that firewalls pull")
     check("149.112.112.112" in b("export", "csv", "--quiet").out.decode(), "a table for people has all")

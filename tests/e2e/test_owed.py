@@ -1,5 +1,6 @@
 #!/usr/bin/python3
-"""Who gets what, when a partner is away, or is named later than others: it alone gets what it lacks, and nobody gets anything twice."""
+"""Who gets what, when a partner is away, or is named later than others: it alone gets what it lacks, and nobody gets anything
+twice."""
 import json
 
 from lib import NOT_RUNNING, OK, REFUSED, USAGE, check, check_equal, indicator, indicators, main, must, must_hold, story
@@ -38,8 +39,8 @@ def sealable(node, *others):
 
 @story
 def one_is_away(place):
-    """C has been off for 80 days: nothing can be sealed to it. B gets what is published to both at once, and C when it is back: what may go to it
-    by then, once, though the author was restarted in between."""
+    """C has been off for 80 days: nothing can be sealed to it. B gets what is published to both at once, and C when it is back:
+    what may go to it by then, once, though the author was restarted in between."""
     a, b, c = place.mesh("agency.a", "agency.b", "agency.c")
     c.stop()
     at_day(place, 80, a, b)
@@ -54,7 +55,8 @@ def one_is_away(place):
     text = a("publish", "-", "--tlp", "green", "--to", "agency.b,agency.c", input=json.dumps(indicator("named.example")).encode())
     check(text.code == OK and b"agency.c is offline" in text.out, "whoever reads the answer is told so, too", str(text))
     waits = a.status()["waiting_for"]
-    check([each["agency"] for each in waits] == ["agency.c"] and waits[0]["away"] and waits[0]["objects"] == 34, "so does the status", waits)
+    check([each["agency"] for each in waits] == ["agency.c"] and waits[0]["away"] and waits[0]["objects"] == 34,
+          "so does the status", waits)
     check(b"agency.c" in a("status").out, "also in words", a("status"))
     result = a.publish(objects, "TLP:GREEN", "all")
     check_equal((result.value["accepted"], result.value["known"]), (0, 30), "published again it is known, also for C", str(result))
@@ -114,7 +116,8 @@ def nobody_there(place):
     a.start()
     objects, _ = indicators("alone", 10)
     result = a.publish(objects, "TLP:AMBER", [b])
-    check_equal((result.code, result.value["accepted"], away_of(result)), (OK, 10, ["agency.b"]), "A publishes for B, who is away", str(result))
+    check_equal((result.code, result.value["accepted"], away_of(result)), (OK, 10, ["agency.b"]), "A publishes for B, who is away",
+                str(result))
     a.stop()
     place.start(a, b)
     must(lambda: sorted(b.feed_ids()) == ids(objects), 60, "B is back, and gets it", a.log_tail)
@@ -169,7 +172,8 @@ def one_more_reader(place):
 @story
 @virtual
 def one_more_partner(place):
-    """An agency joins late. It gets what was published for everybody, though its author dies on the way; and nothing that was for others."""
+    """An agency joins late. It gets what was published for everybody, though its author dies on the way; and nothing that was for
+    others."""
     place.kills = True
     a, b, c = place.node("agency.a"), place.node("agency.b"), place.node("agency.c")
     a.trust(b), b.trust(a), c.trust(a)
@@ -189,18 +193,22 @@ def one_more_partner(place):
     check_equal(a("trust", "list", "--json").value[0]["name"], "agency.b", "so C is not pinned")
     place.start(a, link=False)
     result = add()
-    check_equal((result.code, result.value["history"]), (OK, 5005), "A runs: C is pinned, and is to get what was for everybody", str(result))
+    check_equal((result.code, result.value["history"]), (OK, 5005), "A runs: C is pinned, and is to get what was for everybody",
+                str(result))
     c.start()
     must(lambda: c.status()["items"] > 0, 60, "it begins to come", c.log_tail)
     a.kill()
     a.start()
     place.link(a, c)
     for each in first[3990:]:
-        check_equal(a("recall", each["id"], "--reason", "false positive").code, OK, "an object is taken back that may be on its way")
+        check_equal(a("recall", each["id"], "--reason", "false positive").code, OK,
+                    "an object is taken back that may be on its way")
     wanted = ids(first[1:3990] + second + named[:5])
-    must(lambda: sorted(c.feed_ids()) == wanted, 90, "A died and lives again, and C gets the rest: just what was for everybody", a.log_tail)
+    must(lambda: sorted(c.feed_ids()) == wanted, 90, "A died and lives again, and C gets the rest: just what was for everybody",
+         a.log_tail)
     left = a("ledger", "show", "--objects", "--to", "agency.c", "--json").values
-    check_equal(sorted({each["id"] for row in left for each in row["objects"]}), wanted, "an auditor is told the same of what left for C")
+    check_equal(sorted({each["id"] for row in left for each in row["objects"]}), wanted,
+                "an auditor is told the same of what left for C")
     must(lambda: len(b.feed()) == 5009, 60, "B has lost those, too", b.log_tail)
     before, there = places(b), places(c)
     check_equal(a("publish", "--again-to", "agency.c").code, OK, "it is asked for once more")

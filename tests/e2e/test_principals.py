@@ -1,5 +1,6 @@
 #!/usr/bin/python3
-"""Who asks: the ledger names the login, token, client and hook behind each look and publication, over the real connections of the processes."""
+"""Who asks: the ledger names the login, token, client and hook behind each look and publication, over the real connections of the
+processes."""
 import os
 import subprocess
 
@@ -18,20 +19,23 @@ def looked(node, by):
 
 @story
 def everybody(place):
-    """One node with a web process, a live feed and a hook: each user of theirs looks under a name of its own, and sees what that one may."""
+    """One node with a web process, a live feed and a hook: each user of theirs looks under a name of its own, and sees what that
+    one may."""
     node, partner = place.mesh("agency.a", "agency.b", start=False)
     web.enable(node)
     live.enable(node)
     out = place.path("list.txt")
     with open(os.path.join(node.dir, "hooks.yaml"), "w") as file:
-        file.write("version: 1\nhooks:\n  wall:\n    file: %s\n    format: list\n    max-label: TLP:GREEN\n    interval: 1 seconds\n" % out)
+        file.write("version: 1\nhooks:\n  wall:\n    file: %s\n    format: list\n    max-label: TLP:GREEN\n    interval: 1 "
+                   "seconds\n" % out)
     place.start(node, partner)
     must(lambda: web.listens(node), 20, "the web process listens", node.log_tail)
     green, amber = indicator("green.example"), indicator("amber.example")
     node.publish_good([green], "TLP:GREEN", [partner])
     node.publish_good([amber], "TLP:AMBER", [partner])
     login = "login %d" % os.geteuid()
-    check_equal([row["by"] for row in rows(node, "act") if row["act"] == "publish"], [login, login], "publications name who published")
+    check_equal([row["by"] for row in rows(node, "act") if row["act"] == "publish"], [login, login],
+                "publications name who published")
     check_equal([row["by"] for row in rows(node, "out") if row["labels"]][-2:], [login, login], "their blocks too")
 
     client = web.Web(node, "soc", web.token(node, "soc", "--read", "--max-label", "TLP:GREEN"))

@@ -40,7 +40,8 @@ def tells_of_itself(_):
     check("publish" in comity("help").text, "help names them")
     for name in names:
         shown, page, options = comity("help", name), comity("--manual", name, "2026-01-01"), comity("--complete", name, "--")
-        check((shown.code, page.code, options.code) == (OK, OK, OK) and name in shown.text and ".Dt COMITY-%s" % name.upper() in page.text and "--" in options.text,
+        check((shown.code, page.code, options.code) == (OK, OK, OK) and name in shown.text
+              and ".Dt COMITY-%s" % name.upper() in page.text and "--" in options.text,
               "%s: help, page and options" % name, shown, page, options)
 
 

@@ -14,14 +14,16 @@ ARCHIVE = os.path.join(ROOT, "..", "shared", "releases", "a20d11e.tar.zst")
 SECOND_ARCHIVE = os.path.join(os.path.dirname(ARCHIVE), "484b1f0.tar.zst")
 SPACE = "COMITY_STORED_SPACE"
 NAMES = ["alpha", "beta", "gamma"]
-ASKED = {"groups": ["group", "list"], "agreements": ["agreement", "list"], "requests": ["request", "list"], "trust": ["trust", "list"],
+ASKED = {"groups": ["group", "list"], "agreements": ["agreement", "list"], "requests": ["request", "list"],
+         "trust": ["trust", "list"],
          "subscriptions": ["subscription", "list"], "tokens": ["token", "list"], "ledger": ["ledger", "verify"]}
 
 
 def differs(old, new, path=""):
     """Where an answer of now lacks something of the old one, or says otherwise; what was added since is no difference."""
     if isinstance(old, dict) and isinstance(new, dict):
-        return [each for key in old for each in (differs(old[key], new[key], path + "/" + key) if key in new else [path + "/" + key + " is gone"])]
+        return [each for key in old
+                for each in (differs(old[key], new[key], path + "/" + key) if key in new else [path + "/" + key + " is gone"])]
     if isinstance(old, list) and isinstance(new, list) and len(old) == len(new):
         return [each for at, pair in enumerate(zip(old, new)) for each in differs(*pair, "%s/%d" % (path, at))]
     return [] if old == new else ["%s: was %.80r, is %.80r" % (path, old, new)]
@@ -42,7 +44,8 @@ def labelled_so(rows):
 
 
 def opened(place):
-    """The three nodes, running, each at the address that its certificate names: nobody else has these ports in this network namespace."""
+    """The three nodes, running, each at the address that its certificate names: nobody else has these ports in this network
+    namespace."""
     subprocess.run(["tar", "--zstd", "-x", "-f", ARCHIVE, "-C", place.dir], check=True)
     nodes = []
     for name in NAMES:
@@ -70,29 +73,34 @@ def what_the_released_version_stored(place):
         skip("no network namespace can be made here")
     nodes = opened(place)
     for name, node in zip(NAMES, nodes):
-        check_equal(differs(labelled_so(expected(place, name + ".feed.jsonl", lines=True)), node.feed()), [], "%s has every object, as it was" % name)
+        check_equal(differs(labelled_so(expected(place, name + ".feed.jsonl", lines=True)), node.feed()), [],
+                    "%s has every object, as it was" % name)
         for what, words in ASKED.items():
             was = expected(place, "%s.%s.json" % (name, what))
             if was is None:
                 continue
             is_now = node(*words, "--json")
             if what == "ledger":
-                check(is_now.value["whole"] and is_now.value["rows"] >= was["rows"], "%s's ledger is whole, with all its rows" % name, is_now)
+                check(is_now.value["whole"] and is_now.value["rows"] >= was["rows"],
+                      "%s's ledger is whole, with all its rows" % name, is_now)
             else:
                 check_equal(differs(was, is_now.value), [], "%s: comity %s answers as before" % (name, " ".join(words)))
     a, b, c = nodes
     with open(os.path.join(place.dir, "expected", "recalled.id"), encoding="ascii") as file:
         recalled = file.read().strip()
-    check_equal(differs(expected(place, "alpha.recall.json"), a("recall", "status", recalled, "--json").value), [], "who erased a recalled object is known")
+    check_equal(differs(expected(place, "alpha.recall.json"), a("recall", "status", recalled, "--json").value), [],
+                "who erased a recalled object is known")
     check(all(node("get", recalled).code == NOT_FOUND for node in nodes), "it is shown by nobody")
-    ends = min(node["valid_until"] for agency in expected(place, "alpha.trust.json") + expected(place, "beta.trust.json") for node in agency["nodes"])
+    ends = min(node["valid_until"] for agency in expected(place, "alpha.trust.json") + expected(place, "beta.trust.json")
+               for node in agency["nodes"])
     if datetime.datetime.now(datetime.timezone.utc).isoformat() < ends:
         go_on(a, b, c)
 
 
 def go_on(a, b, c):
     """Links, new objects, and a recall of an object that the released version had published."""
-    must(lambda: a.linked(b, c) and b.linked(a, c) and all(node.writes() for node in (a, b, c)), 60, "they find each other", a.log_tail, b.log_tail)
+    must(lambda: a.linked(b, c) and b.linked(a, c) and all(node.writes() for node in (a, b, c)), 60, "they find each other",
+         a.log_tail, b.log_tail)
     objects, values = indicators("later", 3)
     a.publish_good(objects, "TLP:AMBER", ["beta.example", "gamma.example"])
     must(lambda: b.finds(values[1]) and c.finds(values[1]), 45, "what is published now arrives", a.log_tail, b.log_tail)
@@ -110,23 +118,27 @@ PASSING = {"cause", "command", "why", "problem", "unreachable", "linked", "unlin
 STORED = {
     "held": lambda said: [dict(each, examples=None) for each in said["entries"]],
     "look": lambda said: dict(said, seen=None),
-    "matter": lambda said: [{key: each[key] for key in ("kind", "acknowledged", "acknowledged_by", "note", "deadline")} for each in said["matters"]],
+    "matter": lambda said: [{key: each[key] for key in ("kind", "acknowledged", "acknowledged_by", "note", "deadline")}
+                            for each in said["matters"]],
     "never-block": lambda said: [[each["action"], each["entries"]] for each in said["lists"] if each["name"] == "our-services"],
     "policy": lambda said: said["min_sources"],
     "source": lambda said: [each["agency"] for each in said["sources"]],
     "trust": lambda said: [[each[key] for key in ("name", "agency_id", "introduced_by", "accepted_by_policy")] for each in said],
 }
 GROWING = {"ledger", "matter"}
-IN_A_BACKUP = {"feed", "group", "agreement", "request", "permission", "alert", "token", "client", "evidence", "held", "never-block", "treaty"}
+IN_A_BACKUP = {"feed", "group", "agreement", "request", "permission", "alert", "token", "client", "evidence", "held", "never-block",
+               "treaty"}
 
 
 def holds(new, old, growing, passing=PASSING):
     """Does the new answer say all that the old one said, in any order?"""
     if isinstance(old, dict) and isinstance(new, dict):
-        return all(key in new and (key in passing or holds(new[key], old[key], growing, () if key == "object" else passing)) for key in old)
+        return all(key in new and (key in passing or holds(new[key], old[key], growing, () if key == "object" else passing))
+                   for key in old)
     if isinstance(old, list) and isinstance(new, list):
         fits = len(new) >= len(old) if growing else len(new) == len(old)
-        return fits and all(any(holds(other, each, growing, passing) for other in new[at:] + new[:at]) for at, each in enumerate(old))
+        return fits and all(any(holds(other, each, growing, passing) for other in new[at:] + new[:at]) for at,
+                            each in enumerate(old))
     return old == new
 
 
@@ -154,9 +166,11 @@ def what_the_second_release_stored(place):
         skip("the shared folder is not beside this checkout")
     if SPACE not in os.environ:
         skip("no network namespace can be made here")
-    subprocess.run(["tar", "--zstd", "-x", "--no-same-owner", "--warning=no-timestamp", "-f", SECOND_ARCHIVE, "-C", place.dir], check=True)
+    subprocess.run(["tar", "--zstd", "-x", "--no-same-owner", "--warning=no-timestamp", "-f", SECOND_ARCHIVE, "-C", place.dir],
+                   check=True)
     facts = expected(place, "facts.json")
-    nodes = {name: Node(place, name, relayed=False, init=False) for name in ("alpha", "alpha2", "beta", "gamma", "delta", "restored")}
+    nodes = {name: Node(place, name, relayed=False, init=False)
+             for name in ("alpha", "alpha2", "beta", "gamma", "delta", "restored")}
     for node in nodes.values():
         node.env["COMITY_CLOCK_OFFSET_MS"] = str((int(facts["made_at"]) + 600 - int(time.time())) * 1000)
     os.mkdir(place.path("credentials"))
@@ -168,7 +182,8 @@ def what_the_second_release_stored(place):
         node.spawn()
         must(lambda: node("status").code == OK, 60, "%s opens" % node.name, node.log_tail)
         answers_as_before(place, node, name, kinds)
-        check_equal([node("get", facts[each]).code for each in ("recalled", "court")], [NOT_FOUND] * 2, "what was recalled stays so")
+        check_equal([node("get", facts[each]).code for each in ("recalled", "court")], [NOT_FOUND] * 2,
+                    "what was recalled stays so")
         check_equal(node("ledger", "show").code, OK, "its ledger can be read")
         node.stop()
         check_equal(node("ledger", "verify").code, OK, "and is whole")
@@ -176,18 +191,23 @@ def what_the_second_release_stored(place):
     must(lambda: nodes["delta"].finds("waits-for-delta.example"), 90, "what waited for a reader arrives", nodes["delta"].log_tail)
     objects, values = indicators("later", 1)
     nodes["alpha"].publish_good(objects, "TLP:AMBER", ["group:nightfall"])
-    must(lambda: nodes["alpha2"].finds(values[0]) and nodes["beta"].finds(values[0]), 90, "a group of then takes new objects", nodes["alpha"].log_tail)
-    check_equal(nodes["alpha"]("recall", facts["passed_on"], "--reason", "a mistake").code, OK, "an old object that was passed on is recalled")
+    must(lambda: nodes["alpha2"].finds(values[0]) and nodes["beta"].finds(values[0]), 90, "a group of then takes new objects",
+         nodes["alpha"].log_tail)
+    check_equal(nodes["alpha"]("recall", facts["passed_on"], "--reason", "a mistake").code, OK,
+                "an old object that was passed on is recalled")
     must(lambda: all(node("get", facts["passed_on"]).code == NOT_FOUND for node in nodes.values()), 90, "it is gone everywhere")
 
 
 def main_in_space():
     """This script again, in a network namespace of its own, where one can be made."""
-    if SPACE in os.environ or not os.path.exists(ARCHIVE) or subprocess.run(["unshare", "-n", "ip", "link", "set", "lo", "up"], check=False,
-                                                                             stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL).returncode != 0:
+    if SPACE in os.environ or not os.path.exists(ARCHIVE) or subprocess.run(["unshare", "-n", "ip", "link", "set", "lo", "up"],
+                                                                            check=False,
+                                                                             stdout=subprocess.DEVNULL,
+                                                                            stderr=subprocess.DEVNULL).returncode != 0:
         main()
     os.environ[SPACE] = "1"
-    os.execvp("unshare", ["unshare", "-n", "sh", "-c", 'ip link set lo up && exec "$@"', "sh", sys.executable, "-B", __file__] + sys.argv[1:])
+    os.execvp("unshare", ["unshare", "-n", "sh", "-c", 'ip link set lo up && exec "$@"', "sh", sys.executable, "-B", __file__]
+              + sys.argv[1:])
 
 
 main_in_space()

@@ -42,17 +42,20 @@ def roots(place):
     call = lambda *words: comity(*words, "--dir", folder, env=tokens.env)
     key = lambda name: open(os.path.join(folder, name), "rb").read()
     both = ("--root-key", url("agency", "root"), "--next-root-key", url("safe", "next"))
-    wrong = call("init", "--agency", "A", "--no-passphrase", "--root-key", url("agency", "x"), "--next-root-key", url("agency", "x"), *tokens.pins)
+    wrong = call("init", "--agency", "A", "--no-passphrase", "--root-key", url("agency", "x"), "--next-root-key",
+                 url("agency", "x"), *tokens.pins)
     check_equal(wrong.code, USAGE, "one key cannot be both root keys", str(wrong))
     result = call("init", "--agency", "A", "--no-passphrase", *both, *tokens.pins)
     check_equal(result.code, OK, "an agency whose root keys live in tokens", str(result))
-    check(url("agency", "root").encode() in key("root.key") and url("safe", "next").encode() in key("root-next.key"), "the files say where")
+    check(url("agency", "root").encode() in key("root.key") and url("safe", "next").encode() in key("root-next.key"),
+          "the files say where")
     charter = lambda: call("root", "charter", "--json", *tokens.pins)
     check_equal(charter().code, OK, "the root key signs a charter")
 
     result = call("root", "rotate", "--json", "--next-root-key", url("safe", "next"), *tokens.pins)
     check_equal(result.code, REFUSED, "the next root key has to be another", str(result))
-    for number, more in enumerate((("--next-root-key", url("safe", "third")), ("--no-passphrase",), ("--next-root-key", url("safe", "fifth")), ("--next-root-key", url("safe", "sixth"))), 1):
+    for number, more in enumerate((("--next-root-key", url("safe", "third")), ("--no-passphrase",),
+                                   ("--next-root-key", url("safe", "fifth")), ("--next-root-key", url("safe", "sixth"))), 1):
         result = call("root", "rotate", "--new-ops", "--json", *more, *tokens.pins)
         check_equal((result.code, result.value and result.value["generation"]), (OK, number), "rotation %d" % number, str(result))
         check_equal(charter().code, OK, "the new root key signs")
@@ -76,16 +79,19 @@ def cut_short(place):
     folder = os.path.join(place.dir, "node")
     call = lambda *words: comity(*words, "--dir", folder, env=tokens.env)
     path = lambda name: os.path.join(folder, name)
-    check_equal(call("init", "--agency", "A", "--no-passphrase", "--next-root-key", url("safe", "next"), *tokens.pins).code, OK, "an agency")
+    check_equal(call("init", "--agency", "A", "--no-passphrase", "--next-root-key", url("safe", "next"), *tokens.pins).code, OK,
+                "an agency")
     request = os.path.join(place.dir, "request")
-    check_equal(call("root", "rotate", "--request", request, "--next-root-key", url("safe", "third"), *tokens.pins).code, OK, "a rotation is asked for")
+    check_equal(call("root", "rotate", "--request", request, "--next-root-key", url("safe", "third"), *tokens.pins).code, OK,
+                "a rotation is asked for")
     check(b"object=third" in open(path("root-next.key.next"), "rb").read(), "its next key waits")
     check_equal(call("root", "sign", request, *tokens.pins).code, OK, "the committed key signs it in its token")
     check_equal(call("root", "apply", request).code, OK, "and it is in force")
     check_equal(call("root", "charter", *tokens.pins).code, OK, "the key in force is found where it was")
     result = call("root", "rotate", "--next-root-key", url("safe", "fourth"), *tokens.pins)
     check_equal((result.code, b"finished now" in result.err), (REFUSED, True), "the files are put in order", str(result))
-    check(b"object=next" in open(path("root.key"), "rb").read() and b"object=third" in open(path("root-next.key"), "rb").read(), "each in its place")
+    check(b"object=next" in open(path("root.key"), "rb").read() and b"object=third" in open(path("root-next.key"), "rb").read(),
+          "each in its place")
     result = call("root", "rotate", "--next-root-key", url("safe", "fourth"), "--json", *tokens.pins)
     check_equal((result.code, result.value and result.value["generation"]), (OK, 2), "then it rotates again", str(result))
 
@@ -106,22 +112,28 @@ def refusals(place):
             ("pkcs11:token=agency", tokens.pins, b"object="),
             ("root.key", tokens.pins, b"pkcs11:")):
         result = call(*make, given, *pins)
-        check(result.code in (REFUSED, USAGE) and says in result.err and b"4711" not in result.err, "%s: refused" % given, str(result))
+        check(result.code in (REFUSED, USAGE) and says in result.err and b"4711" not in result.err, "%s: refused" % given,
+              str(result))
         check(not os.listdir(folder), "and nothing is made")
     check_equal(call(*make, url("agency", "root"), *tokens.pins).code, OK, "then it goes")
-    subprocess.run(["softhsm2-util", "--delete-token", "--token", "agency"], check=True, stdout=subprocess.DEVNULL, env=dict(os.environ, **tokens.env))
+    subprocess.run(["softhsm2-util", "--delete-token", "--token", "agency"], check=True, stdout=subprocess.DEVNULL,
+                   env=dict(os.environ, **tokens.env))
     result = call("root", "charter", *tokens.pins)
     check_equal((result.code, b"no such token is present" in result.err), (REFUSED, True), "the token is gone", str(result))
-    subprocess.run(["softhsm2-util", "--init-token", "--free", "--label", "agency", "--pin", PINS["agency"], "--so-pin", "12345678"],
+    subprocess.run(["softhsm2-util", "--init-token", "--free", "--label", "agency", "--pin", PINS["agency"], "--so-pin",
+                    "12345678"],
                    check=True, stdout=subprocess.DEVNULL, env=dict(os.environ, **tokens.env))
-    check_equal(comity("init", "--agency", "B", "--no-passphrase", "--root-key", url("agency", "root"), *tokens.pins, "--dir", os.path.join(place.dir, "b"), env=tokens.env).code, OK, "another agency takes the name")
+    check_equal(comity("init", "--agency", "B", "--no-passphrase", "--root-key", url("agency", "root"), *tokens.pins, "--dir",
+                       os.path.join(place.dir, "b"), env=tokens.env).code, OK, "another agency takes the name")
     result = call("root", "charter", *tokens.pins)
-    check_equal((result.code, b"another key has this name" in result.err), (REFUSED, True), "and its key is not taken for the old one", str(result))
+    check_equal((result.code, b"another key has this name" in result.err), (REFUSED, True),
+                "and its key is not taken for the old one", str(result))
 
 
 @story
 def node_key(place):
-    """A node signs with a key in a token. That is pulled out while it runs: it says so, keeps what it is given, and sends it when the token is back."""
+    """A node signs with a key in a token. That is pulled out while it runs: it says so, keeps what it is given, and sends it when
+    the token is back."""
     tokens = Tokens(place)
     credentials = os.path.join(place.dir, "credentials")
     os.mkdir(credentials)
@@ -148,7 +160,8 @@ def node_key(place):
     check_equal(a("ledger", "verify").code, OK, "its ledger is whole")
     a.env = tokens.env
     result = a("run", seconds=20)
-    check((result.code, b"no PIN of the token 'agency' was given" in result.err) == (REFUSED, True), "without the PIN it does not start", str(result))
+    check((result.code, b"no PIN of the token 'agency' was given" in result.err) == (REFUSED, True),
+          "without the PIN it does not start", str(result))
 
 
 main()

@@ -1,5 +1,6 @@
 #!/usr/bin/python3
-"""Versions work together: meshes of the releases, the previous commit and the sources at hand, and an independent partner in Python.
+"""Versions work together: meshes of the releases, the previous commit and the sources at hand, and an independent partner in
+Python.
 Their programs are built from this repository's history, once (tests/commits.py)."""
 import json
 import os
@@ -9,7 +10,8 @@ import sys
 
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), ".."))
 import commits  # noqa: E402
-from lib import BUILD, COMITY, OK, PATIENCE, REFUSED, ROOT, Node, bundle, check, check_equal, comity, feed_id, indicators, main, must, note, skip, story, wait_until  # noqa: E402
+from lib import (BUILD, COMITY, OK, PATIENCE, REFUSED, ROOT, Node, bundle, check, check_equal, comity,  # noqa: E402
+                 feed_id, indicators, main, must, note, skip, story, wait_until)
 
 PARTNER = os.path.join(ROOT, "..", "shared", "partner", "partner.py")
 
@@ -35,7 +37,8 @@ class Version(Node):
 def builds(names=None):
     """The programs of these commits, or of the first release and the previous commit; then this one."""
     try:
-        return [commits.program(commit, BUILD, note, commits.PLAIN) for commit in names or (commits.RELEASED, commits.previous())] + [COMITY]
+        return [commits.program(commit, BUILD, note, commits.PLAIN)
+                for commit in names or (commits.RELEASED, commits.previous())] + [COMITY]
     except commits.Absent as why:
         return skip(str(why))
 
@@ -71,7 +74,8 @@ def recall(nodes, made):
         gone = made[node][0]["id"]
         check_equal(node("recall", gone, "--reason", "a mistake").code, OK, "%s recalls an object" % node.name)
         must(lambda: not any(gone in other.feed_ids() for other in nodes), 60, "it is gone everywhere", node.log_tail)
-        must(lambda: node("recall", "status", gone, "--json").value["complete"], 60, "and all said so", lambda: node("recall", "status", gone))
+        must(lambda: node("recall", "status", gone, "--json").value["complete"], 60, "and all said so",
+             lambda: node("recall", "status", gone))
 
 
 def group(nodes, admin):
@@ -109,14 +113,16 @@ def verify(nodes):
                     return False
                 code, value = said
                 known = value.get("all_told", True)  # the released version knows no such word
-                same = code == OK and value["same"] or asked is not nodes[-1]  # how an earlier commit judges what is not known is its own
+                # how an earlier commit judges what is not known is its own
+                same = code == OK and value["same"] or asked is not nodes[-1]
                 return same if known else same and [other.name in each for each in value["reasons"]] == [True]
             must(settled, 60, "%s verifies with %s" % (asked.name, other.name), lambda: asked("verify", "--with", other.name))
 
 
 @story
 def three_builds(place):
-    """They share, manage groups, recall and verify in all directions; then the released one's directory goes on with the newest program."""
+    """They share, manage groups, recall and verify in all directions; then the released one's directory goes on with the newest
+    program."""
     nodes = mesh(place)
     made = share(nodes, "first")
     for admin in nodes:
@@ -129,10 +135,12 @@ def three_builds(place):
     old.stop()
     old.program = COMITY
     place.start(old, link=False)
-    check_equal(sorted((feed_id(each), each["tlp"], each["author"]) for each in old.feed()), before, "an upgraded node has all its objects")
+    check_equal(sorted((feed_id(each), each["tlp"], each["author"]) for each in old.feed()), before,
+                "an upgraded node has all its objects")
     place.link(*nodes)
     share(nodes, "later")
-    must(lambda: (verdict(nodes[2], old) or [1])[0] == OK, 60, "now it tells, and both hold the same", lambda: nodes[2]("verify", "--with", old.name))
+    must(lambda: (verdict(nodes[2], old) or [1])[0] == OK, 60, "now it tells, and both hold the same",
+         lambda: nodes[2]("verify", "--with", old.name))
 
 
 def sealed_with(author, readers, partner, prefix):
@@ -147,8 +155,8 @@ def sealed_with(author, readers, partner, prefix):
 
 @story
 def older_own_nodes(place):
-    """An agency has a node of each release. All read and publish, also under `ml_kem` and with a pre-shared key, and the newest node says how
-    much the older ones weaken its seal."""
+    """An agency has a node of each release. All read and publish, also under `ml_kem` and with a pre-shared key, and the newest
+    node says how much the older ones weaken its seal."""
     try:
         first_release, second_release = [commits.program(commit, BUILD, note, commits.PLAIN) for commit in commits.RELEASES]
     except commits.Absent as why:
@@ -177,7 +185,8 @@ def older_own_nodes(place):
     key = os.path.join(place.dir, "psk")
     check_equal(newest("trust", "psk", "partner", "--create", key).code, OK, "a pre-shared key is made")
     check_equal(partner("trust", "psk", "oldest", "--file", key).code, OK, "and installed")
-    must(lambda: newest("trust", "psk", "--json").value["preshared"][0]["holding"] == 1, 60, "the partner proves it", newest.log_tail)
+    must(lambda: newest("trust", "psk", "--json").value["preshared"][0]["holding"] == 1, 60, "the partner proves it",
+         newest.log_tail)
     check_equal(sealed_with(newest, own + [partner], partner, "newest"), "X25519", "the first release weakens the epoch")
     matters = newest("matter", "list", "--json").out.decode()
     check(all(name in matters for name in ("trust-ml-kem-", "trust-keyless-", "trust-policy-keys-")), "matters say so", matters)
@@ -188,7 +197,8 @@ def older_own_nodes(place):
 
 @story
 def all_releases(place):
-    """Both releases and this version share and recall in all directions. An upgraded node keeps all, and its former program refuses the store."""
+    """Both releases and this version share and recall in all directions. An upgraded node keeps all, and its former program refuses
+    the store."""
     nodes = mesh(place, ("first", "second", "current"), commits.RELEASES)
     recall(nodes, share(nodes, "before"))
     for node in nodes[:2]:
@@ -211,7 +221,8 @@ def all_releases(place):
 
 @story
 def a_later_form(place):
-    """An object of a form that the released version cannot open goes to nobody who runs it, linked or not; the author hears who that is."""
+    """An object of a form that the released version cannot open goes to nobody who runs it, linked or not; the author hears who
+    that is."""
     released = builds()[0]
     author = Version(place, "author", os.path.join(BUILD, "tests", "e2e", "comity_new_form"))
     old, new = Version(place, "old", released), Version(place, "new", COMITY)
@@ -224,7 +235,8 @@ def a_later_form(place):
         objects, _ = indicators("later-form%d" % attempt, 1)
         said = author.publish(objects, "TLP:GREEN", [old, new])
         check_equal(said.code, REFUSED, "it is not published to both", said)
-        check(b"old runs a version that cannot open an object with a later form" in said.out + said.err, "who cannot open it is named, and what", said)
+        check(b"old runs a version that cannot open an object with a later form" in said.out + said.err,
+              "who cannot open it is named, and what", said)
         return objects[0]["id"]
     ids = [refused(1)]
     old.stop()
@@ -259,7 +271,8 @@ class Partner:
 
     def linked(self, node, output, *words):
         others = [each for each in self.nodes if each is not node]
-        return self.run("--cards", *(each.card_path for each in [node] + others), "--dictionary", os.path.join(ROOT, "crypto", "dictionary.c"),
+        return self.run("--cards", *(each.card_path for each in [node] + others), "--dictionary",
+                        os.path.join(ROOT, "crypto", "dictionary.c"),
                         *words, output=output)
 
 
@@ -273,7 +286,8 @@ def a_partner_in_python(place):
     """It reads from each build, answers its question of completeness, and publishes to it."""
     if not os.path.exists(PARTNER):
         skip("the shared folder is not beside this checkout")
-    if subprocess.run(["/usr/bin/python3", "-c", "import nacl, zmq, msgpack, zstandard, cryptography"], stderr=subprocess.DEVNULL, check=False).returncode:
+    if subprocess.run(["/usr/bin/python3", "-c", "import nacl, zmq, msgpack, zstandard, cryptography"], stderr=subprocess.DEVNULL,
+                      check=False).returncode:
         skip("a Python module of the partner is not installed")
     nodes = mesh(place)
     partner = Partner(place, "snake", nodes)
@@ -285,8 +299,10 @@ def a_partner_in_python(place):
             try:
                 must(lambda: partner.name in node.links(), 60, "it links with %s" % node.name, node.log_tail, lambda: read(heard))
                 node.publish_good(objects, "TLP:AMBER", [partner.name])
-                must(lambda: all(value in read(heard) for value in values), 60, "and reads what is published for it", node.log_tail, lambda: read(heard))
-                said = must(lambda: node("verify", "--with", partner.name, "--json").values, 60, "it answers how far it has each log", node.log_tail)
+                must(lambda: all(value in read(heard) for value in values), 60, "and reads what is published for it", node.log_tail,
+                     lambda: read(heard))
+                said = must(lambda: node("verify", "--with", partner.name, "--json").values, 60,
+                            "it answers how far it has each log", node.log_tail)
                 check_equal({row["state"] for row in said[0]["logs"]} - {"ahead"}, {"equal"}, "as it should", said)
             finally:
                 process.send_signal(signal.SIGTERM)

@@ -1,11 +1,13 @@
-"""world: stories whose nodes run in one process and in virtual time (tests/world/test_host.c), as they need no process of their own.
+"""world: stories whose nodes run in one process and in virtual time (tests/world/test_host.c), as they need no process of their
+own.
 
     @story
     @virtual
     def test_joint_operation(place): ...
 
-All that lib offers works as ever: nodes are asked by the program's commands, and `must` lets the nodes' time pass instead of the story's. There is no
-relay (`node.cut(other)` and `node.heal(other)` do it), no process id, and no web, live or hook process. COMITY_REAL=1 runs such stories with real ones.
+All that lib offers works as ever: nodes are asked by the program's commands, and `must` lets the nodes' time pass instead of the
+story's. There is no relay (`node.cut(other)` and `node.heal(other)` do it), no process id, and no web, live or hook process.
+COMITY_REAL=1 runs such stories with real ones.
 """
 import functools
 import os

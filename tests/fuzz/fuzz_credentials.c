@@ -1,4 +1,5 @@
-/* The file of console users, a reference to a key in a token, and an invitation's code: what is read can be written and read again. */
+/* The file of console users, a reference to a key in a token, and an invitation's code: what is read can be written and read
+   again. */
 #include "gossip/statements/invitation.h"
 #include "node/access/rights.h"
 #include "node/access/users.h"

@@ -1,4 +1,5 @@
-/* Markings as tags, cells, statements and conditions, and the file of answers about them. Conditions that were read can be written. */
+/* Markings as tags, cells, statements and conditions, and the file of answers about them. Conditions that were read can be
+   written. */
 #include "node/formats/markings/answers_file.h"
 #include "node/formats/markings/conditions.h"
 #include "node/formats/markings/scheme.h"

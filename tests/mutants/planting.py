@@ -1,11 +1,12 @@
 """planting: finds the place of a planted bug in the sources, and plants it.
 
-A bug is a piece of code and its replacement. The piece is compared token by token, so layout and comments may change. If it stands nowhere, the
-one place counts that differs from it only in a few names; the replacement then gets the new names, too."""
+A bug is a piece of code and its replacement. The piece is compared token by token, so layout and comments may change. If it stands
+nowhere, the one place counts that differs from it only in a few names; the replacement then gets the new names, too."""
 import re
 
 TOKEN = re.compile(r"""/\*.*?\*/|("(?:\\.|[^"\\\n])*"|'(?:\\.|[^'\\\n])*'|\w+|\S)""", re.S)
-KEYWORDS = set("bool break case const continue else enum false for goto if return sizeof static struct switch true void while".split())
+KEYWORDS = set(
+    "bool break case const continue else enum false for goto if return sizeof static struct switch true void while".split())
 RENAMED_MAX = 2  # and fewer than half of the piece's names
 
 

@@ -1,9 +1,9 @@
 #!/usr/bin/python3
-"""layers: checks that every folder of the source uses only the folders below it, and that the key and network processes cannot reach
-the JSON parser. Prints a line for each violation.
+"""layers: checks that every folder of the source uses only the folders below it, and that the key and network processes cannot
+reach the JSON parser. Prints a line for each violation.
 
-Usage: tests/rules/layers.py BUILD. The order is that of the table "Folders" in node/README.md. Includes are read from the sources, and calls
-from the object files in BUILD (nm)."""
+Usage: tests/rules/layers.py BUILD. The order is that of the table "Folders" in node/README.md. Includes are read from the sources,
+and calls from the object files in BUILD (nm)."""
 import glob
 import os
 import re

@@ -1,6 +1,6 @@
 #!/bin/sh
-# lint: linters over the files that were added after the released version: clang-tidy, shellcheck, pyflakes, and mypy for annotated Python
-# outside tests/. One TAP line a linter. Older files are left as they are.
+# lint: linters over the files that were added after the released version: clang-tidy, shellcheck, pyflakes, and mypy for annotated
+# Python outside tests/. One TAP line a linter. Older files are left as they are.
 set -u
 cd "$(dirname "$0")/../.." || exit 2
 number=0
@@ -47,9 +47,11 @@ make -s build/generated/tests/unit/schemas_found.h >/dev/null
 
 # The analyzer does not know that a failed assertion of cmocka ends a test: it judges the product alone.
 # shellcheck disable=SC2016 # the inner shell expands them
-tidy='flags=$1 checks=$2; shift 2; clang-tidy --quiet --config-file=tests/rules/clang-tidy.yaml --checks="$checks" "$@" -- -std=gnu11 -I. -Ibuild/generated $flags'
-# The analyzer gives up on a function after this many steps, so a fault that only a longer search finds stays unseen. Its own default,
-# COMITY_LINT_STEPS=225000, takes about seven times as long.
+tidy='flags=$1 checks=$2; shift 2
+    clang-tidy --quiet --config-file=tests/rules/clang-tidy.yaml --checks="$checks" "$@" -- \
+        -std=gnu11 -I. -Ibuild/generated $flags'
+# The analyzer gives up on a function after this many steps, so a fault that only a longer search finds stays unseen. Its own
+# default, COMITY_LINT_STEPS=225000, takes about seven times as long.
 paths="-Xclang -analyzer-config -Xclang max-nodes=${COMITY_LINT_STEPS:-10000}"
 lint "clang-tidy" clang-tidy "$(added '*.c' | grep -v '^tests/')" sh -c "$tidy" tidy "$flags $paths" ""
 lint "clang-tidy, tests" clang-tidy "$(added 'tests/*.c')" sh -c "$tidy" tidy "$flags -DTARGETS=X(fuzz_any)" "-clang-analyzer-*"

@@ -5,8 +5,10 @@ Usage: tests/rules/statements.py FILE... A comma may still join expressions in t
 import re
 import sys
 
-TOKEN = re.compile(r"""/\*.*?\*/|//[^\n]*|^[ \t]*\#(?:\\\n|[^\n])*|("(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*'|\w+|[-+*/%&|^<>=!]=|\S)""", re.S | re.M)
-TYPES = {"struct", "enum", "union", "const", "static", "unsigned", "typedef", "extern", "volatile", "char", "void", "int", "_Atomic"}
+TOKEN = re.compile(r"""/\*.*?\*/|//[^\n]*|^[ \t]*\#(?:\\\n|[^\n])*|"""
+                   r"""("(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*'|\w+|[-+*/%&|^<>=!]=|\S)""", re.S | re.M)
+TYPES = {"struct", "enum", "union", "const", "static", "unsigned", "typedef", "extern", "volatile", "char", "void", "int",
+         "_Atomic"}
 CLOSING = {"(": ")", "[": "]", "{": "}"}
 
 
@@ -40,7 +42,8 @@ class Source:
         return first in TYPES or second.isidentifier() or second == "*" and (third in ("*", "const") or fourth in "=,;[")
 
     def statement(self, at, found, alone=False):
-        """Adds (first token, its semicolon, whether it is a body without braces) for each plain statement. Returns the next token."""
+        """Adds (first token, its semicolon, whether it is a body without braces) for each plain statement. Returns the next
+        token."""
         words = self.words
         while words[at] in ("case", "default") or words[at + 1] == ":":
             at = words.index(":", at) + 1

@@ -5,7 +5,8 @@ import sys
 TABLE = "node/store/keys.h"
 COMMENT_OR_LITERAL = re.compile(r"""/\*.*?\*/|'(?:\\.|[^'\\])'|"(?:\\.|[^"\\])*\"""", re.S)
 # A literal that begins like a path, that is passed to the store as a key, or that a macro names as one.
-STRAY = re.compile(r'(?<!#include )(?<!\\)"[a-z][a-z-]+/[^" ]*"|store_\w*(?:meta\w*|erase_between)\([^,()]+, "[^"]*"|#define (?:\w+_)?KEY +"[^"]*"')
+STRAY = re.compile(r'(?<!#include )(?<!\\)"[a-z][a-z-]+/[^" ]*"|store_\w*(?:meta\w*|erase_between)\([^,()]+, "[^"]*"|#define '
+                   r'(?:\w+_)?KEY +"[^"]*"')
 
 
 def code_of(path):

@@ -124,7 +124,8 @@ newer() { files "$@" | grep -vxFf tests/rules/first-release.txt; }
 newer '*.c' '*.h' | xargs -r /usr/bin/python3 -B tests/rules/statements.py >"$found" 2>&1
 verdict "one statement a line"
 
-newer '*.c' '*.h' | LC_ALL=C.UTF-8 xargs -r grep -nE '^.{133}' /dev/null | cut -d: -f1,2 | sed 's/$/   (at most 132 columns)/' >"$found"
+newer '*.c' '*.h' '*.py' '*.sh' '*.js' '*.css' | LC_ALL=C.UTF-8 xargs -r grep -nE '^.{133}' /dev/null |
+    cut -d: -f1,2 | sed 's/$/   (at most 132 columns)/' >"$found"
 verdict "lines end at column 132"
 
 # --- sizes ----------------------------------------------------------------------------------------------------------------

@@ -1,5 +1,6 @@
 #!/bin/sh
-# schemas: prints the header that lists every table of fields (gossip/codec/schema.h) in the given sources, for tests/unit/support/schemas.h.
+# schemas: prints the header that lists every table of fields (gossip/codec/schema.h) in the given sources, for
+# tests/unit/support/schemas.h.
 set -eu
 export LC_ALL=C
 table='^(SCHEMA|LAYOUT)(_[A-Z]+)*\('

@@ -1,18 +1,28 @@
-// app: the frame around the pages, and the way from one to the next. An address ("#search?value=evil.example") shows the same page to whoever opens it.
+// app: the frame around the pages, and the way from one to the next. An address ("#search?value=evil.example") shows the same page
+// to whoever opens it.
 import { ask, asker, events, self } from "./ask.js";
 import { command, copier, el, foreign, problem, tlp, when } from "./show.js";
 import { choose, language, languages, t } from "./words.js";
 
 // Pages, and who may open them. Each is a module of its name, which is loaded when it is wanted or nothing else is to do.
 const readers = ["reader", "analyst", "officer", "operator"];
-const pages = { today: readers, search: readers, work: readers.slice(1), feed: readers, mesh: readers.slice(1), ledger: readers.slice(2) };
+const pages = {
+  today: readers,
+  search: readers,
+  work: readers.slice(1),
+  feed: readers,
+  mesh: readers.slice(1),
+  ledger: readers.slice(2),
+};
 const load = (name) => import("./" + name + ".js");
 
 let user = null;
 let shown = null; // {name, stop}
 
 const address = (name, fields = {}) => {
-  const query = new URLSearchParams(Object.entries(fields).filter(([, value]) => value !== "" && value !== null && value !== undefined)).toString();
+  const query = new URLSearchParams(
+    Object.entries(fields).filter(([, value]) => value !== "" && value !== null && value !== undefined),
+  ).toString();
   return "#" + name + (query ? "?" + query : "");
 };
 
@@ -24,16 +34,53 @@ function where() {
 // --- the frame ---
 
 function account() {
-  const sessions = el("ul", { class: "plain" }, user.sessions.map((each) => el("li", {}, when(each.began), " ", foreign(each.address), " ",
-    el("button", { type: "button", class: "link", onclick: () => leave(each.number) }, t("session.end")))));
-  return el("details", { class: "who" }, el("summary", {}, el("bdi", {}, user.name), el("span", { class: "quiet wide" }, " " + t("role." + user.role))),
-    el("div", {},
+  const sessions = el(
+    "ul",
+    { class: "plain" },
+    user.sessions.map((each) =>
+      el(
+        "li",
+        {},
+        when(each.began),
+        " ",
+        foreign(each.address),
+        " ",
+        el("button", { type: "button", class: "link", onclick: () => leave(each.number) }, t("session.end")),
+      ),
+    ),
+  );
+  return el(
+    "details",
+    { class: "who" },
+    el("summary", {}, el("bdi", {}, user.name), el("span", { class: "quiet wide" }, " " + t("role." + user.role))),
+    el(
+      "div",
+      {},
       el("p", {}, t("sees"), " ", tlp(user.label)),
       el("div", {}, el("strong", {}, t("sessions")), sessions),
-      el("label", {}, el("span", {}, t("language")), el("select", { onchange: (event) => choose(event.target.value) },
-        Object.entries(languages).map(([key, name]) => el("option", { value: key, selected: key === language }, name)))),
-      el("label", { class: "check" }, el("input", { type: "checkbox", checked: localStorage.getItem("keys") !== "no", onchange: (event) => localStorage.setItem("keys", event.target.checked ? "yes" : "no") }), el("span", {}, t("keys"))),
-      el("button", { type: "button", onclick: () => leave(user.session) }, t("logout"))));
+      el(
+        "label",
+        {},
+        el("span", {}, t("language")),
+        el(
+          "select",
+          { onchange: (event) => choose(event.target.value) },
+          Object.entries(languages).map(([key, name]) => el("option", { value: key, selected: key === language }, name)),
+        ),
+      ),
+      el(
+        "label",
+        { class: "check" },
+        el("input", {
+          type: "checkbox",
+          checked: localStorage.getItem("keys") !== "no",
+          onchange: (event) => localStorage.setItem("keys", event.target.checked ? "yes" : "no"),
+        }),
+        el("span", {}, t("keys")),
+      ),
+      el("button", { type: "button", onclick: () => leave(user.session) }, t("logout")),
+    ),
+  );
 }
 
 async function leave(number) {
@@ -42,23 +89,52 @@ async function leave(number) {
 }
 
 function frame() {
-  const find = el("input", { type: "search", name: "value", "aria-label": t("search.label"), placeholder: t("search.hint"), autocomplete: "off", spellcheck: "false", autocapitalize: "none" });
+  const find = el("input", {
+    type: "search",
+    name: "value",
+    "aria-label": t("search.label"),
+    placeholder: t("search.hint"),
+    autocomplete: "off",
+    spellcheck: "false",
+    autocapitalize: "none",
+  });
   const form = el("form", { class: "find", role: "search" }, find);
   form.addEventListener("submit", (event) => {
     event.preventDefault();
     if (find.value.trim()) location.hash = address("search", { value: find.value.trim() });
   });
-  const links = Object.keys(pages).filter((name) => pages[name].includes(user.role)).map((name) => el("a", { href: "#" + name, "data-page": name }, t("page." + name)));
+  const links = Object.keys(pages)
+    .filter((name) => pages[name].includes(user.role))
+    .map((name) => el("a", { href: "#" + name, "data-page": name }, t("page." + name)));
   document.body.replaceChildren(
-    el("a", { class: "skip", href: "#", onclick: (event) => { event.preventDefault(); document.querySelector("main").focus(); } }, t("skip")),
-    el("header", { class: "top" }, el("div", { class: "brand" }, el("img", { src: "icon.svg", alt: "Comity" }), foreign(user.agency, 60)),
-      el("nav", { class: "pages", "aria-label": t("pages") }, links), form, account()),
-    el("main", { tabindex: "-1" }), el("footer", { class: "command" }, el("span", {}, t("command")), el("code", {}), el("i", {})),
+    el(
+      "a",
+      {
+        class: "skip",
+        href: "#",
+        onclick: (event) => {
+          event.preventDefault();
+          document.querySelector("main").focus();
+        },
+      },
+      t("skip"),
+    ),
+    el(
+      "header",
+      { class: "top" },
+      el("div", { class: "brand" }, el("img", { src: "icon.svg", alt: "Comity" }), foreign(user.agency, 60)),
+      el("nav", { class: "pages", "aria-label": t("pages") }, links),
+      form,
+      account(),
+    ),
+    el("main", { tabindex: "-1" }),
+    el("footer", { class: "command" }, el("span", {}, t("command")), el("code", {}), el("i", {})),
   );
 }
 
 function tell(...words) {
-  const text = command(...words), footer = document.querySelector("footer.command");
+  const text = command(...words),
+    footer = document.querySelector("footer.command");
   footer.querySelector("code").textContent = text;
   footer.lastChild.replaceWith(copier(text));
 }
@@ -79,7 +155,13 @@ function pill(text, take) {
 }
 
 // The same pieces in the same order? Then only numbers and words differ, and nothing moves when they change in their places.
-const alike = (a, b) => a.nodeType === b.nodeType && a.nodeName === b.nodeName && (a.nodeType !== 1 || (a.dataset?.key === b.dataset?.key && a.childNodes.length === b.childNodes.length && [...a.childNodes].every((each, at) => alike(each, b.childNodes[at]))));
+const alike = (a, b) =>
+  a.nodeType === b.nodeType &&
+  a.nodeName === b.nodeName &&
+  (a.nodeType !== 1 ||
+    (a.dataset?.key === b.dataset?.key &&
+      a.childNodes.length === b.childNodes.length &&
+      [...a.childNodes].every((each, at) => alike(each, b.childNodes[at]))));
 
 function patch(a, b) {
   if (a.nodeType === 3 && a.data !== b.data) a.data = b.data;
@@ -94,8 +176,10 @@ const keeper = (main, signal) => (load, draw) => {
     if (document.hidden) return;
     const next = el("main", {}, ...draw(await load()));
     if (signal.aborted) return;
-    const now = [...main.childNodes], then = [...next.childNodes];
-    if (now.length === then.length && now.every((each, at) => alike(each, then[at]))) now.forEach((each, at) => patch(each, then[at]));
+    const now = [...main.childNodes],
+      then = [...next.childNodes];
+    if (now.length === then.length && now.every((each, at) => alike(each, then[at])))
+      now.forEach((each, at) => patch(each, then[at]));
     else pill(t("news.page"), () => main.replaceChildren(...then));
   };
   const timer = setInterval(() => turn().catch(() => {}), PERIOD);
@@ -108,7 +192,8 @@ async function show() {
   const { name, fields } = where();
   if (name.startsWith("welcome/")) return start();
   if (!user) return;
-  const find = document.querySelector(".find input"), main = document.querySelector("main");
+  const find = document.querySelector(".find input"),
+    main = document.querySelector("main");
   if (find && name !== "search") find.value = "";
   if (shown) shown.abort();
   shown = new AbortController();
@@ -164,7 +249,15 @@ async function start() {
 
 // "/" leads to the search field, unless somebody is typing or has switched it off.
 addEventListener("keydown", (event) => {
-  if (event.key !== "/" || event.ctrlKey || event.metaKey || event.altKey || localStorage.getItem("keys") === "no" || /^(INPUT|SELECT|TEXTAREA)$/.test(event.target.tagName)) return;
+  if (
+    event.key !== "/" ||
+    event.ctrlKey ||
+    event.metaKey ||
+    event.altKey ||
+    localStorage.getItem("keys") === "no" ||
+    /^(INPUT|SELECT|TEXTAREA)$/.test(event.target.tagName)
+  )
+    return;
   event.preventDefault();
   document.querySelector(".find input")?.select();
 });
@@ -180,7 +273,8 @@ events.addEventListener("ended", enter);
 // The menu of the account closes by itself.
 function menu_close(event) {
   const menu = document.querySelector("details.who[open]");
-  if (!menu || (event.type === "click" && menu.contains(event.target)) || (event.type === "keydown" && event.key !== "Escape")) return;
+  if (!menu || (event.type === "click" && menu.contains(event.target)) || (event.type === "keydown" && event.key !== "Escape"))
+    return;
   menu.open = false;
   if (event.type === "keydown") menu.querySelector("summary").focus();
 }

@@ -9,25 +9,38 @@ const HIGHEST = 30000000; // pixels of the list: browsers draw nothing beyond 33
 const MANY = 50; // new ones that are told one by one
 
 // What a row needs.
-const slim = ({ cursor, author, tlp: label, arrived, object: said }) => ({ cursor, author, label, arrived, type: said.type, id: said.id, title: String(title(said)).slice(0, 200) });
+const slim = ({ cursor, author, tlp: label, arrived, object: said }) => ({
+  cursor,
+  author,
+  label,
+  arrived,
+  type: said.type,
+  id: said.id,
+  title: String(title(said)).slice(0, 200),
+});
 
-// How deep in a list of any length somebody has scrolled, in pixels. A browser's scrollbar ends at HIGHEST: drawn far it leads to its part of the list, and
-// short ways are as long as they are.
+// How deep in a list of any length somebody has scrolled, in pixels. A browser's scrollbar ends at HIGHEST: drawn far it leads to
+// its part of the list, and short ways are as long as they are.
 function scroller(box, space) {
-  let top = 0, last = 0, high = 0;
-  const deepest = () => Math.max(0, high - box.clientHeight), range = () => Math.max(1, box.scrollHeight - box.clientHeight);
+  let top = 0,
+    last = 0,
+    high = 0;
+  const deepest = () => Math.max(0, high - box.clientHeight),
+    range = () => Math.max(1, box.scrollHeight - box.clientHeight);
   return {
     long(pixels) {
       high = pixels;
       space.style.height = Math.min(high, HIGHEST) + "px";
     },
     moved() {
-      const now = box.scrollTop, way = now - last;
+      const now = box.scrollTop,
+        way = now - last;
       last = now;
       if (high <= HIGHEST) return (top = now);
       if (Math.abs(way) > 3 * box.clientHeight) return (top = (now / range()) * deepest());
       top = Math.min(deepest(), Math.max(0, top + way));
-      if ((now <= 0 && top > 0) || (now >= range() && top < deepest())) box.scrollTop = last = Math.round((top / deepest()) * range());
+      if ((now <= 0 && top > 0) || (now >= range() && top < deepest()))
+        box.scrollTop = last = Math.round((top / deepest()) * range());
       return top;
     },
     top: () => top,
@@ -37,17 +50,40 @@ function scroller(box, space) {
 
 export async function show({ main, fields, signal, tell, pill }) {
   const filter = fields.filter || "";
-  // `rows` are those from number `base` on. Without a filter the list is about as long as the newest one's cursor says, so that the scrollbar leads anywhere.
-  let rows = [], base = 0, total = 0, newest = 0, before = 0, all = false, busy = false;
-  const entry = el("input", { name: "filter", value: filter, "aria-label": t("filter"), placeholder: 'kind = domain and tlp <= green', spellcheck: "false", autocapitalize: "none", class: "value" });
+  // `rows` are those from number `base` on. Without a filter the list is about as long as the newest one's cursor says, so that the
+  // scrollbar leads anywhere.
+  let rows = [],
+    base = 0,
+    total = 0,
+    newest = 0,
+    before = 0,
+    all = false,
+    busy = false;
+  const entry = el("input", {
+    name: "filter",
+    value: filter,
+    "aria-label": t("filter"),
+    placeholder: "kind = domain and tlp <= green",
+    spellcheck: "false",
+    autocapitalize: "none",
+    class: "value",
+  });
   const form = el("form", { class: "filter" }, entry, el("button", {}, t("filter")));
   form.addEventListener("submit", (event) => {
     event.preventDefault();
     location.hash = entry.value.trim() ? "#feed?filter=" + encodeURIComponent(entry.value.trim()) : "#feed";
   });
-  const status = el("p", { class: "quiet", role: "status" }), space = el("ol", { class: "rows" }), box = el("div", { class: "scroll", tabindex: "0", role: "region", "aria-label": t("page.feed") }, space), detail = el("div", { class: "detail" }, el("p", { class: "empty wide" }, t("choose")));
-  const way = scroller(box, space), seen = () => Math.ceil(box.clientHeight / HIGH);
-  main.replaceChildren(el("div", { class: "head" }, el("h1", { tabindex: "-1" }, t("page.feed")), status), form, el("div", { class: "split" }, box, detail));
+  const status = el("p", { class: "quiet", role: "status" }),
+    space = el("ol", { class: "rows" }),
+    box = el("div", { class: "scroll", tabindex: "0", role: "region", "aria-label": t("page.feed") }, space),
+    detail = el("div", { class: "detail" }, el("p", { class: "empty wide" }, t("choose")));
+  const way = scroller(box, space),
+    seen = () => Math.ceil(box.clientHeight / HIGH);
+  main.replaceChildren(
+    el("div", { class: "head" }, el("h1", { tabindex: "-1" }, t("page.feed")), status),
+    form,
+    el("div", { class: "split" }, box, detail),
+  );
   tell("feed", filter ? "--filter" : null, filter || null);
 
   const open = async (row) => {
@@ -57,11 +93,25 @@ export async function show({ main, fields, signal, tell, pill }) {
     if (matchMedia("(max-width: 900px)").matches) detail.scrollIntoView({ behavior: "smooth" });
   };
   const draw = () => {
-    const first = Math.max(0, Math.floor(way.top() / HIGH) - 10 - base), last = Math.max(0, Math.floor(way.top() / HIGH) + seen() + 10 - base);
+    const first = Math.max(0, Math.floor(way.top() / HIGH) - 10 - base),
+      last = Math.max(0, Math.floor(way.top() / HIGH) + seen() + 10 - base);
     const kept = new Map([...space.children].map((each) => [each.dataset.key, each]));
     const wanted = rows.slice(first, last).map((row, at) => {
-      const node = kept.get(String(row.cursor)) || el("li", { "data-key": row.cursor }, el("button", { type: "button", onclick: () => open(row).catch((error) => detail.replaceChildren(problem(error))) },
-        el("span", { class: "time" }, when(row.arrived)), tlp(row.label), line(row.title), el("span", { class: "quiet wide" }, line(row.type)), el("span", { class: "quiet" }, line(row.author))));
+      const node =
+        kept.get(String(row.cursor)) ||
+        el(
+          "li",
+          { "data-key": row.cursor },
+          el(
+            "button",
+            { type: "button", onclick: () => open(row).catch((error) => detail.replaceChildren(problem(error))) },
+            el("span", { class: "time" }, when(row.arrived)),
+            tlp(row.label),
+            line(row.title),
+            el("span", { class: "quiet wide" }, line(row.type)),
+            el("span", { class: "quiet" }, line(row.author)),
+          ),
+        );
       node.style.top = way.place((base + first + at) * HIGH);
       return node;
     });
@@ -70,7 +120,7 @@ export async function show({ main, fields, signal, tell, pill }) {
   };
 
   const begin = (from) => {
-    rows = [], base = from, all = false, before = from === 0 ? 0 : Math.max(1, newest - from + 1);
+    ((rows = []), (base = from), (all = false), (before = from === 0 ? 0 : Math.max(1, newest - from + 1)));
   };
   // Are there too few rows for what is in sight? Somewhere else they begin anew.
   const short = () => {
@@ -83,10 +133,11 @@ export async function show({ main, fields, signal, tell, pill }) {
     busy = true;
     try {
       while (short()) {
-        const into = rows, answer = await ask("newest", { filter, before, limit: 200 }, signal);
+        const into = rows,
+          answer = await ask("newest", { filter, before, limit: 200 }, signal);
         if (into !== rows) continue; // they began anew meanwhile
         if (base === 0 && rows.length === 0) newest = answer.objects[0]?.cursor || 0;
-        before = answer.before, all = before === 0;
+        ((before = answer.before), (all = before === 0));
         rows.push(...answer.objects.map(slim));
         total = all || filter ? base + rows.length : Math.max(newest, base + rows.length);
         way.long(total * HIGH);
@@ -99,11 +150,15 @@ export async function show({ main, fields, signal, tell, pill }) {
     }
   };
   const quietly = (promise) => promise.catch((error) => signal.aborted || (status.textContent = error.message));
-  box.addEventListener("scroll", () => {
-    way.moved();
-    draw();
-    quietly(load());
-  }, { passive: true });
+  box.addEventListener(
+    "scroll",
+    () => {
+      way.moved();
+      draw();
+      quietly(load());
+    },
+    { passive: true },
+  );
   addEventListener("resize", draw, { signal });
   await load();
 

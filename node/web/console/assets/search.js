@@ -8,40 +8,105 @@ const MOST = 1024; // objects that the node looks at for one value
 
 // Other values in the patterns of the same objects.
 function related(objects, value) {
-  const found = new Map(), same = value.toLowerCase();
+  const found = new Map(),
+    same = value.toLowerCase();
   for (const each of objects)
     for (const text of quoted(each.object.pattern)) if (text.toLowerCase() !== same) found.set(text, (found.get(text) || 0) + 1);
-  return [...found].sort((a, b) => b[1] - a[1]).slice(0, 12).map(([text]) => text);
+  return [...found]
+    .sort((a, b) => b[1] - a[1])
+    .slice(0, 12)
+    .map(([text]) => text);
 }
 
 const words = { counts: "score.counts", copy: "score.copy", expired: "score.expired", harmless: "score.harmless" };
 
 function summary(answer, value) {
-  const objects = answer.objects, authors = [...new Set(objects.map((each) => each.author))], more = related(objects, value);
-  const times = objects.map((each) => each.object.modified || each.object.created || each.arrived).filter(Boolean).sort();
-  const seen = Math.max(0, ...objects.map((each) => each.sightings?.seen || 0)), alarms = Math.max(0, ...objects.map((each) => each.sightings?.false_positive || 0));
+  const objects = answer.objects,
+    authors = [...new Set(objects.map((each) => each.author))],
+    more = related(objects, value);
+  const times = objects
+    .map((each) => each.object.modified || each.object.created || each.arrived)
+    .filter(Boolean)
+    .sort();
+  const seen = Math.max(0, ...objects.map((each) => each.sightings?.seen || 0)),
+    alarms = Math.max(0, ...objects.map((each) => each.sightings?.false_positive || 0));
   const fact = (name, ...content) => el("div", {}, el("dt", {}, name), el("dd", {}, content));
-  return el("div", { class: "summary" },
-    answer.score ? el("details", { class: "score" }, el("summary", {}, el("strong", {}, number(answer.score.points)), el("span", {}, t("score"))),
-      el("ul", { class: "plain" }, answer.score.reports.map((each) => el("li", {}, foreign(each.author, 60), ": ", t(words[each.counts] || "score.counts"), each.confidence === null ? "" : ", " + t("confidence", { count: each.confidence }), " → " + each.percent + " %")),
-        answer.score.seen_by ? el("li", {}, t("score.seen", { count: answer.score.seen_by })) : null, answer.score.false_positive_for ? el("li", {}, t("score.false", { count: answer.score.false_positive_for })) : null)) : null,
-    el("dl", {}, fact(t("reported.by"), authors.slice(0, 6).map((each, at) => [at > 0 ? ", " : "", foreign(each, 60)]), authors.length > 6 ? " " + t("and.more", { count: authors.length - 6 }) : ""),
+  return el(
+    "div",
+    { class: "summary" },
+    answer.score
+      ? el(
+          "details",
+          { class: "score" },
+          el("summary", {}, el("strong", {}, number(answer.score.points)), el("span", {}, t("score"))),
+          el(
+            "ul",
+            { class: "plain" },
+            answer.score.reports.map((each) =>
+              el(
+                "li",
+                {},
+                foreign(each.author, 60),
+                ": ",
+                t(words[each.counts] || "score.counts"),
+                each.confidence === null ? "" : ", " + t("confidence", { count: each.confidence }),
+                " → " + each.percent + " %",
+              ),
+            ),
+            answer.score.seen_by ? el("li", {}, t("score.seen", { count: answer.score.seen_by })) : null,
+            answer.score.false_positive_for ? el("li", {}, t("score.false", { count: answer.score.false_positive_for })) : null,
+          ),
+        )
+      : null,
+    el(
+      "dl",
+      {},
+      fact(
+        t("reported.by"),
+        authors.slice(0, 6).map((each, at) => [at > 0 ? ", " : "", foreign(each, 60)]),
+        authors.length > 6 ? " " + t("and.more", { count: authors.length - 6 }) : "",
+      ),
       fact(t("said"), when(times[0]), times.length > 1 && times.at(-1) !== times[0] ? [" – ", when(times.at(-1))] : ""),
-      fact(t("seen"), seen ? t("times", { count: seen }) : t("seen.never"), alarms ? [" · ", t("false.alarms", { count: alarms })] : ""),
-      more.length > 0 ? el("div", { class: "row" }, el("dt", {}, t("related")), el("dd", {}, el("span", { class: "chips" }, more.map((each) => el("a", { href: "#search?value=" + encodeURIComponent(each), class: "chip value" }, line(each)))))) : null));
+      fact(
+        t("seen"),
+        seen ? t("times", { count: seen }) : t("seen.never"),
+        alarms ? [" · ", t("false.alarms", { count: alarms })] : "",
+      ),
+      more.length > 0
+        ? el(
+            "div",
+            { class: "row" },
+            el("dt", {}, t("related")),
+            el(
+              "dd",
+              {},
+              el(
+                "span",
+                { class: "chips" },
+                more.map((each) => el("a", { href: "#search?value=" + encodeURIComponent(each), class: "chip value" }, line(each))),
+              ),
+            ),
+          )
+        : null,
+    ),
+  );
 }
 
 // Names and texts take longer: what is found is shown at once, and the search can be ended.
 async function names(value, place, signal) {
-  const list = el("div", { class: "objects" }), status = el("span", { role: "status" }), own = new AbortController();
+  const list = el("div", { class: "objects" }),
+    status = el("span", { role: "status" }),
+    own = new AbortController();
   const stop = el("button", { type: "button", onclick: () => own.abort() }, t("stop"));
   place.replaceChildren(section([t("in.names"), " ", el("small", {}, status), " ", stop], list));
   signal.addEventListener("abort", () => own.abort());
-  let before = 0, looked = 0, found = 0;
+  let before = 0,
+    looked = 0,
+    found = 0;
   try {
     do {
       const answer = await ask("newest", { words: value, before, limit: 50 }, own.signal);
-      before = answer.before, looked += answer.looked, found += answer.objects.length;
+      ((before = answer.before), (looked += answer.looked), (found += answer.objects.length));
       list.append(...answer.objects.map((each) => object(each)));
       status.textContent = t("looked", { count: found, looked });
     } while (before !== 0 && found < 200);
@@ -53,7 +118,8 @@ async function names(value, place, signal) {
 }
 
 export async function show({ main, fields, signal, tell }) {
-  const value = (fields.value || "").trim(), field = document.querySelector(".find input");
+  const value = (fields.value || "").trim(),
+    field = document.querySelector(".find input");
   if (field) field.value = value;
   if (!value) {
     main.replaceChildren(el("h1", { tabindex: "-1" }, t("page.search")), empty(t("search.help")));
@@ -63,8 +129,26 @@ export async function show({ main, fields, signal, tell }) {
   const id = /^[a-z0-9-]+--[0-9a-f-]{36}$/i.test(value);
   const answer = await ask("search", { value }, signal);
   const more = el("div", {});
-  main.replaceChildren(el("div", { class: "head" }, el("h1", { tabindex: "-1", class: "value" }, foreign(value, 200)), el("span", { class: "quiet" }, t(answer.found < MOST ? "found" : "found.least", { count: answer.found }))),
-    answer.found > 0 && !id ? summary(answer, value) : "", answer.found > 0 ? section(t("objects"), el("div", { class: "objects" }, answer.objects.map((each) => object(each, answer.found === 1)))) : "", more);
+  main.replaceChildren(
+    el(
+      "div",
+      { class: "head" },
+      el("h1", { tabindex: "-1", class: "value" }, foreign(value, 200)),
+      el("span", { class: "quiet" }, t(answer.found < MOST ? "found" : "found.least", { count: answer.found })),
+    ),
+    answer.found > 0 && !id ? summary(answer, value) : "",
+    answer.found > 0
+      ? section(
+          t("objects"),
+          el(
+            "div",
+            { class: "objects" },
+            answer.objects.map((each) => object(each, answer.found === 1)),
+          ),
+        )
+      : "",
+    more,
+  );
   tell(id ? "get" : "search", value);
   if (answer.found === 0) names(value, more, signal).catch(() => {});
   else if (!id) more.append(el("button", { type: "button", onclick: () => names(value, more, signal) }, t("search.names")));

@@ -5,7 +5,12 @@ import { locale, t } from "./words.js";
 export function el(tag, props, ...children) {
   const node = document.createElement(tag);
   fill(node, props);
-  node.append(...children.flat(9).filter((each) => each !== null && each !== undefined && each !== false).map((each) => (each instanceof Node ? each : String(each))));
+  node.append(
+    ...children
+      .flat(9)
+      .filter((each) => each !== null && each !== undefined && each !== false)
+      .map((each) => (each instanceof Node ? each : String(each))),
+  );
   return node;
 }
 
@@ -28,7 +33,11 @@ export function svg(tag, props, ...children) {
 // --- foreign text ---
 
 // Characters that turn or hide others are named instead: what stands there is what is read.
-const hidden = /[\u0000-\u0008\u000b-\u001f\u007f-\u009f\u00ad\u061c\u180e\u200b-\u200f\u202a-\u202e\u2060-\u206f\ufeff\ufff9-\ufffb]|\udb40[\udc00-\udfff]/g;
+const hidden = new RegExp(
+  String.raw`[\u0000-\u0008\u000b-\u001f\u007f-\u009f\u00ad\u061c\u180e` +
+    String.raw`\u200b-\u200f\u202a-\u202e\u2060-\u206f\ufeff\ufff9-\ufffb]|\udb40[\udc00-\udfff]`,
+  "g",
+);
 
 function pieces(text) {
   const parts = [];
@@ -47,7 +56,11 @@ export function foreign(text, most = 300) {
   text = String(text ?? "");
   const letters = text.length > most ? Array.from(text) : null;
   if (!letters || letters.length <= most) return el("bdi", { class: "foreign" }, pieces(text));
-  const rest = el("button", { type: "button", class: "more", "aria-label": t("more.all") }, t("more", { count: letters.length - most }));
+  const rest = el(
+    "button",
+    { type: "button", class: "more", "aria-label": t("more.all") },
+    t("more", { count: letters.length - most }),
+  );
   const node = el("bdi", { class: "foreign" }, pieces(letters.slice(0, most).join("")), "… ", rest);
   rest.addEventListener("click", (event) => {
     event.preventDefault();
@@ -57,11 +70,23 @@ export function foreign(text, most = 300) {
 }
 
 // One line of it, for tables: the end is cut by the page's width.
-export const line = (text) => el("bdi", { class: "foreign line", title: String(text ?? "").slice(0, 400) }, pieces(String(text ?? "").slice(0, 400)));
+export const line = (text) =>
+  el("bdi", { class: "foreign line", title: String(text ?? "").slice(0, 400) }, pieces(String(text ?? "").slice(0, 400)));
 
 // --- labels and times ---
 
-export const tlp = (label) => el("span", { class: "tlp " + String(label).toLowerCase().replace(/[^a-z]/g, "-") }, label);
+export const tlp = (label) =>
+  el(
+    "span",
+    {
+      class:
+        "tlp " +
+        String(label)
+          .toLowerCase()
+          .replace(/[^a-z]/g, "-"),
+    },
+    label,
+  );
 
 const clock = new Intl.DateTimeFormat(locale, { hour: "2-digit", minute: "2-digit" });
 const day = new Intl.DateTimeFormat(locale, { day: "numeric", month: "short", hour: "2-digit", minute: "2-digit" });
@@ -78,12 +103,17 @@ export function when(moment) {
   return el("time", { datetime: date.toISOString(), title: full.format(date) }, text);
 }
 
-export const date = (moment) => (moment ? new Date(moment).toLocaleDateString(locale, { day: "numeric", month: "short", timeZone: "UTC" }) : "–"); // of a whole day
+export const date = (moment) =>
+  moment ? new Date(moment).toLocaleDateString(locale, { day: "numeric", month: "short", timeZone: "UTC" }) : "–"; // of a whole day
 
 // "in 3 hours", "2 days ago"
 export function distance(moment) {
   const seconds = (new Date(moment) - Date.now()) / 1000;
-  for (const [unit, size] of [["day", 86400], ["hour", 3600], ["minute", 60]])
+  for (const [unit, size] of [
+    ["day", 86400],
+    ["hour", 3600],
+    ["minute", 60],
+  ])
     if (Math.abs(seconds) >= size) return relative.format(Math.round(seconds / size), unit);
   return relative.format(Math.round(seconds), "second");
 }
@@ -91,7 +121,12 @@ export function distance(moment) {
 // --- commands ---
 
 const quoted = (word) => (/^[A-Za-z0-9_@%+=:,./-]+$/.test(word) ? word : "'" + word.replace(/'/g, "'\\''") + "'");
-export const command = (...words) => "comity " + words.filter((each) => each !== null && each !== undefined && each !== "").map((each) => quoted(String(each))).join(" ");
+export const command = (...words) =>
+  "comity " +
+  words
+    .filter((each) => each !== null && each !== undefined && each !== "")
+    .map((each) => quoted(String(each)))
+    .join(" ");
 
 export function copier(text) {
   const button = el("button", { type: "button", class: "copy" }, t("copy"));
@@ -117,6 +152,23 @@ export const section = (title, ...children) => el("section", {}, el("h2", {}, ti
 // Rows of cells. A column is {head, cell: row => node, class}.
 export function table(caption, columns, rows, props = {}) {
   const cells = (row) => columns.map((column) => el("td", { class: column.class }, column.cell(row)));
-  return el("table", props, el("caption", { class: "unseen" }, caption), el("thead", {}, el("tr", {}, columns.map((column) => el("th", { scope: "col", class: column.class }, column.head)))),
-    el("tbody", {}, rows.map((row) => el("tr", { "data-key": row.key }, cells(row)))));
+  return el(
+    "table",
+    props,
+    el("caption", { class: "unseen" }, caption),
+    el(
+      "thead",
+      {},
+      el(
+        "tr",
+        {},
+        columns.map((column) => el("th", { scope: "col", class: column.class }, column.head)),
+      ),
+    ),
+    el(
+      "tbody",
+      {},
+      rows.map((row) => el("tr", { "data-key": row.key }, cells(row))),
+    ),
+  );
 }

@@ -35,7 +35,9 @@ export default {
   "page.ledger": "Protokoll",
   "search.label": "Wert, Kennung, Namen oder Wörter suchen",
   "search.hint": "Wert, Kennung, Name, Wörter",
-  "search.help": "Geben Sie oben einen Wert, eine Kennung, einen Namen oder Wörter ein. Entschärfte Formen wie evil[.]example werden verstanden.",
+  "search.help":
+    "Geben Sie oben einen Wert, eine Kennung, einen Namen oder Wörter ein. " +
+    "Entschärfte Formen wie evil[.]example werden verstanden.",
   "keys": "Die Taste „/“ führt zum Suchfeld",
   "period": "Zeitraum",
   "hours.24": "24 Stunden",
@@ -186,7 +188,8 @@ export default {
   "time": "Zeit",
   "details": "Einzelheiten",
   "details.gone": "(gelöscht)",
-  "error.ERR_EXPIRED": "Dieser Link wurde schon benutzt oder ist abgelaufen. Bitten Sie Ihren Betreiber um einen neuen: comity user link NAME",
+  "error.ERR_EXPIRED":
+    "Dieser Link wurde schon benutzt oder ist abgelaufen. Bitten Sie Ihren Betreiber um einen neuen: comity user link NAME",
   "error.ERR_DENIED": "Ihre Rolle darf das nicht sehen.",
   "again": "Noch einmal versuchen",
   "figure.waiting": "wartend",

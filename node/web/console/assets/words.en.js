@@ -71,7 +71,10 @@ export default {
   "objects": "Objects",
   "change": "Change",
   "others": "others",
-  "chart": ["One object in this period, {before} in the previous one", "{count} objects in this period, {before} in the previous one"],
+  "chart": [
+    "One object in this period, {before} in the previous one",
+    "{count} objects in this period, {before} in the previous one",
+  ],
   "due": "due {when}",
   "all": "All {count}",
   "matter.trust": "trust",

@@ -2,7 +2,9 @@
 export const languages = { en: "English", de: "Deutsch" };
 
 const chosen = localStorage.getItem("language");
-export const language = languages[chosen] ? chosen : (navigator.languages || ["en"]).map((each) => each.slice(0, 2)).find((each) => languages[each]) || "en";
+export const language = languages[chosen]
+  ? chosen
+  : (navigator.languages || ["en"]).map((each) => each.slice(0, 2)).find((each) => languages[each]) || "en";
 
 const { default: texts } = await import("./words." + language + ".js");
 
@@ -15,7 +17,9 @@ export function choose(name) {
 export function t(key, values = {}) {
   let text = texts[key] ?? key;
   if (Array.isArray(text)) text = text[Number(values.count) === 1 ? 0 : 1];
-  return text.replace(/\{(\w+)\}/g, (whole, name) => (name in values ? String(typeof values[name] === "number" ? number(values[name]) : values[name]) : whole));
+  return text.replace(/\{(\w+)\}/g, (whole, name) =>
+    name in values ? String(typeof values[name] === "number" ? number(values[name]) : values[name]) : whole,
+  );
 }
 
 // Dates and numbers as the browser has them, if it is in that language.
