@@ -104,7 +104,8 @@ bool versions_none(const struct engine *engine, struct bytes id) {
     return complete(engine) && !idset_any(&engine->ids, store_id_mark(engine->store, id));
 }
 
-unsigned versions_of(struct engine *engine, uint64_t cursor, const struct page_head *head, const struct item *item, unsigned labels, const struct scope *scope) {
+unsigned versions_of(struct engine *engine, uint64_t cursor, const struct page_head *head, const struct item *item, unsigned labels,
+                     const struct scope *scope) {
     struct item other;
     static uint64_t cursors[VERSIONS_MAX];
     unsigned versions = CONTROL_VERSION_LAST | CONTROL_VERSION_FIRST, copied = 0;

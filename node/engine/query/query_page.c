@@ -89,7 +89,8 @@ static bool item_take(struct engine *engine, struct client *client, const struct
     const struct egress leaving = {head, head->agency_id, item, &page->scope, cursor, NULL};
     if (item->tlp == TLP_RED || !egress_allowed(engine, facts, &leaving)) return true;
     if (page->versions != 0) {
-        versions = versions_of(engine, cursor, head, item, page->labels, &page->scope) & (page->versions | ~(unsigned)PAGE_RECORD_COPIED);
+        versions =
+            versions_of(engine, cursor, head, item, page->labels, &page->scope) & (page->versions | ~(unsigned)PAGE_RECORD_COPIED);
         if ((versions & page->versions & ~(unsigned)PAGE_RECORD_COPIED) == 0) return true;
     }
     if (page->count == page->limit || page->bytes > CONTROL_PAGE_BYTES_MAX) return false;
