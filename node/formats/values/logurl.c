@@ -75,7 +75,7 @@ static bool url_look(struct logline *line, struct bytes url, uint8_t before, enu
         held = url_tell(line, whole, doubt);
     }
     for (size_t i = 8, cuts = 0; i < whole.size && cuts < CUTS_MAX; i++) {
-        if (!among(url.data[i], "?,;|&)]}")) continue;
+        if (!among(url.data[i], "?,;|&)]}'")) continue;
         const bool wrapped = url.data[i] == ';' && memcmp(url.data + i - 2, "__", 2) == 0; /* as Proofpoint wraps URLs */
         const bool sure = url.data[i] == '?' || wrapped || closes(before, url.data[i]);
         held |= url_tell(line, bytes_of(url.data, wrapped ? i - 2 : i), sure ? doubt : LOGSCAN_AMBIGUOUS);

@@ -8,6 +8,7 @@
 
 #define SENTENCE_WORDS_MIN 6
 #define REPORT_WORDS_MIN   40 /* a list may have a few lines of introduction */
+#define WORD_BYTES_MAX     24 /* on average; more than that in a line is encoded data, not prose */
 #define HEADING_BYTES_MAX  100
 
 struct line {
@@ -59,7 +60,10 @@ bool prose_mostly(struct bytes text) {
         const size_t count = words_count(line);
         const bool sentence = count >= SENTENCE_WORDS_MIN && !line_of(line).entry;
         words += sentence ? count : 0;
-        *(sentence ? &prose_bytes : &other_bytes) += size;
+        if (sentence)
+            prose_bytes += size < count * WORD_BYTES_MAX ? size : count * WORD_BYTES_MAX;
+        else
+            other_bytes += size;
     }
     return words >= REPORT_WORDS_MIN && prose_bytes > other_bytes;
 }

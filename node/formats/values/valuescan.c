@@ -4,6 +4,7 @@
 #include "node/formats/text/fold.h"
 #include "node/formats/values/address.h"
 
+#include <strings.h>
 #include <unictype.h>
 #include <unistr.h>
 
@@ -82,11 +83,23 @@ static bool ends_url(uint8_t byte) {
     return byte <= ' ' || byte == '"' || byte == '\'' || byte == '<' || byte == '>' || byte == '`' || byte == '\\' || byte == 0x7f;
 }
 
+/* Is this an apostrophe inside a word ("l'avis", "it's-time")? A possessive at the word's end belongs to the sentence. */
+static bool inner_apostrophe(const struct scan *scan, const uint8_t *at) {
+    if (*at != '\'' || scan->end - at < 3) return false;
+    if (!(classes[at[-1]] & (DIGIT | HEX | LETTER | HIGH)) || !(classes[at[1]] & (HEX | LETTER | HIGH | PERCENT))) return false;
+    const uint8_t *next = at + 2 + (classes[at[2]] == DOT || classes[at[2]] == COLON);
+    return at[1] != 's' || (next < scan->end && (classes[*next] || *next == '/'));
+}
+
 static struct bytes url_from(struct scan *scan, const uint8_t *start) {
     if (start < scan->url_end) return between(start, scan->url_end);
     const uint8_t *at = start;
-    for (size_t size = 1; at < scan->end && !ends_url(*at); at += size) {
+    const bool quoted = start > scan->start && start[-1] == '\'';
+    bool path = false;
+    for (size_t size = 1; at < scan->end; at += size) {
         size = 1;
+        if (ends_url(*at) && (quoted || !path || !inner_apostrophe(scan, at))) break;
+        path = path || (*at == '/' && (at == start || (at[-1] != ':' && at[-1] != '/')));
         if (*at >= 0x80 && script_at(at, scan->end, &size) == NO_LETTER) break;
     }
     scan->url_end = at;
@@ -271,6 +284,14 @@ static struct bytes email_look(struct scan *scan, struct bytes word) {
     return between(at + 1, end_of(word));
 }
 
+/* Windows names a WebDAV server as \\host@80\path or \\host@SSL@443\path. Returns the host; empty: the word is no such name. */
+static struct bytes webdav_host(const struct scan *scan, struct bytes word) {
+    if (word.data == scan->start || word.data[-1] != '\\') return bytes_of(NULL, 0);
+    const struct bytes host = part_take(&word, AT);
+    if (word.size >= 3 && strncasecmp((const char *)word.data, "ssl", 3) == 0) word = between(word.data + 3, end_of(word));
+    return classes_of(word) & ~(DIGIT | AT) ? bytes_of(NULL, 0) : host;
+}
+
 static void word_look(struct scan *scan, struct bytes word, unsigned has) {
     if (!(has & (DOT | COLON))) {
         if (word.size >= 32 && (!(has & LETTER) || (has & (DASH | PLUS | AT)) || memcmp(word.data, "0x", 2) == 0))
@@ -284,7 +305,10 @@ static void word_look(struct scan *scan, struct bytes word, unsigned has) {
     const uint8_t *end = end_of(word);
     if (end[-1] == ':' && scan->end - end > 2 && end[0] == '/' && end[1] == '/') url_look(scan, word.data, end - 1);
     if (has & COLON) ipv6_look(scan, word);
-    if (has & AT) word = email_look(scan, word);
+    if (has & AT) {
+        const struct bytes server = webdav_host(scan, word);
+        word = server.size > 0 ? server : email_look(scan, word);
+    }
     while (word.size >= 4 && ((has & DOT) || word.size >= 32)) {
         const struct bytes part = part_take(&word, COLON | PLUS);
         part_look(scan, part, classes_of(part));

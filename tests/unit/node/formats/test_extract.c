@@ -2,6 +2,7 @@
 #include "gossip/codec/pack.h"
 #include "node/formats/values/extract.h"
 #include "node/formats/values/observable.h"
+#include "node/formats/values/prose.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -101,6 +102,14 @@ static void test_reports(void **state) {
          "http://a.example/x(1).bin https://b.example/y http://c.example/z "},
         {"[a page](https://a.example/p). {\"u\":\"http:\\/\\/b.example\\/q\"}", "https://a.example/p http://b.example/q "},
         {"WScript.Shell runs setup.py and C:\\t\\a.top, std::add", "code:wscript.shell code:setup.py code:a.top "},
+        /* an apostrophe inside a path, around a URL, and behind one */
+        {"hxxp://a[.]example/l'avis-d'hier.html hxxp://b[.]example/it's-late",
+         "http://a.example/l'avis-d'hier.html http://b.example/it's-late "},
+        {"get 'http://a.example/x'or http://b.example/y's size, http://c.example/z's. http://d.example'and",
+         "http://a.example/x http://b.example/y http://c.example/z http://d.example/ "},
+        /* WebDAV servers */
+        {"\\\\203.0.113[.]7@80\\Docs\\ \\\\a[.]example@SSL@8443\\Docs CORP\\box@b[.]example",
+         "203.0.113.7 a.example box@b.example "},
         /* plain values beside defanged ones */
         {"See vendor.example on a[.]example at 203.0.113.7 today.\n- b.example\n",
          "plain:vendor.example a.example 203.0.113.7 b.example "},
@@ -137,8 +146,21 @@ static void test_reports(void **state) {
     }
 }
 
+/* A captured script with a long encoded string does not turn a list into a report; as many bytes of sentences do. */
+static void test_prose(void **state) {
+    (void)state;
+    for (int encoded = 0; encoded < 2; encoded++) {
+        struct buf text = {0};
+        for (int i = 0; i < 150; i++) buf_put_text(&text, "203.0.113.7:443\n");
+        for (int i = 0; i < 45; i++) buf_put_text(&text, "try ");
+        for (int i = 0; i < 500; i++) buf_put_text(&text, encoded ? "QUJDREVG" : "it runs ");
+        assert_int_equal(prose_mostly(bytes_of_buf(&text)), !encoded);
+        buf_free(&text);
+    }
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {cmocka_unit_test(test_reports), cmocka_unit_test(test_text), cmocka_unit_test(test_long),
-                                       cmocka_unit_test(test_html)};
+                                       cmocka_unit_test(test_html), cmocka_unit_test(test_prose)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -182,11 +182,12 @@ static void test_met(void **state) {
 
 #define GATE "http://gate.example/in/a.php"
 #define SHOP "https://shop.example/pay?k=5"
+#define NEWS "https://news.example/l'avis.html"
 
 static void test_as_programs_write(void **state) {
     (void)state;
     static const char *const held[] = {"bad.example", "203.0.113.9", "120.0.0.0/16",          "2001:db8:5::9", GATE,
-                                       SHOP,          MD5,           "http://198.51.100.3/x", "例え.example"};
+                                       SHOP,          MD5,           "http://198.51.100.3/x", "例え.example",  NEWS};
     static const struct {
         const char *line, *wanted;
     } cases[] = {
@@ -228,6 +229,10 @@ static void test_as_programs_write(void **state) {
         {"GET https://shop.example/pay?k=6", SHOP "(other-query) "},
         {"CONNECT shop.example:443 - CONNECT gate.example:443 CONNECT shop.example:8443", SHOP "(no-path) "},
         {"query: shop.example IN A", ""},
+        {"GET " NEWS " 200", NEWS " "},
+        {"url='" GATE "'and more", GATE " "},
+        /* a line whose backslashes may be escapes is read both ways */
+        {"net use \\\\203.0.113.9@80\\Docs", "203.0.113.9 203.0.113.9(ambiguous) "},
         /* host and path of one request, and of two */
         {"gate.example:80 10.0.0.1 - j.doe [1/Jan/2031] \"GET /in/a.php HTTP/1.1\"", GATE " "},
         {"1.5\t10.0.0.1\t198.51.100.3\t80\tGET\t198.51.100.3\t/x\thttp://good.example/",
