@@ -147,7 +147,7 @@ static bool urgent(struct bytes text) {
     return jsonpick_true(text, "urgent") || jsonpick_has(text, "alert_kind", "imminent-threat");
 }
 
-/* A task for this agency, or the common time of action of its group. */
+/* Is the item a task for this agency, or does it set the time at which a whole group acts together? */
 static bool task_for_us(const struct engine *engine, const struct item *item) {
     char own_id[2 * AGENCY_ID_BYTES + 1];
     if (!bytes_equal_text(item->type, TASK_TYPE)) return false;
@@ -167,7 +167,7 @@ void alert_arrived(struct engine *engine, struct store_batch *batch, const struc
     if (alert) alert_receive(engine, batch, page->agency_id, item);
 }
 
-/* --- the list --- */
+/* --- alerts as open matters --- */
 
 /* The matter omits the alert's text: `comity get` reads it, with a policy check. */
 static void alert_tell(struct engine *engine, const struct matter_visitor *visitor, const struct object_view *view, bool presses) {

@@ -20,20 +20,23 @@
 /* The protocol between the nodes of an agency. A request carries checksums over 128 buckets of records, so that the answer contains
    the missing records and little else. */
 
-#define SUMS         128
-#define SUMS_BYTES   (SUMS * 8)
-#define PAGE_BYTES   (48 * 1024)
-#define PAGES_MAX    2048
-#define FILE_MAX     (64u << 20)
-#define ASK_WAIT_MS  60000            /* wait after startup for nodes whose prekeys are not known yet */
-#define ASK_NEW_MS   (3600ull * 1000) /* a new node asks again: another node may have been offline for long */
+#define SUMS        128
+#define SUMS_BYTES  (SUMS * 8)
+#define PAGE_BYTES  (48 * 1024)
+#define PAGES_MAX   2048
+#define FILE_MAX    (64u << 20)
+#define ASK_WAIT_MS 60000 /* wait after startup for nodes whose prekeys are not known yet */
+/* interval at which a new node asks again for the agency's records: the other nodes may be offline for long */
+#define ASK_NEW_MS   (3600ull * 1000)
 #define ASK_EVERY_MS (24 * 3600ull * 1000)
 #define ASK_BACK_MS  (3600ull * 1000)
-#define ANSWER_MS    60000 /* a partner's nodes get one answer in this time */
-#define LOOK_MS      1000  /* minimum time between checks caused by publications */
-#define ANSWERS      4     /* answers that can be received at the same time */
+/* minimum time between answers to partners' new nodes that ask for this agency's signatures of agreements */
+#define ANSWER_MS 60000
+#define LOOK_MS   1000 /* minimum time between checks for changed records that publications trigger */
+#define ANSWERS   4    /* maximum number of multi-page answers from other nodes that are tracked at once */
 
-/* One page of an answer; `answer` is 0 if nobody asked. */
+/* One message with shared records for this agency's other nodes. `answer` identifies the reply that it is part of; 0: sent
+   unasked. */
 struct common_page {
     uint64_t answer, page, pages;
     struct schema_list records;
@@ -42,7 +45,7 @@ SCHEMA_FOR(common_page);
 SCHEMA(common_page, IS(2), UINT(answer), UINT(page), UINT(pages), BINS(records));
 
 struct common_ask {
-    bool fresh; /* a new node */
+    bool fresh; /* the sender is a new node that still waits for the agency's records */
     uint8_t sums[SUMS_BYTES];
 };
 SCHEMA_FOR(common_ask);
@@ -56,7 +59,7 @@ struct joined {
 SCHEMA_FOR(joined);
 SCHEMA(joined, IS(2), BOOL(complete), BINS(records));
 
-/* --- the kinds; numbers never change --- */
+/* --- kinds of shared records; their numbers must never change --- */
 
 enum kind {
     KIND_AGREEMENT = 1,
@@ -71,7 +74,7 @@ enum kind {
 };
 
 struct answer {
-    uint64_t number; /* 0: free */
+    uint64_t number; /* id of the answer that is being received; 0: this slot is free */
     uint32_t pages, here;
     uint8_t page_here[PAGES_MAX / 8];
 };
@@ -82,13 +85,15 @@ struct common_records {
     bool begun;
     uint64_t facts_seen; /* engine->facts_changes at the last check */
     bool again;
-    uint64_t ask_due_ms, asked_ms, partner_answered_ms; /* monotonic */
-    uint64_t pause_ms;                                  /* time between requests while another node's records differ */
+    /* monotonic times: next and last request for records, and last answer to a partner */
+    uint64_t ask_due_ms, asked_ms, partner_answered_ms;
+    uint64_t pause_ms; /* time between requests while another node's records differ */
     struct answer answers[ANSWERS];
-    bool complete;                   /* another node has sent all records */
-    bool alone;                      /* no other node */
-    uint64_t looked_ms, direct_seen; /* monotonic; the newest own block whose readers the other nodes know */
-    bool joined;                     /* DIR/joined exists and has not been read yet */
+    bool complete; /* another node has sent all records */
+    bool alone;    /* this agency has no other node */
+    /* monotonic time of the last check for changes; newest own block whose readers were sent to the other nodes */
+    uint64_t looked_ms, direct_seen;
+    bool joined; /* DIR/joined exists and has not been read yet */
 };
 
 struct each {
@@ -101,13 +106,14 @@ static void each_visit(void *context, struct bytes value, struct bytes essence) 
     each->visit(each->context, each->kind, value, essence);
 }
 
-/* `news`: omits the records that other nodes receive directly. */
+/* Visits all shared records. With `news`, omits sightings, which the other nodes receive directly. */
 static void records_each(struct engine *engine, bool news, common_record_visit *visit, void *context) {
     struct each each = {visit, context, KIND_GROUP};
     const struct copy_visitor visitor = {each_visit, &each};
     struct buf value = {0};
     for (size_t i = 0; i < agreements_of(engine)->count; i++) {
-        struct agreement_known agreement = *agreements_of(engine)->list[i]; /* borrowed; the introducer differs between nodes */
+        /* shallow copy, to overwrite the introducer, which differs between nodes */
+        struct agreement_known agreement = *agreements_of(engine)->list[i];
         memcpy(agreement.introducer, agreement.agreement.parties[0], AGENCY_ID_BYTES);
         buf_clear(&value);
         if (agreement_kept_write(&value, &agreement) == OK)
@@ -183,10 +189,10 @@ static void sum_visit(void *context, unsigned kind, struct bytes value, struct b
 /* Outgoing records, in pages of one message each. */
 struct telling {
     const struct engine *engine;
-    const uint64_t *sums; /* send only the buckets where these sums differ from `ours`; null: all buckets */
+    const uint64_t *sums; /* the asking node's checksums: only buckets where they differ from `ours` are sent; null: all buckets */
     uint64_t ours[SUMS];
-    bool unheard;         /* send only records that are not in `known` */
-    const uint8_t *asker; /* node id; null: nobody has asked */
+    bool unheard;         /* send only records that the other nodes do not know yet */
+    const uint8_t *asker; /* id of the node that asked for the records; null: they are sent unasked */
     struct buf *pages;
     uint32_t *counts;
     uint32_t page_count;
@@ -310,8 +316,8 @@ static enum err repeat(struct engine *engine, struct store_batch *batch, const u
     return err;
 }
 
-/* Schedules a request, because another node may have records that are missing here. Nodes of different versions may never accept
-   some records and so stay different; the interval therefore grows each time. */
+/* Schedules a request for records to this agency's other nodes, because one may have records that are missing here. Nodes of
+   different versions may never accept some records and so stay different; the interval therefore grows each time. */
 static void ask_back(struct common_records *records, uint64_t now_ms) {
     uint64_t back_ms = records->asked_ms + records->pause_ms;
     if (back_ms < now_ms) back_ms = now_ms;
@@ -403,7 +409,7 @@ static void joined_forget(struct engine *engine) {
     agreements_of(engine)->awaited = false;
 }
 
-/* A file that cannot be read counts as incomplete. */
+/* Merges the records of DIR/joined. True: they are all of the agency's records. A malformed file counts as incomplete. */
 static bool joined_take(struct engine *engine, struct bytes file) {
     struct joined joined;
     if (!joined_read(&joined, file) || joined.records.count > COMMON_RECORDS_MAX) return false;
@@ -432,7 +438,7 @@ enum err common_records_load(struct engine *engine) {
     return OK;
 }
 
-/* Call once all parts of the engine that store records are loaded. */
+/* Imports DIR/joined, a new node's first records. Call once all modules that store records are loaded. */
 static void joined_look(struct engine *engine) {
     struct buf file = {0};
     agreements_of(engine)->records->joined = false;
@@ -460,7 +466,7 @@ void common_records_free(struct engine *engine) {
 /* --- periodic work --- */
 
 static void ask(struct engine *engine) {
-    static const uint8_t partners_text[] = {0x91, 1}; /* an array of one number */
+    static const uint8_t partners_text[] = {0x91, 1}; /* MessagePack for [1] */
     static uint8_t partners[STATEMENT_AGENCIES_MAX][AGENCY_ID_BYTES];
     struct statement statement = {.type = COMMON_ASK_TYPE,
                                   .text = bytes_of(partners_text, sizeof partners_text),

@@ -20,12 +20,12 @@ struct engine;
 struct origin;
 struct store_batch;
 
-/* Kinds of records that other files name; common_records.c has all kinds. */
+/* Kind numbers of the shared records that other files use; common_records.c lists all kinds. */
 #define COMMON_PIN    5
 #define COMMON_ACCESS 8
-#define COMMON_ORIGIN 32 /* only in DIR/joined: a node does not take another's word for who made a change */
+#define COMMON_ORIGIN 32 /* record of who made a change; accepted only from DIR/joined, never from a message of another node */
 
-/* `essence`: the part of the value that is the same at all nodes. */
+/* Called for each record that this agency's nodes share. `essence`: the bytes of `value` that are equal at all nodes. */
 typedef void common_record_visit(void *context, unsigned kind, struct bytes value, struct bytes essence);
 void common_records_each(struct engine *engine, common_record_visit *visit, void *context);
 void common_record_write(struct buf *out, unsigned kind, struct bytes value);
@@ -36,21 +36,22 @@ enum err common_record_take(struct engine *engine, struct store_batch *batch, st
 
 #define COMMON_ASK_TYPE     "comity-common-ask"
 #define COMMON_RECORDS_TYPE "comity-common-records"
-enum err common_records_load(struct engine *engine) MUST_USE; /* once the store is open */
+enum err common_records_load(struct engine *engine) MUST_USE; /* call once the store is open */
 statement_handler common_hear_ask, common_hear_records;
-/* DIR/joined, which `comity node add` writes. `records` contains `count` bins; `complete`: there are no other records. */
+/* Encodes DIR/joined, the file in which `comity node add` gives a new node the agency's records. `records` contains `count`
+   MessagePack bin values; `complete`: the agency has no other records. */
 enum err common_joined_write(struct buf *out, bool complete, struct bytes records, uint32_t count) MUST_USE;
 
-/* A record may have changed: check in the next turn. */
+/* Notes that a shared record may have changed, so that the next round of the engine's loop checks them. */
 void common_records_again(struct engine *engine);
 /* Call before the node's files are first read, so that changes made while the node was stopped are sent to the other nodes. */
 void common_records_begin(struct engine *engine);
-/* Call periodically, after pins_look. False: call again soon. */
+/* Exchanges shared records with this agency's other nodes. Call periodically, after pins_look. False: call again soon. */
 bool common_records_tick(struct engine *engine, uint64_t monotonic_ms);
 bool common_records_due(const struct engine *engine);
 void common_records_free(struct engine *engine);
 
-/* sister_blocks.c */
+/* sister_blocks.c: blocks that this agency's nodes must deliver directly to their readers, without relays. */
 struct copy_visitor;
 void sister_blocks_each(struct engine *engine, const struct copy_visitor *visitor);
 enum err sister_block_take(struct engine *engine, struct store_batch *batch, struct bytes value) MUST_USE;

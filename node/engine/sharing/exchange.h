@@ -23,21 +23,22 @@ struct withdrawn;
 statement_handler topic_hear;
 
 struct exchanges {
-    struct recall_task words;     /* recalls this agency's messages about withdrawn requests */
-    struct buf words_of;          /* ids of the requests that wait for that recall */
-    struct recall_task withdrawn; /* recalls shares whose object was withdrawn */
-    struct buf withdrawn_rows;    /* record numbers of those shares, 8 bytes each */
-    bool withdrawing;             /* a share record is marked for recall */
-    bool telling;                 /* a sighting of an own object may have to be forwarded to its audience */
-    uint64_t tell_due_ms;         /* earliest time for that */
-    /* For shared_access.c, in this order: a file must be checked; a change without a file must be applied; the changes from other
-       nodes that waited at startup were applied; the other nodes must be notified of a change. */
+    struct recall_task words;     /* recalls this agency's messages about withdrawn requests for information and sightings */
+    struct buf words_of;          /* ids of the withdrawn requests and sightings whose messages still have to be recalled */
+    struct recall_task withdrawn; /* recalls this node's re-shares of objects that their authors recalled */
+    struct buf withdrawn_rows;    /* record numbers of the re-shares that are being recalled, 8 bytes each */
+    bool withdrawing;             /* at least one re-share may still have to be recalled */
+    bool telling;                 /* a sighting of one of this agency's objects may have to be forwarded to the object's readers */
+    uint64_t tell_due_ms;         /* earliest time at which sightings are forwarded again (monotonic) */
+    /* Flags of shared_access.c. access_changed: an access file must be read again. access_waits: a received entry that has no file
+       must be applied. access_begun: the entries that waited at startup were applied. access_noted: this agency's other nodes must
+       be notified of a change. */
     bool access_changed, access_waits, access_begun, access_noted;
     uint64_t full; /* statements that were skipped because their author has used up its quota of rows */
 };
 MODULE_STATE(exchanges);
 
-enum err exchange_load(struct engine *engine) MUST_USE; /* once the store is open */
+enum err exchange_load(struct engine *engine) MUST_USE; /* call once the store is open */
 void exchange_free(struct engine *engine);
 
 /* Handles the result of a change to records: a full table is counted and logged; lack of memory stops the engine. */
@@ -49,7 +50,7 @@ void exchange_kept(struct engine *engine, const uint8_t agency_id[static AGENCY_
 enum err permission_proof(struct engine *engine, struct buf *out, const uint8_t leaf[static HASH_BYTES],
                           const uint8_t author[static AGENCY_ID_BYTES], const uint8_t reader[static AGENCY_ID_BYTES]) MUST_USE;
 
-/* reshare.c: shares */
+/* reshare.c: handles a statement that passes on another agency's object. */
 statement_handler reshare_take;
 /* Is the object marked for a hidden group that lets `via` pass it on to this node? */
 bool reshare_admitted(const struct engine *engine, const uint8_t via[static AGENCY_ID_BYTES], const struct item *original);
@@ -57,7 +58,7 @@ bool reshare_admitted(const struct engine *engine, const uint8_t via[static AGEN
    remaining items. */
 void reshare_recalled(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES],
                       const struct recall *recall);
-void reshare_pump(struct engine *engine); /* continues those recalls */
+void reshare_pump(struct engine *engine); /* continues recalling re-shares of objects that their authors recalled */
 /* Did the author recall item `index` of block `seq`, or of a block that replaced it? Uses only RECALL entries. */
 bool reshare_was_recalled(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq, uint32_t index);
 /* The proof of a visible object, built from its block or received with the object, and the object's index in that block. */
@@ -71,10 +72,10 @@ void sighting_uuid(uint8_t out[static INQUIRY_ID_BYTES], const struct sighting *
 void sighting_withdrawn(struct engine *engine, struct store_batch *batch, const struct withdrawn *object);
 /* Sums up the sightings of an object. `by` holds the rows of out->by. */
 void sighting_totals(struct engine *engine, struct sightings_told *out, struct buf *by, const struct object_view *view);
-void sightings_pump(struct engine *engine); /* forwards readers' sightings to the audiences */
+void sightings_pump(struct engine *engine); /* forwards sightings of this agency's objects to the objects' other readers */
 
-/* inquiries.c */
-/* The request was removed from the pages: it was recalled or erased, or it expired. */
+/* --- inquiries.c: requests for information --- */
+/* Deletes the row of a request for information or a sighting whose item was recalled or erased, or has expired. */
 void inquiry_withdrawn(struct engine *engine, struct store_batch *batch, const struct withdrawn *object);
 /* A request or a sighting was withdrawn: recalls this agency's messages about it too. */
 void inquiry_words_recall(struct engine *engine, const uint8_t id[static INQUIRY_ID_BYTES]);
@@ -106,8 +107,8 @@ MODULE_STATE_AS(noted_alert_rows, records);
 MODULE_STATE_AS(pin_rows, records);
 MODULE_STATE_AS(access_rows, records);
 
-/* The row as the ordinary members of a hidden group get it: the reporting agency and node have pseudonyms, which only this node can
-   compute and which differ from object to object. */
+/* Returns the sighting as the non-admin members of a hidden group get it: the reporting agency and node have pseudonyms, which only
+   this node can compute and which differ from object to object. */
 struct sighting_told sighting_nameless(const struct engine *engine, const struct sighting_told *row);
 
 #endif

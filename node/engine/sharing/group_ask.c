@@ -50,7 +50,7 @@ static struct document_key agreement_key(const struct group_known *known) {
                                                               : KEY_HEX("agreement", known->agreement_id, HASH_BYTES);
 }
 
-/* The highest number of signatures among the versions that need more admins. */
+/* Returns the most signatures that any pending version of the group's roster has; *needed receives the number required. */
 static size_t waiting(const struct group *group, size_t *needed) {
     size_t most = 0;
     for (size_t i = 0; i < group->version_count; i++) {
@@ -61,7 +61,7 @@ static size_t waiting(const struct group *group, size_t *needed) {
     return most;
 }
 
-/* A member of a hidden group sees only its standing, not the roster. */
+/* Sends the client the group's description. A non-admin member of a hidden group knows only its own membership, not the roster. */
 static enum err document_send(struct engine *engine, struct client *client, const struct frame *frame,
                               const struct group_known *known) {
     const struct roster *roster = known->group ? &known->group->roster : NULL;
@@ -95,7 +95,7 @@ static enum err document_send(struct engine *engine, struct client *client, cons
 
 /* --- changes --- */
 
-/* Checks first that this node may publish: a statement that waits forever would change nothing. */
+/* Refuses the client's request if this node may not publish, because the change could never be sent. */
 static enum err barred(struct engine *engine, struct client *client) {
     const char *why = publisher_barred(engine);
     return why ? server_refuse(client, ERR_DENIED, "%s; nothing was changed", why) : OK;
@@ -188,8 +188,8 @@ static enum err change_refused(const struct engine *engine, struct client *clien
     return server_refuse(client, err, "group %s cannot be changed: %s", name, err_text(err));
 }
 
-/* An agency that one of two conflicting versions removed is first removed definitively and then added: one version cannot do
-   both. */
+/* Does the change add an agency that one of two conflicting roster versions removed? Its removal must then be signed first, because
+   one version cannot both remove and add it. */
 static bool removal_stands(const struct group *group, const struct group_change *change) {
     bool stands = false;
     for (size_t i = 0; i < change->count && change->kind == GROUP_ADD; i++)
@@ -200,7 +200,8 @@ static bool removal_stands(const struct group *group, const struct group_change 
 
 static enum err change_make(struct engine *engine, struct client *client, const struct frame *frame, struct group_known *known,
                             const struct group_change *change) {
-    static const struct group_change removals = {.kind = GROUP_SAME}; /* only the removals that every next version contains */
+    /* an empty change: its version only confirms the disputed removals */
+    static const struct group_change removals = {.kind = GROUP_SAME};
     struct store_batch *batch = store_batch_new(engine->store);
     const uint64_t now_ms = engine_wall_ms(engine);
     size_t at = 0;

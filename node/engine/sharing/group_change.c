@@ -14,7 +14,7 @@ enum err group_change_apply(const struct group *group, struct roster *next, cons
     if (change->kind == GROUP_CLOSE) next->closed = true;
     for (*at = 0; *at < change->count; ++*at) {
         const uint8_t *id = change->ids[*at];
-        /* The next version already contains a removal that another version contradicted. */
+        /* If a conflicting roster version removed this member, `next` has it removed already, so removing it again is no error. */
         bool removed = roster_place(&group->roster, id) == ROSTER_MEMBER && group_place(group, id) == ROSTER_REMOVED;
         if (change->kind == GROUP_ADD) err = roster_add(next, id);
         if (change->kind == GROUP_REMOVE) err = roster_remove(next, id);
@@ -33,7 +33,7 @@ void group_change_read(struct group_change *out, const struct group *group, cons
         if (!group->roster.closed) out->kind = GROUP_CLOSE;
         return;
     }
-    /* Additions come first: they describe the change better than removals that are recorded with them. */
+    /* Look for added members first: they describe the change better than removals that the same version merely confirms. */
     for (int removes = 0; removes < 2 && out->count == 0; removes++)
         for (size_t i = 0; i < next.member_count; i++) {
             const uint8_t *id = next.members[i].agency_id;

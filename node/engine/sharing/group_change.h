@@ -44,20 +44,21 @@ struct group_listeners {
     size_t count;
 };
 void group_listener_add(const struct engine *engine, struct group_listeners *listeners, const uint8_t *agency_id);
-/* The members that receive this agency's messages: all of them, but in a hidden group only the admins, unless `all` is set. */
+/* Lists the group members that receive this agency's messages: all members, but in a hidden group only the admins, unless `all` is
+   set. */
 void group_members(const struct engine *engine, const struct group_known *known, bool all, struct group_listeners *out);
 
 /* group_reply.c: handles a member's statement that it joins or leaves. */
 void group_reply_take(struct engine *engine, struct store_batch *batch, const struct statement_seen *seen);
-/* Groups that this agency was added to and has not agreed to belong to, for group_matters. */
+/* Reports an open matter if this agency was added to the group and has not yet agreed to join it. */
 void group_reply_matter(const struct engine *engine, const struct matter_visitor *visitor, const struct group_known *known);
 
-/* group_link.c: links a group to an agreement and a case. */
+/* group_link.c: handles an admin's statement that links a group to an agreement or a case. */
 void group_link_take(struct engine *engine, struct store_batch *batch, const struct statement_seen *seen);
-/* Sends the link, if there is one, to these agencies. */
+/* Tells these agencies which agreement and case the group is linked to. Sends nothing if it has no link. */
 enum err group_link_say(struct engine *engine, struct store_batch *batch, const struct group_known *known, const uint8_t *agencies,
                         size_t agency_count) MUST_USE;
-/* For group_matters: the agreement is over, and the group is not. */
+/* Reports an open matter if the group is still running although its linked agreement has ended. */
 void group_link_matter(const struct engine *engine, const struct matter_visitor *visitor, const struct group_known *known);
 
 /* group_ask.c: finds the named group for a change that a client requests. An error sets a message for the client. */
@@ -68,7 +69,8 @@ enum err group_commit(struct engine *engine, struct client *client, const struct
 
 /* The change that the version would make to the current roster; GROUP_SAME: none. */
 void group_change_read(struct group_change *out, const struct group *group, const struct group_version *version);
-/* "add b.example, c.example to nightfall", and "comity group add nightfall b.example c.example". */
+/* Describes the change in `words` ("add b.example to nightfall") and as the `command` that makes it ("comity group add nightfall
+   b.example"). */
 void group_change_words(const struct engine *engine, const struct group *group, const struct group_change *change,
                         char words[static MATTER_CAUSE_BYTES], char command[static MATTER_COMMAND_BYTES]);
 

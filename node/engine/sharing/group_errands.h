@@ -8,10 +8,10 @@
 
 struct group_errands {
     struct group_known *purging; /* the group whose objects are being recalled; null: none */
-    uint64_t purge_until;        /* the store's next cursor when the walk began */
-    struct recall_task purge;    /* recalls this node's objects in that group */
+    uint64_t purge_until;        /* the store's next cursor when the search for the group's objects began */
+    struct recall_task purge;    /* recalls this node's objects in the group `purging` */
     struct group_known *serving; /* the group whose newcomers are receiving its history; null: none */
-    struct publication history;  /* the publication to those newcomers */
+    struct publication history;  /* sends the earlier objects of the group `serving` to its new members */
 };
 MODULE_STATE(group_errands);
 

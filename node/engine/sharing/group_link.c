@@ -76,7 +76,7 @@ void group_link_take(struct engine *engine, struct store_batch *batch, const str
     if (group_keep(batch, known) != OK) engine_fail(engine, "out of memory for a group");
 }
 
-/* An operation that continues after its agreement is over has no basis. */
+/* Reports an open matter if the group still runs after its linked agreement has ended, since it then has no legal basis. */
 void group_link_matter(const struct engine *engine, const struct matter_visitor *visitor, const struct group_known *known) {
     const struct agreement_known *agreement =
         known->group && linked_agreement(known) ? agreements_find(engine, known->agreement_id) : NULL;

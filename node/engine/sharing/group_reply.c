@@ -114,7 +114,7 @@ void group_reply_take(struct engine *engine, struct store_batch *batch, const st
     enum err err = OK;
     if (place != ROSTER_MEMBER || (own && reply.at_ms <= known->left_ms)) return;
     if (own && leaves)
-        left(engine, known, reply.at_ms); /* another node of this agency said so */
+        left(engine, known, reply.at_ms); /* another node of this agency left the group */
     else if (leaves)
         err = leave_take(engine, batch, known, seen->agency_id, reply.at_ms);
     else

@@ -5,7 +5,8 @@
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/sharing/shared_access.h"
 
-#define TOGETHER_MS (10ull * 60 * 1000) /* within this time, the first object counts as having reached both nodes */
+/* a node whose first object came at most this much later than another node's is taken to lack nothing */
+#define TOGETHER_MS (10ull * 60 * 1000)
 
 void history_tell(struct engine *engine) {
     const struct bytes self = bytes_of(engine->node_id, NODE_ID_BYTES);

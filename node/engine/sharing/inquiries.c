@@ -23,7 +23,7 @@ SCHEMA_SHORT(inquiry_row, ROW_FIELDS_BEFORE_MARKS, NULL, BOOL(head.of_us), FIXED
 
 /* --- the topic --- */
 
-/* The request's marks are on its item; the first marks received count. */
+/* Copies the label and handling marks from the request's item into its row, unless the row already has some. */
 static bool asked_take(struct topic_heard *heard, void *out) {
     struct inquiry_row *row = out;
     if (row->tlp == TLP_NONE && row->marks.size == 0) {
@@ -41,7 +41,7 @@ static bool news_take(struct topic_heard *heard, void *out) {
     row->head.at_ms = news->at_ms;
     if (news->state != INQUIRY_CANCELLED) row->reason = news->reason;
     if (news->state <= INQUIRY_REFUSED) row->objects = news->objects;
-    /* Stored only if the deadline runs from receipt, so that other rows keep the released version's format. */
+    /* Store the time of receipt only if the deadline depends on it, so that other rows keep the first release's format. */
     bool runs = inquiry_due_ms(&row->inquiry, 1) != row->inquiry.deadline_ms;
     if (runs && news->state == INQUIRY_ACKNOWLEDGED) row->received_ms = news->at_ms;
     return true;
@@ -87,12 +87,13 @@ static void late(struct engine *engine, struct store_batch *batch, size_t index,
     (void)!inquiry_say(engine, batch, index, INQUIRY_CANCEL_TYPE, &cancel);
 }
 
-/* A second request with the same id is a duplicate or a guess: the first one counts. */
+/* Rows are keyed by the request's id alone: a second request with the same id is ignored as a duplicate or forgery. */
 static const struct topic_key keys[] = {TOPIC_KEY(inquiry_row, inquiry.id), {0}};
 
 static uint64_t deadline_ms(const void *row) { return inquiry_row_due_ms(row); }
 
-/* States follow in this order. An answer or refusal is final, even if it crosses with the asker's cancellation. */
+/* The set of all states before `state` in enum inquiry_state, which is the order in which they follow. An answer or refusal is
+   final, even if it crosses with the asker's cancellation. */
 #define BEFORE(state) (TOPIC_AFTER(state) - 1)
 #define ENDS          (BEFORE(INQUIRY_ANSWERED) | TOPIC_AFTER(INQUIRY_CANCEL_SENT))
 static const struct topic_state states[INQUIRY_STATES + 1] = {
@@ -188,7 +189,7 @@ enum err inquiry_named(const struct engine *engine, struct client *client, struc
     return server_refuse(client, ERR_NOT_FOUND, "no request of that id is known here; `comity request list` shows them");
 }
 
-/* The open request with this id that another agency made, or (not `of_us`) that this agency made. */
+/* Finds the open request with this id: one made to this agency if `of_us`, otherwise one made by it. */
 static enum err asked_find(struct engine *engine, struct client *client, struct bytes id, bool of_us, size_t *at,
                            struct inquiry_row *row) {
     enum err err = inquiry_named(engine, client, id, at, row);

@@ -7,14 +7,14 @@
 #include "gossip/policy/policy.h"
 #include "node/engine/sharing/topic.h"
 
-/* Views are borrowed from the row's bytes. */
+/* A stored request for information. Its byte fields point into the encoded row. */
 struct inquiry_row {
-    struct topic_head head; /* its state: enum inquiry_state */
+    struct topic_head head; /* the other agency and the request's state (enum inquiry_state) */
     struct bytes reason;
-    struct schema_list objects; /* ids that the answer names */
+    struct schema_list objects; /* ids of the objects that answer the request */
     struct inquiry inquiry;
-    struct bytes marks; /* of the request, encoded; empty: none. Its answers inherit them */
-    enum tlp tlp;       /* of the request; TLP_NONE means TLP:AMBER, the default */
+    struct bytes marks; /* the request's encoded handling marks, which its answers inherit; empty: none */
+    enum tlp tlp;       /* the request's label; TLP_NONE means TLP:AMBER, the default */
     /* When a node of the asked agency received the request, and when a person there saw it; 0: not yet, as far as is known. */
     uint64_t received_ms, seen_ms;
     /* When the asked agency announced a delay, and the new deadline; 0: no delay was announced. */
@@ -28,7 +28,8 @@ static inline uint64_t inquiry_row_due_ms(const struct inquiry_row *row) {
     return row->until_ms ? row->until_ms : inquiry_due_ms(&row->inquiry, row->received_ms);
 }
 enum tlp inquiry_row_tlp(const struct inquiry_row *row);
-/* Stores the default label as TLP_NONE, so that a request without newer fields has the same row as in the released version. */
+/* The label to store in a request's row. The default, TLP:AMBER, becomes TLP_NONE, so that a request without newer fields is stored
+   as in the first release. */
 static inline enum tlp inquiry_tlp_kept(enum tlp tlp) { return tlp == TLP_AMBER ? TLP_NONE : tlp; }
 /* Finds the row and index of the request whose id a client gives. An error sets a message for the client. */
 enum err inquiry_named(const struct engine *engine, struct client *client, struct bytes id, size_t *at,
@@ -39,7 +40,7 @@ enum err inquiry_named(const struct engine *engine, struct client *client, struc
    under the request's marks. ERR_DENIED: the policy refuses. */
 enum err inquiry_say(struct engine *engine, struct store_batch *batch, size_t index, const char *type,
                      struct inquiry_news *news) MUST_USE;
-/* As inquiry_say, and answers the client with the request. */
+/* Sends an update about the request at `index` with inquiry_say, and answers the client with the request's id and state. */
 enum err inquiry_say_for(struct engine *engine, struct client *client, const struct frame *frame, size_t index, const char *type,
                          struct inquiry_news *news) MUST_USE;
 

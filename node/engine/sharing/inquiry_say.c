@@ -13,10 +13,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* A request has its own marks, which travel as the marks of its statement's item; nodes of the released version ignore them. The
-   request's id is also its item's id, so it can be recalled, erased and expired like an object. */
+/* A request for information has its own handling marks, which travel as the marks of its statement's item; nodes of the first
+   release ignore them. The request's id is also its item's id, so it can be recalled, erased and expired like an object. */
 
-/* --- the marks --- */
+/* --- a request's handling marks --- */
 
 /* Truncates the text to fit a mark, at a character boundary. */
 static struct bytes mark_text(struct bytes text) {
@@ -38,7 +38,8 @@ static enum err purposes_add(struct marks *marks, struct bytes list) {
     return err;
 }
 
-/* The marks that the client gave, and those that follow from the request itself. */
+/* Builds a request's handling marks: those that the client gave, plus the request's purpose, legal basis and personal-data
+   flags. */
 static enum err marks_of(struct marks *marks, const struct inquiry_row *row) {
     const struct inquiry *inquiry = &row->inquiry;
     enum err err = marks_decode(marks, row->marks);
@@ -103,7 +104,7 @@ enum err inquiry_send(struct engine *engine, struct client *client, const struct
     return send(engine, client, frame, &row);
 }
 
-/* --- as an item --- */
+/* --- withdrawal of the item that carries a request --- */
 
 /* The row of the request that this item carries; SIZE_MAX: there is none, or it is another agency's. */
 static size_t row_of(const struct engine *engine, const struct item *item, const uint8_t *author, struct inquiry_row *row) {
@@ -114,7 +115,7 @@ static size_t row_of(const struct engine *engine, const struct item *item, const
     return asker && memcmp(asker, author, AGENCY_ID_BYTES) == 0 ? at : SIZE_MAX;
 }
 
-/* Removes the withdrawn reason from the request's row, and keeps the state. */
+/* If the withdrawn item gave the reason that is stored in a request's row, erases that reason. The row's state stays. */
 static void reason_forget(struct engine *engine, struct store_batch *batch, const struct item *item) {
     struct inquiry_row wanted = {0}, row;
     struct inquiry_news news;
@@ -208,7 +209,7 @@ void inquiry_words_recall(struct engine *engine, const uint8_t id[static INQUIRY
     buf_put_raw(&exchanges_of(engine)->words_of, id, INQUIRY_ID_BYTES);
 }
 
-/* Messages of all these types have the id of their subject. */
+/* Adds to the recall task all messages about the request or sighting `id`. Their item ids have the form TYPE--id. */
 static void words_find(struct engine *engine, const uint8_t *id) {
     static const char *const types[] = {INQUIRY_STATE_TYPE, INQUIRY_CANCEL_TYPE, INQUIRY_TERM_TYPE, SIGHTING_TYPE,
                                         SIGHTING_TOLD_TYPE};

@@ -18,7 +18,7 @@ SCHEMA(grant_change, UINT(kind, 1, 255), BIN(key), UINT(generation), BIN(before)
 SCHEMA(origin, FIXED(node_id), LINE_CHARS(by), BOOL(maker));
 SCHEMA(origin_row, IS(1), RECORD(change, grant_change), RECORD(origin, origin), UINT(at_ms), BOOL(reviewed));
 
-/* The statement ORIGIN_TYPE. */
+/* The body of a statement of type ORIGIN_TYPE: a changed record, and who changed it. */
 struct change_said {
     char by[PRINCIPAL_TEXT_BYTES];
     struct bytes record;
@@ -165,7 +165,7 @@ static void ledger_write(struct engine *engine, struct store_batch *batch, const
 
 enum err origin_note(struct engine *engine, struct store_batch *batch, const struct grant_change *change,
                      const struct origin *origin) {
-    /* Without a file there is still a policy, and a partner without a label limit has more rights. */
+    /* An empty state means "removed", except for the policy (the defaults apply) and a label limit (the partner gains rights). */
     const bool removable = change->kind != ACCESS_POLICY && change->kind != ACCESS_LIMIT;
     const bool removed = removable && change->after.size == 0;
     const bool begins_anew = removable ? removed || change->before.size == 0 : change->kind == ACCESS_LIMIT;
@@ -195,7 +195,7 @@ enum err origin_correct(struct engine *engine, struct store_batch *batch, const 
     return OK;
 }
 
-/* --- between the nodes --- */
+/* --- messages between this agency's nodes --- */
 
 static bool alone(const struct engine *engine) {
     const struct agency *own = gossip_agency(engine->gossip, 0);

@@ -16,19 +16,20 @@
 #define ORIGINS_MAX       65536
 #define ORIGIN_NAME_BYTES 80
 
-/* Views are borrowed. */
+/* One change of an access grant. The byte fields point to memory that the struct does not own. */
 struct grant_change {
-    uint64_t kind;    /* enum access_file */
-    struct bytes key; /* of the shared line; of a partner: its agency id */
+    uint64_t kind;    /* the kind of grant: enum access_file */
+    struct bytes key; /* identifies the grant: the key of its line in an access file, or a partner's agency id */
     uint64_t generation;
-    struct bytes before, after; /* the line, pin_state, or the policy file; empty: there is none */
+    /* the grant's old and new state: its line, pin_state() or the policy file; empty: it does not exist */
+    struct bytes before, after;
 };
 SCHEMA_FOR(grant_change);
 
 struct origin {
     uint8_t node_id[NODE_ID_BYTES];
-    char by[PRINCIPAL_TEXT_BYTES]; /* the principal, as that node names it; empty: unknown */
-    bool maker;                    /* the node said that it made the change; otherwise it may only have passed it on */
+    char by[PRINCIPAL_TEXT_BYTES]; /* the user or token that made the change, as named by the node `node_id`; empty: unknown */
+    bool maker;                    /* the node `node_id` stated that it made the change; false: it may only have forwarded it */
 };
 SCHEMA_FOR(origin);
 
@@ -36,14 +37,16 @@ struct origin_row {
     struct grant_change change;
     struct origin origin;
     uint64_t at_ms;
-    bool reviewed; /* the node was stolen, and this change has been taken back */
+    bool reviewed; /* the node that made this change was stolen, and the change has been reverted */
 };
 SCHEMA_FOR(origin_row);
 
 struct origins {
     struct records rows;
-    char asked_by[ACCESS_PLAIN_END][PRINCIPAL_TEXT_BYTES]; /* for each kind: who made the changes that are not recorded yet */
-    bool changed;                                          /* suspensions.c has to look at the rows again */
+    /* for each kind of grant: who made the local changes that are not recorded yet */
+    char asked_by[ACCESS_PLAIN_END][PRINCIPAL_TEXT_BYTES];
+    /* the rows have changed, so suspensions.c must check them again for grants by stolen nodes */
+    bool changed;
 };
 MODULE_STATE(origins);
 
@@ -53,12 +56,12 @@ bool origin_at(const struct engine *engine, size_t index, struct origin_row *out
 /* The next row of this grant from `at` on; SIZE_MAX: there is none. */
 size_t origin_next(const struct engine *engine, size_t at, uint64_t kind, struct bytes key, struct origin_row *out);
 
-/* Is a change of this kind recorded? */
+/* Does the node record who changes grants of this kind (enum access_file)? */
 bool origin_kind_recorded(uint64_t kind);
 const char *origin_kind_name(uint64_t kind);
 /* The name of the token, client, user or partner. */
 void origin_grant_name(char out[static ORIGIN_NAME_BYTES], const struct engine *engine, uint64_t kind, struct bytes key);
-/* Appends the state `now` of a grant without what this change added. */
+/* Reverts a change: appends to `out` the grant's current state, `now`, without the rights that `change` added. */
 void origin_take_back(struct buf *out, const struct grant_change *change, struct bytes now);
 
 /* Names the principal of the changes of this kind that this node records next; origins_asked_end forgets it again. */
@@ -67,7 +70,8 @@ void origins_asked_by(struct engine *engine, uint64_t kind, const struct client 
 void origins_asked_end(struct engine *engine, uint64_t kind);
 struct origin origin_here(const struct engine *engine, uint64_t kind);
 
-/* Records a change. With a null origin, the grant is from before origins were recorded. ERR_FULL, ERR_MEMORY. */
+/* Records a change of a grant and who made it. A null `origin` means that the grant predates these records. Errors: ERR_FULL,
+   ERR_MEMORY. */
 enum err origin_note(struct engine *engine, struct store_batch *batch, const struct grant_change *change,
                      const struct origin *origin) MUST_USE;
 /* Corrects the origin of a change that another node had passed on. `change->before` is ignored. */

@@ -23,7 +23,7 @@ static const struct permit *before(const struct topic_heard *heard) {
     return &((const struct permission_row *)heard->before)->permit;
 }
 
-/* A grant counts once: a repeat after its withdrawal is ignored. */
+/* Stores the grant's id. Rejects a grant that the row already has, so that a replay cannot undo its withdrawal. */
 static bool grant_take(struct topic_heard *heard, void *row) {
     ((struct permission_row *)row)->permit.grant_id = heard->item->id;
     return !bytes_equal(before(heard)->grant_id, heard->item->id);
@@ -88,7 +88,7 @@ static const struct topic_state states[] = {
 static const struct topic_message messages[] = {
     {PERMIT_ASK_TYPE, permit_ask_schema, PERMISSION_ASKED, INTO, .take = ask_take},
     {PERMIT_GRANT_TYPE, permit_grant_schema, PERMISSION_GRANTED, INTO, GRANTEE, .take = grant_take},
-    /* A denial does not name the grantee; for this agency's own denials, the row already has it. */
+    /* A denial does not name the agency that asked; when this agency denies, its row already holds that agency. */
     {PERMIT_DENY_TYPE, permit_denial_schema, PERMISSION_DENIED, INTO},
     {PERMIT_WITHDRAW_TYPE, permit_withdrawal_schema, PERMISSION_WITHDRAWAL_SENT, INTO, GRANTEE, .take = withdrawal_take},
     {0},

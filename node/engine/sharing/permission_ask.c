@@ -19,11 +19,12 @@ struct asking {
     struct client *client;
     const struct frame *frame;
     const struct ask_permission *ask;
-    uint8_t readers[READERS_MAX][AGENCY_ID_BYTES]; /* those that the client names, or all requested readers */
+    /* the agencies that the object would be passed on to: those that the client names, or all that were asked for */
+    uint8_t readers[READERS_MAX][AGENCY_ID_BYTES];
     size_t reader_count;
     uint8_t other[AGENCY_ID_BYTES]; /* the object's author, or the agency that gets the answer */
     struct store_batch *batch;
-    struct document_rows rows; /* the rows of the reply */
+    struct document_rows rows; /* the rows of the reply to the client */
 };
 
 static enum err begin(struct asking *asking, struct engine *engine, struct client *client, const struct frame *frame) {
@@ -32,7 +33,8 @@ static enum err begin(struct asking *asking, struct engine *engine, struct clien
                              &asking->reader_count);
 }
 
-/* Moves the row at `index` to this state on both sides. SIZE_MAX: the row is created when the message is read from the log. */
+/* Sends the message that moves the permission's row at `index` to `state` at both agencies. With SIZE_MAX, the row is created
+   later, when the message is read back from the log. */
 static enum err say(struct asking *asking, size_t index, enum permission_state state, const struct permit *permit, enum tlp tlp) {
     const struct topic_message *message = topic_permissions.messages;
     while (message->state != state) message++;
@@ -137,7 +139,7 @@ static enum err version_find(const struct asking *asking, struct permit *grant, 
         if (store_item(engine->store, cursors[i], &head, &item, &encoded) != OK || !bytes_equal(item.id, grant->object_id) ||
             memcmp(head.agency_id, engine->agency_id, AGENCY_ID_BYTES) != 0)
             continue;
-        /* Only the node that wrote a block stores its readers, sealed. */
+        /* A block's list of readers exists only at the node that wrote the block. */
         buf_clear(&nodes);
         bool here = !asked && grantee && memcmp(head.node_id, engine->node_id, NODE_ID_BYTES) == 0;
         if (here && recall_block_readers(engine, head.seq, &nodes) != OK) here = false;

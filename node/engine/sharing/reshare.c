@@ -28,7 +28,7 @@ struct share_row {
     uint8_t leaf[HASH_BYTES], author[AGENCY_ID_BYTES], node_id[NODE_ID_BYTES], reader[AGENCY_ID_BYTES];
     uint64_t seq; /* the author's block that currently contains the object */
     uint32_t index;
-    struct bytes object_id, share_id; /* share_id: the item that carries the object */
+    struct bytes object_id, share_id; /* ids of the object, and of the item in which this node passed it on */
     bool gone;                        /* the author recalled the object, and this node must still recall the share */
 };
 SCHEMA_FOR(share_row);
@@ -87,7 +87,7 @@ void reshare_take(struct engine *engine, struct store_batch *batch, const struct
         own_take(engine, batch, seen);
         return;
     }
-    /* The share is verified again each time it would be shown; here a failure is logged once. */
+    /* Verify the share only to log a failure once; it is verified again whenever it would be shown. */
     enum err err = share_read(&facts, &original, seen->item->text);
     const struct agency *author = err == OK ? engine_agency(engine, facts.object.entry.agency_id) : NULL;
     struct share_way way = {seen->agency_id, engine->agency_id, err == OK && reshare_admitted(engine, seen->agency_id, &original),
@@ -148,7 +148,7 @@ static void tombstone_forget(struct engine *engine) {
     struct records *records = share_rows_of(engine);
     struct buf *numbers = &exchanges_of(engine)->withdrawn_rows;
     struct store_batch *batch = store_batch_new(engine->store);
-    if (!batch) return; /* the recall is repeated, and then finds nothing to do */
+    if (!batch) return; /* harmless: the rows stay, so the recall is repeated later and finds nothing to do */
     for (size_t at = 0; at < numbers->size; at += 8)
         for (size_t i = 0; i < records->count; i++)
             if (records->rows[i].number == get_be64(numbers->data + at)) {
@@ -164,7 +164,7 @@ static bool tombstone_begin(struct engine *engine) {
     const struct records *records = share_rows_of(engine);
     struct exchanges *exchanges = exchanges_of(engine);
     struct share_row row;
-    engine_settle(engine); /* the share may have been sent a moment ago */
+    engine_settle(engine); /* finish pending writes, so that a share that was just sent is found */
     buf_clear(&exchanges->withdrawn_rows);
     exchanges->withdrawing = false;
     for (size_t i = 0; i < records->count; i++) {
@@ -199,7 +199,7 @@ enum err reshare_object_proof(struct engine *engine, const struct object_view *v
     struct page_head head;
     struct bytes encoded;
     enum err err;
-    if (view->via) { /* it came with its proof */
+    if (view->via) { /* another agency passed the object on to us, together with its proof */
         err = store_item(engine->store, view->cursor, &head, &wrapper, &encoded);
         if (err == OK) err = share_decode(&share, wrapper.text);
         if (err == OK) {
@@ -222,7 +222,8 @@ enum err sharing_begin(struct sharing *sharing, const struct object_view *view) 
     if (err == OK && !policy_object_of(&sharing->policy, &sharing->marks, &sharing->item)) err = ERR_FORMAT;
     sharing->policy.foreign = true;
     if (err == OK) ledger_basis_add(&sharing->cause, &sharing->item, NULL);
-    /* The share item has no marks of its own: it expires at the earlier of these two times. */
+    /* The item that carries the object has no marks of its own, so it expires when the object's retention or validity ends,
+       whichever is first. */
     uint64_t retain_ms = sharing->marks.retain_until_ms, valid_ms = sharing->item.valid_until_ms;
     sharing->until_ms = valid_ms == 0 || (retain_ms != 0 && retain_ms < valid_ms) ? retain_ms : valid_ms;
     return err;
@@ -336,7 +337,7 @@ enum err reshare_ask(struct engine *engine, struct client *client, const struct 
     struct proof_facts facts;
     uint32_t index;
     if (agreements_of(engine)->awaited) return server_refuse(client, ERR_BUSY, "%s; nothing was passed on", AGREEMENTS_AWAITED);
-    engine_settle(engine); /* so that every listed permission can be proved */
+    engine_settle(engine); /* finish pending writes, so that every listed permission is on disk and can be proved */
     enum err err = exchange_object(engine, client, ask->object, ask->author, &view);
     if (err != OK) return err;
     if (memcmp(view.author, engine->agency_id, AGENCY_ID_BYTES) == 0)

@@ -9,18 +9,18 @@
 #include "node/engine/objects/object.h"
 
 struct sharing {
-    struct buf encoded; /* a copy of the object, because building its proof moves pages */
+    struct buf encoded; /* a copy of the object, because building its proof may invalidate pointers into the store's pages */
     struct item item;
     struct marks marks;
     struct policy_object policy; /* input for the policy */
     uint8_t author[AGENCY_ID_BYTES];
     struct buf proof;
-    uint64_t until_ms;         /* when the copy expires; 0: never */
-    struct verdict verdict;    /* the latest verdict */
-    struct ledger_basis cause; /* disclosure basis for the readers so far */
+    uint64_t until_ms;         /* when the re-shared copy expires; 0: never */
+    struct verdict verdict;    /* the policy's decision for the reader that was checked last */
+    struct ledger_basis cause; /* for the ledger: the rules and clauses that allowed the disclosure to the readers checked so far */
 };
 
-/* `sharing` must be zeroed first. Call sharing_free even after an error. */
+/* Prepares to pass the object on. `sharing` must be zeroed first. Call sharing_free even after an error. */
 enum err sharing_begin(struct sharing *sharing, const struct object_view *view) MUST_USE;
 void sharing_free(struct sharing *sharing);
 /* Does this node's policy allow sending the object to this reader, with this permission from its author (null: none)? */

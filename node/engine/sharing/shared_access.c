@@ -15,7 +15,7 @@
 
 #define ROWS_MAX   131072 /* more than all subscriptions, tokens and clients, including removed ones */
 #define KEY_BYTES  512
-#define LINE_BYTES (40 * 1024) /* fits into a message */
+#define LINE_BYTES (40 * 1024) /* longest shared line; it must fit into one message */
 
 SCHEMA(access_line, IS(1), UINT(file, 1, 255), UINT(generation), UINT(changed_ms), BIN(key, 0, KEY_BYTES), BIN(text, 0, LINE_BYTES),
        BOOL(due));
@@ -43,7 +43,7 @@ bool access_each(const struct engine *engine, uint64_t file, size_t *at, struct 
     return row_next(engine, file, false, at, out);
 }
 
-/* --- origins --- */
+/* --- recording who changed access --- */
 
 struct bytes access_state(const struct access_line *line) {
     return line->file == ACCESS_POLICY ? policy_entry_file(line->text) : line->text;
@@ -109,7 +109,8 @@ static enum err rivals_settle(struct engine *engine, struct store_batch *batch, 
     return err;
 }
 
-/* A text with a second line or another key would enter the file under a key of its own, and then pass for this node's change. */
+/* Checks a line from another node. A text with a newline or a different key would be read back from the file as a new line, and be
+   mistaken for a change made at this node. */
 static bool well_formed(const struct access_line *line, const struct access_kind *kind) {
     if (line->file == ACCESS_LIMIT) return line->key.size == AGENCY_ID_BYTES && line->text.size < TRUST_ORIGIN_BYTES;
     if (line->file == ACCESS_POLICY) return bytes_equal_text(line->key, DIR_POLICY);
@@ -122,7 +123,8 @@ static bool copied(struct engine *engine, struct store_batch *batch, const void 
     const struct access_kind *kind = access_kind(said->file);
     bool plain = said->file >= ACCESS_SUBSCRIPTION && said->file < ACCESS_PLAIN_END;
     const uint64_t generation = held ? ((const struct access_line *)held)->generation : 0;
-    if (said->key.size == 0 || (!kind && !plain)) return false; /* from a later version */
+    /* a local marker without a key, or a kind of entry from a later release */
+    if (said->key.size == 0 || (!kind && !plain)) return false;
     if (!well_formed(said, kind) || said->generation - generation > COMMON_GENERATION_STEP_MAX) return false;
     /* Before lines were shared, each node managed its own access. An upgrade must not give anyone access. */
     if (said->generation == 0 && said->text.size > 0 && !agreements_of(engine)->awaited) return false;
@@ -133,7 +135,7 @@ static bool copied(struct engine *engine, struct store_batch *batch, const void 
     return !kind || !kind->second_once || rivals_settle(engine, batch, said) == OK;
 }
 
-/* Lines without a key are local markers. */
+/* Prepares a row for the other nodes. Rows without a key are local markers and are not sent. */
 static bool plain(void *row) {
     struct access_line *line = row;
     line->due = false;
@@ -172,7 +174,7 @@ enum err access_take(struct engine *engine, struct store_batch *batch, struct by
         if (said.file == ACCESS_SUSPENDED) return suspension_note(engine, batch, said.text, &said, origin);
         return recorded ? origin_correct(engine, batch, &change, origin) : OK;
     }
-    /* What could not be taken back later is not accepted. */
+    /* Refuse a grant whose origin cannot be recorded: it could not be reverted if its node were stolen. */
     if (recorded && said.text.size > 0 && origins_of(engine)->rows.count == ORIGINS_MAX) return ERR_FULL;
     /* This node may have a policy file of its own. If that is unreadable, the change is compared with the defaults. */
     if (said.file == ACCESS_POLICY && policy_here(&before, engine) != OK) buf_clear(&before);
@@ -185,7 +187,7 @@ enum err access_take(struct engine *engine, struct store_batch *batch, struct by
     return err;
 }
 
-/* --- without a file --- */
+/* --- shared entries that are kept in no file --- */
 
 static void kept(struct engine *engine, struct store_batch *batch, enum err err) {
     if (batch) store_commit(engine->store, batch, 0);
@@ -306,7 +308,7 @@ static void others_done(struct looking *looking) {
     }
 }
 
-/* True: the file was written. */
+/* Records local edits of one access file, and applies other nodes' changes to it. True: the file was written. */
 static bool file_look(struct looking *looking, const struct access_kind *kind) {
     const char *dir = looking->engine->settings.dir;
     const struct access_line mark = {.file = looking->file};

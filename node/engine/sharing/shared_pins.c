@@ -20,7 +20,7 @@ static bool newer(const void *one, const void *other) {
     return said->pinned && said->records > held->records;
 }
 
-/* Each node has its own name and card for the agency. */
+/* Clears the fields of a pin that may differ between nodes: each has its own name and card for the pinned agency. */
 static bool plain(void *row) {
     struct pin *pin = row;
     pin->due = false;
@@ -59,7 +59,7 @@ const struct topic topic_pins = {
     .copied = copied,
 };
 
-/* --- origins --- */
+/* --- recording who changed a pin --- */
 
 size_t pin_find(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES], struct pin *out) {
     struct pin like = {0};
@@ -76,7 +76,8 @@ static struct grant_change change_of(const struct pin *pin, bool was_pinned) {
                                  pin_state(pin->pinned)};
 }
 
-/* A newer card grants nothing, unless the policy makes it the confirmation of the partner's new nodes. */
+/* Does this change of a pin alter the partner's rights? A newer card alone does so only with the policy's `confirm_nodes`, where it
+   admits the partner's new nodes. */
 static bool changes_rights(const struct engine *engine, const struct pin *pin, bool was_pinned) {
     if (pin->pinned && was_pinned) return engine->policy.confirm_nodes;
     return was_pinned || (pin->pinned && pin->generation > 0);

@@ -7,12 +7,13 @@
 #include "node/engine/sharing/topic.h"
 #include "node/identity/trust_files.h"
 
-#define PIN_CARD_BYTES (48 * 1024) /* a longer card does not fit into one message: then only its removal is shared */
+/* a longer card does not fit into one message, so only the removal of its pin is sent to the other nodes */
+#define PIN_CARD_BYTES (48 * 1024)
 
-/* Views are borrowed from the row. */
+/* Whether an agency is pinned, as shared between this agency's nodes. `name` and `card` point into the stored row. */
 struct pin {
     uint8_t agency_id[AGENCY_ID_BYTES];
-    uint64_t generation; /* 0: pinned before pins were shared */
+    uint64_t generation; /* rises each time the agency is pinned again; 0: it was pinned before nodes shared their pins */
     bool pinned;
     struct bytes name, card;
     uint32_t records; /* number of records in the card's chain */
@@ -24,7 +25,7 @@ struct origin;
 
 /* The row of this agency; SIZE_MAX: it was never pinned. */
 size_t pin_find(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES], struct pin *out);
-/* The state of a pin as a grant (origins.h). */
+/* Encodes whether an agency is pinned as the `before` or `after` of a struct grant_change (origins.h). */
 struct bytes pin_state(bool pinned);
 /* Stores a change that this node made to the row at `index` (SIZE_MAX: a new row), and records its origin. */
 enum err pin_change(struct engine *engine, struct store_batch *batch, size_t index, const struct pin *pin) MUST_USE;

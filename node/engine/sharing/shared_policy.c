@@ -2,8 +2,8 @@
    start. A node sends the file with the hashes of its earlier versions, and only a node that has one of those versions accepts it.
    A node whose operators gave it a separate policy keeps that policy.
 
-   Text: count 1, hashes 32 each, the newest first, file. Meta "secret/policy-here": the hash of the file that this node last sent
-   or accepted. */
+   The entry's text: a count (1 byte), that many hashes (32 bytes each, newest first), the file. Meta "secret/policy-here": the hash
+   of the file that this node last sent or accepted. */
 #include "node/access/access_files.h"
 #include "node/base/dir.h"
 #include "node/engine/policy/policy_file.h"
@@ -17,9 +17,10 @@
 
 #include <string.h>
 
-#define FILE_BYTES (36 * 1024) /* a longer file is not shared */
+#define FILE_BYTES (36 * 1024) /* a longer policy file is not sent to the agency's other nodes */
 #define BEFORE_MAX 16
-/* Added to the count if the file has a setting that earlier releases refuse. They ignore a text with so high a count. */
+/* Flag in the byte that counts a shared policy's earlier hashes, set if the file has a setting that earlier releases refuse. They
+   read it as too high a count and ignore the entry. */
 #define NEW_SETTINGS 0x80
 
 struct told_policy {
@@ -80,7 +81,7 @@ static void heard(struct engine *engine, const struct access_line *line) {
     struct told_policy told;
     struct buf file = {0};
     if (!told_read(&told, line->text)) return;
-    /* With such a file the node could not start, and the next change could not be compared with it. */
+    /* Do not copy an invalid policy file: the node could not start with it, nor compare the next change with it. */
     if (!is_valid(told.file)) {
         engine_notice(engine, "another node of this agency sent a " DIR_POLICY " that is not valid here, so it was not copied: "
                               "run `comity policy check` there, and compare the releases");
@@ -116,7 +117,7 @@ static void heard(struct engine *engine, const struct access_line *line) {
 }
 
 static bool has_new_settings(struct bytes file) {
-    static struct policy_settings settings; /* large; one thread */
+    static struct policy_settings settings; /* static because it is large; only one thread runs this */
     char message[POLICY_FILE_ERROR_MAX];
     if (policy_file_parse(&settings, file, DIR_POLICY, message) != OK) return false;
     const bool found = sealing_policy_is_new(&settings);
@@ -151,7 +152,7 @@ static void tell(struct engine *engine, struct bytes file) {
 void policy_tell(struct engine *engine) {
     struct buf file = {0};
     enum err err = dir_read(&file, engine->settings.dir, DIR_POLICY, FILE_BYTES);
-    /* A node of an earlier release would drop `two_persons` on one person's word. */
+    /* Do not send a file that drops an act from `two_persons` without confirmation: a node of an earlier release would apply it. */
     if ((err == OK || err == ERR_NOT_FOUND) && !two_persons_contested(engine)) tell(engine, bytes_of_buf(&file));
     buf_free(&file);
 }

@@ -12,20 +12,20 @@ struct item;
 struct page_head;
 struct store_batch;
 
-enum err alerts_load(struct engine *engine) MUST_USE; /* once the store is open */
+enum err alerts_load(struct engine *engine) MUST_USE; /* call once the store is open */
 /* Called for an item of a page that this batch stores: records the item if it is an alert. */
 void alert_arrived(struct engine *engine, struct store_batch *batch, const struct arrived *object);
 void alert_withdrawn(struct engine *engine, struct store_batch *batch, const struct withdrawn *object);
-/* Stored alerts from partners that nobody has seen. */
+/* Reports an open matter for each stored alert from a partner that nobody here has seen. */
 void alert_matters(struct engine *engine, const struct matter_visitor *visitor);
 
-/* Requests for information, and permissions to pass objects on, that this agency was asked for. */
+/* Reports open matters for requests for information, and for requests for permission to pass an object on. */
 void exchange_matters(struct engine *engine, const struct matter_visitor *visitor);
-/* Agreements that this agency has not signed, and those in force that end soon. */
+/* Reports open matters for agreements that this agency has not signed, and for those in force that end soon. */
 void agreement_matters(struct engine *engine, const struct matter_visitor *visitor);
-/* Agreements that are over and block access to the objects that they covered. */
+/* Reports open matters for ended agreements that now block access to the objects that they covered. */
 void ended_agreements_matters(struct engine *engine, const struct matter_visitor *visitor);
-/* Changes of groups that wait for this agency's signature as an admin. */
+/* Reports open matters of groups, such as changes that wait for this agency's signature as an admin. */
 void group_matters(struct engine *engine, const struct matter_visitor *visitor);
 
 #endif

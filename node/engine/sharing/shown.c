@@ -12,7 +12,7 @@
 
 struct shown_row {
     uint64_t key, cursor;
-    uint64_t used_ms, kept_ms; /* wall clock; kept: when it was last written */
+    uint64_t used_ms, kept_ms; /* wall-clock times: the client's last request, and the last write of this row to the store */
 };
 struct shown {
     struct shown_row rows[SHOWN_MAX];
@@ -75,7 +75,8 @@ void shown_note(struct engine *engine, uint64_t key, uint64_t from, uint64_t unt
     uint64_t now_ms = engine_wall_ms(engine);
     char name[KEY_SIZE];
     if (row) row->used_ms = now_ms;
-    /* This node has not shown the objects in the gap. Without other nodes, the client must have got them here. */
+    /* Do not advance the cursor over objects that this node has not shown, unless it is the agency's only node: the client must
+       then have got them here. */
     if (from > (row ? row->cursor : 0) && shown_matters(engine)) return;
     if (until <= (row ? row->cursor : 0)) return;
     if (row && now_ms >= row->kept_ms && now_ms - row->kept_ms < KEEP_MS) {

@@ -19,9 +19,10 @@ struct shown;
 enum err shown_load(struct engine *engine, struct shown **out) MUST_USE;
 void shown_free(struct shown *shown);
 
-/* Does this agency have other nodes, or did it have any? Then a timestamp may come from another node. */
+/* Does this agency have other nodes, or did it have any? If so, a TAXII client's `added_after` may come from another node. */
 bool shown_matters(const struct engine *engine);
-/* `key` identifies a client and its query, which asks for objects after `cursor`. Returns where to begin: there or earlier. */
+/* Returns the cursor at which to resume for a TAXII client that asks for objects after `cursor`: that one, or an earlier one if
+   this node has not shown it everything up to there. `key` identifies the client and its query. */
 uint64_t shown_from(const struct engine *engine, uint64_t key, uint64_t cursor);
 /* Records that the client was shown all objects between `from` and `until`. */
 void shown_note(struct engine *engine, uint64_t key, uint64_t from, uint64_t until);

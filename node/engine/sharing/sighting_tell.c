@@ -16,7 +16,7 @@
    PROTOCOL.md 5.11 */
 
 #define TELL_EVERY_MS 1000
-#define TELL_MAX      64 /* rows per step */
+#define TELL_MAX      64 /* most sightings forwarded in one step */
 
 /* Appends the ids of the nodes to which this node published any version of the object. */
 static void nodes_find(struct engine *engine, struct bytes id, struct buf *out) {
@@ -88,7 +88,8 @@ static enum err readers_tell(struct engine *engine, struct store_batch *batch, c
 static enum err row_tell(struct engine *engine, struct store_batch *batch, const struct sighting_told *row) {
     struct object_view view;
     struct marks marks;
-    struct buf nodes = {0}, readers = {0}, members = {0}; /* members: those of a hidden group who may not learn the name */
+    /* `members`: non-admins of a hidden group, who must not learn who reported */
+    struct buf nodes = {0}, readers = {0}, members = {0};
     const bool own = memcmp(row->agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0;
     bool reads = own; /* is the reporting agency a reader? */
     nodes_find(engine, row->sighting.object_id, &nodes);

@@ -17,14 +17,14 @@
 #include <string.h>
 
 #define SIGHTERS_MAX      1024 /* agencies whose sightings of one object are counted separately */
-#define SIGHTERS_TOLD_MAX 256  /* how many of them are listed for a client */
+#define SIGHTERS_TOLD_MAX 256  /* most reporting agencies that are listed to a client for one object */
 
 /* Sightings and opinions: running totals and latest opinions, one row for each object, node and kind. This node sends its own to
    the object's author; the author's node forwards them to the audience if the object's marks say so (sighting_tell.c). */
 
 #define AT(member) TOPIC_KEY(sighting_told, member)
 static const struct topic_key keys[] = {AT(sighting.object_id), AT(sighting.author), AT(sighting.kind), AT(node_id), {0}};
-#define KEYS_OBJECT 2 /* the keys that all rows about one object share */
+#define KEYS_OBJECT 2 /* number of leading keys (object id, author) that identify the object of a sighting */
 
 static bool newer(const void *held, const void *row) {
     return sighting_follows(&((const struct sighting_told *)held)->sighting, &((const struct sighting_told *)row)->sighting);
@@ -35,7 +35,8 @@ static bool said_take(struct topic_heard *heard, void *out) {
     struct sighting_told *row = out;
     memcpy(row->node_id, heard->node_id, NODE_ID_BYTES);
     memcpy(row->agency_id, heard->agency_id, AGENCY_ID_BYTES);
-    row->tell = memcmp(row->sighting.author, heard->engine->agency_id, AGENCY_ID_BYTES) == 0; /* may have to be forwarded */
+    /* a sighting of this agency's object may have to be forwarded to its other readers */
+    row->tell = memcmp(row->sighting.author, heard->engine->agency_id, AGENCY_ID_BYTES) == 0;
     return true;
 }
 
@@ -89,7 +90,7 @@ static bool row_next(const struct engine *engine, const struct object_view *view
     return (*at = topic_next(engine, &topic_sightings, *at, &like, KEYS_OBJECT, row)) != SIZE_MAX;
 }
 
-/* Is the name of this agency, which reported on the object, not for this node's users? */
+/* Must the name of the agency that reported on the object be hidden from this node's users, because of a hidden group? */
 static bool concealed(const struct engine *engine, const struct object_view *view, const uint8_t *agency_id) {
     struct marks marks;
     const bool grouped = marks_decode(&marks, view->item.marks) == OK && marks.group.size == HASH_BYTES;
@@ -150,7 +151,7 @@ void sighting_each(struct engine *engine, const struct object_view *view, sighti
     for (size_t i = 0; row_next(engine, view, &i, &row); i++) {
         bool opinion = row.sighting.kind == SIGHTING_OPINION, harmless = row.sighting.kind == SIGHTING_FALSE_POSITIVE;
         if (row.sighting.kind == SIGHTING_EXPIRED || (opinion && row.sighting.total == OPINION_NEUTRAL)) continue;
-        if (concealed(engine, view, row.agency_id)) continue; /* the reliability of sources is listed by name */
+        if (concealed(engine, view, row.agency_id)) continue; /* skip anonymous reporters: source reliability is listed by name */
         said(context, row.agency_id, opinion ? row.sighting.total >= OPINION_AGREE : !harmless);
     }
 }
@@ -170,7 +171,8 @@ bool sighting_confirmed(struct engine *engine, const struct object_view *view) {
 /* A sighting or an opinion reveals the object's content, so the policy checks it under the object's marks, with the object's author
    as the reader. */
 
-/* Keeps the marks about the object's content; clears those about its audience and the forwarding of sightings. */
+/* Decodes the object's handling marks for use on a sighting: keeps those about content, clears those about audience and
+   forwarding. */
 static enum err marks_take(struct marks *marks, const struct item *item) {
     enum err err = marks_decode(marks, item->marks);
     marks->group = marks->unknown = marks->selector = bytes_of(NULL, 0);
@@ -249,7 +251,8 @@ static enum err take_back(struct engine *engine, struct client *client, const st
     return reply(client, frame, KEY("object", view->item.id), KEY("taken_back", id));
 }
 
-/* The message behind a row was withdrawn: deletes the row. The object's author also recalls the copies that it forwarded. */
+/* If the withdrawn item is a sighting, deletes its row. The author of the sighted object also recalls the copies that it
+   forwarded. */
 void sighting_withdrawn(struct engine *engine, struct store_batch *batch, const struct withdrawn *object) {
     struct sighting_told row = {0}, held;
     const struct item *item = object->item;

@@ -96,7 +96,7 @@ void group_matters(struct engine *engine, const struct matter_visitor *visitor) 
     free(change);
 }
 
-/* Is another agreement in force with a party to this one? */
+/* Does this agency have an agreement in force with any other party to the ended agreement `over`? */
 static bool followed(const struct engine *engine, const struct agreement *over, uint64_t now_ms) {
     for (size_t i = 0; i < agreements_of(engine)->count; i++) {
         const struct agreement_known *known = agreements_of(engine)->list[i];

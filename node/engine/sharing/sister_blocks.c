@@ -1,5 +1,5 @@
-/* `direct` blocks of this agency's nodes that wait for readers. Each node knows the other nodes' blocks, and serves them. Meta
-   "secret/sister/NODE/SEQ". */
+/* Blocks that this agency's nodes must deliver directly, without relays, and that some readers still lack. Each node learns of the
+   other nodes' blocks, so that it can deliver them too. Store key: "secret/sister/NODE/SEQ". */
 #include "gossip/codec/schema_table.h"
 #include "gossip/core/sister.h"
 #include "node/engine/runtime/runtime.h"
@@ -10,7 +10,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#define KEPT_MS (75ull * 24 * 3600 * 1000) /* kept as long as a payload */
+/* how long another node's undelivered block is remembered: as long as payloads are kept */
+#define KEPT_MS (75ull * 24 * 3600 * 1000)
 
 struct waiting_block {
     uint8_t node_id[NODE_ID_BYTES];

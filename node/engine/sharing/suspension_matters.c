@@ -7,7 +7,8 @@
 
 #include <string.h>
 
-/* The first digits of the ids of the stolen node and of this node. Each node replaces its own secrets, so ids contain both. */
+/* The first digits of the ids of the stolen node and of this node. Each node replaces its own secrets, so the ids of these matters
+   contain both. */
 struct theft {
     char stolen[9], here[9];
 };
@@ -52,7 +53,7 @@ static void secrets_tell(const struct engine *engine, const struct matter_visito
                  "Delete " DIR_WEB_KEY " and " DIR_WEB_CERT ", restart the node, and give the tools the new " DIR_WEB_CERT);
     if (suspensions_of(engine)->live_key)
         key_tell(visitor, theft, "live", "Delete " DIR_LIVE_KEY ", restart the node, and give the clients the new public key");
-    /* The agency's secret is its pre-shared key with itself. */
+    /* Index 0 is this agency: the secret that its nodes share counts as a pre-shared key too. */
     for (size_t i = 0; i < gossip_agency_count(engine->gossip); i++) {
         const uint8_t *agency_id = gossip_agency(engine->gossip, i)->id;
         const char *name = engine_agency_name(engine, agency_id);

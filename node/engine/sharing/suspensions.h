@@ -11,33 +11,39 @@
 #include "node/engine/sharing/shared_access.h"
 
 #define SUSPENSION_KEY_BYTES 16
-#define SUSPENSION_ID_BYTES  6 /* the part of the key that people type, in hexadecimal */
+#define SUSPENSION_ID_BYTES  6 /* leading bytes of a suspension's key that people type, in hexadecimal, as its id */
 
-/* The text of an entry ACCESS_SUSPENDED. Views are borrowed. */
+/* A suspended grant, stored as the text of a shared entry of kind ACCESS_SUSPENDED. The byte fields point into that text. */
 struct suspension {
     uint64_t kind;
     struct bytes key;
     struct origin origin;
     uint64_t at_ms;           /* when the grant was widened */
     struct bytes held;        /* the grant's state before the suspension */
-    uint8_t left[HASH_BYTES]; /* hash of its state afterwards */
+    uint8_t left[HASH_BYTES]; /* hash of the grant's state after the suspension */
 };
 SCHEMA_FOR(suspension);
 
 struct suspensions {
-    uint8_t chain_head[HASH_BYTES], charter[HASH_BYTES]; /* of this agency's chain at the last review */
-    bool stolen[AGENCY_NODES_MAX];                       /* by the node's place in that chain */
-    bool web_key, live_key;                              /* these files exist */
-    bool file_due;                                       /* DIR/stolen has to be read */
-    bool awaited;                                        /* a client waits for the review in this round */
-    uint64_t wake_ms;                                    /* monotonic; 0: no client waits */
+    /* hashes that identify the state of this agency's chain when grants were last reviewed */
+    uint8_t chain_head[HASH_BYTES], charter[HASH_BYTES];
+    /* whether each node of this agency counts as stolen, by its index in the agency's chain */
+    bool stolen[AGENCY_NODES_MAX];
+    /* whether this node has a key file for the web process, and one for the live feed */
+    bool web_key, live_key;
+    bool file_due; /* DIR/stolen has to be read */
+    /* a client waits for the check for grants by stolen nodes in this round of the loop */
+    bool awaited;
+    /* when the loop must wake for a waiting client (monotonic); 0: no client waits */
+    uint64_t wake_ms;
 };
 MODULE_STATE(suspensions);
 
 enum err suspensions_load(struct engine *engine) MUST_USE;
 void suspensions_free(struct engine *engine);
 bool suspensions_due(const struct engine *engine);
-/* Call after all other changes of shared entries were applied. True: access_look has to run again. */
+/* Suspends the grants of stolen nodes. Call after all other changes of shared entries were applied. True: access_look has to run
+   again. */
 bool suspensions_review(struct engine *engine);
 void suspensions_work(struct engine *engine);
 uint64_t suspensions_due_ms(const struct engine *engine);
@@ -49,10 +55,10 @@ enum err suspension_end(struct engine *engine, const struct client *client, stru
 /* Called by shared_access.c before an entry ACCESS_SUSPENDED changes from `before` to `line`; `origin` may be null. */
 enum err suspension_note(struct engine *engine, struct store_batch *batch, struct bytes before, const struct access_line *line,
                          const struct origin *origin) MUST_USE;
-/* Has this node of the agency said that it reviewed the grants of the stolen one? */
+/* Has this agency's node `node_id` reported that it reviewed the grants made by the stolen node `stolen_id`? */
 bool suspensions_reviewed_at(const struct engine *engine, const uint8_t *stolen_id, const uint8_t *node_id);
 
-/* suspension_matters.c */
+/* suspension_matters.c: reports the open matters that follow the theft of a node. */
 void suspensions_matters(struct engine *engine, const struct matter_visitor *visitor);
 
 #endif

@@ -9,20 +9,20 @@
 
 struct matter_visitor;
 
-/* Sets of acts, one bit for each. */
+/* Which administrative acts need a second person's confirmation; each member has one bit per act. */
 struct two_persons {
     uint64_t in_force;
-    uint64_t in_file; /* when the file was last read or written */
+    uint64_t in_file; /* the acts that the policy file named when it was last read or written */
 };
 MODULE_STATE(two_persons);
 
 enum err two_persons_load(struct engine *engine) MUST_USE;
-/* Puts the acts that this policy file names in force at once. `here`: it has become this node's file. */
+/* From now on, requires a second person for the acts that this policy file names. `here`: it has become this node's file. */
 void two_persons_adopt(struct engine *engine, struct bytes file, bool here);
-/* Does this node's file lack an act that is in force? */
+/* Does an act need a second person although this node's policy file no longer names it? */
 bool two_persons_contested(const struct engine *engine);
-/* Ends the rule for these acts, given with commas between. ERR_NOT_FOUND: one is not in force. ERR_DENIED: the file still names
-   one, or cannot be read. */
+/* Stops requiring a second person for `acts`, a comma-separated list. ERR_NOT_FOUND: one of them needs none. ERR_DENIED: the policy
+   file still names one, or cannot be read. */
 enum err two_persons_end(struct engine *engine, struct bytes acts) MUST_USE;
 void two_persons_matters(struct engine *engine, const struct matter_visitor *visitor);
 
