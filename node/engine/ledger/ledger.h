@@ -1,6 +1,6 @@
 /* ledger: the engine's writes to the disclosure ledger: a row for each own block, each block read, each query of a local user, and
-   each administrative act; and the signed end of the chain. The store numbers and keeps the rows (store_ledger.c).
-   deploy/manual/LEDGER.md has the layout of each kind's details. */
+   each administrative act; and signatures over the newest row of the hash chain. The store numbers and keeps the rows
+   (store_ledger.c). deploy/manual/LEDGER.md has the layout of each kind's details. */
 #ifndef NODE_LEDGER_H
 #define NODE_LEDGER_H
 
@@ -12,13 +12,14 @@
 #include "node/store/store.h"
 #include "node/engine/runtime/state.h"
 
-#define LEDGER_RULES_MAX   8 /* rules recorded for one block; its labels are always complete */
+/* most policy rules that one block's ledger row names; the row still lists all of the block's labels */
+#define LEDGER_RULES_MAX   8
 #define LEDGER_RULE_BYTES  64
-#define LEDGER_ASKED_MAX   1024    /* commitments in one row; more queries at once make more rows */
+#define LEDGER_ASKED_MAX   1024    /* most salted hashes of queried values in one ledger row; further queries go into more rows */
 #define LEDGER_AHEAD_MAX   4096    /* bulk queries that may be answered before their rows are synced */
-#define LEDGER_SIGN_ROWS   1000    /* the end is signed at least once in this many rows, */
-#define LEDGER_SIGN_MS     3600000 /* at least once an hour when there are new rows, and at every export */
-#define LEDGER_RUN_ROWS    256     /* rows sent to a client in one run */
+#define LEDGER_SIGN_ROWS   1000    /* the ledger's newest row is signed at least once in this many rows */
+#define LEDGER_SIGN_MS     3600000 /* new ledger rows are signed at least this often, and at every export */
+#define LEDGER_RUN_ROWS    256     /* ledger rows sent to a client in one go */
 #define LEDGER_COMMAND_MAX 96
 
 struct engine;
@@ -30,42 +31,48 @@ struct publication;
 #define LEDGER_GROUNDS_MAX  8
 #define LEDGER_CLAUSES_MAX  64
 #define LEDGER_CLAUSE_BYTES 32
-#define LEDGER_ANSWERS_MAX  16 /* answers recorded for one block */
+#define LEDGER_ANSWERS_MAX  16 /* most operator decisions on the meaning of markings that one block's row records */
 #define LEDGER_ANSWER_BYTES 256
 
 /* The disclosure basis of a block: why its items may be disclosed. Collected while the items are added. */
 struct ledger_basis {
-    char by[PRINCIPAL_TEXT_BYTES]; /* the publisher; "": the node itself, for queued items. Not in the store */
+    char by[PRINCIPAL_TEXT_BYTES]; /* name of the publishing user; "": the node itself, for queued items. Not saved in the store */
     uint32_t uid;                  /* uid of the publishing process; `by` names the user it acted for. Not in the store */
-    uint64_t personal;             /* items marked as personal or police data */
-    char purposes[LEDGER_PURPOSES_MAX][MARKS_NAME_BYTES_MAX + 1]; /* each once; empty ones at the end */
-    /* Agreement clauses that cover the block, likewise: "3f2a0c11 clause 2". */
+    uint64_t personal;             /* number of items marked as personal or police data */
+    /* the items' purposes, without duplicates; unused entries are "" */
+    char purposes[LEDGER_PURPOSES_MAX][MARKS_NAME_BYTES_MAX + 1];
+    /* Agreement clauses that cover the block, such as "3f2a0c11 clause 2", without duplicates; unused entries are "". */
     char clauses[LEDGER_CLAUSES_MAX][LEDGER_CLAUSE_BYTES];
-    char grounds[LEDGER_GROUNDS_MAX][MARKS_NAME_BYTES_MAX + 1]; /* legal bases, likewise */
-    char cases[LEDGER_GROUNDS_MAX][MARKS_NAME_BYTES_MAX + 1];   /* likewise */
-    unsigned labels;                                            /* bit n: an item with label n */
-    char rules[LEDGER_RULES_MAX][LEDGER_RULE_BYTES];            /* each once; empty ones at the end */
+    char grounds[LEDGER_GROUNDS_MAX][MARKS_NAME_BYTES_MAX + 1]; /* legal bases, without duplicates; unused entries are "" */
+    char cases[LEDGER_GROUNDS_MAX][MARKS_NAME_BYTES_MAX + 1];   /* case references, without duplicates; unused entries are "" */
+    /* the TLP labels in the block: bit n is set if an item has label n */
+    unsigned labels;
+    char rules[LEDGER_RULES_MAX][LEDGER_RULE_BYTES]; /* policy rules that allowed the items, without duplicates */
     char answers[LEDGER_ANSWERS_MAX]
-                [LEDGER_ANSWER_BYTES]; /* the operator's answers on the meaning of markings, likewise; not in the store */
+                /* the operator's decisions on what unknown markings mean, without duplicates; not saved in the store */
+                [LEDGER_ANSWER_BYTES];
 };
 /* --- ledger_basis.c --- */
-/* `item` or `rule` may be null: an item's rule is added separately from its marks. */
+/* Adds an item's label and markings, and the policy rule that allowed it, to `cause`. Either `item` or `rule` may be null. */
 void ledger_basis_add(struct ledger_basis *cause, const struct item *item, const char *rule);
-/* Adds the answers that allowed an item to be disclosed, one a line: "House: yellow = TLP:AMBER". */
+/* Adds the operator's decisions on unknown markings that allowed an item to be disclosed, one a line: "House: yellow =
+   TLP:AMBER". */
 void ledger_basis_answer(struct ledger_basis *cause, struct bytes lines);
 /* Adds the agreement clause of one verdict to a list, without duplicates. ledger_clauses_join adds a whole list. */
 void ledger_clause_add(char list[static LEDGER_CLAUSES_MAX][LEDGER_CLAUSE_BYTES], const struct verdict *verdict);
 /* Merges `from` into `into`, including rules, clauses, purposes and the count of personal data. */
 void ledger_basis_join(struct ledger_basis *into, const struct ledger_basis *from);
-/* Writes the stored form; null writes an empty basis. Reading malformed data marks the cursor as failed. */
+/* Serializes `cause` for the store; null writes an empty basis. */
 void ledger_basis_write(struct buf *out, const struct ledger_basis *cause);
-/* `grounds`: the data includes legal bases and cases, which earlier versions did not store. */
+/* Parses what ledger_basis_write wrote; malformed data marks the cursor as failed. `grounds`: the data includes legal bases and
+   case references, which earlier versions did not store. */
 void ledger_basis_read(struct ledger_basis *out, struct cursor *cursor, bool grounds);
 void ledger_clauses_join(char list[static LEDGER_CLAUSES_MAX][LEDGER_CLAUSE_BYTES],
                          char from[static LEDGER_CLAUSES_MAX][LEDGER_CLAUSE_BYTES]);
 
-/* Sessions of users of outer processes, who make repeated queries (ledger_session.c). */
-#define LEDGER_SESSIONS_MAX    256 /* when all are in use, the session idle for longest ends */
+/* Users of the web, live and hook processes query repeatedly, so the ledger records their queries as sessions
+   (ledger_session.c). */
+#define LEDGER_SESSIONS_MAX    256 /* when all session slots are in use, the longest idle session ends */
 #define LEDGER_SESSION_IDLE_MS 5000
 #define LEDGER_SESSION_MS      60000
 #define LEDGER_WHO_MAX         64
@@ -78,39 +85,39 @@ struct ledger_session {
     enum policy_exit exit;
     char who[LEDGER_WHO_MAX + 1];
     struct ledger_asker asker;
-    uint64_t began_ms, asked_ms; /* monotonic */
-    uint64_t ticket;             /* of the row that records the session's start */
+    uint64_t began_ms, asked_ms; /* monotonic times of the session's start and of its last query */
+    uint64_t ticket;             /* id of the commit that writes the ledger row for the session's start */
     uint32_t questions;
     uint64_t shown;
 };
 
 struct ledger {
-    uint8_t policy_hash[HASH_BYTES]; /* of the policy file as it was read; zeros without one */
+    uint8_t policy_hash[HASH_BYTES]; /* hash of the policy file as it was read; zeros if there is no file */
     uint64_t tickets, tickets_durable;
-    uint64_t signed_number, signed_ms;   /* number of the last signed end; monotonic time of the last attempt */
+    uint64_t signed_number, signed_ms;   /* last ledger row that was signed; monotonic time of the last attempt to sign */
     uint64_t due_ms;                     /* when a pending erasure is retried; UINT64_MAX: none is pending */
-    uint64_t head_ticket;                /* of the commit of the last signed end */
+    uint64_t head_ticket;                /* id of the commit that stores the latest signature */
     bool asked;                          /* the key process was asked to sign `head` */
-    uint64_t witness_ms, witness_number; /* wall time and row of the last end announced to partners */
+    uint64_t witness_ms, witness_number; /* wall time and row number of the last signed checkpoint sent to partners */
     struct disclosure_head head;
     struct ledger_session sessions[LEDGER_SESSIONS_MAX];
     uint64_t sessions_due_ms; /* monotonic: when a session may expire next */
 };
 MODULE_STATE(ledger);
 
-/* A client's queries in this turn and the number of objects shown: one row. */
+/* Collects a client's latest queries and the number of objects shown to it, to be written as one ledger row. */
 struct ledger_access {
-    char command[LEDGER_COMMAND_MAX]; /* empty: nothing to record */
+    char command[LEDGER_COMMAND_MAX]; /* the command that made the queries; empty: nothing to record */
     uint8_t salt[DISCLOSURE_SALT_BYTES];
     uint32_t questions;
     uint64_t shown;
-    struct buf asked; /* commitments */
-    uint64_t hold;    /* replies wait for this ticket; 0: no wait */
-    uint64_t ticket;  /* of the last row */
+    struct buf asked; /* salted hashes of the queried values */
+    uint64_t hold;    /* id of the commit that must be durable before replies are sent; 0: no wait */
+    uint64_t ticket;  /* id of the commit that writes the last ledger row */
     uint64_t ahead;   /* queries that were answered although their rows are not durable yet */
 };
 
-/* A walk over the ledger for a client, in turns. */
+/* State of a client's iteration over the ledger's rows, which spans several rounds of the engine's loop. */
 struct ledger_walk {
     bool active;
     enum ledger_part part;
@@ -121,7 +128,7 @@ struct ledger_walk {
 struct ledger_client {
     struct ledger_access look;
     struct ledger_walk walk;
-    uint64_t sign_number; /* the client waits for a signed end at or after this row */
+    uint64_t sign_number; /* the client waits until this ledger row, or a later one, is signed */
     bool sign_waits;
 };
 CLIENT_STATE(ledger_client);
@@ -142,18 +149,18 @@ void ledger_tick(struct engine *engine, uint64_t monotonic_ms);
 void ledger_stored(struct engine *engine, uint64_t ticket);
 uint64_t ledger_due_ms(const struct engine *engine);
 void ledger_key_restarted(struct engine *engine);
-/* The key process's answer; null: refused. */
+/* Receives the key process's signature over the ledger's newest row; null: it refused to sign. */
 void ledger_signed(struct engine *engine, const uint8_t *signature);
-/* Requests a signature of the current end, unless the end is already signed or a signature is pending. */
+/* Asks the key process to sign the ledger's newest row, unless that row is already signed or a signature is pending. */
 void ledger_sign(struct engine *engine);
 
-/* Appends an array of salted marks: the ids and values of the block's items with personal or police data. Returns how many marks
-   did not fit. */
+/* Appends an array of salted hashes of the ids and values of the block's items that hold personal or police data. Returns how many
+   hashes did not fit. */
 uint64_t ledger_values_put(struct buf *out, const uint8_t salt[static DISCLOSURE_SALT_BYTES], const struct block *block);
 /* Adds a row with these details, and frees the details. */
 void ledger_row_put(struct engine *engine, struct store_batch *batch, enum disclosure_kind kind, struct buf *details,
                     const uint8_t salt[static DISCLOSURE_SALT_BYTES]);
-/* Records a block of another node whose pages are in the batch. */
+/* Adds a ledger row for a block received from another node, to the batch that stores the block's items. */
 void ledger_in(struct engine *engine, struct store_batch *batch, const struct page_head *head, const struct block_body *body,
                size_t count);
 /* Records an administrative act ("trust", "group", ...) and its subject. The actor is the client, or the node itself if `client` is
@@ -163,32 +170,34 @@ void ledger_act(struct engine *engine, struct store_batch *batch, const struct c
 void ledger_by_put(struct buf *details, const struct principal *principal);
 
 /* --- ledger_access.c --- */
-/* Starts a query. Queries of one turn by the same command share a row. */
+/* Starts recording a query. Queries by the same command share one ledger row until ledger_access_turn is called. */
 void ledger_access(struct engine *engine, struct client *client, const char *command);
 /* Records a value that the query asks for: an object id if `kind` is 0, else an observable. */
 void ledger_access_asked(struct engine *engine, struct client *client, uint8_t kind, struct bytes value);
-/* Ends the turn and writes the row. If the previous row is still being written, the queries accumulate for the next row. */
+/* Writes the ledger row for the client's queries so far. If the previous row is still being written, the queries accumulate for the
+   next row. */
 void ledger_access_turn(struct engine *engine, struct client *client);
-void ledger_access_end(struct engine *engine, struct client *client); /* always writes the row */
+void ledger_access_end(struct engine *engine, struct client *client); /* writes the row for pending queries without delay */
 /* Must replies to this client wait until their ledger row is on disk? A single query always waits. Bulk queries wait when too many
    are ahead of the disk. */
 bool ledger_access_holds(const struct engine *engine, const struct client *client);
-/* Writes the row at once; `ticket` as for store_commit. */
+/* Writes the ledger row for the queries in `look` at once. `ticket` identifies the commit, as in store_commit. */
 void ledger_access_put(struct engine *engine, const struct ledger_access *look, const struct ledger_asker *asker, uint64_t ticket);
 
 /* --- ledger_session.c --- */
-/* Records that this user (a token's name, at most LEDGER_WHO_MAX bytes) requests objects by this exit, through the client's
-   process. Replies wait until the row for the session's start is on disk. */
+/* Records that this user (a token's name, at most LEDGER_WHO_MAX bytes) requests objects through the output channel `exit`, through
+   the client's process. Replies wait until the row for the session's start is on disk. */
 void ledger_session_look(struct engine *engine, struct client *client, enum policy_exit exit, const char *who);
 /* Records that `count` objects are about to be sent to this user. If the session has expired meanwhile, a new one starts. */
 void ledger_session_shown(struct engine *engine, struct client *client, enum policy_exit exit, const char *who, uint64_t count);
 /* Ends expired sessions; returns the time of the next check. */
 uint64_t ledger_sessions_tick(struct engine *engine, uint64_t monotonic_ms);
-void ledger_sessions_end(struct engine *engine); /* ends all sessions when the node stops */
+void ledger_sessions_end(struct engine *engine); /* ends all query sessions when the node stops */
 
 /* --- ledger_ask.c: frames of the control socket --- */
 void ledger_ask_pump(struct engine *engine, struct client *client);
-void ledger_ask_signed(struct engine *engine, enum err err); /* an end may be signed and durable now, or (err) signing failed */
+/* Wakes the clients that wait for the ledger to be signed: a signature may be on disk now, or signing failed with `err`. */
+void ledger_ask_signed(struct engine *engine, enum err err);
 
 /* Reads the next [kind uint, value bin] of a query; kind 0 means an object id. False: malformed, or not a valid value. */
 bool ledger_asked_read(struct observable *out, struct pack_reader *reader) MUST_USE;
@@ -196,7 +205,8 @@ bool ledger_asked_read(struct observable *out, struct pack_reader *reader) MUST_
 #define LEDGER_MEANINGS_MAX 16
 enum err ledger_asked_take(struct observable out[static LEDGER_MEANINGS_MAX], size_t *count, struct client *client,
                            const struct schema_list *values) MUST_USE;
-/* Ends a query for values with DONE and these numbers. If the index cannot be read, returns an error, not "not found". */
+/* Ends a query for values with a final reply (DONE) that carries `counts`. If the index cannot be read, returns an error, not "not
+   found". */
 enum err ledger_asked_done(const struct engine *engine, struct client *client, uint64_t tag, const uint64_t *counts,
                            uint32_t count) MUST_USE;
 bool ledger_asked_tells(const struct item *item, struct observable asked);

@@ -5,24 +5,25 @@
 
 #include "node/engine/objects/object.h"
 
-#define QUERY_NEWEST_MAX 1024 /* objects cached; further ones use versions_superseded */
+#define QUERY_NEWEST_MAX 1024 /* most objects in the cache; further ones are looked up with versions_superseded */
 
 struct newest {
-    uint64_t mark; /* of the id; 0: free */
+    uint64_t mark; /* hash of the object's id; 0: free slot */
     uint8_t author[AGENCY_ID_BYTES];
     uint64_t modified_ms, cursor;
     bool passed_on;
 };
 
-/* Valid for one query, within one turn of the engine. Call query_newest_begin first. */
+/* Cache of each object's newest version. Valid for one query, within one round of the engine's loop. Call query_newest_begin
+   first. */
 struct query_newest {
     struct newest list[2 * QUERY_NEWEST_MAX];
     size_t count;
 };
 
 void query_newest_begin(struct query_newest *newest);
-/* Is there a later version of this object by the same agency? The item's views may be invalid afterwards, because its page may
-   leave the cache. */
+/* Is there a later version of this object by the same agency? The pointers in view->item may be invalid afterwards, because its
+   page may leave the cache. */
 bool query_newest_other(struct query_newest *newest, struct engine *engine, const struct object_view *view);
 
 #endif

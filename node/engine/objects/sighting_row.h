@@ -1,4 +1,4 @@
-/* sighting_row: the stored form of one node's report on one object. */
+/* sighting_row: the stored form of one node's report that it has seen one object. */
 #ifndef NODE_SIGHTING_ROW_H
 #define NODE_SIGHTING_ROW_H
 

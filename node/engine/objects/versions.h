@@ -13,18 +13,20 @@ struct scope;
 
 enum err versions_init(struct engine *engine) MUST_USE;
 void versions_free(struct engine *engine);
-void versions_start(struct engine *engine); /* at start-up: a large store is scanned at once */
-void versions_begin(struct engine *engine); /* queries are expected: starts to scan all items, in turns */
+void versions_start(struct engine *engine); /* at start-up: begins the id scan at once if the store is large */
+void versions_begin(struct engine *engine); /* starts a background scan of all ids, as look-ups are expected */
 void versions_go_on(struct engine *engine);
 bool versions_busy(const struct engine *engine);
 /* Is it known that the index has at most one item with this item's id? */
 bool versions_single(struct engine *engine, const struct item *item);
 /* Is it known that no item has this id? */
 bool versions_none(const struct engine *engine, struct bytes id);
-void versions_ahead(const struct engine *engine, struct bytes id); /* prefetches memory for one of the two calls above */
+/* Prefetches the memory that versions_single or versions_none will read for this id. */
+void versions_ahead(const struct engine *engine, struct bytes id);
 void versions_arrived(struct engine *engine, struct store_batch *batch, const struct arrived *object);
-/* Returns CONTROL_VERSION_ bits and PAGE_RECORD_COPIED. The views of `item` must point into the caller's memory, not into a page,
-   because other pages are read. A version outside these labels and groups counts only if it replaces this one. */
+/* Tells how an item ranks among the stored versions of its object, as CONTROL_VERSION_ bits and PAGE_RECORD_COPIED. `item` must
+   point into the caller's memory, not into a page, because other pages are read. A version outside `labels` and the groups in
+   `scope` counts only if it replaces this one. */
 unsigned versions_of(struct engine *engine, uint64_t cursor, const struct page_head *head, const struct item *item, unsigned labels,
                      const struct scope *scope);
 

@@ -1,8 +1,8 @@
 /* epochs: tracks which EPOCH entries are sealed to this node, and the secrets that open their blocks. The key process is asked once
-   per epoch. Its answer is stored in meta under META_EPOCH, so that after a restart the node knows which `direct` payloads
-   it wants and which recalls need its receipts. The secret is stored with the answer, sealed with the store's key, because the
-   prekey that opened it is deleted within days (prekeys.h). The secret is deleted when no block that it opens is stored or can
-   still arrive (epochs_sweep). PROTOCOL.md 5.1 */
+   per epoch. Its answer is stored in meta under META_EPOCH, so that after a restart the node knows which directly delivered
+   payloads it wants and which recalls need its receipts. The secret is stored with the answer, sealed with the store's key, because
+   the short-lived decryption key (prekey) that opened it is deleted within days (prekeys.h). The secret is deleted when no block
+   that it opens is stored or can still arrive (epochs_sweep). PROTOCOL.md 5.1 */
 #ifndef NODE_EPOCHS_H
 #define NODE_EPOCHS_H
 
@@ -13,7 +13,7 @@
 #include "node/engine/runtime/state.h"
 
 #define EPOCHS_HELD         512
-#define EPOCHS_PENDING_EACH 32 /* per agency, waiting for the key process; so one agency cannot fill the table */
+#define EPOCHS_PENDING_EACH 32 /* most epochs of one agency that may wait for the key process, so that no agency fills the table */
 
 struct engine;
 struct store_batch;
@@ -38,22 +38,23 @@ struct epochs {
     uint64_t clock;
     struct postponed *postponed;
     size_t postponed_count, postponed_capacity;
-    char swept[STORE_META_KEY_BYTES_MAX + 1]; /* the key of the row that was checked last */
+    char swept[STORE_META_KEY_BYTES_MAX + 1]; /* store key of the last row that epochs_sweep checked; it resumes there */
 };
 MODULE_STATE(epochs);
 
-/* Does a row say that the epoch is sealed to this node? */
+/* Does this stored epoch record say that this node is one of the epoch's recipients? */
 static inline bool epochs_row_ours(struct bytes row) { return row.size > 0 && row.data[0] == '1'; }
-/* Returns the row's secret; null: a released version wrote the row, or the secret is no longer needed. */
+/* Returns the secret in a stored epoch record; null: the first release wrote the record, or the secret is no longer needed. */
 static inline const uint8_t *epochs_row_secret(struct bytes row) {
     return epochs_row_ours(row) && row.size == 1 + EPOCH_SECRET_BYTES ? row.data + 1 : NULL;
 }
 
 enum err epochs_init(struct engine *engine) MUST_USE;
 void epochs_free(struct engine *engine);
-/* Called when an EPOCH entry is stored. Asks the key process, now or as soon as there is room. */
+/* Called when an EPOCH entry is stored. Asks the key process to open the epoch, now or as soon as there is room. */
 void epochs_arrived(struct engine *engine, const struct entry *entry);
-/* The same for an entry found during a scan, if it is still unknown whether the epoch is ours (after a crash). */
+/* Called for an EPOCH entry found during a scan. Asks the key process to open it if, after a crash, it is still unknown whether
+   this node can. */
 void epochs_seen(struct engine *engine, struct bytes entry);
 /* Returns the epoch of a block, and requests its secret (again) if necessary. Null with `busy`: its entry is still being written,
    or there is no room for a request now. Null without `busy`: there is no such epoch. The result points into the table, and is
@@ -64,7 +65,7 @@ const struct epoch *epochs_of_block(struct engine *engine, const uint8_t node_id
    scratch buffers. */
 enum ours { OURS_NO, OURS_YES, OURS_UNKNOWN };
 enum ours epochs_ours(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq);
-/* Asks about postponed epochs, as far as there is room. */
+/* Asks the key process to open the epochs that were postponed, as far as the table has room. */
 void epochs_resume(struct engine *engine);
 /* Handles the reply of the key process: the epoch's secret, or null and the reason. Work that waited for it continues
    (reader_released). */
@@ -74,15 +75,17 @@ void epochs_truncate(struct engine *engine, struct store_batch *batch, const uin
 void epochs_key_restarted(struct engine *engine);
 /* Adds the secret of one of this node's epochs to the batch that stores the epoch. */
 void epochs_own(struct engine *engine, struct store_batch *batch, uint64_t seq, const uint8_t secret[static EPOCH_SECRET_BYTES]);
-/* Is this the epoch's secret? ERR_NOT_FOUND: the epoch's entry is not stored. ERR_COMMITMENT: the secret belongs to another
-   epoch. */
+/* Checks `secret` against the stored EPOCH entry `seq` of this node id. ERR_NOT_FOUND: the entry is not stored. ERR_COMMITMENT: the
+   secret belongs to another epoch. */
 enum err epochs_fit(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq,
                     const uint8_t secret[static EPOCH_SECRET_BYTES], uint8_t agency_id[static AGENCY_ID_BYTES]) MUST_USE;
-/* Accepts a secret that was given to this node again. ERR_NOT_FOUND: the epoch's entry is not stored yet. ERR_BUSY: the key process
-   is opening the epoch. ERR_COMMITMENT: the secret belongs to another epoch. Must not be called from within a step of the core. */
+/* Stores an epoch's secret that another node has sent to this node separately. ERR_NOT_FOUND: the epoch's entry is not stored yet.
+   ERR_BUSY: the key process is opening the epoch. ERR_COMMITMENT: the secret belongs to another epoch. Must not be called from
+   within a step of the core. */
 enum err epochs_grant(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq,
                       const uint8_t secret[static EPOCH_SECRET_BYTES]) MUST_USE;
-/* epochs_sweep.c, once a minute: deletes secrets that are no longer needed, and requests missing ones while their prekey exists. */
+/* Called once a minute: deletes epoch secrets that are no longer needed, and asks the key process for missing ones while it still
+   has the key that opens them. */
 void epochs_sweep(struct engine *engine, uint64_t now_ms);
 /* Is any block of the epoch stored here, or can one still arrive? */
 bool epochs_needed(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq, uint64_t now_ms);

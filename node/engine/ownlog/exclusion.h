@@ -10,14 +10,14 @@
 #include "node/store/store.h"
 
 enum exclusion_mode {
-    EXCLUSION_COPY = 0,  /* sealed again for newcomers: the list of the original block applies */
-    EXCLUSION_FROM = 1,  /* withheld from these agencies */
-    EXCLUSION_BUT_TO = 2 /* withheld from all except these agencies */
+    EXCLUSION_COPY = 0,  /* the block is a copy for new group members: the original's exclusion list applies */
+    EXCLUSION_FROM = 1,  /* the block is withheld from the listed agencies */
+    EXCLUSION_BUT_TO = 2 /* the block is withheld from all but the listed agencies */
 };
 
-/* Does the list mark a copy that was made for newcomers? */
+/* Does the exclusion list `word` mark its block as a copy made for new group members? */
 bool exclusion_copy(struct bytes word);
-/* Does the list allow this agency to get the block? An empty list allows all agencies. */
+/* Does the exclusion list `word` allow this agency to get the block? An empty list allows all agencies. */
 bool exclusion_lets(struct bytes word, const uint8_t agency_id[static AGENCY_ID_BYTES]);
 
 void exclusion_keep(struct store_batch *batch, uint64_t block, struct bytes word);

@@ -23,10 +23,10 @@
 #include "node/base/spans.h"
 #include "node/engine/runtime/state.h"
 
-#define OWED_NAMED       1   /* the recipients were named, not "all" */
-#define OWED_ANEW        2   /* the block was sealed to the agency, which may never have fetched it */
-#define OWED_RUNS_MAX    32  /* runs in a row that can still grow */
-#define OWED_FIGURES_MAX 256 /* agencies named in the metrics */
+#define OWED_NAMED       1   /* flag: the publisher named the recipients instead of choosing "all" */
+#define OWED_ANEW        2   /* flag: the block was encrypted for the agency before, but may never have been fetched */
+#define OWED_RUNS_MAX    32  /* most ranges of store positions in a row that can still be extended */
+#define OWED_FIGURES_MAX 256 /* most agencies that the metrics list by name */
 
 extern const uint8_t OWED_EVERYBODY[AGENCY_ID_BYTES], OWED_COPIES[AGENCY_ID_BYTES];
 
@@ -37,101 +37,105 @@ struct metrics;
 struct frame;
 struct store_batch;
 
-/* Owed objects of an open publication, in memory (`owing` in struct publication). */
+/* A range of stored objects that an open publication must still send to one agency. Kept in memory, in publication->owing. */
 struct owed_note {
     uint8_t agency_id[AGENCY_ID_BYTES];
-    struct span run; /* a range of cursors */
+    struct span run; /* the objects' range of store positions */
 };
 
 struct owed_list {
     uint8_t agency_id[AGENCY_ID_BYTES];
     struct spans spans;
     size_t rows;
-    /* The last row, to which runs with the same flags are added; number 0: none. */
+    /* Number of the agency's last stored row, which further ranges with the same flags extend; 0: none. */
     uint64_t number;
     unsigned flags;
     struct span runs[OWED_RUNS_MAX];
     size_t run_count;
 };
 
-/* The rows that are being sent to one agency (owed_send.c). */
+/* Progress of sending one agency the stored objects that it still lacks (owed_send.c). */
 struct owed_sending {
     bool active;
     uint8_t agency_id[AGENCY_ID_BYTES];
-    uint64_t limit; /* rows before this number do not grow any more */
-    bool open;      /* a row is being sent; the next fields describe it */
+    uint64_t limit; /* rows numbered below this are closed to additions, and can be sent */
+    bool open;      /* a row is being sent; `flags`, `number`, `row` and `runs` describe it */
     unsigned flags;
     uint64_t number;
-    struct buf row; /* as it was in the store */
+    struct buf row; /* the row being sent, as read from the store */
     struct span *runs;
     size_t run_count, run;
-    uint64_t at;                  /* the next cursor of that run */
-    uint64_t last;                /* the last entry of this node's log before the first copy of this part */
-    uint64_t taken;               /* copies in this part */
+    uint64_t at;                  /* the next store position to send, within runs[run] */
+    uint64_t last;                /* the last entry of this node's log before the current batch of copies */
+    uint64_t taken;               /* number of objects copied in the current batch */
     bool flushing;                /* the copies are being written to disk */
     struct buf page;              /* the page that is being read */
-    bool *lacks;                  /* which readers of `all` the publication goes to */
+    bool *lacks;                  /* for each node in `all`: true if it lacks the objects and so gets this publication */
     uint64_t rows, sent, refused; /* rows completed; objects sent and refused */
     char refused_why[POLICY_REASON_BYTES];
-    struct audience all; /* every node that can be sealed to; the publication's audience has those that lack the objects */
+    struct audience all; /* the agency's nodes that we can encrypt for; only those that lack the objects get them */
     struct publication publication;
 };
 
 struct owed {
-    struct owed_list *lists; /* the first list is the set of copies */
+    struct owed_list *lists; /* objects still to be sent, one list per agency; lists[0] instead records which items are copies */
     size_t count, capacity;
     uint64_t next;    /* number of the next row */
-    uint64_t look_ms; /* monotonic time of the next check of which agencies can be sealed to */
+    uint64_t look_ms; /* monotonic time of the next check for agencies that we can encrypt for again */
     struct owed_sending sending;
 };
 MODULE_STATE(owed);
 
-enum err owed_load(struct engine *engine) MUST_USE; /* once the store is open */
+enum err owed_load(struct engine *engine) MUST_USE; /* call once the store is open */
 void owed_free(struct engine *engine);
 
-/* Records that these runs of this node's cursors are owed to the agency (or belong to one of the two sets), as soon as the batch is
-   on disk. `word`: the exclusion list for their group; empty: nobody is excluded. */
+/* Records in `batch` that the objects in these ranges of store positions must still be sent to the agency. The id may also be
+   OWED_EVERYBODY or OWED_COPIES. `word`: the agencies excluded from the objects' group; empty: nobody is excluded. */
 void owed_add(struct engine *engine, struct store_batch *batch, const uint8_t agency_id[static AGENCY_ID_BYTES], unsigned flags,
               struct bytes word, const struct span *runs, size_t count);
 bool owed_has(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES], uint64_t cursor);
-bool owed_is_set(const struct owed_list *list); /* true for the two sets, which belong to no agency */
-/* Is the item at this cursor a copy? Then its original is shown instead. */
+bool owed_is_set(const struct owed_list *list); /* true for the lists OWED_EVERYBODY and OWED_COPIES, which belong to no agency */
+/* Is the item at this store position a copy, made for an agency that lacked it? Local readers see only the original. */
 bool owed_is_copy(const struct engine *engine, uint64_t cursor);
-/* Returns the list of objects owed to this agency; null: there is none. */
+/* Returns the list of objects that must still be sent to this agency; null: there is none. */
 const struct owed_list *owed_list_of(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]);
-/* Writes the prefix of the meta keys of this agency's rows. */
+/* Writes the key prefix under which the store lists the objects still to be sent to this agency. */
 void owed_prefix(char out[static STORE_META_KEY_BYTES_MAX + 1], const uint8_t agency_id[static AGENCY_ID_BYTES]);
-/* Reduces a row to the runs that are still to be sent. With no runs left, deletes the row. */
+/* Rewrites stored row `number` with only the ranges of objects (`runs`) that are still to be sent. With none left, deletes the
+   row. */
 void owed_left(struct engine *engine, struct store_batch *batch, uint64_t number, struct bytes row, const struct span *runs,
                size_t count);
-/* A row as it is stored. */
+/* The stored record of some objects that must still be sent to one agency. */
 struct owed_row {
     unsigned flags;
     uint32_t word_bytes;
     uint8_t agency_id[AGENCY_ID_BYTES];
-    struct bytes word;  /* node/engine/ownlog/exclusion.h */
-    struct cursor runs; /* for each run: its first cursor (8 bytes), and the cursor after its last (8) */
+    struct bytes word;  /* agencies excluded from the objects' group (node/engine/ownlog/exclusion.h) */
+    struct cursor runs; /* ranges of store positions: for each, the first position (8 bytes) and the one after the last (8) */
 };
 bool owed_row_read(struct owed_row *out, struct bytes row); /* false: not a valid row */
 
-/* Called when a block of this node is stored, with pages for the cursors from `from` to `until`. */
+/* Called when a block of this node is stored at the positions `from` to `until`. Records which agencies must get its objects
+   later. */
 void owed_block(struct engine *engine, struct store_batch *batch, const struct draft *draft, uint64_t from, uint64_t until);
-/* Notes that an already stored item is owed to an agency that lacks it (publication->lacks). The note is in memory until
+/* Notes that the already stored item at `cursor` must be sent to an agency that lacks it. The note is only in memory until
    owed_keep. */
 void owed_note(struct publication *publication, const uint8_t agency_id[static AGENCY_ID_BYTES], uint64_t cursor);
-/* Turns the notes into rows. They are as durable as the publication's records in the outbox (outbox_durable). */
+/* Stores the notes that owed_note collected. They become durable with the publication's records in the outbox (outbox_durable). */
 enum err owed_keep(struct engine *engine, struct publication *publication) MUST_USE;
 
-/* owed_recall.c: called when a RECALL entry of this node is stored with this batch. */
+/* Called when this batch stores a RECALL entry of this node. Queues the block's remaining items for recipients that cannot be
+   encrypted for now. */
 void owed_recalled(struct engine *engine, struct store_batch *batch, const struct entry *entry);
 
 /* --- owed_ask.c --- */
-/* Writes "waiting_for" of the status document: the agencies that are away, and those for which objects are waiting. */
+/* Writes "waiting_for" of the status document: the agencies that cannot be encrypted for now, and those for which objects are
+   waiting. */
 void owed_status(const struct engine *engine, struct buf *out);
 void owed_figures(const struct engine *engine, struct metrics *out);
 
 /* --- owed_send.c --- */
-void owed_pump(struct engine *engine);  /* continues sending */
-void owed_again(struct engine *engine); /* trust changed: checks again which agencies can be sealed to */
+void owed_pump(struct engine *engine);  /* continues sending objects to the agencies that lack them */
+void owed_again(struct engine *engine); /* call when trust changes: rechecks which agencies we can encrypt for */
 
 #endif

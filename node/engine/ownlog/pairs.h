@@ -1,6 +1,6 @@
-/* pairs: the ML-KEM half of sealing. This node publishes the ML-KEM key of its newest prekey. It shares a secret with each reader
-   whose key it knows, once per prekey, and finds the ciphertexts that other nodes made for it. A reader that publishes no key is
-   sealed to with X25519 alone. PROTOCOL.md 5.15
+/* pairs: the ML-KEM half of sealing. This node publishes the ML-KEM key of its newest prekey (short-lived encryption key). It
+   shares a secret with each reader whose key it knows, once per prekey, and finds the ciphertexts that other nodes made for it. A
+   reader that publishes no key is sealed to with X25519 alone. PROTOCOL.md 5.15
 
    Meta keys:
      "kem/NODE": the newest key that a node published. Value: prekey id (4 bytes), key.
@@ -14,7 +14,7 @@
 #include "gossip/records/entry.h"
 #include "node/engine/runtime/state.h"
 
-#define PAIRS_MAX 2048 /* readers with a shared secret; further readers are sealed to with X25519 alone */
+#define PAIRS_MAX 2048 /* most recipient nodes with an ML-KEM shared secret; for further ones we encrypt with X25519 alone */
 
 struct engine;
 struct store_batch;
@@ -25,10 +25,11 @@ struct pair_row {
     uint8_t secret[32];
 };
 struct pairs {
-    struct pair_row *rows; /* guarded */
+    struct pair_row *rows; /* the shared secrets, in guarded memory */
     size_t count;
-    bool asked; /* the key process was asked for this node's key */
-    /* Ids of this node's prekeys: the one whose key was published; one from a released version, which has no key. */
+    bool asked; /* the key process was asked for this node's ML-KEM public key */
+    /* Ids of two of this node's short-lived keys. `told`: the one whose ML-KEM key was published. `without`: one that the first
+       release made, which has no ML-KEM key. */
     uint32_t told, without;
     uint64_t forget_ms;
 };
@@ -37,28 +38,30 @@ MODULE_STATE(pairs);
 enum err pairs_load(struct engine *engine) MUST_USE;
 void pairs_free(struct engine *engine);
 
-/* Publishes the key of this node's newest prekey if necessary, and deletes old ciphertexts. False: the key has to wait. */
+/* Publishes this node's newest ML-KEM public key if necessary, and deletes old ML-KEM ciphertexts. False: the key cannot be
+   published yet. */
 bool pairs_look(struct engine *engine, uint64_t now_ms);
-void pairs_key(struct engine *engine, uint32_t prekey_id, struct bytes body); /* the key process replied; empty: no key */
+/* Receives this node's ML-KEM public key from the key process; an empty `body` means that there is none. */
+void pairs_key(struct engine *engine, uint32_t prekey_id, struct bytes body);
 
-/* Sets the reader's pair secret to the secret that is shared with it. False: there is none, and the pair secret is zeros. */
+/* Sets reader->pair_secret to the ML-KEM secret shared with that node. False: there is none, and the field is zeroed. */
 bool pairs_fill(const struct engine *engine, struct epoch_reader *reader);
-/* Has a reader announced an ML-KEM key for which no secret is shared yet? */
+/* Has any recipient node published an ML-KEM key for which we have not yet made a shared secret? */
 bool pairs_due(const struct engine *engine, const struct audience *audience);
-/* Shares secrets with some of those readers. Their ciphertexts go into `body`, for an entry before the EPOCH entry. The secrets go
-   into `kept`; pass it to pairs_keep when that entry is stored. */
+/* Makes ML-KEM shared secrets for some of the recipient nodes that have none yet. The ciphertexts go into `body`, for an entry
+   before the EPOCH entry. The secrets go into `kept`; pass it to pairs_keep when that entry is stored. */
 enum err pairs_share(struct engine *engine, struct audience *audience, struct buf *body, struct buf *kept) MUST_USE;
 void pairs_keep(const struct engine *engine, struct store_batch *batch, struct bytes kept);
 
-/* Called when an entry of another node is stored. */
+/* Called when a log entry of another node is stored: picks up the ML-KEM key or ciphertexts that it may carry. */
 void pairs_entry(struct engine *engine, struct store_batch *batch, const struct entry *entry);
-/* The key process found a ciphertext in the entry with this number; empty: none. */
+/* Receives the ML-KEM ciphertext for this node that the key process found in log entry `seq`; an empty `body` means none. */
 void pairs_found(struct engine *engine, uint64_t seq, struct bytes body);
 void pairs_key_restarted(struct engine *engine);
-/* Appends a count (1 byte) and this author's ciphertexts, in the format of FRAME_KEY_OPEN. */
+/* Appends a count (1 byte) and the ML-KEM ciphertexts that node `node_id` made for this node, in the format of FRAME_KEY_OPEN. */
 void pairs_give(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], struct buf *out);
 
-/* Returns the number of readers with a shared secret for their current prekey. */
+/* Returns the number of nodes with which we share an ML-KEM secret for their current key. */
 size_t pairs_count(const struct engine *engine);
 
 #endif

@@ -1,7 +1,7 @@
-/* prekeys: decides when this node makes a new prekey, and which old ones it may delete. Anyone who steals the node's keys can open
-   everything sealed to the prekeys that still exist. So the node makes a new prekey every day, and deletes a prekey once a newer
-   one has been published for seven days. Only time in which the node was linked and up to date counts, because objects sealed to
-   its last prekey wait for it while it is offline. PROTOCOL.md 4.2 */
+/* prekeys: decides when this node makes a new prekey (a short-lived key that others encrypt to), and which old ones it may delete.
+   Anyone who steals the node's keys can open everything sealed to the prekeys that still exist. So the node makes a new prekey
+   every day, and deletes a prekey once a newer one has been published for seven days. Only time in which the node was linked and up
+   to date counts, because objects sealed to its last prekey wait for it while it is offline. PROTOCOL.md 4.2 */
 #ifndef NODE_PREKEYS_H
 #define NODE_PREKEYS_H
 
@@ -12,27 +12,28 @@
 
 struct engine;
 
-/* Zero-initialise. */
+/* State for rotating this node's short-lived encryption keys (prekeys). Zero-initialise. */
 struct prekeys {
     uint64_t together_ms; /* total time for which this node has been linked and up to date */
-    uint64_t counted_ms;  /* monotonic time up to which together_ms is counted; 0: nothing was counted a minute ago */
-    uint64_t kept_ms;     /* the stored value of together_ms */
+    uint64_t counted_ms;  /* monotonic time up to which together_ms is counted; 0: not counting at the last check */
+    uint64_t kept_ms;     /* the value of together_ms that was last saved to the store */
     struct {
         uint32_t id;
-        uint64_t at_ms;     /* together_ms when it was published */
-    } noted[PREKEYS_NOTED]; /* this node's prekeys, the newest last */
+        uint64_t at_ms;     /* the value of together_ms when this key was published */
+    } noted[PREKEYS_NOTED]; /* this node's short-lived encryption keys, the newest last */
     size_t count;
-    uint32_t over; /* prekeys below this id may be deleted; 0: none */
+    uint32_t over; /* keys with an id below this may be deleted; 0: none */
 };
 MODULE_STATE(prekeys);
 
 enum err prekeys_load(struct engine *engine) MUST_USE;
-/* Is a new prekey due? */
+/* Is it time to replace `newest`, this node's current short-lived encryption key? */
 bool prekeys_due(struct engine *engine, const struct prekey *newest, uint64_t now_ms);
-/* Called once a minute. Prekeys below the returned id may be deleted. */
+/* Called once a minute; `together`: the node is linked and up to date. Short-lived keys with an id below the result may be
+   deleted. */
 uint32_t prekeys_minute(struct engine *engine, uint64_t monotonic_ms, bool together);
-/* Returns the name of a partner that forces this node to keep prekeys for 75 days; null: there is none. Such a partner has a node
-   that runs the first release, which cannot seal objects again after their prekey was deleted. */
+/* Returns the name of a partner that forces this node to keep its old short-lived keys (prekeys) for 75 days; null: there is none.
+   Such a partner has a node that runs the first release, which cannot seal objects again after their prekey was deleted. */
 const char *prekeys_kept_for(const struct engine *engine);
 
 #endif

@@ -18,11 +18,12 @@ void preshared_free(struct engine *engine);
 void preshared_work(struct engine *engine);
 statement_handler preshared_take;
 
-/* Appends a count (1 byte) and the keys for this author's agency, in the format of FRAME_KEY_OPEN. */
+/* Appends a count (1 byte) and the current and former keys pre-shared with this agency, in the format of FRAME_KEY_OPEN. */
 void preshared_give(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES], struct buf *out);
 
-/* Replaces the key in use; an empty `wanted` leaves none in use. ERR_NOT_FOUND: `wanted` is empty and the agency had no key.
-   ERR_DENIED: the agency's secret cannot be removed. ERR_FULL, ERR_MEMORY, and the errors of statement_publish. */
+/* Replaces the key that is pre-shared with this agency; an empty `wanted` leaves none in use. ERR_NOT_FOUND: `wanted` is empty and
+   the agency had no key. ERR_DENIED: the agency's secret cannot be removed. ERR_FULL, ERR_MEMORY, and the errors of
+   statement_publish. */
 enum err preshared_set(struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES], struct bytes wanted) MUST_USE;
 
 #endif

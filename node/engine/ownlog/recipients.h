@@ -1,4 +1,5 @@
-/* recipients: resolves names and expressions to agencies, and agencies to readers. Part of the engine. PROTOCOL.md 5.1, 5.7 */
+/* recipients: resolves names and recipient expressions to agencies, and agencies to the nodes to encrypt for. PROTOCOL.md 5.1,
+   5.7 */
 #ifndef NODE_RECIPIENTS_H
 #define NODE_RECIPIENTS_H
 
@@ -7,19 +8,20 @@
 
 struct publication;
 
-/* Finds an agency's id from its petname, or from the 64 hex digits of the id, pinned or not. */
+/* Finds an agency's id from its local name, or from the 64 hex digits of the id, pinned or not. */
 bool recipients_id(const struct engine *engine, struct bytes name, uint8_t agency_id[static AGENCY_ID_BYTES]);
 
 /* Returns the reason why nothing can be sealed to the agency now. Null if sealing is possible, and for this node's agency. */
 const char *recipients_unreachable(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]);
 
-/* Makes a pinned agency (index as in gossip_agency) a recipient: its nodes join the audience. An agency is *away* if nothing can be
-   sealed to it now: it has no usable prekey, its certificates expired, or it is frozen. The objects are then owed to it
-   (node/engine/ownlog/owed.h). `rows` receives the agency's row of ANSWER_AUDIENCE, and may be null. ERR_LIMIT, ERR_MEMORY. */
+/* Makes a pinned agency (index as in gossip_agency) a recipient: its nodes are added to those that the publication is encrypted
+   for. An agency is *away* if nothing can be sealed to it now: it has no usable encryption key, its certificates expired, or it is
+   frozen. The objects are then sent to it later (node/engine/ownlog/owed.h). `rows` receives the agency's row of ANSWER_AUDIENCE,
+   and may be null. ERR_LIMIT, ERR_MEMORY. */
 enum err recipients_add(struct engine *engine, struct publication *publication, size_t index, struct buf *rows) MUST_USE;
 
 /* Call it after the last recipient was added. A partner that requires a pre-shared key shares no epoch with other partners: it is
-   treated as away, and gets its copy at once. */
+   taken out of the recipients here, and is sent a separate copy at once. */
 void recipients_close(struct engine *engine, struct publication *publication);
 
 #define RECIPIENTS_PROBLEM_MAX 480
@@ -29,11 +31,11 @@ void recipients_close(struct engine *engine, struct publication *publication);
 enum err recipients_resolve(struct engine *engine, struct publication *publication, const struct bytes *expressions, size_t count,
                             struct buf *rows, char problem[static RECIPIENTS_PROBLEM_MAX]) MUST_USE;
 
-/* Like statement_publish, but a reader without a usable key does not delay the others: it gets a separate statement, which waits
-   for its key. So does a partner that requires a pre-shared key, if the statement carries an object. Agencies that are not pinned
-   are left out. */
+/* Queues a control message like statement_publish, but a recipient without a usable key does not delay the others: it gets a
+   separate message, which waits for its key. A partner that requires a pre-shared key also gets a separate one, if the message
+   carries an object. Agencies that are not pinned are left out. */
 enum err recipients_say(struct engine *engine, struct store_batch *batch, const struct statement *statement) MUST_USE;
-/* The same for a record that is only for these agencies, under TLP:AMBER+STRICT. */
+/* Sends `record` as a control message to these agencies only, under TLP:AMBER+STRICT, by way of recipients_say. */
 enum err recipients_tell(struct engine *engine, struct store_batch *batch, const char *type, const struct schema *schema,
                          const void *record, const uint8_t *agencies, size_t agency_count) MUST_USE;
 

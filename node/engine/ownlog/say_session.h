@@ -7,38 +7,38 @@
 #include "crypto/agency.h"
 #include "crypto/epoch.h"
 
-#define SAY_SESSIONS_MAX 512 /* in both directions together; the least recently used one is evicted */
+#define SAY_SESSIONS_MAX 512 /* most sessions, inbound and outbound together; the least recently used one is evicted */
 #define SAY_SESSION_MS   (24ull * 3600 * 1000)
 
 struct engine;
 struct frame;
 
-/* A session to a node or from a node. */
+/* A session key that encrypts direct messages in one direction, to or from one node. */
 struct say_session {
     uint8_t node_id[NODE_ID_BYTES];
     enum { SAY_SESSION_NONE, SAY_SESSION_ASKED, SAY_SESSION_READY } state;
     bool out;
-    bool told; /* outgoing: the opening was sent over the current link */
+    bool told; /* outgoing sessions: `opening` (the encrypted session key) was sent over the current link */
     uint32_t prekey_id;
-    unsigned strength;         /* outgoing: of its slot (gossip/records/strength.h) */
-    uint64_t created_ms, used; /* wall clock; use counter */
+    unsigned strength;         /* outgoing sessions: the kinds of keys that protect the secret (gossip/records/strength.h) */
+    uint64_t created_ms, used; /* wall time of creation; counter value at the last use, for LRU eviction */
     uint64_t serial;           /* distinguishes key process replies for different sessions in the same slot */
     uint8_t secret[EPOCH_SECRET_BYTES];
-    uint8_t commitment[HASH_BYTES]; /* identifies the session */
+    uint8_t commitment[HASH_BYTES]; /* hash that identifies the session */
     uint8_t opening[EPOCH_HEAD_BYTES + EPOCH_SLOTS_MIN * EPOCH_SLOT_BYTES + SIGN_BYTES];
 };
 
-/* Seals an item for that node under its number. ERR_BUSY: the session is being made. ERR_DENIED: no session with that node has the
-   strength `needs`. ERR_NO_PREKEY and other errors: nothing can be sealed to the node. */
+/* Encrypts `item` as direct message `number` to that node. ERR_BUSY: the session is being set up. ERR_DENIED: no session with that
+   node is protected by the kinds of keys in `needs`. ERR_NO_PREKEY and other errors: nothing can be encrypted for the node. */
 enum err say_seal(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t number, struct bytes item,
                   unsigned needs, struct buf *out) MUST_USE;
-/* Opens a sealed item. ERR_BUSY: the session is being opened; retry the message after say_answered. Any other error: the message
-   cannot be read, and the sender will repeat it with an opening. `again`: this is such a retry, which never replaces a newer
-   session. */
+/* Decrypts a direct message from that node. ERR_BUSY: the session is being opened; retry the message after say_answered. Any other
+   error: the message cannot be read, and the sender will repeat it with the encrypted session key. `again`: this is a retry after
+   ERR_BUSY, which never replaces a newer session. */
 enum err say_open(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t number, struct bytes sealed,
                   bool again, struct buf *out) MUST_USE;
 
-/* Makes the next statement carry the opening again. */
+/* Makes the next message to this node carry the encrypted session key again. */
 void say_session_again(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES]);
 void say_key_restarted(struct engine *engine);
 /* Handles the reply of the key process after it signed or opened a session; *ready is false if that failed. Returns the session's

@@ -1,5 +1,6 @@
-/* slots: the secrets that go into each reader's slot, and the strength that results. Every epoch and every session of a link gets
-   its readers' secrets here, so the strength is that of the slots which are written. PROTOCOL.md 5.18
+/* slots: an epoch's secret is encrypted once for each recipient node, in that node's *slot*. This module picks the keys for each
+   slot, and reports their *strength*: which of X25519, ML-KEM and a pre-shared key are used. Every epoch and every session of a
+   link gets its readers' secrets here, so the strength is that of the slots which are written. PROTOCOL.md 5.18
 
    Meta key "secret/strength/SEQ": the strength of an epoch of this node, 1 byte. Earlier releases stored none; their epochs
    have a slot that X25519 alone opens. A block has such a row if a recall has sealed its objects in another epoch too. */
@@ -13,33 +14,38 @@
 struct engine;
 struct store_batch;
 
-/* What the blocks with objects were sealed with, since this node started. Zero-initialise. */
+/* Which kinds of keys have protected the blocks of objects published since this node started. Zero-initialise. */
 struct slots {
-    uint64_t used_ms[STRENGTH_ALL + 1]; /* wall time of the last block of each strength; 0: none */
-    unsigned weakened;                  /* what an epoch lacked only because of this agency's own nodes */
+    /* for each combination of key kinds, the wall time of the last block it protected; 0: none */
+    uint64_t used_ms[STRENGTH_ALL + 1];
+    unsigned weakened; /* kinds of keys that an epoch lacked only because of this agency's own nodes */
 };
 MODULE_STATE(slots);
 
-/* Moves readers to their node's current prekey, if that has an ML-KEM key. An audience can be older than a prekey. */
+/* Switches each recipient to its node's newest short-lived key, if that includes an ML-KEM key. The recipient list may predate that
+   key. */
 void slots_renew(const struct engine *engine, struct audience *audience);
-/* Sets the reader's pair secret from the secrets that are shared with it now. Returns the strength of its slot. */
+/* Sets reader->pair_secret from the ML-KEM and pre-shared secrets now shared with that node. Returns the kinds of keys used, as
+   STRENGTH_ bits. */
 unsigned slots_fill_one(const struct engine *engine, struct epoch_reader *reader);
-/* The same for all readers. Sets the audience's `strength` and `slots`. */
+/* Calls slots_fill_one for every recipient node, and sets audience->strength and audience->slots. */
 void slots_fill(const struct engine *engine, struct audience *audience);
-/* Do the slots of a filled audience have what the policy file requires for its partners, and for objects with these labels (bits of
-   enum tlp)? Keys can change between the policy's decision and the block. */
+/* After slots_fill: do the recipients' keys (ML-KEM, pre-shared) meet what the policy file requires for these partners, and for
+   objects with these labels (bits of enum tlp)? Keys can change between the policy's decision and the block. */
 bool slots_allowed(const struct engine *engine, const struct audience *audience, unsigned labels);
-/* If the audience has several partners, takes out those that require a pre-shared key, because each gets an epoch of its own.
+/* If the recipients include several partners, takes out those that require a pre-shared key, because each gets an epoch of its own.
    Appends their ids to `apart`. Call it before audience_seal. */
 void slots_apart(const struct engine *engine, struct audience *audience, struct buf *apart);
 
-/* Records that a block with objects was sealed to this filled audience. */
+/* Records, for status reports, which kinds of keys protected a block of objects sent to these recipients. Call after slots_fill. */
 void slots_used(struct engine *engine, const struct audience *audience);
-/* The strength of the weakest such block of the last day. False: there was none. */
+/* Gets the kinds of keys that protected the most weakly encrypted block of objects in the last day. False: there was no such
+   block. */
 bool slots_weakest(struct engine *engine, unsigned *strength);
 
 void slots_keep(struct store_batch *batch, uint64_t seq, unsigned strength);
-/* The stored strength of one of this node's epochs, or of the weakest epoch that has carried the objects of one of its blocks. */
+/* Return the kinds of keys (STRENGTH_ bits) that protected one of this node's epochs, or the weakest epoch that has carried the
+   objects of one of its blocks. */
 unsigned slots_of_epoch(struct engine *engine, uint64_t epoch);
 unsigned slots_of_block(struct engine *engine, uint64_t block);
 

@@ -9,25 +9,26 @@
 #include "node/engine/runtime/state.h"
 
 #define ACCOUNTS_SESSIONS_MAX      1024
-#define ACCOUNTS_SESSIONS_MAX_EACH 16 /* for one user: a further session ends the oldest */
+#define ACCOUNTS_SESSIONS_MAX_EACH 16 /* most sessions of one user; a further one ends the oldest */
 #define ACCOUNTS_SESSION_MS        (12ull * 3600 * 1000)
-#define ACCOUNTS_IDLE_MS           (2ull * 3600 * 1000) /* without a request */
-#define ACCOUNTS_ASKED_MS          (10ull * 60 * 1000)  /* precision of the last request's time on disk */
-#define ACCOUNTS_ADDRESS_BYTES     46
-#define ACCOUNTS_NOTED_MAX         4
+#define ACCOUNTS_IDLE_MS           (2ull * 3600 * 1000) /* a session ends after this long without a request */
+/* the time of a session's last request is saved to disk at most this often */
+#define ACCOUNTS_ASKED_MS      (10ull * 60 * 1000)
+#define ACCOUNTS_ADDRESS_BYTES 46
+#define ACCOUNTS_NOTED_MAX     4
 
 struct client;
 struct engine;
 
 struct session {
-    uint64_t number; /* 0: free */
+    uint64_t number; /* the session's serial number; 0: free slot */
     uint8_t hash[HASH_BYTES];
     uint8_t key[HASH_BYTES]; /* the user's key at login: a new passphrase ends the session, even if set at another node */
     char user[FIELDS_NAME_BYTES_MAX + 1];
     char address[ACCOUNTS_ADDRESS_BYTES];
     uint64_t began_ms, asked_ms;
-    /* Not stored: */
-    uint64_t kept_ms; /* asked_ms as stored on disk */
+    /* The fields from here on are not saved to the store. */
+    uint64_t kept_ms; /* the value of asked_ms that was last saved to disk */
     struct {
         const char *command;
         uint64_t at_ms;
@@ -35,7 +36,7 @@ struct session {
 };
 SCHEMA_FOR(session);
 
-struct accounts; /* accounts_of(engine) */
+struct accounts; /* opaque; get it with accounts_of(engine) */
 
 enum err accounts_load(struct engine *engine) MUST_USE;
 void accounts_free(struct engine *engine);
@@ -48,7 +49,7 @@ void accounts_look(struct engine *engine, struct client *client, const char *com
 
 /* --- for the code that changes accounts: node/engine/admin/accounts_ask.h --- */
 struct users *accounts_users(struct engine *engine);      /* null: DIR/web.users cannot be read, and nobody is let in */
-struct session *accounts_sessions(struct engine *engine); /* ACCOUNTS_SESSIONS_MAX */
+struct session *accounts_sessions(struct engine *engine); /* returns an array of ACCOUNTS_SESSIONS_MAX slots */
 struct login_limits *accounts_limits(struct engine *engine);
 bool accounts_session_over(const struct session *session, uint64_t now_ms); /* also true for a free slot */
 /* Starts a session; `secret` is set to the secret for the browser. */
@@ -57,7 +58,7 @@ void accounts_session_begin(struct engine *engine, const struct user *user, stru
 /* Ends one session of this user by its number, or (0) all. Returns how many ended, once the change is on disk. */
 size_t accounts_sessions_end(struct engine *engine, const char *user, uint64_t number);
 enum err accounts_save(struct engine *engine) MUST_USE;
-/* Reloads the file after a change from another node of this agency was written to it. */
+/* Reloads DIR/web.users after a change from another node of this agency was written to it. */
 void accounts_again(struct engine *engine);
 
 MODULE_LATE_STATE(accounts);

@@ -6,12 +6,13 @@
 
 #include "node/engine/policy/agreements.h"
 
-/* An agreement stores `on_end: policy` under these names, as a row in its table of equivalent levels. Other versions keep the row
-   and ignore it. */
+/* An agreement stores the setting `on_end: policy` as a pseudo-row with this key and value in its table of equivalent
+   classification levels. Versions that do not know the setting keep the row and ignore it. */
 #define AGREEMENT_ON_END        "comity:on-end"
 #define AGREEMENT_ON_END_POLICY "policy"
 
-/* Agreements that expired before the first start of a version with this rule do not block anything. They are reported once. */
+/* At start-up. An expired agreement blocks the sharing that it covered, unless it expired before this node first ran a version with
+   that rule. Such older agreements are only reported, once. */
 enum err ended_agreements_load(struct engine *engine) MUST_USE;
 
 bool ended_agreements_has(const struct engine *engine, const struct agreement_known *known, uint64_t now_ms);

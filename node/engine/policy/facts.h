@@ -1,5 +1,5 @@
 /* facts: converts this node's state (pinned names, the policy file, groups, agreements, permissions) into the facts that
-   policy_decide uses. This is the only place that does so; every exit fills its facts here. */
+   policy_decide uses. This is the only place that does so; every output channel (exit) fills its facts here. */
 #ifndef NODE_FACTS_H
 #define NODE_FACTS_H
 
@@ -9,18 +9,20 @@
 
 struct engine;
 
-/* Facts for one decision. Their pointers are borrowed from the engine, until the engine changes or the facts are filled again. */
+/* The inputs of one policy decision. Their pointers are borrowed from the engine, until the engine changes or the facts are filled
+   again. */
 struct policy_facts {
     struct policy_reader reader;
     struct policy_context context;
-    char keyless[SEALING_NAMES_BYTES]; /* for reader.keyless */
-    uint64_t serial; /* identifies this fill: a decision stays valid for the same facts and the same kind of object */
+    char keyless[SEALING_NAMES_BYTES]; /* storage for reader.keyless: names of nodes that lack a required key */
+    /* changes each time the facts are filled; a cached decision holds while this and the kind of object are the same */
+    uint64_t serial;
 };
 
-/* Fills in the facts about one reader. With an agency's id (exits POLICY_PUBLISH and POLICY_RESHARE): the agency's local name, its
-   declarations in the policy file, its status in groups, and the agreements with it. With null (all other exits): the facts of this
-   agency, whose users those exits serve. The default is one named recipient; the caller corrects that if needed. For a foreign
-   object, policy_context_author adds the agreements with its author. */
+/* Gathers the policy's inputs about one reader for the output channel `exit`. With an agency's id (exits POLICY_PUBLISH and
+   POLICY_RESHARE): the agency's local name, its declarations in the policy file, its status in groups, and the agreements with it.
+   With null (all other exits): the facts of this agency, whose users those exits serve. The default is one named recipient; the
+   caller corrects that if needed. For a foreign object, policy_context_author adds the agreements with its author. */
 void policy_context_fill(struct policy_facts *out, struct engine *engine, enum policy_exit exit, const uint8_t *agency_id);
 
 /* Adds the agreements with the author of a foreign object and, for POLICY_RESHARE, that author's permissions. */
@@ -29,8 +31,8 @@ void policy_context_author(struct policy_facts *facts, struct engine *engine, co
 /* Converts an item for policy_decide. Its marks are decoded into `marks`, which must live as long as `out`. False: the marks cannot
    be read, and the item must not be sent anywhere. The caller sets the fields about the author (foreign, author_removed). */
 bool policy_object_of(struct policy_object *out, struct marks *marks, const struct item *item) MUST_USE;
-/* The permissions that this author gave to this agency for that reader, as policy facts: for one version, or (null `leaf`) for all
-   the author's objects. Views are borrowed until a record changes. Returns the count. */
+/* Lists the permissions that `author` gave this agency to forward objects to `reader`: for the version with hash `leaf`, or (null)
+   for all the author's objects. The results point into stored records, and are valid until one changes. Returns the count. */
 size_t permission_facts(const struct engine *engine, struct policy_permission *out, size_t max, const uint8_t *leaf,
                         const uint8_t author[static AGENCY_ID_BYTES], const uint8_t reader[static AGENCY_ID_BYTES]);
 
