@@ -182,6 +182,39 @@ static void test_hidden_members_stay_nameless(void **state) {
     world_close(world);
 }
 
+static bool user_sees_recall(struct world *world, size_t node, const char *user, const char *reason) {
+    struct asker asker;
+    asker_of_user(&asker, world, node, user);
+    const bool seen = strstr(TEXT(&asker, OFFICE, ask_verb, bytes_of_text("work")), reason) != NULL;
+    asker_close(&asker);
+    return seen;
+}
+
+/* One reason is given for a TLP:RED object of one node and a TLP:GREEN object of another, which sees only its own part. */
+static void test_reason_of_a_recall_order(void **state) {
+    (void)state;
+    struct world *world = world_open(2, 6);
+    char green[ID_BYTES];
+    const size_t second = world_join(world, "--from %s", world_dir(world, A));
+    world_start(world, second);
+    world_run(world, MINUTE);
+    world_must(world, A, "user add anna --role analyst --max-label green");
+    world_publish(world, A, "secret.example", "red", "b");
+    world_publish(world, A, "typo.example", "green", "b");
+    world_publish(world, second, "plain.example", "green", "b");
+    world_run(world, 10 * SECOND);
+    id_of(green, world, A, "plain.example");
+    world_must(world, A, "recall --query 'value=secret.example or value=plain.example' --reason informant");
+    world_run(world, MINUTE);
+    world_must(world, A, "recall %s --reason mistyped", world_id(world, A, "typo.example"));
+    world_run(world, MINUTE);
+    assert_non_null(strstr(world_must(world, second, "recall status %s --json", green), "informant"));
+    assert_false(user_sees_recall(world, second, "anna", "informant"));
+    assert_false(user_sees_recall(world, A, "anna", "informant"));
+    assert_true(user_sees_recall(world, A, "anna", "mistyped"));
+    world_close(world);
+}
+
 /* The answers to wrong passphrases are the same for a user's name and for nobody's. */
 static void test_logins_tell_no_names(void **state) {
     (void)state;
@@ -206,8 +239,9 @@ static void test_logins_tell_no_names(void **state) {
 }
 
 int main(void) {
-    const struct CMUnitTest tests[] = {world_test(test_token_displaces_nothing), world_test(test_seen_here_heeds_marks),
-                                       world_test(test_replies_pass_a_one_way_agreement),
-                                       world_test(test_hidden_members_stay_nameless), world_test(test_logins_tell_no_names)};
+    const struct CMUnitTest tests[] = {
+        world_test(test_token_displaces_nothing),          world_test(test_seen_here_heeds_marks),
+        world_test(test_replies_pass_a_one_way_agreement), world_test(test_hidden_members_stay_nameless),
+        world_test(test_reason_of_a_recall_order),         world_test(test_logins_tell_no_names)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -160,6 +160,7 @@ static bool carry_out(struct engine *engine, const struct order *order) {
     bool none = err == OK && task.item_count == 0;
     if (err == OK && !none && recalls->left_count < RECALLS_LEFT_MAX) {
         buf_put(&task.reason, order->reason);
+        task.source = secrecy_unknown(); /* the reason may also be about objects that this node does not know */
         task.active = true;
         task.objects = 1;
         returning_keep(engine, &noted);
