@@ -1,6 +1,7 @@
 /* Every grant has an origin; what a stolen node widened is suspended; two persons cannot be overruled by one. */
 #include "node/access/access_files.h"
 #include "node/base/dir.h"
+#include "node/engine/matters/acknowledgements.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/sharing/shared_access.h"
 #include "node/engine/sharing/shared_pins.h"
@@ -227,6 +228,40 @@ static void test_suspended_partner_introduces_nobody(void **state) {
     world_close(world);
 }
 
+/* The policy of an honest node pinned d on the word of a planted introducer. Removing the introducer does not settle that. */
+static void test_partner_introduced_before_the_revocation(void **state) {
+    (void)state;
+    struct world *world = world_open_where(4, 12, a_lacks_c_and_d);
+    const size_t stolen = sibling(world);
+    policy_start(world, A, "version: 1\nintroductions: {accept: 1 of [c]}\n");
+    world_must(world, stolen, "trust add %s/../c.card --as c --yes", world_dir(world, A));
+    world_run(world, 5 * MINUTE);
+    world_must(world, C, "introduce d --to a");
+    world_run(world, MINUTE);
+    assert_false(says(world, A, "matter list --json", "trust-unchecked-"));
+    revoke_at_a(world, stolen, "--stolen");
+    world_must(world, A, "trust remove c");
+    world_run(world, 10 * SECOND);
+    assert_true(says(world, A, "matter list --json", "trust-unchecked-"));
+    world_must(world, A, "trust accept d");
+    assert_false(says(world, A, "matter list --json", "trust-unchecked-"));
+    world_close(world);
+}
+
+static void test_partner_introduced_after_the_revocation(void **state) {
+    (void)state;
+    struct world *world = world_open_where(3, 13, a_lacks_c);
+    const size_t stolen = sibling(world);
+    policy_start(world, A, "version: 1\nintroductions: {accept: 1 of [b]}\n");
+    revoke_at_a(world, stolen, "--stolen");
+    world_run(world, MINUTE);
+    world_must(world, B, "introduce c --to a");
+    world_run(world, MINUTE);
+    assert_true(says(world, A, "trust list --json", "\"accepted_by_policy\":true"));
+    assert_false(says(world, A, "matter list --json", "trust-unchecked-"));
+    world_close(world);
+}
+
 /* The policy is narrowed in the running node and in the file; the stolen node's restriction stays. */
 static void test_stolen_policy(void **state) {
     (void)state;
@@ -311,6 +346,56 @@ static void test_origin_is_the_signer(void **state) {
     world_close(world);
 }
 
+/* A node of an earlier release does not say whether it made a grant or passed it on. */
+static void test_passed_on_grants_are_named(void **state) {
+    (void)state;
+    struct world *world = world_open(2, 14);
+    char id[2 * NODE_ID_BYTES + 1], command[64];
+    const size_t stolen = sibling(world), earlier = sibling(world);
+    id_of(id, world, earlier);
+    snprintf(command, sizeof command, "grant list --node %.8s", id);
+    world_must(world, earlier, "token add honest");
+    world_run(world, 10 * SECOND);
+    revoke_at_a(world, stolen, "--stolen");
+    assert_false(says(world, A, "matter list --json", "trust-passed-on-"));
+    line_plant(
+        world, earlier,
+        &(struct access_line){ACCESS_TOKENS, 1, 1, bytes_of_text(KEY_OF("relayed")), bytes_of_text(TOKEN_OF("relayed")), false});
+    assert_true(says(world, A, "matter list --json", "trust-passed-on-") && strstr(world_said(world), command));
+    assert_true(says(world, A, command, "relayed"));
+    world_must(world, A, "token remove relayed");
+    world_run(world, 10 * SECOND);
+    assert_false(says(world, A, "matter list --json", "trust-passed-on-"));
+    world_close(world);
+}
+
+/* Before its revocation, the stolen node reports a review in another node's name, and acknowledges the matter about that node. */
+static void test_thief_silences_no_matter(void **state) {
+    (void)state;
+    struct world *world = world_open(2, 15);
+    char stolen_id[2 * NODE_ID_BYTES + 1], absent_id[2 * NODE_ID_BYTES + 1];
+    uint8_t key[2][NODE_ID_BYTES];
+    struct acknowledgement said = {.at_ms = 1};
+    struct buf text = {0};
+    const size_t stolen = sibling(world), absent = sibling(world);
+    id_of(stolen_id, world, stolen);
+    id_of(absent_id, world, absent);
+    memcpy(key[0], world->nodes[stolen].engine->node_id, NODE_ID_BYTES);
+    memcpy(key[1], world->nodes[absent].engine->node_id, NODE_ID_BYTES);
+    snprintf(said.id, sizeof said.id, "trust-unreviewed-%.8s-%.8s", stolen_id, absent_id);
+    assert_int_equal(acknowledgement_write(&text, &said), OK);
+    world_stop(world, absent);
+    line_plant(world, stolen, &(struct access_line){ACCESS_STOLEN, 1, 1, bytes_of(key, sizeof key), bytes_of_text("1"), false});
+    line_plant(world, stolen, &(struct access_line){ACCESS_MATTER, 1, 1, bytes_of_text(said.id), bytes_of_buf(&text), false});
+    buf_free(&text);
+    revoke_at_a(world, stolen, "--stolen");
+    assert_true(says(world, A, "matter list --json", said.id));
+    world_start(world, absent);
+    world_run(world, 5 * MINUTE);
+    assert_false(says(world, A, "matter list --json", said.id));
+    world_close(world);
+}
+
 /* The limit for an introduced agency holds at every node, until a person accepts it at any of them. */
 static void test_introduced_at_all_nodes(void **state) {
     (void)state;
@@ -381,9 +466,13 @@ int main(void) {
                                        world_test(test_late_suspension_undoes_no_removal),
                                        world_test(test_suspended_partner),
                                        world_test(test_suspended_partner_introduces_nobody),
+                                       world_test(test_partner_introduced_before_the_revocation),
+                                       world_test(test_partner_introduced_after_the_revocation),
                                        world_test(test_stolen_policy),
                                        world_test(test_stolen_policy_after_an_invalid_one),
                                        world_test(test_origin_is_the_signer),
+                                       world_test(test_passed_on_grants_are_named),
+                                       world_test(test_thief_silences_no_matter),
                                        world_test(test_introduced_at_all_nodes),
                                        world_test(test_two_persons_stay),
                                        world_test(test_erasure_by_one_person_waits)};

@@ -3,6 +3,7 @@
 #include "node/access/access_files.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/sharing/shared_access.h"
+#include "node/engine/sharing/suspensions.h"
 #include "node/engine/policy/secrecy_of.h"
 
 #include <stdio.h>
@@ -81,6 +82,7 @@ static void row_add(struct collecting *collecting, const struct matter_row *row)
 
 bool matter_common(char out[static MATTER_ID_BYTES], const struct matter *matter) {
     uint8_t hash[HASH_BYTES], facts[8 + AGENCY_ID_BYTES];
+    if (suspensions_matter_is(matter->id)) return false;
     switch (matter->kind) {
     case MATTER_TRUST:
     case MATTER_SIGNATURE:

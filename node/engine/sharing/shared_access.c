@@ -167,6 +167,7 @@ enum err access_take(struct engine *engine, struct store_batch *batch, struct by
     struct access_line said, held = {0};
     struct buf before = {0};
     if (!access_line_read(&said, value)) return ERR_FORMAT;
+    if (said.file == ACCESS_STOLEN && origin && !suspensions_report_by(said.key, origin->node_id)) return OK;
     const bool recorded = origin_kind_recorded(said.file), known = access_said(engine, said.file, said.key, &held);
     if (known && !newer(&held, &said)) {
         const struct grant_change change = change_of(&said, bytes_of(NULL, 0));

@@ -1,5 +1,5 @@
-/* Open matters after a node of this agency was stolen: suspended grants, secrets that the thief also has, and nodes that have not
-   reviewed their grants yet. */
+/* Open matters after a node of this agency was stolen: suspended grants, grants that the thief may have caused indirectly,
+   secrets that the thief also has, and nodes that have not reviewed their grants yet. */
 #include "node/base/dir.h"
 #include "node/engine/ownlog/preshared.h"
 #include "node/engine/runtime/runtime.h"
@@ -7,9 +7,10 @@
 
 #include <string.h>
 
-/* The first digits of the ids of the stolen node and of this node. Each node replaces its own secrets, so the ids of these matters
-   contain both. */
 struct theft {
+    const uint8_t *stolen_id;
+    /* The first digits of the ids of the stolen node and of this node. Each node replaces its own secrets, so the ids of these
+       matters contain both. */
     char stolen[9], here[9];
 };
 
@@ -78,10 +79,77 @@ static void unreviewed_tell(const struct matter_visitor *visitor, const struct t
     matter_cause(
         &matter,
         "this agency's node %s has not suspended the grants of the stolen node %s. If it runs an earlier release, it still "
-        "sends objects to suspended partners: upgrade or stop it",
+        "sends objects to suspended partners, and may have tokens, clients and users from the thief: check them there, and upgrade "
+        "or stop it",
         hex, theft->stolen);
     matter_command(&matter, "comity peers");
     visitor->visit(visitor->context, &matter);
+}
+
+/* Did the node that pinned this partner do so after its review? Both the time in the shared entry and the time of arrival must say
+   so, because the thief can choose the first, and the second may be much later than the pin. */
+static bool pinned_after_review(const struct engine *engine, const struct theft *theft, const uint8_t *agency_id) {
+    const struct bytes key = bytes_of(agency_id, AGENCY_ID_BYTES);
+    struct origin_row row;
+    struct access_line limit;
+    if (origin_next(engine, 0, ACCESS_PIN, key, &row) == SIZE_MAX || !access_said(engine, ACCESS_LIMIT, key, &limit)) return false;
+    const uint64_t reviewed_ms = suspensions_reviewed_ms(engine, theft->stolen_id, row.origin.node_id);
+    return row.at_ms > reviewed_ms && limit.changed_ms > reviewed_ms;
+}
+
+/* Names each partner that no person has accepted: the thief may have planted its introducer, or the rule that pinned it. */
+static void introduced_tell(const struct engine *engine, const struct matter_visitor *visitor, const struct theft *theft) {
+    for (size_t i = 0; i < engine->name_count; i++) {
+        const struct name_of_agency *partner = &engine->names[i];
+        struct matter matter = urgent_matter(true);
+        char hex[17];
+        if (!partner->by_policy || pinned_after_review(engine, theft, partner->agency_id)) continue;
+        hex_encode(hex, bytes_of(partner->agency_id, 8));
+        memcpy(matter.agency_id, partner->agency_id, AGENCY_ID_BYTES);
+        matter_id(&matter, MATTER_TRUST, "unchecked-%s-%s", theft->stolen, hex);
+        matter_cause(&matter,
+                     "the policy file pinned %s, and the stolen node %s may have planted its introducer or the rule. That is NOT "
+                     "suspended: check the partner, then use `comity trust remove` or `comity trust accept`",
+                     partner->name, theft->stolen);
+        matter_command(&matter, "comity trust list");
+        visitor->visit(visitor->context, &matter);
+    }
+}
+
+/* Reports the grants that this node knows only from `node`, which has not said that it made them. The id has the time of the
+   latest, so that an acknowledgement does not cover later ones. */
+static void passed_on_tell(const struct engine *engine, const struct matter_visitor *visitor, const struct theft *theft,
+                           const struct agency_node *node) {
+    struct matter matter = urgent_matter(true);
+    struct origin_row row;
+    char hex[9], name[ORIGIN_NAME_BYTES];
+    size_t count = 0, latest = 0;
+    for (size_t i = 0; i < origins_of(engine)->rows.count; i++) {
+        if (!origin_at(engine, i, &row) || row.origin.maker || row.reviewed) continue;
+        if (memcmp(row.origin.node_id, node->id, NODE_ID_BYTES) != 0) continue;
+        count++;
+        if (row.at_ms < matter.since_ms) continue;
+        matter.since_ms = row.at_ms;
+        latest = i;
+    }
+    if (count == 0 || !origin_at(engine, latest, &row)) return;
+    hex_encode(hex, bytes_of(node->id, 4));
+    origin_grant_name(name, engine, row.change.kind, row.change.key);
+    matter_id(&matter, MATTER_TRUST, "passed-on-%s-%s-%llx", theft->stolen, hex, (unsigned long long)row.at_ms);
+    matter_cause(&matter,
+                 "%zu grant%s (the latest: %s %s) came from this agency's node %s, which may only have passed on what the stolen "
+                 "node %s granted. This is NOT suspended: check each grant of that node, and remove those that nobody wanted",
+                 count, count == 1 ? "" : "s", origin_kind_name(row.change.kind), name, hex, theft->stolen);
+    matter_command(&matter, "comity grant list --node %s", hex);
+    visitor->visit(visitor->context, &matter);
+}
+
+bool suspensions_matter_is(const char *id) {
+    static const char *const starts[] = {"trust-suspended-",  "trust-web-key-",   "trust-live-key-", "trust-psk-",
+                                         "trust-unreviewed-", "trust-unchecked-", "trust-passed-on-"};
+    for (size_t i = 0; i < sizeof starts / sizeof *starts; i++)
+        if (strncmp(id, starts[i], strlen(starts[i])) == 0) return true;
+    return false;
 }
 
 void suspensions_matters(struct engine *engine, const struct matter_visitor *visitor) {
@@ -92,9 +160,13 @@ void suspensions_matters(struct engine *engine, const struct matter_visitor *vis
     for (size_t i = 0; i < own->node_count; i++) {
         if (!suspensions_of(engine)->stolen[i]) continue;
         hex_encode(theft.stolen, bytes_of(own->nodes[i].id, 4));
+        theft.stolen_id = own->nodes[i].id;
         secrets_tell(engine, visitor, &theft);
-        for (size_t k = 0; k < own->node_count; k++)
+        introduced_tell(engine, visitor, &theft);
+        for (size_t k = 0; k < own->node_count; k++) {
+            if (!suspensions_of(engine)->stolen[k]) passed_on_tell(engine, visitor, &theft, &own->nodes[k]);
             if (!own->nodes[k].revoked && !suspensions_reviewed_at(engine, own->nodes[i].id, own->nodes[k].id))
                 unreviewed_tell(visitor, &theft, &own->nodes[k]);
+        }
     }
 }

@@ -200,10 +200,19 @@ static struct bytes report_key(struct report_key *out, const uint8_t *stolen_id,
     return bytes_of(out, sizeof *out);
 }
 
-bool suspensions_reviewed_at(const struct engine *engine, const uint8_t *stolen_id, const uint8_t *node_id) {
+bool suspensions_report_by(struct bytes key, const uint8_t *node_id) {
+    return key.size == sizeof(struct report_key) && memcmp(key.data + NODE_ID_BYTES, node_id, NODE_ID_BYTES) == 0;
+}
+
+uint64_t suspensions_reviewed_ms(const struct engine *engine, const uint8_t *stolen_id, const uint8_t *node_id) {
     struct report_key key;
     struct access_line line;
-    return access_said(engine, ACCESS_STOLEN, report_key(&key, stolen_id, node_id), &line) && line.text.size > 0;
+    const bool said = access_said(engine, ACCESS_STOLEN, report_key(&key, stolen_id, node_id), &line) && line.text.size > 0;
+    return said ? line.changed_ms : UINT64_MAX;
+}
+
+bool suspensions_reviewed_at(const struct engine *engine, const uint8_t *stolen_id, const uint8_t *node_id) {
+    return suspensions_reviewed_ms(engine, stolen_id, node_id) != UINT64_MAX;
 }
 
 static void stolen_say(struct engine *engine, const uint8_t *stolen_id) {

@@ -57,8 +57,15 @@ enum err suspension_note(struct engine *engine, struct store_batch *batch, struc
                          const struct origin *origin) MUST_USE;
 /* Has this agency's node `node_id` reported that it reviewed the grants made by the stolen node `stolen_id`? */
 bool suspensions_reviewed_at(const struct engine *engine, const uint8_t *stolen_id, const uint8_t *node_id);
+/* When it said so, by its own clock; UINT64_MAX: it has not. */
+uint64_t suspensions_reviewed_ms(const struct engine *engine, const uint8_t *stolen_id, const uint8_t *node_id);
+/* Is this the key of that node's own entry ACCESS_STOLEN? No node may report a review in the name of another. */
+bool suspensions_report_by(struct bytes key, const uint8_t *node_id);
 
 /* suspension_matters.c: reports the open matters that follow the theft of a node. */
 void suspensions_matters(struct engine *engine, const struct matter_visitor *visitor);
+/* Is this the id of a matter about a stolen node? Only a local acknowledgement counts for it: the thief can predict the id, and
+   acknowledge it before the revocation. */
+bool suspensions_matter_is(const char *id);
 
 #endif
