@@ -40,7 +40,7 @@ static enum err save(struct engine *engine, struct client *client) {
 
 /* --- users --- */
 
-/* An empty text leaves its field unchanged. */
+/* Copies the role, label and groups from the request into the user. An empty text leaves its field unchanged. */
 static enum err facts_read(struct client *client, const struct ask_user *ask, struct user *out) {
     const struct bytes role = ask->role, label = ask->label, scope = ask->collections;
     struct token token;
@@ -56,7 +56,7 @@ static enum err facts_read(struct client *client, const struct ask_user *ask, st
     return OK;
 }
 
-/* DONE [link str]: a new link, sent once it is on disk. */
+/* Makes a one-time link with which the user sets a passphrase. Once it is on disk, answers with [link str]. */
 static enum err link_make(struct engine *engine, struct client *client, const struct frame *frame, struct user *user,
                           const struct user *before) {
     uint8_t secret[USERS_SECRET_BYTES];
@@ -178,7 +178,7 @@ enum err accounts_ask_sessions(struct engine *engine, struct client *client, con
     return OK;
 }
 
-/* DONE [ended uint]: ends the user's session with this number, or (0) all of the user's sessions. */
+/* Ends the user's session with this number, or (0) all of the user's sessions. Answers with the number of sessions ended. */
 static enum err end(struct engine *engine, struct client *client, const struct frame *frame, const char *user, uint64_t number) {
     uint64_t ended = accounts_sessions_end(engine, user, number);
     if (ended > 0 || number == 0) return server_counts(client, frame->tag, &ended, 1);

@@ -5,9 +5,6 @@
 #include "node/engine/policy/accounts.h"
 #include "node/engine/runtime/answer.h"
 
-/* FRAME_ASK_USER */
-/* accounts_login.c: requests of the web process */
-
 /* Calls accounts_save, and notifies the agency's other nodes. */
 enum err accounts_keep(struct engine *engine) MUST_USE;
 

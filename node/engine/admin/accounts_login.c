@@ -23,10 +23,11 @@ static enum err users_of(struct engine *engine, struct client *client, struct us
 static uint64_t key_of(const char *purpose, struct bytes text) {
     uint8_t hash[HASH_BYTES];
     hash_of(hash, purpose, text, bytes_of(NULL, 0));
-    return get_be64(hash) | 1; /* never 0 */
+    return get_be64(hash) | 1; /* never 0, which stands for no key */
 }
 
-/* For IPv6 the key is the network: anyone with one address in a network has all its addresses. */
+/* The key under which login attempts from this address are limited. For IPv6 it is the /64 network, since one host can use all its
+   addresses. */
 static uint64_t address_key(struct bytes address) {
     char text[ACCOUNTS_ADDRESS_BYTES];
     uint8_t six[16];
@@ -34,8 +35,8 @@ static uint64_t address_key(struct bytes address) {
     return key_of("comity-login-address", inet_pton(AF_INET6, text, six) == 1 ? bytes_of(six, 8) : address);
 }
 
-/* A name is limited whether or not it exists, so that the limit does not tell. Its key is secret: nobody can pick names that
-   compete for one place. */
+/* Builds the rate-limit keys of a login attempt. Unknown names are limited too, so that the limit does not reveal which exist. A
+   name's key is a secret hash, so that nobody can pick names that collide in the table. */
 static struct login_try try_of(const struct engine *engine, const struct user *user, const struct ask_login *ask) {
     struct login_try by = {.address = address_key(ask->address), .account = store_id_mark(engine->store, ask->name) | 1};
     if (user && user_device_good(user, ask->device)) by.device = key_of("comity-login-device", ask->device);
@@ -81,7 +82,7 @@ enum err accounts_ask_salt(struct engine *engine, struct client *client, const s
     return answer(client, frame, &body);
 }
 
-/* DONE [session bin, device bin, ends_ms uint]: a session begins. */
+/* Starts a session for the user, and answers with [session bin, device bin, ends_ms uint]. */
 static enum err let_in(struct engine *engine, struct client *client, const struct frame *frame, const struct user *user,
                        struct bytes address, const char *how) {
     uint8_t session[USERS_SECRET_BYTES], device[USERS_DEVICE_BYTES], random[USERS_SALT_BYTES];
@@ -133,7 +134,7 @@ static enum err linked(struct engine *engine, struct client *client, const struc
     return server_refuse(client, ERR_EXPIRED, "this link was used already, or has expired: `comity user link NAME` makes another");
 }
 
-/* DONE [name str, salt bin] */
+/* Answers a valid one-time link with its user's [name str, salt bin]. */
 enum err accounts_ask_welcome(struct engine *engine, struct client *client, const struct frame *frame) {
     struct buf body = {0};
     struct user *user;
@@ -161,6 +162,6 @@ enum err accounts_ask_passphrase(struct engine *engine, struct client *client, c
         *user = before;
         return server_refuse(client, err, "the passphrase cannot be stored: %s", err_text(err));
     }
-    accounts_sessions_end(engine, user->name, 0); /* the sessions opened with the old passphrase */
+    accounts_sessions_end(engine, user->name, 0); /* end all sessions that were opened with the old passphrase */
     return let_in(engine, client, frame, user, told->address, "passphrase");
 }

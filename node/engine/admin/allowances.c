@@ -9,15 +9,16 @@
 #include <string.h>
 
 #define LOOK_MS 5000
-#define PARTS   32 /* the record is rewritten when an amount has changed by this fraction of its allowance */
+#define PARTS   32 /* usage is saved again when it has changed by 1/PARTS of the allowance */
 
 static uint64_t work_limit_us(const struct engine *engine) { return engine->settings.allowance_time_ms * 1000; }
 
 /* --- across restarts --- */
 
-/* META_ALLOWANCES: wall clock 8; then for each member the id of one of its nodes 16, entry bytes 8, microseconds 8. */
+/* Format of META_ALLOWANCES: the time of saving (8 bytes); then for each agency the id of one of its nodes (16), the bytes of
+   entries used (8), and the microseconds of processor time used (8). */
 
-/* What is left of `used` after a pause. */
+/* How much of a daily allowance is still used up after it has refilled for `pause_ms`. */
 static uint64_t after_pause(uint64_t used, uint64_t per_day, uint64_t pause_ms) {
     return allowance_used(&(struct allowance){.used = used}, per_day, pause_ms);
 }
@@ -71,7 +72,8 @@ void allowances_work(struct engine *engine) {
     const uint64_t now_ms = engine_monotonic_ms(engine);
     if (now_ms < allowances_of(engine)->look_ms) return;
     allowances_of(engine)->look_ms = now_ms + LOOK_MS;
-    /* Recalls and expiry free disk. Only a member with refused payloads needs to know that before its next data arrives. */
+    /* Recalls and expiry free disk space. Measure it again now only for nodes whose payloads were refused; for the others, it is
+       measured when their next data arrives. */
     for (size_t i = 0; i < gossip_log_count(engine->gossip); i++) {
         gossip_log_view(engine->gossip, i, &log);
         if (log.refused > 0) meter_stored(engine, log.node_id);
@@ -81,13 +83,13 @@ void allowances_work(struct engine *engine) {
 
 /* --- for the operator --- */
 
-/* The setting that holds this member back; "" if none does. */
+/* The name of the setting whose limit this partner has reached; "" if none. */
 static const char *limit_reached(const struct engine *engine, const struct gossip_account *account) {
     if (account->entries_spent) return "allowance.entries";
     if (account->work_spent) return "allowance.time";
     if (account->payloads_refused == 0) return "";
     const uint64_t stored = account->entry_bytes + account->payload_bytes + account->object_bytes;
-    /* The limit with less room left is the one that refused. */
+    /* Of the disk allowance and the payload quota, the one with less room left caused the refusal. */
     const bool disk =
         engine->settings.allowance_disk_bytes + account->payload_bytes < engine->settings.payload_quota_bytes + stored;
     return disk ? "allowance.disk" : "payload_quota";

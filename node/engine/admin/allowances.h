@@ -1,5 +1,6 @@
-/* allowances: the members' accounts (gossip/core/allowance.h) as the operator sees them: a table, and an open matter for each
-   member at a limit. The used parts of the daily allowances are stored, so that a restart does not refill them. */
+/* allowances: each partner agency's use of disk and processor time (gossip/core/allowance.h) as the operator sees them: a table,
+   and an open matter for each agency at a limit. The used parts of the daily allowances are stored, so that a restart does not
+   refill them. */
 #ifndef NODE_ALLOWANCES_H
 #define NODE_ALLOWANCES_H
 
@@ -10,8 +11,9 @@ struct engine;
 struct matter_visitor;
 
 struct allowances {
-    uint64_t look_ms; /* monotonic: the next check of the accounts, if the loop runs anyway */
-    uint64_t saved;   /* checksum of the rounded amounts that were stored last; 0: there are none */
+    uint64_t look_ms; /* earliest time of the next check of the partners' usage (monotonic); the loop does not wake for it */
+    /* checksum of the rounded usage figures last written to the store, to skip needless writes; 0: there are none */
+    uint64_t saved;
 };
 MODULE_STATE(allowances);
 

@@ -14,7 +14,7 @@
 #define SILENT_MS  (PREKEY_ROTATE_MS + NEWNODE_DAY_MS)
 #define END_BYTES  48
 
-/* "ends in 3 days", or "ended on 2026-01-31". */
+/* Writes when a certificate ends: "ends in 3 days" or "ended on 2026-01-31". */
 static void end_text(char out[static END_BYTES], uint64_t ends_ms, uint64_t now_ms) {
     char moment[MOMENT_TEXT_BYTES];
     moment_text(moment, ends_ms);

@@ -53,7 +53,7 @@ static void put_row(struct engine *engine, struct buf *out, const struct verifie
 
 struct reasons {
     struct buf texts;
-    uint32_t count, against; /* against: the number of reasons that rule out "same" */
+    uint32_t count, against; /* `against`: how many of the reasons show that the two nodes' data differ */
 };
 
 static void reason(struct reasons *reasons, const char *format, ...) __attribute__((format(printf, 2, 3)));
@@ -91,8 +91,8 @@ static void log_reasons(struct engine *engine, struct reasons *reasons, const ch
     lacks_reasons(reasons, peer, author, row->lacks_there, true);
 }
 
-/* Collects the reasons that rule out "same"; without any, both nodes hold the same data. A note about unknown facts comes last and
-   does not count as such a reason, because scripts rely on the exit code. */
+/* Collects the reasons why the two nodes do not hold the same data. A last note may say that the peer did not report everything; it
+   does not count as a difference, because scripts rely on the exit code. */
 static void reasons_of(struct engine *engine, struct reasons *reasons, const char *peer, const struct action *action) {
     uint64_t there = action->verified.missing;
     int64_t ahead_ms = action->verified.clock_ahead_ms;

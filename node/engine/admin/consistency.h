@@ -11,11 +11,12 @@ struct engine;
 
 /* Per connection: the pending request for a peer's signed heads. */
 struct verifying {
-    uint64_t number, due_ms; /* number 0: no request is pending */
+    uint64_t number, due_ms; /* id of the pending request (0: none), and when it times out (monotonic) */
 };
 CLIENT_STATE(verifying);
 
 void consistency_answer(struct engine *engine, const struct action *action);
-void consistency_end(struct engine *engine, struct client *client); /* the client has disconnected */
+/* cancels the pending check of a client that has disconnected */
+void consistency_end(struct engine *engine, struct client *client);
 
 #endif

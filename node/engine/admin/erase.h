@@ -8,9 +8,9 @@
 struct client;
 struct engine;
 
-/* Per-connection state. */
+/* A client's pending request for an erasure. */
 struct erasure_asked {
-    struct buf request; /* kept while other pages are being changed */
+    struct buf request; /* the encoded request, kept while it waits for another change of pages to finish */
 };
 CLIENT_STATE(erasure_asked);
 

@@ -17,9 +17,9 @@ struct listed {
     const char *state;
     uint64_t kind;
     struct bytes key, text;
-    const struct origin *origin; /* null: unknown */
+    const struct origin *origin; /* who made the grant; null: unknown */
     uint64_t at_ms;
-    struct bytes id; /* of a suspension */
+    struct bytes id; /* id of the grant's suspension; empty: it is not suspended */
 };
 
 static void row_send(const struct engine *engine, struct client *client, const struct listed *row) {
@@ -74,7 +74,8 @@ static enum err list_go_on(struct engine *engine, struct client *client) {
     return server_counts(client, client->tag, NULL, 0);
 }
 
-/* The answer waits for the review, so that the list of `comity node revoke` already shows the suspensions. */
+/* Answers only after the check for grants by stolen nodes, so that the list that `comity node revoke` prints shows the
+   suspensions. */
 enum err grants_ask_list(struct engine *engine, struct client *client, const struct frame *frame) {
     suspensions_of(engine)->file_due = suspensions_of(engine)->awaited = true;
     server_later(client, frame->tag, list_go_on);

@@ -12,23 +12,25 @@ struct engine;
 struct hook_desk {
     struct buf document; /* the output of `comity hook list`; empty: there is no hook process */
     uint64_t count, failing;
-    uint64_t number; /* of the last request that was forwarded */
-    /* The reload in progress. */
-    struct client *reloader; /* the requesting client; null: it has disconnected, or there is no request */
+    uint64_t number; /* sequence number of the last request that was forwarded to the hook process */
+    /* The following fields describe the reload of hooks.yaml that is in progress. */
+    struct client *reloader; /* the client that asked for the reload; null: it has disconnected, or there is no reload */
     uint64_t reload_tag, reload_number;
-    uint32_t reload_count;           /* number of hooks in the new file */
-    bool reload_waits, reload_fresh; /* waiting for a newly started hook process; that process has attached */
+    uint32_t reload_count; /* number of hooks in the new file */
+    /* reload_waits: the reload waits for a new hook process; reload_fresh: that process has connected */
+    bool reload_waits, reload_fresh;
 };
 MODULE_STATE(hook_desk);
 
-/* Per-connection state. */
+/* Whether a connection to the control socket is the hook process, and the tag for frames sent to it. */
 struct hook_client {
     bool on; /* this client is the hook process */
     uint64_t tag;
 };
 CLIENT_STATE(hook_client);
 
-void hooks_leave(struct engine *engine, struct client *client);        /* the client disconnects */
-void hooks_reloaded(struct engine *engine, const struct frame *frame); /* FRAME_RELOADED from the parent */
+void hooks_leave(struct engine *engine, struct client *client); /* call when a client disconnects */
+/* handles FRAME_RELOADED, the parent's report that it has read hooks.yaml again */
+void hooks_reloaded(struct engine *engine, const struct frame *frame);
 
 #endif

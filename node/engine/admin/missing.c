@@ -80,7 +80,7 @@ void missing_link(const struct engine *engine, const struct gossip_peer_view *vi
     const struct agency *agency = engine_agency(engine, view->agency_id);
     const struct agency_node *node = agency ? agency_node_find(agency, view->node_id) : NULL;
     const struct agency_node *self = agency_node_find(gossip_agency(engine->gossip, 0), engine->node_id);
-    /* Valid only while the peer is refused. */
+    /* Minutes until this node stops refusing the peer; meaningless if the peer is not refused. */
     unsigned long long refused_minutes = (view->refused_until_ms - monotonic_ms) / 60000 + 1;
     *out = (struct missing){.cause = ""};
     if (view->self || view->linked || !node) return;
@@ -107,7 +107,7 @@ void missing_link(const struct engine *engine, const struct gossip_peer_view *vi
 
 /* --- for status --- */
 
-/* In a large mesh most nodes have no link, and need none. */
+/* Should this node have a link to the peer? In a large mesh only if no other path carries the peer's log. */
 static bool expected(const struct engine *engine, const struct gossip_peer_view *view, size_t count) {
     struct gossip_log_view log;
     if (view->revoked) return false;
@@ -150,7 +150,7 @@ static void rows_put(const struct engine *engine, struct buf *out, bool all) {
 }
 
 enum err missing_ask(struct engine *engine, struct client *client, const struct frame *frame) {
-    /* The form for `comity status` counts objects of all labels, so it is for logins only. */
+    /* The longer answer for `comity status` counts objects of all labels, so only local Unix users (BY_LOGIN) get it. */
     const bool all = ((const struct ask_flag *)frame->record)->on || client->principal.role != BY_LOGIN;
     const struct agency_node *self = agency_node_find(gossip_agency(engine->gossip, 0), engine->node_id);
     uint64_t now_ms = engine_wall_ms(engine), web_ms = engine->settings.web_ends_ms;

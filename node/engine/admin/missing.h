@@ -10,8 +10,8 @@ struct engine;
 struct frame;
 
 struct missing {
-    const char *cause; /* a keyword for programs; "": nothing is missing */
-    char text[400];    /* for people; includes the remedy, if there is one */
+    const char *cause; /* why there is no link, as a keyword for programs; "": no link is missing */
+    char text[400];    /* why there is no link, for people; includes the remedy, if there is one */
 };
 
 /* Explains the missing link to a node in the core's list. The cause is "" for this node itself and for linked nodes. */

@@ -55,7 +55,7 @@ static void problem(const struct matter_visitor *visitor, const char *which, uin
     tell(visitor, &matter);
 }
 
-/* The fork is an affair of the node. How many objects it cost depends on objects of all labels. */
+/* Reports objects affected by a fork of this node's log. Only readers who may see all labels are told how many. */
 static void forked(struct engine *engine, const struct matter_visitor *visitor) {
     const uint64_t count = forked_count(engine);
     struct matter matter = {.source = secrecy_of_agency()};
@@ -149,7 +149,7 @@ void node_matters(struct engine *engine, const struct matter_visitor *visitor) {
 
 /* --- delivery --- */
 
-/* Objects published before this node was added. */
+/* Reports an open matter if this node lacks objects that were published before it was added. */
 static void history(const struct engine *engine, const struct matter_visitor *visitor) {
     struct matter matter = {.source = secrecy_of_agency(), .once = true};
     const uint8_t *holder;
@@ -169,7 +169,8 @@ static void history(const struct engine *engine, const struct matter_visitor *vi
 
 #define OWED_EXAMINED_MAX 1024
 
-/* Counts the owed objects that the reader may see. Those beyond the first few count as being of unknown secrecy. */
+/* Counts the undelivered objects that the matter's reader may see. Those beyond OWED_EXAMINED_MAX count only for readers who may
+   see everything. */
 static uint64_t owed_count(struct engine *engine, const struct matter_visitor *visitor, const struct spans *spans,
                            struct matter *matter) {
     uint64_t count = 0, examined = 0;
@@ -190,7 +191,7 @@ static void away(struct engine *engine, const struct matter_visitor *visitor, co
     struct matter matter = {0};
     const char *why = recipients_unreachable(engine, list->agency_id), *name = engine_agency_name(engine, list->agency_id);
     char hex[17];
-    if (!why) return; /* the objects are in transit */
+    if (!why) return; /* the agency is reachable, so its objects are on their way */
     const uint64_t count = owed_count(engine, visitor, &list->spans, &matter);
     if (count == 0) return;
     hex_encode(hex, bytes_of(list->agency_id, 8));

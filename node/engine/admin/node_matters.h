@@ -6,9 +6,9 @@
 
 struct engine;
 
-/* This node's certificates, clocks, and problems that do not go away with time. */
+/* Reports open matters about this node's certificates, clocks, and problems that do not go away with time. */
 void node_matters(struct engine *engine, const struct matter_visitor *visitor);
-/* Objects that do not reach their readers, and objects that cannot be read here. */
+/* Reports open matters about objects that do not reach their readers, and objects that cannot be read here. */
 void delivery_matters(struct engine *engine, const struct matter_visitor *visitor);
 
 #endif

@@ -1,4 +1,4 @@
-#define _GNU_SOURCE /* memmem */
+#define _GNU_SOURCE /* for memmem */
 #include "node/control/requests_console.h"
 #include "node/engine/admin/office.h"
 
@@ -20,7 +20,7 @@
 #include <string.h>
 
 #define RECALLS_MAX     50
-#define RECEIPTS_MAX    200 /* per recall */
+#define RECEIPTS_MAX    200 /* most receipts listed for one recall */
 #define ROWS_LOOKED_MAX 512 /* ledger rows read in one step */
 #define ROWS_MAX        100
 
@@ -61,7 +61,7 @@ struct recalled_block {
 struct recalls_found {
     struct engine *engine;
     const struct principal *principal;
-    uint64_t hidden; /* the last block that the principal may not see; 0: none */
+    uint64_t hidden; /* the most recent block found to be hidden from the client, to avoid checking it again; 0: none */
     struct recalled_block rows[RECALLS_MAX];
     size_t count;
 };
@@ -96,7 +96,7 @@ struct receipts {
     struct buf rows;
     uint32_t count;
     uint64_t waiting;
-    bool relayed; /* the receipts are of nodes that got the object from one of its readers */
+    bool relayed; /* the receipts being listed are from nodes that got the object second-hand, from one of its readers */
 };
 
 static void receipt_put(void *context, uint64_t block, const uint8_t *node_id, const struct receipt *receipt) {

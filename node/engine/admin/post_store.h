@@ -14,29 +14,29 @@ struct client;
 struct store_batch;
 struct post_store_row {
     char id[UUID_CHARS + 1];
-    uint64_t asked_ms; /* wall clock */
+    uint64_t asked_ms; /* when the client made the post (wall clock) */
     uint32_t bytes;
     bool open;          /* the post is in progress: its result has not been reported yet */
-    bool mute;          /* the result will omit the rows of individual objects */
-    size_t erased_from; /* offset in `erased` of the subjects erased since the post began */
+    bool mute;          /* the post's status document will omit the results for individual objects */
+    size_t erased_from; /* offset in post_store.erased from which on the erasures happened after this post began */
 };
 struct post_store {
     struct post_store_row *rows; /* CONTROL_KEPT_MAX rows, unordered; null until the first row is added */
     size_t count, open_count;
     uint64_t bytes;
-    /* Each struct post_subject that was erased while posts were in progress. In memory only: a post does not outlive this
-       process. */
+    /* The subjects (struct post_subject) that were erased while posts were in progress, to be left out of their results. In memory
+       only: a post does not outlive this process. */
     struct buf erased;
 };
 MODULE_STATE(post_store);
 
 /* Per connection: the commit that the client waits for. */
 struct post_waiting {
-    uint64_t ticket; /* 0: not waiting */
+    uint64_t ticket; /* the store's ticket for the awaited commit; 0: the client is not waiting */
 };
 CLIENT_STATE(post_waiting);
 
-enum err post_store_load(struct engine *engine) MUST_USE; /* once the store is open */
+enum err post_store_load(struct engine *engine) MUST_USE; /* call once the store is open */
 void post_store_free(struct engine *engine);
 void post_store_forget(struct engine *engine, uint64_t now_ms); /* deletes expired documents */
 /* Removes a subject from all documents with the batch, which also erases the old bytes from the files. The subject is also left out

@@ -8,13 +8,13 @@
 
 struct engine;
 
-/* This text is also used as a notice. */
+/* Why a restored node shows no objects yet; also used as a notice. */
 #define RECOVERY_REASON                                                                                                            \
     "restored from a backup: objects are shown once a peer has reported the later recalls. If no peer will come, stop the node "   \
     "and remove its file \"restored\""
 
 void recovery_load(struct engine *engine);
-void recovery_opened(struct engine *engine); /* once the logs of the store are known */
+void recovery_opened(struct engine *engine); /* call once the stored logs are loaded */
 void recovery_tick(struct engine *engine, uint64_t monotonic_ms);
 
 #endif

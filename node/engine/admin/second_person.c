@@ -25,7 +25,7 @@ static const struct {
             {"erase", "nodes erase"},      {"erase", "erase for another node"}};
 
 static const char *word_of(const struct engine *engine, const struct request *request) {
-    /* Ending the rule takes two persons, whichever acts it names. */
+    /* Lifting the two-person rule itself needs two persons, whichever acts the rule names. */
     if (strcmp(request->name, "grant one-person") == 0 && engine->policy.two_persons.count > 0)
         return engine->policy.two_persons.names[0];
     for (size_t i = 0; i < sizeof ACTS / sizeof *ACTS; i++)
@@ -78,7 +78,8 @@ static enum err act_keep(struct engine *engine, const struct waiting_act *act, c
 
 /* --- erasures --- */
 
-/* Reads the value to erase as it was typed: the last meaning of the value is its text. */
+/* Reads the value and the reason from an erase request. The request lists interpretations of the value; the last is the text as
+   typed. */
 static bool erasure_read(struct bytes *value, struct bytes *reason, struct bytes body) {
     struct ask_erase asked;
     struct observable meaning = {0};
@@ -148,7 +149,8 @@ enum err second_person_for_node(struct engine *engine, struct store_batch *batch
     char number[17], key[STORE_META_KEY_BYTES_MAX + 1];
     struct buf body = {0}, value = {0};
     snprintf(act.by, sizeof act.by, "node %.*s", (int)asked->by.size, (const char *)asked->by.data);
-    hex_encode(number, bytes_of(asked->id, 8)); /* a question that arrives twice is one act */
+    /* derive the number from the request's id, so that a request that arrives twice makes one act */
+    hex_encode(number, bytes_of(asked->id, 8));
     snprintf(key, sizeof key, META_PENDING_ACT "%s", number);
     enum err err = store_meta_each(engine->store, META_PENDING_ACT, count_one, &counting);
     if (err == OK && counting.count >= WAITING_ACTS_MAX) err = ERR_FULL;
@@ -163,7 +165,8 @@ enum err second_person_for_node(struct engine *engine, struct store_batch *batch
 
 /* --- confirming --- */
 
-/* An act from another node is by "node 1a2b3c4d login 1000". The same login here counts as the same person. */
+/* Did this person ask for the act? For an act from another node, `by` reads "node 1a2b3c4d login 1000"; the same login here counts
+   as the same person. */
 static bool asked_by(const struct waiting_act *act, const char *person) {
     const size_t size = strlen(act->by), own = strlen(person);
     return size >= own && strcmp(act->by + size - own, person) == 0;
@@ -241,7 +244,8 @@ enum err second_person_confirms(struct engine *engine, struct client *client, co
 
 /* --- reasons for viewing data --- */
 
-/* Requests for information name persons, too. */
+/* Does the request show data that may need a reason for viewing? Listing requests for information does, since they can name
+   persons. */
 static bool shows(const struct request *request) {
     return (request->flags & REQUEST_SHOWS) || strcmp(request->name, "request list") == 0 ||
            strcmp(request->name, "request show") == 0;

@@ -8,15 +8,15 @@
 #include "node/control/matter.h"
 #include "node/engine/runtime/request.h"
 
-#define WAITING_ACT_DAYS 7   /* a waiting act expires after this time */
-#define WAITING_ACTS_MAX 100 /* at the same time */
+#define WAITING_ACT_DAYS 7   /* days after which an act that no second person has confirmed expires */
+#define WAITING_ACTS_MAX 100 /* most acts that may wait for a second person at the same time */
 
 struct waiting_act {
-    char by[PRINCIPAL_TEXT_BYTES]; /* "login 1000" */
-    char name[64];                 /* of the request: "group close" */
+    char by[PRINCIPAL_TEXT_BYTES]; /* who asked for the act, such as "login 1000" */
+    char name[64];                 /* the request's name, such as "group close" */
     char about[REQUEST_ABOUT_BYTES];
     uint64_t at_ms;
-    uint64_t type; /* the request itself: enum frame_type, */
+    uint64_t type; /* the request's enum frame_type; `body` is its encoded body */
     struct bytes body;
 };
 SCHEMA_FOR(waiting_act);
@@ -39,7 +39,7 @@ enum err second_person_confirms(struct engine *engine, struct client *client, co
 /* ERR_DENIED: `reason_for_looking` in the policy file requires a reason, and the client gave none. */
 enum err second_person_reason(struct client *client, const struct policy_settings *policy, const struct request *request) MUST_USE;
 
-/* server.c: FRAME_ASK_MATTER, "confirm" and "refuse" */
+/* Reports an open matter for each act that waits for a second person. */
 
 void second_person_matters(struct engine *engine, const struct matter_visitor *visitor);
 

@@ -13,7 +13,7 @@
 /* Most objects of a feed have no marks and match in all other fields that the policy reads, so one decision also applies to the
    next object. */
 struct alike {
-    uint64_t serial; /* of the facts; 0: nothing was decided */
+    uint64_t serial; /* serial number of the policy facts used for the cached decision; 0: nothing is cached */
     uint64_t valid_until_ms;
     enum tlp tlp;
     bool foreign, author_removed, allow;
@@ -54,7 +54,7 @@ bool egress_allowed(struct engine *engine, const struct policy_facts *facts, con
     if (statement_is(leaving->item->type) || !policy_object_of(&object, &marks, leaving->item)) return false;
     if (leaving->scope && !scope_takes(leaving->scope, marks.group)) return false;
     if (lifetime_over_here(engine, leaving->head, leaving->item, facts->context.now_ms))
-        return false; /* refused at once, even before the object is removed */
+        return false; /* past its retention: refuse it even though it has not been removed yet */
     object.foreign = memcmp(leaving->author, engine->agency_id, AGENCY_ID_BYTES) != 0;
     object.author_removed = groups_shut_out(engine, marks.group, leaving->author, leaving->head->arrived_ms);
     if (object.marks) facts = reading_facts(engine, facts, &marks, leaving->author, leaving->grant);

@@ -17,12 +17,12 @@
 #define EVERY_MS     1000
 #define KEEP_MS      (24ull * 3600 * 1000) /* interval at which partners' last-seen times are written to disk */
 #define WHY_MAX      16
-#define LOOK_UPS_MAX 256 /* index look-ups to check whether a change affects any stored value */
+#define LOOK_UPS_MAX 256 /* most index lookups spent on checking whether a change of the lists affects a stored value */
 
 /* --- verdicts --- */
 
 static struct lists_verdict judge(const struct engine *engine, struct lists_verdict verdict, struct observable value) {
-    /* the operator's "block anyway" applies */
+    /* Partners' addresses need no check if a list already stops the value, or the operator marked it "block anyway". */
     if (verdict.word == LISTS_STOPPED || (verdict.word == LISTS_FREE && verdict.list[0])) return verdict;
     struct lists_verdict linked = lists_judge(neverblock_of(engine)->partners.lists, value);
     return linked.word == LISTS_STOPPED ? linked : verdict;
@@ -259,7 +259,8 @@ void neverblock_fresh(struct engine *engine) {
     partners_look(engine);
 }
 
-/* Resets the consumers: they may hold values that are now stopped, or lack values that are now free. */
+/* Makes consumers of blocking exports start over: they may hold values that are now on the never-block list, or lack values that no
+   longer are. */
 static void anew_tell(struct engine *engine) {
     struct store_batch *batch = store_batch_new(engine->store);
     if (!batch) return;

@@ -1,11 +1,11 @@
 /* neverblock: the engine's never-block list. Only the engine decides whether a value may appear in a file that blocks
-   (POLICY_BLOCKING). For that exit, stopped observables are removed from the item before the item leaves the engine.
+   (POLICY_BLOCKING). For such exports, listed observables are removed from the item before the item leaves the engine.
 
    The lists come from DIR/never-block.made (collect.h). The file is checked before each export begins and once a second, and is
    read again if it has changed. The addresses of linked partners come from the links (partners.h).
 
-   Consumers that keep the objects they received (hooks, feeds) are reset when the verdict on a stored value changes: a fence as in
-   node/engine/recall/visibility.h. DIR/never-block.told is the list that was in force when they received their objects. */
+   Consumers that keep the objects they received (hooks, feeds) are reset when the verdict on a stored value changes(see
+   node/engine/recall/visibility.h). DIR/never-block.told is the list that was in force when they received their objects. */
 #ifndef NODE_NEVERBLOCK_H
 #define NODE_NEVERBLOCK_H
 
@@ -21,39 +21,41 @@
 struct engine;
 
 struct neverblock {
-    struct lists *lists; /* null until neverblock_load */
-    uint64_t stamp;      /* of the lists' source file; 0: no file, the shipped lists are in use */
+    struct lists *lists; /* the never-block lists in force; null until neverblock_load */
+    /* fingerprint (time, inode, size) of the file that the lists came from; 0: no file, the shipped lists are in use */
+    uint64_t stamp;
     struct partners partners;
     struct {
-        uint32_t link; /* 0: free */
+        uint32_t link; /* id of the open link that has this address; 0: the slot is free */
         char address[96];
     } links[NEVERBLOCK_LINKS_MAX];
-    bool opened;              /* the stored state was read */
-    bool anew;                /* consumers must be reset */
-    bool untold;              /* DIR/never-block.told differs from this list */
-    uint64_t due_ms, kept_ms; /* monotonic; wall clock */
+    bool opened; /* the saved partner addresses and the previous lists have been loaded */
+    /* hooks and feeds that block must fetch all objects again, because the verdict on a stored value changed */
+    bool anew;
+    bool untold;              /* the lists have changed since they were last saved to DIR/never-block.told */
+    uint64_t due_ms, kept_ms; /* next check of the lists (monotonic); last save of the partners' addresses (wall clock) */
     struct buf encoded;
 };
 MODULE_STATE(neverblock);
 
-/* Reports whether this observable is stopped, flagged or free, and by which list. A flagged value may be exported; a person should
-   review it. */
+/* Looks the observable up in the never-block lists: stopped (never exported for blocking), flagged (a person should review it) or
+   free. The verdict also names the list. */
 struct lists_verdict neverblock_judge(const struct engine *engine, struct observable value);
 /* Like neverblock_judge, for people: also reports public suffixes, which the formats omit on their own. */
 struct lists_verdict neverblock_explain(const struct engine *engine, struct observable value);
 
-/* Returns an item as it leaves by an exit: `encoded` itself, or the item without its stopped observables. Valid until the next
-   call. `stops` may be null. */
+/* Returns the encoded item for the output `exit`: for blocking exports without its never-block values, otherwise `encoded` itself.
+   Valid until the next call. `stops` counts the removed values and may be null. */
 struct bytes neverblock_item(struct engine *engine, enum policy_exit exit, const struct item *item, struct bytes encoded,
                              struct stops *stops);
-/* For `comity why`: appends a map {name: "stopped", value: "VALUE by LIST"} for each value of the item that files of this exit will
-   omit, and returns the number of maps. If no value is left, the verdict reports that. */
+/* For `comity why`: appends a map {name: "stopped", value: "VALUE by LIST"} for each value of the item that the never-block list
+   keeps out of the output `exit`, and returns the number of maps. If no value is left, the verdict reports that. */
 uint32_t neverblock_why(const struct engine *engine, enum policy_exit exit, const struct item *item, struct buf *out,
                         struct verdict *verdict);
 
-enum err neverblock_load(struct engine *engine) MUST_USE; /* before the sandbox closes */
+enum err neverblock_load(struct engine *engine) MUST_USE; /* call before the process enters its sandbox */
 void neverblock_free(struct engine *engine);
-void neverblock_fresh(struct engine *engine); /* before an export begins: brings the lists up to date */
+void neverblock_fresh(struct engine *engine); /* brings the lists up to date; call before an export begins */
 void neverblock_pump(struct engine *engine);  /* called periodically */
 /* Records that a link to this address came up, or that the link closed (address null). */
 void neverblock_link(struct engine *engine, uint32_t link, struct bytes address);

@@ -11,8 +11,8 @@
 #include <string.h>
 
 #define KEY_BYTES    STORE_META_KEY_BYTES_MAX
-#define EVERY_MS     5000 /* interval between writes of volumes */
-#define TURN_VOLUMES 64   /* volumes written per turn */
+#define EVERY_MS     5000 /* interval between writes of the agencies' daily volumes to disk */
+#define TURN_VOLUMES 64   /* most agencies whose daily volumes are written in one round of the loop */
 
 static uint32_t day_of(uint64_t ms) { return (uint32_t)(ms / VOLUME_DAY_MS); }
 
@@ -104,10 +104,10 @@ void quarantine_entry_grow(struct engine *engine, struct quarantine_source *sour
     entry->changed = source->changed = quarantine_of(engine)->changed = true;
 }
 
-/* --- jumps --- */
+/* --- jumps: sudden surges in an agency's volume --- */
 
-/* Finds the newest jump entry that this day belongs to. If a jump continues after it was refused, the rest is refused too; another
-   day needs a new decision. */
+/* Finds the newest quarantine entry for the surge that this day belongs to. If a surge continues after a person refused it, the
+   rest is refused too; a new surge needs a new decision. */
 static struct quarantine_entry *jump_find(struct quarantine_source *source, const struct volume_verdict *verdict) {
     struct quarantine_entry *newest = NULL;
     for (size_t i = source->count; i > 0; i--) {
@@ -159,13 +159,13 @@ static void jump_note(struct engine *engine, struct store_batch *batch, const st
     quarantine_entry_grow(engine, source, entry, object->cursor, verdict.objects);
     if (verdict.word != VOLUME_BEGINS) return;
     if (verdict.from < entry->first) entry->first = verdict.from;
-    /* Consumers may already have received the first objects of the jump. */
+    /* If the surge began before this page, consumers may already have its first objects and must be reset. */
     if (verdict.from < object->head->cursor) quarantine_of(engine)->fence = true;
     quarantine_volume_put(batch, source);
     if (fresh) jump_tell(engine, entry);
 }
 
-/* For a jump, the object's day is computed in the same way as on arrival. */
+/* For a surge, the object's date must match too; its day is computed in the same way as on arrival. */
 bool quarantine_range_has(const struct quarantine_entry *entry, const struct quarantine_object *object) {
     if (object->cursor < entry->first || object->cursor > entry->last) return false;
     if (entry->reason != QUARANTINE_JUMP) return entry->reason == QUARANTINE_ERRORS;
@@ -264,7 +264,8 @@ void quarantine_stored(struct engine *engine, struct store_batch *batch) {
     uint8_t number[4];
     if (!all->changed) return;
     put_be32(number, all->number);
-    store_batch_meta(batch, META_QUARANTINE_LAST, bytes_of(number, sizeof number)); /* no number is used twice */
+    /* store the last entry number, so that none is used again after a restart */
+    store_batch_meta(batch, META_QUARANTINE_LAST, bytes_of(number, sizeof number));
     for (size_t i = 0; i < all->count; i++) {
         struct quarantine_source *source = all->sources[i];
         for (size_t j = 0; source->changed && j < source->count; j++) {
@@ -276,7 +277,7 @@ void quarantine_stored(struct engine *engine, struct store_batch *batch) {
     all->changed = false;
 }
 
-/* The entry is deleted with its last object. */
+/* Subtracts a removed object from the entry's count, and deletes the entry with its last object. */
 static void entry_shrink(struct engine *engine, struct quarantine_source *source, struct store_batch *batch,
                          struct quarantine_entry *entry) {
     if (entry->state == QUARANTINE_ALWAYS) return;
@@ -327,7 +328,7 @@ static struct quarantine_verdict flagged_verdict(struct engine *engine, const st
     return entry && entry->state == QUARANTINE_RELEASED ? none : (struct quarantine_verdict){QUARANTINE_FLAGGED, entry};
 }
 
-/* Returns the entry with the decision on this agency's objects that lack sources, or null. */
+/* Returns the quarantine entry that applies to this object if too few agencies report its values (min_sources), or null. */
 static const struct quarantine_entry *sources_decided(struct engine *engine, const struct quarantine_object *object) {
     const struct quarantine_source *source = source_find(quarantine_of(engine), object->author);
     const struct quarantine_entry *waits = NULL;
@@ -401,7 +402,8 @@ size_t quarantine_item(struct engine *engine, const struct quarantine_object *ob
     const struct quarantine_entry *entry = quarantine_min_sources(engine) > 1 ? sources_decided(engine, object) : NULL;
     bool sources = quarantine_min_sources(engine) > 1 &&
                    !(entry && (entry->state == QUARANTINE_RELEASED || entry->state == QUARANTINE_ALWAYS));
-    if (item->observable_count < 2 || (!judged && !sources)) return 0; /* a single value waits with its object */
+    /* an object with a single value is held back whole or not at all */
+    if (item->observable_count < 2 || (!judged && !sources)) return 0;
     *left = *item;
     left->observable_count = 0;
     for (size_t i = 0; i < item->observable_count; i++) {
@@ -417,7 +419,7 @@ struct quarantine_sums quarantine_sums(const struct engine *engine) {
     for (size_t i = 0; i < quarantine_of(engine)->count; i++) {
         const struct quarantine_source *source = quarantine_of(engine)->sources[i];
         for (size_t j = 0; j < source->count; j++) {
-            /* Objects that lack sources wait for another agency and need no decision. */
+            /* Objects below min_sources wait for another agency to report their values, not for a person. */
             if (source->entries[j].state != QUARANTINE_WAITS || source->entries[j].reason == QUARANTINE_SOURCES) continue;
             sums.entries++;
             sums.objects += source->entries[j].objects;
@@ -466,7 +468,7 @@ enum err quarantine_load(struct engine *engine) {
     return err == OK ? quarantine_terms(engine) : err;
 }
 
-/* Writes at most `most` volumes; returns whether there are more. */
+/* Writes the changed daily volumes of at most `most` agencies to the store. True: more may be left. */
 static bool volumes_write(struct engine *engine, size_t most) {
     struct store_batch *batch = NULL;
     for (size_t i = 0; i < quarantine_of(engine)->count && most > 0; i++) {

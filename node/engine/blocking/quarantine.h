@@ -15,8 +15,8 @@
    waits is decided when it is about to leave, from its source's entries alone. An entry's count is updated when objects arrive and
    are removed. The entry is deleted with its last object.
 
-   A decision changes the output of the exit, also for objects that consumers passed long ago, so the consumers are reset (a fence,
-   node/engine/recall/visibility.h). They are also reset when an object that has already left is held back.
+   A decision changes the contents of blocking exports, also for objects that consumers passed long ago, so the consumers are reset
+   (node/engine/recall/visibility.h). They are also reset when an object that has already left is held back.
 
    Meta:
    - "held-seeded", "held-lists": the state of the counting (quarantine_walk.c).
@@ -32,50 +32,55 @@
 #include "node/store/store.h"
 #include "node/engine/runtime/state.h"
 
-#define QUARANTINE_ENTRIES_MAX 256 /* per source; beyond this, new values share an entry and jumps share the last jump entry */
-#define QUARANTINE_VALUES_MAX  192 /* of these, entries about a single value */
+/* quarantine entries per source agency; beyond this, new values and surges are added to existing entries */
+#define QUARANTINE_ENTRIES_MAX 256
+#define QUARANTINE_VALUES_MAX  192 /* most entries per source agency that are each about a single flagged value */
 
 struct client;
 struct engine;
 struct frame;
 struct object_view;
 
-/* The state of one agency that publishes to this node. */
+/* The quarantine's state for one agency that publishes to this node. */
 struct quarantine_source {
     uint8_t agency_id[AGENCY_ID_BYTES];
     struct volume volume;
-    struct quarantine_entry *entries; /* by number */
+    struct quarantine_entry *entries; /* the agency's quarantine entries, sorted by number */
     size_t count, capacity;
-    uint64_t waiting; /* objects counted so far that wait for another agency */
-    uint64_t arrived; /* objects since quarantine_errors_begin */
-    bool counted;     /* the volume differs from the copy on disk */
+    uint64_t waiting; /* objects counted so far that are held back until more agencies report their values (min_sources) */
+    uint64_t arrived; /* objects that arrived from this agency since quarantine_errors_begin */
+    bool counted;     /* `volume` has changed since it was last written to disk */
     bool changed;     /* entries differ from their copies on disk */
 };
 
-/* The progress of counting the objects that wait for another agency. */
+/* Progress of the background count of objects that are held back until more agencies report their values. */
 struct quarantine_survey {
-    uint64_t at;                         /* the last cursor examined */
-    uint64_t began_ms, due_ms, again_ms; /* monotonic */
-    bool whole, stale;                   /* a full pass is complete; the counts may have changed since */
+    uint64_t at; /* the last cursor examined */
+    /* monotonic times: start of this pass, its next step, and the earliest start of another pass */
+    uint64_t began_ms, due_ms, again_ms;
+    bool whole, stale; /* whole: a full pass has finished; stale: the counts may have changed since */
 };
 
-/* The walk over previously stored objects. */
+/* Progress of the background scan of stored objects for daily volumes and flagged values. */
 struct quarantine_walk {
-    bool volumes, flags; /* the things being counted; neither: no walk is running */
-    uint64_t at, end;    /* cursors */
-    uint64_t due_ms;     /* monotonic */
+    bool volumes, flags; /* whether the scan counts daily volumes, flagged values, or both; neither: no scan is running */
+    uint64_t at, end;    /* the last cursor scanned, and the cursor at which the scan ends */
+    uint64_t due_ms;     /* time of the scan's next step (monotonic) */
     bool lists_known;
-    uint64_t stamp;            /* of the lists examined last */
-    uint8_t lists[HASH_BYTES]; /* hash of those lists; zeros: they flag nothing */
+    uint64_t stamp;            /* fingerprint of the never-block lists' file when it was last examined */
+    uint8_t lists[HASH_BYTES]; /* hash of the never-block lists last examined; all zero: they flag nothing */
 };
 
 struct quarantine {
-    struct quarantine_source **sources; /* in order of first appearance; at most LIMIT_AGENCIES are pinned at a time */
-    size_t count, capacity, last;       /* last: index of the source looked up last */
-    uint32_t number;                    /* of the newest entry */
-    bool fence;                         /* consumers of exports that block must be reset */
-    uint64_t due_ms;                    /* monotonic: time of the next write of volumes */
-    uint64_t fence_due_ms;              /* monotonic: time of a reset even without `fence`; 0: never */
+    /* the publishing agencies, in order of first appearance; at most LIMIT_AGENCIES are pinned at a time */
+    struct quarantine_source **sources;
+    size_t count, capacity, last; /* last: index of the source looked up last */
+    uint32_t number;              /* number of the newest quarantine entry */
+    /* consumers of blocking exports must fetch everything again, because the set of held objects changed */
+    bool fence;
+    uint64_t due_ms; /* when the agencies' daily volumes are next written to disk (monotonic) */
+    /* when consumers of blocking exports are reset even if `fence` is not set (monotonic); 0: never */
+    uint64_t fence_due_ms;
     struct quarantine_survey survey;
     struct quarantine_walk walk;
     bool changed; /* there are entries for the next quarantine_stored to write */
@@ -89,22 +94,22 @@ struct quarantine_object {
     const struct page_head *head;
     const uint8_t *author;
     uint64_t cursor;
-    const struct item *item; /* the original item, if the object was passed on */
+    const struct item *item; /* the object's item; for an object that was passed on, the original inside the wrapper */
 };
 
 /* The reason why an object or value is held back; all zero: it is not held back. */
 struct quarantine_verdict {
     enum quarantine_reason reason;
-    const struct quarantine_entry *entry; /* null: there is no entry (yet) */
+    const struct quarantine_entry *entry; /* the quarantine entry that holds it back; null: there is none (yet) */
 };
 
-enum err quarantine_load(struct engine *engine) MUST_USE; /* once the store is open */
-void quarantine_free(struct engine *engine);              /* before the store is closed: writes pending changes */
+enum err quarantine_load(struct engine *engine) MUST_USE; /* call once the store is open */
+void quarantine_free(struct engine *engine);              /* writes pending changes too, so call it before the store is closed */
 void quarantine_pump(struct engine *engine);
 
 /* Called for each item of a page that is being stored with this batch. */
 void quarantine_arrived(struct engine *engine, struct store_batch *batch, const struct arrived *arrived);
-/* Called after quarantine_arrived was called for all items of the page. */
+/* Adds the changed quarantine entries to the batch. Call after quarantine_arrived has seen all items of the page. */
 void quarantine_stored(struct engine *engine, struct store_batch *batch);
 /* Called for an object that is being removed with this batch. */
 void quarantine_withdrawn(struct engine *engine, struct store_batch *batch, const struct withdrawn *withdrawn);
@@ -113,16 +118,16 @@ void quarantine_withdrawn(struct engine *engine, struct store_batch *batch, cons
    `object` must point to the caller's own copy of the data, or the caller must not use that data afterwards. */
 struct quarantine_verdict quarantine_verdict(struct engine *engine, const struct quarantine_object *object);
 
-/* Sets `left` to the item without its waiting values, and returns the number of values removed. `object` must point to the caller's
-   own copy of the data. */
+/* Sets `left` to the item without its quarantined values, and returns the number of values removed. `object` must point to the
+   caller's own copy of the data. */
 size_t quarantine_item(struct engine *engine, const struct quarantine_object *object, struct item *left);
 
-/* Entries that wait for a decision, and their objects. */
+/* The number of quarantine entries that wait for a person's decision, and of the objects in them. */
 struct quarantine_sums {
     uint64_t entries, objects;
 };
 struct quarantine_sums quarantine_sums(const struct engine *engine);
-/* Reports those entries as open matters (node/control/matter.h). */
+/* Reports the quarantine entries that wait for a decision as open matters (node/control/matter.h). */
 struct matter_visitor;
 void quarantine_matters(struct engine *engine, const struct matter_visitor *visitor);
 
@@ -133,9 +138,9 @@ void quarantine_why(const struct engine *engine, char out[static QUARANTINE_WHY_
 
 /* --- quarantine_decide.c --- */
 enum quarantine_decision { QUARANTINE_RELEASE, QUARANTINE_RELEASE_ALWAYS, QUARANTINE_REFUSE, QUARANTINE_UNDO };
-/* The decision and its ledger row are written in one batch. *out: the entry after the decision; an entry that is permanently
-   released is no longer stored. ERR_NOT_FOUND: there is no such entry. ERR_EXISTS: the entry is already in that state.
-   ERR_MEMORY. */
+/* Records a person's decision on the quarantine entry `number`, with its ledger row in the same batch. *out: the entry after the
+   decision; an entry that is permanently released is no longer stored. ERR_NOT_FOUND: there is no such entry. ERR_EXISTS: the entry
+   is already in that state. ERR_MEMORY. */
 enum err quarantine_decide(struct engine *engine, const struct client *client, uint32_t number, enum quarantine_decision decision,
                            struct quarantine_entry *out) MUST_USE;
 
@@ -144,30 +149,34 @@ enum err quarantine_decide(struct engine *engine, const struct client *client, u
 unsigned quarantine_min_sources(const struct engine *engine);
 /* True if as many agencies assert the value as the policy requires, counting `author`. Reads other pages. */
 bool quarantine_confirmed(struct engine *engine, const uint8_t author[static AGENCY_ID_BYTES], struct observable value);
-void quarantine_unconfirmed(struct engine *engine, const struct item *item); /* the item is being removed */
-/* Called at startup. Resets the consumers if the policy file's number has changed since they were last reset. */
+/* call when an item is removed: its values may no longer have enough sources to block */
+void quarantine_unconfirmed(struct engine *engine, const struct item *item);
+/* Call at startup. Resets the consumers of blocking exports if the policy's min_sources or the agencies' weights have changed. */
 enum err quarantine_terms(struct engine *engine) MUST_USE;
 void quarantine_survey(struct engine *engine, uint64_t now_ms);
 
 /* --- quarantine_errors.c --- */
-#define QUARANTINE_KNOWING_MAX 7 /* agencies that an entry names */
+#define QUARANTINE_KNOWING_MAX 7 /* most agencies that a quarantine entry names as having called the reports false */
 struct quarantine_errors {
-    const uint8_t *agency_id;                       /* the source */
-    uint32_t day;                                   /* the day on which the reports arrived, counted from 1970 */
-    uint32_t reports, errors;                       /* the number of reports, and of false reports */
-    uint64_t first;                                 /* cursor of the first false report */
-    uint64_t objects;                               /* the source's objects since then, as of the last full scan */
-    const char *list;                               /* a list that contains such values, or "" */
+    const uint8_t *agency_id; /* the agency that published the false reports */
+    uint32_t day;             /* the day on which the reports arrived, counted from 1970 */
+    uint32_t reports, errors; /* the agency's reports on that day, and how many of them are false */
+    uint64_t first;           /* cursor of the first false report */
+    /* number of the agency's objects from the first false report on, as of the last full scan */
+    uint64_t objects;
+    /* name of a never-block list that contains the falsely reported values, or "" */
+    const char *list;
     const uint8_t *knowing[QUARANTINE_KNOWING_MAX]; /* agencies that call the reports false */
     size_t knowing_count;
 };
 /* Called when a scan of all objects begins. */
 void quarantine_errors_begin(struct engine *engine);
-/* Returns the cursor up to which a person has decided on the source's errors; UINT64_MAX: there is nothing to decide. */
+/* Returns the cursor up to which a person has decided on the agency's false reports. UINT64_MAX: no new quarantine entry may be
+   made, for example because one is still waiting. */
 uint64_t quarantine_errors_decided(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]);
 /* Holds back all objects that the source has published since the first false report. */
 void quarantine_errors_found(struct engine *engine, const struct quarantine_errors *found);
-/* Objects that arrive while an errors entry waits are held back too. */
+/* Adds a new object to its agency's quarantine entry for false reports, if one is waiting for a decision. */
 void quarantine_errors_arrived(struct engine *engine, const struct quarantine_object *object);
 void quarantine_errors_why(const struct engine *engine, char *out, size_t size, const struct quarantine_entry *entry);
 
@@ -175,20 +184,21 @@ void quarantine_errors_why(const struct engine *engine, char *out, size_t size, 
 enum err quarantine_walk_load(struct engine *engine) MUST_USE;
 void quarantine_walk_pump(struct engine *engine, uint64_t now_ms);
 
-/* --- for the parts of this folder --- */
+/* --- used only by the files of this folder --- */
 /* Adds entries for the values of a stored item that a list flags. To recount everything, call quarantine_flags_begin before the
    first item and quarantine_flags_end after the last. */
 void quarantine_flags(struct engine *engine, const struct page_head *head, uint64_t cursor, const struct item *item);
 void quarantine_flags_begin(struct engine *engine);
 void quarantine_flags_end(struct engine *engine, struct store_batch *batch);
-/* Reports whether the object waits in a jump or errors entry. */
+/* Reports whether the object is held back with a whole range of its agency's objects, for a surge in volume or for false
+   reports. */
 struct quarantine_verdict quarantine_range(struct engine *engine, const struct quarantine_object *object);
 /* Creates an entry in the waiting state. Null: out of memory. */
 struct quarantine_entry *quarantine_entry_new(struct engine *engine, struct quarantine_source *source,
                                               enum quarantine_reason reason, uint64_t cursor);
-/* True if the object belongs to this jump or errors entry. */
+/* True if the object is in the range that this entry holds back for a surge in volume or for false reports. */
 bool quarantine_range_has(const struct quarantine_entry *entry, const struct quarantine_object *object);
-/* True if the object is one of this entry's, whatever its reason. */
+/* True if this quarantine entry covers the object, whatever the entry's reason. */
 bool quarantine_entry_holds(struct engine *engine, const struct quarantine_entry *entry, const struct quarantine_object *object);
 void quarantine_entry_grow(struct engine *engine, struct quarantine_source *source, struct quarantine_entry *entry, uint64_t cursor,
                            uint64_t objects);

@@ -5,7 +5,7 @@
 
 #include <stdio.h>
 
-/* Null: there is no such entry. */
+/* Finds the quarantine entry with this number, and its agency's state. Null: there is no such entry. */
 static struct quarantine_entry *find(struct engine *engine, uint32_t number, struct quarantine_source **source) {
     for (size_t i = 0; i < quarantine_of(engine)->count; i++) {
         *source = quarantine_of(engine)->sources[i];
@@ -25,7 +25,7 @@ static enum quarantine_state state_after(enum quarantine_decision decision) {
     return states[decision];
 }
 
-/* Writes the ledger row, which contains no value. */
+/* Records the decision in the ledger, without the quarantined value. */
 static void tell(struct engine *engine, struct store_batch *batch, const struct client *client,
                  const struct quarantine_entry *entry) {
     static const char *const acts[] = {[QUARANTINE_WAITS] = "held undo",
@@ -67,9 +67,10 @@ enum err quarantine_decide(struct engine *engine, const struct client *client, u
         volume_release(&source->volume, (uint32_t)(entry->decided_ms / VOLUME_DAY_MS));
         quarantine_volume_put(batch, source);
     }
-    if (entry->reason == QUARANTINE_SOURCES) source->waiting = 0; /* objects counted from now on belong to another entry */
-    /* A released jump needs no entry any more; a released value keeps its entry to record the release. An "always" entry has no
-       objects. */
+    /* objects that fall below min_sources from now on belong to a new entry */
+    if (entry->reason == QUARANTINE_SOURCES) source->waiting = 0;
+    /* The entry of a released surge can be deleted; that of a released value stays to record the release. An entry in the state
+       QUARANTINE_ALWAYS has no objects. */
     bool over = (jump && state == QUARANTINE_RELEASED) || (state == QUARANTINE_WAITS && entry->objects == 0);
     if (state == QUARANTINE_ALWAYS) {
         entry->objects = 0;

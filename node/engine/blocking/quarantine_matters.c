@@ -9,8 +9,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#define TURN_ITEMS 32768 /* examined for one list of matters; the next list continues there */
-#define HITS_MAX   256   /* objects with one flagged value */
+#define TURN_ITEMS 32768 /* most items examined each time the matters are listed; the next listing continues from there */
+#define HITS_MAX   256   /* most objects examined for one flagged value */
 
 /* --- counting an entry's objects by their secrecy --- */
 
@@ -43,7 +43,7 @@ static void value_count(struct engine *engine, struct quarantine_entry *entry) {
 static void range_count(struct engine *engine, struct quarantine_entry *entry, size_t *budget) {
     struct quarantine_census *census = &entry->census;
     struct object_view view;
-    struct buf copy = {0}; /* checking an object that was passed on reads other pages */
+    struct buf copy = {0}; /* a copy of the page, because checking an object that was passed on reads other pages */
     while (census->at <= entry->last && *budget > 0) {
         struct page page;
         struct bytes encoded;
@@ -65,7 +65,8 @@ static void range_count(struct engine *engine, struct quarantine_entry *entry, s
 
 static void census_go_on(struct engine *engine, struct quarantine_entry *entry, size_t *budget) {
     struct quarantine_census *census = &entry->census;
-    if (recalls_of(engine)->writing) return; /* the pages still contain objects that the entry has lost */
+    /* a removal is being written: the pages still hold objects that the entry no longer counts */
+    if (recalls_of(engine)->writing) return;
     if (census->from != entry->first || census->facts != engine->facts_changes)
         *census = (struct quarantine_census){.from = entry->first, .at = entry->first, .facts = engine->facts_changes};
     if (census->at > entry->last || entry->last >= store_cursor_end(engine->store)) return;
@@ -93,7 +94,8 @@ static void entry_tell(struct engine *engine, const struct matter_visitor *visit
     if (entry->reason == QUARANTINE_JUMP)
         snprintf(why, sizeof why, "%s published far more than ever before", name);
     else if (entry->reason == QUARANTINE_ERRORS && sees_all)
-        quarantine_errors_why(engine, why, sizeof why, entry); /* its figures and witnesses come from objects of all labels */
+        /* only for readers who may see everything: these details come from objects of all labels */
+        quarantine_errors_why(engine, why, sizeof why, entry);
     else
         snprintf(why, sizeof why, "many reports that %s published are known to be false", name);
     if (entry->reason == QUARANTINE_FLAGGED)
@@ -113,7 +115,7 @@ void quarantine_matters(struct engine *engine, const struct matter_visitor *visi
     for (size_t i = 0; i < all->count; i++)
         for (size_t j = 0; j < all->sources[i]->count; j++) {
             struct quarantine_entry *entry = &all->sources[i]->entries[j];
-            /* Objects that lack sources wait for another agency and need no decision. */
+            /* Objects below min_sources wait for another agency to report their values, not for a person. */
             if (entry->state != QUARANTINE_WAITS || entry->reason == QUARANTINE_SOURCES) continue;
             census_go_on(engine, entry, &budget);
             entry_tell(engine, visitor, entry);

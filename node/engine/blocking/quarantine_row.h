@@ -32,15 +32,16 @@ enum quarantine_state {
 /* "waits", "refused", "released", "always"; null for an unknown number. */
 const char *quarantine_state_name(enum quarantine_state state);
 
-/* An entry's objects, counted by their secrecy (quarantine_matters.c). Beyond this many parts, the last one is joined. */
+/* Most combinations of label and group by which a quarantine entry's objects are counted (quarantine_matters.c). Further ones are
+   merged into the last. */
 #define QUARANTINE_PARTS_MAX 16
 struct quarantine_part {
     struct secrecy source;
     uint64_t objects;
 };
 struct quarantine_census {
-    uint64_t from, at; /* the cursors that were examined, excluding `at`; from 0: counting must start again */
-    uint64_t facts;    /* the engine's facts_changes at the start */
+    uint64_t from, at; /* the range of cursors counted so far, excluding `at`; `from` 0: counting must start again */
+    uint64_t facts;    /* engine->facts_changes when the count began; if it differs, the count starts again */
     struct quarantine_part parts[QUARANTINE_PARTS_MAX];
     size_t count;
 };
@@ -51,19 +52,24 @@ struct quarantine_entry {
     enum quarantine_state state;
     uint8_t agency_id[AGENCY_ID_BYTES]; /* the agency that published the objects to this node */
     uint64_t since_ms, decided_ms;
-    uint64_t objects;     /* objects that are still stored */
-    uint64_t first, last; /* their cursor range; it may include other objects */
-    /* For jump and errors entries. Days are counted from 1970. */
-    uint32_t day, day_last; /* jump: the days on which its objects count; errors: the day on which the reports arrived */
-    uint32_t settled;       /* jump: the `settled` of that time, for volume_day_of; errors: the number of reports on that day */
-    uint32_t usual;         /* jump: the values of a usual day; errors: the number of false reports */
-    /* Flagged: the value that a list flags; kind 0: all values without their own entry. Errors (kind 0): the ids of the agencies
-       that know the reports are false, and a list that contains such values. */
+    uint64_t objects;     /* number of the entry's objects that are still stored */
+    uint64_t first, last; /* cursors of the entry's first and last object; unrelated objects may lie between them */
+    /* The next four fields are used only with QUARANTINE_JUMP and QUARANTINE_ERRORS. Days are counted from 1970. */
+    /* QUARANTINE_JUMP: first and last day of the surge; QUARANTINE_ERRORS: the day on which the false reports arrived */
+    uint32_t day, day_last;
+    /* QUARANTINE_JUMP: the volume's `settled` when the surge began, for volume_day_of; QUARANTINE_ERRORS: number of reports on
+       `day` */
+    uint32_t settled;
+    /* QUARANTINE_JUMP: the agency's number of values on a usual day; QUARANTINE_ERRORS: the number of false reports */
+    uint32_t usual;
+    /* With QUARANTINE_FLAGGED, `kind` and `value` are the flagged value (kind 0: all values without their own entry). With
+       QUARANTINE_ERRORS, `kind` is 0 and `value` holds the ids of the agencies that call the reports false. `list` names the list
+       that contains the values. */
     uint8_t kind, value_bytes;
     uint8_t value[QUARANTINE_VALUE_BYTES_MAX];
     char list[QUARANTINE_LIST_BYTES_MAX + 1];
     bool changed;                    /* in memory only: the entry differs from the copy on disk */
-    struct quarantine_census census; /* in memory only */
+    struct quarantine_census census; /* the entry's objects, counted by label and group; in memory only */
 };
 SCHEMA_FOR(quarantine_entry);
 static inline void quarantine_row_write(struct buf *out, const struct quarantine_entry *entry) {

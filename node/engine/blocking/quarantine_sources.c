@@ -8,12 +8,14 @@
 
 #include <string.h>
 
-#define HITS_MAX        256  /* objects examined per value */
-#define SURVEY_ITEMS    64   /* items per turn */
-#define SURVEY_EVERY_MS 20   /* pause between turns, so that other work comes first */
-#define SURVEY_AGAIN_MS 5000 /* minimum pause between surveys; also at least SURVEY_REST times the last survey's duration */
+#define HITS_MAX        256 /* objects examined per value */
+#define SURVEY_ITEMS    64  /* items examined in one step of the background count */
+#define SURVEY_EVERY_MS 20  /* pause between steps of the background count, so that other work comes first */
+/* minimum pause between two full counts; it is also at least SURVEY_REST times the last count's duration */
+#define SURVEY_AGAIN_MS 5000
 #define SURVEY_REST     50
-#define FENCE_MS        60000 /* a removed object may have been the second source of a value that blocks */
+/* delay before consumers are reset after the removal of an object that may have been a blocked value's second source */
+#define FENCE_MS 60000
 
 /* --- the weight of an agency's assertion --- */
 
@@ -29,9 +31,9 @@ static unsigned weight_of(const struct engine *engine, const uint8_t *agency_id)
     return agency && agency->counts_said ? agency->counts_as : 1;
 }
 
-/* Encodes the policy file's settings for sources in a few bytes. */
+/* Encodes the policy's min_sources and the agencies' weights, so that a change can be detected. */
 static void terms_put(struct buf *out, const struct policy_settings *policy) {
-    if (policy->min_sources < 2) return; /* the same as no setting */
+    if (policy->min_sources < 2) return; /* a min_sources of 0 or 1 is the same as none */
     buf_put_u8(out, (uint8_t)policy->min_sources);
     for (size_t i = 0; i <= policy->agency_count; i++) {
         const struct policy_agency *agency = i < policy->agency_count ? &policy->agencies[i] : &policy->own;
@@ -89,7 +91,7 @@ bool quarantine_confirmed(struct engine *engine, const uint8_t author[static AGE
     return sum >= selection;
 }
 
-/* The removed item may have been one of several sources of a value. */
+/* If other objects share a value with the removed item, the value may now have too few sources: schedules a reset of consumers. */
 void quarantine_unconfirmed(struct engine *engine, const struct item *item) {
     struct quarantine *all = quarantine_of(engine);
     uint64_t cursors[2];
@@ -99,7 +101,7 @@ void quarantine_unconfirmed(struct engine *engine, const struct item *item) {
     all->survey.stale = true;
 }
 
-/* --- counting the waiting objects in the background, for the list --- */
+/* --- counting, in the background, the objects that have too few sources --- */
 
 static struct quarantine_entry *entry_of(struct engine *engine, const uint8_t *agency_id, struct quarantine_source **source) {
     *source = quarantine_source(engine, agency_id);
@@ -115,10 +117,11 @@ static void one_count(struct engine *engine, const struct object_view *view) {
     uint8_t author[AGENCY_ID_BYTES];
     struct quarantine_source *source;
     uint64_t cursor = view->cursor;
-    memcpy(author, view->author, AGENCY_ID_BYTES); /* reading other pages moves this page */
+    memcpy(author, view->author, AGENCY_ID_BYTES); /* copy the author's id, because reading other pages may invalidate the view */
     if (statement_is(view->item.type)) return;
     if (quarantine_verdict(engine, &object).reason != QUARANTINE_SOURCES) {
-        quarantine_of(engine)->survey.stale = true; /* this object may have confirmed one that was counted */
+        /* this object may be the missing second source of one that was already counted */
+        quarantine_of(engine)->survey.stale = true;
         return;
     }
     struct quarantine_entry *entry = entry_of(engine, author, &source);
@@ -131,7 +134,7 @@ static void one_count(struct engine *engine, const struct object_view *view) {
     entry->changed = source->changed = quarantine_of(engine)->changed = true;
 }
 
-/* The survey is complete: updates the entries with its counts. */
+/* Ends a full count of the objects with too few sources: stores the counts in the quarantine entries. */
 static void survey_end(struct engine *engine, uint64_t now_ms) {
     struct store_batch *batch = store_batch_new(engine->store);
     for (size_t i = 0; batch && i < quarantine_of(engine)->count; i++) {
@@ -167,7 +170,7 @@ void quarantine_survey(struct engine *engine, uint64_t now_ms) {
         if (object_view_at(engine, &view, ++survey->at) == OK) {
             one_count(engine, &view);
         } else if (store_page_from(engine->store, survey->at, &page) == OK && page.head.cursor > survey->at) {
-            survey->at = page.head.cursor - 1; /* there are no objects in between */
+            survey->at = page.head.cursor - 1; /* skip the gap before the next page */
         }
     }
     bool more = survey->at + 1 < end;

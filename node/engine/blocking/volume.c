@@ -6,8 +6,8 @@
 
 #define COUNT_MAX   (VOLUME_JUMP - 1)
 #define SCALE       256 /* logarithms are in units of 1/SCALE bit */
-#define SPREAD      4   /* standard deviations */
-#define FIELD_BYTES 8   /* of a day on disk: day 4, count 4 */
+#define SPREAD      4   /* a surge must exceed the mean day by this many standard deviations */
+#define FIELD_BYTES 8   /* size of one day on disk: its number (4 bytes) and its count (4 bytes) */
 
 /* --- days --- */
 
@@ -16,8 +16,8 @@ uint32_t volume_day_of(uint32_t settled, uint32_t today, uint32_t dated) {
     return dated < settled ? today : dated;
 }
 
-/* Updates the day from which dates are believed: an object that arrives after a week of contact was published after that week
-   began. */
+/* Once a week, advances `settled`, the earliest object date that is believed: after a week of contact, all older objects should
+   have arrived. */
 static void contact_note(struct volume *volume, uint32_t today) {
     if (volume->contact == 0) volume->contact = today;
     if (today < volume->contact + VOLUME_DAYS_SETTLE) return;
@@ -139,12 +139,12 @@ void volume_release(struct volume *volume, uint32_t today) {
         volume->counts[i] &= COUNT_MAX;
         volume->released_max = (uint32_t)larger(volume->released_max, volume->counts[i]);
     }
-    /* If today's volume becomes a jump again, that is a new jump. */
+    /* Forget the days' surge state, so that a further surge today is reported as a new one. */
     memset(volume->judged, 0, sizeof volume->judged);
     volume->revision++;
 }
 
-/* --- on disk: these numbers, followed by the days that have a count --- */
+/* --- disk format: the fields below, followed by each day that has a count --- */
 
 LAYOUT_OF(volume, volume, IS8(1), U32(newest), U32(contact), U32(settled), U32(released), U32(released_max));
 

@@ -18,7 +18,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define CONSENTS_BYTES_MAX (64 * 1024) /* fits into one reply together with the largest object */
+/* limit on the permissions exported with an object, so that they fit into one reply with the largest object */
+#define CONSENTS_BYTES_MAX (64 * 1024)
 
 static void bin_put(struct buf *out, const char *key, struct bytes value) {
     pack_write_str(out, bytes_of_text(key));
@@ -237,7 +238,8 @@ enum err evidence_list_ask(struct engine *engine, struct client *client, const s
     return OK;
 }
 
-/* This request only writes its row in the ledger. Requests of the same process and user follow that row. */
+/* Gives a reason for viewing data. Nothing is done here: the engine has written the reason to the ledger, ahead of the later
+   requests of the same process and user. */
 enum err evidence_reason_ask(struct engine *engine, struct client *client, const struct frame *frame) {
     (void)engine;
     return server_counts(client, frame->tag, (uint64_t[]){1}, 1);

@@ -12,7 +12,7 @@ struct frame;
 
 /* --- hold_share.c: holds at all nodes of the agency --- */
 struct hold;
-/* Notify the other nodes that a hold was set here, or is about to be lifted here. */
+/* These two notify the agency's other nodes that a legal hold was set here, or is about to be lifted here. */
 void hold_told(struct engine *engine, const struct hold *hold);
 void hold_lift_told(struct engine *engine, struct bytes id);
 /* Set or lift a hold at this node and on its disk, as hold_set and hold_lift do. ERR_BUSY: pages are being changed. */

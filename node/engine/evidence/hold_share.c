@@ -18,7 +18,7 @@ void hold_told(struct engine *engine, const struct hold *hold) {
 
 void hold_lift_told(struct engine *engine, struct bytes id) { access_say(engine, ACCESS_HOLD, id, bytes_of(NULL, 0), false); }
 
-/* Pages are changed by one commit at a time. */
+/* Waits for pending writes. False: pages are still being changed, and only one commit may change them at a time. */
 static bool settled(struct engine *engine) {
     engine_settle(engine);
     return !recalls_of(engine)->writing;

@@ -23,7 +23,7 @@ static bool below(struct bytes name, const char *above) {
            (name.size == size || name.data[name.size - size - 1] == '.');
 }
 
-/* Returns the list that contains a host, given as a name or as an address in text form. */
+/* Returns the name of the list of this agency's own names and networks that contains the host (a name or an address), or null. */
 static const char *host_list(const struct engine *engine, struct bytes host) {
     uint8_t address[ADDRESS_IPV6_BYTES];
     const struct lists *lists = neverblock_of(engine)->lists;
@@ -38,7 +38,8 @@ static const char *host_list(const struct engine *engine, struct bytes host) {
     return own ? "this-node" : lists_own(lists, (struct observable){OBSERVABLE_DOMAIN, host});
 }
 
-/* Addresses that everybody uses, such as 127.0.0.1, do not belong to this agency. */
+/* Returns the name of the list by which the value belongs to this agency, or null. Addresses that everybody uses, such as
+   127.0.0.1, never do. */
 static const char *value_list(const struct engine *engine, struct observable value) {
     const uint8_t *at;
     switch (value.kind) {
@@ -58,8 +59,8 @@ static const char *value_list(const struct engine *engine, struct observable val
 
 /* --- rows --- */
 
-/* Picks the row for a new concern: the row of its previous version, a free row, or the oldest row. If the author has reached its
-   limit, picks that author's oldest row. */
+/* Picks the row for an object that mentions this agency: the row of its previous version, a free row, or the oldest row. If the
+   author has reached its limit, picks that author's oldest row. */
 static struct concern *place_for(struct concerns *concerns, uint64_t mark, uint16_t author) {
     struct concern *own = NULL, *oldest = NULL;
     size_t count = 0;

@@ -8,25 +8,26 @@
 #include "node/neverblock/lists.h"
 
 #define CONCERNS_MAX        512
-#define CONCERNS_EACH_MAX   128 /* per author: a new row replaces that author's oldest */
+#define CONCERNS_EACH_MAX   128 /* most rows per author; beyond this, a new row replaces that author's oldest */
 #define CONCERN_VALUE_BYTES 256
 
 struct concern {
-    uint64_t cursor, at_ms, mark; /* mark: store_id_mark of the object's id */
-    struct tally tally;           /* author, group, label */
+    /* the object's position in the store, its time of arrival, and a keyed hash of its id (store_id_mark) */
+    uint64_t cursor, at_ms, mark;
+    struct tally tally; /* the object's author, group and label */
     char id[ITEM_ID_BYTES_MAX + 1];
-    char value[CONCERN_VALUE_BYTES]; /* as text, truncated if too long */
+    char value[CONCERN_VALUE_BYTES]; /* the value that belongs to this agency, as text; truncated if too long */
     char list[LISTS_NAME_BYTES_MAX + 1];
 };
 
 struct concerns {
-    struct concern *rows; /* in no order */
+    struct concern *rows; /* the objects that mention this agency, unordered */
     size_t count;
-    uint64_t stamp; /* stamp of the lists with which the rows were found */
+    uint64_t stamp; /* fingerprint of the never-block lists that the rows were matched against */
 };
 
 void concerns_free(struct concerns *concerns);
-/* Call when an object of another agency is being stored, or is scanned again. */
+/* Records another agency's object if it mentions this agency's names or networks. Call when it is stored or scanned again. */
 void concerns_note(struct engine *engine, struct concerns *concerns, const struct tally *tally, uint64_t cursor, uint64_t at_ms,
                    const struct item *item);
 void concerns_withdrawn(struct concerns *concerns, uint64_t cursor);

@@ -1,5 +1,5 @@
-/* The concerns of this agency, as a page shows them: objects that mention its names or networks, and indicators whose value had
-   already appeared in its own logs. */
+/* Lists what concerns this agency, for the console and `comity today`: objects that mention its names or networks, and indicators
+   whose value had already appeared in its own logs. */
 #include "node/engine/ingest/concerns.h"
 #include "node/engine/observed/retro.h"
 #include "node/engine/runtime/runtime.h"
@@ -14,11 +14,11 @@
 
 #define SHOWN_MAX 20
 
-/* One row of either kind, or of both. */
+/* An object to list because it mentions this agency, because its value appeared in this agency's logs, or both. */
 struct shown {
     uint64_t at_ms;
     const struct concern *concern; /* null: the object does not mention this agency */
-    size_t seen;                   /* 1 + index in the rows of seen values; 0: not seen */
+    size_t seen;                   /* 1 + index of the object's match in this agency's logs (retro_of(engine)->seen); 0: no match */
 };
 
 struct showing {
@@ -27,7 +27,7 @@ struct showing {
     size_t count;
 };
 
-/* An object is no longer a concern if its newest version mentions something else. */
+/* Is this still the object's newest version? If not, it is not listed: the newer one may no longer mention this agency. */
 static bool newest(struct engine *engine, const struct concern *concern) {
     struct object_view view;
     const struct item item = {.id = bytes_of_text(concern->id)};
@@ -45,7 +45,7 @@ static bool seen_read(struct retro_seen *out, const struct engine *engine, size_
     return schema_read(out, retro_seen_schema(), records_at(&retro_of(engine)->seen, index)) == OK;
 }
 
-/* If the object already has a row, the sighting is added to that row. */
+/* Lists an object whose value appeared in this agency's logs, in its existing row if it has one. */
 static void seen_add(struct showing *showing, size_t index, const struct retro_seen *seen) {
     uint64_t mark = retro_of(showing->engine)->seen.rows[index].mark;
     size_t at = 0;

@@ -16,10 +16,12 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define LATE_MS     (5 * PREKEY_DAY_MS) /* a prekey is deleted after seven days */
-#define SOON_MS     10000               /* time for the rest of a log to arrive */
+/* a prekey that arrives this late means that its node may be unable to open our epochs: it deletes prekeys after seven days */
+#define LATE_MS (5 * PREKEY_DAY_MS)
+/* delay before epoch secrets are sent or tried again, so that the rest of a log can arrive */
+#define SOON_MS     10000
 #define AGAIN_MS    60000
-#define BLOCKS_EACH 64 /* per round */
+#define BLOCKS_EACH 64 /* most blocks read again in one round of the loop */
 
 SCHEMA(grant_ask, IS(1), UINT(since_ms));
 SCHEMA(grant, IS(1), BIN(epochs, GRANT_BYTES, (uint64_t)GRANT_BYTES *GRANTS_MAX));
@@ -47,7 +49,7 @@ void grants_prekey(struct engine *engine, struct store_batch *batch, const struc
     struct buf held = {0};
     if (prekey_read(&prekey, entry->body) != OK || memcmp(entry->node_id, engine->node_id, NODE_ID_BYTES) == 0) return;
     if (engine_wall_ms(engine) < prekey.created_ms + LATE_MS) return;
-    /* The previously known prekey: epochs from before its creation arrived in time. */
+    /* Look up the node's previous prekey: our epochs from before its creation reached the node in time and need not be sent. */
     name_of(name, META_PREKEY, entry->node_id);
     if (store_meta(engine->store, name, &held) != OK || prekey_read(&before, bytes_of_buf(&held)) != OK) before.created_ms = 0;
     buf_free(&held);
@@ -68,7 +70,8 @@ static enum err grant_text(struct buf *out, const struct giving *giving) {
     return lost_given_write(out, &back);
 }
 
-/* The secrets must travel as well protected as their epochs. ERR_BUSY: the recipient has not announced the keys for that yet. */
+/* Sets *needs to the kinds of keys that must protect the secrets in transit: as strong as those of their epochs. ERR_BUSY: the
+   recipient has not published such keys yet. */
 static enum err giving_check(const struct giving *giving, struct gossip_log_view *log, unsigned *needs) {
     struct engine *engine = giving->engine;
     const struct agency *agency =
@@ -76,14 +79,14 @@ static enum err giving_check(const struct giving *giving, struct gossip_log_view
     const struct agency_node *node = agency ? agency_node_find(agency, giving->node_id) : NULL;
     if (!node || node->revoked) return ERR_NOT_FOUND;
     *needs = giving->strength & sealing_expected(engine, agency->id);
-    /* Also wait for a key that no node of the partner has proved yet, as after a replacement. */
+    /* Also wait for a pre-shared key that no node of the partner has yet proved to have, as after the key was replaced. */
     const bool partner = memcmp(agency->id, engine->agency_id, AGENCY_ID_BYTES) != 0;
     if (sealing_needs_key(engine, agency->id) || (partner && !giving->author && preshared_with(engine, agency->id)))
         *needs = giving->strength;
     return strength_covers(sealing_node(engine, agency->id, node->id), *needs) ? OK : ERR_BUSY;
 }
 
-/* An own epoch whose secret travels with less protection than its slots have is no stronger than that from then on. */
+/* If an own epoch's secret is sent under weaker keys than the epoch was sealed with, records the epoch as only that strong. */
 static void strengths_lower(const struct giving *giving, unsigned needs) {
     for (size_t at = 0; !giving->author && at < giving->epochs.size; at += GRANT_BYTES) {
         const uint64_t epoch = get_be64(giving->epochs.data + at);
@@ -119,7 +122,7 @@ static void giving_send(struct giving *giving) {
 void giving_put(struct giving *giving, uint64_t epoch, const uint8_t secret[static EPOCH_SECRET_BYTES]) {
     buf_put_u64(&giving->epochs, epoch);
     buf_put_raw(&giving->epochs, secret, EPOCH_SECRET_BYTES);
-    /* Only its author knows how strong an epoch is. */
+    /* We cannot know which keys (ML-KEM, pre-shared) protect another node's epoch, so assume all of them. */
     giving->strength |= giving->author ? STRENGTH_ALL : slots_of_epoch(giving->engine, epoch);
     if (giving->epochs.size == (size_t)GRANT_BYTES * GRANTS_MAX) giving_send(giving);
 }
@@ -171,7 +174,8 @@ static bool own_epoch(void *context, const char *key, struct bytes value) {
     const uint64_t seq = strtoull(key + strlen(key) - 16, NULL, 16);
     uint8_t secret[EPOCH_SECRET_BYTES];
     const bool held = epochs_row_secret(value) != NULL;
-    if (held) memcpy(secret, epochs_row_secret(value), sizeof secret); /* the next read may overwrite `value` */
+    /* copy the secret, because the next read from the store may overwrite `value` */
+    if (held) memcpy(secret, epochs_row_secret(value), sizeof secret);
     bool given = held && store_entry(giving->engine->store, giving->engine->node_id, seq, &bytes, &verified) == OK &&
                  entry_parse(&entry, bytes_of_buf(&bytes)) == OK && entry.time_ms >= owing->since_ms &&
                  reads(giving->engine, seq, giving->node_id);
@@ -233,13 +237,13 @@ void grants_taken(struct engine *engine, struct store_batch *batch, const struct
 
 struct granted {
     struct engine *engine;
-    const char *row; /* the row to pick; "": any */
+    const char *row; /* store key of the received secret to pick; "": any */
     char name[STORE_META_KEY_BYTES_MAX + 1];
     uint8_t secret[EPOCH_SECRET_BYTES];
     unsigned seen;
 };
 
-/* Picks at random, so that a secret whose entry has not arrived yet does not block the others. */
+/* Picks one received epoch secret at random, so that one whose EPOCH entry has not arrived yet does not hold up the others. */
 static bool granted_pick(void *context, const char *key, struct bytes value) {
     struct granted *granted = context;
     if (value.size != EPOCH_SECRET_BYTES || (granted->row[0] && strcmp(key, granted->row) != 0)) return true;
@@ -273,7 +277,8 @@ static bool block_again(void *context, uint64_t seq, bool verified, struct bytes
     return true;
 }
 
-/* OK: the secret is no longer needed. ERR_BUSY: there is more to read. ERR_NOT_FOUND: retry later. */
+/* Uses a received secret to read its epoch's blocks. OK: the secret is no longer needed. ERR_BUSY: there is more to read.
+   ERR_NOT_FOUND: retry later. */
 static enum err granted_take(struct engine *engine, const struct granted *granted) {
     const char *hex = granted->name + strlen(META_GRANTED);
     uint8_t node_id[NODE_ID_BYTES];

@@ -15,43 +15,46 @@
 
 #define GRANT_ASK_TYPE "comity-epochs-ask"
 #define GRANT_TYPE     "comity-epochs"
-#define GRANT_BYTES    (8 + EPOCH_SECRET_BYTES) /* number of the EPOCH entry, secret */
-#define GRANTS_MAX     100                      /* per statement */
+/* size of one resent epoch secret: the number of its EPOCH entry (8 bytes), then the secret */
+#define GRANT_BYTES (8 + EPOCH_SECRET_BYTES)
+#define GRANTS_MAX  100 /* most epoch secrets in one statement */
 
 struct grant_ask {
     uint64_t since_ms;
 };
 struct grant {
-    struct bytes epochs; /* GRANT_BYTES each */
+    struct bytes epochs; /* concatenated epoch numbers and secrets, GRANT_BYTES each */
 };
 SCHEMA_FOR(grant_ask);
 SCHEMA_FOR(grant);
 
-/* Zero-initialise. */
+/* State of sending and receiving the secrets of epochs that their readers could not open. Zero-initialise. */
 struct grants {
-    uint64_t due_ms, taken_ms; /* monotonic: when the owed and the received rows are processed next; 0: there are none */
-    /* The granted epoch whose blocks are being read: its row ("" for none) and the next entry to read. */
+    /* monotonic times at which to next send owed epoch secrets, and to use received ones; 0: there are none */
+    uint64_t due_ms, taken_ms;
+    /* `row`: store key of the received epoch secret whose blocks are being read ("": none); `next`: the next log entry to read. */
     char row[STORE_META_KEY_BYTES_MAX + 1];
     uint64_t next;
-    bool heirs; /* a node may have succeeded a lost node (successors.h) */
+    bool heirs; /* there may be unhandled notices that a restored node has replaced a lost one (successors.h) */
     struct lost_epochs lost;
 };
 MODULE_STATE(grants);
 
-/* Secrets that are being sent to one node. */
+/* Epoch secrets that are being sent to one node. */
 struct giving {
     struct engine *engine;
-    const uint8_t *node_id; /* the recipient */
-    const uint8_t *author;  /* the author of the epochs; null: this node */
+    const uint8_t *node_id; /* the node that receives the secrets */
+    const uint8_t *author;  /* the node that made the epochs; null: this node */
     struct store_batch *batch;
     struct buf epochs;
-    unsigned strength; /* everything that one of these epochs may be sealed with */
+    unsigned strength; /* STRENGTH_* bits of all kinds of keys that may protect any of the collected epochs */
     enum err err;
 };
 /* Calls `visit` for each row of an author's epochs (ownlog/epochs.h). `visit` calls giving_put for the epochs to send. */
 void giving_epochs(struct giving *giving, const uint8_t author[static NODE_ID_BYTES], store_visit_meta *visit, void *context);
 void giving_put(struct giving *giving, uint64_t epoch, const uint8_t secret[static EPOCH_SECRET_BYTES]);
-/* Commits the batch and deletes `row`, which held the request. False: the caller has to retry. */
+/* Ends the sending of epoch secrets: commits the batch and deletes the store key `row`, which held the request. False: retry
+   later. */
 bool giving_end(struct giving *giving, const char *row) MUST_USE;
 /* Stores a received secret until the epoch's blocks are read. */
 void grants_keep(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES], uint64_t epoch,
@@ -61,9 +64,9 @@ enum err grants_load(struct engine *engine) MUST_USE;
 void grants_work(struct engine *engine);
 /* Records that `node_id` is owed the secrets of all own epochs since `since_ms` of which it is a reader. */
 void grants_owe(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES], uint64_t since_ms);
-/* A PREKEY entry of another node is being stored. */
+/* Call when another node's PREKEY entry is stored. If it arrives days late, schedules sending that node our epochs' secrets. */
 void grants_prekey(struct engine *engine, struct store_batch *batch, const struct entry *entry);
-/* Call when an agency was pinned: it may have been sealing epochs to this node for a long time. */
+/* Asks a newly pinned agency for the secrets of epochs that it may have sealed to prekeys that this node has since deleted. */
 void grants_pinned(struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]);
 statement_handler grants_asked, grants_taken;
 

@@ -13,12 +13,16 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define SOON_MS   60000 /* other nodes of this agency send their own epochs' secrets unasked (successors.h) */
+/* delay before asking partners for lost secrets, since this agency's other nodes send theirs unasked (successors.h) */
+#define SOON_MS   60000
 #define ANSWER_MS 20000
-#define GATHER_MS 5000                      /* repeated requests within this time get one reply */
-#define LOOK_MS   (10ull * 60 * 1000)       /* entries of the lost node may still arrive */
-#define AGAIN_MS  (24ull * 3600 * 1000)     /* a partner may have confirmed this node since, or have a later version */
-#define WANTED_MS (2 * PUBLISHER_EXPIRE_MS) /* blocks from before the restore have expired by then */
+#define GATHER_MS 5000 /* repeated requests within this time get one reply */
+/* interval between checks for lost epochs, since more entries of the lost node may arrive */
+#define LOOK_MS (10ull * 60 * 1000)
+/* interval between repeated requests: a partner may have confirmed this node since, or have upgraded */
+#define AGAIN_MS (24ull * 3600 * 1000)
+/* stop asking for lost secrets this long after the restore, when the blocks from before it have expired */
+#define WANTED_MS (2 * PUBLISHER_EXPIRE_MS)
 #define LOGS_MAX  (LOST_LOG_BYTES * AGENCY_NODES_MAX)
 
 static bool asks_soundly(const void *record) { return ((const struct lost_ask *)record)->logs.size % LOST_LOG_BYTES == 0; }
@@ -43,7 +47,8 @@ static bool epoch_look(void *context, const char *key, struct bytes row) {
     return true;
 }
 
-/* Collects the logs and epochs to request. `last`: the sum of the last numbers. */
+/* Appends to `logs`, for each other log of this agency, the range of epochs whose secrets are missing. *last: the sum of the
+   ranges' ends. */
 static void logs_look(struct engine *engine, struct buf *logs, uint64_t *last) {
     const struct agency *own = gossip_agency(engine->gossip, 0);
     for (size_t i = 0; i < own->node_count; i++) {
@@ -60,7 +65,7 @@ static void logs_look(struct engine *engine, struct buf *logs, uint64_t *last) {
     }
 }
 
-/* Sends the request to a node, if its version supports the request. */
+/* Asks a node for lost epoch secrets, if its release supports that. */
 static enum err node_ask(struct engine *engine, const struct announced_node *node, struct bytes text) {
     struct gossip_log_view log;
     if ((node->features & FEATURE_GIVES_BACK) == 0 || !gossip_log_find(engine->gossip, node->node_id, &log)) return OK;
@@ -120,7 +125,7 @@ void lost_epochs_begin(struct engine *engine) {
     grants_of(engine)->lost.due_ms = engine_monotonic_ms(engine) + SOON_MS;
 }
 
-/* Partners that are online reply within a day. */
+/* Reports an open matter if epoch secrets are still missing a day after the restore; partners that are online reply sooner. */
 void lost_epochs_matters(struct engine *engine, const struct matter_visitor *visitor) {
     const struct lost_epochs *lost = &grants_of(engine)->lost;
     struct matter matter = {.source = secrecy_of_agency(), .since_ms = lost->since_ms};
@@ -169,8 +174,8 @@ static bool epoch_give(void *context, const char *key, struct bytes row) {
     return back->giving.err == OK;
 }
 
-/* A node gets nothing if it requests another agency's epochs, or if it is not confirmed yet; an unconfirmed node asks again
-   later. */
+/* Answers a stored request for lost epoch secrets. A node gets nothing if it asks for another agency's epochs, or is not confirmed
+   yet; an unconfirmed node asks again later. */
 static bool ask_serve(void *context, const char *key, struct bytes text) {
     struct engine *engine = context;
     uint8_t node_id[NODE_ID_BYTES];

@@ -13,38 +13,41 @@
 #define LOST_ASK_TYPE   "comity-epochs-lost"
 #define LOST_GIVEN_TYPE "comity-epochs-back"
 #define LOST_LOG_BYTES                                                                                                             \
-    (NODE_ID_BYTES + 8 + 8) /* the author's node, and the numbers of the first and the last requested EPOCH entry */
+/* size of one requested range: the id of the node that made the epochs, and the numbers of the first and last EPOCH entry */
+(NODE_ID_BYTES + 8 + 8)
 
-struct matter_visitor;
+    struct matter_visitor;
 
 struct lost_ask {
-    struct bytes logs; /* LOST_LOG_BYTES each */
+    struct bytes logs; /* the requested ranges of epochs, one per log, LOST_LOG_BYTES each */
 };
 struct lost_given {
-    uint8_t node_id[NODE_ID_BYTES]; /* the author of the epochs */
-    struct bytes epochs;            /* same format as in a grant (grants.h) */
+    uint8_t node_id[NODE_ID_BYTES]; /* the node that made the epochs */
+    struct bytes epochs;            /* concatenated epoch numbers and secrets, GRANT_BYTES each (grants.h) */
 };
 SCHEMA_FOR(lost_ask);
 SCHEMA_FOR(lost_given);
 
-/* Zero-initialise. Times are monotonic. */
+/* State of recovering the epoch secrets of this agency's lost nodes. Zero-initialise. Times are monotonic unless noted. */
 struct lost_epochs {
     uint64_t due_ms;   /* when to look for lost epochs next; 0: this node was not restored, or long ago */
     uint64_t since_ms; /* wall clock: when this node was restored */
-    bool lacking;      /* the last check found lost epochs */
-    uint64_t again_ms; /* when all partners are asked again */
-    uint64_t last;     /* sum of the last requested number of each log */
+    bool lacking;      /* the last check found epochs of this agency whose secrets this node lacks */
+    uint64_t again_ms; /* when all partners are next asked again for the missing epoch secrets */
+    uint64_t last;     /* sum of the highest missing epoch number of each log; if it grows, all partners are asked again */
     size_t asked;      /* how many nodes of announced_of(engine) were asked */
-    uint64_t asked_ms; /* when to reply to other nodes' requests; 0: there are none */
+    uint64_t asked_ms; /* when to answer other nodes' requests for lost epoch secrets; 0: there are none */
     uint64_t alone_ms; /* when to check whether this node is the only one left */
-    uint64_t until_ms; /* until then objects wait for the first replies; 0: no node was asked yet */
+    /* until this time, no objects are shown while replies with lost secrets are awaited; 0: no node was asked yet */
+    uint64_t until_ms;
 };
 
-/* The lost node may have recalled objects of a node that was lost earlier. These recalls are in blocks whose secrets this node can
-   get only from their readers. The readers are asked before any object is shown, and have a short time to reply. */
+/* Must a restored node still wait for lost epoch secrets before it shows objects? The node that it replaces may have recalled
+   objects, in blocks whose secrets only their readers still have. The first call asks the readers, who get a short time to
+   reply. */
 bool lost_epochs_awaited(struct engine *engine);
 
-void lost_epochs_begin(struct engine *engine); /* this node was restored, and has caught up */
+void lost_epochs_begin(struct engine *engine); /* starts recovering lost epoch secrets; call when a restored node has caught up */
 enum err lost_epochs_load(struct engine *engine) MUST_USE;
 void lost_epochs_work(struct engine *engine);
 void lost_epochs_matters(struct engine *engine, const struct matter_visitor *visitor);

@@ -13,7 +13,7 @@
 #define ROW_BYTES (8 + NODE_ID_BYTES)
 #define MARK      "heir "
 
-/* --- the successor --- */
+/* --- at the restored node --- */
 
 void successors_mark_put(struct buf *out, const struct heir *heir) {
     struct buf text = {0};
@@ -61,7 +61,7 @@ void successors_announce(struct engine *engine, const char *mark) {
         engine_notice(engine, "cannot ask all partners for the epochs that they sealed to the lost node: %s", err_text(err));
 }
 
-/* --- authors --- */
+/* --- at the nodes that sealed epochs to the lost node --- */
 
 void successors_take(struct engine *engine, struct store_batch *batch, const struct statement_seen *seen) {
     const struct agency *agency = engine_agency(engine, seen->agency_id);
@@ -73,7 +73,8 @@ void successors_take(struct engine *engine, struct store_batch *batch, const str
     const struct agency_node *lost = agency_node_find(agency, heir.lost);
     heir_subject(&subject, &heir, agency->id, seen->node_id);
     /* The signature of a revoked key is accepted too: after a restore that key is revoked, and the agency's root key has certified
-       the successor. This requires a charter: without one, an ops key could have certified the successor. */
+       the successor. This holds only if the agency has a charter; without one, a less trusted key (the ops key) could have
+       certified the successor. */
     if (!lost || (lost->revoked && !agency->chartered) || verify_signature(heir.signature, &subject, lost->sign_public) != OK) {
         engine->counters.blocks_bad++;
         return;
@@ -99,8 +100,8 @@ static bool in(struct bytes readers, const uint8_t *node_id) {
     return false;
 }
 
-/* Adds the successor to the readers of one own epoch. From then on it also owes receipts, because it holds the lost node's
-   blocks. */
+/* Adds a restored node to the readers of an own epoch that the lost node could read. From then on it must also send receipts for
+   recalls, because it holds the lost node's blocks. */
 static bool audience_grow(void *context, const char *key, struct bytes readers) {
     const struct inheriting *inheriting = context;
     struct event event = {.kind = EVENT_AUDIENCE};

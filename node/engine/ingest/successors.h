@@ -8,7 +8,7 @@
 #include "gossip/statements/heir.h"
 #include "node/engine/ownlog/statement.h"
 
-/* Writes the text that `comity restore` leaves in the directory's mark, after its first line. */
+/* Writes the signed claim to succeed a lost node, which `comity restore` puts into DIR/restored after the first line. */
 void successors_mark_put(struct buf *out, const struct heir *heir);
 
 /* Notifies each pinned author that this node succeeds a lost node. `mark` contains the text from successors_mark_put. */

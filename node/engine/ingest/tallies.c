@@ -9,7 +9,7 @@
 #include <stdlib.h>
 
 #define HOUR_MS     3600000u
-#define RUNS_MAX    4096 /* the most runs that are noted but not counted yet */
+#define RUNS_MAX    4096 /* most runs of like items that can wait to be added to the counters */
 #define TURN_ITEMS  4096
 #define AUTHORS_MAX 1100 /* all agencies that can be pinned, and some that were pinned earlier */
 #define GROUPS_MAX  1024
@@ -17,25 +17,27 @@
 #define OTHERS      UINT16_MAX
 #define ROWS_FIRST  1024
 
-/* Consecutive items with the same tally. */
+/* Consecutive items that count under the same hour, author, group, kind and label. */
 struct run {
     uint64_t cursor;
     struct tally tally;
 };
 
 struct tallies {
-    struct tally *rows; /* a hash table */
+    struct tally *rows; /* the counters, in a hash table with linear probing */
     uint32_t capacity, used, hour;
     struct run runs[RUNS_MAX];
     size_t run_count;
-    uint64_t walk_at, walk_end; /* the items that were stored before the scan began and are not scanned yet */
-    bool walk_sums;             /* false: the items are already counted, and are scanned again only for concerns */
+    uint64_t walk_at, walk_end; /* range of cursors that the scan of previously stored items has yet to read */
+    /* the scan adds items to the counters; false: it only looks again for objects that mention this agency */
+    bool walk_sums;
     struct concerns concerns;
     uint8_t authors[AUTHORS_MAX][AGENCY_ID_BYTES], groups[GROUPS_MAX][HASH_BYTES];
     uint16_t author_count, group_count, author_last; /* author_last: most items have the same author as the item before */
     char types[TYPES_MAX][ITEM_TYPE_BYTES_MAX + 1];
     uint8_t type_count, type_last;
-    /* Cached result for the most recent marks: the items of one file have the same marks. */
+    /* The last item's encoded marks and label, and the group and visibility derived from them. A cache: the items of one file have
+       the same marks. */
     struct buf marks;
     enum tlp marks_tlp;
     uint16_t marks_group;
@@ -143,7 +145,8 @@ static void row_add(struct tallies *tallies, const struct tally *tally) {
     tallies->rows[at].count += tally->count;
 }
 
-/* Subtracts one from the row under which the item was counted. The policy may have changed since, or the table was full. */
+/* Subtracts one item from its counter. Tries up to four rows, since the policy may have changed or the table may have been full
+   when the item was counted. */
 static void row_take(struct tallies *tallies, const struct tally *tally) {
     for (int i = 0; i < 4; i++) {
         struct tally key = *tally;
@@ -190,7 +193,8 @@ static struct tally tally_of(struct engine *engine, const struct page_head *head
     return tally;
 }
 
-/* Copies among a block's items are known only once the block is stored. Until then the items are only noted as runs. */
+/* Adds the pending runs of items to the counters, except items that are resent copies. This is deferred because copies are known
+   only once their block is stored. */
 static void runs_count(struct engine *engine) {
     struct tallies *tallies = tallies_of(engine);
     for (size_t i = 0; i < tallies->run_count; i++) {
@@ -290,7 +294,7 @@ bool tallies_busy(const struct engine *engine) {
     return tallies && tallies->walk_at < tallies->walk_end && tallies->walk_at < store_cursor_end(engine->store);
 }
 
-/* Skips damaged data. Returns the number of items scanned. */
+/* Counts the items of the next stored page, skipping damaged data. Returns the number of items scanned. */
 static uint32_t page_count(struct engine *engine) {
     struct item item;
     struct tallies *tallies = tallies_of(engine);
@@ -302,7 +306,7 @@ static uint32_t page_count(struct engine *engine) {
         return 0;
     }
     const struct page_head head = page.head;
-    buf_clear(&engine->scratch_page); /* checking marks may evict the page from the cache */
+    buf_clear(&engine->scratch_page); /* work on a copy of the page, because checking marks may evict it from the cache */
     buf_put(&engine->scratch_page, err == OK ? page.plain : bytes_of(NULL, 0));
     struct cursor walk = cursor_of(bytes_of_buf(&engine->scratch_page));
     for (uint64_t cursor = head.cursor; block_frame_next(&walk, &encoded); cursor++)
@@ -322,7 +326,8 @@ void tallies_work(struct engine *engine) {
         if (!table_again(tallies)) engine_notice(engine, "out of memory for the console's counts");
     }
     if (tallies->concerns.stamp != neverblock_of(engine)->stamp && !tallies_busy(engine)) {
-        concerns_free(&tallies->concerns); /* the operator's lists have changed */
+        /* the lists of this agency's names and networks have changed: search the objects again */
+        concerns_free(&tallies->concerns);
         walk_begin(engine, tallies, false);
     }
     for (uint32_t looked = 0; looked < TURN_ITEMS && tallies_busy(engine);) looked += page_count(engine) + 1;

@@ -12,12 +12,12 @@
 #include "node/control/secrecy.h"
 
 #define TALLIES_HOURS    336
-#define TALLIES_ROWS_MAX (1u << 18) /* beyond this, further authors are counted as one */
+#define TALLIES_ROWS_MAX (1u << 18) /* most rows of counters; beyond this, further authors are counted as one */
 
 struct client;
 struct engine;
 struct frame;
-struct tallies; /* tallies_of(engine); null: counting has not started */
+struct tallies; /* the counters, at tallies_of(engine), which is null until counting starts */
 struct withdrawn;
 
 enum err tallies_load(struct engine *engine) MUST_USE;
@@ -28,15 +28,14 @@ void tallies_withdrawn(struct engine *engine, struct store_batch *batch, const s
 void tallies_work(struct engine *engine);
 bool tallies_busy(const struct engine *engine); /* true: work remains that can be done without waiting */
 
-/* FRAME_ASK_TODAY: tallies_ask.c */
-
 /* --- for tallies_ask.c --- */
-#define TALLY_KIND_TYPES 64 /* kinds from here on are object types; lower kinds are an indicator's enum observable_kind */
+/* values of tally.kind from here on stand for object types; lower ones are an indicator's enum observable_kind */
+#define TALLY_KIND_TYPES 64
 
 struct tally {
-    uint32_t hour;   /* since 1970; 0: the row is free */
-    uint16_t author; /* for tallies_author */
-    uint16_t group;  /* for tallies_secrecy; 0: no group */
+    uint32_t hour;   /* hour of arrival, counted from 1970; 0: the row is free */
+    uint16_t author; /* index of the author; tallies_author gives its agency id */
+    uint16_t group;  /* 1 + index of the objects' group, resolved by tallies_secrecy; 0: no group */
     uint8_t kind, tlp;
     bool withheld; /* the objects' marks hide them from the console */
     uint32_t count;
@@ -46,9 +45,10 @@ typedef void tally_visit(void *context, const struct tally *tally);
 bool tallies_begin(struct engine *engine);
 void tallies_each(struct engine *engine, tally_visit *visit, void *context);
 const struct concerns *tallies_concerns(const struct engine *engine);
-const uint8_t *tallies_author(const struct engine *engine, uint16_t author); /* null: the authors that did not fit */
+/* the agency id for a tally's author; null: the row sums up the authors that did not fit into the table */
+const uint8_t *tallies_author(const struct engine *engine, uint16_t author);
 struct secrecy tallies_secrecy(const struct engine *engine, const struct tally *tally);
-const char *tallies_kind(const struct engine *engine, uint8_t kind); /* "domain", "malware" */
+const char *tallies_kind(const struct engine *engine, uint8_t kind); /* the name of a tally's kind, such as "domain" or "malware" */
 
 MODULE_LATE_STATE(tallies);
 

@@ -20,18 +20,18 @@
 struct line {
     uint16_t author;
     uint8_t kind;
-    uint64_t now, before; /* in this period, and in the one before it */
+    uint64_t now, before; /* numbers of objects in the current period, and in the one before it */
 };
 
 struct summing {
     struct engine *engine;
     const struct principal *principal;
-    uint32_t first, middle, hours; /* the start of each period; the length of one period */
+    uint32_t first, middle, hours; /* first hour of the previous period and of the current one; the length of a period */
     uint64_t bars[BARS], own[BARS], labels[TLP_RED + 1];
     uint64_t now, before, own_now, own_before;
     struct line lines[LINES_MAX];
     size_t count;
-    uint64_t left_out; /* objects of this period for which no line was free */
+    uint64_t left_out; /* objects of the current period that did not fit into `lines` */
 };
 
 static bool visible(const struct summing *summing, const struct tally *tally) {
@@ -111,7 +111,7 @@ enum err tallies_ask(struct engine *engine, struct client *client, const struct 
     }
     if (hours < BARS / 2) hours = BARS / 2;
     if (hours > TALLIES_HOURS / 2) hours = TALLIES_HOURS / 2;
-    if (tallies_busy(engine)) tallies_work(engine); /* one turn is enough for a small store */
+    if (tallies_busy(engine)) tallies_work(engine); /* one step of the scan completes the counts of a small store */
     *summing = (struct summing){.engine = engine, .principal = &client->principal, .hours = (uint32_t)hours};
     summing->middle = (uint32_t)(engine_wall_ms(engine) / HOUR_MS) + 1 - summing->hours;
     summing->first = summing->middle - summing->hours;

@@ -13,15 +13,15 @@
 
 struct acknowledgement {
     char id[MATTER_ID_BYTES];
-    char by[PRINCIPAL_TEXT_BYTES]; /* "login 1000" */
+    char by[PRINCIPAL_TEXT_BYTES]; /* who acknowledged the matter, such as "login 1000" */
     uint64_t at_ms;
     char note[ACKNOWLEDGEMENT_NOTE_BYTES_MAX + 1];
 };
 SCHEMA_FOR(acknowledgement);
 
-/* Zero-initialise. */
+/* All stored acknowledgements of matters. Zero-initialise. */
 struct acknowledgements {
-    struct acknowledgement *list; /* by id */
+    struct acknowledgement *list; /* the acknowledgements, sorted by matter id */
     size_t count, capacity;
 };
 

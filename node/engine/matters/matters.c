@@ -11,14 +11,14 @@
 #include <string.h>
 
 #define RANK_SHIFT 56
-#define KIND_SHIFT 48 /* the kind of an urgent matter; the lower bits hold a time in milliseconds */
+#define KIND_SHIFT 48 /* position of an urgent matter's kind in the sort key; the lower bits hold a time in milliseconds */
 
 struct collecting {
     const struct engine *engine;
     const struct matters_question *question;
     struct acknowledgements acknowledgements;
     struct matters *out;
-    size_t capacity; /* of rows: twice the requested number, so that they are seldom sorted */
+    size_t capacity; /* capacity of out->rows, which holds up to twice the requested number so that it is seldom sorted */
     uint64_t now_ms;
     enum err err;
 };
@@ -89,7 +89,7 @@ bool matter_common(char out[static MATTER_ID_BYTES], const struct matter *matter
     case MATTER_AGREEMENT: snprintf(out, MATTER_ID_BYTES, "%s", matter->id); return true;
     case MATTER_ALERT:
     case MATTER_REQUEST:
-    case MATTER_PERMISSION: break; /* their ids contain a number that is local to this node */
+    case MATTER_PERMISSION: break; /* these matters' ids differ between nodes, so hash their contents instead */
     default: return false;
     }
     put_be64(facts, matter->deadline_ms);
@@ -110,7 +110,7 @@ static bool acknowledged_there(const struct engine *engine, const struct matter 
     return true;
 }
 
-/* --- the pass --- */
+/* --- collecting the matters --- */
 
 static void take(void *context, const struct matter *matter) {
     struct collecting *collecting = context;

@@ -8,27 +8,28 @@
 #include "node/engine/runtime/answer.h"
 
 #define MATTERS_DUE_MS   (24ull * 3600 * 1000) /* a matter is due this long before its deadline */
-#define MATTERS_ROWS_MAX 500                   /* in one answer */
+#define MATTERS_ROWS_MAX 500                   /* most matters in one answer */
 
 struct client;
 struct engine;
 struct frame;
 
-/* In the order in which they are shown. */
+/* Classes of matters, in the order in which they are shown. */
 enum matter_rank { MATTER_RANK_URGENT = 1, MATTER_RANK_DUE, MATTER_RANK_DATED, MATTER_RANK_OPEN, MATTER_RANK_ACKNOWLEDGED };
 
 struct matter_row {
     struct matter matter;
-    uint64_t place;                      /* rank, then deadline or since: rows are sorted by it, then by id */
-    bool due;                            /* its deadline is near, or past */
-    struct acknowledgement acknowledged; /* at_ms 0: not acknowledged */
+    /* sort key: the rank, then the deadline or the time since which the matter is open; ties are broken by id */
+    uint64_t place;
+    bool due;                            /* the matter's deadline is near or past */
+    struct acknowledgement acknowledged; /* who acknowledged the matter, and when; at_ms 0: nobody has */
 };
 
 struct matters_question {
     const struct principal *principal;
-    enum matter_kind kind; /* MATTER_NONE: any */
-    const char *id;        /* only this matter; null: any */
-    uint64_t after_place;  /* only rows after this position */
+    enum matter_kind kind; /* list only matters of this kind; MATTER_NONE: all kinds */
+    const char *id;        /* list only the matter with this id; null: all */
+    uint64_t after_place;  /* for paging: list only matters that sort after this key and `after_id` */
     const char *after_id;
     size_t limit;
 };
@@ -38,8 +39,8 @@ struct matters_question {
 struct matters {
     struct matter_row *rows;
     size_t count;
-    uint64_t open, urgent, due, acknowledged; /* acknowledged matters count as open, but not as urgent or due */
-    uint64_t kinds[MATTER_KIND_END];          /* counts of the matters that nobody has acknowledged */
+    uint64_t open, urgent, due, acknowledged; /* counts of matters; acknowledged ones count as open, but not as urgent or due */
+    uint64_t kinds[MATTER_KIND_END];          /* for each kind, the number of matters that nobody has acknowledged */
     bool more;                                /* more rows follow the last row */
 };
 
@@ -48,7 +49,5 @@ void matters_free(struct matters *matters);
 
 /* Computes the key by which other nodes of the agency identify the same matter. False: the matter is local to this node. */
 bool matter_common(char out[static MATTER_ID_BYTES], const struct matter *matter);
-
-/* matters_ask.c: FRAME_ASK_MATTER */
 
 #endif

@@ -41,7 +41,7 @@ static void counts_put(struct buf *out, const struct matters *matters) {
     document_keys(out, KEY("matters_open", matters->open), KEY("matters_urgent", matters->urgent));
 }
 
-/* Sends the rows, the counts, and the position at which the next part begins. */
+/* Sends a page of matters, the counts, and the position at which the next page begins. */
 static void list_send(const struct engine *engine, struct client *client, uint64_t tag, const struct matters *matters) {
     struct told_matters end = {.more = matters->more};
     struct buf body = {0};

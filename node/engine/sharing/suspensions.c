@@ -81,8 +81,8 @@ enum err suspension_note(struct engine *engine, struct store_batch *batch, struc
     struct origin_row row;
     struct pin pin;
     origins_of(engine)->changed = true;
-    /* A person has decided. Only the maker's own statement about a revoked node counts, so that no node can clear its own
-       record. */
+    /* A person ended the suspension, so forget the changes behind it. This counts only if the deciding node says so itself and the
+       changes came from another, revoked node, so that no node can clear its own record. */
     for (size_t i = origins_of(engine)->rows.count; ends && origin && origin->maker && i-- > 0;)
         if (origin_at(engine, i, &row) && has_key(&row, line->key) && is_revoked(engine, row.origin.node_id) &&
             memcmp(row.origin.node_id, origin->node_id, NODE_ID_BYTES) != 0)
@@ -93,7 +93,7 @@ enum err suspension_note(struct engine *engine, struct store_batch *batch, struc
     snprintf(about, sizeof about, "%s %s, from stolen node %s", origin_kind_name(suspension.kind), name, node);
     ledger_act(engine, batch, NULL, ends ? "suspension ended" : "grant suspended", about);
     if (!ends || suspension.kind != ACCESS_PIN || pin_find(engine, suspension.key.data, &pin) == SIZE_MAX || !pin.pinned) return OK;
-    /* The pin itself does not change, so the node that ended the suspension becomes its origin here. */
+    /* Ending a partner's suspension does not change its pin, so record the node that ended it as the one that granted the pin. */
     const struct grant_change change = {ACCESS_PIN, suspension.key, pin.generation, pin_state(true), pin_state(true)};
     return origin_note(engine, batch, &change, origin);
 }
@@ -109,7 +109,7 @@ static enum err state_read(struct buf *out, const struct engine *engine, uint64_
     return buf_result(out);
 }
 
-/* `by`: who confirmed the grant; null: it is being suspended. */
+/* Sets a grant to `state`. `by`: the person who confirmed the grant; null: it is being suspended. */
 static enum err state_write(struct engine *engine, uint64_t kind, struct bytes key, struct bytes state, const char *by) {
     if (kind == ACCESS_PIN) return OK;
     origins_asked(engine, kind, by ? by : "a suspension");
@@ -124,7 +124,7 @@ static void state_hash(uint8_t out[static HASH_BYTES], struct bytes state) {
 
 /* --- suspending --- */
 
-/* The policy file is otherwise read only at the start. */
+/* Reverts a policy change in the running policy too, since the policy file is read only at startup. */
 static enum err running_policy_narrow(struct engine *engine, const struct grant_change *change) {
     struct policy_settings *before = policy_text_parse(change->before), *after = policy_text_parse(change->after);
     enum err err = before && after ? policy_take_back(&engine->policy, before, after) : OK;
@@ -134,7 +134,7 @@ static enum err running_policy_narrow(struct engine *engine, const struct grant_
     return err;
 }
 
-/* Takes all changes that belong to the suspension with this key out of `state`. */
+/* Reverts, in the grant's `state`, all of the stolen node's changes that belong to the suspension with this key. */
 static enum err changes_take_back(struct engine *engine, const struct suspension *suspension, struct bytes key, struct buf *state) {
     struct origin_row row;
     enum err err = buf_result(state);
@@ -150,7 +150,8 @@ static enum err changes_take_back(struct engine *engine, const struct suspension
     return err;
 }
 
-/* Marks those changes as reviewed, so that the same right can be granted again. This comes last: a crash repeats the review. */
+/* Marks the changes that a suspension reverted as reviewed, so that the same right can be granted again. Call this last, so that a
+   crash makes the review run again. */
 static enum err changes_mark(struct engine *engine, const struct suspension *suspension, struct bytes key) {
     struct store_batch *batch = store_batch_new(engine->store);
     struct origin_row row;

@@ -33,7 +33,7 @@ static struct bytes key_of(const void *row, const struct topic_key *key) {
     return text;
 }
 
-/* FNV-1a: an agency that makes keys collide slows down only its own cases. */
+/* FNV-1a hash. It need not resist collisions: an agency that makes keys collide slows down only lookups of its own rows. */
 uint64_t topic_mark(struct bytes key) {
     uint64_t mark = 14695981039346656037u;
     for (size_t i = 0; i < key.size; i++) mark = (mark ^ key.data[i]) * 1099511628211u;
@@ -98,7 +98,8 @@ enum err topic_keep(struct engine *engine, struct store_batch *batch, const stru
     struct records *records = topic_records(engine, topic);
     const struct need need = {topic, engine_wall_ms(engine)};
     const struct records_cause caused = {cause, may_go, &need};
-    uint64_t mark = topic_mark(key_of(row, topic->keys)); /* before the write: the row may point into the text that it replaces */
+    /* hash the key before the write, because `row` may point into the stored text that the write replaces */
+    uint64_t mark = topic_mark(key_of(row, topic->keys));
     enum err err = records_keep(records, batch, index, topic->row(), row, &caused);
     if (err == OK) records->rows[index == SIZE_MAX ? records->count - 1 : index].mark = mark;
     return err;
@@ -110,7 +111,7 @@ bool topic_follows(const struct topic *topic, const struct topic_head *held, uns
     return (topic->states[state].after & TOPIC_AFTER(held->state)) != 0;
 }
 
-/* Applies the message to the row. False: as `take`. */
+/* Applies the message to the row. False: the message does not concern this agency, or is out of date. */
 static bool message_take(const struct topic *topic, struct topic_heard *heard, void *row) {
     const struct topic_message *kind = heard->kind;
     const struct schema *schema = kind->schema();
@@ -125,7 +126,8 @@ static bool message_take(const struct topic *topic, struct topic_heard *heard, v
         head->at_ms = heard->at_ms;
     }
     for (const struct schema_field *field = schema->fields; kind->into > 0 && field < schema->fields + schema->count; field++) {
-        assert(field->length_size == 0); /* a field is one member */
+        /* each field must be a single struct member, without a separate length, to be copied like this */
+        assert(field->length_size == 0);
         memcpy((uint8_t *)row + kind->into + field->at, message + field->at, field->size);
     }
     return !kind->take || kind->take(heard, row);
@@ -145,7 +147,7 @@ static bool sides_set(const struct topic *topic, const struct topic_heard *heard
     return true;
 }
 
-/* May the row follow the stored row (null: none)? No agency may speak for another, and no state may move backwards. */
+/* May the new row replace the stored row `held` (null: none)? No agency may speak for another, and no state may move backwards. */
 static bool comes_after(const struct topic *topic, const struct topic_heard *heard, const void *held, const void *row) {
     const struct topic_head *before = held, *now = row;
     if (!topic->states) return !held || topic->newer(held, row);

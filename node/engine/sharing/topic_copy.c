@@ -17,7 +17,8 @@ void topic_copies(const struct engine *engine, const struct topic *topic, topic_
 
 /* Is state `to` reachable from state `from`? */
 static bool leads(const struct topic *topic, unsigned from, unsigned to) {
-    unsigned reached = TOPIC_AFTER(from), before = 0, states = 1; /* not every topic has a state 0 */
+    /* start counting states at 1, because not every topic has a state 0 */
+    unsigned reached = TOPIC_AFTER(from), before = 0, states = 1;
     while (states < 16 && topic->states[states].name) states++;
     while (reached != before) {
         before = reached;
@@ -27,7 +28,7 @@ static bool leads(const struct topic *topic, unsigned from, unsigned to) {
     return from != to && (reached & TOPIC_AFTER(to)) != 0;
 }
 
-/* Is `said` a later state of the case than `held`? If the states form a cycle, the later message wins. */
+/* Is the received state `said` later than the stored state `held`? If each can follow the other, the later message wins. */
 static bool goes_on(const struct topic *topic, const struct topic_head *held, const struct topic_head *said) {
     bool back = leads(topic, said->state, held->state);
     return leads(topic, held->state, said->state) && (!back || said->at_ms > held->at_ms);

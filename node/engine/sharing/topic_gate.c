@@ -7,7 +7,7 @@
 
 #include <string.h>
 
-/* Verdict and reader of the last message; static because they are large and there is one thread. */
+/* The policy's verdict on the last message checked, and its recipient; static because they are large and there is one thread. */
 static struct verdict verdict;
 static uint8_t reader[AGENCY_ID_BYTES];
 
@@ -16,7 +16,8 @@ static bool allowed(struct engine *engine, const struct topic_said *said, struct
     struct marks marks;
     const struct item item = {.type = bytes_of_text(said->type), .tlp = said->tlp, .marks = bytes_of_buf(&said->encoded)};
     struct policy_object object;
-    if (!policy_object_of(&object, &marks, &item)) object.tlp = TLP_NONE; /* no rule allows TLP_NONE */
+    /* invalid marks: TLP_NONE makes the policy refuse the message */
+    if (!policy_object_of(&object, &marks, &item)) object.tlp = TLP_NONE;
     object.reply = said->known_there;
     memcpy(reader, said->to, AGENCY_ID_BYTES);
     policy_context_fill(&facts, engine, POLICY_PUBLISH, reader);

@@ -9,7 +9,7 @@
 #include <stdio.h>
 #include <string.h>
 
-/* An act's position is its bit in the store. */
+/* The acts that can require two persons. The order is fixed: an act's index is its bit in the stored set. */
 static const char *const acts[] = {"sign", "close", "erase"};
 #define ACT_COUNT (sizeof acts / sizeof *acts)
 
