@@ -289,7 +289,7 @@ $(FUZZ_B)/fuzz_%: $(FUZZ_B)/tests/fuzz/fuzz_%.o $(FUZZ_B)/all.a
 	$(Q)clang $(FUZZ_FLAGS) -fsanitize=fuzzer $^ $(LIBS_NODE) $(LIBS_GOSSIP) $(LIBS_CRYPTO) -o $@
 
 # All targets in one program, which `make check` runs on the inputs in tests/fuzz/corpus/.
-$(B)/tests/fuzz/fuzz_%.o: ALL_CFLAGS += -DLLVMFuzzerTestOneInput=$(basename $(@F))
+$(B)/tests/fuzz/fuzz_%.o: ALL_CFLAGS += -DLLVMFuzzerTestOneInput=$(basename $(@F)) -DLLVMFuzzerInitialize=$(basename $(@F))_start
 $(B)/tests/fuzz/fuzz_schema.o: $(SCHEMAS_FOUND)
 $(B)/tests/fuzz/replay.o: ALL_CFLAGS += '-DTARGETS=$(patsubst tests/fuzz/%.c,X(%),$(FUZZ_SOURCES))'
 $(B)/tests/fuzz/replay.o: $(FUZZ_SOURCES)

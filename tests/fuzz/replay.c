@@ -10,15 +10,18 @@
 
 #define INPUT_BYTES_MAX (1024 * 1024)
 
-#define X(name) int name(const uint8_t *data, size_t size);
+#define X(name)                                                                                                                    \
+    int name(const uint8_t *data, size_t size);                                                                                    \
+    int name##_start(int *argc, char ***argv) __attribute__((weak));
 TARGETS
 #undef X
 
 static const struct target {
     const char *name;
     int (*run)(const uint8_t *data, size_t size);
+    int (*start)(int *argc, char ***argv); /* null: the target needs no preparation */
 } targets[] = {
-#define X(name) {#name, name},
+#define X(name) {#name, name, name##_start},
     TARGETS
 #undef X
 };
@@ -44,6 +47,7 @@ int main(void) {
         char pattern[128];
         glob_t found = {0};
         snprintf(pattern, sizeof pattern, "tests/fuzz/corpus/%s/*", targets[i].name);
+        if (targets[i].start && targets[i].start(NULL, NULL) != 0) return 1;
         targets[i].run((const uint8_t *)"", 0);
         if (glob(pattern, 0, NULL, &found) == 0)
             for (size_t k = 0; k < found.gl_pathc; k++) input_replay(&targets[i], found.gl_pathv[k]);
