@@ -10,15 +10,15 @@
 struct agency_charter {
     enum agency_record kind;
     uint8_t agency_id[AGENCY_ID_BYTES];
-    uint32_t index;           /* index of the record that the charter follows, */
-    uint8_t hash[HASH_BYTES]; /* and the hash of that record's body */
+    uint32_t index;           /* index of the chain record that the charter follows */
+    uint8_t hash[HASH_BYTES]; /* hash of the body of the chain record that the charter follows */
     uint64_t time_ms;
-    uint32_t generation; /* of the ROOT in force */
+    uint32_t generation; /* generation number of the root keys in force */
     struct agency_node nodes[AGENCY_NODES_MAX];
     size_t node_count;
 };
 
-/* Is this record (without its length) a charter? */
+/* True if this chain record, given without its length prefix, is a charter (the root-signed list of the agency's nodes). */
 static inline bool agency_is_charter(struct bytes record) {
     return record.size > 1 && record.data[0] == AGENCY_CHARTER_VERSION && record.data[1] == AGENCY_CHARTER;
 }

@@ -12,7 +12,7 @@
 #define GENERATION_AT 80
 #define ROOT_FIXED    92
 
-/* A verified chain as a list of records, each without its length, and its charter apart from them. */
+/* A verified chain, split into its ordinary records (without length prefixes) and its charter (the root-signed list of nodes). */
 struct parts {
     struct bytes records[AGENCY_RECORDS_MAX];
     size_t count;
@@ -112,7 +112,7 @@ bool agency_contains(struct bytes chain, struct bytes other) {
     return other.size > 0 && !b.failed;
 }
 
-/* --- bodies --- */
+/* --- ROOT records --- */
 
 static struct bytes root_body(struct bytes record) {
     const uint8_t *at = record.data;
@@ -122,7 +122,7 @@ static struct bytes root_body(struct bytes record) {
 
 static bool is_root(struct bytes record) { return record.size > ROOT_FIXED && record.data[1] == AGENCY_ROOT; }
 
-/* Does any generation have two different ROOTs? */
+/* True if the two chains have different ROOT records for the same generation of root keys. */
 static bool contradict(const struct parts *a, const struct parts *b) {
     for (size_t i = 0; i < a->count; i++)
         for (size_t k = 0; is_root(a->records[i]) && k < b->count; k++)
@@ -133,7 +133,7 @@ static bool contradict(const struct parts *a, const struct parts *b) {
     return false;
 }
 
-/* --- charters --- */
+/* --- charters: root-signed lists of an agency's nodes --- */
 
 /* True if charter `one` has a later generation or a later time. A tie is broken by the bytes, so that all nodes agree. */
 static bool charter_newer(struct bytes one, struct bytes two) {
@@ -178,13 +178,13 @@ enum err agency_with_charter(struct buf *out, struct bytes chain, struct bytes c
     return err;
 }
 
-/* --- the choice --- */
+/* --- choosing between two chains --- */
 
 struct candidate {
     struct parts parts;
     struct agency agency;
-    struct buf chain; /* includes the newest charter of the two chains, if that belongs to this one */
-    bool chartered;   /* the charter belongs to this chain */
+    struct buf chain; /* the chain's records, with the newer of the two chains' charters if that belongs to this chain */
+    bool chartered;   /* the newest charter (root-signed list of nodes) belongs to this chain */
 };
 
 static enum err candidate_open(struct candidate *out, struct bytes chain) {

@@ -9,12 +9,13 @@ enum agency_choice {
     AGENCY_SAME,      /* the other chain adds nothing, or the stored chain overrules its end */
     AGENCY_GROWS,     /* the other chain extends the stored one */
     AGENCY_OVERRULED, /* the end of the stored chain is replaced by the other chain's records */
-    AGENCY_PARTED,    /* two continuations, and no root key decides between them */
-    AGENCY_SPLIT      /* root keys signed two ROOTs of one generation */
+    AGENCY_PARTED,    /* the chains fork, and no root key's signature decides between the branches */
+    AGENCY_SPLIT      /* the root keys signed two different ROOT records for one generation */
 };
 
-/* Both chains must be verified and of one agency. If the chain to keep differs from the stored one, it is appended to `out`: the
-   winner's records, with the newest charter of the two chains that belongs to it. ERR_MEMORY, ERR_TOO_BIG. */
+/* Chooses between the stored chain `held` and a received one; both must be verified and of one agency. If the chain to keep differs
+   from the stored one, it is appended to `out`: the winner's records, with the newest charter of the two chains that belongs to it.
+   ERR_MEMORY, ERR_TOO_BIG. */
 enum err agency_choose(struct buf *out, enum agency_choice *choice, struct bytes held, struct bytes other) MUST_USE;
 
 /* The number of leading records that both chains share, not counting charters. */
@@ -31,7 +32,7 @@ bool agency_released_accepts(struct buf *out, struct bytes chain);
 /* Appends only the chain's ROOTs. Followed by a new ROOT and its charter, they form a shorter chain with room for new records.
    Released versions cannot read such a chain. */
 enum err agency_roots(struct buf *out, struct bytes chain) MUST_USE;
-/* The charter of a chain, without its length; empty when it has none. */
+/* Returns the chain's charter (the root-signed list of nodes) without its length prefix; empty if it has none. */
 struct bytes agency_charter_of(struct bytes chain);
 /* Appends the chain with this charter instead of its present one. ERR_CHAIN: the charter belongs to another chain. */
 enum err agency_with_charter(struct buf *out, struct bytes chain, struct bytes charter) MUST_USE;

@@ -15,7 +15,7 @@
 
 struct keccak {
     uint64_t lanes[25];
-    size_t rate, at; /* at: position of the next byte to absorb or squeeze */
+    size_t rate, at; /* block size in bytes, and position of the next byte to absorb or squeeze */
 };
 
 void keccak_init(struct keccak *keccak, size_t rate);

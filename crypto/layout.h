@@ -6,7 +6,7 @@
 
 struct layout_field {
     uint16_t at, size; /* offset and size of the struct member; size 0: the field is the constant `is` */
-    uint8_t width;     /* bytes of the number; 0: the member's bytes are copied unchanged */
+    uint8_t width;     /* width of the encoded number in bytes; 0: the member's bytes are copied unchanged */
     uint8_t is;
     enum err otherwise; /* the error returned if a constant field has another value */
 };
@@ -15,7 +15,8 @@ struct layout {
     size_t count;
 };
 
-/* FIXED_LAYOUT(node_layout, agency_node, RAW(sign_public), NUMBER(not_before_ms, 8), ALWAYS(0, 3, ERR_FORMAT)) */
+/* Defines a layout for struct T from a list of fields. Example: FIXED_LAYOUT(node_layout, agency_node, RAW(sign_public),
+   NUMBER(not_before_ms, 8), ALWAYS(0, 3, ERR_FORMAT)) */
 #define FIXED_LAYOUT(name, T, ...)                                                                                                 \
     static const struct layout *name(void) {                                                                                       \
         typedef struct T record;                                                                                                   \
@@ -33,7 +34,7 @@ struct layout {
 void layout_write(struct buf *out, const struct layout *layout, const void *record);
 /* Like layout_write, into an array of exactly the record's size. */
 void layout_put(uint8_t *out, const struct layout *layout, const void *record);
-/* Returns ERR_TRUNCATED, or the error of the first constant field that has a wrong value. */
+/* Decodes one record. Returns ERR_TRUNCATED, or the error of the first constant field that has a wrong value. */
 enum err layout_read(void *record, const struct layout *layout, struct cursor *in) MUST_USE;
 
 /* Reads a struct member of 1, 2, 4 or 8 bytes as a number. */

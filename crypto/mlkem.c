@@ -8,23 +8,23 @@
 /* Names are those of FIPS 203, and "Algorithm N" refers to that standard. */
 #define Q         3329
 #define N         256
-#define K         4 /* polynomials of a vector */
+#define K         4 /* number of polynomials in a vector */
 #define DU        11
 #define DV        5
-#define VECTOR    (K * 384)     /* bytes of a vector of numbers of 12 bits */
-#define U_BYTES   (K * 32 * DU) /* of a ciphertext's first part */
-#define NOISE_MAX 128           /* bytes that one polynomial of noise takes */
+#define VECTOR    (K * 384)     /* bytes of an encoded vector, at 12 bits per coefficient */
+#define U_BYTES   (K * 32 * DU) /* bytes of u, the first part of a ciphertext */
+#define NOISE_MAX 128           /* random bytes needed to sample one noise polynomial */
 
 /* Marks data derived from a secret as public, for the test that looks for branches which depend on secrets. */
 #ifndef MLKEM_PUBLISHED
 #define MLKEM_PUBLISHED(data, size)
 #endif
 
-typedef uint16_t poly[N]; /* numbers below Q */
+typedef uint16_t poly[N]; /* a polynomial; its coefficients are below Q */
 
 static const struct bytes nothing = {NULL, 0};
 
-/* --- numbers: no division, as its time would tell of the number --- */
+/* --- arithmetic modulo Q, without division, whose timing would leak the operands --- */
 
 static uint16_t once(uint32_t value) { /* `value` must be below 2 Q */
     uint32_t less = value - Q;
@@ -32,7 +32,7 @@ static uint16_t once(uint32_t value) { /* `value` must be below 2 Q */
 }
 
 static uint16_t reduce(uint32_t value) {
-    /* the factor is 2^32 / Q; the quotient is at most one too low */
+    /* Barrett reduction: 1290167 is 2^32 / Q, and the quotient is at most one too low. */
     uint32_t quotient = (uint32_t)((uint64_t)value * 1290167 >> 32);
     return once(value - quotient * Q);
 }
@@ -146,7 +146,7 @@ static void noise(poly out, const uint8_t *seed, uint8_t number) {
     sodium_memzero(bytes, sizeof bytes);
 }
 
-/* --- encryption without protection against changed ciphertexts --- */
+/* --- K-PKE: the inner encryption scheme, which does not detect altered ciphertexts --- */
 
 /* Algorithm 13: generates the secret vector and the public key. */
 static void key_make(uint8_t *secret, uint8_t *public_key, const uint8_t *d) {
@@ -225,7 +225,7 @@ static void decrypt(uint8_t *message, const uint8_t *ciphertext, const uint8_t *
     sodium_memzero(v, sizeof v);
 }
 
-/* --- the mechanism --- */
+/* --- ML-KEM: key encapsulation --- */
 
 /* Derives 64 bytes: the shared secret, then the randomness of the ciphertext. */
 static void halves_of(uint8_t out[static 64], const uint8_t *message, const uint8_t *public_key) {
@@ -242,7 +242,8 @@ void mlkem_public_of_seed(uint8_t out[static MLKEM_PUBLIC_BYTES], const uint8_t 
     key_make(NULL, out, seed);
 }
 
-void mlkem_secret_of_seed(uint8_t out[static MLKEM_SECRET_BYTES], const uint8_t seed[static MLKEM_SEED_BYTES]) { /* Algorithm 16 */
+/* FIPS 203, Algorithm 16 */
+void mlkem_secret_of_seed(uint8_t out[static MLKEM_SECRET_BYTES], const uint8_t seed[static MLKEM_SEED_BYTES]) {
     uint8_t *public_key = out + VECTOR, *hash = public_key + MLKEM_PUBLIC_BYTES;
     key_make(out, public_key, seed);
     keccak_hash(hash, 32, SHA3_256_RATE, SHA3_PADDING, bytes_of(public_key, MLKEM_PUBLIC_BYTES), nothing);
@@ -250,7 +251,8 @@ void mlkem_secret_of_seed(uint8_t out[static MLKEM_SECRET_BYTES], const uint8_t 
 }
 
 enum err mlkem_seal(uint8_t ciphertext[static MLKEM_CIPHERTEXT_BYTES], uint8_t shared[static MLKEM_SHARED_BYTES],
-                    const uint8_t public_key[static MLKEM_PUBLIC_BYTES], const uint8_t random[static 32]) { /* Algorithm 17 */
+                    /* FIPS 203, Algorithm 17 */
+                    const uint8_t public_key[static MLKEM_PUBLIC_BYTES], const uint8_t random[static 32]) {
     uint8_t halves[64];
     poly t;
     for (size_t i = 0; i < K; i++) {
@@ -266,7 +268,7 @@ enum err mlkem_seal(uint8_t ciphertext[static MLKEM_CIPHERTEXT_BYTES], uint8_t s
 }
 
 void mlkem_open(uint8_t shared[static MLKEM_SHARED_BYTES], const uint8_t ciphertext[static MLKEM_CIPHERTEXT_BYTES],
-                const uint8_t seed[static MLKEM_SEED_BYTES]) { /* Algorithm 18 */
+                const uint8_t seed[static MLKEM_SEED_BYTES]) { /* FIPS 203, Algorithm 18 */
     uint8_t secret[VECTOR], public_key[MLKEM_PUBLIC_BYTES], message[32], halves[64], again[MLKEM_CIPHERTEXT_BYTES];
     key_make(secret, public_key, seed);
     decrypt(message, ciphertext, secret);

@@ -16,7 +16,7 @@ const char *mlkem_implementation(void) { return OpenSSL_version(OPENSSL_VERSION)
 
 /* Makes a key from a seed or from a public key. Null: the library refused it. */
 static EVP_PKEY *key_import(const char *name, const uint8_t *data, size_t size, int selection) {
-    uint8_t copy[MLKEM_PUBLIC_BYTES]; /* the library's parameters are not const */
+    uint8_t copy[MLKEM_PUBLIC_BYTES]; /* a writable copy, because OpenSSL's parameters are not const */
     EVP_PKEY *key = NULL;
     memcpy(copy, data, size);
     OSSL_PARAM params[] = {OSSL_PARAM_construct_octet_string(name, copy, size), OSSL_PARAM_construct_end()};
@@ -28,7 +28,8 @@ static EVP_PKEY *key_import(const char *name, const uint8_t *data, size_t size, 
     return key;
 }
 
-/* Every seed is a key. The library fails only without memory, and no result may stand in for the right one. */
+/* Derives a key from a seed. Every seed is valid, so OpenSSL fails only when out of memory; that is fatal, because no other result
+   would be safe. */
 static EVP_PKEY *key_of_seed(const uint8_t *seed) {
     EVP_PKEY *key = key_import(OSSL_PKEY_PARAM_ML_KEM_SEED, seed, MLKEM_SEED_BYTES, EVP_PKEY_KEYPAIR);
     assert(key);

@@ -6,8 +6,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define VERSION       1
-#define SUITE         1 /* X25519 for the hints, ML-KEM-1024 for the secrets */
+#define VERSION 1
+/* cipher suite id: ML-KEM-1024 for the secrets, X25519 for the hints by which a reader finds its ciphertext */
+#define SUITE         1
 #define HINT_BYTES    8
 #define CONTEXT_BYTES (2 * (AGENCY_ID_BYTES + NODE_ID_BYTES) + 4)
 

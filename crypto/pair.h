@@ -6,15 +6,16 @@
 #include "crypto/epoch.h"
 #include "crypto/mlkem.h"
 
-#define PAIR_TEXTS_MAX   36 /* ciphertexts in one entry */
-#define PAIR_HEAD_BYTES  36 /* version 1, suite 1, count 1, zero 1, ephemeral X25519 key 32 */
+#define PAIR_TEXTS_MAX 36 /* the most ML-KEM ciphertexts in one log entry */
+/* header size: one byte each for version, suite, count and a zero, then a 32-byte ephemeral X25519 key */
+#define PAIR_HEAD_BYTES  36
 #define PAIR_TEXT_BYTES  (8 + MLKEM_CIPHERTEXT_BYTES)
 #define PRESHARED_BYTES  32
-#define PAIR_GIVEN_BYTES (4 + MLKEM_CIPHERTEXT_BYTES) /* a stored ciphertext, preceded by the id of its prekey */
+#define PAIR_GIVEN_BYTES (4 + MLKEM_CIPHERTEXT_BYTES) /* size of a stored ciphertext, preceded by the 4-byte id of its prekey */
 
 struct pair {
-    struct epoch_reader *reader; /* its pair_secret is filled in */
-    const uint8_t *kem_public;   /* of the same prekey */
+    struct epoch_reader *reader; /* the recipient; pair_seal fills in its pair_secret */
+    const uint8_t *kem_public;   /* the ML-KEM public key of the reader's prekey */
 };
 
 /* Appends the body of an entry for 1 to PAIR_TEXTS_MAX pairs. ERR_KEY: a reader's key is invalid, and nothing was appended. */
@@ -29,7 +30,7 @@ const uint8_t *pair_find(struct bytes body, const struct epoch_author *author, c
 /* Decapsulates a ciphertext into reader->pair_secret. */
 void pair_open(struct epoch_reader *reader, const struct epoch_author *author,
                const uint8_t ciphertext[static MLKEM_CIPHERTEXT_BYTES], const uint8_t kem_seed[static MLKEM_SEED_BYTES]);
-/* The secret of a node with itself, into reader->pair_secret. It is derived from the prekey's ML-KEM seed and needs no
+/* Sets reader->pair_secret for a node that seals to itself. The secret is derived from the prekey's ML-KEM seed and needs no
    ciphertext. */
 void pair_own(struct epoch_reader *reader, const uint8_t kem_seed[static MLKEM_SEED_BYTES]);
 /* If the two agencies also have a pre-shared key: replaces the pair's secret with one derived from both. PROTOCOL.md 5.17 */

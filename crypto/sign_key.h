@@ -7,10 +7,10 @@
 /* Returns ERR_SIGNATURE, or the error that kept the external signer from signing. */
 typedef enum err sign_elsewhere(void *holder, const uint8_t string[static SIGN_STRING_BYTES], uint8_t out[static SIGN_BYTES]);
 
-/* Borrows what it points at. */
+/* A signing key: a seed, or an external signer. It does not own the memory that it points to. */
 struct sign_key {
     uint8_t public_key[SIGN_PUBLIC_BYTES];
-    const uint8_t *seed; /* null: `elsewhere` signs */
+    const uint8_t *seed; /* the private key's seed; null: the callback `elsewhere` signs instead */
     sign_elsewhere *elsewhere;
     void *holder;
 };

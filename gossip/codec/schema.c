@@ -73,7 +73,7 @@ bool schema_empty(const struct schema *schema, const void *record) {
     return true;
 }
 
-/* The minimum number of fields. */
+/* The number of fields that a record of this schema must have. */
 static size_t least_of(const struct schema *schema) {
     return schema->least > 0 || schema->form == SCHEMA_SHORT ? schema->least : schema->count;
 }

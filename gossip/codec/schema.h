@@ -18,63 +18,66 @@
 #include "gossip/codec/pack.h"
 
 enum schema_kind {
-    SCHEMA_IS,     /* always this number, as the version of a record; no member */
-    SCHEMA_WORD,   /* always this text; no member */
-    SCHEMA_NIL,    /* always nil; no member */
-    SCHEMA_BOOL,   /* bool */
+    SCHEMA_IS,   /* a constant number, such as a record's version; it has no struct member */
+    SCHEMA_WORD, /* a constant text; it has no struct member */
+    SCHEMA_NIL,  /* a constant nil; it has no struct member */
+    SCHEMA_BOOL,
     SCHEMA_BITS,   /* several consecutive bools as one number: the first is bit 0 */
-    SCHEMA_UINT,   /* unsigned integer or enum; its limits are values */
-    SCHEMA_STR,    /* struct bytes, UTF-8; its limits are sizes in bytes, as for the types below */
+    SCHEMA_UINT,   /* an unsigned integer or enum; `limits` bound its value */
+    SCHEMA_STR,    /* UTF-8 text in a struct bytes; `limits` bound its size in bytes, as for all texts and binary fields */
     SCHEMA_NAME,   /* struct bytes, printable ASCII without blanks */
-    SCHEMA_BIN,    /* struct bytes */
+    SCHEMA_BIN,    /* binary data in a struct bytes */
     SCHEMA_CHARS,  /* char[]: a str on the wire, zero-terminated in the struct */
     SCHEMA_FIXED,  /* uint8_t[]: a bin of exactly this size */
     SCHEMA_VIEW,   /* const uint8_t *: a bin of a fixed size, not copied */
-    SCHEMA_PART,   /* uint8_t[]: a bin whose size is in another member */
+    SCHEMA_PART,   /* a partly filled uint8_t[], encoded as a bin; its length is in another member */
     SCHEMA_RECORD, /* a struct with a schema of its own */
-    SCHEMA_PACKED, /* such a struct, encoded inside a bin */
-    SCHEMA_OWN,    /* a struct with functions of its own; many: it begins as a struct schema_list of records */
+    SCHEMA_PACKED, /* a struct with a schema of its own, whose encoding is wrapped in a bin */
+    SCHEMA_OWN,    /* a struct with custom read and write functions; with `many`, it begins as a struct schema_list of records */
 };
 
 struct schema_field {
     enum schema_kind kind;
-    bool many;                       /* the member is a struct schema_list of such values */
-    bool rest;                       /* with `many`, for the last field: the values follow the other fields inline */
-    bool or_nil;                     /* nil encodes a view without data */
-    bool or_empty;                   /* an empty bin encodes all zeros */
-    bool line;                       /* a text without control characters */
-    bool sorted;                     /* rows are strictly ascending; records by their first field */
-    uint16_t rows;                   /* if not 0: the member is an array of at most this many values */
-    uint16_t at, size;               /* offset and size of the member, or of one row */
-    uint16_t length_at, length_size; /* offset and size of the member with a PART's length, or the row count */
-    uint64_t limits[2];              /* minimum and maximum; maximum 0: the most that the member can hold */
+    bool many;     /* the field is a list: the member is a struct schema_list of values of this type */
+    bool rest;     /* with `many`, for the last field: the values follow the other fields inline */
+    bool or_nil;   /* a null data pointer is encoded as nil */
+    bool or_empty; /* a value of all zeros is encoded as an empty bin */
+    bool line;     /* the text must not contain control characters */
+    /* the array's elements must be strictly ascending; records are compared by their first field */
+    bool sorted;
+    uint16_t rows;     /* capacity, if the member is an array; 0: it is not an array */
+    uint16_t at, size; /* offset and size of the member, or of one row */
+    /* offset and size of the member that holds a SCHEMA_PART's length, or an array's element count */
+    uint16_t length_at, length_size;
+    uint64_t limits[2]; /* minimum and maximum; maximum 0: the most that the member can hold */
     const char *name;
     const struct schema *(*of)(void);
     const struct schema_own *own;
-    /* In a fixed layout: */
+    /* The next members apply only to fixed binary layouts (SCHEMA_LAYOUT). */
     uint8_t width; /* bytes of the number, or of a text's length prefix; 0: the text runs to the end */
     uint16_t unit; /* the length prefix counts units of this many bytes */
 };
 
 struct schema_own {
-    void (*write)(struct buf *out, const void *member); /* one value */
+    void (*write)(struct buf *out, const void *member); /* encodes one value */
     bool (*read)(void *member, struct pack_reader *reader);
     const char *description;
 };
 
 enum schema_form {
     SCHEMA_ARRAY,  /* a canonical MessagePack array */
-    SCHEMA_SHORT,  /* such an array, omitting trailing optional fields that are zero */
-    SCHEMA_EITHER, /* such an array, omitting the optional fields only if all of them are zero */
-    SCHEMA_LAYOUT, /* fixed-width big-endian numbers and length-prefixed texts; may be short, too */
+    SCHEMA_SHORT,  /* a MessagePack array that omits trailing optional fields that are zero */
+    SCHEMA_EITHER, /* a MessagePack array that omits the optional fields only if all of them are zero */
+    SCHEMA_LAYOUT, /* fixed-width big-endian numbers and length-prefixed texts; trailing optional fields may be missing */
     SCHEMA_MAP,    /* a canonical map of the non-empty fields, keyed by position in the table: 1, 2 ... */
 };
 
 struct schema {
     const char *name;
     enum schema_form form;
-    size_t bytes;                      /* size of the struct */
-    size_t least;                      /* required fields; missing ones are zero; 0: all are required, except in SCHEMA_SHORT */
+    size_t bytes; /* size of the struct */
+    /* number of required fields (missing ones read as zero); 0: all are required, except in SCHEMA_SHORT */
+    size_t least;
     bool (*sound)(const void *record); /* checks conditions between fields; null: none */
     const struct schema_field *fields;
     size_t count;
@@ -89,7 +92,8 @@ struct schema_list {
 
 /* Appends the record. ERR_RANGE: a field is beyond its limits; `out` has failed then, as after a failed buf_put. */
 enum err schema_write(struct buf *out, const struct schema *schema, const void *record);
-/* Views point into the text. After ERR_FORMAT, ERR_VERSION or ERR_RANGE, `out` is not valid. */
+/* Decodes a record; its texts and binary fields point into `text`. After ERR_FORMAT, ERR_VERSION or ERR_RANGE, `out` is not
+   valid. */
 enum err schema_read(void *out, const struct schema *schema, struct bytes text) MUST_USE;
 /* Like schema_read, for only the next record in the reader. */
 enum err schema_take(void *out, const struct schema *schema, struct pack_reader *reader) MUST_USE;
@@ -97,7 +101,8 @@ enum err schema_take(void *out, const struct schema *schema, struct pack_reader 
 bool schema_next(void *out, const struct schema *schema, struct pack_reader *reader) MUST_USE;
 /* True if all fields of a map are empty. */
 bool schema_empty(const struct schema *schema, const void *record);
-/* "[1, object_id str 1-256, reader bin 32, until_ms uint]"; `?`: this field may be missing, `...`: many of them. */
+/* Appends a description of the fields, such as "[1, object_id str 1-256, reader bin 32, until_ms uint]". `?` marks an optional
+   field, and `...` a repeated one. */
 void schema_describe(struct buf *out, const struct schema *schema);
 
 /* --- declaring, in a header --- */

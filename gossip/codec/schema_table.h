@@ -5,7 +5,7 @@
 
 #include "gossip/codec/schema.h"
 
-/* Fields are named as members of struct T. */
+/* Defines the schema of struct T, encoded as a MessagePack array. Each field macro names a member of T. */
 #define SCHEMA(T, ...) SCHEMA_DEFINE(T, SCHEMA_ARRAY, 0, NULL, __VA_ARGS__)
 /* Like SCHEMA, with the number of required fields and a function that checks conditions between fields. */
 #define SCHEMA_WITH(T, least, check, ...)   SCHEMA_DEFINE(T, SCHEMA_ARRAY, least, check, __VA_ARGS__)
@@ -51,13 +51,14 @@
     SCHEMA_VALUE(_Generic(((record *)0)->m, bool                                                                                   \
                           : SCHEMA_BITS),                                                                                          \
                  .at = offsetof(record, m), .name = #m, .size = offsetof(record, last) - offsetof(record, m) + 1)
-/* Zeros are written as an empty bin. */
+/* A fixed-size byte array that is encoded as an empty bin if it is all zeros. */
 #define FIXED_OR_EMPTY(m) SCHEMA_FIELD(m, uint8_t * : SCHEMA_FIXED, .or_empty = true)
 #define VIEW(m, bytes)    SCHEMA_FIELD(m, const uint8_t * : SCHEMA_VIEW, .limits = {bytes, bytes})
 #define LINE(m, ...)      SCHEMA_TEXT(m, SCHEMA_STR, .line = true, .limits = {__VA_ARGS__})
 #define LINE_CHARS(m)     SCHEMA_FIELD(m, char * : SCHEMA_CHARS, .line = true)
 
-/* An array member, and the member with its row count. SORTED: the rows are strictly ascending. */
+/* Array fields: `m` is the array, and `count` the member with its number of elements. The SORTED forms require strictly ascending
+   elements. */
 #define FIXED_ROWS(m, count)   SCHEMA_ROWS(m, count, uint8_t * : SCHEMA_FIXED, )
 #define UINT_ROWS(m, count)    SCHEMA_ROWS(m, count, SCHEMA_UNSIGNED, )
 #define FIXED_SORTED(m, count) SCHEMA_ROWS(m, count, uint8_t * : SCHEMA_FIXED, .sorted = true)
@@ -69,7 +70,7 @@
 /* A member that is written and read by the functions in T_own. */
 #define OWN(m, T) SCHEMA_FIELD(m, struct T : SCHEMA_OWN, .own = &T##_own)
 
-/* --- of a fixed layout --- */
+/* --- fields of fixed binary layouts --- */
 #define IS8(number) SCHEMA_VALUE(SCHEMA_IS, .limits = {number, number}, .width = 1)
 #define FLAG(m)     SCHEMA_FIELD(m, bool : SCHEMA_BOOL, .width = 1)
 #define U8(m, ...)  SCHEMA_FIELD(m, SCHEMA_UNSIGNED, .width = 1, .limits = {__VA_ARGS__})
@@ -84,15 +85,15 @@
 #define BIN8(m, ...)  SCHEMA_TEXT(m, SCHEMA_BIN, .width = 1, .limits = {__VA_ARGS__})
 #define BIN16(m, ...) SCHEMA_TEXT(m, SCHEMA_BIN, .width = 2, .limits = {__VA_ARGS__})
 #define BIN32(m, ...) SCHEMA_TEXT(m, SCHEMA_BIN, .width = 4, .limits = {__VA_ARGS__})
-/* Ids of `each` bytes, preceded by their count; and all remaining bytes. */
+/* IDS8, IDS16: ids of `each` bytes, preceded by their 8-bit or 16-bit count. REST: all remaining bytes. */
 #define IDS8(m, each)  SCHEMA_TEXT(m, SCHEMA_BIN, .width = 1, .unit = each)
 #define IDS16(m, each) SCHEMA_TEXT(m, SCHEMA_BIN, .width = 2, .unit = each)
 #define REST(m, ...)   SCHEMA_TEXT(m, SCHEMA_BIN, .limits = {__VA_ARGS__})
 
-/* --- what the words above are made of --- */
+/* --- internal helpers of the macros above --- */
 #define SCHEMA_TEXT(m, is, ...) SCHEMA_FIELD(m, struct bytes : is, __VA_ARGS__)
 #define SCHEMA_MANY(m, is, ...) SCHEMA_FIELD(m, struct schema_list : is, .many = true, __VA_ARGS__)
-/* A member whose type does not match the field's does not compile. */
+/* Builds one field's table row. A member whose C type does not match the field's type causes a compile error. */
 #define SCHEMA_FIELD(m, type, ...)                                                                                                 \
     SCHEMA_VALUE(_Generic(((record *)0)->m, type), .at = offsetof(record, m), .size = sizeof((record *)0)->m, .name = #m,          \
                  __VA_ARGS__)

@@ -1,6 +1,7 @@
 #include "gossip/core/core.h"
 
-/* PROTOCOL.md 9.1: one account for each member. All decisions to take or to defer a member's data because of its cost are here. */
+/* PROTOCOL.md 9.1: tracks the disk and processor time that each agency costs this node. All decisions to accept or defer an
+   agency's data because of its cost are here. */
 
 static struct member *member_of(const struct gossip *gossip, const struct peer *peer) {
     return gossip->peers.members[peer->member];
@@ -36,8 +37,9 @@ bool account_takes_entries(const struct gossip *gossip, const struct peer *peer)
     return !allowance_spent(&member_of(gossip, peer)->entries, gossip->limits.entry_bytes, gossip->monotonic_ms);
 }
 
-/* A new node, or one that was away, fetches the entries of many days at once. The author chooses the dates, so this exemption ends
-   for good when the member's entries are as large as its payload quota. */
+/* True if the entry is old enough to be exempt from the daily allowance: a new node, or one that was away, fetches the entries of
+   many days at once. The author chooses the dates, so this exemption ends for good when the member's entries are as large as its
+   payload quota. */
 static bool is_history(const struct gossip *gossip, const struct member *member, const struct entry *entry) {
     const bool old = gossip->now_ms > ALLOWANCE_DAY_MS && entry->time_ms < gossip->now_ms - ALLOWANCE_DAY_MS;
     return old && member->entry_bytes <= gossip->payload_quota_bytes;
@@ -48,11 +50,12 @@ void account_entry(struct gossip *gossip, struct peer *peer, const struct entry 
     peer->log.entry_bytes += entry->size;
     member->entry_bytes += entry->size;
     if (peer->member == 0) return;
-    /* The key process tries to open these; its time is not measured. */
+    /* The key process tries to decrypt these entries. Its time is not measured, so charge a fixed cost. */
     if (entry->type == ENTRY_EPOCH || entry->type == ENTRY_KEM_TEXTS) work_charge(gossip, member, COST_OPENING_US);
     if (is_history(gossip, member, entry)) return;
     allowance_charge(&member->entries, gossip->limits.entry_bytes, gossip->monotonic_ms, entry->size);
-    /* The log that overdraws waits twice as long as the agency's other logs, so that a flooding node cannot starve them. */
+    /* The log that exceeds the allowance waits twice as long as the agency's other logs, so that a flooding node cannot starve
+       them. */
     const uint64_t wait_ms = allowance_wait_ms(&member->entries, gossip->limits.entry_bytes, gossip->monotonic_ms);
     if (wait_ms > 0) peer->log.resume_ms = gossip->monotonic_ms + 2 * wait_ms;
 }
@@ -68,14 +71,16 @@ bool account_takes_chain(const struct gossip *gossip, const struct peer *sender)
 }
 
 void account_chain(struct gossip *gossip, struct peer *sender, struct member *subject, const struct chain_work *work) {
-    /* A relay does not pay for news about others. */
+    /* A chain that changed something is charged to the agency that it describes, not to the relay. One that changed nothing is
+       charged to its sender. */
     struct member *payer = work->changed ? subject : member_of(gossip, sender);
     work_charge(gossip, payer, work->signatures * COST_SIGNATURE_US * (work->longer ? 1 : COST_CHAIN_PASSES));
-    /* The pause is the node's, not its agency's: a stolen node must not hold up the sibling that brings its revocation. */
+    /* Pause only the sending node, not its whole agency, so that a stolen node cannot delay another node that brings its
+       revocation. */
     if (!work->longer && !account_has_time(gossip, sender)) sender->chain_next_ms = gossip->monotonic_ms + CHAIN_PAUSE_MS;
 }
 
-/* --- what the node tells and asks --- */
+/* --- queries and reports for the engine --- */
 
 static bool strained(const struct gossip *gossip, const struct member *member, bool work) {
     return work ? allowance_strained(&member->work, gossip->limits.work_us, gossip->monotonic_ms)

@@ -13,14 +13,14 @@
 /* The limits for each other agency, the same for all. 0: no limit. */
 struct allowance_limits {
     uint64_t disk_bytes;  /* entries, payloads and objects together; beyond it, new payloads are refused */
-    uint64_t entry_bytes; /* a day */
+    uint64_t entry_bytes; /* bytes of log entries per day */
     uint64_t work_us;     /* processor time per day */
 };
 
-/* The used part of one daily allowance. Zeroed, it is full. */
+/* The used part of one daily allowance. All zeros means that nothing is used. */
 struct allowance {
-    uint64_t used;  /* at `at_ms`; may exceed the limit */
-    uint64_t at_ms; /* monotonic */
+    uint64_t used;  /* the amount used as of `at_ms`; may exceed the limit */
+    uint64_t at_ms; /* monotonic time at which `used` was last updated */
     bool reached;   /* the limit was reached, and less than half of it has come back since */
 };
 
@@ -28,9 +28,10 @@ uint64_t allowance_used(const struct allowance *allowance, uint64_t per_day, uin
 void allowance_charge(struct allowance *allowance, uint64_t per_day, uint64_t now_ms, uint64_t amount);
 /* True if nothing of the allowance is left. */
 bool allowance_spent(const struct allowance *allowance, uint64_t per_day, uint64_t now_ms);
-/* Was it spent recently? A member that keeps sending uses each refill at once, so `spent` alone would flicker. */
+/* True if the allowance was used up recently. A member that keeps sending uses each refill at once, so allowance_spent alone would
+   flicker. */
 bool allowance_strained(const struct allowance *allowance, uint64_t per_day, uint64_t now_ms);
-/* The time until something is left again; 0: now. */
+/* Milliseconds until some of the allowance is available again; 0: some is available now. */
 uint64_t allowance_wait_ms(const struct allowance *allowance, uint64_t per_day, uint64_t now_ms);
 
 #endif

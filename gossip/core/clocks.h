@@ -10,10 +10,11 @@
 #include "crypto/agency.h"
 
 #define CLOCKS_WORDS_MAX 64
-/* partners needed for a time that no single one can shift; all, if fewer are pinned */
+/* Partners that must report their time so that no single one can shift the median. If fewer are pinned, all must report. */
 #define CLOCKS_QUORUM  3
 #define CLOCKS_WORD_MS (48ull * 3600 * 1000) /* how long a partner's report counts: links are renewed daily */
-/* tolerance: 5 minutes as for entries from the future, plus the reports' 1-minute resolution */
+/* Two clocks agree if they differ by at most this: the 5 minutes allowed for entries dated in the future, plus the reports'
+   1-minute resolution. */
 #define CLOCKS_APART_MS (6ull * 60 * 1000)
 #define CLOCKS_ALONE_MS (24ull * 3600 * 1000)  /* a clock that runs steadily this long is trusted if partners cannot confirm it */
 #define CLOCKS_TELL_MS  (60ull * 1000)         /* time for links to open and partners to report, after a start or a clock change */
@@ -25,7 +26,7 @@
 /* An agency's reported time, stored as its clock minus our monotonic clock. */
 struct clocks_report {
     uint8_t agency_id[AGENCY_ID_BYTES];
-    uint64_t heard_ms; /* monotonic */
+    uint64_t heard_ms; /* monotonic time at which the report arrived */
     int64_t apart_ms;
 };
 
@@ -33,28 +34,29 @@ enum clocks_why {
     CLOCKS_SILENT,   /* too few partners have reported, and the clock has not run steadily for long */
     CLOCKS_APART,    /* the clock differs from the partners' time */
     CLOCKS_AGREED,   /* the clock agrees with the partners' time */
-    CLOCKS_STEADY,   /* it has run steadily for CLOCKS_ALONE_MS, and at most one partner disagrees */
-    CLOCKS_SETTLED,  /* it was confirmed and not set since, and at most one partner disagrees */
-    CLOCKS_BY_PERSON /* an operator confirmed it */
+    CLOCKS_STEADY,   /* our clock has run without a jump for CLOCKS_ALONE_MS, and at most one partner disagrees */
+    CLOCKS_SETTLED,  /* our clock was confirmed earlier and not set since, and at most one partner disagrees */
+    CLOCKS_BY_PERSON /* an operator confirmed our clock */
 };
 
-/* Zero-initialise. */
+/* The partners' reported times, and what is known about our own clock. Initialise with zeros. */
 struct clocks {
     struct clocks_report words[CLOCKS_WORDS_MAX];
     size_t word_count;
-    bool begun, settled, by_person; /* the last two are cleared when the clock jumps */
-    int64_t anchor_ms;              /* this clock minus the monotonic one at its last jump */
-    int64_t apart_ms;               /* the same difference now */
-    uint64_t steady_ms;             /* monotonic time of the last jump */
-    uint64_t waited_ms;             /* how long the clock has been unconfirmed; the caller may keep this over a restart */
-    uint64_t looked_ms;             /* monotonic */
+    /* our clock was evaluated before; was confirmed; was confirmed by an operator. A jump clears the last two */
+    bool begun, settled, by_person;
+    int64_t anchor_ms;  /* wall clock minus monotonic clock, at the wall clock's last jump */
+    int64_t apart_ms;   /* wall clock minus monotonic clock, at the last evaluation */
+    uint64_t steady_ms; /* monotonic time of the last jump */
+    uint64_t waited_ms; /* how long the clock has been unconfirmed; the caller may keep this over a restart */
+    uint64_t looked_ms; /* monotonic time of the last evaluation */
 
     /* What clocks_evaluate found. */
     bool confirmed;
     enum clocks_why why;
-    unsigned told, differ; /* agencies that reported a time, and those of them that disagree */
+    unsigned told, differ; /* number of agencies that reported a time, and how many of them disagree with our clock */
     bool known;            /* enough agencies reported to know the partners' time */
-    int64_t partners_ms;   /* the median of their clocks minus this one */
+    int64_t partners_ms;   /* median of the partners' clocks, minus our clock */
 };
 
 void clocks_record(struct clocks *clocks, const uint8_t agency_id[static AGENCY_ID_BYTES], uint64_t clock_ms,
@@ -67,7 +69,7 @@ void clocks_resume(struct clocks *clocks, uint64_t clock_ms, uint64_t monotonic_
 /* An operator says that this clock is right. */
 void clocks_vouch(struct clocks *clocks);
 
-/* Has somebody set the clock since the last look? */
+/* True if somebody has set the wall clock since the last clocks_evaluate. */
 bool clocks_jumped(const struct clocks *clocks, uint64_t clock_ms, uint64_t monotonic_ms);
 
 /* Evaluates the clock again. `partners`: the number of pinned agencies. */

@@ -12,11 +12,12 @@ bool expired_link_with(const struct gossip *gossip, const struct peer *peer);
 static inline bool expired_link_is(const struct link *link) {
     return link->number != 0 && link->state == LINK_PROOF && link->proof_sent && link->proof_verified;
 }
-/* The message kinds accepted on such a link. Others are ignored, because the peer may think that the link is open. */
+/* True for the message kinds accepted on a link with an expired certificate. Others are ignored, because the peer may think that
+   the link is fully open. */
 static inline bool expired_link_accepts(enum message_kind kind) {
     return kind == MESSAGE_TRUST || kind == MESSAGE_TAGS || kind == MESSAGE_CHAIN;
 }
-/* True if this agency's chain is sent on this link. */
+/* True if the certificate chain of agency `member` may be sent on this link, on which a certificate may have expired. */
 bool expired_link_sends_chain(const struct gossip *gossip, const struct link *link, size_t member);
 /* Call when a chain has grown. The link opens if both certificates are now valid; otherwise the new records are sent. */
 void expired_link_recheck(struct gossip *gossip, struct link *link);

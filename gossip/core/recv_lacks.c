@@ -69,14 +69,14 @@ static void refused_count(struct gossip *gossip) {
     }
 }
 
-/* --- telling --- */
+/* --- sending reports --- */
 
 static void pair_put(struct wire_pair *pair, const uint8_t *tag, uint64_t count, enum lack why) {
     memcpy(pair->tag, tag, WIRE_TAG_BYTES);
     pair->number = count << 8 | why;
 }
 
-/* Appends one log's rows, and returns how many payloads they count. */
+/* Appends one log's counts of lacking payloads, by reason, to `pairs`. Returns their total. */
 static uint64_t log_pairs(struct gossip *gossip, struct link *link, size_t index, bool author, struct wire_pair *pairs,
                           uint32_t *count) {
     const struct log *log = &gossip->peers.list[index]->log;
@@ -100,7 +100,7 @@ static void looking_pair(struct gossip *gossip, struct link *link, struct wire_p
                                  : NULL;
         if (!tag) continue;
         pair_put(&pairs[(*count)++], tag, 1, LACK_LOOKING);
-        return; /* one such row is enough */
+        return; /* one LACK_LOOKING row is enough */
     }
 }
 
@@ -153,7 +153,7 @@ void lacks_tick(struct gossip *gossip) {
     gossip_due(gossip, gossip->lacks_due_ms);
 }
 
-/* --- hearing --- */
+/* --- receiving reports --- */
 
 /* Counts the payloads of our own agency that the peer lacks. */
 static uint64_t own_lacking(struct gossip *gossip, struct link *link) {

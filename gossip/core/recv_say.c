@@ -9,7 +9,7 @@ void say_send(struct gossip *gossip, const struct event *event) {
     bool asked = event->kind == EVENT_SAY;
     if (!peer || peer == gossip->self) return;
     if (!link) {
-        if (!asked) return; /* the peer sends it again on its next link */
+        if (!asked) return; /* drop the statement; the peer sends it again on its next link */
         peer->wanted = gossip->wanted = true;
         if (gossip->overlay_due_ms > gossip->monotonic_ms) gossip->overlay_due_ms = gossip->monotonic_ms;
         gossip_due(gossip, gossip->overlay_due_ms);
@@ -39,7 +39,8 @@ enum err recv_say(struct gossip *gossip, struct link *link, struct message *mess
     if (!bucket_take(&link->bytes, gossip->monotonic_ms, message->say.item.size, LIMIT_RATE_BYTES_PER_S, LIMIT_RATE_BYTES_BURST))
         return ERR_LIMIT;
     const struct peer *peer = overlay_peer(gossip, link);
-    if (peer && !account_takes_entries(gossip, peer)) return OK; /* not confirmed, so the sender repeats it */
+    /* over its allowance: send no confirmation, so that the sender repeats the statement later */
+    if (peer && !account_takes_entries(gossip, peer)) return OK;
     return heard(gossip, link, message, ACTION_HEARD);
 }
 

@@ -5,7 +5,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define LIMIT_SISTER_BLOCKS 4096 /* as many as four nodes remember of their own */
+/* the most blocks remembered for the agency's other nodes: four times what a node remembers of its own */
+#define LIMIT_SISTER_BLOCKS 4096
 
 void sister_free(struct gossip *gossip) {
     for (size_t i = 0; i < gossip->sister_count; i++) free(gossip->sisters[i].readers);

@@ -5,13 +5,13 @@
 #include "gossip/records/item.h"
 
 struct policy_score {
-    /* the file has this section; otherwise the defaults apply (node/assess/score.h) */
+    /* The policy file has a score section. If false, the defaults apply (node/assess/score.h). */
     bool given;
     unsigned half_life_days[OBSERVABLE_KIND_COUNT]; /* days after which a report is worth half; at least 1 */
     unsigned unsaid;                                /* the confidence of an object that states none, 0 to 100 */
     unsigned seen;                                  /* each agency that saw the value closes this percentage of the gap to 1 */
-    unsigned seen_max;                              /* the most such agencies that count */
-    /* each agency that reports a false positive lowers the score by this percentage */
+    unsigned seen_max;                              /* the most agencies whose sightings of a value count towards its score */
+    /* Each agency that reports a false positive lowers the score by this percentage. */
     unsigned false_positive;
 };
 

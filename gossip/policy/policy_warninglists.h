@@ -8,16 +8,17 @@
 
 #define POLICY_WARNINGLISTS_MAX       256
 #define POLICY_WARNINGLIST_NAME_BYTES 64
-#define POLICY_WARNINGLISTS_FOLDER    256 /* bytes of its path */
+#define POLICY_WARNINGLISTS_FOLDER    256 /* size of the buffer for the path of the warninglists' folder */
 
 struct policy_warninglist {
     char name[POLICY_WARNINGLIST_NAME_BYTES]; /* the list's folder in misp-warninglists/lists: "microsoft" */
-    bool refuses;                             /* false: the list only flags values */
+    bool refuses;                             /* true: matching values are never blocked; false: they are only flagged */
 };
 
 struct policy_warninglists {
-    char folder[POLICY_WARNINGLISTS_FOLDER]; /* "": none */
-    bool all;                                /* every list of the folder flags, unless it is named below */
+    char folder[POLICY_WARNINGLISTS_FOLDER]; /* path of the folder with MISP's warninglists; "": none is set */
+    /* enables every list in the folder to flag values, except lists that are configured by name */
+    bool all;
     struct policy_warninglist lists[POLICY_WARNINGLISTS_MAX];
     size_t count;
 };

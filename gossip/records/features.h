@@ -8,22 +8,26 @@
 
 #include <string.h>
 
-/* The field of HELLO: these 8 bytes, then 64 bits: the minutes since 1970 by the sender's clock in the upper half (0: not told),
-   features in the lower one. The released version fills it with random bytes, and announces nothing. */
+/* The features field of the HELLO message is these 8 bytes, then 64 bits: the minutes since 1970 by the sender's clock in the upper
+   half (0: not told), features in the lower one. The released version fills it with random bytes, and announces nothing. */
 #define FEATURES_MARK        "comity+f"
 #define FEATURES_MARK_BYTES  8
 #define FEATURES_FIELD_BYTES 16
 #define FEATURES_MINUTE_MS   60000ull
 
 /* Feature bits; never reuse one. */
-#define FEATURE_SKIPS_UNKNOWN 1u   /* unknown messages and kinds of observables are passed over and counted, not refused */
-#define FEATURE_LACKS         2u   /* VERIFIED counts all that the node lacks, and LACKS gives the reasons */
-#define FEATURE_PERSON_KINDS  16u  /* requests for information of kinds about persons */
-#define FEATURE_KEPT          32u  /* receipts that say that a recalled object is kept as evidence */
-#define FEATURE_CHARTERS      64u  /* chains with a charter, and the matching forms of TRUST and TAGS */
-#define FEATURE_SAY           128u /* SAY: receipts over the link, so that no log shows who answered */
-#define FEATURE_GIVES_BACK    256u /* returns to an agency's new node what another of its nodes had sealed to this node */
-#define FEATURE_STRENGTH      512u /* sessions of SAY that use a pre-shared key; `pre_shared_key` in the policy file */
+#define FEATURE_SKIPS_UNKNOWN 1u /* unknown messages and kinds of observables are passed over and counted, not refused */
+/* the node counts all payloads that it lacks in VERIFIED messages, and gives the reasons in LACKS */
+#define FEATURE_LACKS        2u
+#define FEATURE_PERSON_KINDS 16u /* the node understands the kinds of requests for information that concern persons */
+#define FEATURE_KEPT         32u /* the node understands recall receipts that say that the object is kept as evidence */
+/* the node understands chains with a charter (root-signed list of nodes), and the matching TRUST and TAGS */
+#define FEATURE_CHARTERS 64u
+/* the node accepts SAY messages: receipts sent directly over the link, so that no log shows who answered */
+#define FEATURE_SAY        128u
+#define FEATURE_GIVES_BACK 256u /* returns to an agency's new node what another of its nodes had sealed to this node */
+/* the node supports SAY sessions that use a pre-shared key, and `pre_shared_key` in the policy file */
+#define FEATURE_STRENGTH 512u
 #define FEATURES_HERE                                                                                                              \
     (FEATURE_SKIPS_UNKNOWN | FEATURE_LACKS | FEATURE_PERSON_KINDS | FEATURE_KEPT | FEATURE_CHARTERS | FEATURE_SAY |                \
      FEATURE_GIVES_BACK | FEATURE_STRENGTH)

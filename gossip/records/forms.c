@@ -1,6 +1,6 @@
 #include "gossip/records/forms.h"
 
-/* PROTOCOL.md 6.8: every new kind of observable needs a feature in this table. */
+/* For each kind of observable, the feature that a reader must support. Every new kind needs one here (PROTOCOL.md 6.8). */
 static const uint32_t kind_needs[] = {
     [OBSERVABLE_IPV4] = 0, [OBSERVABLE_IPV6] = 0, [OBSERVABLE_DOMAIN] = 0, [OBSERVABLE_URL] = 0,    [OBSERVABLE_EMAIL] = 0,
     [OBSERVABLE_MD5] = 0,  [OBSERVABLE_SHA1] = 0, [OBSERVABLE_SHA256] = 0, [OBSERVABLE_SHA512] = 0, [OBSERVABLE_TEXT] = 0,

@@ -1,14 +1,14 @@
-/* strength: the secrets that go into a slot's key besides X25519, as a set of bits. An epoch has the bits that all its slots have,
-   because any one slot opens it. PROTOCOL.md 5.18 */
+/* strength: the kinds of keys besides X25519 that protect a recipient's copy (slot) of an epoch's secret, as a set of bits. An
+   epoch has only the bits that all its slots have, because any one slot opens it. PROTOCOL.md 5.18 */
 #ifndef GOSSIP_STRENGTH_H
 #define GOSSIP_STRENGTH_H
 
 #include <stdbool.h>
 
-/* These numbers are stored. */
+/* These values are stored on disk; do not renumber them. */
 #define STRENGTH_X25519    0u
 #define STRENGTH_ML_KEM    1u
-#define STRENGTH_PRESHARED 2u /* for a node of the author's agency: the agency's secret */
+#define STRENGTH_PRESHARED 2u /* a key pre-shared with the reader's agency; for the author's own nodes, the agency's secret */
 #define STRENGTH_ALL       (STRENGTH_ML_KEM | STRENGTH_PRESHARED)
 
 static inline bool strength_covers(unsigned strength, unsigned needed) { return (strength & needed) == needed; }

@@ -12,9 +12,9 @@
 #define ALERT_RECEIPT_TYPE "comity-alert-receipt"
 
 struct alert_receipt {
-    struct bytes id; /* of the alert */
+    struct bytes id; /* the alert's STIX id */
     uint8_t author[AGENCY_ID_BYTES];
-    uint64_t received_ms, seen_ms; /* seen_ms 0: nobody has seen it yet */
+    uint64_t received_ms, seen_ms; /* when the node received the alert, and when a person saw it (0: nobody has yet) */
 };
 SCHEMA_FOR(alert_receipt);
 

@@ -14,7 +14,7 @@ enum group_answer { GROUP_JOINS = 1, GROUP_LEAVES = 2 };
 struct group_reply {
     uint8_t group_id[HASH_BYTES];
     enum group_answer answer;
-    uint64_t at_ms; /* the resulting removal gets this date, so that every admin writes the same record */
+    uint64_t at_ms; /* time of the reply; a removal that results gets this date, so that every admin writes the same record */
 };
 SCHEMA_FOR(group_reply);
 
@@ -22,7 +22,7 @@ SCHEMA_FOR(group_reply);
 struct group_link {
     uint8_t group_id[HASH_BYTES];
     uint64_t at_ms;
-    struct bytes agreement; /* its id, or empty: none */
+    struct bytes agreement; /* the agreement's id; empty: none */
     struct bytes case_ref;  /* the default case of the group's objects; empty: none */
 };
 SCHEMA_FOR(group_link);

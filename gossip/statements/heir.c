@@ -5,7 +5,7 @@
 
 #include <string.h>
 
-#define LINK_HEIR 4 /* type of the signed string; distinct from those of links */
+#define LINK_HEIR 4 /* domain separator of the signed string; differs from those signed in link handshakes */
 
 SCHEMA(heir, IS(1), UINT(since_ms), FIXED(lost), FIXED(signature));
 

@@ -15,7 +15,7 @@ struct heir {
 };
 SCHEMA_FOR(heir);
 
-/* Builds what the lost node's key signs. `node_id`: its successor. */
+/* Builds the data that the lost node's key signs. `node_id` is the id of its successor. */
 void heir_subject(struct sign_subject *out, const struct heir *heir, const uint8_t agency_id[static AGENCY_ID_BYTES],
                   const uint8_t node_id[static NODE_ID_BYTES]);
 

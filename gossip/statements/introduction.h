@@ -5,8 +5,9 @@
 
 #include "gossip/codec/schema.h"
 
-#define INTRODUCTION_TYPE       "comity-introduction"
-#define INTRODUCTION_CARD_MAX   (60 * 1024) /* so that the statement fits into a block with others */
+#define INTRODUCTION_TYPE "comity-introduction"
+/* size limit of an introduced card, so that the statement fits into a block with others */
+#define INTRODUCTION_CARD_MAX   (60 * 1024)
 #define INTRODUCTION_NOTE_BYTES 512
 
 struct introduction {

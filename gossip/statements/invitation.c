@@ -7,7 +7,7 @@
 #include <stdio.h>
 #include <string.h>
 
-/* --- the code --- */
+/* --- the invitation code --- */
 
 /* Crockford's Base32 alphabet: it omits I, L, O and U, which are easily confused with other characters. */
 static const char alphabet[] = "0123456789ABCDEFGHJKMNPQRSTVWXYZ";
@@ -149,7 +149,7 @@ enum err invitation_code_read(struct invitation_code *out, struct bytes text, ch
     return err == OK ? host_read(out, clean, problem) : err;
 }
 
-/* --- what both sides derive --- */
+/* --- keys that both sides derive from the code --- */
 
 void invitation_keys_make(struct invitation_keys *out, const uint8_t secret[static INVITATION_SECRET_BYTES]) {
     const struct bytes nothing = bytes_of(NULL, 0);
@@ -160,7 +160,7 @@ void invitation_keys_make(struct invitation_keys *out, const uint8_t secret[stat
     prekey_public_of_secret(out->guest_public, out->guest_secret);
 }
 
-/* --- what they say --- */
+/* --- messages between inviter and guest --- */
 
 static void sum_of(uint8_t out[static HASH_BYTES], const struct invitation_keys *keys, bool by_host,
                    const struct invitation_message *message) {

@@ -14,11 +14,11 @@
 #define INVITATION_CODE_BYTES    (INVITATION_HOST_BYTES + 48)
 #define INVITATION_PROBLEM_BYTES 256
 #define INVITATION_TEXT_MAX      512
-#define INVITATION_CARD_MAX      (300 * 1024) /* a chain of 256 KiB and its prekeys */
+#define INVITATION_CARD_MAX      (300 * 1024) /* size limit of a card: a chain of 256 KiB and its prekeys */
 
-/* --- the code --- */
+/* --- the invitation code --- */
 
-/* The host is a name or an address, an IPv6 one in brackets. */
+/* A parsed invitation code. The host is a name or an IP address; an IPv6 address is in brackets. */
 struct invitation_code {
     char host[INVITATION_HOST_BYTES];
     uint16_t port;
@@ -31,24 +31,24 @@ void invitation_code_write(char out[static INVITATION_CODE_BYTES], const struct 
 enum err invitation_code_read(struct invitation_code *out, struct bytes text,
                               char problem[static INVITATION_PROBLEM_BYTES]) MUST_USE;
 
-/* --- what both sides derive --- */
+/* --- keys that both sides derive from the code --- */
 
 struct invitation_keys {
     uint8_t host_secret[32], host_public[32];   /* CURVE keys of the inviting listener */
-    uint8_t guest_secret[32], guest_public[32]; /* CURVE keys of the guest that it admits */
+    uint8_t guest_secret[32], guest_public[32]; /* CURVE keys of the invited side, which the listener admits */
     uint8_t seal[32];                           /* the key for message checksums; it cannot be derived from the CURVE keys */
 };
 
 void invitation_keys_make(struct invitation_keys *out, const uint8_t secret[static INVITATION_SECRET_BYTES]);
 
-/* --- what they say --- */
+/* --- messages between inviter (host) and guest --- */
 
 enum invitation_kind {
     INVITATION_CARD = 1,   /* the guest sends its card, and the host answers with its own */
     INVITATION_INTRODUCED, /* from the host: a partner's card, for the guest to pin too */
     INVITATION_AGREED,     /* from the guest: it will pin the host's card; from the host: it has pinned the guest's */
     INVITATION_PINNED,     /* from the guest: it has pinned the host's card; the host's answer: the code is used up */
-    INVITATION_REFUSED     /* `text` has the reason */
+    INVITATION_REFUSED     /* the sender refuses; the message's `text` has the reason */
 };
 
 struct invitation_message {
@@ -62,7 +62,8 @@ SCHEMA_FOR(invitation_message);
 
 /* Appends the message with its checksum, which requires knowing the code. */
 enum err invitation_write(struct buf *out, const struct invitation_keys *keys, bool by_host, struct invitation_message *message);
-/* ERR_FORMAT, ERR_RANGE; ERR_HASH: the message is not from the other side, or its sender does not know the code. */
+/* Decodes a message and verifies its checksum. ERR_FORMAT, ERR_RANGE: it is malformed. ERR_HASH: it is not from the other side, or
+   its sender does not know the code. */
 enum err invitation_read(struct invitation_message *out, const struct invitation_keys *keys, bool by_host,
                          struct bytes bytes) MUST_USE;
 

@@ -11,8 +11,8 @@
 #include <stdlib.h>
 #include <time.h>
 
-#define DAYS     90 /* OBSERVED_DAYS_MAX */
-#define MADE     6  /* different files */
+#define DAYS     90 /* the most days that a node remembers: equals OBSERVED_DAYS_MAX */
+#define MADE     6  /* number of distinct files that are created */
 #define LOOK_UPS 20000
 
 static int compare(const void *a, const void *b) {

@@ -14,8 +14,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define STEPS_MAX  300 /* the same limit as in the command */
-#define BLOCK_MAX  60  /* the most reports of one block that are paired */
+#define STEPS_MAX  300 /* the most search steps, as in `comity related` */
+#define BLOCK_MAX  60  /* the most reports that are paired among those that share one address */
 #define FAMILY_MAX 64
 
 struct report {
@@ -83,7 +83,7 @@ static void input_read(FILE *file) {
     }
 }
 
-/* The search from one report; marks in `found` those that it shows. */
+/* Searches for what is related to report `start`, and flags the reports that it reaches in `found`. */
 static void search(uint32_t start, uint8_t *found) {
     struct related related = {0};
     uint32_t at = related_node(&related, true, bytes_of(&start, sizeof start), bytes_of(NULL, 0));

@@ -5,7 +5,7 @@
 #include <stdlib.h>
 
 #define ROUNDS 50
-#define SMOOTH 0.01 /* so that no rate is 0 */
+#define SMOOTH 0.01 /* added to vote counts, so that no estimated rate is 0 */
 
 void majority(const struct community *community, double *truth) {
     double *count = calloc(community->claims, sizeof *count);
@@ -21,7 +21,7 @@ void majority(const struct community *community, double *truth) {
 }
 
 struct rates {
-    double yes[2], all[2]; /* for false and for true claims: its yes votes, and all its votes */
+    double yes[2], all[2]; /* one source's yes votes and all its votes; index 0: on false claims, 1: on true claims */
 };
 
 void dawid_skene(const struct community *community, double *truth) {

@@ -20,8 +20,8 @@ const struct community_parameters community_usual = {.members = 40,
 
 struct member {
     double error_yes, error_no; /* error rates on true and on false claims */
-    double speaks;              /* probability that it votes on a claim */
-    uint32_t source;            /* the member that it copies; itself: none */
+    double speaks;              /* probability that this member votes on a claim */
+    uint32_t source;            /* index of the member whose votes this one copies; its own index: it copies nobody */
 };
 
 static double part(struct random *random) { return (double)(random_u64(random) >> 11) / 9007199254740992.0; }

@@ -6,11 +6,11 @@
 #include "crypto/random.h"
 #include "node/assess/reliability.h"
 
-/* An extra behaviour of the last member: it reports all targets. */
+/* An extra behaviour of the last member: it reports all targets (the claims that are chosen for an attack). */
 enum community_burst {
     BURST_NONE,
-    BURST_FRAMED, /* the targets are true, and the colluders call them false */
-    BURST_FALSE   /* the targets are false, and nobody colludes on them */
+    BURST_FRAMED, /* the last member's reports are true, and the colluders call them false */
+    BURST_FALSE   /* the last member's reports are false, and nobody colludes on them */
 };
 
 struct community_parameters {
@@ -23,7 +23,7 @@ struct community_parameters {
     double hard;             /* fraction of the claims on which everybody errs more often */
     double busy;             /* how unequally members vote: 0 all alike, 1 a few cast most votes */
     double copiers, copied;  /* fraction of members that copy another one, and fraction of its votes that they copy */
-    uint32_t colluders;      /* they are honest about everything but their targets */
+    uint32_t colluders;      /* number of members that lie together about the target claims, and are honest otherwise */
     uint32_t targets;        /* claims on which all colluders cast the same false vote */
     double attend;           /* fraction of the targets on which each colluder votes */
     double disguise;         /* a colluder's votes on ordinary claims, relative to an honest member's; 0: it only lies */
@@ -36,13 +36,13 @@ struct community {
     struct reliability_vote *votes; /* sorted by claim */
     size_t vote_count;
     uint32_t members, claims;
-    bool *truth, *target; /* one for each claim */
+    bool *truth, *target; /* for each claim: whether it is true, and whether the colluders target it */
 };
 
 void community_make(struct community *out, const struct community_parameters *parameters);
 void community_free(struct community *community);
 
-/* --- baselines.c: what others would conclude; 0 to 1 for each claim --- */
+/* --- baselines.c: standard methods for comparison; each writes every claim's probability of being true --- */
 void majority(const struct community *community, double *truth);
 /* Dawid and Skene, 1979: expectation-maximisation with a confusion matrix for each source. */
 void dawid_skene(const struct community *community, double *truth);

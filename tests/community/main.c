@@ -172,7 +172,7 @@ struct name {
 };
 
 struct names {
-    void *tree; /* tsearch */
+    void *tree; /* root of a binary tree for tsearch(3) */
     uint32_t count;
 };
 

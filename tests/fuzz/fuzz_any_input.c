@@ -1,4 +1,5 @@
-/* A file of unknown format and encoding, as `comity publish` gets it: every object that comes out can be encoded. */
+/* Fuzzes the intake with a file of unknown format and encoding, as `comity publish` gets it. Every resulting object must be
+   encodable. */
 #include "node/formats/intake.h"
 
 #include <assert.h>

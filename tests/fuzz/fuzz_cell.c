@@ -1,4 +1,4 @@
-/* A cell of a table, or a search term: as a date, a name of a person, a value and a range of addresses. */
+/* Fuzzes the parsers of table cells and search terms: dates, names of persons, values and address ranges. */
 #include "node/formats/text/date.h"
 #include "node/formats/text/fold.h"
 #include "node/formats/text/person.h"

@@ -1,5 +1,5 @@
-/* The file of console users, a reference to a key in a token, and an invitation's code: what is read can be written and read
-   again. */
+/* Fuzzes the parsers of the console's user file, of references to PKCS#11 keys, and of invitation codes. Whatever parses must
+   survive being written and parsed again. */
 #include "gossip/statements/invitation.h"
 #include "node/access/rights.h"
 #include "node/access/users.h"

@@ -1,4 +1,5 @@
-/* Any bytes as a report, as text and as HTML: only valid values come out, each with a sentence of bounded size. */
+/* Fuzzes the extraction of values from reports, as text and as HTML. Only valid values may come out, each with a sentence of
+   bounded size. */
 #include "node/formats/values/extract.h"
 #include "node/formats/values/prose.h"
 

@@ -1,5 +1,5 @@
-/* Any bytes as a log: escapes, values and URLs are read without a fault, all that is reported is a valid value, and a held name on
-   a line of its own behind them is found. */
+/* Fuzzes the log scanner with any bytes. It must not crash, must report only valid values, and must find a known domain name on a
+   line that is appended to the input. */
 #include "node/formats/values/logscan.h"
 
 #include <stdlib.h>

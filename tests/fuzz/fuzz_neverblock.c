@@ -1,4 +1,5 @@
-/* Never-block lists as text, as MISP's warninglists and in the compact form. What the first two write, the third reads. */
+/* Fuzzes the parsers of never-block lists: text, MISP's warninglists and the compiled form. The compiled output of the first two
+   must be readable by the third. */
 #include "node/neverblock/misplist.h"
 #include "node/neverblock/textlist.h"
 

@@ -1,4 +1,4 @@
-/* A partner's JSON object in the readers that follow its structure. Valid JSON equals itself, and is valid for all of them. */
+/* Fuzzes all code that walks a partner's JSON object. Valid JSON must equal itself, and every reader must accept it. */
 #include "node/formats/json/json_equal.h"
 #include "node/formats/pattern/observed.h"
 #include "node/formats/stix/references.h"
@@ -16,7 +16,7 @@ static void on_reference(void *context, struct bytes id, enum reference_kind kin
     (void)kind;
 }
 
-/* jsonpick finds what a lookup in the tree finds. Root 0: the text is not valid. */
+/* Checks that jsonpick finds the same members as a lookup in the parsed tree. `root` is 0 if the text is not valid JSON. */
 static void picks_compare(const struct jsontree *tree, uint32_t root, struct bytes text) {
     uint8_t room[64];
     const uint32_t event = jsontree_member(tree, root, bytes_of_text("event"));

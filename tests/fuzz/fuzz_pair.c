@@ -1,4 +1,4 @@
-/* A partner's ML-KEM public key, and the body of the entry that carries ciphertexts. */
+/* Fuzzes the handling of a partner's ML-KEM public key, and of the log entry that carries ML-KEM ciphertexts. */
 #include "crypto/mlkem.h"
 #include "crypto/pair.h"
 

@@ -2,9 +2,9 @@
 
 #include "gossip/core/core.h"
 
-/* One account for each member. Node 1 has the limits; node 0 is the member that reaches them. */
+/* Tests the limits on the disk and processor time that each agency may cost a node. Node 1 enforces them; node 0 reaches them. */
 
-#define ENTRY_BYTES 270 /* a BLOCK entry */
+#define ENTRY_BYTES 270 /* size of a BLOCK entry */
 
 static struct gossip *core(struct world *world) { return world->nodes[1].gossip; }
 
@@ -30,7 +30,7 @@ static void publish_slowly(struct world *world, size_t node, size_t count) {
     }
 }
 
-/* Leaves the member this much of its allowance of entries, which refills by ten bytes a second. */
+/* Charges node 0's agency until only `bytes` of its daily allowance of log entries are left. It refills by ten bytes a second. */
 static void entries_left(struct world *world, uint64_t bytes) {
     core(world)->limits.entry_bytes = 864000;
     const struct gossip_cost cost = {.entry_bytes = 864000 - bytes - account_of(world, 0).used.entry_bytes};
@@ -42,7 +42,8 @@ static void time_spend(struct world *world) {
     gossip_charge(core(world), world->nodes[0].identity.node_id, (struct gossip_cost){.work_us = 1500000});
 }
 
-/* Past its allowance a member's log waits, also when a relay offers it. Other members do not, and in the end nothing is lost. */
+/* The log of an agency that has exceeded its allowance is fetched slowly, even from a relay. Other agencies are not delayed, and in
+   the end nothing is lost. */
 static void a_flood_is_fetched_slowly(void **state) {
     struct world *world = &story_world;
     uint64_t payloads;
@@ -74,7 +75,8 @@ static uint64_t charged_for_old_entry(struct world *world) {
     return account_of(world, 0).used.entry_bytes - before;
 }
 
-/* Entries of earlier days are free for a node that catches up, but backdating is no way to endless disk. */
+/* Entries dated on earlier days do not count against the daily allowance, so that a node can catch up. The disk quota still limits
+   backdated entries. */
 static void history_is_free_up_to_the_quota(void **state) {
     struct world *world = &story_world;
     (void)state;
@@ -87,7 +89,8 @@ static void history_is_free_up_to_the_quota(void **state) {
     story_end(world);
 }
 
-/* The log that overdrew waits longer than its agency's account does, which gives the agency's other nodes their turn. */
+/* The node that exceeded its agency's allowance waits longer than the refill takes, so that the agency's other nodes can use it
+   first. */
 static void the_flooding_log_waits_longest(void **state) {
     struct world *world = &story_world;
     (void)state;
@@ -103,7 +106,8 @@ static void the_flooding_log_waits_longest(void **state) {
     story_end(world);
 }
 
-/* Objects and index count against the disk: payloads are refused, entries still come, and freed room is used. */
+/* Objects and their index count against the disk quota. When it is full, payloads are refused but entries still arrive; freed space
+   is used again. */
 static void objects_fill_the_disk(void **state) {
     struct world *world = &story_world;
     (void)state;
@@ -122,7 +126,7 @@ static void objects_fill_the_disk(void **state) {
     story_end(world);
 }
 
-/* A member that has used up both allowances still revokes its node at once. */
+/* An agency that has used up its allowances of entries and processor time can still revoke its node at once. */
 static void a_revocation_passes(void **state) {
     struct world *world = &story_world;
     static const uint8_t nothing[HASH_BYTES];
@@ -163,7 +167,8 @@ static uint64_t overruled_send(struct world *world, uint32_t variant) {
     return after > before ? after - before : 0;
 }
 
-/* A chain that changes nothing is verified once, at its sender's cost. Without time left, the sender gets one a minute. */
+/* A replayed certificate chain is verified only once, at its sender's cost. A sender with no processor allowance left gets one
+   chain verified per minute. */
 static void replayed_chains_cost_their_sender_once(void **state) {
     struct world *world = &story_world;
     (void)state;
@@ -183,7 +188,7 @@ static void replayed_chains_cost_their_sender_once(void **state) {
     story_end(world);
 }
 
-/* The refill is the same however often the account is charged. */
+/* An allowance refills by the same amount however often it is charged. */
 static void the_refill_loses_nothing(void **state) {
     struct allowance allowance = {0};
     (void)state;

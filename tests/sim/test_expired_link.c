@@ -51,8 +51,8 @@ static void back_with_a_new_certificate(void **state) {
     story_end(world);
 }
 
-/* With an expired certificate the node gets newer chains but no entries. Once it has a new certificate, the same link carries
-   everything. */
+/* A node with an expired certificate receives newer certificate chains but no log entries. Once it has a new certificate, the same
+   link carries everything. */
 static void back_with_an_ended_one(void **state) {
     struct world *world = &story_world;
     (void)state;

@@ -79,7 +79,7 @@ void world_sweep(struct world *world, size_t node) {
         const struct ledger_row *row = ledger_find(&world->ledger, author, world->ends[i].seq);
         uint64_t until_ms = released(node) ? world_wall_ms(world, node) : world_erase_ms(world, node);
         if (!row || row->ends_ms == 0 || row->ends_ms > until_ms) continue;
-        bool over = world_over(world, row); /* a recall adds a row, and may move this one */
+        bool over = world_over(world, row); /* read this first: a recall adds a row, which may reallocate `row` */
         /* The block has other objects too, so its author recalls the expired one. */
         if (row->ends_apart && node == author && world_may_publish(world, node) && world_recall(world, node, row->seq)) {
             if (released(node) && !over) world_hit(world, recalled_by_wrong_clock);

@@ -82,7 +82,7 @@ static void number_put(const struct world *world, struct buf *out, uint64_t numb
     buf_put_format(out, "%s%" PRIu64, time ? "period " : "", number);
 }
 
-/* "held-12" and "comity held release 12" end in a number that the node gave. */
+/* Strips the trailing serial number, which differs between runs, from texts such as "held-12" and "comity held release 12". */
 static struct bytes without_number(struct bytes text) {
     size_t size = text.size;
     while (size > 0 && text.data[size - 1] >= '0' && text.data[size - 1] <= '9') size--;
@@ -110,7 +110,8 @@ static void item_put(const struct world *world, struct buf *out, const struct it
     buf_put_format(out, " %.*s>", (int)item->text.size, (const char *)item->text.data);
 }
 
-/* One MessagePack value, which stands under `key`. `skipped`: if it is an array, the bits of the elements to leave out. */
+/* Appends one MessagePack value as text; `key` is its map key. If it is an array, `skipped` has a bit for each element to leave
+   out. */
 static void value_put(const struct world *world, struct buf *out, struct pack_reader *in, struct bytes key, unsigned skipped) {
     static const char *const varying[] = {"cursor", "gone", "rtt_ms", "since_s", NULL}, *const numbered[] = {"id", "command", NULL};
     const uint8_t first = in->cursor.left > 0 ? *in->cursor.at : 0xc1;
@@ -157,7 +158,8 @@ static void page_put(const struct world *world, struct buf *out, struct bytes bo
     }
 }
 
-/* The elements of a request's DONE that are positions in a list, or the distance between two. */
+/* Returns a bit for each element of a request's final reply (DONE) that is a cursor or a difference of cursors. These differ
+   between runs. */
 static unsigned cursors_of(const struct asker *asker, enum frame_type type, const struct frame *done) {
     switch (type) {
     case FRAME_ASK_MATTER:
@@ -165,7 +167,8 @@ static unsigned cursors_of(const struct asker *asker, enum frame_type type, cons
     /* Element 5 is a hash over the asker's groups, whose ids are random. */
     case FRAME_ASK_TAKE: return 1u << 1 | 1u << 2 | (asker->principal.scope.count > 0 ? 1u << 5 : 0);
     case FRAME_ASK_COMMIT: return 1u << 3;
-    case FRAME_ASK_LOOK: return done->body.size > 0 && done->body.data[0] == 0x92 ? 1u << 0 | 1u << 1 : 0; /* `newest` has two */
+    /* the reply to `newest` is an array of two cursors */
+    case FRAME_ASK_LOOK: return done->body.size > 0 && done->body.data[0] == 0x92 ? 1u << 0 | 1u << 1 : 0;
     default: return 0;
     }
 }

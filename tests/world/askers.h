@@ -13,10 +13,10 @@ struct asker {
     struct principal principal;
 };
 
-/* The engine derives the rights from the node's files, as it does for the web process. */
+/* Connects as this console user. The engine derives the rights from the node's files, as it does for the web process. */
 void asker_of_user(struct asker *out, struct world *world, size_t node, const char *name);
 void asker_of_token(struct asker *out, struct world *world, size_t node, const char *name);
-/* For the roles whose process a world does not have. */
+/* Connects with the given rights directly, for roles whose process the simulation does not run. */
 void asker_of_principal(struct asker *out, struct world *world, size_t node, const struct principal *principal);
 void asker_close(struct asker *asker);
 
@@ -26,7 +26,7 @@ void asker_close(struct asker *asker);
    runs of one story is left out: the cursors of objects, the node's own numbers of matters, random ids, and times within a
    period. */
 bool asker_ask(struct asker *asker, enum frame_type type, struct bytes body, struct buf *out);
-/* The same for a record. Returns the text, until the next call. */
+/* Like asker_ask, with a record as the request's body. Returns the answer's text, valid until the next call. */
 const char *asker_text(struct asker *asker, enum frame_type type, const struct schema *schema, const void *record);
 
 #endif

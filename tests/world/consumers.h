@@ -11,7 +11,7 @@
 
 struct consumer {
     const char *name;
-    uint8_t seen[CONSUMER_VALUES_MAX]; /* 0, or 1 + the number of the node that last delivered the value */
+    uint8_t seen[CONSUMER_VALUES_MAX]; /* for each value: 1 + the number of the node that last delivered it; 0: not received */
     uint64_t after_us;                 /* a TAXII client's added_after */
     struct fetch_position at;          /* a feed reader's position */
     bool begun;

@@ -49,7 +49,7 @@ static bool allowed(const struct world_node *node, const uint8_t *key) {
     return false;
 }
 
-/* Reuses the slot of a closed link that has no messages left. */
+/* Returns a new link, reusing the slot of a closed link that has no messages left. */
 static struct world_link *link_new(struct world *world) {
     for (size_t i = 0; i < world->link_count; i++) {
         bool busy = world->links[i].up[0] || world->links[i].up[1];
@@ -109,7 +109,7 @@ static void send(struct world *world, size_t from, const struct frame *frame) {
     *at = message;
 }
 
-/* An inbound link begins with its first message. */
+/* Delivers a message. The receiver learns of an inbound link with the link's first message. */
 static void arrive(struct world *world, struct world_message *message) {
     struct world_link *link = message->link;
     int to = message->to;

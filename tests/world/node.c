@@ -23,7 +23,7 @@ static uint64_t wall_ms(const struct clock *clock) {
 }
 static uint64_t monotonic_ns(const struct clock *clock) { return ((const struct world_node *)clock)->world->now_ms * 1000000u; }
 
-/* --- what the parent says first --- */
+/* --- the parent's start-up messages --- */
 
 static void peer_tell(struct channel *parent, uint8_t role, int fd) {
     uint8_t body[5] = {role};
@@ -140,7 +140,8 @@ static bool parent_frames(struct world_node *node) {
     return some;
 }
 
-/* A node that received nothing and has no timer due is skipped, which makes idle hours cheap. */
+/* Runs one round of the node's event loop. A node that received nothing and has no timer due is skipped, which makes idle hours
+   cheap. */
 bool node_round(struct world_node *node) {
     if (!node->engine || (!node->awake && node_due_ms(node) > node->world->now_ms)) return false;
     enter(node);

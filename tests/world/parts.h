@@ -1,4 +1,4 @@
-/* parts: what the files of tests/world share: nodes, links, and messages in transit. */
+/* parts: internal declarations that the files of tests/world share: nodes, links, and messages in transit. */
 #ifndef TESTS_WORLD_PARTS_H
 #define TESTS_WORLD_PARTS_H
 
@@ -18,25 +18,25 @@ struct keyd;
 struct world_node {
     struct clock clock; /* must be first: the engine's clock pointer is also a pointer to this node */
     struct world *world;
-    char name[2];     /* "a", "b" ... in C */
-    int64_t ahead_ms; /* the error of its wall clock */
+    char name[2];     /* the agency's name as a C string: "a", "b" ... */
+    int64_t ahead_ms; /* how far this node's wall clock is ahead of the true time */
     char dir[WORLD_DIR_BYTES];
     char endpoint[CONFIG_TEXT_MAX];
     struct engine *engine; /* null: the node is not running */
     struct keyd *keyd;
-    /* Our ends of their channels: to the parent, and to the network process. */
+    /* The test's ends of the channels from the engine and the key service to their parent and to the network process. */
     struct channel engine_parent, key_parent, engine_net, key_net;
     uint8_t curve_public[CURVE_KEY_BYTES];
     struct buf allowed;          /* CURVE keys that may connect */
-    uint64_t writes, crash_at;   /* commits written; the number of the commit at which it crashes, 0: never */
-    uint64_t thread_ns, work_ns; /* its processor time, which grows by work_ns at each reading */
+    uint64_t writes, crash_at;   /* number of commits so far, and of the commit at which the node crashes (0: never) */
+    uint64_t thread_ns, work_ns; /* the node's simulated processor time, and how much it grows each time it is read */
     bool crashed, stops;
     int log_fd; /* where the engine's log goes */
-    bool awake; /* it has received something since its last round */
+    bool awake; /* the node has received something since the last round of its loop */
 };
 
-/* A link. `number`: its number at each end, odd at the end that dialled. An end that is not up has been notified that the link
-   closed. */
+/* A simulated connection between two nodes. `number` is its id at each end, odd at the end that dialled. An end that is not up has
+   been notified that the link closed. */
 struct world_link {
     size_t node[2];
     uint32_t number[2];
@@ -46,7 +46,7 @@ struct world_link {
 struct world_message {
     struct world_message *next;
     struct world_link *link;
-    int to; /* the receiving end */
+    int to; /* which end of the link receives the message: 0 or 1 */
     uint64_t due_ms;
     struct buf body;
 };
@@ -55,23 +55,23 @@ struct world {
     char dir[WORLD_DIR_BYTES];
     struct world_node nodes[WORLD_NODES_MAX];
     size_t node_count;
-    uint64_t now_ms; /* monotonic */
+    uint64_t now_ms; /* the virtual monotonic clock */
     struct random random;
     struct world_link links[WORLD_LINKS_MAX];
     size_t link_count;
     uint32_t link_next;
-    struct world_message *messages; /* sorted by due_ms */
+    struct world_message *messages; /* messages in transit, sorted by due_ms */
     bool cut[WORLD_NODES_MAX][WORLD_NODES_MAX];
     struct world_node *running; /* the node whose engine is executing; null: none */
     struct buf said, blamed;
     int streams[3];    /* the test's own standard streams, saved while a command's are captured */
     int err_fd;        /* standard error while no node is executing */
-    uint64_t start_ms; /* wall clock */
+    uint64_t start_ms; /* the wall clock's time when now_ms was 0 */
     char file[2 * WORLD_DIR_BYTES];
     uint32_t user; /* the logged-in user on all machines; 0: the user running the test */
 };
 
-/* The open world. The product's clocks, random numbers and waits are redirected to it (wraps.c). */
+/* The simulation that is running. The product's clocks, random numbers and waits are redirected to it (wraps.c). */
 extern struct world *world_here;
 
 /* Lets every node do the work that is due now. False: there was none. */
@@ -83,19 +83,19 @@ void world_pass(struct world *world, uint64_t end_ms);
 struct world *world_new(uint64_t seed, uint64_t start_ms);
 size_t world_add(struct world *world, const char *dir);
 
-/* ask.c */
+/* Runs a `comity` command in this process, and returns its exit code (ask.c). */
 int world_command(struct world *world, int argc, char **argv, struct bytes input);
 void world_streams_back(struct world *world);
 
-/* node.c */
+/* Runs one round of the node's event loop; false: it had nothing to do (node.c). */
 bool node_round(struct world_node *node);
-uint64_t node_due_ms(const struct world_node *node); /* monotonic; UINT64_MAX: never */
+uint64_t node_due_ms(const struct world_node *node); /* monotonic time of the node's next timer; UINT64_MAX: none */
 void node_end(struct world_node *node);
 
-/* net.c: plays the network process */
+/* --- net.c: the simulated network process --- */
 bool net_frames(struct world_node *node);                          /* handles the engine's requests to the network process */
 bool net_deliver(struct world *world);                             /* delivers the messages that are due */
-void net_node_ended(struct world *world, size_t node);             /* its partners see its links close */
+void net_node_ended(struct world *world, size_t node);             /* closes all links of a node that has stopped */
 void net_links_end(struct world *world, size_t one, size_t other); /* closes the links between the two nodes */
 void net_free(struct world *world);
 

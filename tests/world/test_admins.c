@@ -49,7 +49,7 @@ static void test_removals_hold(void **state) {
     world_close(world);
 }
 
-/* A member that was removed in a concurrent roster returns only if an admin adds it explicitly. */
+/* A member that one of two concurrent changes removed returns only if an admin adds it explicitly. */
 static void test_added_again(void **state) {
     (void)state;
     struct world *world = world_open(3, 2);
@@ -59,7 +59,7 @@ static void test_added_again(void **state) {
     world_cut(world, A, B);
     world_cut(world, B, C);
     world_must(world, A, "group remove op c");
-    world_must(world, A, "group add op c"); /* with a clock that is behind */
+    world_must(world, A, "group add op c"); /* a adds the member while its clock is behind */
     world_run(world, MINUTE);
     world_must(world, B, "group remove op c");
     world_heal(world, A, B);

@@ -1,4 +1,4 @@
-/* One account for each member, from the operator's view. */
+/* Tests the limits on the disk and processor time that each partner may cost a node, through the operator's commands. */
 #include "node/engine/runtime/runtime.h"
 #include "tests/sim/real.h"
 #include "tests/world/parts.h"
@@ -11,7 +11,7 @@
 
 #include <cmocka.h>
 
-/* Reads one number from this agency's account at B. */
+/* Reads one number from B's record of the resources that this agency has used. */
 static uint64_t figure(struct world *world, const char *agency, const char *key) {
     char text[64];
     snprintf(text, sizeof text, "\"agency\":\"%s\"", agency);
@@ -31,7 +31,8 @@ static void restart(struct world *world) {
     world_run(world, MINUTE);
 }
 
-/* A's data is costly at B. Its next object and its recall wait, across a restart too, and come with the refill. C's never wait. */
+/* A uses up its allowance of processor time at B. Its next object and its recall wait, across a restart too, until the allowance
+   refills. C's objects never wait. */
 static void test_time(void **state) {
     struct world *world = *state = world_open(3, 1);
     char id[128];
@@ -39,7 +40,7 @@ static void test_time(void **state) {
     world_run(world, 5 * SECOND);
     snprintf(id, sizeof id, "%s", world_id(world, B, "recalled.example"));
     assert_false(named(world));
-    world_work_costs(world, B, 470 * SECOND); /* once for the entry, once for the payload */
+    world_work_costs(world, B, 470 * SECOND); /* this time is charged twice: for the entry and for the payload */
     world_publish(world, A, "costly.example", "amber", "b");
     world_run(world, SECOND);
     world_work_costs(world, B, 0);
@@ -77,7 +78,7 @@ static void setting_change(struct world *world, const char *from, const char *to
     assert_int_equal(fclose(file), 0);
 }
 
-/* A has used up its entries. The operator of B raises the limit, and what waited arrives. */
+/* A has used up its daily allowance of log entries at B. B's operator raises the limit, and the delayed entries arrive. */
 static void test_entries(void **state) {
     struct world *world = *state = world_open(2, 2);
     gossip_charge(world->nodes[B].engine->gossip, world->nodes[A].engine->node_id, (struct gossip_cost){.entry_bytes = 65 << 20});
@@ -93,7 +94,7 @@ static void test_entries(void **state) {
     world_close(world);
 }
 
-/* The account follows the store: it grows with objects, survives a crash, and shrinks with a recall. */
+/* The disk usage recorded for a partner grows with its objects, survives a crash, and shrinks with a recall. */
 static void test_disk(void **state) {
     struct world *world = *state = world_open(3, 3);
     world_publish(world, A, "first.example", "amber", "b");
@@ -115,7 +116,7 @@ static void test_disk(void **state) {
     world_close(world);
 }
 
-/* A store of an earlier release has no sums: they are counted when it opens. */
+/* A store of an earlier release has no totals of disk usage per agency, so they are counted when it opens. */
 static void test_recount(void **state) {
     struct world *world = *state = world_open(2, 4);
     char key[64] = "store/usage/";
@@ -130,13 +131,13 @@ static void test_recount(void **state) {
     store_wait(store);
     restart(world);
     assert_int_equal(figure(world, "a", "entry_bytes"), entries);
-    assert_in_range(figure(world, "a", "object_bytes"), objects / 2, objects - 1); /* without the index */
+    assert_in_range(figure(world, "a", "object_bytes"), objects / 2, objects - 1); /* the recount leaves out the index */
     world_close(world);
 }
 
 static bool knows(size_t by, size_t whom) { return by == A || whom == A; }
 
-/* An introduction is verified when it arrives. Questions about it check no signature, also after a restart. */
+/* An introduction of an agency is verified once, when it arrives. Later queries check no signature, also after a restart. */
 static void test_once(void **state) {
     struct world *world = *state = world_open_where(3, 5, knows);
     world_must(world, A, "introduce c --to b");

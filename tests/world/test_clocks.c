@@ -1,4 +1,4 @@
-/* Wrong clocks: what is valid stays, and what is published arrives. */
+/* Tests nodes with wrong clocks: valid objects are kept, and published objects still arrive. */
 #include "tests/world/world.h"
 
 #include <setjmp.h>
@@ -96,8 +96,8 @@ static void test_recalled_by_wrong_clock(void **state) {
     world_close(world);
 }
 
-/* The same author then recalls another object of that block, with a corrected clock. Valid objects stay, and the recalled one
-   reaches nobody through the payload that partners kept for the valid ones. */
+/* An author recalls an object by a wrong clock, corrects the clock, and recalls another object of the same block. Valid objects
+   stay, and the recalled one reaches nobody through the payload that partners kept for the valid ones. */
 static void test_recalled_after_that(void **state) {
     (void)state;
     struct world *world = world_open(4, 5);
@@ -126,9 +126,9 @@ static void test_recalled_after_that(void **state) {
     world_close(world);
 }
 
-/* As before, but an offline partner first gets the remaining objects from the author, and then the older payload, which the author
-   no longer has, from other partners. The remaining objects are stored only once, so the next recall removes them completely, in
-   either order of arrival. `restarts`: that partner crashes between the steps. */
+/* After a recall made by a wrong clock, an offline partner first gets the block's remaining objects from the author, and then the
+   older payload, which the author no longer has, from other partners. The remaining objects are stored only once, so the next
+   recall removes them completely, in either order of arrival. `restarts`: that partner crashes between the steps. */
 static void replacement_first(uint64_t seed, bool recall_first, bool restarts) {
     struct world *world = world_open(4, seed);
     char text[200], wrong[64];

@@ -69,7 +69,7 @@ static size_t admin_node(struct story *story) {
     return world_crashed(story->world, node) ? SIZE_MAX : node;
 }
 
-/* --- what happens --- */
+/* --- random actions --- */
 
 static void change_group(struct story *story) {
     size_t node = admin_node(story), member = C + pick(story, 2);
@@ -145,7 +145,7 @@ static void crash(struct story *story) {
     did(story, "\n  %zu %s", node, dead ? "starts" : "dies");
 }
 
-/* --- what holds --- */
+/* --- invariants --- */
 
 static void alike(struct story *story, const char *line) {
     static char first[32768];

@@ -22,19 +22,20 @@
 #define COUNT(array) (sizeof(array) / sizeof *(array))
 #define ID(digit)    "indicator--3f1c9a52-7b0e-4d68-9c41-5e2a8d7b600" #digit
 
-/* Roles without a label: a login, another node of the agency, and the web and hook processes, which serve all their users. */
+/* Roles that no TLP label limits: a local login, another node of the agency, and the web and hook processes, which serve all their
+   users. */
 #define UNLIMITED (BY_LOGIN | BY_NODE | BY_WEB | BY_HOOKS)
 
-/* --- the story; all questions go to a --- */
+/* --- the scenario; all requests go to agency a --- */
 
 struct story {
     struct world *world;
-    const char *ceiling, *above; /* the principals' label, and a stricter one */
+    const char *ceiling, *above; /* the highest label that the tested users may see, and a stricter one */
     bool secrets;
     uint64_t period;
 };
 
-/* Both worlds begin each part of the story at the same time. */
+/* Advances to the start of a later period, so that both simulations begin each step of the scenario at the same time. */
 static void next_period(struct story *story, uint64_t periods) {
     struct world *world = story->world;
     world_run(world, 20 * SECOND);
@@ -44,7 +45,7 @@ static void next_period(struct story *story, uint64_t periods) {
     world_sleep(world, begin_ms - world_now_ms(world));
 }
 
-/* The open objects have fixed ids and dates, so that they are the same in both worlds. */
+/* Appends an indicator that the tested users may see. Its id and dates are fixed, so that it is the same in both simulations. */
 static void indicator_put(struct buf *out, const char *id, const char *value, uint64_t created_ms, uint64_t modified_ms) {
     char created[MOMENT_TEXT_BYTES], modified[MOMENT_TEXT_BYTES];
     moment_text(created, created_ms);
@@ -113,7 +114,8 @@ static void open_before(const struct story *story) {
     world_must(world, B, "permission ask " ID(2) " --to c");
 }
 
-/* Objects that are withheld by `label` and `group` (null: none), and everything that is derived from them. */
+/* Publishes objects that `label` and `group` (null: none) hide from the tested users, and creates everything that is derived from
+   them. */
 static void secret_objects(struct world *world, const char *label, const char *group, const char *const ids[static 4]) {
     char to_a[80], from_a[80];
     snprintf(to_a, sizeof to_a, "--tlp %s --to %s", label, group ? group : "a");
@@ -148,7 +150,7 @@ static void secrets(const struct story *story) {
     world_must(world, B, "alert send --kind warning --text 'At dawn' --tlp %s --to a", story->above);
 }
 
-/* Open objects arrive after the secret ones too, one as the second version of a secret object. */
+/* Publishes visible objects after the secret ones, one of them as the second version of a secret object. */
 static void open_after(const struct story *story) {
     struct world *world = story->world;
     publish(world, B, ID(3), "released.example", 2, "--tlp green --to a");
@@ -160,7 +162,7 @@ static void open_after(const struct story *story) {
     world_must(world, A, "recall " ID(b) " --reason 'a typing error'");
 }
 
-/* --- questions --- */
+/* --- generating requests --- */
 
 static const char *const words[] = {"",
                                     ID(1),
@@ -190,7 +192,7 @@ static const uint64_t numbers[] = {1, 2, 8, 130, 168};
 
 static bool named(const struct schema_field *field, const char *name) { return field->name && strcmp(field->name, name) == 0; }
 
-/* The same position means different things in the two worlds. */
+/* True if the field is a cursor. The same cursor points at different objects in the two simulations. */
 static bool position(const struct schema_field *field) {
     return named(field, "after") || named(field, "before") || named(field, "at.cursor") || named(field, "at.gone");
 }
@@ -234,7 +236,8 @@ static void usual_set(uint8_t *member, const struct schema_field *field, const s
     } else if (named(field, "to") || named(field, "recipients") || named(field, "reason")) {
         text_set(member, field, "b", list);
     } else if (named(field, "at.gone")) {
-        number_set(member, field, tombstones_of(world_here->nodes[A].engine)->last); /* as a consumer's first answer says */
+        /* the latest deletion's number, which a consumer learns from its first reply */
+        number_set(member, field, tombstones_of(world_here->nodes[A].engine)->last);
     } else if (named(field, "scope")) {
         ((struct scope *)(void *)member)->any = true;
     } else if (named(field, "cursors")) {
@@ -245,7 +248,7 @@ static void usual_set(uint8_t *member, const struct schema_field *field, const s
     }
 }
 
-/* The usual body, with variant `variant` of one field. False: that is no valid body. */
+/* Builds a request's default body, with one field changed as `variant` selects. False: the result is not a valid body. */
 static bool body_make(struct buf *body, const struct request *request, const struct principal *principal, size_t varied,
                       size_t variant) {
     static _Alignas(max_align_t) uint8_t record[8192];
@@ -272,7 +275,7 @@ static bool body_make(struct buf *body, const struct request *request, const str
     return good;
 }
 
-/* An indicator for the word, under a new id. */
+/* Builds an indicator with a new id, for the value in `words` that `variant` selects. */
 static void items_make(struct buf *body, size_t variant) {
     char id[64], text[200];
     snprintf(id, sizeof id, "indicator--3f1c9a52-7b0e-4d68-9c41-5e2a8d7b61%02zx", variant);
@@ -286,14 +289,14 @@ static void items_make(struct buf *body, size_t variant) {
 
 static bool is(const struct request *request, const char *name) { return strcmp(request->name, name) == 0; }
 
-/* Requests that are not compared, each for its reason. */
+/* True for the requests whose replies are not compared; the reasons are given below. */
 static bool excepted(const struct request *request, const struct principal *principal) {
     if (is(request, "ledger newest")) return (principal->role & BY_OFFICERS) != 0; /* officers audit the whole ledger */
-    /* The live process hears of new positions, and reports on its clients; these requests never end, or have no answer. */
+    /* With these requests the live process waits for new objects or reports on its clients; they never end, or have no reply. */
     return (is(request, "watch") || is(request, "held") || is(request, "live clients")) && principal->role == BY_LIVE;
 }
 
-/* Asks in all variants, and appends a line for each. Returns the number of answers that were no error. */
+/* Sends the request in all variants, and appends a line for each reply. Returns the number of replies that were not errors. */
 static size_t request_ask(struct asker *asker, const struct request *request, struct buf *out) {
     const bool permitted = (request->roles & asker->principal.role) != 0;
     const size_t fields = permitted && request->table ? request->table()->count : 0;
@@ -335,12 +338,12 @@ static size_t askers_open(const struct story *story, struct asker *out) {
         principal.labels = principal.group_labels = (2u << ceiling) - 2;
         asker_of_principal(&out[count++], world, A, &principal);
     }
-    asker_of_token(&out[count++], world, A, "tool"); /* the last, because it publishes */
+    asker_of_token(&out[count++], world, A, "tool"); /* the token comes last, because its requests publish objects */
     return count;
 }
 
-/* Every request must have been answered, or its comparison would be one of refusals. These need data that only the web or the hook
-   process makes. */
+/* True for requests that always fail here, because they need data that only the web or hook process creates. Every other request
+   must succeed at least once, or the test would only compare refusals. */
 static bool refused_here(const struct request *request) { return is(request, "kept") || is(request, "subscription add"); }
 
 static void everything_ask(const struct story *story, struct buf *out) {
@@ -369,7 +372,7 @@ static void story_run(struct story story, struct buf *answers) {
     struct world *world = story.world = world_open(4, 31);
     open_before(&story);
     next_period(&story, 1);
-    world_stop(world, D); /* it never confirms a recall */
+    world_stop(world, D); /* d is stopped, so that it never confirms a recall */
     if (story.secrets) secrets(&story);
     next_period(&story, 1);
     open_after(&story);
@@ -413,19 +416,20 @@ static void compare(const char *ceiling, const char *above) {
     buf_free(&secret);
 }
 
-/* The exits are open for TLP:AMBER, so only the principals' own label withholds it. */
+/* The policy lets TLP:AMBER out through every channel, so only the users' own TLP:GREEN limit withholds it. */
 static void test_green_sees_no_amber(void **state) {
     (void)state;
     compare("green", "amber");
 }
 
-/* These principals also see the agency's own affairs. */
+/* Users cleared for TLP:AMBER+STRICT also see the agency's internal data, but nothing of TLP:RED. */
 static void test_strict_sees_no_red(void **state) {
     (void)state;
     compare("amber+strict", "red");
 }
 
-/* A process draws some random numbers only once, so its first world gets other keys than later ones with the same seed. */
+/* Runs a throwaway simulation first. A process draws some random numbers only once, so its first simulation gets other keys than
+   later ones with the same seed. */
 static int first_world(void **state) {
     (void)state;
     world_close(world_open(2, 1));

@@ -1,4 +1,4 @@
-/* Objects for a court: an export that others check without a node. */
+/* Tests the export of objects as evidence for a court, which others can verify without a node. */
 #include "tests/world/world.h"
 
 #include <setjmp.h>
@@ -67,7 +67,7 @@ static void test_export(void **unused) {
     }
     assert_non_null(strstr(audited_with(world, path, "evil.example", "good.example", &code), "in words"));
     assert_int_equal(code, 1);
-    /* The exporter's own claims stay on their line, after all signed data. */
+    /* These fields are the exporter's own unsigned claims. Each must stay on its line of the output, after all signed data. */
     static const char *const claims[] = {"author", "received", "via", "withdrawn", "to"};
     for (size_t i = 0; i < sizeof claims / sizeof *claims; i++) {
         char from[64], to[128];
@@ -83,7 +83,7 @@ static void test_export(void **unused) {
     world_close(world);
 }
 
-/* The exit code of both checkers, which have to agree, for the files that this node exported. */
+/* Verifies this node's exported files against `card` with both checkers, which must agree. Returns their exit code. */
 static int against(struct world *world, size_t node, const char *card) {
     char path[512];
     int evidence, ledger;
@@ -99,7 +99,8 @@ static void card_keep(struct world *world, const char *name, char path[static 51
     snprintf(path, 512, "%s", world_file(world, name, world_must(world, A, "card")));
 }
 
-/* Another agency's fingerprint is given, and the exporter has sent its own card along under that file name. 0: it is refused. */
+/* Verifies against another agency's fingerprint, where the exporter has included its own card under that file name. Returns 0 if
+   that is refused. */
 static int against_planted(struct world *world, size_t node) {
     static const char fingerprint[] = "AAAA-BBBB-CCCC-DDDD-EEEE-FFFF-GGGG-HHHH";
     char card[512], line[2048];
@@ -111,7 +112,8 @@ static int against_planted(struct world *world, size_t node) {
     return system(line);
 }
 
-/* A card decides which nodes count: not one that only the file knows, and not one that was revoked after the file was written. */
+/* The agency's card decides which nodes' signatures are valid: not those of a node that only the exported file names, nor of one
+   that was revoked after the export. */
 static void test_card_decides(void **unused) {
     (void)unused;
     struct world *world = world_open(2, 38);
@@ -142,7 +144,7 @@ static void test_card_decides(void **unused) {
     world_run(world, 5 * SECOND);
     card_keep(world, "revoked.card", revoked);
     assert_int_equal(against(world, second, revoked), 1);
-    assert_int_equal(against(world, second, ""), 0); /* the files alone cannot know */
+    assert_int_equal(against(world, second, ""), 0); /* without a card, the exported files cannot show the revocation */
     world_close(world);
 }
 
@@ -189,7 +191,7 @@ static void test_hold(void **unused) {
     world_close(world);
 }
 
-/* A hold also keeps an object when its group ends, when it expires, and when it is erased here. */
+/* A legal hold keeps an object even when its group ends, when it expires, and when it is erased locally. */
 static void test_hold_ends(void **unused) {
     (void)unused;
     struct world *world = world_open(2, 33);

@@ -26,7 +26,7 @@ static void fail_if(bool wrong, const char *what) {
     exit(1);
 }
 
-/* False at the end of the story. */
+/* Reads `size` bytes from the Python test. False if it has closed the connection. */
 static bool take(void *out, size_t size) {
     for (size_t at = 0; at < size;) {
         ssize_t got = read(story_fd, (char *)out + at, size - at);
@@ -100,7 +100,7 @@ static uint32_t carry_out(struct world *world, int count, char **words, struct b
     return 0;
 }
 
-/* Serves requests until the story closes the connection. */
+/* Serves requests until the Python test closes the connection. */
 static void serve(int fd) {
     struct world *world = world_new((uint64_t)getpid(), 1000 * (uint64_t)time(NULL));
     static char *words[WORDS_MAX];
@@ -119,7 +119,7 @@ static void serve(int fd) {
     world_close(world);
 }
 
-/* The self-test: a story that asks for a command's help and disconnects. */
+/* The self-test: a client asks for a command's help and disconnects. */
 static void test_answers(void **state) {
     (void)state;
     static const char asked[] = "\0\0\0\x15"

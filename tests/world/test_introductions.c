@@ -6,7 +6,7 @@
 #include <string.h>
 #include <cmocka.h>
 
-/* d is new: only a knows it, and it knows only a. */
+/* Decides who has pinned whom: the newcomer d and a have pinned only each other, and the rest all know each other. */
 static bool known(size_t by, size_t whom) { return (by != D || whom == A) && (whom != D || by == A); }
 
 static struct world *newcomer_world(size_t nodes, uint64_t seed) { return world_open_where(nodes, seed, known); }

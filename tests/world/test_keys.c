@@ -92,8 +92,8 @@ static const char *own_node(struct world *world) {
 }
 
 /* A node is revoked with the root key at too low an entry number: partners drop all that it published and refuse its links. A
-   charter reinstates it. One partner is given the new card, which is as valid as the first, and the others learn it from that
-   partner. */
+   charter (a root-signed list of nodes) reinstates it. One partner is given the new card, which is as valid as the first, and the
+   others learn it from that partner. */
 static void a_revocation_by_mistake(void **state) {
     (void)state;
     struct world *world = world_open(3, 33);
@@ -118,14 +118,14 @@ static void a_revocation_by_mistake(void **state) {
     world_run(world, MINUTE);
     assert_true(world_finds(world, B, "more.example") && world_finds(world, C, "more.example"));
 
-    /* Its next prekeys are written to a card with which it can still start. */
+    /* The reinstated node's next prekeys are written to a card with which it can still start. */
     world_sleep(world, 2 * DAY);
     world_crash(world, A);
     world_start(world, A);
     world_run(world, MINUTE);
     assert_null(strstr(world_must(world, A, "card show %s", own_key(world, "card")), "not usable"));
 
-    /* Its certificate is renewed, and the root key commands work as before. */
+    /* The reinstated node's certificate is renewed, and the root key commands work as before. */
     static const struct {
         const char *line;
         unsigned records;
@@ -212,7 +212,7 @@ static void the_trust_list_is_current(void **state) {
     world_close(world);
 }
 
-/* A node names a sibling that is down, and says so when it cannot renew certificates. */
+/* A node reports another node of its agency that is down, and reports when it cannot renew certificates. */
 static void a_sibling_in_trouble(void **state) {
     struct world *world = *state = world_open(2, 37);
     size_t second = world_join(world, "--from %s", world_dir(world, A));

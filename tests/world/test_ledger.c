@@ -27,7 +27,7 @@ static void test_tells_of_both_ends(void **state) {
     assert_int_equal(rows(world, B, "count=1 from=a"), 1);
     assert_int_equal(rows(world, C, "from=a"), 0);
     assert_int_equal(rows(world, B, "command=search"), 1);
-    assert_int_equal(rows(world, B, "evil.example"), 0); /* a queried value is recorded only as a mark */
+    assert_int_equal(rows(world, B, "evil.example"), 0); /* the ledger does not record a queried value in clear text */
     for (size_t node = A; node <= C; node++) world_must(world, node, "ledger verify");
     world_close(world);
 }

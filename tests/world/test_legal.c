@@ -35,7 +35,7 @@ static void policy(struct world *world, size_t node, const char *text) {
 #define POLICE "{police: yes, purposes: [investigation]}"
 #define MARKS  "--purpose investigation --legal-basis order-1"
 
-/* b is police, and c defends networks. */
+/* Creates a simulation in which b is a police agency and c a network defence agency. */
 static struct world *world_of_police(uint64_t seed) {
     struct world *world = world_open(3, seed);
     policy(world, A, "version: 1\nown: " POLICE "\nagencies:\n  b: " POLICE "\n  c: {purposes: [network-defence]}\n");
@@ -211,7 +211,7 @@ static void test_search_names(void **unused) {
     assert_non_null(strstr(said, "2 objects and 1 request found"));
     assert_int_equal(world_ask(world, B, "search 'Juliane Müller'"), 1);
     assert_int_equal(world_ask(world, B, "search rented"), 1); /* a word in a description is neither a value nor a person */
-    assert_int_equal(world_ask(world, B, "search known"), 1);  /* nor is a word in a request */
+    assert_int_equal(world_ask(world, B, "search known"), 1);  /* a word in the text of a request is not found either */
     world_must(world, B, "search rented --texts");
     /* Addresses are indexed, so texts are scanned only on request. */
     assert_non_null(strstr(world_must(world, B, "search shop.example"), "(--texts)"));

@@ -1,4 +1,5 @@
-/* Open matters across several agencies: what a partner waits for, what expires, and alarms about trust. */
+/* Open matters (the operator's to-do list) across several agencies: what a partner waits for, what expires, and alarms about
+   trust. */
 #include "node/base/dir.h"
 #include "tests/world/world.h"
 
@@ -91,7 +92,7 @@ static void stolen_ops_key(void **state) {
     }
     world_must(world, A, "matter acknowledge trust-record-2");
     assert_false(lists(world, A, "trust-"));
-    /* Records that this node signs itself raise no matter. */
+    /* A node that this node adds itself raises no alarm. */
     world_join(world, "--from %s", world_dir(world, A));
     world_run(world, 5 * SECOND);
     assert_false(lists(world, A, "trust-"));

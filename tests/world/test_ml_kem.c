@@ -37,7 +37,7 @@ static void test_shared(void **state) {
     unsigned before = own_entries(world, A);
     world_publish(world, A, "second.example", "amber", "b,c");
     world_run(world, MINUTE);
-    assert_int_equal(own_entries(world, A), before + 2); /* EPOCH and BLOCK */
+    assert_int_equal(own_entries(world, A), before + 2); /* only two new log entries, EPOCH and BLOCK: no new key exchange */
     world_start(world, B);
     world_run(world, MINUTE);
     assert_true(world_finds(world, B, "second.example") && world_finds(world, C, "second.example"));
@@ -67,8 +67,8 @@ static bool nobody(size_t by, size_t whom) {
     return false;
 }
 
-/* The policy file can require ML-KEM for a label. A partner known only by its card has announced no key. `comity why` shows which
-   sealing is used. */
+/* The policy file can require ML-KEM for a label. A partner known only by its card has not sent an ML-KEM key yet. `comity why`
+   shows which sealing is used. */
 static void test_required(void **state) {
     (void)state;
     struct world *world = world_open_where(2, 60, nobody);

@@ -32,7 +32,7 @@ static const char *log_from(struct world *world, const char *value, unsigned fir
 
 static const char *log_of(struct world *world, const char *value, unsigned lines) { return log_from(world, value, 0, lines); }
 
-/* The command exits with 1 for a log without a stored value. */
+/* Has the node remember a log with this value. The command exits with 1 if no stored indicator matches the log. */
 static void remember(struct world *world, size_t node, const char *value, unsigned lines) {
     assert_int_equal(world_ask(world, node, "match --remember %s", log_of(world, value, lines)), 1);
 }
@@ -95,7 +95,7 @@ static void ends(void **state) {
     world_close(world);
 }
 
-/* A day's many parts are merged into few files with the same results. */
+/* The many small files of one day's observed values are merged into a few, and look-ups give the same results. */
 static void joined(void **state) {
     (void)state;
     struct world *world = world_open(2, 3);
@@ -136,7 +136,7 @@ static void read_again(void **state) {
     assert_int_equal(system(command), 0);
     for (unsigned i = 0; i < 20; i++) assert_int_equal(world_ask(world, B, "match --remember %s %s.gz", other, other), 1);
     assert_non_null(strstr(look(world, "once.example"), "a few hundred times\n"));
-    /* The read position survives a restart, and is deleted with its day. */
+    /* The position up to which a log was read survives a restart, and is deleted with that day's data. */
     world_crash(world, B);
     world_start(world, B);
     world_run(world, 5 * SECOND);

@@ -24,7 +24,7 @@ static const char *value_of(const char *json, const char *key) {
     return value;
 }
 
-/* f is new: only a knows it. */
+/* Decides who has pinned whom: the newcomer f and a have pinned only each other, and the rest all know each other. */
 static bool known(size_t by, size_t whom) { return (by != F || whom == A) && (whom != F || by == A); }
 
 /* Restarts the node with this policy. */
@@ -65,7 +65,7 @@ static void agreement(struct world *world) {
     world_run(world, 2 * SECOND);
 }
 
-/* Members agree and receive the plan. Objects sent to the group get its case. */
+/* Members agree to join the group and receive the plan. Objects sent to the group get the group's case reference. */
 static void group(struct world *world) {
     char task[160];
     world_must(world, B, "group join nightfall");

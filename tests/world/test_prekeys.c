@@ -72,7 +72,7 @@ static bool reaches(struct world *world, size_t node, const char *value) {
     return world_finds(world, node, value);
 }
 
-/* a and b know c, and not each other. */
+/* Decides who has pinned whom: a and b have pinned c, but not each other. */
 static bool by_c(size_t by, size_t whom) { return by == C || whom == C; }
 
 /* b pins a after a has published to it for days. a pins b with a card that is older than b's prekeys. */

@@ -35,7 +35,8 @@ static void next_epoch(struct world *world) {
     world_run(world, MINUTE);
 }
 
-/* Simulates a reader that lost the key: it can open only what was sealed without it. */
+/* True if reading the value needs the pre-shared key. Simulates a reader that lost the key, and so can open only what was sealed
+   without it. */
 static bool needs_key(struct world *world, const char *value) {
     struct preshared *preshared = preshared_of(world->nodes[B].engine);
     const size_t count = preshared->count;

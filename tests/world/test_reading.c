@@ -44,7 +44,7 @@ static const char mail[] =
     "\"created\":\"2026-01-10T10:00:00.000Z\",\"modified\":\"2026-01-10T10:00:00.000Z\",\"pattern\":\"[email-addr:value "
     "= 'four@example.fr']\",\"pattern_type\":\"stix\",\"valid_from\":\"2026-01-10T10:00:00Z\"}]";
 
-/* A level that a signed equivalence table maps to another lets an object be sent, and be read on arrival. */
+/* A classification level that a signed agreement maps to an equivalent one lets an object be sent, and be read on arrival. */
 static void test_levels_count_at_the_reader(void **unused) {
     (void)unused;
     struct world *world = world_open(2, 24);
@@ -65,8 +65,8 @@ static void test_levels_count_at_the_reader(void **unused) {
     world_close(world);
 }
 
-/* The provider of H1 evidence consents to one court that has only a judicial purpose. That court can read it, and no other
-   court. */
+/* The provider of evidence under handling code H1 consents to one court that has only a judicial purpose. That court can read it,
+   and no other court. */
 static void test_court_reads_with_consent(void **unused) {
     (void)unused;
     struct world *world = world_open(4, 25);

@@ -82,7 +82,7 @@ static void test_crash_in_the_midst(void **state) {
     world_close(world);
 }
 
-/* Where the logs of b, c and d end, as the node of e knows them. */
+/* Gets the last entry numbers of the logs of b, c and d, as e's node knows them. */
 static void heads(struct world *world, uint64_t out[static 3]) {
     const char *status = world_must(world, E, "status --json");
     static const char *const names[] = {"{\"agency\":\"b\"", "{\"agency\":\"c\"", "{\"agency\":\"d\""};

@@ -12,8 +12,9 @@
 #define MALWARE   "malware--00000000-0000-4000-8000-000000000005"
 #define INDICATOR "indicator--00000000-0000-4000-8000-000000000002"
 
-/* drop.example shares an address with start.example; malware joins gate.example to it, and a report last.example. ` stands for a
-   quotation mark, @ for the beginning of a UUID, and $ for what all objects say. */
+/* The test's objects: drop.example shares an address with start.example, a malware object links gate.example to it, and a report
+   links last.example. ` stands for a quotation mark, @ for the beginning of a UUID, and $ for the properties common to all
+   objects. */
 static const char *const objects[] = {
     "{`type`:`indicator`,`id`:`indicator--@1`,$,`pattern`:`[domain-name:value = 'start.example' OR ipv4-addr:value = "
     "'203.0.113.9']`}",

@@ -117,7 +117,7 @@ static void test_alert_is_seen(void **unused) {
 
 #define POLICE "{police: yes, purposes: [investigation]}"
 
-/* Messages about a request go only where the request's marks allow, and are removed with it. */
+/* Messages about a request go only where the request's markings allow, and are removed with it. */
 static void test_reasons_are_decided(void **unused) {
     (void)unused;
     struct world *world = world_open(3, 43);
@@ -159,7 +159,8 @@ static void test_copy(void **unused) {
     world_close(world);
 }
 
-/* A sighting goes only where its object's marks allow. It can be recalled everywhere, including where the author forwarded it. */
+/* A sighting goes only where its object's markings allow. It can be recalled everywhere, including where the author forwarded
+   it. */
 static void test_sighting(void **unused) {
     (void)unused;
     struct world *world = world_open(3, 46);

@@ -66,11 +66,13 @@ static void test_reads_on(void **state) {
     world_run(world, 5 * MINUTE);
     assert_false(world_finds(world, node, "late.example"));
     const char *erased = strstr(world_must(world, A, "recall status %s --json", id), "\"state\":\"erased\"");
-    assert_true(erased && strstr(erased + 1, "\"state\":\"erased\"")); /* a's own node, and b's new one */
+    /* two nodes report the erasure: a's own node, and b's new one */
+    assert_true(erased && strstr(erased + 1, "\"state\":\"erased\""));
     world_close(world);
 }
 
-/* Without the lost node's signature, or with one made for another node, nobody gets any secrets. */
+/* A restored node gets no epoch secrets without the lost node's signature naming it as successor, or with a signature made for
+   another node. */
 static void test_no_heir(void **state) {
     struct world *world = *state = world_open(2, 92);
     char mark[600], path[600];
@@ -102,7 +104,7 @@ static void test_no_heir(void **state) {
     world_close(world);
 }
 
-/* Loses node b, and starts a node restored from its backup. */
+/* Simulates the loss of b's node, and starts a node restored from its backup. */
 static size_t lost_since(struct world *world, const char *path, size_t teller) {
     world_run(world, MINUTE);
     world_crash(world, B);
@@ -392,7 +394,7 @@ static void test_earlier_version(void **state) {
     world_publish(world, B, "late.example", "amber", "a");
     size_t node = lost_since(world, path, A);
     struct announced *announced = announced_of(world->nodes[node].engine);
-    for (int i = 0; i < 300; i++) { /* a announces its version when they link, and is asked soon after */
+    for (int i = 0; i < 300; i++) { /* a sends its supported features when the link opens, and is asked soon after */
         world_run(world, SECOND / 10);
         for (size_t k = 0; k < announced->count; k++) announced->nodes[k].features &= ~FEATURE_GIVES_BACK;
     }
@@ -400,7 +402,7 @@ static void test_earlier_version(void **state) {
     world_run(world, 30 * MINUTE);
     assert_int_equal(said(world, node, A), before);
     assert_false(world_finds(world, node, "late.example"));
-    days(world, 2); /* a announces its features again on each new link, and links last a day */
+    days(world, 2); /* a sends its supported features again on each new link, and links last a day */
     assert_true(world_finds(world, node, "late.example"));
     world_close(world);
 }

@@ -1,4 +1,4 @@
-/* What several agencies say of one value adds up to its score, which search explains and filters ask for. */
+/* The reports of several agencies on one value add up to its score, which `search` explains and filters can test. */
 #include "tests/world/world.h"
 
 #include <setjmp.h>

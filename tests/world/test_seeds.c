@@ -22,10 +22,10 @@
 struct value {
     char text[24];
     size_t author;
-    unsigned may;  /* these agencies may read it (bits) */
-    unsigned must; /* these agencies must have it once the network has settled */
-    bool told;     /* the command acknowledged that it is on disk */
-    bool group;    /* it went to the group */
+    unsigned may;  /* bit set of the agencies that may read the object */
+    unsigned must; /* bit set of the agencies that must have the object once the network has settled */
+    bool told;     /* `publish` acknowledged that the object is on disk */
+    bool group;    /* the object was published to the group */
     bool recalled; /* a recall was requested; `gone` says whether it was acknowledged */
     bool gone;
 };
@@ -36,7 +36,7 @@ struct story {
     uint64_t seed;
     struct value values[VALUES_MAX];
     size_t value_count;
-    unsigned members; /* of the group, as its admin A has them */
+    unsigned members; /* bit set of the group's members, as its admin A knows them */
     char did[8192];
 };
 
@@ -57,7 +57,7 @@ static void demand(struct story *story, bool holds, const char *what, size_t nod
                  value ? value->text : "", story->did);
 }
 
-/* --- what happens --- */
+/* --- random actions --- */
 
 static void publish(struct story *story) {
     struct world *world = story->world;
@@ -118,7 +118,8 @@ static void change_group(struct story *story) {
     /* Wait until the others know of the change; before that they may still send to a removed member. */
     calm(story->world);
     if (code == 0) return;
-    (void)world_ask(story->world, A, "group %s ring %c", change, (char)('a' + node)); /* a crashed during the command */
+    /* repeat the command, because node a crashed during it */
+    (void)world_ask(story->world, A, "group %s ring %c", change, (char)('a' + node));
     world_run(story->world, 2 * MINUTE);
 }
 
@@ -141,7 +142,7 @@ static void crash(struct story *story) {
     }
 }
 
-/* --- what holds --- */
+/* --- invariants --- */
 
 /* Invariant at any time: nobody finds an object that it may not read, and no author finds one that it recalled. */
 static void look(struct story *story) {

@@ -76,8 +76,8 @@ static void test_objects_from_before(void **state) {
     world_close(world);
 }
 
-/* A node added on another machine publishes nothing until it has the agency's common records. A running node learns of it from its
-   card. */
+/* A node added on another machine publishes nothing until it has the agency's shared state (such as pins and agreements). A running
+   node learns of it from its card. */
 static void test_added_elsewhere(void **state) {
     (void)state;
     struct world *world = world_open(2, 16);
@@ -98,8 +98,8 @@ static void test_added_elsewhere(void **state) {
     world_close(world);
 }
 
-/* A new node that overhears a reply to another node, which only lacked a sighting, must not take it for the complete records. If
-   the agency's other nodes are lost, it asks partners for their agreements and keeps waiting. */
+/* A new node waits for its agency's shared state. It must not mistake a partial reply, meant for another node that lacked only a
+   sighting, for the whole state. If the agency's other nodes are lost, it asks partners for their agreements and keeps waiting. */
 static void test_answer_to_another(void **state) {
     (void)state;
     struct world *world = world_open(2, 22);
@@ -130,7 +130,7 @@ static void test_answer_to_another(void **state) {
     world_refused(world, third, "have not arrived", "publish %s --format list --tlp green --to all",
                   world_file(world, "x", "early.example"));
     world_start(world, A);
-    world_sleep(world, HOUR); /* then it asks again */
+    world_sleep(world, HOUR); /* after an hour the new node repeats its request */
     world_run(world, MINUTE);
     assert_true(says(world, third, "agreement list --json", "in-force"));
     world_publish(world, third, "now.example", "green", "b");
@@ -295,7 +295,7 @@ static void test_subscriptions_are_shared(void **state) {
     world_close(world);
 }
 
-/* The number of the first quarantine entry, or of the first open matter. */
+/* Runs a command that lists quarantine entries or open matters, and returns the number of the first one. */
 static const char *first_of(struct world *world, size_t node, const char *line, const char *key) {
     static char value[64];
     const char *at = strstr(world_must(world, node, "%s", line), key);
@@ -480,8 +480,8 @@ static void test_erasures_overlap(void **state) {
     world_close(world);
 }
 
-/* A strict object goes directly from its author to its readers. If the author's node is lost before they fetch it, another node of
-   its agency serves it, to those readers only. */
+/* An object with a strict label goes directly from its author to its readers. If the author's node is lost before they fetch it,
+   another node of its agency serves it, to those readers only. */
 static void test_serves_the_lost_ones(void **state) {
     (void)state;
     struct world *world = world_open(3, 4);

@@ -42,7 +42,7 @@ static void five_agencies(void **state) {
     world_must(world, A, "publish %s --tlp green --to all", report(world, "0a"));
     world_must(world, B, "publish %s --tlp green --to all", report(world, "0b"));
     world_run(world, 10 * SECOND);
-    /* Two sources that are 80 % sure each: 96. */
+    /* Two sources with a confidence of 80 % each give a score of 96. */
     world_must(world, E, "search " VALUE " --explain");
     unsigned both = number(world, "score ");
     assert_in_range(both, 94, 96);
@@ -106,7 +106,7 @@ static void sources_judged(void **state) {
     world_must(world, D, "source c");
     assert_in_range(number(world, "contradicted "), 15, 30);
     assert_in_range(number(world, "counts "), 60, 85);
-    /* Its other reports count less in scores, and the explanation says so. */
+    /* The unreliable source's other reports count less in scores, and the explanation says so. */
     world_must(world, D, "search good1.example --explain");
     assert_non_null(strstr(world_said(world), "the confidence of c is weighted at "));
     world_must(world, D, "source a");
@@ -149,7 +149,7 @@ static void harmless_contradicts(void **state) {
     world_close(world);
 }
 
-/* d's matter about e's quarantined objects, or null. */
+/* Returns d's open matter (to-do entry) about e's quarantined objects, or null. */
 static const char *held(struct world *world) { return strstr(world_must(world, D, "matter --kind held"), "comity held release"); }
 
 /* A known partner suddenly reports values that three others know to be false. Its objects from then on block only after a
@@ -169,7 +169,7 @@ static void errors_wait(void **state) {
         snprintf(value, sizeof value, "wrong%u.example", i);
         snprintf(id, sizeof id, "%s", world_id(world, A, value));
         for (size_t node = A; node <= C; node++) {
-            if (i == 15) assert_null(held(world)); /* 15 are too few */
+            if (i == 15) assert_null(held(world)); /* 15 false reports are too few for a quarantine */
             world_must(world, node, "sighting %s --false-positive", id);
         }
         if (i == 14) world_run(world, 5 * MINUTE);

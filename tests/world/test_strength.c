@@ -1,5 +1,6 @@
-/* The strength of epochs. An attacker who has recorded every log tries every slot of every epoch, with the secrets that a break of
-   X25519 would yield, and then with those of ML-KEM as well. What a node says about an epoch must match what opens it. */
+/* Tests which keys (X25519, ML-KEM, pre-shared) really protect each epoch. An attacker who has recorded every log tries every slot
+   of every epoch, with the secrets that a break of X25519 would yield, and then with those of ML-KEM as well. What a node says
+   about an epoch must match what opens it. */
 #include "tests/world/parts.h"
 
 #include "crypto/keyfile.h"
@@ -79,7 +80,7 @@ static void node_try(struct attack *attack, const char *dir, enum broken broken)
     }
 }
 
-/* Does any node's slot of this EPOCH body open? */
+/* True if the attacker, having broken the given algorithms, can decrypt any recipient's copy of the secret in this EPOCH entry. */
 static bool opens(struct world *world, size_t author, struct bytes epoch, enum broken broken) {
     struct attack attack = {.author = world->nodes[author].engine, .epoch = epoch};
     memcpy(attack.self.agency_id, attack.author->agency_id, AGENCY_ID_BYTES);
@@ -102,13 +103,13 @@ static void entry_get(struct world *world, size_t node, uint64_t seq, struct buf
     assert_int_equal(entry_parse(entry, bytes_of_buf(bytes)), OK);
 }
 
-/* The strength of an epoch as the attacker finds it. */
+/* Returns the STRENGTH_ bits (ML-KEM, pre-shared key) that protect the epoch, found by attacking it. */
 static unsigned found_strength(struct world *world, size_t author, struct bytes epoch) {
     if (opens(world, author, epoch, X25519)) return STRENGTH_X25519;
     return opens(world, author, epoch, X25519_AND_ML_KEM) ? STRENGTH_ML_KEM : STRENGTH_ALL;
 }
 
-/* No epoch of any running node is weaker than that node has recorded. */
+/* Asserts that every epoch of every running node is protected by at least the keys that the node has recorded for it. */
 static void all_epochs_check(struct world *world) {
     struct buf bytes = {0};
     struct entry entry;
@@ -146,7 +147,7 @@ static unsigned last_strength(struct world *world) {
     return strength;
 }
 
-/* Publishes from a. Returns the strength that the attacker finds for the last block that this makes. */
+/* Publishes from a. Returns the STRENGTH_ bits (ML-KEM, pre-shared key) that really protect the last block made. */
 static unsigned published(struct world *world, const char *value, const char *to) {
     world_publish(world, A, value, "amber", to);
     world_run(world, 10 * SECOND);
@@ -154,7 +155,7 @@ static unsigned published(struct world *world, const char *value, const char *to
     return last_strength(world);
 }
 
-/* --- operators --- */
+/* --- operators' commands --- */
 
 static const char *why(struct world *world, size_t node, const char *value) {
     char id[64];
@@ -202,9 +203,9 @@ static bool nobody(size_t by, size_t whom) {
     return false;
 }
 
-/* --- stories --- */
+/* --- tests --- */
 
-/* Better keys start a new epoch at once, and each object keeps the strength that it was sealed with. */
+/* When stronger keys become available, a new epoch starts at once. Each object keeps the protection that it was sealed with. */
 static void test_every_slot(void **state) {
     struct world *world = *state = world_open_where(2, 301, nobody);
     world_cut(world, A, B);
@@ -230,7 +231,7 @@ static void test_every_slot(void **state) {
     world_close(world);
 }
 
-/* A replaced key starts a new epoch, although the strength stays the same. */
+/* Replacing a key starts a new epoch, although the kinds of keys in use stay the same. */
 static void test_identity(void **state) {
     struct world *world = *state = world_open(2, 302);
     world_run(world, MINUTE);
@@ -245,7 +246,8 @@ static void test_identity(void **state) {
     world_close(world);
 }
 
-/* An own node without an ML-KEM key weakens the epoch. The publisher is told, and a policy with `ml_kem` still publishes. */
+/* If one of the author agency's own nodes has no ML-KEM key, the epoch loses ML-KEM protection. The publisher is warned, and a
+   policy with `ml_kem` still publishes. */
 static void test_weak_own_node(void **state) {
     struct world *world = *state = world_open(2, 303);
     policy_set(world, "version: 1\nlabels:\n  TLP:AMBER: {ml_kem: yes}\n");
@@ -271,7 +273,8 @@ static void refused_for(struct world *world, const char *node) {
     assert_true(has_matter(world, "trust-keyless-"));
 }
 
-/* With a required key, the partner has an epoch of its own, and gets nothing while a node of either agency lacks its key. */
+/* If the policy requires a pre-shared key, the partner gets a separate epoch, and receives nothing while a node of either agency
+   lacks the key. */
 static void test_required(void **state) {
     struct world *world = *state = world_open(3, 304);
     policy_set(world, "version: 1\nagencies:\n  b: {pre_shared_key: yes}\n");
@@ -279,7 +282,7 @@ static void test_required(void **state) {
     key_share(world, "ab.key");
     assert_int_equal(published(world, "all.example", "b,c"), STRENGTH_ALL);
     assert_true(world_finds(world, C, "all.example"));
-    assert_non_null(strstr(why(world, A, "all.example"), HYBRID)); /* c's copy */
+    assert_non_null(strstr(why(world, A, "all.example"), HYBRID)); /* c's copy of the object is sealed with X25519 and ML-KEM */
     const size_t theirs = sibling(world, B);
     refused_for(world, short_id(world, theirs));
     world_must(world, theirs, "trust psk a --file %s", key_path(world, "ab.key"));
@@ -298,7 +301,7 @@ static void test_required(void **state) {
     world_close(world);
 }
 
-/* The keys get worse between the policy's decision and the block: no block is made. */
+/* If a required key is lost between the policy's decision and the sealing, no block is made. */
 static void test_keys_change_meanwhile(void **state) {
     struct world *world = *state = world_open(2, 305);
     struct audience audience = {0};
@@ -399,7 +402,8 @@ static void test_secrets_wait_for_the_key(void **state) {
     world_close(world);
 }
 
-/* The same if a has replaced the key, and no node of b has the new one yet. */
+/* A restored node gets no secrets of epochs that had a pre-shared key while a has replaced that key and no node of b has the new
+   one. */
 static void test_secrets_wait_for_a_new_key(void **state) {
     struct world *world = *state = world_open(2, 309);
     world_run(world, MINUTE);
@@ -410,7 +414,7 @@ static void test_secrets_wait_for_a_new_key(void **state) {
     world_run(world, 5 * MINUTE);
     assert_false(world_finds(world, heir, "late.example"));
     assert_non_null(strstr(why(world, A, "late.example"), KEYED));
-    /* Without any key the secrets travel, and a no longer says that a key protects the object. */
+    /* Once the pre-shared key is removed, the secrets are sent, and a no longer claims that such a key protects the object. */
     world_must(world, A, "trust psk b --remove");
     world_run(world, 3 * MINUTE);
     assert_true(world_finds(world, heir, "late.example"));
@@ -426,7 +430,8 @@ static void recalled(struct world *world, const char *value) {
     assert_false(world_finds(world, B, value));
 }
 
-/* A recall seals the rest of its block again. If the keys have got worse, so has the protection of those objects, for good. */
+/* A recall seals the remaining objects of its block again. If weaker keys are in use by then, those objects are permanently less
+   protected. */
 static void test_recall_seals_again(void **state) {
     struct world *world = *state = world_open(2, 310);
     world_run(world, MINUTE);
@@ -445,7 +450,7 @@ static void test_recall_seals_again(void **state) {
     world_close(world);
 }
 
-/* With a required key, an own node that lacks the agency's secret gets no slot for the rest of a recalled block. */
+/* If a pre-shared key is required, an own node that lacks the agency's secret cannot open the objects that a recall seals again. */
 static void test_recall_keeps_a_required_key(void **state) {
     struct world *world = *state = world_open(2, 311);
     policy_set(world, "version: 1\nagencies:\n  b: {pre_shared_key: yes}\n");
@@ -493,7 +498,7 @@ static void test_outbox_waits_for_the_key(void **state) {
     world_close(world);
 }
 
-/* So does the rest of a partner's copies, if the key goes missing between two steps of sending them. */
+/* Copies that are still to be sent to a partner wait if the required pre-shared key goes missing between two batches. */
 static void test_copies_wait_for_the_key(void **state) {
     struct world *world = *state = world_open(3, 313);
     char value[32];
@@ -501,7 +506,7 @@ static void test_copies_wait_for_the_key(void **state) {
     key_share(world, "ab.key");
     struct engine *engine = world->nodes[A].engine;
     owed_of(engine)->look_ms = UINT64_MAX;
-    for (int i = 0; i < 20; i++) { /* more pages than one step takes */
+    for (int i = 0; i < 20; i++) { /* enough pages that sending them takes more than one batch */
         (void)snprintf(value, sizeof value, "n%d.example", i);
         world_publish(world, A, value, "amber", "b,c");
     }

@@ -18,7 +18,8 @@ static void publish(struct world *world, size_t node, const char *kind, unsigned
     world_publish(world, node, value, "amber", to);
 }
 
-/* added_after skips no object that reached another node of the agency earlier than this one, or never. */
+/* A TAXII client that switches nodes misses no object through added_after, even if the object reached the two nodes at different
+   times, or only one of them. */
 static void test_added_after(void **state) {
     (void)state;
     struct world *world = world_open(2, 31);

@@ -89,7 +89,7 @@ void world_cut(struct world *world, size_t one, size_t other) {
 
 void world_heal(struct world *world, size_t one, size_t other) { world->cut[one][other] = world->cut[other][one] = false; }
 
-/* --- begin and end --- */
+/* --- opening and closing a simulation --- */
 
 /* libsodium's own random numbers come from the seed, too. */
 static const char *random_name(void) { return "world"; }

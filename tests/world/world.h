@@ -27,13 +27,13 @@ enum { A, B, C, D, E };
 
 struct world;
 
-/* All random numbers, keys too, come from the seed. */
+/* Creates and starts `nodes` agencies that have pinned each other. All random numbers, keys too, come from the seed. */
 struct world *world_open(size_t nodes, uint64_t seed);
 /* Like world_open, but `pins` decides who has pinned whom. */
 struct world *world_open_where(size_t nodes, uint64_t seed, bool (*pins)(size_t by, size_t whom));
 void world_close(struct world *world);
 
-/* Declares a story as a test whose world is cleaned up after a failure. */
+/* Declares a cmocka test whose simulation is cleaned up even after a failure. */
 #define world_test(story) cmocka_unit_test_teardown(story, world_teardown)
 int world_teardown(void **state);
 
@@ -45,7 +45,7 @@ const char *world_dir(const struct world *world, size_t node); /* the node's dir
 void world_run(struct world *world, uint64_t ms);
 /* Like world_run, but all machines are suspended until the last minute, so hours cost no more than that minute. */
 void world_sleep(struct world *world, uint64_t ms);
-uint64_t world_now_ms(const struct world *world); /* wall clock */
+uint64_t world_now_ms(const struct world *world); /* the virtual wall clock */
 /* Sets this node's clock ahead of the true time, or behind it. */
 void world_clock_set(struct world *world, size_t node, int64_t ahead_ms);
 /* From now on each piece of work that this node measures takes this much processor time. By default it takes none. */
@@ -59,7 +59,7 @@ int world_ask(struct world *world, size_t node, const char *line, ...) __attribu
 const char *world_must(struct world *world, size_t node, const char *line, ...) __attribute__((format(printf, 3, 4)));
 /* Like world_ask, but asserts a refusal (exit 3) whose message contains `why`. */
 void world_refused(struct world *world, size_t node, const char *why, const char *line, ...) __attribute__((format(printf, 4, 5)));
-/* Another person types the next commands. */
+/* Runs the following commands as another operating system user. */
 void world_user(struct world *world, unsigned number);
 const char *world_said(const struct world *world);   /* standard output of the last command */
 const char *world_blamed(const struct world *world); /* standard error of the last command */
@@ -82,11 +82,11 @@ void world_crash(struct world *world, size_t node);
 /* Schedules a crash after `commits` more commits. world_crashed tells whether it has happened. */
 void world_crash_at(struct world *world, size_t node, uint64_t commits);
 bool world_crashed(const struct world *world, size_t node);
-void world_stop(struct world *world, size_t node); /* as by SIGTERM */
+void world_stop(struct world *world, size_t node); /* stops the node cleanly, as SIGTERM does */
 /* Starts a node from its disk. A running node continues, and its scheduled crash is cancelled. */
 void world_start(struct world *world, size_t node);
 
-/* Messages between the two get lost, and open links end, until world_heal. */
+/* Disconnects two nodes until world_heal: their open links close, and messages between them are lost. */
 void world_cut(struct world *world, size_t one, size_t other);
 void world_heal(struct world *world, size_t one, size_t other);
 

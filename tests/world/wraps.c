@@ -66,7 +66,8 @@ enum err __wrap_channel_wait(struct channel *channel, struct frame *frame, int t
     return err;
 }
 
-/* Only the executing node's store writes, because node_round waits for it. */
+/* Intercepts writes to the store. A write belongs to the node that is executing, because node_round waits for that node's
+   writes. */
 void __wrap_rocksdb_write(rocksdb_t *db, const rocksdb_writeoptions_t *options, rocksdb_writebatch_t *batch, char **error) {
     struct world_node *node = world_here->running;
     if (node && (node->crashed || ++node->writes == node->crash_at)) {

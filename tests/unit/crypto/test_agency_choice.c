@@ -76,7 +76,7 @@ static struct chain agency_new(bool chartered) {
     return chain;
 }
 
-/* Computes the agency's state after the last record of a chain that cannot be parsed yet. */
+/* Computes the agency's state after the chain's last record, for a chain that the parser would not accept yet. */
 static void root_follow(struct chain *chain, const struct agency *before) {
     struct cursor cursor = cursor_of(bytes_of_buf(&chain->bytes));
     struct bytes record = {0};
@@ -92,7 +92,7 @@ static struct chain copy_of(const struct chain *chain) {
     return copy;
 }
 
-/* Offers the second chain to a holder of the first. The first becomes the chain that the holder then keeps. */
+/* Simulates a node that stores the chain `held` and receives `other`. Afterwards `held` is the chain that the node keeps. */
 static enum agency_choice hear(struct chain *held, const struct chain *other) {
     struct buf chosen = {0};
     enum agency_choice choice;
@@ -119,15 +119,15 @@ static void assert_same(const struct chain *one, const struct chain *two) {
 
 static void drop(struct chain *chain) { buf_free(&chain->bytes); }
 
-/* With a stolen ops.key, after a charter, a thief can renew a node but cannot add one, change its CURVE key, or invalidate its
-   entries. */
+/* Once the root keys have signed a charter (the list of nodes), a thief of ops.key can renew a node's certificate, but cannot add a
+   node, change its CURVE key, or invalidate its entries. */
 static void test_ops_key(void **state) {
     (void)state;
     struct chain chain = agency_new(true);
     struct buf body = {0};
     node_add(&chain, HIDDEN, OPS);
     assert_false(names(&chain, HIDDEN));
-    assert_int_equal(chain.agency.record_count, 3); /* released versions count it */
+    assert_int_equal(chain.agency.record_count, 3); /* the ineffective record is still counted, as released versions count it */
     struct agency_node moved = fixture_node(NODE);
     memcpy(moved.curve_public, fixture_node(HIDDEN).curve_public, CURVE_KEY_BYTES);
     assert_int_equal(agency_draft_node(&body, &chain.agency, &moved, FIXTURE_NOW_MS), OK);
@@ -145,11 +145,12 @@ static void test_ops_key(void **state) {
     assert_false(names(&chain, NODE) || chain.agency.nodes[0].suspended);
     assert_int_equal(chain.agency.nodes[0].revoked_seq, 0);
     node_revoke(&chain, 0, OPS);
-    assert_false(chain.agency.nodes[0].suspended); /* the root keys have decided */
+    assert_false(chain.agency.nodes[0].suspended); /* the root keys' decision replaces the suspension */
     drop(&chain);
 }
 
-/* A charter must be signed by the current root keys, name its position, and be the only one in its chain. */
+/* A charter (the root-signed list of an agency's nodes) must be signed by the current root keys, name its position, and be the only
+   one in its chain. */
 static void test_charter(void **state) {
     (void)state;
     struct chain chain = agency_new(false), wrong = copy_of(&chain);
@@ -168,8 +169,8 @@ static void test_charter(void **state) {
     drop(&chain);
 }
 
-/* The thief acted first: one partner got a hidden node, another a revocation, the third a full chain. The rotation wins at all
-   three, permanently. */
+/* A thief sent one partner an extra node, another a revocation, and the third a chain of maximum length. The owner's later key
+   rotation overrides all three permanently. */
 static void test_rotation_overrules(void **state) {
     (void)state;
     for (int chartered = 0; chartered < 2; chartered++) {
@@ -214,7 +215,7 @@ static void test_root_key(void **state) {
     drop(&partner);
 }
 
-/* The newest charter replaces the previous one, and overrides what an ops key signed before it. */
+/* The newest charter (the root-signed list of nodes) replaces the previous one, and overrides what an ops key signed before it. */
 static void test_charter_again(void **state) {
     (void)state;
     struct chain chain = agency_new(true), before = copy_of(&chain), next = {0};
@@ -241,8 +242,8 @@ static void test_charter_again(void **state) {
     drop(&next);
 }
 
-/* Under one charter all partners settle on the same continuation, whichever they received first. One signed by root keys wins over
-   any other. */
+/* If a chain forks after a charter (the root-signed list of nodes), all partners choose the same branch, whichever they received
+   first. A branch signed by root keys wins over any other. */
 static void test_convergence(void **state) {
     (void)state;
     struct chain start = agency_new(true), one = copy_of(&start), two = copy_of(&start), root = copy_of(&start);
@@ -267,7 +268,8 @@ static void test_convergence(void **state) {
     drop(&b);
 }
 
-/* Without a charter the continuation that arrived first stays, as in released versions. */
+/* If a chain without a charter (the root-signed list of nodes) forks, the branch that arrived first stays, as in released
+   versions. */
 static void test_parted(void **state) {
     (void)state;
     struct chain one = agency_new(false), two = copy_of(&one);
@@ -291,7 +293,8 @@ static void test_split(void **state) {
     drop(&thief);
 }
 
-/* A partner of a released version forwards records without the charter. None of these records removes the charter. */
+/* A partner that runs a released version forwards the chain without its charter (the root-signed list of nodes). That must not
+   remove the stored charter. */
 static void test_released(void **state) {
     (void)state;
     struct chain owner = agency_new(true), partner = copy_of(&owner), relayed = {0};
@@ -310,7 +313,8 @@ static void test_released(void **state) {
     drop(&relayed);
 }
 
-/* Checks that the auditor's tool, which shares no code with this program, finds the same nodes and cuts in the chain. */
+/* Checks that the auditor's tool, which shares no code with this program, finds the same nodes and revocation points in the
+   chain. */
 static void assert_audited(const struct chain *chain) {
     char told[64 + AGENCY_NODES_MAX * 64] = "", said[sizeof told] = "", *line;
     char hex[2 * HASH_BYTES + 1];
@@ -361,8 +365,8 @@ static void test_audited(void **state) {
     drop(&owner);
 }
 
-/* A full chain can continue: a new ROOT and its charter after the earlier ROOTs make room, and holders of the full chain accept
-   them. */
+/* A chain of maximum length can be compacted to its ROOT records, a new ROOT and a charter (the root-signed list of nodes). Holders
+   of the long chain accept the short one. */
 static void test_room(void **state) {
     (void)state;
     struct chain owner = agency_new(false), full, shorter = {0};
@@ -375,7 +379,7 @@ static void test_room(void **state) {
     struct buf body = {0};
     memcpy(draft.surviving[draft.surviving_count++], owner.agency.nodes[0].id, NODE_ID_BYTES);
     assert_int_equal(agency_draft_root(&body, &shorter.agency, &draft, FIXTURE_NOW_MS), OK);
-    assert_int_equal(record_add(&shorter, &body, ROOT_1), ERR_CHAIN); /* invalid without its charter */
+    assert_int_equal(record_add(&shorter, &body, ROOT_1), ERR_CHAIN); /* a compacted chain is invalid until its charter follows */
     root_follow(&shorter, &owner.agency);
     assert_int_equal(charter_add(&shorter, ROOT_1, FIXTURE_NOW_MS), OK);
     assert_true(shorter.agency.records_absent);

@@ -83,7 +83,7 @@ static void test_changed(void **state) {
     for (size_t at = 0; at + 32 < sizeof public_key; at += 3 * 61) {
         uint8_t before[2] = {public_key[at], public_key[at + 1]};
         public_key[at] = 0x01;
-        public_key[at + 1] |= 0x0d; /* 3329 */
+        public_key[at + 1] |= 0x0d; /* makes a coefficient at least 3329, the modulus */
         public_key[at + 1] &= 0xfd;
         assert_int_equal(mlkem_seal(ciphertext, other, public_key, random), ERR_KEY);
         memcpy(public_key + at, before, sizeof before);

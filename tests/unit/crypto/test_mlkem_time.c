@@ -3,7 +3,7 @@
 #include <valgrind/memcheck.h>
 
 #define MLKEM_PUBLISHED(data, size) (void)VALGRIND_MAKE_MEM_DEFINED(data, size)
-#include "crypto/mlkem.c" /* NOLINT(bugprone-suspicious-include): with the word above */
+#include "crypto/mlkem.c" /* NOLINT(bugprone-suspicious-include): compiled here with our MLKEM_PUBLISHED */
 
 #include <setjmp.h>
 #include <stdarg.h>

@@ -40,7 +40,7 @@ static void test_shared(void **state) {
     uint8_t secret[EPOCH_SECRET_BYTES], opened[EPOCH_SECRET_BYTES];
     size_t bad = 0;
     memcpy(sealed, readers, sizeof sealed);
-    /* the last reader announced no ML-KEM key */
+    /* Make pairs for all readers but the last, which has no ML-KEM key. */
     for (size_t i = 0; i < READERS - 1; i++) pairs[i] = (struct pair){&sealed[i], kem_keys[i]};
     assert_int_equal(pair_seal(&body, &author, pairs, READERS - 1, &draw), OK);
     assert_int_equal(pair_check(bytes_of_buf(&body)), OK);
@@ -50,7 +50,7 @@ static void test_shared(void **state) {
         const struct keyfile_prekey *prekey = &keys[i].prekeys[0];
         const uint8_t *text = pair_find(bytes_of_buf(&body), &author, &reader, prekey->secret);
         assert_int_equal(text != NULL, i < READERS - 1);
-        /* The X25519 key alone opens only the last reader's slot. */
+        /* Without the ML-KEM secret, only the last reader, which has no ML-KEM key, can open the epoch. */
         enum err alone = epoch_open(opened, bytes_of_buf(&epoch), &author, &reader, prekey->secret);
         assert_int_equal(alone, i < READERS - 1 ? ERR_NOT_READER : OK);
         if (!text) continue;

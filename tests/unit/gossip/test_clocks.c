@@ -10,7 +10,7 @@
 #define HOUR_MS  3600000ll
 #define DAY_MS   (24 * HOUR_MS)
 #define NOW_MS   1790000000000ull
-#define START_MS 5000ull /* monotonic */
+#define START_MS 5000ull /* the monotonic clock's value when a test starts */
 #define NOBODY   9999
 
 /* Records reports from partners whose clocks are the given numbers of days ahead of ours. The list ends with NOBODY. */
@@ -35,10 +35,10 @@ static void test_median(void **state) {
     } cases[] = {
         {{0, NOBODY}, 1, true, true},
         {{-30, NOBODY}, 1, false, true},
-        {{0, NOBODY}, 3, false, false}, /* one of three alone confirms nothing */
+        {{0, NOBODY}, 3, false, false}, /* one agreeing partner of three does not confirm our clock */
         {{0, 0, NOBODY}, 3, false, false},
         {{0, 0, NOBODY}, 2, true, true},
-        {{0, 30, NOBODY}, 2, true, true}, /* nor does one of two block it */
+        {{0, 30, NOBODY}, 2, true, true}, /* one disagreeing partner of two does not prevent confirmation */
         {{-30, -30, NOBODY}, 2, false, true},
         {{0, 0, 30, NOBODY}, 3, true, true},
         {{-30, -30, 0, NOBODY}, 3, false, true}, /* one partner that is as wrong as we are does not help */
@@ -133,7 +133,7 @@ static void test_word_ages(void **state) {
 static void test_law(void **state) {
     static const struct {
         int ours, theirs[4];
-        int erased; /* all times in days from now */
+        int erased; /* the expected erasure cutoff; like `ours` and `theirs`, in days from now */
     } cases[] = {{30, {0, 0, 0, NOBODY}, 0}, {-30, {0, 0, 0, NOBODY}, 0}, {30, {0, 0, NOBODY}, 0}, {-30, {0, 0, NOBODY}, -30}};
     (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
@@ -153,13 +153,13 @@ static void test_law(void **state) {
     }
 }
 
-/* The date after which a recall may come from a clock that is ahead. It is unknown in the first minute of an unconfirmed clock.
-   Then the earliest clock counts, even against a partner that is ahead like us. */
+/* Tests the earliest possible present time; a recall dated later may come from a clock that is ahead. It is unknown in the first
+   minute of an unconfirmed clock. After that the earliest clock counts, even if a partner is ahead like us. */
 static void test_earliest(void **state) {
     static const struct {
         int ours, theirs[4];
-        int earliest; /* all times in days from now */
-        bool at_once; /* our clock is confirmed */
+        int earliest; /* the expected earliest present time; all times here are in days from now */
+        bool at_once; /* the result is known without waiting, because our clock is confirmed */
     } cases[] = {{0, {0, NOBODY}, 0, true},          {60, {NOBODY}, 60, false},        {60, {0, NOBODY}, 0, false},
                  {60, {30, 0, 0, NOBODY}, 0, false}, {60, {30, 0, NOBODY}, 0, false},  {60, {0, 90, NOBODY}, 0, false},
                  {-30, {0, NOBODY}, -30, false},     {0, {0, 0, 30, NOBODY}, 0, true}, {0, {30, -30, 0, NOBODY}, 0, true}};

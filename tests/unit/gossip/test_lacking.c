@@ -1,4 +1,5 @@
-/* lacking: each payload counts once, with its latest reason, until it expires. Rows that do not fit are not forgotten. */
+/* Tests the list of payloads that a node lacks: each counts once, with its latest reason, until it expires. An overflow of the list
+   is remembered. */
 #include "gossip/core/lacking.h"
 
 #include "gossip/records/limits.h"

@@ -16,7 +16,7 @@
 #define RECORDS_EACH 400
 #define DAMAGES      20
 
-/* --- a record of our own --- */
+/* --- a sample record defined by this test --- */
 
 struct inner {
     uint16_t number;
@@ -253,7 +253,8 @@ static void test_written(void **state) {
 static _Alignas(max_align_t) uint8_t record[SCHEMAS_STRUCT_MAX], again[SCHEMAS_STRUCT_MAX];
 static struct schema_fixture fixture;
 
-/* A random record never has sorted rows with its admins among them, so such a table is tested without its check between fields. */
+/* Returns the i-th schema to test. Random records never pass a check such as "rows are sorted and include the admins", so such a
+   schema is returned without its cross-field check. */
 static const struct schema *schema_at(size_t i) {
     static const char *const ruled[] = {"agreement", "roster", "standing"};
     static struct schema free;

@@ -15,7 +15,7 @@
 
 #define GOLDEN "tests/golden/vectors.json"
 
-/* --- 2: hashes and signatures --- */
+/* --- PROTOCOL.md 2: hashes and signatures --- */
 
 static void hashes(void) {
     uint8_t key[32], result[HASH_BYTES], leaves[8 * HASH_BYTES], seed[32], string[SIGN_STRING_BYTES], signature[SIGN_BYTES];
@@ -60,7 +60,7 @@ static void hashes(void) {
     vector_end();
 }
 
-/* --- 3: agencies --- */
+/* --- PROTOCOL.md 3: agencies --- */
 
 /* The chains include a rotation and a revocation. */
 static void chains(void) {
@@ -147,7 +147,7 @@ static void invitations(void) {
     buf_free(&body);
 }
 
-/* --- 4, 5: logs and content --- */
+/* --- PROTOCOL.md 4, 5: logs and content --- */
 
 static void entries(void) {
     struct buf chain = {0}, bytes = {0};
@@ -238,7 +238,7 @@ static void blocks(void) {
     buf_free(&item);
 }
 
-/* --- 6: messages --- */
+/* --- PROTOCOL.md 6: messages --- */
 
 static void messages(void) {
     static const char *const refused[] = {"",       "c0",           "90",           "9101",

@@ -228,7 +228,7 @@ void fixture_hear_all(void) {
 
 /* --- questions --- */
 
-/* Both ends of the socket are in this process, so data that does not fit at once is read in between. */
+/* Receives one frame. Both ends of the socket are in this process, so a large frame is sent and read in alternation. */
 static void frame_take(size_t which, struct frame *out) {
     struct channel *reader = &fixture_agencies[which].reader;
     enum err err;

@@ -18,15 +18,15 @@ struct fixture_agency {
     struct fixture store;
     struct buf chain;
     struct channel reader; /* the client's end of its control socket */
-    uint64_t told;         /* number of its next message */
+    uint64_t told;         /* sequence number of this agency's next message */
 };
 
 /* A message waiting for delivery. */
 struct told {
     size_t from;       /* index of its author */
-    struct bytes to;   /* agency ids */
-    struct buf record; /* as queued in the author's store */
-    struct bytes item; /* a view into `record` */
+    struct bytes to;   /* the recipients' agency ids, concatenated */
+    struct buf record; /* the message as it was queued in its author's store */
+    struct bytes item; /* the encoded item; points into `record` */
     char id[ITEM_ID_BYTES_MAX + 1];
 };
 

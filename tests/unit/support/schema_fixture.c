@@ -148,7 +148,7 @@ void schema_fixture_record(struct schema_fixture *fixture, const struct schema *
             (schema->fields[i].rows > 0 ? rows_make
              : schema->fields[i].many   ? list_make
                                         : value_make)(fixture, &schema->fields[i], (uint8_t *)out + schema->fields[i].at);
-        /* Sometimes zero the optional trailing fields. */
+        /* Sometimes set the optional trailing fields to zero, so that short encodings are tested too. */
         for (size_t i = schema->count; schema->least > 0 && i > schema->least && random_below(&fixture->random, 2); i--)
             memset((uint8_t *)out + schema->fields[i - 1].at, 0, schema->fields[i - 1].size);
         if (!schema->sound || schema->sound(out)) return;

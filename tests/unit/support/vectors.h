@@ -19,7 +19,7 @@ void vector_refused(enum err err);                    /* the input must be refus
 void vector_end(void);
 #define VECTOR_HEX(key, value) vector_hex(key, value, sizeof(value))
 
-void vectors_items(void);      /* 5.3 */
+void vectors_items(void);      /* PROTOCOL.md 5.3 */
 void vectors_statements(void); /* PROTOCOL.md 5.3, 5.7, 5.8, 5.10 */
 void vectors_proofs(void);     /* PROTOCOL.md 3.9, 4.5, 5.6, 5.9, 5.15 */
 void vectors_links(void);      /* PROTOCOL.md 6.1 to 6.3, 6.7 */

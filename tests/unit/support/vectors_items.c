@@ -6,7 +6,7 @@
 #include <assert.h>
 #include <string.h>
 
-/* --- 5.3: items --- */
+/* --- PROTOCOL.md 5.3: items --- */
 
 static void item_vector(const struct item *item) {
     struct buf encoded = {0};
@@ -59,13 +59,13 @@ static const char *const observables_refused[] = {
 };
 static const char *const items_refused[] = {
     "99 04 a178 00 00 01 c2 c40179 a17a 90",        /* a later version */
-    "99 02 a178 00 00 01 c2 c40179 a17a 90",        /* version 2 without marks */
+    "99 02 a178 00 00 01 c2 c40179 a17a 90",        /* item version 2, which requires markings, without any */
     "99 01 a178 00 00 06 c2 c40179 a17a 90",        /* a label above RED */
     "99 01 a178 00 00 01 c2 c400 a17a 90",          /* no text */
     "99 01 a120 00 00 01 c2 c40179 a17a 90",        /* a type that is a space */
     "99 01 a178 00 00 01 c2 c40179 a0 90",          /* no id */
-    "9a 03 a178 00 00 01 c2 c40179 a17a 90 810103", /* marks that need version 2 */
-    "9a 02 a178 00 00 01 c2 c40179 a17a 90 80",     /* empty marks */
+    "9a 03 a178 00 00 01 c2 c40179 a17a 90 810103", /* the wrong item version: these markings need version 2 */
+    "9a 02 a178 00 00 01 c2 c40179 a17a 90 80",     /* an empty map of markings */
 };
 
 static void item_refused(const char *head, const char *digits) {
@@ -121,7 +121,7 @@ static void items(void) {
     buf_free(&marked);
 }
 
-/* --- 5.3: marks --- */
+/* --- PROTOCOL.md 5.3: markings --- */
 
 static void marks_vector(const struct marks *marks, const char *says) {
     struct buf encoded = {0};
@@ -139,14 +139,14 @@ static struct marks_names names_of(const char *one, const char *other) {
     return (struct marks_names){.names = {bytes_of_text(one), bytes_of_text(other)}, .count = 2};
 }
 
-/* Invalid marks, each with exactly one fault. */
+/* Writes vectors of invalid encoded markings, each with exactly one fault. */
 static void marks_refused(void) {
     static const char *const refused[] = {
         "80",                            /* an empty map */
         "8100c0",                        /* an unknown key */
         "811001",                        /* another unknown key */
         "8101cc03",                      /* a number in a longer form than needed */
-        "810105",                        /* PAP has four colours */
+        "810105",                        /* PAP level 5, but there are only four */
         "810100",                        /* a key with an empty value */
         "8204010103",                    /* keys in descending order */
         "8201030103",                    /* a duplicate key */
@@ -159,11 +159,11 @@ static void marks_refused(void) {
         "8108 a10a",                     /* a control character */
         "8108 a1ff",                     /* invalid UTF-8 */
         "8106 9193a149a0a0",             /* an empty grading */
-        "8103 9193a245 55a15290",        /* a level of three fields */
+        "8103 9193a245 55a15290",        /* a classification level with only three fields */
         "810c c403010203",               /* a group's id of three bytes */
         "8102 99a0000000000000 0000",    /* an exchange policy without an id */
-        "8102 99a16a0000 03 0000000000", /* encryption is never forbidden */
-        "8102 98a16a0000 00 00000000",   /* eight fields of nine */
+        "8102 99a16a0000 03 0000000000", /* an invalid value that would forbid encryption */
+        "8102 98a16a0000 00 00000000",   /* an exchange policy with eight fields instead of nine */
         "810f03",                        /* an unknown recipient of sightings */
     };
     for (size_t i = 0; i < sizeof refused / sizeof *refused; i++) {

@@ -11,7 +11,7 @@ static void xored(uint8_t sum[static HASH_BYTES], const uint8_t hash[static HASH
     for (size_t i = 0; i < HASH_BYTES; i++) sum[i] ^= hash[i];
 }
 
-/* Both nonces, both CURVE keys, and the dialler's signature over them. */
+/* Writes the vector of a link's handshake: both nonces, both CURVE keys, and the dialler's signature over them. */
 static void link_vector(struct link *link, const uint8_t *agency, const uint8_t *seed) {
     enum { CURVE, CURVE_OTHER, NONCE, NONCE_OTHER, COUNT };
     uint8_t text[COUNT][32], signature[SIGN_BYTES];
@@ -50,7 +50,7 @@ static void tags_vector(const struct link *link, const uint8_t *agency, const ui
     vector_end();
 }
 
-/* Two chains of 3 and 4 records. */
+/* Writes the vector of a TRUST message for two certificate chains, of 3 and 4 records. */
 static void trust_vector(const struct link *link) {
     uint8_t agencies[2][32], last[2][32], text[68], hash[HASH_BYTES], sum[HASH_BYTES + 1] = {0};
     for (uint32_t i = 0; i < 2; i++) {
@@ -74,7 +74,7 @@ static void trust_vector(const struct link *link) {
     vector_end();
 }
 
-/* Three logs, of which one is empty. */
+/* Writes the vector of the digest over three logs, of which one is empty. */
 static void digest_vector(const struct link *link) {
     static const uint64_t heads[] = {5, 0, 6};
     uint8_t nodes[3][NODE_ID_BYTES], last[3][HASH_BYTES] = {{0}}, text[NODE_ID_BYTES + 8 + HASH_BYTES], seed[32], hash[HASH_BYTES],

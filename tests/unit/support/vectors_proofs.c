@@ -12,7 +12,7 @@
 #define AUTHOR 100
 #define OTHER  200
 
-/* --- 3.9: charters --- */
+/* --- PROTOCOL.md 3.9: charters (root-signed lists of an agency's nodes) --- */
 
 /* The seeds that fixture_agency uses for agency number 100. */
 enum { ROOT = 110, OPS = 130, NODE = 140, NODE_NEW = 150, NODE_LATE = 160 };
@@ -40,7 +40,7 @@ static void chain_vector(const struct buf *chain, const struct agency *agency) {
     vector_end();
 }
 
-/* The charter's body with one byte changed, or signed by another key. */
+/* Writes a vector that must be refused: a charter record with the byte at `at` changed, or signed by another key. */
 static void charter_refused(const struct buf *chain, const struct agency *agency, size_t at, uint32_t signer) {
     struct buf other = {0}, body = {0};
     struct agency parsed;
@@ -82,7 +82,7 @@ static void charters(void) {
     buf_free(&chain);
 }
 
-/* --- 4.5: forks --- */
+/* --- PROTOCOL.md 4.5: forks of a log --- */
 
 static void fork_vector(const struct buf *chain, const struct agency *agency, struct bytes one, struct bytes other) {
     struct fork fork;
@@ -114,7 +114,7 @@ static void forks(void) {
     fork_vector(&chain, &agency, fork.runs[1], fork.runs[0]);
     fork_vector(&chain, &agency, fork.runs[0], fork.runs[0]);
     fork_vector(&chain, &agency, bytes_of_buf(&runs[0]), bytes_of_buf(&runs[2])); /* entries with different numbers */
-    /* A run whose first signature is damaged continues to the next valid one. */
+    /* Damage the first signature in a sequence of entries: the proof then extends to the next valid signature. */
     struct buf *damaged = &runs[0];
     err = entry_parse(&entry, bytes_of_buf(damaged));
     assert(err == OK);
@@ -130,7 +130,7 @@ static void forks(void) {
     for (size_t i = 0; i < 3; i++) buf_free(&runs[i]);
 }
 
-/* --- 5.6: recalls --- */
+/* --- PROTOCOL.md 5.6: recalls --- */
 
 static void recall_vector(uint64_t seq, struct bytes body) {
     struct recall recall;
@@ -182,7 +182,7 @@ static void recalls(void) {
     buf_free(&body);
 }
 
-/* --- 5.9: proofs --- */
+/* --- PROTOCOL.md 5.9: proofs of authorship --- */
 
 static void proof_vector(const struct buf *chain, const struct agency *agency, struct bytes encoded, struct bytes item) {
     struct proof proof;
@@ -218,7 +218,7 @@ static void proofs(void) {
         encoded.data[places[i]] ^= 1;
     }
     proof_vector(&chain, &agency, bytes_of(encoded.data, encoded.size - 1), bytes_of_buf(&item));
-    fixture_agency_revoke(&chain, &agency, AUTHOR, 6); /* the node's log is cut before the block */
+    fixture_agency_revoke(&chain, &agency, AUTHOR, 6); /* revoke the node from an entry before the proven block */
     proof_vector(&chain, &agency, bytes_of_buf(&encoded), bytes_of_buf(&item));
     buf_free(&chain);
     buf_free(&other_chain);
@@ -226,7 +226,7 @@ static void proofs(void) {
     buf_free(&encoded);
 }
 
-/* --- 5.15: ML-KEM --- */
+/* --- PROTOCOL.md 5.15: ML-KEM --- */
 
 static void pairs(void) {
     static struct epoch_author author;

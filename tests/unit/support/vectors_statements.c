@@ -13,7 +13,7 @@
 #define AUTHOR   100
 #define OTHER    200
 
-/* --- 5.7: rosters and standings --- */
+/* --- PROTOCOL.md 5.7: group membership --- */
 
 static struct roster roster_first(void) {
     static struct roster roster;
@@ -107,7 +107,7 @@ static void rosters_refused(void) {
     roster_refused(&good, &other, '-');
     other = good;
     memcpy(other.lead, good.admins[1], AGENCY_ID_BYTES);
-    roster_refused(&good, &other, (uint8_t)~good.lead[0]); /* the lead is not a member */
+    roster_refused(&good, &other, (uint8_t)~good.lead[0]); /* the group's lead agency is not a member */
     struct buf bytes = roster_bytes(&good);
     for (size_t cut = 1; cut < bytes.size; cut += 100) {
         vector_begin("5.7", "roster that is refused");
@@ -177,7 +177,7 @@ static void roster_pairs(void) {
     roster_pair(&second, &third, false); /* dated before the previous version */
     third = roster_next(&second);
     third.members[0].since_ms--;
-    roster_pair(&second, &third, false); /* rewrites the past */
+    roster_pair(&second, &third, false); /* the new version changes the history of earlier ones */
     third = roster_next(&second);
     for (size_t i = 0, kept = 0; i < second.member_count; i++) /* a member's row is missing */
         if (memcmp(second.members[i].agency_id, id, sizeof id) != 0) {
@@ -227,7 +227,7 @@ static void standings(void) {
     buf_free(&encoded);
 }
 
-/* --- 5.8: agreements --- */
+/* --- PROTOCOL.md 5.8: agreements --- */
 
 static void agreements(void) {
     static struct agreement agreement, decoded;
@@ -284,7 +284,7 @@ static void agreements(void) {
     buf_free(&encoded);
 }
 
-/* --- 5.10: permissions and shares --- */
+/* --- PROTOCOL.md 5.10: permissions and shares --- */
 
 static const uint8_t via[AGENCY_ID_BYTES] = {2}, reader[AGENCY_ID_BYTES] = {3};
 

@@ -1,4 +1,4 @@
-/* rights: taking back one change of a token, live client or user. */
+/* Tests undoing the rights that one change gave to a token, a live client or a console user. */
 #include "node/access/rights.h"
 
 #include <setjmp.h>
@@ -14,7 +14,8 @@
 
 static const struct {
     enum access_file file;
-    const char *before, *after, *now, *left; /* now null: as `after` */
+    /* the line before and after the change, at present (null: same as `after`), and as expected after the undo */
+    const char *before, *after, *now, *left;
 } cases[] = {
     {ACCESS_USERS, "", USER("reader", "GREEN", "*", "k1"), NULL, ""},
     {ACCESS_USERS, USER("reader", "GREEN", "*", "k1"), "", NULL, ""},
@@ -25,7 +26,8 @@ static const struct {
      USER("reader", "AMBER", "*", "k3")},
     {ACCESS_USERS, USER("reader", "GREEN", "*", "k1"), USER("reader", "GREEN", "*", "k2"), NULL, USER("reader", "GREEN", "*", "-")},
     {ACCESS_USERS, LINKED("a1", "-"), LINKED("B2", "-"), LINKED("b2", "-"), LINKED("-", "-")},
-    /* A link that is unused goes alone. One that was used, at any node, takes the new passphrase with it. */
+    /* Undoing an unused link for setting a passphrase removes only the link. If it was used at any node, the passphrase set with it
+       is removed too. */
     {ACCESS_USERS, LINKED("a1", "-"), LINKED("a1", "c3"), NULL, LINKED("a1", "-")},
     {ACCESS_USERS, LINKED("a1", "-"), LINKED("a1", "c3"), LINKED("b2", "-"), LINKED("-", "-")},
     {ACCESS_USERS, LINKED("a1", "-"), LINKED("a1", "c3"), LINKED("a1", "d4"), LINKED("a1", "d4")},

@@ -10,7 +10,7 @@
 #include <cmocka.h>
 
 #define TARGETS 60
-#define VOICES  3 /* the policy file's default */
+#define VOICES  3 /* default of source_errors in the policy file */
 
 static void count(void *context, uint32_t claim) {
     (void)claim;

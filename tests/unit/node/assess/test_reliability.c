@@ -13,7 +13,7 @@
 #define SOURCES 20
 #define CLAIMS  600
 #define TARGETS 60
-#define BLOC    6 /* the first sources, which cast the same false votes on the last claims */
+#define BLOC    6 /* number of colluding sources: they come first, and cast the same false votes on the last claims */
 
 struct votes {
     struct reliability_vote list[SOURCES * CLAIMS];
@@ -68,7 +68,7 @@ static void test_honest(void **state) {
     assert_true(same(&found, 0, 1) < 0.2 && same(&found, BLOC + 2, BLOC + 3) < 0.2);
     assert_true(found.sources[0].yes > 1 && found.sources[0].yes <= 3);
     assert_true(found.sources[0].right > 8 * found.sources[0].wrong);
-    assert_true(found.sources[SOURCES - 1].yes == 0); /* a newcomer */
+    assert_true(found.sources[SOURCES - 1].yes == 0); /* a source that has not voted yet has no weight */
     reliability_free(&found);
 }
 
@@ -85,7 +85,7 @@ static void test_bloc(void **state) {
     reliability_free(&found);
 }
 
-/* In a small mesh, agencies that check one agency's errors do not count as a bloc. */
+/* In a small mesh, agencies that all contradict one agency's errors are not taken for colluders. */
 static void test_small(void **state) {
     static struct reliability_vote votes[400];
     struct reliability found;

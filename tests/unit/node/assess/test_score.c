@@ -64,7 +64,7 @@ static void test_sources(void **state) {
     assert_int_equal(score.points, 0); /* sightings alone give no score */
     score = (struct score){.kind = OBSERVABLE_DOMAIN};
     report("a", "first", 40, 0, SCORE_COUNTS);
-    report("a", "second", 60, 0, SCORE_COUNTS); /* the same agency again */
+    report("a", "second", 60, 0, SCORE_COUNTS); /* a second report from the same agency */
     report("b", "second", 50, 0, SCORE_COUNTS); /* b only passes on the second report */
     report("c", "", 0, 0, SCORE_COUNTS);
     score_end(&score);

@@ -45,7 +45,7 @@ static void test_against_flags(void **state) {
     check(&spans, (const bool[NUMBERS]){false});
 }
 
-/* Consecutive numbers need no extra span. */
+/* Consecutive numbers are stored as a single run. */
 static void test_one_run(void **state) {
     (void)state;
     struct spans spans = {0};

@@ -1,5 +1,5 @@
-/* Requests over a connection to the engine: each reply finds its request, replies to abandoned requests are dropped, and an outer
-   process that receives an invalid frame can make no more requests. */
+/* Requests over a connection to the engine: each reply finds its request, replies to abandoned requests are dropped, and a client
+   process (such as web) that receives an invalid frame can make no more requests. */
 #include "node/control/bodies.h"
 #include "node/client/link_pool.h"
 
@@ -96,7 +96,7 @@ static void questions_together(void **state) {
     assert_int_equal(link_answer(&link, &question, &end, -1), ERR_FORMAT);
 }
 
-/* If the engine ended an operation, the reason arrives with the next request. */
+/* If the engine aborted an operation, the client gets the reason when it makes its next request. */
 static void last_words(void **state) {
     const struct link_question question = {.type = FRAME_ASK_COMMIT};
     struct link_end end;
@@ -107,7 +107,7 @@ static void last_words(void **state) {
     assert_string_equal(end.why, "the roster changed");
 }
 
-/* A visitor's error ends the request, and the connection stays usable. */
+/* An error from the callback that receives the records ends the request, and the connection stays usable. */
 static enum err second_refused(void *context, const struct page_record *record) {
     ++*(unsigned *)context;
     return record->cursor == 2 ? ERR_FULL : OK;
@@ -132,7 +132,7 @@ static void pages(void **state) {
     buf_free(&page);
 }
 
-/* --- the connections of an outer process --- */
+/* --- the pool of connections that the web and live processes use --- */
 
 static void pool_open(struct link_pool *pool, struct channel *watched, struct channel *asked) {
     struct proc_child child = {.link_count = 2};

@@ -1,4 +1,4 @@
-/* misp_losses: what is gone from a MISP event or feed is reported once, unless it may be a broken export. This holds across
+/* Attributes that disappear from a MISP event or feed are reported once, unless a broken export may be the cause. This holds across
    restarts. */
 #include "node/base/folder.h"
 #include "node/cmd/publish/misp_losses.h"
@@ -17,7 +17,7 @@
 struct test {
     char dir[32];
     struct misp_losses losses;
-    struct buf gone; /* the ids of indicators */
+    struct buf gone; /* ids of the indicators that were reported as gone */
 };
 
 static void on_gone(void *context, const char *id) {

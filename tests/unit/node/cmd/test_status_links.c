@@ -77,7 +77,8 @@ static void test_page(void **state) {
     }
 }
 
-/* A failed connection attempt is reported until a link opens. The end of a surplus link does not affect the open one. */
+/* A failed connection attempt is reported until a link opens. When a second link to the same node closes, the first still counts as
+   open. */
 static void test_attempts(void **state) {
     struct attempts attempts = {0};
     uint8_t key[CURVE_KEY_BYTES] = {7}, other[CURVE_KEY_BYTES] = {8};

@@ -55,7 +55,7 @@ static void state_add(void *context, struct bytes row) {
                    (const char *)document_string(row, "state").data);
 }
 
-/* The states of all rows, in their order: "sent answered". */
+/* Lists the agency's requests or permissions, and returns their states separated by spaces, such as "sent answered". */
 static const char *states(size_t which, enum frame_type type) {
     static char text[1024];
     struct buf out = {0};

@@ -61,8 +61,8 @@ static void file_comes_back(void **state) {
     assert_memory_equal(&again.items[0], &anna, sizeof anna);
     assert_memory_equal(&again.items[1], &zoe, sizeof zoe);
     assert_ptr_equal(users_of_link(&again, zoe.link, 98), &again.items[1]);
-    assert_null(users_of_link(&again, zoe.link, 99)); /* the link has expired */
-    assert_null(users_of_link(&again, anna.key, 98)); /* a passphrase cannot be used as a link */
+    assert_null(users_of_link(&again, zoe.link, 99)); /* the link for setting a passphrase has expired */
+    assert_null(users_of_link(&again, anna.key, 98)); /* a passphrase's key is not accepted as a link's secret */
     users_remove(&again, bytes_of_text("anna"));
     assert_null(users_of_name(&again, bytes_of_text("anna")));
     assert_non_null(users_of_name(&again, bytes_of_text("zoe")));
@@ -92,7 +92,7 @@ static void device(void **state) {
     assert_false(user_device_good(&anna, bytes_of(made, sizeof made)));
 }
 
-/* --- attempts --- */
+/* --- rate limits on logins --- */
 
 static int tries(struct login_limits *limits, struct login_try by, uint64_t at_ms) {
     int count = 0;
@@ -105,14 +105,14 @@ static void attempts(void **state) {
     uint64_t at_ms = 1000;
     (void)state;
     assert_non_null(limits);
-    /* An attacker who tries anna's passphrase from many addresses gets few tries in total... */
+    /* An attacker who guesses anna's passphrase from many addresses gets few tries in total. */
     int all = 0;
     for (uint64_t address = 1; address <= 100; address++) all += tries(limits, (struct login_try){address, 77, 0}, at_ms);
     assert_in_range(all, 5, 20);
     assert_true(login_limits_wait(limits, &(struct login_try){5000, 77, 0}, at_ms) > 0);
-    /* ... and cannot lock anna out of a browser in which she has logged in before. */
+    /* The attacker's failed tries do not lock anna out of a browser in which she has logged in before. */
     assert_true(tries(limits, (struct login_try){5000, 77, 4}, at_ms) >= 3);
-    assert_true(tries(limits, (struct login_try){5000, 78, 0}, at_ms) >= 3); /* nor lock out anybody else */
+    assert_true(tries(limits, (struct login_try){5000, 78, 0}, at_ms) >= 3); /* failed tries for anna do not lock out other users */
     /* One address gets few tries, whichever names it uses. */
     all = 0;
     for (uint64_t account = 1000; account < 1100; account++) all += tries(limits, (struct login_try){6000, account, 0}, at_ms);
@@ -125,7 +125,7 @@ static void attempts(void **state) {
     free(limits);
 }
 
-/* Attempts with very many other names do not give a guessed name its attempts back. */
+/* Login attempts under very many other names do not reset the limit of the name that is being guessed. */
 static void attempts_are_not_flushed(void **state) {
     struct login_limits *limits = calloc(1, sizeof *limits);
     (void)state;
@@ -143,7 +143,8 @@ static void *known_login(void *turn) {
     return turn;
 }
 
-/* While a stranger's passphrase is hashed, another stranger is turned away, and a known browser waits and gets its turn. */
+/* While the passphrase of an unknown browser is being hashed, another unknown browser is refused, but one that has logged in before
+   waits and is served. */
 static void known_browsers_go_first(void **state) {
     static struct login_turn turn = LOGIN_TURN_INIT;
     pthread_t thread;

@@ -1,4 +1,4 @@
-/* The announced features of partners' nodes are stored for any number of nodes, and loaded again at the start. */
+/* The protocol features that partners' nodes say they support are stored for any number of nodes, and loaded again at the start. */
 #include "node/engine/runtime/runtime.h"
 #include "tests/unit/support/store_fixture.h"
 #include "tests/unit/support/fixture_engine.h"

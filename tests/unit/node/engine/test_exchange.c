@@ -25,11 +25,13 @@ static void a_request_goes_its_way(void **state) {
     assert_string_equal(states(A, FRAME_ASK_REQUEST), "acknowledged");
     assert_string_equal(states(B, FRAME_ASK_REQUEST), "acknowledged");
     assert_string_equal(states(C, FRAME_ASK_REQUEST), "");
-    assert_int_equal(request_tell(B, id, INQUIRY_IN_WORK, ""), ERR_DENIED); /* it is B's own request */
+    /* B sent the request, so B cannot report that it is working on it */
+    assert_int_equal(request_tell(B, id, INQUIRY_IN_WORK, ""), ERR_DENIED);
     assert_int_equal(request_tell(A, id, INQUIRY_IN_WORK, ""), OK);
-    assert_int_equal(request_tell(A, id, INQUIRY_IN_WORK, ""), ERR_DENIED);                 /* already reported */
-    assert_int_equal(request_tell(A, id, INQUIRY_REFUSED, ""), ERR_RANGE);                  /* without a reason */
-    assert_int_equal(request_tell_of(A, id, INQUIRY_ANSWERED, "", "two words"), ERR_RANGE); /* not an id: B would reject it */
+    assert_int_equal(request_tell(A, id, INQUIRY_IN_WORK, ""), ERR_DENIED); /* A has already reported this state */
+    assert_int_equal(request_tell(A, id, INQUIRY_REFUSED, ""), ERR_RANGE);  /* a refusal needs a reason */
+    /* "two words" is not an object id, so B would reject it */
+    assert_int_equal(request_tell_of(A, id, INQUIRY_ANSWERED, "", "two words"), ERR_RANGE);
     assert_int_equal(request_tell(A, id, INQUIRY_PARTLY_ANSWERED, "the rest follows"), OK);
     fixture_hear_all();
     assert_string_equal(states(B, FRAME_ASK_REQUEST), "partly-answered");
@@ -99,7 +101,7 @@ static void a_request_is_cancelled(void **state) {
     snprintf(id, sizeof id, "%s", request_send(B, "a", DAY_MS));
     fixture_hear_all();
     assert_int_equal(request_tell(A, id, INQUIRY_ANSWERED, ""), OK);
-    assert_int_equal(request_tell(B, id, INQUIRY_CANCEL_SENT, ""), OK); /* the two messages cross */
+    assert_int_equal(request_tell(B, id, INQUIRY_CANCEL_SENT, ""), OK); /* B's cancellation and A's reply cross in transit */
     fixture_hear_all();
     assert_string_equal(states(A, FRAME_ASK_REQUEST), "cancelled answered");
     assert_string_equal(states(B, FRAME_ASK_REQUEST), "cancelled answered");
@@ -112,7 +114,7 @@ static void a_request_is_cancelled(void **state) {
     fixture_hear(A, question);
     assert_string_equal(states(A, FRAME_ASK_REQUEST), "cancelled answered acknowledged");
     size_t again = fixture_told_count;
-    fixture_hear(C, question + 2); /* C learns of that, and repeats its message */
+    fixture_hear(C, question + 2); /* C receives A's acknowledgement, and so sends its cancellation again */
     assert_int_equal(fixture_told_count, again + 1);
     fixture_hear(A, again);
     assert_string_equal(states(A, FRAME_ASK_REQUEST), "cancelled answered cancelled");
@@ -128,8 +130,8 @@ static unsigned state_of(const char *name) {
     return 0;
 }
 
-/* Each of the three receives all messages in any order, some repeatedly. No state is revisited, only the other side's final state
-   can follow a final state, and in the end both sides agree. */
+/* Each of three agencies receives all messages in any order, some repeatedly. No state is revisited, only the other side's final
+   state can follow a final state, and in the end both sides agree. */
 static void any_order(void **state) {
     (void)state;
     for (unsigned seed = 1; seed <= 8; seed++) {
@@ -238,7 +240,7 @@ static void a_permission_goes_its_way(void **state) {
     assert_int_equal(permissions_of(B, A, C), 1);
     assert_int_equal(permissions_of(A, A, C), 0);
     denied(B, A, C);       /* a later denial does not undo a signed permission */
-    asked_for(A, B, A, C); /* and it need not be requested again */
+    asked_for(A, B, A, C); /* a new request does not reset a permission that was granted */
     assert_string_equal(states(A, FRAME_ASK_PERMISSION), "granted");
     assert_string_equal(states(B, FRAME_ASK_PERMISSION), "granted");
     fixture_agency_restart(B);
@@ -277,8 +279,8 @@ static void a_permission_is_withdrawn(void **state) {
 static void nobody_permits_for_another(void **state) {
     struct bytes answer;
     (void)state;
-    asked_for(A, B, C, C); /* about C's object */
-    granted(C, A, B, C);   /* for B */
+    asked_for(A, B, C, C); /* ignored: B asks A about an object whose author is C */
+    granted(C, A, B, C);   /* ignored: C receives a permission that was granted to B */
     denied(B, A, C);       /* a denial of something that B never requested */
     assert_string_equal(states(A, FRAME_ASK_PERMISSION), "");
     assert_string_equal(states(B, FRAME_ASK_PERMISSION), "");
@@ -357,9 +359,9 @@ static void counts_only_grow(void **state) {
     sighted(A, B, A, SIGHTING_OPINION, OPINION_AGREE, 20);
     sighted(A, B, A, SIGHTING_OPINION, OPINION_DISAGREE, 10);
     assert_string_equal(totals(A), "4 1 0 2 | b 4 0 0 4 | c 0 1 0 0");
-    sighted(C, B, A, SIGHTING_SEEN, 9, 1); /* to A, not to C */
-    told_on(C, B, A, B, 9);                /* B is not the author */
-    told_on(C, A, A, C, 9);                /* C already knows its own report */
+    sighted(C, B, A, SIGHTING_SEEN, 9, 1); /* ignored: C receives a sighting that is meant for the author A */
+    told_on(C, B, A, B, 9);                /* ignored: only the author A may forward sightings, not B */
+    told_on(C, A, A, C, 9);                /* ignored: A forwards C's own sighting back to C */
     assert_string_equal(totals(C), "0 0 0 0");
     told_on(C, A, A, B, 4);
     told_on(C, A, A, B, 2);
@@ -380,7 +382,7 @@ static void treaty_write(struct buf *out, size_t one, size_t other) {
     assert_int_equal(agreement_encode(out, &agreement), OK);
 }
 
-/* `what`: the text of a proposal, or an id. */
+/* Sends an agreement request with this verb to agency `which`. `what` is the text of a proposal, or an agreement's id. */
 static enum err agreement_does(size_t which, const char *verb, struct bytes what, struct bytes *answer) {
     struct buf body = {0};
     bool propose = strcmp(verb, "propose") == 0;
@@ -429,7 +431,7 @@ static void an_agreement_goes_its_way(void **state) {
     buf_free(&text);
     fixture_hear_all();
     assert_int_equal(agreement_does(B, "sign", bytes_of_text(id), &answer), OK);
-    assert_int_equal(agreement_does(B, "sign", bytes_of_text(id), &answer), ERR_DENIED); /* again */
+    assert_int_equal(agreement_does(B, "sign", bytes_of_text(id), &answer), ERR_DENIED); /* signing a second time is refused */
     fixture_hear_all();
     assert_string_equal(treaty_state(A, id), "in-force");
     assert_int_equal(agreements_facts(fixture_agencies[A].engine, 0, fixture_id_of(B), &facts), 1);
@@ -448,7 +450,7 @@ static void an_agreement_goes_its_way(void **state) {
     assert_int_equal(agreement_does(A, "show", bytes_of_text("00000000"), &answer), ERR_NOT_FOUND);
 }
 
-/* --- places --- */
+/* --- quotas of rows --- */
 
 /* A flooding agency fills only its own quota of rows, and expired rows make room. */
 static void a_flood(void **state) {
@@ -468,7 +470,7 @@ static void a_flood(void **state) {
     request_send(B, "a", DAY_MS);
     fixture_hear_all();
     assert_int_equal(document_number(listed(A, FRAME_ASK_REQUEST), "count"), RECORDS_EACH_MAX + 1);
-    fixture_wall_ms += 32 * DAY_MS; /* nobody waits for them any more */
+    fixture_wall_ms += 32 * DAY_MS; /* advance until all stored requests have expired */
     struct buf text = {0};
     inquiry.asked_ms = fixture_wall_ms;
     inquiry.deadline_ms = fixture_wall_ms + DAY_MS;
@@ -480,10 +482,10 @@ static void a_flood(void **state) {
     assert_int_equal(document_number(listed(A, FRAME_ASK_REQUEST), "count"), RECORDS_EACH_MAX + 1);
 }
 
-/* --- bytes --- */
+/* --- compatibility with the released version --- */
 
 /* One exchange of each kind. The stored rows, the messages and the clients' documents must equal those of the released version,
-   except that requests also have marks. */
+   except that requests also carry markings. */
 static void bytes_of_the_release(void **state) {
     static const char *const kept[] = {"secret/permission/", "secret/sighting/", "secret/inquiry/", "secret/agreement/"};
     struct buf all = {0};

@@ -1,4 +1,4 @@
-/* An expired object leaves by no exit, and the next sweep erases it, even if the clock was set back in between. */
+/* An expired object is given to no reader or export, and the next sweep erases it, even if the clock was set back in between. */
 #include "node/engine/runtime/runtime.h"
 #include "node/base/clock.h"
 #include "node/engine/blocking/egress.h"
@@ -163,7 +163,7 @@ static void test_leaves_until_it_is_over(void **state) {
     assert_true(held(kept) && held(valid) && held(both));
 }
 
-/* The policy's settings for an exit apply to each object that would leave by it. */
+/* The policy's settings for an output channel (such as TAXII or a list) apply to each object that would leave through it. */
 static void test_leaves_as_the_policy_says(void **state) {
     (void)state;
     item = object(1, TLP_RED, 0);

@@ -23,7 +23,7 @@ enum { SELF, PARTNERS = 3, NEWCOMERS = 2, FAKES = 2, STEPS = 12 };
 struct party {
     struct buf card;
     uint8_t id[AGENCY_ID_BYTES];
-    unsigned words; /* a bit for each partner that vouched for it */
+    unsigned words; /* a bit for each partner that vouched for this agency */
 };
 
 static struct party newcomers[NEWCOMERS], fakes[FAKES], partners[PARTNERS];
@@ -76,7 +76,7 @@ static void end(void) {
     fixture_agencies_close();
 }
 
-/* --- what they say --- */
+/* --- introductions that the partners send --- */
 
 static void vouch(size_t partner, struct bytes card) {
     struct introduction introduction = {.card = card};
@@ -113,7 +113,7 @@ static void say_anything(struct random *random, size_t dishonest) {
     newcomer->words |= 1u << partner;
 }
 
-/* --- what comes of it --- */
+/* --- checks of the results --- */
 
 static bool pinned(const struct party *party) { return engine_agency(fixture_agencies[SELF].engine, party->id) != NULL; }
 

@@ -1,4 +1,5 @@
-/* Open matters: what each module lists, their order, who may see them, and what an acknowledgement does. */
+/* Open matters (the operator's to-do list): what each module lists, their order, who may see them, and what an acknowledgement
+   does. */
 #include "node/base/clock.h"
 #include "node/engine/admin/node_matters.h"
 #include "node/engine/matters/matters.h"
@@ -91,7 +92,7 @@ static const char *listed(void) {
 static void many(struct engine *ignored, const struct matter_visitor *visitor) {
     (void)ignored;
     for (unsigned i = 0; i < MANY; i++) {
-        unsigned number = i * 7 % MANY; /* in no order */
+        unsigned number = i * 7 % MANY; /* scrambles the order */
         struct matter matter = {.source.tlp = TLP_GREEN, .since_ms = 1 + number, .urgent = number % 1000 == 0};
         if (number % 3 == 0) matter.deadline_ms = now_ms - MANY + number;
         matter_id(&matter, number % 2 ? MATTER_REQUEST : MATTER_TRUST, "%u", number);
@@ -134,7 +135,7 @@ static void order_and_parts(void **state) {
     }
 }
 
-/* --- who is told --- */
+/* --- who may see a matter --- */
 
 static void labelled(struct engine *ignored, const struct matter_visitor *visitor) {
     (void)ignored;

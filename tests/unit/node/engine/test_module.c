@@ -10,7 +10,7 @@
 
 struct timer {
     uint64_t due_ms;
-    uint64_t wake_ms; /* 0: `work` asks for nothing */
+    uint64_t wake_ms; /* the time that `work` passes to engine_wake_at; 0: it does not call it */
     bool busy;
 };
 MODULE_STATE(timer);

@@ -74,7 +74,7 @@ static void page_put(uint8_t author, const uint64_t *modified_ms, size_t count) 
     buf_free(&encoded);
 }
 
-/* Counts the current versions. With `compare`, each is checked against the slow method. */
+/* Counts the current versions. With `compare`, each result is checked against versions_superseded. */
 static size_t counting(bool compare) {
     static struct object_view view;
     size_t count = 0;

@@ -1,4 +1,4 @@
-/* node_matters: certificates that end are open matters two weeks before, and not earlier. */
+/* A certificate appears on the list of open matters two weeks before it expires, and not earlier. */
 #include "node/engine/admin/node_matters.h"
 
 #include "node/engine/matters/matters.h"
@@ -33,7 +33,7 @@ static void certificates(void **state) {
     static const struct modules modules = {list, NULL};
     static const struct {
         uint64_t day;
-        const char *ids[2]; /* in their order */
+        const char *ids[2]; /* ids of the matters expected on that day, in order */
     } rows[] = {{15, {NULL, NULL}},
                 {17, {"certificate-web", NULL}},
                 {60, {"certificate-web", NULL}},

@@ -1,4 +1,4 @@
-/* policy_gain: taking back one change of the policy file. */
+/* Tests undoing the permissions that one change of the policy file added. */
 #include "node/engine/policy/policy_file.h"
 #include "node/engine/policy/policy_gain.h"
 #include "node/formats/yaml/yaml_table.h"
@@ -39,7 +39,8 @@ static void settings_print(struct buf *out, struct bytes file) {
     policy_text_free(settings);
 }
 
-/* Compares the settings, not the texts. */
+/* Undoes the change from `before` to `after` in the policy `now`, and compares the resulting settings (not the text) with
+   `expected`. */
 static void check(const char *before, const char *after, const char *now, const char *expected) {
     struct buf left = {0}, got = {0}, wanted = {0};
     policy_file_take_back(&left, bytes_of_text(now), bytes_of_text(before), bytes_of_text(after));
@@ -51,7 +52,7 @@ static void check(const char *before, const char *after, const char *now, const 
     buf_free(&wanted);
 }
 
-/* A later, unrelated change stays in both directions. */
+/* Undoing a change removes what it allowed and keeps what it restricted. A later, unrelated change stays either way. */
 static void test_widening_goes_and_restricting_stays(void **state) {
     (void)state;
     for (size_t i = 0; i < sizeof pairs / sizeof *pairs; i++) {

@@ -126,7 +126,7 @@ static enum err decide(uint32_t number, enum quarantine_decision decision) {
     return err;
 }
 
-/* --- stories --- */
+/* --- tests --- */
 
 /* A flagged value is quarantined; the object's other values and this agency's own publications are not. */
 static void test_flagged(void **state) {
@@ -164,7 +164,7 @@ static void test_flagged(void **state) {
     assert_int_equal(quarantine_of(&engine)->sources[0]->entries[0].number, 2);
 }
 
-/* "Always" applies to one source and one reason. */
+/* A decision to always release applies only to one source and one reason for quarantine. */
 static void test_always(void **state) {
     static struct object first, second, others;
     (void)state;
@@ -196,7 +196,7 @@ static void test_bounds(void **state) {
     assert_int_equal(reason_of(&object), 0);
 }
 
-/* A jump in volume makes one entry, even across a restart, and affects no other source. */
+/* A jump in a source's volume creates one quarantine entry, even across a restart, and affects no other source. */
 static void test_jump(void **state) {
     static struct object usual, object, others;
     (void)state;

@@ -56,7 +56,7 @@ static int teardown(void **state) {
 /* The requests that the network-facing processes may make, for themselves and for their users. */
 static const struct {
     enum principal_role role;
-    const char *names; /* with a comma before and after each name */
+    const char *names; /* the permitted requests, with a comma before and after each name */
 } permitted[] = {
     {BY_WEB, ",figures,watch,held,keep,markings,user salt,user login,user welcome,user passphrase,"},
     {BY_TOKEN,
@@ -121,7 +121,8 @@ static void every_request_with_every_role(void **state) {
     assert_true(count > 60);
 }
 
-/* Rows are spread over several files, so two could take the same number and verb: the second would never be found. */
+/* Requests are defined in several files. Checks that no two have the same number and verb, because the second would never be
+   found. */
 static void rows_are_distinct(void **state) {
     (void)state;
     for (const struct request *row = requests; row->type != 0; row++) {

@@ -78,7 +78,8 @@ static void test_versions(void **state) {
         assert_true(returning_barred(&engine, version(GOOGLE, 99), 0)); /* only its timestamp is new */
         assert_true(returning_barred(&engine, version(GOOGLE, 99), CONTROL_ITEM_CONVERTED));
         assert_false(returning_barred(&engine, version(BETTER, 99), 0));
-        assert_true(returning_barred(&engine, version(BETTER, 99), CONTROL_ITEM_GENERATED)); /* a list has no versions */
+        /* values from a plain list have no versions, so they stay barred */
+        assert_true(returning_barred(&engine, version(BETTER, 99), CONTROL_ITEM_GENERATED));
         restart();
     }
 }

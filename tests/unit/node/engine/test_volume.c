@@ -12,7 +12,7 @@
 
 #include <cmocka.h>
 
-#define DAY     20000u /* the day on which each test starts */
+#define DAY     20000u /* number of the day on which each test starts */
 #define YEARS   3
 #define DAYS    (YEARS * 365)
 #define QUARTER 91
@@ -21,7 +21,7 @@
 struct replay {
     struct volume volume;
     uint64_t cursor;
-    uint32_t alarms[DAYS]; /* days with a false alarm: a jump began, and was reviewed and released at once */
+    uint32_t alarms[DAYS]; /* the days with a false alarm, each of which the test releases from quarantine at once */
     size_t count;
 };
 
@@ -57,7 +57,7 @@ static size_t alarms_most(const struct replay *replay) {
     return most;
 }
 
-/* --- partners as they are --- */
+/* --- models of normal partners --- */
 
 typedef uint32_t partner_day(uint32_t day, struct random *random);
 
@@ -80,7 +80,7 @@ static void test_partners(void **state) {
     static const struct {
         const char *name;
         partner_day *day;
-        size_t alarms_max; /* allowed in three years */
+        size_t alarms_max; /* the most false alarms allowed in three years */
     } partners[] = {{"steady", steady, 0},     {"weekly", weekly, 0},     {"monthly", monthly, 1}, {"growing", growing, 0},
                     {"starting", starting, 1}, {"holidays", holidays, 1}, {"rare", rare, 0}};
     static struct replay replay;
@@ -98,7 +98,7 @@ static void test_partners(void **state) {
         }
 }
 
-/* --- the jump --- */
+/* --- a sudden jump in volume --- */
 
 static void usual_days(struct replay *replay, uint32_t days) {
     memset(replay, 0, sizeof *replay);
@@ -111,10 +111,10 @@ static void test_jump(void **state) {
     for (uint32_t days = VOLUME_DAYS_KNOWN; days < 400; days += 37) {
         usual_days(&replay, days);
         assert_true(day_add(&replay, DAY + days, DAY + days, 170000) >= 170000 - 100);
-        /* The jump continues for a week, which does not make it usual. */
+        /* The high volume continues for a week, and still does not count as normal. */
         for (uint32_t more = 1; more < 7; more++)
             assert_true(day_add(&replay, DAY + days + more, DAY + days + more, 170000) >= 170000 - 100);
-        /* After its release, it counts as usual. */
+        /* Once an operator releases the quarantined objects, the high volume counts as normal. */
         volume_release(&replay.volume, DAY + days + 6);
         assert_int_equal(day_add(&replay, DAY + days + 6, DAY + days + 6, 50000), 0);
         assert_int_equal(day_add(&replay, DAY + days + 7, DAY + days + 7, 170000), 0);
@@ -137,7 +137,7 @@ static void test_hidden(void **state) {
     assert_int_equal(volume_add(&replay.volume, &large).word, VOLUME_BEGINS);
 }
 
-/* --- history, absence, and a date that is none --- */
+/* --- backlogs, long absences, and missing or future dates --- */
 
 static void test_history(void **state) {
     static struct replay replay;
@@ -150,7 +150,7 @@ static void test_history(void **state) {
     for (uint32_t i = 0; i < 730 * 20; i++)
         assert_int_equal(one_add(&replay, DAY, DAY - 1 - (uint32_t)random_below(&random, 730)).word, VOLUME_USUAL);
     assert_int_equal(day_add(&replay, DAY, DAY - 40, 3000), 0);
-    /* After that history the partner's usual volume is known. */
+    /* The backlog has established the partner's normal volume, so a jump is detected. */
     assert_true(day_add(&replay, DAY, DAY, 170000) >= 170000 - 100);
 }
 
@@ -170,7 +170,7 @@ static void test_absence(void **state) {
     usual_days(&replay, 60);
     /* Three months later the whole backlog arrives, newest first. */
     for (uint32_t back = 0; back < 90; back++) assert_int_equal(day_add(&replay, DAY + 150, DAY + 150 - back, 30), 0);
-    /* A jump on one of these days is still detected. */
+    /* A jump in volume is still detected when it is part of a backlog. */
     usual_days(&replay, 60);
     for (uint32_t day = 60; day < 67; day++) {
         uint32_t objects = day == 63 ? 5000 : 10, held = day_add(&replay, DAY + 67, DAY + day, objects);
@@ -184,7 +184,7 @@ static void test_first_days(void **state) {
     memset(&replay, 0, sizeof replay);
     assert_int_equal(day_add(&replay, DAY, DAY, 100000), 0);
     assert_int_equal(day_add(&replay, DAY + 1, 0, 50), 0);              /* an undated object counts as today's */
-    assert_int_equal(day_add(&replay, DAY + 2, DAY + 2000, 100000), 0); /* so does one dated in the future */
+    assert_int_equal(day_add(&replay, DAY + 2, DAY + 2000, 100000), 0); /* an object dated in the future counts as today's */
     assert_int_equal(replay.volume.newest, DAY + 2);
 }
 

@@ -31,8 +31,8 @@ static enum err on_write(void *context, struct bytes text) {
     return OK;
 }
 
-static const char *source;                                        /* export_options.misp_source */
-static const char *authors[2] = {"cert.example", "cert.example"}; /* of the two attributes */
+static const char *source;                                        /* the value for export_options.misp_source */
+static const char *authors[2] = {"cert.example", "cert.example"}; /* the authors of the two exported attributes */
 
 /* Exports two attributes of one event that arrive at these times, followed by the withdrawals. */
 static const char *feed(struct buf *out, const uint64_t arrived_ms[2], const struct export_withdrawal *withdrawals, size_t count) {
@@ -103,15 +103,16 @@ static void times_rise(void **state) {
     buf_clear(&out);
     const char *text = feed(&out, together, gone, sizeof gone / sizeof *gone);
     assert_int_equal(time_of(text), TOLD_S + 591);
-    assert_int_equal(times_in(text, "\"deleted\":true"),
-                     1); /* one in two forms; one that still exists in another form; one from another author */
+    /* An attribute withdrawn in two forms is deleted once. One that still exists in another form, or has another author, stays. */
+    assert_int_equal(times_in(text, "\"deleted\":true"), 1);
     assert_non_null(
         strstr(text, "{\"uuid\":\"" THIRD "\",\"type\":\"comment\",\"category\":\"Other\",\"to_ids\":false,\"value\":\"deleted\""));
     assert_int_equal(times_in(text, "one.example") > 0 && times_in(text, "two.example") > 0, 1);
     buf_free(&out);
 }
 
-/* A MISP would overwrite its own event with one that is newer: no arrival, recall or partner's copy makes it so. */
+/* MISP overwrites its own event with a newer one. So the exported timestamp of an event from our own MISP must not rise through an
+   arrival, a recall or a partner's copy. */
 static void own_event_is_never_newer(void **state) {
     const uint64_t apart[2] = {(TOLD_S + 500) * 1000, (TOLD_S + 560) * 1000};
     struct export_withdrawal gone = {bytes_of_text("cert.example"), bytes_of_text("indicator--" THIRD), bytes_of_text(EVENT),
@@ -122,9 +123,9 @@ static void own_event_is_never_newer(void **state) {
     assert_int_equal(time_of(feed(&out, apart, &gone, 1)), TOLD_S);
     buf_clear(&out);
     source = "police.example";
-    assert_int_equal(time_of(feed(&out, apart, &gone, 1)), TOLD_S + 591); /* a partner's event still rises */
+    assert_int_equal(time_of(feed(&out, apart, &gone, 1)), TOLD_S + 591); /* the timestamp of a partner's event still rises */
     buf_clear(&out);
-    authors[1] = "police.example"; /* the partner's copy came first, and has the UUID */
+    authors[1] = "police.example"; /* a partner's copy of the attribute arrived first, and has its UUID */
     assert_int_equal(time_of(feed(&out, apart, &gone, 1)), TOLD_S);
     buf_free(&out);
 }

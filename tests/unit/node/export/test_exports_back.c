@@ -103,7 +103,7 @@ static void test_back(void **state) {
                 fail_msg("%s lost %s\n%s", formats[i]->name, values[at].text, (const char *)text.data);
         }
         assert_int_equal(taking.item_count, expected);
-        /* A list of values has no place for a label. */
+        /* The plain list format cannot carry a label, so skip the check for it. */
         for (size_t at = 0; at < taking.item_count && formats[i] != &export_list; at++)
             if (taking.items[at].tlp != TLP_AMBER)
                 fail_msg("%s: %s became %s", formats[i]->name, taking.items[at].observables, tlp_name(taking.items[at].tlp));

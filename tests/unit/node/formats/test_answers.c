@@ -19,7 +19,8 @@ static void test_found(void **state) {
     assert_int_equal(answers_add(&answers, b(""), b("Stufe"), b("EU:R-UE/EU-R"), false), OK);
     assert_int_equal(answers_add(&answers, b(""), b(id), b("red"), false), OK);
     static const struct {
-        const char *source, *name, *id, *meaning; /* meaning null: no answer is found */
+        /* a marking to look up, and its expected meaning; null: the operator has not defined it */
+        const char *source, *name, *id, *meaning;
     } rows[] = {
         {"CERT Two", "House: yellow", "", "TLP:AMBER"},
         {"cert one", "house: yellow", "", "none"},
@@ -50,7 +51,7 @@ static void test_file(void **state) {
     char message[ANSWERS_ERROR_BYTES];
     answers_file_add(&yaml, b("CERT \"One\""), b("nato:classification=\"NS-A\""), b("NATO:NS"));
     answers_file_add(&yaml, b(""), b("R\xc3\xa9serv\xc3\xa9: # 1"), b("TLP:RED"));
-    answers_file_add(&yaml, b(""), b("R\xc3\xa9serv\xc3\xa9: # 1"), b("TLP:AMBER")); /* the later answer wins */
+    answers_file_add(&yaml, b(""), b("R\xc3\xa9serv\xc3\xa9: # 1"), b("TLP:AMBER")); /* the later definition of a marking wins */
     if (answers_file_read(&answers, bytes_of_buf(&yaml), message) != OK) fail_msg("%s", message);
     assert_int_equal(answers.count, 2);
     assert_int_equal(answers_find(&answers, b("x"), b("R\xc3\xa9serv\xc3\xa9: # 1"), b(""))->tlp, TLP_AMBER);
@@ -79,7 +80,8 @@ static void test_file(void **state) {
 
 /* --- in the intake --- */
 
-static char told[512]; /* "NAME/ID-ENDS/SOURCE" for each unknown marking; "+MEANING" for each answer used */
+/* log of the intake's callbacks: "NAME/ID-ENDS/SOURCE" for each unknown marking, "+MEANING" for each definition used */
+static char told[512];
 
 static void on_unsure(void *context, const struct intake_place *place, struct bytes id, const struct intake_unsure *unsure,
                       size_t count) {

@@ -14,7 +14,7 @@
 #define NOW 1790000000000u /* 2026-09-21 */
 
 static struct answer_reader *reader;
-static struct buf encoded; /* the answer's values point into it */
+static struct buf encoded; /* the encoded values, into which the result of read_object points */
 
 /* Reads an object of this type with these properties, and with these indexed values (a null-terminated list). */
 static const struct blockable *read_object(const char *type, const char *properties, const char *const *indexed) {

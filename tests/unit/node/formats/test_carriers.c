@@ -1,5 +1,6 @@
-/* Random values in every carrier, escape and encoding: each reader finds exactly these values. The seed of a failure is printed;
-   COMITY_SEED replays it. Packed files are tried by the story `containers` of e2e/test_match.py. */
+/* Writes random values into every supported file format, escape and encoding, and checks that each reader finds exactly these
+   values. The seed of a failure is printed; COMITY_SEED replays it. Compressed files are tested by `containers` in
+   e2e/test_match.py. */
 #include "node/cmd/cli/textfile.h"
 #include "node/formats/values/extract.h"
 #include "node/formats/values/logscan.h"
@@ -21,7 +22,7 @@
 enum kind { NAME, IPV4, IPV6, URL, EMAIL, HASH, KIND_COUNT };
 enum escape { PLAIN, JSON_SLASHES, JSON_UNICODE, PERCENT, CEF, XML, DEFANGED, DNS };
 
-/* What stands around each value, and how the value is written. */
+/* A file format for the test: the text around each value, and how the value is escaped. */
 struct carrier {
     const char *head, *before, *behind;
     enum escape escape;
@@ -64,7 +65,7 @@ static unsigned random_below(unsigned limit) {
     return (unsigned)(random_state >> 33) % limit;
 }
 
-/* In normal form. */
+/* Makes a random value of this kind, in normal form. */
 static void value_make(char out[static 160], enum kind kind) {
     static const char *const tops[] = {"com", "co.za", "example", "ru"}, *const paths[] = {"", "a/b.php", "x_y-z/?id=7&k=v"};
     static const unsigned digits[] = {32, 40, 64, 128};
@@ -111,7 +112,7 @@ static void value_put(struct buf *out, const char *value, enum kind kind, enum e
 /* Saves the text in a random encoding with random line ends, and reads it back as the commands do. */
 static void through_file(struct buf *text) {
     static const char *const line_ends[] = {"\n", "\r\n", "\r"};
-    const unsigned encoding = random_below(4); /* UTF-8, the same with a mark, UTF-16 in both orders */
+    const unsigned encoding = random_below(4); /* UTF-8, UTF-8 with a byte order mark, or UTF-16 in either byte order */
     const char *line_end = line_ends[random_below(3)];
     struct buf lines = {0};
     FILE *file = tmpfile();
@@ -136,7 +137,7 @@ static void through_file(struct buf *text) {
     buf_free(&lines);
 }
 
-/* A reader may name a value twice in a row. */
+/* Records a found value. An immediate repeat is ignored, because a reader may report a value twice in a row. */
 static void found_add(struct buf *found, struct observable value) {
     const size_t start = found->size;
     buf_put_u8(found, ' ');
@@ -205,7 +206,7 @@ static void carriers_check(const struct carrier *carriers, size_t count) {
             const enum kind kind = (enum kind)random_below(KIND_COUNT);
             value_make(value, kind);
             hold(&set, value);
-            /* Names that a wrongly undone escape would make of it are held too. */
+            /* Also search for the names that wrong unescaping would produce, so that such a mistake shows. */
             for (const char *front = "tn1m"; kind == NAME && *front; front++) {
                 snprintf(near, sizeof near, "%c%s", *front, value);
                 hold(&set, near);

@@ -51,7 +51,7 @@ static void test_line(void **state) {
 
 struct tagging {
     struct marks back;
-    struct buf tags[16]; /* the marks have views into them */
+    struct buf tags[16]; /* storage for the texts that the parsed markings point into */
     size_t count;
 };
 

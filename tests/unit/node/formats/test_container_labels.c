@@ -76,17 +76,18 @@ static void test_order_does_not_matter(void **state) {
         {"[" TOOL(1, "") "," HOLDER("report", 2, REF("tool", 1), "," AMBER) "]", "report 2=TLP:AMBER, tool 1=TLP:AMBER"},
         /* An object's own label is kept. */
         {"[" TOOL(1, "," GREEN) "," HOLDER("report", 2, REF("tool", 1), "," RED) "]", "tool 1=TLP:GREEN, report 2=TLP:RED"},
-        /* Of several holders the strictest wins, but only for the objects that it contains. */
+        /* If several containers (reports, notes ...) hold an object, the strictest label wins. A container affects only its own
+           objects. */
         {"[" HOLDER("note", 3, REF("tool", 1), "," RED) "," TOOL(1, "") "," TOOL(4, "") "," HOLDER("opinion", 2, REF("tool", 1),
                                                                                                    "," GREEN) "]",
          "note 3=TLP:RED, opinion 2=TLP:GREEN, tool 1=TLP:RED, tool 4=TLP:GREEN"},
-        /* A label is inherited through an unlabelled holder; two holders may contain each other. */
+        /* A label is inherited through an unlabelled container; two containers may contain each other. */
         {"[" TOOL(1, "") "," HOLDER("grouping", 2, REF("tool", 1), "") "," HOLDER("report", 3, REF("grouping", 2),
                                                                                   ",\"labels\":[\"tlp:amber\"]") "]",
          "report 3=TLP:AMBER, tool 1=TLP:AMBER, grouping 2=TLP:AMBER"},
         {"[" HOLDER("note", 2, REF("note", 3), "") "," HOLDER("note", 3, REF("note", 2) "," REF("tool", 1), "") "," TOOL(1, "") "]",
          "note 2=TLP:GREEN, note 3=TLP:GREEN, tool 1=TLP:GREEN"},
-        /* Other marks are inherited too, including an unknown marking whose definition comes last. */
+        /* Markings other than TLP are inherited too, including an unknown marking whose definition comes last. */
         {"[" HOLDER("report", 2, REF("tool", 1), "," AMBER ",\"labels\":[\"PAP:RED\"]") "," TOOL(1, "") "]",
          "report 2=TLP:AMBER PAP:RED, tool 1=TLP:AMBER PAP:RED"},
         {"[" HOLDER("report", 2, REF("tool", 1), "," HOUSE) "," TOOL(1, "") "," TOOL(4, "") "," HOUSE_DEFINED "]",
@@ -102,7 +103,7 @@ static void test_order_does_not_matter(void **state) {
         }
 }
 
-/* Beyond the limits, inherited labels are unknown. */
+/* If the input has more containers or references than the limits allow, inherited labels count as unknown. */
 static void test_limits(void **state) {
     (void)state;
     struct container_labels holders = {0};
@@ -134,7 +135,7 @@ static enum err on_aside(void *context, struct bytes text, const struct intake_p
     return OK;
 }
 
-/* Objects that are set aside come back unchanged, repeatedly, also in large numbers. */
+/* Objects that are deferred to a later pass can be read back unchanged, repeatedly, also in large numbers. */
 static void test_set_aside(void **state) {
     (void)state;
     struct deferred_objects aside = {0};

@@ -24,7 +24,7 @@
     "{\"type\":\"relationship\",\"spec_version\":\"2.1\",\"id\":\"relationship--" UUID last "\"," TIMES                            \
     ",\"relationship_type\":\"related-to\",\"source_ref\":\"" source "\",\"target_ref\":\"" target "\"}"
 
-/* Records the last digit of each object's id, and the rule that refuses it. */
+/* Test cases: an object's text, the last digit of its id, and the rule that refuses it. */
 static const struct {
     const char *text;
     char digit;

@@ -78,7 +78,7 @@ static void test_broken_pair(void **state) {
     encoding_free(&encoding);
 }
 
-/* Through the intake: a list and a table with old line ends, and a table that a spreadsheet saved as Windows-1252. */
+/* Runs through the intake a list and a table with old line ends, and a table that a spreadsheet saved as Windows-1252. */
 static void test_files(void **state) {
     (void)state;
     struct taking taking;
@@ -102,7 +102,8 @@ static void test_files(void **state) {
     taking_free(&taking);
 }
 
-/* Headers, titles and comments in such tables work as in UTF-8: they decide what may be shared, and until when it is valid. */
+/* Headers, titles and comments in Windows-1252 tables work as in UTF-8: they decide what may be shared, and until when it is
+   valid. */
 static void test_windows_names(void **state) {
     (void)state;
     struct taking taking;

@@ -33,7 +33,7 @@ static bool hex_file(struct buf *out, const char *path) {
     return file && fclose(file) == 0 && out->size > 0;
 }
 
-/* For every message, intact and with any byte changed, the tables and the decoder agree. */
+/* For every link message, intact and with any byte changed, `comity decode` and the real decoder agree on whether it is valid. */
 static void test_messages(void **state) {
     (void)state;
     glob_t found;

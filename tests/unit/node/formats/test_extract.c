@@ -50,7 +50,7 @@ static void test_text(void **state) {
     expect("", "");
 }
 
-/* An endless sentence is cut near its value, at a character boundary. */
+/* A very long sentence is cut near the value in it, at a character boundary. */
 static void test_long(void **state) {
     (void)state;
     struct buf text = {0}, out = {0};
@@ -95,22 +95,22 @@ static void test_reports(void **state) {
     static const struct {
         const char *text, *wanted;
     } cases[] = {
-        /* code is no defanging, and no part of a URL */
+        /* Punctuation in source code does not count as defanging, and is not part of a URL. */
         {"x(\"http://a.example/p/\",\"..\\b.dll\") or $c\\.example then d.example too",
          "http://a.example/p/ code:c.example d.example "},
         {"get(hxxp://a[.]example/x(1).bin);run() src=hxxps://b[.]example/y,hxxp://c[.]example/z",
          "http://a.example/x(1).bin https://b.example/y http://c.example/z "},
         {"[a page](https://a.example/p). {\"u\":\"http:\\/\\/b.example\\/q\"}", "https://a.example/p http://b.example/q "},
         {"WScript.Shell runs setup.py and C:\\t\\a.top, std::add", "code:wscript.shell code:setup.py code:a.top "},
-        /* an apostrophe inside a path, around a URL, and behind one */
+        /* An apostrophe inside a URL's path, around a URL, and after one. */
         {"hxxp://a[.]example/l'avis-d'hier.html hxxp://b[.]example/it's-late",
          "http://a.example/l'avis-d'hier.html http://b.example/it's-late "},
         {"get 'http://a.example/x'or http://b.example/y's size, http://c.example/z's. http://d.example'and",
          "http://a.example/x http://b.example/y http://c.example/z http://d.example/ "},
-        /* WebDAV servers */
+        /* Hosts in Windows paths to WebDAV servers. */
         {"\\\\203.0.113[.]7@80\\Docs\\ \\\\a[.]example@SSL@8443\\Docs CORP\\box@b[.]example",
          "203.0.113.7 a.example box@b.example "},
-        /* plain values beside defanged ones */
+        /* Plain values in a text that also has defanged ones. */
         {"See vendor.example on a[.]example at 203.0.113.7 today.\n- b.example\n",
          "plain:vendor.example a.example 203.0.113.7 b.example "},
         {"It calls a.example daily.\nReferences\nA long title of somebody else's "
@@ -118,7 +118,7 @@ static void test_reports(void **state) {
          "a.example cited:https://v.example/x http://b.example/ "},
         {"Chrome/120.0.0.0 in version 1.2.3.4, section 4.1.2.3.1, 203.0.113.0/28 and 2001:db8::/32",
          "203.0.113.0/28 2001:db8::/32 "},
-        /* wrapped */
+        /* Hashes that are wrapped over two lines. */
         {"SHA256:\n" HALF "\n" OTHER "\n" OTHER "\n" HALF "\n", HALF OTHER " " OTHER HALF " "},
         {"MD5\n" HALF "\n" OTHER "\n", HALF " " OTHER " "},
         {"SHA256 " OTHER OTHER "\n" HALF "\n" OTHER "\n", OTHER OTHER " " HALF " " OTHER " "},
@@ -129,7 +129,7 @@ static void test_reports(void **state) {
         {"The loader then fetches hxxp://a[.]example/files/sta\nge/two.bin and "
          "hxxp://b[.]example/some/long/path/one\nc[.]example/two",
          "http://a.example/files/stage/two.bin http://b.example/some/long/path/one http://c.example/two "},
-        /* footnotes, other scripts and blanks */
+        /* Values next to footnote numbers, non-Latin characters and unusual spaces. */
         {"203.0.113.7\u00b9 a.example[2] http://b.example/x[3]. c.example\u2074",
          "203.0.113.7 a.example http://b.example/x c.example "},
         {"它连接a[.]example和203.0.113[.]7，下载hxxp://b[.]example/x.bin文件。使用.NET",

@@ -55,7 +55,7 @@ static void test_array(void **state) {
     assert_int_equal(taking.refusals[0].place.line + taking.refusals[1].place.line, 2 + 4);
 }
 
-/* More objects than are used to learn the columns. */
+/* Tests an input with more objects than the sample from which the columns are learned. */
 static void test_many(void **state) {
     (void)state;
     struct buf text = {0};

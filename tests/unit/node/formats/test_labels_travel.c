@@ -1,5 +1,5 @@
 #define _GNU_SOURCE /* memmem */
-/* An object that leaves by any exit and is published again never gets a weaker TLP or PAP label. Random objects, stored by this
+/* An object that is exported in any way and is published again never gets a weaker TLP or PAP label. Random objects, stored by this
    version or by one that wrote no labels into texts, go through every export and back through the intake. */
 #include "node/export/export.h"
 #include "node/formats/json/json_out.h"
@@ -121,7 +121,7 @@ static void hold_all(struct holding *holding) {
     buf_free(&stream);
 }
 
-/* --- the exits --- */
+/* --- every way in which an object leaves the node --- */
 
 static enum err sink_open(void *context, const char *name) {
     (void)context;
@@ -181,13 +181,13 @@ static void on_feed(void *context, const struct answer *answer) {
     buf_free(&line);
 }
 
-/* --- and back --- */
+/* --- publishing the exported objects again --- */
 
 struct back {
     const struct holding *holding;
     bool came[OBJECTS];
     size_t count;
-    bool kept; /* some are refused, with a reason */
+    bool kept; /* the intake refused some of the exported objects */
     const char *exit;
 };
 

@@ -1,4 +1,5 @@
-/* Held values in lines of logs: what each format hides, what only looks like a value, and random lines. */
+/* Finding known indicator values in log lines: the escapes of each log format, text that only looks like a value, and random
+   lines. */
 #include "node/formats/values/logscan.h"
 #include "node/formats/values/observable.h"
 
@@ -11,7 +12,7 @@
 #include <cmocka.h>
 
 struct found {
-    struct buf text; /* values, each with a blank behind it */
+    struct buf text; /* the values found, each followed by a space */
     uint64_t line, count;
 };
 
@@ -64,7 +65,7 @@ static void test_formats(void **state) {
     static const struct {
         const char *line, *wanted;
     } cases[] = {
-        /* squid, BIND, unbound, syslog, Zeek, Suricata, tcpdump, a web server */
+        /* Log lines of squid, BIND, unbound, syslog, Zeek, Suricata, tcpdump and a web server. */
         {"1733000000.123 45 10.0.0.1 TCP_TUNNEL/200 39 CONNECT www.bad.example:443 - HIER_DIRECT/203.0.113.9 -",
          "bad.example 203.0.113.9 "},
         {"client @0x7f1 10.0.0.1#53100 (a.b.BAD.example): query: a.b.BAD.example IN AAAA +E(0)K (10.0.0.53)",
@@ -84,7 +85,7 @@ static void test_formats(void **state) {
         {"mail to x@sub.bad.example", "bad.example "},
         {"md5=0CC175B9C0F1B6A831C399E269772661 sha256:" SHA256, MD5 " " SHA256 " "},
         {"bücher.example and xn--bcher-kva.example", "xn--bcher-kva.example xn--bcher-kva.example "},
-        /* as clients send what somebody wrote in another way; the port in a column of its own */
+        /* URLs that a client spells differently from the indicator, or whose port is in a separate column. */
         {"GET http://panel.example:8080/L%c3%b6g?a=1&b=2 200", "http://panel.example:8080/L%C3%B6g?a=1&b=2 "},
         {"1733000000.1\tCx1\t10.0.0.1\t50000\t10.0.0.2\t8080\t1\tGET\tPanel.example\t/L%C3%B6g?a=1&b=2\t-",
          "http://panel.example:8080/L%C3%B6g?a=1&b=2 "},
@@ -93,7 +94,7 @@ static void test_formats(void **state) {
         {"panel.example:8080 \"GET /L%C3%B6g?a=1&b=2\"", "http://panel.example:8080/L%C3%B6g?a=1&b=2 "},
         {"from=<INVOICE.box@MAIL.example>", "invoice.box@mail.example "},
         {"two\r\n203.0.113.9\r\nlines", "203.0.113.9 "},
-        /* no values that are held */
+        /* Lines that contain none of the values searched for. */
         {"notbad.example bad.example.org bad-example ad.example example", ""},
         {"203.0.113.90 1203.0.113.9 203.0.113 198.20.0.1 2001:db8:8::1 12:34:56.789 1.2.3.4.5.6", ""},
         {"http://cdn.example/drop/y.exe?id=7 cdn.example /drop/y.exe", ""},
@@ -109,7 +110,8 @@ static void test_formats(void **state) {
     valueset_free(&set);
 }
 
-/* Of random names and addresses every second one is held; lines of them, with random marks between, tell of exactly those. */
+/* Searches for every second one of some random names and addresses. In lines that join them with random separators, exactly those
+   must be found. */
 static void test_random(void **state) {
     (void)state;
     static const char *const marks[] = {" ", "\t", "\"", ",", ";", "=", "(", ")", "[", "]", "|", " - ", "<", ">", "/"};
@@ -153,7 +155,7 @@ static void on_held(void *context, struct bytes line, struct observable held, en
     (void)held;
 }
 
-/* Whatever is a value is met, held or not; files and versions are none. */
+/* The scanner reports every value in a line, whether it is searched for or not. File names and version numbers are not values. */
 static void test_met(void **state) {
     (void)state;
     static const struct {
@@ -191,7 +193,7 @@ static void test_as_programs_write(void **state) {
     static const struct {
         const char *line, *wanted;
     } cases[] = {
-        /* escapes */
+        /* Values next to escape sequences. */
         {"{\"m\":\"Name:\\tbad.example\\r\\nAddress:\\u0009203.0.113.9\"}", "bad.example 203.0.113.9 "},
         {"{\"log\":\"{\\\"m\\\":\\\"a\\\\nbad.example\\\"}\"}", "bad.example "},
         {"host app: Name:#011bad.example#015#012203.0.113.9", "bad.example 203.0.113.9 "},
@@ -207,14 +209,14 @@ static void test_as_programs_write(void **state) {
         {"\xef\xbb\xbf"
          "203.0.113.9\xc2\xa0“bad.example”",
          "203.0.113.9 bad.example "},
-        /* addresses */
+        /* IP addresses as different logs write them. */
         {"for dmz:2001:db8:5::9/443 [IPv6:2001:db8:5::9] 2001:db8:5::9: Bye", "2001:db8:5::9 2001:db8:5::9 2001:db8:5::9 "},
         {"ipv6:2001:db8:5::9:50123 2001:db8:5::9%eth0 2001:db8:5:0:0:0:0:9:443", "2001:db8:5::9 2001:db8:5::9 2001:db8:5::9 "},
         {"peer 2001:db8:5::9:443 [2001:db8:5::9:443]:80 2001:db8:5::9a", "2001:db8:5::9(ambiguous) "},
         {"10.0.0.1-203.0.113.9 src_203.0.113.9 tool-203.0.113.9", "203.0.113.9 203.0.113.9 "},
         {"\"Mozilla/5.0 Chrome/120.0.0.0 OPR/120.0.0.1\" (X11)+Edg/120.0.0.2 Version=120.0.0.3 \"FileVersion\":\"120.0.0.4\"", ""},
         {"DIRECT/120.0.0.1 /find/120.0.0.2 Db/120.0.0.3:80 server 120.0.0.4", "120.0.0.1 120.0.0.2 120.0.0.3 120.0.0.4 "},
-        /* URLs */
+        /* URLs as different logs write them. */
         {"url=gate.example/in/a.php act=x", GATE " "},
         {"1,gate.example:80/in/a.php,malware", GATE " "},
         {"1|" GATE "|2;" GATE ";3", GATE " " GATE " "},
@@ -233,7 +235,7 @@ static void test_as_programs_write(void **state) {
         {"url='" GATE "'and more", GATE " "},
         /* a line whose backslashes may be escapes is read both ways */
         {"net use \\\\203.0.113.9@80\\Docs", "203.0.113.9 203.0.113.9(ambiguous) "},
-        /* host and path of one request, and of two */
+        /* A host and a path form a URL only if they belong to the same request. */
         {"gate.example:80 10.0.0.1 - j.doe [1/Jan/2031] \"GET /in/a.php HTTP/1.1\"", GATE " "},
         {"1.5\t10.0.0.1\t198.51.100.3\t80\tGET\t198.51.100.3\t/x\thttp://good.example/",
          "http://198.51.100.3/x http://198.51.100.3/x "},

@@ -29,7 +29,7 @@
 #define REFS       "\"object_marking_refs\":"
 #define NEW        "{\"type\":\"x-a\",\"spec_version\":\"2.1\","
 
-/* Records positions during the walk that readers do anyway, which saves a search. */
+/* State of a JSON walk that records where the marking references are, as readers do to save a second search. */
 struct walking {
     struct bytes text;
     struct markrefs_places places;
@@ -87,7 +87,7 @@ static void check(const char *text, enum tlp tlp, enum pap pap, const char *want
     buf_free(&again);
 }
 
-/* Cases: the author's text, the effective label, and the text that an exit gives out. */
+/* Cases: the author's text, the effective label, and the text that is exported. */
 static void texts(void **state) {
     (void)state;
     static const struct {

@@ -23,7 +23,7 @@ static void observe(struct observed *observed, struct bytes text) {
     assert_int_equal(observed_end(observed), OK);
 }
 
-/* 1: it matches; 0: it does not; -1: the pattern is refused; -2: it costs too much. */
+/* Evaluates the pattern. Returns 1 for a match, 0 for none, -1 if the pattern is refused, -2 if it exceeds its budget. */
 static int verdict(const char *pattern, const struct observed *observed) {
     bool fits;
     if (pattern_plan_make(&plan, bytes_of_text(pattern), PATTERN_21, &fault) != OK) return -1;
@@ -129,7 +129,7 @@ static void test_comparisons(void **state) {
     done(&observed);
 }
 
-/* Patterns that the grammar accepts but that have no meaning. */
+/* Patterns that are grammatical but meaningless must be refused. */
 static void test_refused(void **state) {
     (void)state;
     static const struct {
@@ -153,7 +153,8 @@ static void test_refused(void **state) {
     pattern_plan_free(&plan);
 }
 
-/* Observations of one name each: "a10" is a, at 10 seconds; "b20-30*3" three times b, between 20 and 30. */
+/* Builds observations of one name each from a short notation: "a10" is a at second 10; "b20-30*3" is b three times between seconds
+   20 and 30. */
 static void observe_names(struct observed *observed, const char *names) {
     struct buf text = {0};
     buf_put_text(&text, "[");
@@ -182,12 +183,12 @@ static void test_observations(void **state) {
     } cases[] = {
         {"a1", "[x:n='a'] AND [x:n='a']", 0}, /* each bracket needs an observation of its own */
         {"a1*2", "[x:n='a'] AND [x:n='a']", 1},
-        {"a1 b2", "[x:n<'c'] AND [x:n='a']", 1}, /* the first bracket must leave a to the second */
+        {"a1 b2", "[x:n<'c'] AND [x:n='a']", 1}, /* the first bracket must match b, so that a is left for the second */
         {"a1 b2 c3", "[x:n<'d'] AND [x:n<'c'] AND [x:n='a']", 1},
         {"a1 b2 c3", "[x:n<'c'] AND [x:n<'c'] AND [x:n='a']", 0},
         {"a1 b2", "[x:n='b'] FOLLOWEDBY [x:n='a']", 0},
         {"a1 b2", "[x:n='a'] FOLLOWEDBY [x:n='b']", 1},
-        {"a1 b1", "[x:n='b'] FOLLOWEDBY [x:n='a']", 1}, /* at the same moment is enough */
+        {"a1 b1", "[x:n='b'] FOLLOWEDBY [x:n='a']", 1}, /* FOLLOWEDBY accepts equal times */
         {"a1-9 b2-3", "[x:n='b'] FOLLOWEDBY [x:n='a']", 1},
         {"a1 b2 c3", "[x:n='a'] FOLLOWEDBY [x:n='b'] FOLLOWEDBY [x:n='c']", 1},
         {"a1 c2 b3", "[x:n='a'] FOLLOWEDBY [x:n='b'] FOLLOWEDBY [x:n='c']", 0},
@@ -314,7 +315,8 @@ static void test_matcher_cases(void **state) {
     buf_free(&file);
 }
 
-/* Compiling is paid for before it starts, however the wide range is written. Ordinary expressions cost little. */
+/* A regular expression is charged to the budget before it is compiled, however its large range is written. Ordinary expressions
+   cost little. */
 static void test_compile_cost(void **state) {
     static const char *const ranges[] = {"[a-\xf4\x8f\xbf\xbd]", "[a-\\\\x{10fffd}]", "[a-\\\\o{4177775}]", "[a-\\\\N{U+10fffd}]",
                                          "[a-\\\\E\xf4\x8f\xbf\xbd]"};
@@ -334,7 +336,7 @@ static void test_compile_cost(void **state) {
     pattern_plan_free(&plan);
 }
 
-/* An author whose pool is empty can still use cheap patterns, and other authors can still use expensive ones. */
+/* An author whose budget for patterns is used up can still use cheap patterns, and other authors can still use expensive ones. */
 static void test_accounts(void **state) {
     const struct bytes dear = bytes_of_text("[file:name MATCHES '(?i)[a-\xef\xbf\xbd]']"),
                        cheap = bytes_of_text("[file:name MATCHES 'exe$']");

@@ -71,7 +71,7 @@ static void test_any_bytes(void **state) {
     for (size_t size = 0; size <= sizeof text; size++) assert_false(person_in(&person, bytes_of(text, size)));
 }
 
-/* An address has one spelling, and a name several. */
+/* A person's name matches in several spellings, but an address only in its exact one. */
 static void test_told(void **state) {
     const struct bytes text = bytes_of_text("{\"text\":\"The owner is J\\u00fcrgen M\\u00fcller, two@example.nl, 0171/4711\"}");
     struct person_wanted wanted;

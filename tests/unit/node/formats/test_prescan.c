@@ -38,7 +38,7 @@ static struct prescan looked(const char *text, size_t before, size_t piece) {
     return prescan;
 }
 
-/* Scans the same text in the middle of an input that is split into halves. */
+/* Scans `text` in the middle of an input that is split into two halves. */
 static struct prescan halved(const char *text, size_t before) {
     struct prescan prescan = {0};
     size_t size = 2 * FILL;
@@ -54,7 +54,8 @@ static struct prescan halved(const char *text, size_t before) {
 static void finds_labels_and_references(void **state) {
     static const struct {
         const char *text;
-        bool refers, mixed_green, mixed_none; /* mixed labels with a minimum of TLP:GREEN, and with no minimum */
+        /* expected results: a reference is found; labels differ with a minimum of TLP:GREEN; labels differ with no minimum */
+        bool refers, mixed_green, mixed_none;
     } rows[] = {
         {"{\"object_marking_refs\":[\"" GREEN "\"],\"created_by_ref\":\"identity--1\"}", false, false, false},
         {"{\"object_marking_refs\" : [ \"" GREEN "\" , \"" AMBER "\" ]}", false, true, true},
@@ -145,7 +146,7 @@ static void object_put(struct buf *out, unsigned number, uint64_t *seed) {
 }
 
 struct parsed {
-    unsigned labels; /* bits of enum tlp */
+    unsigned labels; /* the labels found, one bit for each enum tlp */
     bool refers;
 };
 
@@ -166,7 +167,7 @@ static void on_refusal(void *context, const struct intake_place *place, const ch
     fail_msg("%s is refused: %s", id ? id : "the input", reason);
 }
 
-/* If the parser finds two labels or a reference, the quick look asks for the full pass. */
+/* If the parser finds two labels or a reference, the prescan asks for the full pass. */
 static void misses_nothing_that_the_parser_finds(void **state) {
     unsigned mixed = 0, referring = 0, spared = 0;
     (void)state;

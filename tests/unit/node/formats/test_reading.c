@@ -91,7 +91,7 @@ static void test_published(void **state) {
     arena_free(&arena);
 }
 
-/* --- rules that hold for all values --- */
+/* --- properties that hold for all values --- */
 
 static uint64_t seed = 20250607;
 static unsigned chance(unsigned below) {
@@ -123,7 +123,7 @@ static void paths_make(char *plain, char *odd) {
     *odd = 0;
 }
 
-/* RFC 3986 6.2.2 and 6.2.3: equivalent URLs meet in one form, which is its own normal form. */
+/* RFC 3986 6.2.2 and 6.2.3: equivalent URLs have the same normal form, and normalising that form again does not change it. */
 static void test_urls_meet(void **state) {
     (void)state;
     static const char *const fronts[][2] = {{"http://u7.example", "HTTP://U7.Example:80"},
@@ -155,7 +155,8 @@ static void test_urls_meet(void **state) {
     arena_free(&arena);
 }
 
-/* An indexed value is found again: by its normal form, by the text that people wrote, and in stores that use normal form 1. */
+/* An indexed value is found again: by its normal form, by the text that people wrote, and in stores that use version 1 of the
+   normal form. */
 static void test_found(void **state) {
     (void)state;
     static const char *const texts[] = {"http://v.example",      "http://v.example:80/a", "https://v.example/a/%7Eb",
@@ -227,7 +228,8 @@ static void test_ranges(void **state) {
 static void test_lines(void **state) {
     (void)state;
     static const struct {
-        const char *line, *values, *refused; /* values as the items have them, with a comma between items */
+        /* an input line, the expected values (a comma between items), and the expected refusal */
+        const char *line, *values, *refused;
     } rows[] = {
         {"203.0.113.1 203.0.113.2 203.0.113.3", "ipv4:203.0.113.1,ipv4:203.0.113.2,ipv4:203.0.113.3", NULL},
         {"l1.example, l2.example;l3.example", "domain:l1.example,domain:l2.example,domain:l3.example", NULL},

@@ -33,7 +33,7 @@ static uint64_t shape_of(struct jsonwalk *walk, struct bytes text) {
 
 static void demands(void **state) {
     static const struct row {
-        const char *type, *rest, *reason; /* reason null: valid */
+        const char *type, *rest, *reason; /* an object's type, its other members, and the expected error; null: it is valid */
     } rows[] = {
         {"tool", NEW ",\"name\":\"x\"", NULL},
         {"tool", NEW, "name: is missing"},

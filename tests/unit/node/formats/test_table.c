@@ -213,7 +213,8 @@ static void test_unclear(void **state) {
     taking_run_text(&taking, two);
     assert_int_equal(taking.error, ERR_SYNTAX);
     assert_true(taking_refused(&taking, "\"src_ip\" and \"dst_ip\"") && taking_refused(&taking, "--column"));
-    choices.list[choices.count++] = (struct column_choice){.name = bytes_of_text("SRC_IP")}; /* none */
+    /* a choice that gives this column no kind of value */
+    choices.list[choices.count++] = (struct column_choice){.name = bytes_of_text("SRC_IP")};
     taking_run_text(&taking, two);
     assert_int_equal(taking.item_count, 1);
     assert_string_equal(taking.items[0].observables, "ipv4:198.51.100.67");
@@ -309,14 +310,14 @@ static void test_whole_rows(void **state) {
         {"domain,verdict,seen as\none.example,offline,x\ntwo.example,Clean,x\nthree.example,bad,False-Positive\n",
          "2 domain:one.example; 3 refused; 4 refused; "},
         {"one.example,malicious\ntwo.example,benign\n", "1 domain:one.example; 2 refused; "},
-        /* a URL's host is context */
+        /* A domain that is only the host of the row's URL is context, not an indicator. */
         {"domain,url\nshared.example,http://www.shared.example/a\nown.example,http://other.example/a\nalone.example,\n",
          "2 url:http://www.shared.example/a; 3 domain:own.example; 3 url:http://other.example/a; 4 domain:alone.example; "},
         {"url,ip\nhttp://203.0.113.4:81/a,203.0.113.4\n", "2 url:http://203.0.113.4:81/a; "},
-        /* fingerprints */
+        /* Columns of TLS fingerprints are not taken for file hashes. */
         {"ip,ja3_md5,SSL SHA1\n203.0.113.4," MD5 "," SHA1 "\n", "2 ipv4:203.0.113.4; "},
         {"ja3_md5,family\n" MD5 ",x\n", "1 refused; "},
-        /* other kinds first, rows like comments, several values in a cell */
+        /* Tables that begin with unsupported kinds, have rows that look like comments, or have several values in a cell. */
         {"Type,Data\nmutex,M1\ncommand,run -x\nregistry,HKLM\ndomain,one.example\n",
          "2 refused; 3 refused; 4 refused; 5 domain:one.example; "},
         {"case,domain\n#1,one.example\n2,two.example\n#3,three.example\n# a remark, no row\n",

@@ -15,7 +15,7 @@
 #define ROWS_MAX 12
 
 static uint64_t state_now;
-static unsigned random_below(unsigned limit) { /* xorshift64*, as small as it needs to be */
+static unsigned random_below(unsigned limit) { /* xorshift64* random generator */
     state_now ^= state_now >> 12;
     state_now ^= state_now << 25;
     state_now ^= state_now >> 27;

@@ -30,7 +30,7 @@ struct house {
 
 static const char *street_problem(const char *text) { return text[0] == '5' ? "it begins with its number" : NULL; }
 
-/* The sum of all children. */
+/* A custom field reader that stores the sum of the node's children. */
 static bool windows_add(struct yaml_tree *tree, const struct yaml_node *node, void *member) {
     unsigned *sum = member;
     *sum += (unsigned)(node->text[0] - '0');

@@ -172,7 +172,7 @@ static void test_pulled_out(void **state) {
     pkcs11_close(&key.token);
 }
 
-/* A pair as another tool makes it. `ids` and `labels`: of the public half, then of the private one. */
+/* Creates a key pair as another tool would. `ids` and `labels` give the public key's value first, then the private key's. */
 static void pair_make(const struct pkcs11_token *token, const char *ids, const char *labels, CK_BBOOL pin_each, CK_BBOOL signs) {
     uint8_t curve[] = {0x06, 0x03, 0x2b, 0x65, 0x70};
     char names[] = {ids[0], labels[0], ids[1], labels[1]};
@@ -187,7 +187,8 @@ static void pair_make(const struct pkcs11_token *token, const char *ids, const c
                      CKR_OK);
 }
 
-/* The halves are paired by id, by label, or by both where two pairs share an id. A key that may not sign is refused. */
+/* Public and private keys are paired by id, by label, or by both where two pairs share an id. A key that may not sign is
+   refused. */
 static void test_made_by_another_tool(void **state) {
     (void)state;
     static const struct {
@@ -212,7 +213,7 @@ static void test_made_by_another_tool(void **state) {
     }
 }
 
-/* Such a key signs again and again. A PIN that the token refuses is given only once. */
+/* A key that needs the PIN for each signature can sign repeatedly. A PIN that the token refuses is not tried again. */
 static void test_pin_for_each_signature(void **state) {
     (void)state;
     const uint8_t string[SIGN_STRING_BYTES] = {3};
@@ -222,7 +223,8 @@ static void test_pin_for_each_signature(void **state) {
     pair_make(&key.token, "99", "pp", CK_TRUE, CK_TRUE);
     assert_int_equal(pkcs11_key_find(&key, problem), OK);
     for (int i = 0; i < 2; i++) assert_int_equal(pkcs11_key_sign(&key, string, signature, problem), OK);
-    assert_int_equal(pkcs11_login(&key.token, bytes_of_text("0000"), problem), OK); /* the session is logged in: it is only kept */
+    /* the session is already logged in, so the wrong PIN is only stored */
+    assert_int_equal(pkcs11_login(&key.token, bytes_of_text("0000"), problem), OK);
     assert_int_equal(pkcs11_key_sign(&key, string, signature, problem), ERR_PASSPHRASE);
     assert_false(pkcs11_pin_at_hand(&key.token));
     assert_int_equal(pkcs11_key_sign(&key, string, signature, problem), ERR_PASSPHRASE);

@@ -83,7 +83,7 @@ static void start(struct theft *theft, uint64_t seed) {
     for (size_t i = 0; i < PARTNERS; i++) copy(&theft->partners[i], &theft->owner);
 }
 
-/* --- what partners make of it --- */
+/* --- checks of what partners accept --- */
 
 static void partner_check(const struct theft *theft, const struct buf *chain) {
     struct agency agency;
@@ -112,7 +112,7 @@ static void hear(const struct theft *theft, struct buf *held, const struct buf *
     partner_check(theft, held);
 }
 
-/* --- what both sides do --- */
+/* --- actions of the owner and the thief --- */
 
 static const struct buf *any_tale(struct theft *theft) {
     size_t pick = random_below(&theft->random, theft->tale_count + 1 + PARTNERS);
@@ -120,7 +120,7 @@ static const struct buf *any_tale(struct theft *theft) {
     return pick == theft->tale_count ? &theft->owner : &theft->partners[pick - theft->tale_count - 1];
 }
 
-/* Forges a charter in which the thief's node replaces all others. */
+/* Forges a charter (the root-signed list of nodes) in which the thief's node replaces all others. */
 static void charter_forge(struct theft *theft, struct buf *chain, uint32_t signer) {
     struct agency agency;
     struct buf body = {0}, record = {0}, joined = {0};
@@ -235,7 +235,7 @@ static void play(uint64_t seed) {
     all_told(&theft);
     state_of(&agency, &theft.partners[0]);
     assert_int_equal(agency.node_count,
-                     theft.nodes); /* including those that the owner's root key added while the thief's chain was longer */
+                     theft.nodes); /* the count includes nodes that the owner's root key added while the thief's chain was longer */
     for (size_t i = 0; theft.rotated && i < agency.node_count; i++) assert_false(agency.nodes[i].revoked);
     for (size_t i = 0; i < theft.tale_count; i++) buf_free(&theft.tales[i]);
     for (size_t i = 0; i < PARTNERS; i++) buf_free(&theft.partners[i]);

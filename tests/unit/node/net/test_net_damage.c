@@ -25,7 +25,7 @@
 
 struct relay {
     pid_t pid;
-    int orders; /* writing a byte here flips a bit in the next piece in that direction */
+    int orders; /* control pipe: a byte written here names a direction, and the relay flips a bit in the next data going that way */
     char endpoint[ENDPOINT_BYTES_MAX];
 };
 enum { TO_LISTENER = 0, TO_DIALLER = 1 };
@@ -120,7 +120,7 @@ static void test_wrong_bit(void **state) {
     for (uint8_t way = TO_LISTENER; way <= TO_DIALLER; way++, number += 2) {
         uint64_t inbound = link_through(&relay, &listener, &dialler, number);
         assert_int_equal(write(relay.orders, &way, 1), 1);
-        usleep(100000); /* wait until the relay has read the order */
+        usleep(100000); /* wait until the relay has read the control byte */
         net_node_send(way == TO_LISTENER ? &dialler : &listener, way == TO_LISTENER ? number : inbound, bytes_of_text("damaged"));
         assert_true(net_node_next(&listener, FRAME_NET_DOWN, &frame, SOON_MS));
         assert_int_equal(frame.tag, inbound);

@@ -15,7 +15,7 @@
 
 #define LATE_MS 100 /* a commit that did not wait for the sync would be reported much sooner */
 
-static pthread_mutex_t disk = PTHREAD_MUTEX_INITIALIZER; /* while a test holds this lock, no sync completes */
+static pthread_mutex_t disk = PTHREAD_MUTEX_INITIALIZER; /* stands for the disk: while a test holds this lock, no sync completes */
 static size_t syncs;
 
 /* Intercepts RocksDB's function, and then calls it. */

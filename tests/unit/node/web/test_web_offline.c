@@ -1,4 +1,4 @@
-/* The offline recipients in a POST's status: all names that fit, and the number of the others. */
+/* Tests the list of offline recipients in the status of a TAXII POST: all names that fit, and the number of the others. */
 #include "gossip/codec/pack.h"
 #include "node/web/web_offline.h"
 
