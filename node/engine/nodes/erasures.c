@@ -14,11 +14,12 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define LATE_MS  (10ull * 60000) /* after this time a matter names the nodes that have not erased */
-#define LAST_MS  (10ull * 60000) /* after this time, data that was in transit has arrived: one more search runs */
-#define BACK_MS  5000            /* interval between searches while this node catches up */
-#define WAIT_MS  100             /* interval between checks that the erasure is on disk */
-#define AGAIN_MS 60000           /* retry delay if some data about the value could not be removed */
+#define LATE_MS (10ull * 60000) /* after this time a matter names the nodes that have not erased */
+/* delay before the final search, by which data that was in transit during the erasure has arrived */
+#define LAST_MS  (10ull * 60000)
+#define BACK_MS  5000  /* interval between searches while this node catches up */
+#define WAIT_MS  100   /* interval between checks that the erasure is on disk */
+#define AGAIN_MS 60000 /* retry delay if some data about the value could not be removed */
 
 SCHEMA(erasure, IS(1), FIXED(id), FIXED(node_id), UINT(since_ms), STR(by, 0, PRINCIPAL_TEXT_BYTES),
        STR(value, 0, ITEM_VALUE_BYTES_MAX), STR(reason, 0, ITEM_VALUE_BYTES_MAX), BIN(left, 0, AGENCY_NODES_MAX *NODE_ID_BYTES));
@@ -28,14 +29,14 @@ struct erasures {
     struct subject_look *look; /* the running search, for the erasure with the id `id` */
     uint8_t id[QUESTION_ID_BYTES];
     bool erasing;       /* the search is complete and its results are being removed */
-    unsigned rounds;    /* number of erasure rounds */
-    struct buf cursors; /* packed: cursors of items whose text contains the value */
-    struct buf rows;    /* packed: numbers of ledger rows about look-ups of the value */
+    unsigned rounds;    /* how often the current erasure has removed data so far */
+    struct buf cursors; /* cursors of items whose text contains the value, as MessagePack integers */
+    struct buf rows;    /* numbers of the ledger rows that record lookups of the value, as MessagePack integers */
     uint32_t cursor_count, row_count;
     uint64_t held;
-    struct engine *engine; /* for `found` */
+    struct engine *engine; /* needed by the callback found() */
     uint64_t before_ms;
-    uint64_t due_ms; /* monotonic */
+    uint64_t due_ms; /* when erasures_work must run next (monotonic) */
 };
 
 enum err erasures_load(struct engine *engine, struct erasures **out) {
@@ -76,7 +77,7 @@ static enum err row_add(struct engine *engine, struct store_batch *batch, struct
     for (size_t i = erasures->records.count; i-- > 0;)
         if (erasure_read(&held, records_at(&erasures->records, i)) && held.since_ms + ERASURE_LASTS_MS < erasure->since_ms)
             records_drop(&erasures->records, batch, i);
-    if (row_find(erasures, erasure->id, &held) != SIZE_MAX) return OK; /* duplicate question */
+    if (row_find(erasures, erasure->id, &held) != SIZE_MAX) return OK; /* this erasure request has arrived before */
     return records_keep(&erasures->records, batch, SIZE_MAX, erasure_schema(), erasure, &cause);
 }
 
@@ -108,7 +109,7 @@ void erasure_done(struct engine *engine, struct store_batch *batch, struct erasu
     buf_free(&left);
 }
 
-/* --- carried out here --- */
+/* --- erasures that this node carries out --- */
 
 static void found(void *context, const struct subject_look *look, const struct frame *frame) {
     struct item item;
@@ -150,7 +151,7 @@ static void erase(struct engine *engine, struct erasures *erasures, struct bytes
     buf_free(&values);
 }
 
-/* Returns the first row that is ready. If there is none, *due_ms is the time at which the next row is due. */
+/* Returns the index of the first erasure that is due for a search. SIZE_MAX: none is; *due_ms is then when the next will be. */
 static size_t row_next(const struct engine *engine, const struct erasures *erasures, struct erasure *out, uint64_t *due_ms) {
     const uint64_t wall_ms = engine_wall_ms(engine), now_ms = engine_monotonic_ms(engine);
     *due_ms = UINT64_MAX;
@@ -164,7 +165,7 @@ static size_t row_next(const struct engine *engine, const struct erasures *erasu
 }
 
 /* Called when no data about the value is left. Notifies the asking node. Once no more data can be in transit, also deletes the
-   question. */
+   stored erasure request. */
 static void finish(struct engine *engine, struct erasures *erasures, size_t at, struct erasure *erasure) {
     const bool last = erasure->since_ms + LAST_MS <= engine_wall_ms(engine), answered = erasure->left.size > 0;
     if (gossip_link_count(engine->gossip) == 0 || !gossip_caught_up(engine->gossip)) {
@@ -186,7 +187,7 @@ static void finish(struct engine *engine, struct erasures *erasures, size_t at, 
     store_commit(engine->store, batch, 0);
 }
 
-/* True: the objects found are removed, also from partners. */
+/* Continues the running erase request. True: it has finished, and the objects found are removed, also from partners. */
 static bool erase_go_on(struct engine *engine, struct client *client) {
     if (client->go_on) server_end(client, client->tag, client->go_on(engine, client));
     buf_clear(&client->channel.out);
@@ -197,7 +198,7 @@ void erasures_work(struct engine *engine, struct erasures *erasures) {
     const uint64_t now_ms = engine_monotonic_ms(engine);
     struct erasure erasure;
     if (now_ms < erasures->due_ms) return;
-    /* A running search keeps its row, even if an earlier row has become due: its result says nothing about that row's value. */
+    /* Stay with the erasure whose search is running, even if an earlier one has become due: the search is for this one's value. */
     size_t at = erasures->look ? row_find(erasures, erasures->id, &erasure) : SIZE_MAX;
     if (at == SIZE_MAX) {
         look_end(erasures);

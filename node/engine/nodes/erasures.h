@@ -8,12 +8,14 @@
 
 struct matter_visitor;
 
-#define ERASURE_LASTS_MS (75ull * 24 * 3600 * 1000) /* a node that was offline for longer must be set up again */
+/* how long an erasure waits for other nodes; a node that was offline for longer must be set up again */
+#define ERASURE_LASTS_MS (75ull * 24 * 3600 * 1000)
 
-/* An erasure that other nodes still have to carry out (no value), or that this node has to carry out. */
+/* A pending erasure: one that this node has to carry out or, if `value` is empty, one that it waits for other nodes to finish. */
 struct erasure {
-    uint8_t id[QUESTION_ID_BYTES], node_id[NODE_ID_BYTES]; /* the question's id, and the asking node */
-    uint64_t since_ms;                                     /* time of the erasure at the asking node; later entries are kept */
+    uint8_t id[QUESTION_ID_BYTES], node_id[NODE_ID_BYTES]; /* id of the erasure request, and of the node that sent it */
+    /* time of the erasure at the requesting node; data written later is not erased */
+    uint64_t since_ms;
     struct bytes by, value, reason;
     struct bytes left; /* ids of the nodes that have not erased yet; at an asked node: its own id, once it has answered */
 };

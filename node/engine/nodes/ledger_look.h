@@ -11,13 +11,13 @@ struct engine;
 struct ledger_look {
     struct ledger_check check;
     enum ledger_part part;
-    uint64_t next;       /* entry or row */
-    uint64_t last;       /* row */
-    uint64_t last_entry; /* entries written during the check are left for the next check */
+    uint64_t next;       /* the next log entry or ledger row to check */
+    uint64_t last;       /* number of the last ledger row to check */
+    uint64_t last_entry; /* the last log entry to check; entries written during the check are left for the next one */
 };
 
 void ledger_look_begin(const struct engine *engine, struct ledger_look *look);
-/* ERR_BUSY: there is more to do. */
+/* Runs one step of the ledger check. ERR_BUSY: there is more to do. */
 enum err ledger_look_turn(struct engine *engine, struct ledger_look *look) MUST_USE;
 
 #endif

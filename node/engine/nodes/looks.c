@@ -11,7 +11,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define LOOKS_MAX    16 /* queued questions */
+#define LOOKS_MAX    16 /* most questions from other nodes that can be queued */
 #define ANSWER_BYTES ((size_t)ANSWER_PART_BYTES * ANSWER_PARTS_MAX)
 
 struct look {
@@ -22,7 +22,7 @@ struct look {
 };
 
 struct looks {
-    struct look waiting[LOOKS_MAX]; /* the first question is in progress */
+    struct look waiting[LOOKS_MAX]; /* queue of questions from other nodes; the first is being answered */
     size_t count;
     struct subject_look *subject;
     struct ledger_look *ledger;

@@ -14,11 +14,13 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define QUESTIONS_MAX 8                  /* at the same time */
-#define FIRST_WORD_MS 15000              /* a linked node that sends nothing within this time is reported as silent */
-#define AWAY_MS       5000               /* the same for a node without a link, which partners may still reach */
-#define ANSWER_MS     (10ull * 60000)    /* additional time for a node that has begun to search */
-#define SECOND_PERSON " (second person)" /* ends the asker's name in a question */
+#define QUESTIONS_MAX 8     /* most questions to other nodes that can be pending at once */
+#define FIRST_WORD_MS 15000 /* a linked node that sends nothing within this time is reported as silent */
+/* time after which an unlinked node is reported as silent; partners may still relay the question to it */
+#define AWAY_MS   5000
+#define ANSWER_MS (10ull * 60000) /* additional time for a node that has begun to search */
+/* appended to the requester's name in an erasure request that a second person has confirmed */
+#define SECOND_PERSON " (second person)"
 
 SCHEMA(node_question, IS(1), FIXED(id), UINT(what, QUESTION_LEDGER, QUESTION_ERASE), STR(by, 0, PRINCIPAL_TEXT_BYTES),
        BIN(value, 0, ITEM_VALUE_BYTES_MAX), BIN(known, 0, 8 * QUESTION_KNOWN_MAX), STR(reason, 0, 1000));
@@ -27,7 +29,7 @@ SCHEMA(node_answer, IS(1), FIXED(id), UINT(part, 0, ANSWER_PARTS_MAX), UINT(part
 
 struct asked {
     uint8_t node_id[NODE_ID_BYTES];
-    uint64_t due_ms; /* monotonic */
+    uint64_t due_ms; /* when to stop waiting for this node's answer (monotonic) */
     bool begun, over;
     struct buf *parts;
     uint64_t part_count, here;
@@ -180,7 +182,7 @@ void node_answer_take(struct engine *engine, struct store_batch *batch, const st
         asked->parts = calloc(answer.parts, sizeof *asked->parts);
         asked->part_count = asked->parts ? answer.parts : 0;
     }
-    /* Duplicates are possible. */
+    /* Ignore a piece of the answer that is out of range or has arrived before. */
     if (!asked->parts || answer.part >= asked->part_count || asked->parts[answer.part].size > 0) return;
     buf_put(&asked->parts[answer.part], answer.text);
     asked->here++;
@@ -247,7 +249,7 @@ static const char *why_silent(const struct engine *engine, const struct asked *a
                                           : "it is not linked with this node";
 }
 
-/* True once the client has received the final result for this node. */
+/* Sends the client one node's answer if it is complete, or a failure if it is overdue. True: this node's result has been sent. */
 static bool asked_settle(struct engine *engine, const struct question *question, struct client *client, struct asked *asked) {
     if (asked->over) return true;
     bool complete = asked->part_count > 0 && asked->here == asked->part_count;
@@ -353,14 +355,14 @@ static enum err nodes_ask(struct engine *engine, struct client *client, const st
     random_bytes(&engine->random, question.id, sizeof question.id);
     memcpy(told.id, question.id, sizeof told.id);
     principal_text(by, &client->principal);
-    /* With this rule in force, the request has come here only through a second person. */
+    /* If erasures need two persons here, this request was already confirmed by the second: tell the other nodes so. */
     if (told.what == QUESTION_ERASE && needs_two_persons(engine)) snprintf(by + strlen(by), sizeof by - strlen(by), SECOND_PERSON);
     told.by = bytes_of_text(by);
     nodes_add(engine, &question, client);
     questions->list[questions->count++] = question;
     enum err err = nodes_tell(engine, batch, &question, &told);
     store_commit(engine->store, batch, 0);
-    if (err == OK) return OK; /* questions_work continues */
+    if (err == OK) return OK; /* questions_work sends the answers to the client as they arrive */
     question_end(questions, questions->count - 1);
     return server_refuse(client, err, "this agency's other nodes cannot be asked: %s", err_text(err));
 }

@@ -11,12 +11,13 @@
 #include "node/engine/runtime/state.h"
 
 #define QUESTION_ID_BYTES  16
-#define QUESTION_KNOWN_MAX 512        /* object versions that the asking node already has */
-#define QUESTION_LASTS_MS  3600000ull /* after this time nobody waits for an answer */
+#define QUESTION_KNOWN_MAX 512        /* most object versions that a question can list as already known to the asking node */
+#define QUESTION_LASTS_MS  3600000ull /* lifetime of a question to the agency's other nodes; after it, nobody waits for an answer */
 #define QUESTION_TYPE      "comity-node-question"
 #define ANSWER_TYPE        "comity-node-answer"
-#define ANSWER_PART_BYTES  (7 * 1024) /* sent over a link: node/engine/ownlog/say.h */
-#define ANSWER_PARTS_MAX   1024
+/* most bytes of an answer in one message, so that it can be sent directly over a link (node/engine/ownlog/say.h) */
+#define ANSWER_PART_BYTES (7 * 1024)
+#define ANSWER_PARTS_MAX  1024
 
 enum question_what {
     QUESTION_LEDGER = 1,  /* verify the disclosure ledger */
@@ -29,16 +30,17 @@ struct node_question {
     enum question_what what;
     struct bytes by; /* the person who asks at the asking node */
     struct bytes value;
-    struct bytes known;  /* 8 bytes each: question_version_mark; answers omit these versions */
-    struct bytes reason; /* of an erasure */
+    struct bytes known;  /* object versions that the asking node has, and that answers omit: an 8-byte question_version_mark each */
+    struct bytes reason; /* the reason for an erasure */
 };
 SCHEMA_FOR(node_question);
 
-/* A part of an answer. With parts 0, it announces that the node has begun to search. */
+/* One piece of a node's answer: number `part` of `parts`. With `parts` 0, it only says that the node has begun to search. */
 struct node_answer {
     uint8_t id[QUESTION_ID_BYTES];
     uint64_t part, parts;
-    struct bytes text; /* [type uint, body bin]...: frames of the control socket */
+    /* this piece of the answer; joined, the pieces are control socket frames, each a type (uint) and a body (bin) */
+    struct bytes text;
 };
 SCHEMA_FOR(node_answer);
 
@@ -53,15 +55,14 @@ enum err questions_load(struct engine *engine) MUST_USE;
 void questions_free(struct engine *engine);
 void questions_work(struct engine *engine);
 void questions_matters(struct engine *engine, const struct matter_visitor *visitor);
-uint64_t questions_due_ms(const struct engine *engine); /* monotonic: the time of the next work */
-/* Sends a control message to the node `node_id` of this agency, valid for as long as somebody waits. The message appears in no
-   log. */
+uint64_t questions_due_ms(const struct engine *engine); /* when questions_work must run next (monotonic) */
+/* Sends a control message to the node `node_id` of this agency, valid for `lasts_ms`. The message appears in no log. */
 enum err nodes_say(struct engine *engine, struct store_batch *batch, const char *type, const struct schema *schema,
                    const void *record, const uint8_t node_id[static NODE_ID_BYTES], uint64_t lasts_ms) MUST_USE;
 /* Reports that this node is carrying out the requested erasure; with `over`, that it has finished. */
 enum err node_answer_erasure(struct engine *engine, struct store_batch *batch, const uint8_t id[static QUESTION_ID_BYTES],
                              const uint8_t node_id[static NODE_ID_BYTES], bool over) MUST_USE;
-/* Returns the mark of an object version, which is the same at all nodes. */
+/* Returns a hash of the object's id and modification time, which identifies this version at all nodes. */
 uint64_t question_version_mark(const struct item *item);
 statement_handler node_question_take, node_answer_take;
 

@@ -62,7 +62,7 @@ static void held_found(struct subject_look *look, const struct frame *frame) {
     uint8_t cursor[8], block[BLOCK_BYTES];
     if (!told_held_read(&told, frame->body)) return;
     put_be64(cursor, told.cursor);
-    /* Already found under another meaning of the value, or by its text. */
+    /* Skip an item that the index has already yielded, under any interpretation of the value. */
     if (stands(&look->cursors, cursor, sizeof cursor)) return;
     if (look->part == SUBJECT_INDEX) buf_put_raw(&look->cursors, cursor, sizeof cursor);
     memcpy(block, told.node_id, NODE_ID_BYTES);
@@ -90,7 +90,7 @@ static void row_found(struct subject_look *look, const struct frame *frame) {
         look->found(look->context, look, frame);
 }
 
-/* Processes the queued replies, and puts the numbers of a DONE into `counts`. */
+/* Processes the replies queued for the internal client. `counts` receives the numbers in the final reply (FRAME_ANSWER_DONE). */
 static void answers_take(struct subject_look *look, uint64_t *counts, size_t count) {
     struct bytes left = bytes_of_buf(&look->client.channel.out);
     struct frame frame;
@@ -168,7 +168,7 @@ static void kept_turn(struct engine *engine, struct subject_look *look) {
     look->part = SUBJECT_ROWS;
 }
 
-/* As for any client, the walk pauses when the output queue is full. */
+/* Reads the next ledger rows. As for any client, the reading pauses when the output queue is full. */
 static void rows_turn(struct engine *engine, struct subject_look *look) {
     uint64_t counts[2];
     if (ledger_client_of(&look->client)->walk.part == 0) {

@@ -9,8 +9,8 @@
 
 struct subject_look;
 
-/* Receives an ANSWER_HELD (an object or message), an ANSWER_KEPT (an object or message kept only for a court) or an ANSWER_LEDGER
-   (a row). */
+/* Called for each match. The frame is an ANSWER_HELD (an object or message), an ANSWER_KEPT (one kept only for a court) or an
+   ANSWER_LEDGER (a ledger row). */
 typedef void subject_found(void *context, const struct subject_look *look, const struct frame *frame);
 
 struct subject_look {
@@ -21,7 +21,7 @@ struct subject_look {
     enum { SUBJECT_INDEX, SUBJECT_TEXTS, SUBJECT_KEPT, SUBJECT_ROWS } part;
     uint64_t next;      /* the position at which the scan of texts continues */
     uint64_t read;      /* number of texts read */
-    struct buf cursors; /* 8 bytes each: the cursors found through the index */
+    struct buf cursors; /* cursors of the matches found through the index, 8 bytes each */
     struct buf blocks;  /* node id and entry of each block that contained a match */
     bool more;          /* more data is stored than was reported */
     enum err err;       /* the error from a reply */
@@ -29,11 +29,12 @@ struct subject_look {
     void *context;
 };
 
-/* `by`: the person who asks, for the ledger. Null: out of memory, or `value` is not a valid value. */
+/* Starts a search for all data about `value`. `by`: the person who asks, for the ledger. Null: out of memory, or `value` is not
+   valid. */
 struct subject_look *subject_look_new(struct engine *engine, struct bytes value, struct bytes by, subject_found *found,
                                       void *context);
 void subject_look_free(struct subject_look *look);
-/* ERR_BUSY: there is more to do. */
+/* Runs one step of the search. ERR_BUSY: there is more to do. */
 enum err subject_look_turn(struct engine *engine, struct subject_look *look) MUST_USE;
 
 #endif

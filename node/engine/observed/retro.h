@@ -3,10 +3,10 @@
    purpose that the ledger records, for at most OBSERVED_DAYS_MAX days.
 
    `comity match --remember` submits the values that it found, as sorted fingerprints under the key of the day
-   (node/formats/values/fingerprint.h), one part at a time. Each part is written to a file (node/store/observed_file.h) before it is
-   acknowledged. A thread merges small files into larger ones, and all files of a past day into one. A day's key is kept only in the
-   store, sealed. When the day expires or an operator erases it, the key is erased from all files, and nobody can read the day's
-   remaining data.
+   (node/formats/values/fingerprint.h), one batch (a "part") at a time. Each part is written to a file (node/store/observed_file.h)
+   before it is acknowledged. A thread merges small files into larger ones, and all files of a past day into one. A day's key is
+   kept only in the store, sealed. When the day expires or an operator erases it, the key is erased from all files, and nobody can
+   read the day's remaining data.
 
    DIR/observed/DAY-FROM-TO holds the parts FROM to TO of a day. A file supersedes the files whose parts it contains, so a crash
    between writing the new file and removing the old ones is harmless.
@@ -32,15 +32,17 @@
 #include <pthread.h>
 #include <stdatomic.h>
 
-#define OBSERVED_DIR           "observed"
-#define OBSERVED_DAY_MS        (24ull * 3600 * 1000)
-#define OBSERVED_DAYS_MAX      90 /* one false "seen here" in 10,000 over all these days: OBSERVED_MISS_BITS */
+#define OBSERVED_DIR    "observed"
+#define OBSERVED_DAY_MS (24ull * 3600 * 1000)
+/* most days remembered; OBSERVED_MISS_BITS is chosen for one false match in 10,000 lookups over this many days */
+#define OBSERVED_DAYS_MAX      90
 #define OBSERVED_PURPOSE_BYTES 200
-#define OBSERVED_FILES_MAX     40 /* per day */
-#define OBSERVED_WAITING_MAX   16 /* parts that wait for the thread */
+#define OBSERVED_FILES_MAX     40 /* most files of observed values per day */
+#define OBSERVED_WAITING_MAX   16 /* most batches of values that can wait for the writer thread */
 #define OBSERVED_JOINED        8  /* files of similar size are merged when there are this many */
 #define OBSERVED_SEEN_MAX      4096
-#define OBSERVED_LATE_MS       120000 /* a part may contain values found up to this long before it arrived */
+/* a client's batch may contain values that it found up to this long before the batch arrived */
+#define OBSERVED_LATE_MS 120000
 
 struct client;
 struct engine;
@@ -49,7 +51,7 @@ struct metrics;
 
 struct retro_settings {
     struct bytes purpose;
-    uint64_t days, since_ms; /* days 0: off */
+    uint64_t days, since_ms; /* for how many days values are remembered (0: the feature is off), and when this was set */
 };
 SCHEMA_FOR(retro_settings);
 
@@ -59,28 +61,29 @@ struct retro_part {
 };
 
 struct retro_day {
-    uint32_t day;                                /* since 1970 */
-    uint8_t key[OBSERVED_KEY_BYTES];             /* for the day's files */
-    uint8_t hash_key[FINGERPRINT_KEY_BYTES];     /* for fingerprints, derived from `key`; `comity match` learns only this */
-    struct retro_part parts[OBSERVED_FILES_MAX]; /* by number */
+    uint32_t day;                    /* the day, counted from 1970 */
+    uint8_t key[OBSERVED_KEY_BYTES]; /* encrypts the day's files */
+    /* key for hashing the day's values, derived from `key`; `comity match` learns only this one */
+    uint8_t hash_key[FINGERPRINT_KEY_BYTES];
+    struct retro_part parts[OBSERVED_FILES_MAX]; /* the day's files, ordered by the numbers of the batches that they hold */
     size_t count;
-    uint64_t changed_ms; /* monotonic */
+    uint64_t changed_ms; /* when a file of this day was last written (monotonic) */
 };
 
-/* A part from a client that waits to be written to disk. */
+/* A batch of hashed log values from a client that waits to be written to disk. */
 struct retro_given {
     uint32_t day;
-    uint64_t client, tag; /* the connection, and the request that is answered once the part is on disk */
+    uint64_t client, tag; /* the client's connection, and the request to answer once the batch is on disk */
     uint64_t *entries;
     size_t count;
 };
 
-/* The thread's job: write a client's part, or merge several files of a day into one. */
+/* The writer thread's job: write a client's batch of values, or merge several files of a day into one. */
 struct retro_job {
     pthread_t thread;
     bool started;
     atomic_bool done, stop;
-    struct retro_given given; /* entries null: the job merges files */
+    struct retro_given given; /* the batch to write; if its `entries` is null, the job merges files instead */
     uint8_t key[OBSERVED_KEY_BYTES];
     struct observed_sources sources;
     struct observed_file *files[OBSERVED_FILES_MAX];
@@ -89,9 +92,9 @@ struct retro_job {
     enum err err;
 };
 
-/* An indicator that was seen here. */
+/* An indicator whose value had appeared in this agency's own logs. */
 struct retro_seen {
-    struct bytes object_id, value; /* the value as text */
+    struct bytes object_id, value; /* the indicator's id, and its matching value as text */
     uint8_t author[AGENCY_ID_BYTES], group_id[HASH_BYTES];
     enum tlp tlp;
     uint64_t cursor, at_ms;
@@ -99,36 +102,41 @@ struct retro_seen {
     bool unmarked; /* the indicator is known to have no marks, so `tlp` alone decides who sees this row */
 };
 SCHEMA_FOR(retro_seen);
-/* The secrecy of the indicator. Reads pages, unless it is unmarked. */
+/* Returns who may see the matched indicator. Reads stored pages, unless the indicator has no handling marks. */
 struct secrecy retro_secrecy(struct engine *engine, const struct retro_seen *seen);
 
-/* The read position in a log. */
+/* How far `comity match --remember` has read one log file. */
 struct retro_place {
-    uint8_t start[HASH_BYTES]; /* identifies the log: node/cmd/match/match_place.h */
-    uint64_t at;               /* bytes, unpacked */
+    uint8_t start[HASH_BYTES]; /* hash of the log's beginning, which identifies it (node/cmd/match/match_place.h) */
+    uint64_t at;               /* bytes read so far, counted after decompression */
     uint32_t day;              /* the day for which the log's last lines were remembered */
 };
 SCHEMA_FOR(retro_place);
 
-/* The sightings of one value. days 0: the value was not seen. */
+/* When and how often one value appeared in this agency's logs. `days` 0: never. */
 struct retro_sum {
     uint64_t first_day, last_day, days, times;
 };
 
 struct retro {
     char purpose[OBSERVED_PURPOSE_BYTES + 1];
-    uint64_t window, since_ms;                    /* days; 0: off */
-    struct retro_day days[OBSERVED_DAYS_MAX + 2]; /* by day; the clock may go back a little */
+    /* for how many days values are remembered (0: the feature is off), and when this was set */
+    uint64_t window, since_ms;
+    /* the remembered days, oldest first; two are spare because the clock may go back a little */
+    struct retro_day days[OBSERVED_DAYS_MAX + 2];
     size_t day_count;
     struct retro_job job;
     struct retro_given waiting[OBSERVED_WAITING_MAX];
     size_t waiting_count;
     uint64_t join_due_ms; /* monotonic: after a failure, the next merge waits until this time */
     struct records seen, places;
-    uint64_t seen_total;                    /* since the start */
-    uint64_t at, noted_at;                  /* indicators up to this cursor were looked up; the value of `at` on disk */
-    uint64_t late[2], late_ms, note_due_ms; /* `at` as it was one and two OBSERVED_LATE_MS intervals ago; monotonic */
-    uint64_t look_due_ms;                   /* monotonic */
+    uint64_t seen_total; /* indicators matched in this agency's logs since the node started */
+    /* `at`: indicators up to this cursor have been looked up; `noted_at`: the value of `at` that is on disk */
+    uint64_t at, noted_at;
+    /* late: `at` as it was one and two OBSERVED_LATE_MS ago; late_ms: when `late` was last shifted; note_due_ms: when `at` may next
+       be saved (both monotonic) */
+    uint64_t late[2], late_ms, note_due_ms;
+    uint64_t look_due_ms; /* earliest time of the next lookup of new indicators (monotonic) */
     uint64_t swept_day;
     struct buf page; /* the page whose indicators are being looked up */
 };
@@ -139,35 +147,39 @@ void retro_free(struct engine *engine);
 void retro_work(struct engine *engine);
 void retro_withdrawn(struct engine *engine, struct store_batch *batch, const struct withdrawn *withdrawn);
 void retro_matters(struct engine *engine, const struct matter_visitor *visitor);
-/* ASK_OBSERVED */
+/* Writes the metrics about the values remembered from this agency's logs. */
 void retro_metrics(const struct engine *engine, struct metrics *out);
-/* True while the thread is writing. For tests, in which no time passes for the thread. */
+/* True while the writer thread is working. For tests, whose simulated clock does not wait for the thread. */
 bool retro_busy(const struct engine *engine);
 
-/* --- for the parts of this folder --- */
-/* retro.c */
+/* --- used only by the files of this folder --- */
+/* retro.c: the current day, counted from 1970. */
 uint32_t retro_today(const struct engine *engine);
 struct retro_day *retro_day_find(struct retro *retro, uint32_t day);
-/* Returns the day; the key of a new day is being written to disk. Null: the day is outside the window, or out of memory. */
+/* Finds the day's record, or creates it with a new key and starts writing that to disk. Null: the day is outside the remembered
+   period, or out of memory. */
 struct retro_day *retro_day_open(struct engine *engine, uint32_t day);
-void retro_sweep(struct engine *engine);                                            /* deletes data outside the window */
-void retro_day_end(struct engine *engine, struct store_batch *batch, size_t index); /* deletes the key and the files */
+/* deletes the days that are older than the remembered period */
+void retro_sweep(struct engine *engine);
+/* deletes the key and the files of the day at `index` */
+void retro_day_end(struct engine *engine, struct store_batch *batch, size_t index);
 void retro_path(const struct engine *engine, char out[static 1100], uint32_t day, uint32_t from, uint32_t to);
 
-/* retro_write.c: the thread */
+/* retro_write.c: finishes the writer thread's job if it is done, and starts the next one. */
 void retro_write_work(struct engine *engine);
 void retro_write_settle(struct engine *engine); /* stops the thread, so that files can be removed */
 void retro_write_end(struct engine *engine);    /* stops the thread permanently */
 
-/* retro_place.c */
+/* --- retro_place.c: read positions in log files --- */
 struct pack_reader;
 enum err retro_places_load(struct engine *engine) MUST_USE;
-void retro_places_end(struct retro *retro, struct store_batch *batch, uint32_t day); /* called when the day is deleted */
+/* deletes the read positions that belong to a day that is being deleted */
+void retro_places_end(struct retro *retro, struct store_batch *batch, uint32_t day);
 
-/* retro_look.c */
+/* retro_look.c: finds when and how often the value appeared in this agency's logs. */
 enum err retro_look(const struct engine *engine, struct observable value, struct retro_sum *out) MUST_USE;
 void retro_look_work(struct engine *engine);
-/* "on 3 December, a few dozen times" */
+/* Describes when a value was seen, such as "on 3 December, a few dozen times". */
 void retro_sum_text(char *out, size_t size, const struct retro_sum *sum);
 
 #endif

@@ -41,7 +41,7 @@ static void settings_set(struct engine *engine, const struct client *client, con
         snprintf(retro->purpose, sizeof retro->purpose, "%.*s", (int)purpose.size, (const char *)purpose.data);
         retro->window = settings.days;
         retro->since_ms = settings.since_ms;
-        retro->swept_day = 0; /* data outside the window is deleted now */
+        retro->swept_day = 0; /* force the next sweep, which deletes the days outside the new period */
     }
     buf_free(&row);
 }
@@ -126,7 +126,7 @@ enum err retro_ask_look(struct engine *engine, struct client *client, const stru
 
 /* --- `comity match` --- */
 
-/* The day, and the key for its fingerprints: [day uint, key bin]. Day 0: today. */
+/* Answers with [day uint, key bin]: the requested day (0: today), and the key with which the client hashes that day's values. */
 enum err retro_ask_begin(struct engine *engine, struct client *client, const struct frame *frame) {
     const struct ask_verb_number *ask = frame->record;
     uint32_t day = (uint32_t)ask->number;
@@ -141,7 +141,7 @@ enum err retro_ask_begin(struct engine *engine, struct client *client, const str
     return OK;
 }
 
-/* Adds the part to the thread's queue. The reply is sent once the part is on disk. */
+/* Queues a client's batch of hashed values for the writer thread. The reply is sent once the batch is on disk. */
 enum err retro_ask_put(struct engine *engine, struct client *client, const struct frame *frame) {
     const struct ask_observed_put *ask = frame->record;
     struct retro *retro = retro_of(engine);
@@ -182,7 +182,8 @@ static bool may_tell(struct engine *engine, const struct object_view *view) {
     return policy_names_has(&engine->policy.tell_sightings, bytes_of_text(author)) || sighting_confirmed(engine, view);
 }
 
-/* `count` log lines contained this value. The authors of its indicators receive the approximate count: DONE [objects uint]. */
+/* Reports to the authors of a value's indicators roughly how many log lines contained it. Answers with the number of objects
+   reported on. */
 enum err retro_ask_tell(struct engine *engine, struct client *client, const struct frame *frame) {
     const struct ask_observed_tell *ask = frame->record;
     struct object_view view;
@@ -192,7 +193,8 @@ enum err retro_ask_tell(struct engine *engine, struct client *client, const stru
     size_t found = 0;
     if (value.kind == 0 || value.kind >= OBSERVABLE_KIND_COUNT || value.value.size == 0 || count == 0)
         return server_refuse(client, ERR_FORMAT, "the value is not valid, or it was never seen");
-    /* Everybody sees popular names, so reporting them would only reveal whose names they are. */
+    /* Do not report values on a never-block list: everybody sees popular names, and the others would reveal whose names they
+       are. */
     if (neverblock_judge(engine, value).word == LISTS_FREE) found = store_find_value(engine->store, value, cursors, TELL_MAX);
     for (size_t i = 0; i < found; i++) {
         if (object_view_at(engine, &view, cursors[i]) != OK || !may_tell(engine, &view)) continue;

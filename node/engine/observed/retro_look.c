@@ -15,8 +15,8 @@
 #include <stdlib.h>
 #include <time.h>
 
-#define TURN_MS  3    /* duration of one turn */
-#define PAUSE_MS 5    /* pause between two turns */
+#define TURN_MS  3    /* time spent on lookups in one step */
+#define PAUSE_MS 5    /* pause between two steps of lookups */
 #define NOTE_MS  5000 /* interval at which the progress is stored */
 
 #define SEEN_FIELDS_BEFORE_UNMARKED 12
@@ -83,7 +83,7 @@ void retro_sum_text(char *out, size_t size, const struct retro_sum *sum) {
 
 struct looking {
     struct engine *engine;
-    struct store_batch *batch; /* null: nothing was seen yet */
+    struct store_batch *batch; /* the batch that stores the matches; null: no match yet */
 };
 
 static bool known(struct retro *retro, uint64_t mark, struct bytes id) {
@@ -155,7 +155,7 @@ static void indicator_look(struct looking *looking, const struct object_view *vi
     seen_add(looking, view, view->item.observables[which], &best);
 }
 
-/* False: the time of this turn is over. */
+/* Looks up the indicators of the current page in the observed values. False: it stopped early, at `end_ms`. */
 static bool page_look(struct looking *looking, const struct page_head *head, uint64_t end_ms) {
     struct object_view view;
     struct engine *engine = looking->engine;
@@ -204,7 +204,7 @@ void retro_look_work(struct engine *engine) {
         struct page page;
         enum err err = store_page_from(engine->store, retro->at + 1, &page);
         if (err == ERR_CORRUPT && page.head.item_count > 0) {
-            retro->at = page.head.cursor + page.head.item_count - 1; /* damaged: the walk continues after this page */
+            retro->at = page.head.cursor + page.head.item_count - 1; /* skip the damaged page */
             continue;
         }
         if (err != OK) break;

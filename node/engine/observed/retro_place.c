@@ -13,7 +13,7 @@
 
 SCHEMA(retro_place, IS(1), FIXED(start), UINT(at), UINT(day));
 
-/* SIZE_MAX: the log was never read. */
+/* Finds the read position of the log file with this hash of its start. SIZE_MAX: it was never read. */
 static size_t place_find(const struct retro *retro, struct bytes start, struct retro_place *out) {
     for (size_t i = 0; i < retro->places.count; i++)
         if (retro->places.rows[i].mark == get_be64(start.data) &&

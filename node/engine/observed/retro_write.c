@@ -8,7 +8,7 @@
 #include <unistd.h>
 
 #define LOOK_MS  4      /* polling interval while the thread works */
-#define IDLE_MS  600000 /* a past day is merged into one file after this long without new parts */
+#define IDLE_MS  600000 /* a past day's files are merged into one after this long without new values */
 #define AGAIN_MS 60000  /* retry delay after a failure */
 
 bool retro_busy(const struct engine *engine) {
@@ -55,7 +55,7 @@ static void given_end(struct engine *engine, struct retro_given *given, enum err
     *given = (struct retro_given){0};
 }
 
-/* The new file replaces all parts from its first to its last. */
+/* Puts the new file into the day's list, and deletes the files whose batches it contains. */
 static void parts_replace(struct engine *engine, struct retro_day *day, const struct retro_part *made) {
     char path[1100];
     size_t kept = 0;
@@ -69,7 +69,7 @@ static void parts_replace(struct engine *engine, struct retro_day *day, const st
         retro_path(engine, path, day->day, part.from, part.to);
         unlink(path);
     }
-    day->parts[kept] = *made; /* parts are added and merged at the end */
+    day->parts[kept] = *made; /* the new file always belongs last, since only the newest files are ever merged */
     day->count = kept + 1;
     day->changed_ms = engine_monotonic_ms(engine);
 }
@@ -90,7 +90,8 @@ static void job_end(struct engine *engine) {
     }
     memset(job->key, 0, sizeof job->key);
     if (job->given.entries) {
-        /* Indicators that arrived while these values were being collected have not been looked up among them. */
+        /* Look up recent indicators again: those that arrived while the client collected these values were not checked against
+           them. */
         if (job->err == OK && retro->late[1] < retro->at) retro->at = retro->late[1];
         given_end(engine, &job->given, job->err);
     } else if (job->err != OK) {
@@ -103,7 +104,8 @@ static void job_end(struct engine *engine) {
 void retro_write_settle(struct engine *engine) {
     struct retro_job *job = &retro_of(engine)->job;
     if (!job->started) return;
-    if (!job->given.entries) atomic_store(&job->stop, true); /* a part takes some milliseconds, and its client waits */
+    /* abort only a merge: writing a batch takes just milliseconds, and its client waits */
+    if (!job->given.entries) atomic_store(&job->stop, true);
     job_end(engine);
 }
 
@@ -128,7 +130,7 @@ static void given_start(struct engine *engine) {
     if (!job->started) job_end(engine);
 }
 
-/* Returns the number of files at the end to merge. Each is not much larger than all later files together, so that a value is
+/* Returns how many of the day's newest files to merge. Each is not much larger than all later files together, so that a value is
    written only a few times. */
 static size_t joined(const struct retro_day *day, bool over) {
     uint64_t behind = 0;

@@ -1,7 +1,7 @@
-/* consumers: the terms under which each consumer last received objects. This covers consumers with terms of their own: a token of
-   the web process (labels, collections, groups), a key of the live feed (label, subscriptions), a hook (label, filter), and a
-   subscription name, which may refer to a different subscription today than yesterday. The policy for all consumers is handled in
-   visibility.h.
+/* consumers: the terms (labels, groups, filter) under which each consumer last received objects. This covers consumers with terms
+   of their own: a token of the web process (labels, collections, groups), a key of the live feed (label, subscriptions), a hook
+   (label, filter), and a subscription name, which may refer to a different subscription today than yesterday. The policy for all
+   consumers is handled in visibility.h.
    When the terms change, wider or narrower, the consumer holds objects that it may no longer have, or lacks objects that it may
    have now. Finding these objects would take a scan of all objects, so a fence is set for this one consumer instead: a number of
    the withdrawal list that has no row. A consumer that has received anything and presents a position from before the fence is reset
@@ -24,7 +24,7 @@
 struct engine;
 struct subscription;
 
-/* A consumer's identity and its current terms. */
+/* Hashes of a consumer's identity and of its current terms: the labels, groups and filter that decide what it gets. */
 struct consumer_stand {
     uint8_t key[CONSUMERS_HASH_BYTES];
     uint8_t terms[CONSUMERS_HASH_BYTES];
@@ -36,27 +36,27 @@ struct consumer_row {
 };
 
 struct consumers {
-    struct consumer_row *rows; /* sorted by key */
+    struct consumer_row *rows; /* one row per consumer, sorted by key */
     size_t count, capacity;
 };
 MODULE_STATE(consumers);
 
-/* Pure. Identity and terms of the consumer that asks. False: no particular consumer (the node's own user), so there are no
-   terms. */
+/* Hashes the identity and the terms (labels, groups, filter) of the consumer that asks. False: the node's own user asks, who has no
+   such terms. Pure. */
 bool consumer_of(struct consumer_stand *out, const struct fetch_question *question);
-/* Pure. Identity and terms of a subscription. The terms differ each time a subscription is made under the name. */
+/* Hashes a subscription's identity and terms. The terms' hash differs each time a subscription is made under the name. Pure. */
 void consumer_of_subscription(struct consumer_stand *out, const struct subscription *subscription);
 
-enum err consumers_load(struct engine *engine) MUST_USE; /* once the store is open, after tombstones_load */
+enum err consumers_load(struct engine *engine) MUST_USE; /* call once the store is open, after tombstones_load */
 void consumers_free(struct engine *engine);
 
-/* Null: no consumer ever used this name, or its row was dropped. */
+/* Finds the consumer's stored row. Null: no consumer ever used this name, or its row was dropped. */
 const struct consumer_row *consumers_find(const struct consumers *all, const struct consumer_stand *stand);
-/* True if all `stands` match the recorded terms. *fence is then the newest of their fences, which takes effect once gone.last has
-   reached it. */
+/* True if the terms of all `stands` equal the recorded ones. *fence is then the newest of their reset points: a number in the
+   withdrawal list, which takes effect once the list has reached it. */
 bool consumers_agree(const struct consumers *all, const struct consumer_stand *stands, size_t count, uint64_t *fence);
-/* Sets one common fence for the `stands` that do not match. Pass the batch to withdraw_commit; no other such batch may be in
-   progress. Can return ERR_MEMORY. */
+/* Records new terms for those `stands` whose terms changed, with one common reset point (a fence) in the withdrawal list. Pass the
+   batch to withdraw_commit; no other such batch may be in progress. Can return ERR_MEMORY. */
 enum err consumers_fence(struct engine *engine, struct store_batch *batch, const struct consumer_stand *stands,
                          size_t count) MUST_USE;
 

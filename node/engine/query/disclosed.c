@@ -9,7 +9,7 @@
 
 #include <string.h>
 
-#define TURN_ROWS  2048       /* a request scans at most this many rows */
+#define TURN_ROWS  2048       /* most ledger rows that one request scans */
 #define TURN_BYTES (1u << 20) /* a request also ends when it has read this many bytes of pages */
 
 struct disclosing {
@@ -17,8 +17,8 @@ struct disclosing {
     struct client *client;
     uint64_t tag;
     const struct ask_disclosed *ask;
-    uint64_t next;  /* row */
-    uint64_t shown; /* objects */
+    uint64_t next;  /* the next ledger row to read */
+    uint64_t shown; /* number of objects sent */
     uint64_t pages; /* bytes of pages read */
 };
 
@@ -36,7 +36,8 @@ static void item_tell(struct disclosing *disclosing, const struct page_head *hea
 static uint64_t block_tell(struct disclosing *disclosing, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq,
                            uint64_t count) {
     struct recall_place place;
-    static bool carried[BLOCK_ITEMS_MAX]; /* for each item of the block that owns the pages: was it carried? */
+    /* for each item of the original block: is it still part of block `seq`, which may have replaced it? */
+    static bool carried[BLOCK_ITEMS_MAX];
     uint32_t held;
     struct page page;
     struct bytes encoded;
@@ -57,7 +58,7 @@ static uint64_t block_tell(struct disclosing *disclosing, const uint8_t node_id[
     return gone;
 }
 
-/* An unreadable row may be a requested row, so it is included and the command reports it. */
+/* Does the ledger row match the request? An unreadable row might, so it is included and the command reports it. */
 static bool is_asked_for(const struct ask_disclosed *ask, const struct disclosure_record *record) {
     struct disclosure_row row;
     if (record->row_state != DISCLOSURE_GOOD || disclosure_row_read(&row, bytes_of(record->row, sizeof record->row)) != OK)

@@ -17,32 +17,36 @@
 
 /* Counts of the objects that a connection fetched through a subscription since its last acknowledgement. */
 struct fetch_tally {
-    uint64_t number; /* of the subscription; 0: none */
+    uint64_t number; /* the subscription's number; 0: none */
     uint64_t looked, matched, refused;
 };
 
-/* The state of an unfinished reply to an ASK_TAKE or to a test. */
+/* The state of an unfinished reply to a consumer's fetch (FRAME_ASK_TAKE) or to a filter test. */
 struct fetch_state {
     bool active, test;
-    bool placed;                     /* the terms are stored and the start position is known; nothing is scanned before that */
-    bool stored, fresh;              /* as in the request */
-    struct consumer_stand stands[2]; /* the terms of the consumer and of the subscription */
+    /* the consumer's terms are recorded and its start position is known; nothing is scanned before that */
+    bool placed;
+    bool stored, fresh; /* copies of the request's flags of the same names */
+    /* hashed identity and terms (labels, groups, filter) of the consumer and of the subscription */
+    struct consumer_stand stands[2];
     size_t stand_count;
     bool holds;     /* the subscription's consumer has received objects */
-    uint64_t fence; /* a consumer whose position is before this number of the withdrawal list is reset */
-    char name[SUBSCRIPTION_NAME_BYTES_MAX + 1]; /* of the subscription; "": none */
+    uint64_t fence; /* a consumer whose position in the withdrawal list is before this number must start over */
+    char name[SUBSCRIPTION_NAME_BYTES_MAX + 1]; /* the subscription's name; "": none */
     bool as_objects;                            /* objects are sent as ANSWER_OBJECT */
-    bool keeps;                                 /* the consumer's copy must always equal the result of a fetch from the start */
-    uint64_t terms, until_ms;                   /* for `keeps`: see fetch_wire.h */
-    uint64_t number;                            /* of the subscription; 0: none */
+    /* the consumer keeps a copy of the objects, which must always equal the result of a fetch from the start */
+    bool keeps;
+    /* if `keeps` is set: the results of fetch_terms and fetch_until, which tell when the copy is out of date (fetch_wire.h) */
+    uint64_t terms, until_ms;
+    uint64_t number; /* the subscription's number; 0: none */
     struct selection selection;
     struct scope scope; /* the permitted groups */
     enum policy_exit exit;
-    char who[TOKENS_NAME_BYTES_MAX + 1]; /* for the ledger */
+    char who[TOKENS_NAME_BYTES_MAX + 1]; /* the consumer's name, for the ledger */
     struct fetch_position at;
-    uint64_t seen;           /* withdrawals of objects after this cursor are not sent */
-    uint64_t began;          /* the cursor at the beginning */
-    uint64_t tombstone_last; /* withdrawals up to this row are sent first */
+    uint64_t seen;           /* the last cursor that the consumer may have seen; withdrawals of later objects are not sent */
+    uint64_t began;          /* the cursor at which this fetch began */
+    uint64_t tombstone_last; /* withdrawals up to this number in the withdrawal list are sent before any object */
     uint64_t limit, count, bytes;
     uint64_t looked, matched, refused;
     uint64_t told; /* the part of `count` that the ledger has recorded */
@@ -51,19 +55,20 @@ struct fetch_state {
     struct buf out, copy;
 };
 
-/* Per connection. */
+/* The fetch state of one connection to the control socket. */
 struct fetch_client {
     struct fetch_state take;
     struct fetch_tally tally;
-    uint64_t taken_ticket; /* the commit that is writing the position; 0: none */
+    uint64_t taken_ticket; /* ticket of the commit that is writing the acknowledged position; 0: none */
 };
 CLIENT_STATE(fetch_client);
 
 /* ["test", ...] of FRAME_ASK_SUBSCRIPTION: sends the newest objects that the filter would match, in the format of a feed. */
 enum err fetch_test(struct engine *engine, struct client *client, uint64_t tag, const struct subscription *subscription,
                     struct bytes text, uint64_t limit) MUST_USE;
-void fetch_pump(struct engine *engine, struct client *client); /* continues the reply for one turn */
-void fetch_end(struct client *client);                         /* the client is gone, or the reply is complete */
+void fetch_pump(struct engine *engine, struct client *client); /* sends the next portion of the reply to a fetch */
+/* frees a fetch's state when the client is gone or the reply is complete */
+void fetch_end(struct client *client);
 void fetch_left(struct engine *engine, struct client *client);
 
 /* fetch_terms.c: for a consumer that keeps the objects it receives */
@@ -74,13 +79,14 @@ uint64_t fetch_terms(struct engine *engine, const struct fetch_state *take, cons
 /* The time from which the clock alone can change a decision, because of groups or of filters that test an age (1: at any time). 0:
    never. */
 uint64_t fetch_until(const struct selection *selection, const struct policy_facts *facts, const struct scope *scope);
-/* Lowers *until_ms to such a time in the object's own marks, if that time is earlier. */
+/* Lowers *until_ms to the next time at which the object's own marks change the policy's decision, if that is earlier. */
 void fetch_until_object(uint64_t *until_ms, const struct item *item, uint64_t now_ms);
 
-/* acknowledge.c */
+/* --- acknowledge.c: consumers confirm what they have received --- */
 /* Moves the subscription to `to` if that is ahead of its position, or if its position is no longer valid for the pages and the
    withdrawal list. A position of zeros moves nothing. Nothing moves between a rewind and the next fetch from there. */
 void acknowledge_move(const struct engine *engine, struct subscription *subscription, struct fetch_position to);
-void acknowledge_stored(struct engine *engine, uint64_t ticket); /* a commit has completed */
+/* call when a commit is on disk: answers the clients whose positions it stored */
+void acknowledge_stored(struct engine *engine, uint64_t ticket);
 
 #endif

@@ -8,7 +8,7 @@
 
 #include <string.h>
 
-#define SAID_BYTES 9 /* state, 1 byte; time, 8 bytes */
+#define SAID_BYTES 9 /* size of a quarantine decision as sent to other nodes: the state (1 byte) and its time (8 bytes) */
 
 static void key_put(struct buf *out, const struct quarantine_entry *entry) {
     buf_put_raw(out, entry->agency_id, AGENCY_ID_BYTES);
@@ -26,8 +26,8 @@ static void decided_here(struct engine *engine, const struct quarantine_entry *e
     buf_free(&key);
 }
 
-/* Finds another node's decision about entries like this one. Entries that are not about a single value cover different objects each
-   time. */
+/* Finds another node's newer decision that applies to this quarantine entry. Unless the entry is about a single value, a decision
+   from before it began applies only if it was "always". */
 static bool decided_there(const struct engine *engine, const struct quarantine_entry *entry, enum quarantine_decision *out) {
     static const enum quarantine_decision decisions[QUARANTINE_STATE_END] = {[QUARANTINE_WAITS] = QUARANTINE_UNDO,
                                                                              [QUARANTINE_REFUSED] = QUARANTINE_REFUSE,
@@ -45,7 +45,7 @@ static bool decided_there(const struct engine *engine, const struct quarantine_e
     return true;
 }
 
-/* The first entry about which another node decided differently; 0: there is none. */
+/* Returns the number of the first quarantine entry about which another node decided differently; 0: there is none. */
 static uint32_t entry_due(const struct engine *engine, enum quarantine_decision *decision) {
     for (size_t i = 0; i < quarantine_of(engine)->count; i++) {
         const struct quarantine_source *source = quarantine_of(engine)->sources[i];

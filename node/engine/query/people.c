@@ -16,9 +16,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define HITS_MAX   1024
-#define SHOWN_MAX  200
-#define SCORED_MAX 128  /* replaces LOOKED_MAX if the filter tests scores, which requires reading other objects */
+#define HITS_MAX  1024
+#define SHOWN_MAX 200
+/* items per step if the filter tests scores; fewer than LOOKED_MAX, because a score needs other objects to be read */
+#define SCORED_MAX 128
 #define LOOKED_MAX 4096 /* items per step; other requests run between steps */
 #define WORDS_MAX  8
 #define WORD_BYTES 128
@@ -34,7 +35,7 @@ bool people_see(struct engine *engine, const struct client *client, const struct
     return principal_sees(principal, &view->item) && egress_allowed(engine, facts, &leaving);
 }
 
-/* --- a value, or an id --- */
+/* --- lookup by value or by id --- */
 
 struct looking {
     struct engine *engine;
@@ -69,7 +70,8 @@ static void hit_take(struct looking *looking, uint64_t cursor, const struct obse
     looking->shown++;
 }
 
-/* An object that matches several interpretations of the value is shown once: each object has one cursor. */
+/* Was this cursor seen before? If not, records it, so that an object that matches several interpretations of the value is shown
+   once. */
 static bool met(uint64_t *cursors, size_t *count, uint64_t cursor) {
     for (size_t i = 0; i < *count; i++)
         if (cursors[i] == cursor) return true;
@@ -114,12 +116,12 @@ enum err people_ask_value(struct engine *engine, struct client *client, const st
     return server_counts(client, frame->tag, &looking.found, 1);
 }
 
-/* --- the newest, with words or a filter --- */
+/* --- the newest objects that match words or a filter --- */
 
 struct words {
     char words[WORDS_MAX][WORD_BYTES];
     size_t sizes[WORDS_MAX], count;
-    struct person person; /* the same words as a person's name, which may be spelled differently */
+    struct person person; /* the search words read as a person's name, to match other spellings */
     bool named;
 };
 
@@ -211,8 +213,8 @@ static bool page_walk(struct walking *walking, const struct page *page) {
     return items && shown < walking->limit;
 }
 
-/* Scans backwards from the cursor `before`; 0 begins at the newest object. DONE [looked uint, before uint: where the next step
-   begins; 0: the scan is complete] */
+/* Sends the newest matching objects, scanning backwards from the cursor `before` (0: from the newest). Ends with two numbers: the
+   items scanned, and the `before` for the next request (0: the scan is complete). */
 enum err people_ask_newest(struct engine *engine, struct client *client, const struct frame *frame) {
     const struct ask_newest *ask = frame->record;
     static struct words words;
@@ -232,7 +234,7 @@ enum err people_ask_newest(struct engine *engine, struct client *client, const s
     walking.before = before == 0 || before > newest_cursor ? newest_cursor : before;
     enum err err = selection_read(&selection, client, NULL, ask->filter);
     if (err != OK) return err;
-    selection.labels &= client->principal.labels; /* for the scores that the filter tests */
+    selection.labels &= client->principal.labels; /* so that scores in the filter use only objects that the client may see */
     walking.most = selection_asks_score(&selection) ? SCORED_MAX : LOOKED_MAX;
     while (walking.before > walking.after + 1 && walking.looked < walking.most) {
         err = page_before(engine, walking.before, &page);
@@ -240,7 +242,7 @@ enum err people_ask_newest(struct engine *engine, struct client *client, const s
         if (err == ERR_CORRUPT && store_page_head(engine->store, walking.before - 1, &damaged) == OK &&
             damaged.cursor < walking.before) {
             walking.before = damaged.cursor;
-            walking.looked++; /* the other pages are still good */
+            walking.looked++; /* skip the damaged page; the others are still good */
             continue;
         }
         if (err != OK) {
@@ -250,7 +252,7 @@ enum err people_ask_newest(struct engine *engine, struct client *client, const s
         if (!page_walk(&walking, &page)) break;
     }
     selection_free(&selection);
-    /* A client that polls for new objects and finds none has seen nothing. */
+    /* Write no ledger row if the client only polled for new objects and there were none. */
     if (walking.looked > 0) {
         const char *who = client->principal.name;
         ledger_session_look(engine, client, people_exit(client), who);

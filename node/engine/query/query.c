@@ -23,7 +23,8 @@
 #define QUERY_HITS_MAX     1024
 #define FEED_BACKLOG_BYTES CLIENT_FULL_BYTES
 #define FEED_LONG_ITEMS    20000 /* a feed is long if this many items are left to read */
-#define FEED_TURN_ITEMS    4096  /* per turn: if a filter or the policy withholds all items, nothing else ends a turn */
+/* items scanned before the feed yields to other work; needed because withheld items never fill the output queue */
+#define FEED_TURN_ITEMS 4096
 
 static void body_put(struct engine *engine, struct buf *body, const struct object_view *view, bool counted, unsigned level) {
     struct told_object told = {.cursor = view->cursor,
@@ -164,7 +165,7 @@ enum err query_get(struct engine *engine, struct client *client, const struct fr
 
 /* --- feed --- */
 
-/* Writes a ledger row: "feed" or the name of the feed's exit, and the number of objects shown so far. */
+/* Writes a ledger row: "feed" or the name of the feed's kind of output, and the number of objects shown so far. */
 static void feed_look(struct engine *engine, struct client *client, const char *how) {
     char command[LEDGER_COMMAND_MAX];
     const struct feed_state *feed = &query_client_of(client)->feed;
@@ -181,7 +182,8 @@ void query_feed_end(struct engine *engine, struct client *client) {
     feed_look(engine, client, " ended");
 }
 
-/* "domain" is not an object type: nothing would match, and an export would write an empty file for a firewall. */
+/* Is `type` a kind of value, such as "domain", rather than an object type? As a type it would match nothing, and an export would
+   write an empty file for a firewall. */
 static bool is_kind_of_value(struct bytes type) {
     for (int kind = 1; kind < OBSERVABLE_KIND_COUNT; kind++)
         if (kind != OBSERVABLE_URL && bytes_equal_text(type, observable_kind_name((enum observable_kind)kind))) return true;
@@ -191,8 +193,8 @@ static bool is_kind_of_value(struct bytes type) {
 enum err query_feed(struct engine *engine, struct client *client, const struct frame *frame) {
     struct feed_state *feed = &query_client_of(client)->feed;
     const struct ask_feed *ask = frame->record;
-    query_feed_end(engine, client);       /* a previous feed that was not read to its end */
-    if (ask->after > last_cursor(engine)) /* the feed would skip the next objects to arrive */
+    query_feed_end(engine, client);       /* end a previous feed that the client did not read to its end */
+    if (ask->after > last_cursor(engine)) /* a position beyond the last object would make the feed skip the next ones to arrive */
         return server_refuse(client, ERR_RANGE,
                              "no object here has the number %llu: it comes from another node or an earlier store. Start without "
                              "it; with --withdrawn a position identifies its node",
@@ -249,7 +251,7 @@ static bool feed_page(struct engine *engine, struct client *client, const struct
         feed->after = cursor;
         if (object_view_of(engine, &view, &page->head, cursor, encoded, &why) != OK || !feed_takes(engine, feed, facts, &view))
             continue;
-        /* PROTOCOL.md 5.12: a feed shows the current state. The client reaches the newer version as it reads on. */
+        /* Skip old versions: a feed shows the current state, and the newer version comes later in it (PROTOCOL.md 5.12). */
         if (versions_superseded(engine, &view)) continue;
         const struct egress leaving = egress_of(&view, NULL);
         view.encoded = egress_item(engine, feed->exit, &leaving, view.encoded, &feed->stopped);
@@ -281,7 +283,7 @@ void query_feed_pump(struct engine *engine, struct client *client) {
         if (feed->going) return;
         enum err err = store_page_from(engine->store, feed->after + 1, &page);
         if (err == ERR_NOT_FOUND) {
-            if (feed->follow) return; /* continues when the next page arrives */
+            if (feed->follow) return; /* a following feed continues when the next page arrives */
             break;
         }
         if (err != OK) {
@@ -291,7 +293,8 @@ void query_feed_pump(struct engine *engine, struct client *client) {
         }
         more = feed_page(engine, client, &facts, &page);
     }
-    if (more && channel_backlog(&client->channel) >= FEED_BACKLOG_BYTES) return; /* continues when the client has read */
+    /* the feed continues when the client has read its backlog */
+    if (more && channel_backlog(&client->channel) >= FEED_BACKLOG_BYTES) return;
     const struct feed_end end = {feed->count, feed->after, feed->withheld, feed->stopped};
     server_record(client, FRAME_ANSWER_DONE, feed->tag, feed_end_schema(), &end);
     query_feed_end(engine, client);

@@ -17,7 +17,7 @@ struct frame;
 struct feed_state {
     bool active, follow;
     uint64_t tag, after, count, limit;
-    enum policy_exit exit; /* the exit through which the objects leave */
+    enum policy_exit exit; /* the kind of output that the feed is for, which selects the policy's rules */
     uint64_t withheld;     /* objects that the policy withheld */
     struct stops stopped;  /* values that the never-block list stopped */
     enum tlp tlp_max;
@@ -25,7 +25,7 @@ struct feed_state {
     bool from_set;
     uint8_t from[AGENCY_ID_BYTES];
     struct selection selection;
-    bool going; /* the turn ended, and the feed can continue without waiting */
+    bool going; /* the feed only paused to let other work run, and can continue at once */
 };
 
 /* The state of an unfinished reply to an ASK_PAGE. */
@@ -34,24 +34,25 @@ struct feed_state {
 struct page_state {
     bool active;
     uint64_t after, count, limit, looked;
-    uint64_t from;             /* all items after this cursor, up to `after`, were scanned */
-    uint64_t began, shown_key; /* TAXII: node/engine/sharing/shown.h */
+    uint64_t from; /* all items after this cursor, up to `after`, were scanned */
+    /* for TAXII: the cursor at which the reply began, and the key of the client's query (node/engine/sharing/shown.h) */
+    uint64_t began, shown_key;
     unsigned labels, versions;
-    enum policy_exit exit;               /* the exit for which the policy decides */
+    enum policy_exit exit;               /* the kind of output that the objects are for, which selects the policy's rules */
     char who[TOKENS_NAME_BYTES_MAX + 1]; /* the token's name */
     char types[PAGE_TYPES_MAX][ITEM_TYPE_BYTES_MAX + 1];
     size_t type_count;
     char ids[PAGE_IDS_MAX][ITEM_ID_BYTES_MAX + 1];
     size_t id_count;
     struct scope scope;
-    uint64_t *hits; /* cursors of these ids, in ascending order */
+    uint64_t *hits; /* cursors of the objects with the requested `ids`, in ascending order */
     size_t hit_count;
     struct buf out;  /* ANSWER_PAGE under construction */
     struct buf copy; /* copy of the page being scanned: the cache may evict the original */
-    uint64_t bytes;  /* sent so far */
+    uint64_t bytes;  /* bytes sent so far in this reply */
 };
 
-/* Per connection. */
+/* The unfinished replies of one connection to the control socket. */
 struct query_client {
     struct feed_state feed;
     struct page_state page;
@@ -60,7 +61,8 @@ CLIENT_STATE(query_client);
 
 /* Writes the body of FRAME_ANSWER_OBJECT. `counted`: include others' feedback on the object, which takes longer. */
 void query_object_body(struct engine *engine, struct buf *body, const struct object_view *view, bool counted);
-/* The counted form for a reader who may not see everything: its author's trust rests on this level of evidence (sources_level). */
+/* Like query_object_body with feedback, for a reader who may not see everything: the author's trust is estimated only from the
+   objects up to `level` (sources_level). */
 void query_object_counted(struct engine *engine, struct buf *body, const struct object_view *view, unsigned level);
 /* Checks a hit against the item itself, because the index contains only hashes. A network also matches the addresses in it. */
 bool query_item_has(const struct item *item, struct observable asked);
@@ -68,12 +70,13 @@ bool query_item_has(const struct item *item, struct observable asked);
 /* Sends ANSWER_OBJECT in the format of a feed. */
 void query_object_answer(struct engine *engine, struct client *client, uint64_t tag, const struct object_view *view);
 void query_feed_pump(struct engine *engine, struct client *client);
-void query_feed_end(struct engine *engine, struct client *client); /* the reply is complete */
+void query_feed_end(struct engine *engine, struct client *client); /* ends the client's feed, and records it in the ledger */
 void query_page_pump(struct engine *engine, struct client *client);
 void query_page_end(struct client *client);
 void query_left(struct engine *engine, struct client *client);
 
-/* texts.c: one turn of a full-text search (node/engine/ledger/ledger_scan.h). ANSWER_OBJECT... DONE, with the turn's counts. */
+/* texts.c: runs one step of a full-text search (node/engine/ledger/ledger_scan.h). Sends the matching objects, then the step's
+   counts. */
 enum err query_texts(struct engine *engine, struct client *client, const struct frame *frame, struct bytes question) MUST_USE;
 
 #endif

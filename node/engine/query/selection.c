@@ -47,7 +47,8 @@ static const struct group_known *group_of(const struct engine *engine, const str
     return marked ? groups_find(engine, marks.group.data) : NULL;
 }
 
-/* Applies one filter. The filter sees the group's name, or the group's id if the filter means another group by that name. */
+/* Applies one filter. It is given the group's name or, if that name meant another group when the filter was made, the group's
+   id. */
 static bool takes(struct engine *engine, struct filter *filter, struct filter_subject *subject, group_owner owner,
                   const struct group_known *known) {
     char digits[2 * HASH_BYTES + 1];
@@ -93,7 +94,7 @@ bool selection_matches(struct engine *engine, const struct selection *selection,
 bool selection_may_match(struct engine *engine, const struct selection *selection, const struct tombstone_row *row,
                          uint64_t now_ms) {
     struct item item;
-    /* An agency that is no longer pinned had a name while it was pinned. */
+    /* If the author is no longer pinned, its former name is unknown, so tests of the name cannot rule the object out. */
     bool stranger = !engine_agency(engine, row->author);
     item = (struct item){.type = bytes_of_text(row->type), .id = bytes_of_text(row->id), .tlp = row->tlp};
     struct filter_subject subject = {.item = &item,

@@ -13,15 +13,15 @@ struct policy_facts;
 struct scope;
 
 struct selection {
-    struct filter *own, *asked;         /* the subscription's and the request's; null: matches everything */
-    unsigned labels;                    /* bit n: enum tlp n */
-    group_owner own_names, asked_names; /* the owners of the group names in each filter */
+    struct filter *own, *asked;         /* the subscription's filter and the request's filter; null: matches everything */
+    unsigned labels;                    /* the permitted labels; bit n stands for enum tlp n */
+    group_owner own_names, asked_names; /* whose filter each is, which decides the group that a group name in it refers to */
 };
 
-/* Bits of all labels up to this one; TLP_NONE: all. */
+/* Returns the bit set of all labels up to `tlp_max`; for TLP_NONE, of all labels. */
 unsigned selection_labels(enum tlp tlp_max);
-/* A null subscription and an empty text select everything. An error comes with a message for the client about the filter's
-   fault. */
+/* Parses the subscription's filter and the filter `text`; with neither, everything is selected. On an error, the client is told
+   what is wrong with the filter. */
 enum err selection_read(struct selection *out, struct client *client, const struct subscription *subscription,
                         struct bytes text) MUST_USE;
 void selection_free(struct selection *selection);

@@ -12,7 +12,7 @@
 
 #include <string.h>
 
-#define LIST_BYTES_MAX (512 * 1024) /* per reply; the client requests the rest */
+#define LIST_BYTES_MAX (512 * 1024) /* most bytes of one reply that lists subscriptions; the client requests the rest */
 
 /* --- documents --- */
 
@@ -51,7 +51,7 @@ static void all_put(const struct engine *engine, struct buf *out, const struct s
 static enum err answer(const struct engine *engine, struct client *client, const struct frame *frame,
                        const struct subscription *subscription) {
     struct buf document = {0};
-    /* The counts include objects that were withheld, and those that other consumers received. */
+    /* Only local Unix users get the counts, which include withheld objects and those that other consumers received. */
     if (client->principal.role == BY_LOGIN)
         all_put(engine, &document, subscription);
     else
@@ -60,7 +60,7 @@ static enum err answer(const struct engine *engine, struct client *client, const
     return server_document(client, frame->tag, &document);
 }
 
-/* --- verbs --- */
+/* --- the requests --- */
 
 static void commit(struct engine *engine, struct store_batch *batch, enum err err) {
     if (err == OK && batch)
@@ -80,9 +80,9 @@ static bool former_heed(struct engine *engine, struct subscription *made) {
     return true;
 }
 
-/* Stores a new subscription. If the name was used before, also sets a fence, whose notification wakes the consumers that follow the
-   name. If another change to the withdrawal list is being written, that change wakes them, and the fence is set at their first
-   request. */
+/* Stores a new subscription. If the name was used before, also resets its consumers by a marker in the withdrawal list, which wakes
+   those that follow the name. If another change to that list is being written, that change wakes them, and the marker is set at
+   their first request. */
 static void made_keep(struct engine *engine, struct store_batch *batch, const struct subscription *made, bool former) {
     struct consumer_stand stand;
     enum err err = subscription_put_all(batch, made);

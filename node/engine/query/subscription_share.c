@@ -10,7 +10,7 @@
 
 #include <string.h>
 
-/* A hook's position is local to its node. */
+/* Is this subscription shared with the agency's other nodes? Those that hold a hook's position are not. */
 static bool shared(const char *name) { return strncmp(name, HOOK_PLACE_PREFIX, strlen(HOOK_PLACE_PREFIX)) != 0; }
 
 static void tell(struct engine *engine, const struct subscription *subscription, bool removed, bool first) {
@@ -41,7 +41,7 @@ static void place_write(struct engine *engine, const struct subscription *subscr
     if (err != OK) engine_fail(engine, "out of memory for a subscription");
 }
 
-/* The consumer received its objects from another node, so no position of this node is valid. */
+/* Invalidates the subscription's position here, because its consumer has received objects from another node. */
 static void place_void(const struct engine *engine, struct subscription *subscription) {
     subscription->at.gone = tombstones_elsewhere(tombstones_of(engine));
     subscription->told = true;
@@ -61,7 +61,7 @@ static void removed_here(struct engine *engine, struct subscription *subscriptio
     store_commit(engine->store, batch, 0);
 }
 
-/* The subscription starts at the time at which the other node made it. */
+/* Creates a subscription that another node made. It starts with the objects that arrived here after that time. */
 static void made_here(struct engine *engine, const struct kept_subscription *kept) {
     struct subscription *made = subscription_new(kept->name, kept->filter);
     struct access_line taker;

@@ -13,7 +13,8 @@ static void cursor_note(void *context, const struct page_head *head, uint64_t cu
     buf_put_u64(context, cursor);
 }
 
-/* Messages between nodes are not objects. Older versions are skipped: a newer version may contain other words. */
+/* Sends the object at `cursor` if the client may see it. Skips messages between nodes, and old versions, since the newest may
+   contain other words. */
 static bool object_answer(struct engine *engine, struct client *client, uint64_t tag, uint64_t cursor,
                           struct query_newest *newest) {
     struct object_view view;

@@ -10,13 +10,13 @@
 #include <stddef.h>
 
 #define TURNS_MS            4
-#define TURNS_BACKLOG_BYTES (512 * 1024) /* per client: above this, the reply pauses until the client has read */
+#define TURNS_BACKLOG_BYTES (512 * 1024) /* a long reply pauses while this many bytes wait for its client to read them */
 
 struct engine;
 
 struct turns {
-    size_t first; /* the client that gets the first turn */
-    bool left;    /* a client did not get a turn: the next round starts at once */
+    size_t first; /* index of the client whose long request runs first in the next round of the loop */
+    bool left;    /* time ran out before all long requests had run, so the next round starts at once */
 };
 MODULE_STATE(turns);
 

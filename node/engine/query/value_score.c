@@ -8,7 +8,7 @@
 #include "node/engine/objects/versions.h"
 #include "node/engine/sources/sources.h"
 
-#define HITS_MAX 256 /* as many reports as a score counts */
+#define HITS_MAX 256 /* most objects read for one value: as many reports as a score counts */
 
 static bool may_read(const struct value_reader *reader, const struct object_view *view) {
     const struct egress leaving = egress_of(view, reader->scope);
@@ -17,7 +17,7 @@ static bool may_read(const struct value_reader *reader, const struct object_view
 
 unsigned value_score(const struct value_reader *reader, struct observable value) {
     struct object_view view;
-    static struct answer_reader answers; /* both for the life of the process */
+    static struct answer_reader answers; /* `answers` and `sum` are initialised once and never freed */
     static struct answer_score sum;
     static struct buf body;
     struct engine *engine = reader->engine;

@@ -12,12 +12,12 @@ struct scope;
 /* The client that asks. */
 struct value_reader {
     struct engine *engine;
-    const struct policy_facts *facts; /* for the exit through which the client reads */
-    const struct scope *scope;        /* null: all groups */
-    unsigned labels;                  /* bit n: enum tlp n */
+    const struct policy_facts *facts; /* the policy's inputs for the output through which the client reads */
+    const struct scope *scope;        /* the groups that the client may see; null: all */
+    unsigned labels;                  /* the labels that the client may see; bit n stands for enum tlp n */
 };
 
-/* Returns 0 to 100. Reads other pages, which invalidates views into the open page, except for `value`. */
+/* Returns the value's score, 0 to 100. Reads other pages, which invalidates views into the open page, except for `value`. */
 unsigned value_score(const struct value_reader *reader, struct observable value);
 
 #endif

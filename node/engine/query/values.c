@@ -6,8 +6,9 @@
 /* Lists the stored values for a client that searches its own data for them (`comity match`). Each request covers a few pages, and
    the client asks again. The client uses `search` to get the matching objects that it may see. */
 
-#define TURN_ITEMS  4096
-#define FRAME_BYTES (128 * 1024) /* with one more item's values, the data still fits into a frame */
+#define TURN_ITEMS 4096
+/* a frame is sent once it has this many bytes, which leaves room for the values of one more page */
+#define FRAME_BYTES (128 * 1024)
 
 static void item_put(struct buf *out, const struct item *item) {
     for (size_t i = 0; i < item->observable_count; i++) {

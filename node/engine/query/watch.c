@@ -17,7 +17,7 @@
 #include <stdio.h>
 
 #define ACT_BYTES_MAX 128
-#define FILES_MS      8000 /* less than the command line waits */
+#define FILES_MS      8000 /* time for the processes to confirm a changed access file; shorter than the command line's timeout */
 
 static void file_send(struct engine *engine, struct client *client, enum frame_type type,
                       void (*read)(struct engine *engine, struct buf *told)) {
@@ -48,7 +48,7 @@ static void newest_send(struct engine *engine, struct client *client) {
 
 enum err watch_begin(struct engine *engine, struct client *client, const struct frame *frame) {
     const struct ask_watch *ask = frame->record;
-    unsigned files = CONTROL_WATCH_SAYS; /* each process gets the file of its own users only */
+    unsigned files = CONTROL_WATCH_SAYS; /* allow each process only the access file of its own clients */
     if (client->principal.role == BY_WEB) files |= CONTROL_WATCH_TOKENS;
     if (client->principal.role == BY_LIVE) files |= CONTROL_WATCH_CLIENTS;
     watching_of(client)->on = true;

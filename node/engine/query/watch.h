@@ -12,20 +12,22 @@ struct live_counts {
     bool told;
     uint64_t counts[CONTROL_LIVE_COUNT];
 };
-/* Per connection. */
+/* State of a connection that watches for new objects and withdrawals. */
 struct watching {
     bool on;
-    unsigned files;        /* CONTROL_WATCH_ bits */
-    uint64_t tag, end;     /* all objects before `end` were reported */
-    uint64_t gone;         /* all withdrawals up to this number were reported */
-    uint64_t unsaid;       /* files that the process was sent and has not confirmed yet */
-    uint64_t files_due_ms; /* a client that changed such a file gets its reply when all processes have confirmed, or at this time */
+    unsigned files;    /* the access files that the watcher wants, as CONTROL_WATCH_* bits */
+    uint64_t tag, end; /* tag of the watch request; all objects before the cursor `end` have been reported */
+    uint64_t gone;     /* all withdrawals up to this number were reported */
+    uint64_t unsaid;   /* number of access files that were sent to the process and that it has not confirmed yet */
+    /* for a client that changed an access file: when to stop waiting for all processes to confirm the change */
+    uint64_t files_due_ms;
     struct live_counts live; /* the counts that the live process reported */
 };
 CLIENT_STATE(watching);
 
-void watch_work(struct engine *engine);                    /* reports new objects and withdrawals */
-void watch_files(struct engine *engine, unsigned changed); /* sends the changed files again; one bit per enum access_file */
+void watch_work(struct engine *engine); /* reports new objects and withdrawals */
+/* sends changed access files to the watching processes; `changed` has one bit per enum access_file */
+void watch_files(struct engine *engine, unsigned changed);
 /* The counts of the live process; null if it is not connected or has not reported yet. */
 const struct live_counts *watch_live(const struct engine *engine);
 

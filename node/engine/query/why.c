@@ -24,7 +24,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* ASK_WHY: the policy's decision about a stored object for a reader or an exit, with all inputs of the decision. */
+/* ASK_WHY: the policy's decision about a stored object for an agency or a local output (an "exit"), with all inputs of the
+   decision. */
 
 #define WHY_HITS_MAX 256
 #define EXIT_PREFIX  "exit:"
@@ -32,11 +33,11 @@
 
 /* The destination that the request is about. */
 struct target {
-    enum policy_exit exit; /* 0: to an agency */
+    enum policy_exit exit; /* the local output, such as TAXII; 0: the destination is the agency `agency_id` */
     uint8_t agency_id[AGENCY_ID_BYTES];
 };
 
-/* Reads the name of a pinned agency or of an exit. With the prefix "exit:" the name always means an exit. */
+/* Reads the name of a pinned agency or of a local output. With the prefix "exit:" the name always means an output. */
 static bool target_read(const struct engine *engine, struct bytes name, struct target *out) {
     *out = (struct target){0};
     if (name.size > PREFIX_BYTES && memcmp(name.data, EXIT_PREFIX, PREFIX_BYTES) == 0)
@@ -57,11 +58,12 @@ static void put_input(struct buf *out, const struct policy_input *input) {
 
 /* What is known about the sending of an own object. */
 struct sent {
-    const char *state;       /* see sent_state */
-    const char *sealed_with; /* null: the strength of a new epoch applies */
+    const char *state; /* was the object sent to the agency? "yes", "no", "waits", or "" if that does not apply */
+    /* the kinds of keys that the object was sealed with, as text; null: report those that a new epoch would use */
+    const char *sealed_with;
 };
 
-/* `more`, `more_count`: additional inputs, already encoded, and their number. */
+/* Writes the inputs of the policy's decision, followed by the `more_count` already encoded inputs in `more`. */
 static void put_inputs(struct buf *out, const struct verdict *verdict, const struct policy_object *object,
                        const struct policy_facts *facts, const struct sent *sent, struct bytes more, uint32_t more_count) {
     static struct policy_input inputs[POLICY_INPUTS_MAX];
@@ -75,7 +77,7 @@ static void put_inputs(struct buf *out, const struct verdict *verdict, const str
     buf_put(out, more);
 }
 
-/* An object that the policy allows may still wait in the quarantine. */
+/* Turns the policy's "allow" into a refusal, with the reason, if the object is held in the quarantine. */
 static void held_put(struct engine *engine, const struct quarantine_verdict *held, struct verdict *verdict) {
     static const char *const rules[] = {[QUARANTINE_JUMP] = "held.jump",
                                         [QUARANTINE_FLAGGED] = "held.flagged",
@@ -97,8 +99,8 @@ static void held_put(struct engine *engine, const struct quarantine_verdict *hel
 }
 
 /* Has this node published this version of its own object to the agency? "yes", "no", or "waits": it will as soon as it can seal to
-   the agency (owed.h). "": another node published the object, or the target is an exit. The object is as strong as the weakest
-   epoch that carries it. */
+   the agency (owed.h). "": another node published the object, or the target is a local output. Also reports the keys of the weakest
+   epoch that carries the object. */
 static struct sent sent_state(struct engine *engine, const struct target *target, struct bytes id, const struct object_view *view) {
     struct item item;
     const uint64_t modified_ms = view->item.modified_ms;
@@ -127,7 +129,8 @@ static struct sent sent_state(struct engine *engine, const struct target *target
     return (struct sent){reader ? "yes" : waits ? "waits" : "no", strength_name(strength)};
 }
 
-/* Makes a decision and returns its inputs. `object` points to `marks`. */
+/* Runs the policy on the object for the target, and fills in its inputs and verdict. `object` points into `marks`. Returns the kind
+   of output that was checked. */
 static enum policy_exit decide(struct engine *engine, const struct target *target, const struct object_view *view,
                                struct policy_object *object, struct marks *marks, struct policy_facts *facts,
                                struct verdict *verdict) {
@@ -163,7 +166,7 @@ static void decision_put(struct engine *engine, struct buf *out, const struct ta
     buf_free(&stopped);
 }
 
-/* Writes the policy's decision for each pinned agency; exits are not evaluated. */
+/* Writes the policy's decision on the object for each pinned agency; local outputs are not evaluated. */
 static void readers_put(struct engine *engine, struct buf *out, const struct object_view *view) {
     struct policy_facts facts;
     struct policy_object object;
@@ -213,7 +216,8 @@ static uint32_t decisions_put(struct engine *engine, const struct client *client
         struct quarantine_verdict held = {0};
         if (target->exit == POLICY_BLOCKING) held = quarantine_verdict(engine, &object);
         const struct sent sent = sent_state(engine, target, id, &view);
-        if (object_view_at(engine, &view, cursors[i]) != OK) { /* these calls may have evicted the page too */
+        /* read the object again: the calls above may have evicted its page from the cache */
+        if (object_view_at(engine, &view, cursors[i]) != OK) {
             count--;
             continue;
         }

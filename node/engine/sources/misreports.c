@@ -17,25 +17,25 @@
 
 /* The reports from one source on one day. */
 struct day {
-    uint32_t source, day; /* day: counted from 1970 */
+    uint32_t source, day; /* the source's index, and the day counted from 1970 */
     uint32_t reports, errors;
     uint64_t first;   /* cursor of the first false report; 0: there is none */
-    uint64_t before;  /* objects of the source that came before that report */
+    uint64_t before;  /* number of the source's objects before its first false report of the day */
     const char *list; /* the list that contains values of false reports, or null */
     uint32_t knowing[QUARANTINE_KNOWING_MAX];
     size_t knowing_count;
 };
 
 struct source {
-    uint64_t decided; /* up to this cursor a person has decided */
+    uint64_t decided; /* cursor up to which a person has already decided on this source's false reports */
     uint64_t objects; /* the source's objects so far */
-    uint32_t last;    /* its newest day, from 1; 0: none */
+    uint32_t last;    /* 1 + index in `days` of the source's newest day; 0: none */
     bool known;
 };
 
 /* A report that readers call false, with all votes on its value. The votes' `claim` is the dispute's index. */
 struct dispute {
-    uint32_t day; /* index in `days` */
+    uint32_t day; /* index in `days` of the source and day that the report belongs to */
     uint64_t cursor, before;
     size_t from, to;
 };
@@ -73,7 +73,7 @@ void misreports_begin(struct engine *engine, struct misreports *misreports) {
 
 /* --- reports --- */
 
-/* Null without memory. */
+/* Finds or adds the counters of a source for this day. Null: out of memory. */
 static struct day *day_of(struct misreports *misreports, uint32_t number, uint32_t day) {
     struct source *source = &misreports->sources[number];
     if (source->last > 0 && misreports->days[source->last - 1].day == day) return &misreports->days[source->last - 1];
@@ -93,7 +93,8 @@ static void error_add(struct day *day, uint64_t cursor, uint64_t before) {
     }
 }
 
-/* A list that applies to everybody, if all of the item's values are on such lists; otherwise null. */
+/* If all of the item's values are on lists of popular names or internet infrastructure, returns one such list's name; otherwise
+   null. */
 static const char *popular(const struct engine *engine, const struct item *item) {
     static const char *const lists[] = {"popular-names", "infrastructure", "public-resolvers", "root-servers"};
     const char *found = NULL;
@@ -112,7 +113,7 @@ static const char *popular(const struct engine *engine, const struct item *item)
 struct hearing {
     struct engine *engine;
     struct misreports *misreports;
-    size_t from; /* the first vote of this dispute */
+    size_t from; /* index of the first vote on the disputed report */
     unsigned doubts;
 };
 

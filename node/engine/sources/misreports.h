@@ -12,19 +12,20 @@
 #include "node/engine/sources/sources.h"
 #include "node/assess/reliability.h"
 
-#define MISREPORTS_DISPUTES_MAX 4096 /* reports that readers call false; only this many are judged, the first ones */
+#define MISREPORTS_DISPUTES_MAX 4096 /* most reports disputed by readers that are judged in one scan; later ones are ignored */
 
 struct misreports;
 
-struct misreports *misreports_new(void); /* null without memory */
+struct misreports *misreports_new(void); /* null: out of memory */
 void misreports_free(struct misreports *misreports);
 
-/* Call before the first object. */
+/* Resets the collected reports; call before the first object of a scan. */
 void misreports_begin(struct engine *engine, struct misreports *misreports);
 /* Handles the next object, from the source with this number. `sighted`: readers may have reported on it. Loads other pages. */
 void misreports_hear(struct engine *engine, struct misreports *misreports, const struct object_view *view, uint32_t source,
                      bool sighted);
-/* Call after the last object, on any thread. The estimate used one in every `sampled` values. */
+/* Decides which disputed reports are false. Call after the scan's last object, on any thread. The estimate used one in every
+   `sampled` values. */
 void misreports_judge(struct misreports *misreports, const struct reliability *estimate, unsigned sampled);
 /* Quarantines the sources with too many false reports. `agencies`: ids by source number. */
 void misreports_tell(struct engine *engine, const struct misreports *misreports, const uint8_t (*agencies)[AGENCY_ID_BYTES]);

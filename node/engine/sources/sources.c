@@ -25,23 +25,23 @@
 #define PAUSE_MS     20
 #define REST_MS      5000 /* pause between two estimates, plus 100 times the duration of the last one */
 #define THREAD_MS    10
-#define MANY_OBJECTS 100   /* this many new objects since the last turn (a file is being published) pause the walk */
-#define QUIET_MS     500   /* the pause lasts until fewer have arrived for this long */
-#define GIVES_WAY_MS 60000 /* maximum length of the pause */
-#define DOUBT_FREE   10.0  /* credit of right reports, which softens a source's first errors */
+#define MANY_OBJECTS 100   /* the scan pauses if this many objects arrived since its last step, as when a file is being published */
+#define QUIET_MS     500   /* the scan resumes once objects have arrived slowly for this long */
+#define GIVES_WAY_MS 60000 /* longest time that the scan pauses for arriving objects */
+#define DOUBT_FREE   10.0  /* correct reports credited to every source in advance, so that its first errors weigh less */
 #define TAKEN_BACK   0.1   /* a withdrawal counts as this fraction of an error, because corrections are welcome */
 #define VOICE_SURE   0.9f
 #define SIGHTED_BITS (64 * 1024)
 
 /* One agency's vote on one value. */
 struct word {
-    uint64_t value; /* hash */
+    uint64_t value; /* hash of the value */
     uint32_t source;
     bool yes;
-    uint8_t level; /* of the object */
+    uint8_t level; /* the lowest level of estimate that may use this vote: the object's label, or SOURCES_ALL */
 };
 
-/* The result of an estimate for each level; null: the level has no evidence beyond that of the level below. */
+/* The sources' reliability, estimated once per label (see SOURCES_ALL). Null: this label adds no evidence to the one below. */
 struct levels {
     struct source_record *records[SOURCES_ALL + 1];
     size_t record_count;
@@ -49,23 +49,24 @@ struct levels {
 
 struct sources {
     struct levels last;
-    uint64_t at, end; /* cursors of the walk; end 0: no walk is running */
+    uint64_t at, end; /* the last cursor scanned, and the cursor at which the scan ends; end 0: no scan is running */
     uint64_t due_ms, began_ms;
-    uint64_t seen_cursor, seen_sightings; /* the state when the last walk began */
-    uint64_t turn_cursor;                 /* the newest object at the last turn */
-    uint64_t busy_ms, turn_ms;            /* the walk pauses until then; time of the last turn that did not pause */
-    uint64_t key;                         /* hash key */
+    uint64_t seen_cursor, seen_sightings; /* the newest object and sighting when the last scan began, to detect new data */
+    uint64_t turn_cursor;                 /* cursor of the newest object at the scan's last step */
+    uint64_t busy_ms, turn_ms;            /* the scan pauses for arriving objects until `busy_ms`; `turn_ms`: when it last ran */
+    uint64_t key;                         /* random seed of the hash of values */
     struct word *words;
     size_t word_count;
     uint64_t mask; /* sampling: only values whose hash has none of these bits are used */
     uint8_t (*agencies)[AGENCY_ID_BYTES];
-    uint64_t (*taken_back)[SOURCES_ALL + 1]; /* by source and level */
-    unsigned level, levels;                  /* of the object that is being read; bits of all levels that occurred */
+    uint64_t (*taken_back)[SOURCES_ALL + 1]; /* counts of withdrawn reports, by source and by level (label) */
+    /* the level (label, or SOURCES_ALL) of the object being read; the bit set of all levels seen so far */
+    unsigned level, levels;
     uint32_t agency_count;
-    uint8_t sighted[SIGHTED_BITS / 8]; /* bitmap of the marks of objects that have sightings */
+    uint8_t sighted[SIGHTED_BITS / 8]; /* bitmap, indexed by a hash of the object id, of the objects that may have sightings */
     struct buf page;
     struct misreports *misreports;
-    /* used by the thread: */
+    /* The fields below are used by the thread that computes the estimate. */
     pthread_t thread;
     bool estimating;
     atomic_bool done;
@@ -142,7 +143,7 @@ struct hearing {
     const struct item *item;
 };
 
-/* A reader saw the object's values, or calls them harmless. */
+/* Records an agency's vote on each of the object's values: malicious (`yes`) or harmless. */
 static void reader_said(void *context, const uint8_t *agency_id, bool yes) {
     const struct hearing *hearing = context;
     for (size_t i = 0; i < hearing->item->observable_count; i++)
@@ -186,7 +187,7 @@ static bool recall_hear(void *context, const struct tombstone_row *row) {
     return true;
 }
 
-/* --- the walk --- */
+/* --- scanning all objects --- */
 
 static void walk_begin(struct engine *engine, struct sources *sources, uint64_t now_ms) {
     sources->at = 0;
@@ -207,7 +208,7 @@ static void walk_begin(struct engine *engine, struct sources *sources, uint64_t 
     if (tombstones_each(engine, 0, recall_hear, sources) != OK) engine_notice(engine, "the withdrawal list cannot be read");
 }
 
-/* False: the time of this turn is over. */
+/* Collects the votes in the current page. False: it stopped early, at `end_ms`. */
 static bool page_hear(struct engine *engine, struct sources *sources, const struct page_head *head, uint64_t end_ms) {
     struct object_view view;
     struct cursor walk = cursor_of(bytes_of_buf(&sources->page));
@@ -223,7 +224,7 @@ static bool page_hear(struct engine *engine, struct sources *sources, const stru
     return true;
 }
 
-/* True: the walk is complete. */
+/* Continues the scan of all objects for a few milliseconds. True: it is complete. */
 static bool walk_on(struct engine *engine, struct sources *sources, uint64_t now_ms) {
     while (sources->at < sources->end) {
         struct page page;
@@ -249,8 +250,8 @@ static int compare(const void *a, const void *b) {
     return x->yes - y->yes;
 }
 
-/* Makes the votes on values that several agencies report, from the sorted words up to this level. If a source says both yes and no,
-   its vote is no. */
+/* Builds the estimator's input from the sorted votes up to this level, keeping only values that several agencies report. If a
+   source says both yes and no, its vote is no. */
 static void votes_make(struct sources *sources, unsigned level) {
     const struct word *words = sources->words;
     sources->vote_count = 0;
@@ -272,12 +273,12 @@ static void votes_make(struct sources *sources, unsigned level) {
 static unsigned trust_of(const struct source_record *record) {
     double good = (double)record->right + DOUBT_FREE, bad = (double)record->wrong + TAKEN_BACK * (double)record->taken_back;
     unsigned percent = (unsigned)lround(100 * good / (good + bad));
-    /* Every source makes a few errors. */
+    /* Less than one error in total costs no trust: every source makes some. */
     if (bad < 1) percent = 100;
     return percent < SOURCES_TRUST_LEAST ? SOURCES_TRUST_LEAST : percent;
 }
 
-/* Null: out of memory. */
+/* Builds each agency's reliability record from the estimate. Null: out of memory. */
 static struct source_record *records_make(const struct sources *sources, const struct reliability *found, unsigned level) {
     struct source_record *records = calloc(sources->agency_count + 1u, sizeof *records);
     for (uint32_t i = 0; records && i < sources->agency_count; i++) {
@@ -378,7 +379,7 @@ bool sources_busy(const struct engine *engine) {
     return sources && sources->estimating && !atomic_load(&sources->done);
 }
 
-/* Are objects arriving so fast that the walk has to wait? */
+/* Are objects arriving so fast that the background scan should pause? */
 static bool gives_way(const struct engine *engine, struct sources *sources, uint64_t now_ms) {
     uint64_t newest = last_cursor(engine);
     if (newest - sources->turn_cursor >= MANY_OBJECTS) sources->busy_ms = now_ms + QUIET_MS;
@@ -388,7 +389,7 @@ static bool gives_way(const struct engine *engine, struct sources *sources, uint
     return false;
 }
 
-/* Returns the time of the next turn; UINT64_MAX: when new data has arrived. */
+/* Runs one step of the scan or the estimate. Returns the time of the next step; UINT64_MAX: not until new data arrives. */
 static uint64_t turn(struct engine *engine, struct sources *sources, uint64_t now_ms) {
     if (sources->estimating && !atomic_load(&sources->done)) return now_ms + THREAD_MS;
     if (sources->estimating) {
@@ -419,7 +420,7 @@ void sources_work(struct engine *engine) {
         engine_wake_at(engine, sources->due_ms);
 }
 
-/* Lists the other sources that count as one voice with this source. */
+/* Lists the other sources that are not independent of this one, and so count as one with it. */
 static void one_voice_put(const struct engine *engine, struct document_rows *out, const struct source_record *record) {
     for (size_t i = 0; record->voice && i < sources_of(engine)->last.record_count; i++) {
         const struct source_record *other = &records_of(sources_of(engine), SOURCES_ALL)[i];

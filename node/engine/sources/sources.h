@@ -24,19 +24,21 @@ struct source_record {
     uint8_t agency_id[AGENCY_ID_BYTES];
     uint64_t right, wrong; /* reports that independent sources confirmed, and contradicted */
     uint64_t taken_back;   /* reports that the source withdrew in the last month */
-    unsigned trust;        /* percent by which its reports count in a score: 100 without evidence */
-    /* Sources with the same number agree for a reason other than the truth of their reports, and count as one; 0: none. */
+    unsigned trust;        /* the percentage with which the source's reports count in a score; 100 if nothing is known about it */
+    /* Id of a cluster of sources that agree because they are not independent, and so count as one source; 0: in no cluster. */
     unsigned voice;
     double weight; /* weight of its opinion on others' reports: 0 until someone has confirmed the source */
 };
 
-/* Trust is derived from objects, so there is one estimate for each level of evidence. A label as the level stands for the objects
-   up to that label that belong to no group and that no mark withholds; TLP_NONE for no objects, and SOURCES_ALL for all. */
+/* Source trust is estimated once per label, so that it reveals nothing about objects that a reader may not see. The estimate for a
+   label uses the objects up to that label that are in no group and not withheld by marks. The level TLP_NONE uses no objects, and
+   SOURCES_ALL uses all. */
 #define SOURCES_ALL (TLP_RED + 1)
-/* The level for a reader of these labels (bits of enum tlp) and groups (null: all) at this exit. */
+/* Chooses which estimate of source trust a reader may see, given its labels (bits of enum tlp), groups (null: all) and output. */
 unsigned sources_level(const struct engine *engine, enum policy_exit exit, unsigned labels, const struct scope *scope);
 
-/* Null: nothing is known about the agency. Valid until the next round of the loop. */
+/* The agency's estimated reliability at this level (sources_level); null: nothing is known. Valid until the next round of the
+   loop. */
 const struct source_record *sources_record(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES],
                                            unsigned level);
 
@@ -47,7 +49,8 @@ bool sources_busy(const struct engine *engine); /* is the estimating thread runn
 
 /* Does the author mark the item as harmless (indicator_types, a label)? */
 bool sources_harmless(const struct item *item);
-/* For this directory, during the walk over all objects: the source number of an agency. UINT32_MAX: there are too many agencies. */
+/* Returns the agency's index in the current scan of all objects, or UINT32_MAX if there are too many agencies. For this folder
+   only. */
 uint32_t sources_number(struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]);
 
 MODULE_LATE_STATE(sources);

@@ -14,7 +14,7 @@
 
 /* The chain's state at a record, as far as needed to describe the change that the next record makes. */
 struct walk {
-    struct agency_node nodes[AGENCY_NODES_MAX]; /* as their newest certificates say */
+    struct agency_node nodes[AGENCY_NODES_MAX]; /* the agency's nodes, as their newest certificates describe them */
     size_t count;
     struct agency_root_draft root;
     uint32_t ops_changed; /* index of the last record that this node made and that changed the ops keys */
@@ -90,7 +90,8 @@ static struct foreign_record *find(struct foreign_records *records, uint32_t ind
     return NULL;
 }
 
-/* Walks the chain once: describes each foreign record, and drops the records signed by ops keys that are no longer valid. */
+/* Describes each record of this agency's chain that was made elsewhere, and forgets those from before this node last replaced the
+   agency's operational (ops) keys. */
 static void review(struct engine *engine) {
     static struct walk walk; /* static because it is large; only one thread uses it */
     struct agency_body body;
@@ -102,7 +103,8 @@ static void review(struct engine *engine) {
         char ignored[FOREIGN_TEXT_BYTES];
         struct bytes bytes = cursor_take(&at, cursor_u16(&at));
         struct cursor record = cursor_of(bytes);
-        if (agency_is_charter(bytes)) continue;               /* its contents came with other records, or with a ROOT */
+        /* skip charters: their changes also appear in other records of the chain */
+        if (agency_is_charter(bytes)) continue;
         if (agency_record_read(&body, &record) != OK) return; /* cannot happen: the chain was verified */
         struct foreign_record *foreign = find(records, body.index);
         record_step(&walk, engine, &body, foreign != NULL, foreign ? foreign->text : ignored);
@@ -168,7 +170,8 @@ static uint32_t parted_at(struct bytes before, struct bytes chain) {
     return UINT32_MAX;
 }
 
-/* Overruled records are no longer open matters, and the records that replace them are not yet accounted for. */
+/* If the end of this agency's chain was replaced, forgets the overruled records and treats their replacements as not yet
+   reviewed. */
 static void follow(struct engine *engine) {
     struct foreign_records *records = foreign_records_of(engine);
     const struct bytes chain = gossip_agency_chain(engine->gossip, 0);
@@ -188,13 +191,13 @@ enum err foreign_records_load(struct engine *engine) {
     enum err err = store_meta(engine->store, META_OWN_RECORDS, &value);
     if (err == OK) err = kept_read(records, bytes_of_buf(&value));
     buf_free(&value);
-    if (err == ERR_NOT_FOUND) { /* first start of this version: the existing records count as accounted for */
+    if (err == ERR_NOT_FOUND) { /* first start with this feature: treat all existing records of the chain as reviewed */
         records->accounted = chain_records(engine);
         follow(engine);
         keep(engine);
         return OK;
     }
-    /* The card on disk includes the records that commands made while the node was stopped. */
+    /* Records in the card on disk were made here, by commands while the node was stopped, so they need no review. */
     if (err == OK && records->accounted < engine->own_records) records->accounted = engine->own_records;
     if (err == OK) follow(engine);
     if (err == OK) review(engine);

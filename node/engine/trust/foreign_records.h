@@ -18,24 +18,26 @@ struct matter_visitor;
 struct foreign_record {
     uint32_t index;
     uint64_t heard_ms;
-    char text[FOREIGN_TEXT_BYTES]; /* the effect: "adds the node 0123abcd at tcp://..."; empty: no need to report it */
+    /* what the record does, such as "adds the node 0123abcd at tcp://..."; empty: no need to report it */
+    char text[FOREIGN_TEXT_BYTES];
 };
 
 struct foreign_records {
     struct foreign_record list[AGENCY_RECORDS_MAX];
     size_t count;
     uint32_t accounted;
-    struct buf chain; /* the chain that contains the records: a newer root or charter may replace its end */
+    struct buf chain; /* a copy of this agency's chain as last seen, to detect when newer records replace its end */
 };
 MODULE_STATE(foreign_records);
 
 void foreign_records_free(struct engine *engine);
 enum err foreign_records_load(struct engine *engine) MUST_USE; /* call once the core knows this agency's chain */
-/* The chain has grown: by records from the mesh, or (`here`) by a command or a renewal of this node. The state is on disk when the
-   function returns. */
+/* Call when this agency's chain has grown: by records from the mesh or, if `here`, by a command or a renewal at this node. The
+   state is on disk when the function returns. */
 void foreign_records_grown(struct engine *engine, bool here);
 
-/* Reports the foreign records, and the nodes that partners have added since an operator pinned their cards. */
+/* Reports open matters for records of this agency's chain that were made elsewhere, and for nodes that partners have added since
+   their cards were pinned. */
 void trust_matters(struct engine *engine, const struct matter_visitor *visitor);
 
 #endif

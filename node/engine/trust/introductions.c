@@ -35,12 +35,12 @@ static const uint8_t *introducer_at(const struct engine *engine, size_t index) {
     return introductions_of(engine)->rows.rows[index].agency_id;
 }
 
-/* A row of this agency is not an introduction: it records that the agency in it is or was pinned here. */
+/* Was this row written by this agency? Then it is no introduction, but records that the agency in it is or was pinned here. */
 static bool own_at(const struct engine *engine, size_t index) {
     return memcmp(introducer_at(engine, index), engine->agency_id, AGENCY_ID_BYTES) == 0;
 }
 
-/* Rows about the same agency have the same mark. */
+/* A short lookup key for the rows about this agency: the first 8 bytes of its id. */
 static uint64_t mark_of(const uint8_t agency_id[static AGENCY_ID_BYTES]) { return get_be64(agency_id); }
 
 /* --- introductions from partners --- */
@@ -110,13 +110,13 @@ enum err introductions_load(struct engine *engine) {
 /* An agency that is introduced but not pinned, with all its introductions merged. */
 struct newcomer {
     uint8_t agency_id[AGENCY_ID_BYTES];
-    struct card_file file;                /* the longest chain received; released by newcomer_free */
-    char name[AGENCY_NAME_BYTES_MAX + 1]; /* the name in that card */
+    struct card_file file;                /* the card with the longest chain received; released by newcomer_free */
+    char name[AGENCY_NAME_BYTES_MAX + 1]; /* the name that the agency's card gives */
     char names[TRUST_ORIGIN_BYTES];
     unsigned listed; /* number of introducers that the policy file lists, and that are not suspended */
     bool removed;    /* the agency was pinned once: only a person can pin it again */
     uint64_t since_ms;
-    char note[INTRODUCTION_NOTE_BYTES + 1]; /* the first note */
+    char note[INTRODUCTION_NOTE_BYTES + 1]; /* the first note that an introducer attached */
 };
 
 static void newcomer_free(struct newcomer *newcomer) { card_file_free(&newcomer->file); }
@@ -129,7 +129,7 @@ static void word_add(const struct engine *engine, struct newcomer *out, size_t i
         out->listed += policy_names_has(&engine->policy.introductions.by, bytes_of_text(name));
     if (out->since_ms == 0 || row->at_ms < out->since_ms) out->since_ms = row->at_ms;
     if (!out->note[0]) snprintf(out->note, sizeof out->note, "%.*s", (int)row->said.note.size, (const char *)row->said.note.data);
-    /* Cards differ by age: a partner that sent an old card vouches for the same agency. */
+    /* Keep the longest card, which is the newest; an older card still vouches for the same agency. */
     if (row->said.card.size <= out->file.binary.size) return;
     buf_clear(&out->file.binary);
     buf_put(&out->file.binary, row->said.card);
@@ -157,7 +157,7 @@ static bool newcomer_words(const struct engine *engine, size_t index, struct new
     return true;
 }
 
-/* Verifies the whole card again, which only pinning needs: each card was verified when it arrived. */
+/* Parses and verifies the introduced agency's card. Only pinning needs this: each card was verified when it arrived. */
 static bool newcomer_read(struct newcomer *newcomer) {
     const struct buf *binary = &newcomer->file.binary;
     return binary->size > 0 && !binary->failed && card_read(&newcomer->file.card, bytes_of_buf(binary)) == OK;
@@ -237,7 +237,7 @@ static enum err say(struct engine *engine, const char *name, const uint8_t *to, 
     return err;
 }
 
-/* The released version ignores introductions. */
+/* Warns the operator of recipients that run the first release, which ignores introductions. */
 static void deaf_tell(struct engine *engine, const char *name, const uint8_t *to, size_t count) {
     for (size_t i = 0; i < count; i++) {
         const uint8_t *id = to + i * AGENCY_ID_BYTES;

@@ -11,7 +11,7 @@
 #include "node/engine/runtime/state.h"
 
 #define INTRODUCTIONS_MAX      4096
-#define INTRODUCTIONS_EACH_MAX 256 /* per partner */
+#define INTRODUCTIONS_EACH_MAX 256 /* most introductions stored per introducing partner */
 
 struct client;
 struct engine;
@@ -29,7 +29,7 @@ SCHEMA_FOR(introduction_row);
 
 struct introductions {
     struct records rows;
-    bool due; /* the policy may now accept an agency */
+    bool due; /* introductions have changed: check whether the policy now accepts an agency automatically */
 };
 MODULE_LATE_STATE(introductions);
 

@@ -47,7 +47,7 @@ static void say_kind(struct engine *engine, enum invitation_kind kind, const cha
     say(engine, &(struct invitation_message){.kind = kind, .text = bytes_of_text(text)});
 }
 
-/* Invalidates the code. The reason is kept for later requests. */
+/* Ends the invitation, so that its code no longer works. The reason is kept for later requests. */
 static void end(struct engine *engine, const char *why) {
     struct invitation *invitation = invitation_of(engine);
     const uint64_t now_ms = engine_monotonic_ms(engine);
@@ -164,7 +164,8 @@ static void card_hear(struct engine *engine, struct bytes binary) {
     if (invitation->guest.card.chain.size == 0) {
         const uint8_t *id = file.card.agency.id;
         invitation->came_ms = engine_wall_ms(engine);
-        /* `invite --yes` agreed before anybody knew who would come. */
+        /* An agency that was removed earlier needs explicit consent: `invite --yes` was given before anybody knew who would
+           join. */
         if (!engine_agency(engine, id) && trust_was_removed(engine->settings.dir, id)) {
             invitation->accepted = false;
             engine_notice(engine, "%s came by an invitation and was removed here before: `comity invite accept` pins it again",

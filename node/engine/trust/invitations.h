@@ -13,8 +13,9 @@
 #include "node/identity/trust_files.h"
 #include "node/engine/runtime/state.h"
 
-#define INVITATION_TRIES_MAX 32   /* cards, valid or not, from anyone with the code; then the invitation ends */
-#define INVITATION_END_MS    2000 /* time for the last message to reach the guest */
+#define INVITATION_TRIES_MAX 32 /* the invitation ends after this many cards, valid or not, from anyone with the code */
+/* how long the listener stays up after the invitation ends, so that the last message reaches the guest */
+#define INVITATION_END_MS 2000
 
 struct client;
 struct engine;
@@ -23,19 +24,20 @@ struct matter_visitor;
 
 struct invitation {
     bool open;
-    bool listening;    /* as reported by the network process */
+    bool listening;    /* the network process has reported that the invitation's listener is up */
     char problem[160]; /* why the listener is not running, or why the invitation ended */
     struct invitation_keys keys;
     char code[INVITATION_CODE_BYTES];
-    uint64_t ends_ms, ends_wall_ms; /* monotonic clock; wall clock, for display */
+    uint64_t ends_ms, ends_wall_ms; /* when the invitation expires: by the monotonic clock, and by the wall clock for display */
     char wanted[TRUST_NAME_BYTES_MAX + 1];
     unsigned tries;
-    struct card_file guest;                     /* the guest's card; zeros until it arrives */
-    char name[TRUST_NAME_BYTES_MAX + 1];        /* the name under which the guest is pinned */
-    uint64_t came_ms;                           /* wall clock */
-    char by[PRINCIPAL_TEXT_BYTES];              /* who made or accepted it */
-    bool accepted, agreed;                      /* by the operator here; by the guest */
-    bool pinned, used;                          /* here; on both sides */
+    struct card_file guest;              /* the guest's card; zeros until it arrives */
+    char name[TRUST_NAME_BYTES_MAX + 1]; /* the name under which the guest is pinned */
+    uint64_t came_ms;                    /* when the guest's card arrived (wall clock) */
+    char by[PRINCIPAL_TEXT_BYTES];       /* the operator who made or accepted the invitation */
+    bool accepted, agreed;               /* accepted: the operator here has consented to pinning; agreed: the guest has */
+    /* pinned: this node has pinned the guest; used: both sides have pinned each other */
+    bool pinned, used;
     char (*partners)[TRUST_NAME_BYTES_MAX + 1]; /* the partners that are introduced to the guest, and the guest to them */
     uint32_t partner_count;
 };

@@ -1,4 +1,4 @@
-/* own_chain: this agency's chain and card */
+/* own_chain: keeps this agency's own trust chain (its signed list of keys and nodes) and its card up to date. */
 #ifndef NODE_OWN_CHAIN_H
 #define NODE_OWN_CHAIN_H
 
@@ -6,16 +6,20 @@
 
 struct engine;
 
-void own_card_write(struct engine *engine, struct bytes prekeys); /* with these PREKEY entries, if they are newer */
-void own_card_complete(struct engine *engine); /* after a start: the chain may have grown while the node did not run */
+/* writes this agency's card, with these PREKEY entries if they are newer */
+void own_card_write(struct engine *engine, struct bytes prekeys);
+/* updates the card after a start, since the chain may have grown while the node was stopped */
+void own_card_complete(struct engine *engine);
 /* Appends the newest stored PREKEY entry of a node's log; false: there is none. */
 bool own_prekey_find(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], struct buf *out);
 void own_chain_look(struct engine *engine); /* checks whether the mesh brought a longer chain */
 void own_prekey_seen(struct engine *engine, struct bytes entry);
 enum err own_chain_take(struct engine *engine, struct bytes chain, struct bytes prekeys) MUST_USE;
-/* False: a certificate has to be renewed as soon as partners have had time to report the current state of the agency's chain. */
+/* Renews certificates that are due. False: a renewal still waits until partners have had time to report the current state of the
+   agency's chain. */
 bool own_renew_tick(struct engine *engine, uint64_t now_ms);
-void own_renewed(struct engine *engine, struct bytes answer); /* the key process's reply; empty: refused */
+/* handles the key process's reply to a certificate renewal; an empty `answer` means that it refused */
+void own_renewed(struct engine *engine, struct bytes answer);
 
 /* Does the address in this node's certificate differ from the current address in comity.yaml? */
 bool own_address_moved(const struct engine *engine, const struct agency_node *self);

@@ -15,7 +15,7 @@ static bool differs(const struct engine *engine, const struct preshared_told *to
     return !sodium_is_zero(told->proof, sizeof told->proof) && !(key && preshared_same(engine, told, key));
 }
 
-/* One matter per partner, however many of its nodes differ. */
+/* Reports one open matter for each partner with a node whose pre-shared key this node lacks or has differently. */
 void preshared_matters(struct engine *engine, const struct matter_visitor *visitor) {
     const struct preshared *preshared = preshared_of(engine);
     for (size_t i = 0; i < preshared->told_count; i++) {
@@ -69,7 +69,7 @@ enum err preshared_ask_set(struct engine *engine, struct client *client, const s
         return server_refuse(client, ERR_NOT_FOUND, "%.*s is not pinned here", (int)ask->agency.size,
                              (const char *)ask->agency.data);
     enum err err = ask->key.size == 0 || ask->key.size == PRESHARED_BYTES ? preshared_set(engine, id, ask->key) : ERR_RANGE;
-    store_wait(engine->store); /* the file with the key may be deleted now */
+    store_wait(engine->store); /* wait for the disk, because the operator may delete the key file once we reply */
     if (err == OK) return server_counts(client, frame->tag, NULL, 0);
     if (err == ERR_NOT_FOUND) return server_refuse(client, err, "there is no pre-shared key with this partner");
     if (err == ERR_DENIED && ask->key.size == 0)

@@ -1,4 +1,5 @@
-/* sealing_matters: names the nodes that make epochs weaker than the keys of the other readers would allow. */
+/* sealing_matters: open matters for nodes whose missing ML-KEM or pre-shared keys weaken the encryption for all readers of an
+   epoch. */
 #ifndef NODE_SEALING_MATTERS_H
 #define NODE_SEALING_MATTERS_H
 

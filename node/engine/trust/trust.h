@@ -1,4 +1,4 @@
-/* trust: loads DIR/trust into the core */
+/* trust: loads the pinned agencies' cards from DIR/trust into the gossip core. */
 #ifndef NODE_TRUST_H
 #define NODE_TRUST_H
 

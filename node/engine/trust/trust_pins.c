@@ -36,7 +36,8 @@ static bool name_choose(const struct engine *engine, const struct pin *pin, char
     return !engine_agency_of_name(engine, bytes_of_text(out), id);
 }
 
-/* --- the label limit of introduced partners: an entry ACCESS_LIMIT, whose text names the introducers --- */
+/* --- label limits of partners that the policy pinned on introduction, shared as ACCESS_LIMIT entries that name the introducers
+   --- */
 
 static struct trust_origin limit_read(const struct engine *engine, const uint8_t *agency_id) {
     struct trust_origin origin = {0};
@@ -67,7 +68,7 @@ static void limit_heard(struct engine *engine, const struct access_line *line) {
     card_file_free(&file);
 }
 
-/* Shares that a partner was pinned here with the limit, or that a person here has accepted it. */
+/* Tells this agency's other nodes that a partner was pinned here with a label limit, or that a person here has lifted it. */
 static void limit_note(struct engine *engine, const struct name_of_agency *name) {
     struct trust_origin origin;
     if (limit_read(engine, name->agency_id).by_policy == name->by_policy) return;
@@ -91,7 +92,7 @@ static enum err card_write_here(const struct engine *engine, const struct pin *p
     admission.chosen = !admission.origin.by_policy;
     buf_put(&file.binary, pin->card);
     enum err err = file.binary.failed ? ERR_MEMORY : card_read(&file.card, bytes_of_buf(&file.binary));
-    /* Another agency's card would pass for a pin that was made here. */
+    /* Refuse a card of a different agency: once in DIR/trust, it would be mistaken for a pin made at this node. */
     if (err == OK && memcmp(file.card.agency.id, pin->agency_id, AGENCY_ID_BYTES) != 0) err = ERR_FORMAT;
     if (err == OK && !name_of(engine, pin->agency_id)) err = trust_admit(&admission);
     if (err == OK) err = trust_admitted_write(&admission);
@@ -148,11 +149,11 @@ void trust_changed(struct engine *engine, const char *name) {
     store_wait(engine->store); /* data received before an agency was unpinned may not be on disk yet */
     if (pinned) logs_load_known(engine, name ? id : NULL);
     if (name && pinned) grants_pinned(engine, id);
-    grants_of(engine)->heirs = true; /* the successor of a lost node may be confirmed now */
+    grants_of(engine)->heirs = true; /* check the successors of lost nodes again: one may have been confirmed just now */
     outbox_again(engine);
     statement_again(engine);
     group_history_again(engine, NULL);
-    /* Open publications were resolved with the old pins: their clients have to start again. */
+    /* Publications in progress chose their recipients under the old pins, so their clients have to start again. */
     engine->recipients_changes++;
     engine->recipients_changed = "the list of pinned agencies changed while publishing: publish the rest again";
     common_records_again(engine);
@@ -181,7 +182,7 @@ void pins_look(struct engine *engine) {
     struct store_batch *batch = store_batch_new(engine->store);
     struct pin own = {0}, pin;
     if (!batch) return;
-    /* A pin of this agency itself never occurs otherwise. It marks that the folder was scanned before. */
+    /* A row for this agency itself, which is never really pinned, records that DIR/trust has been scanned before. */
     memcpy(own.agency_id, engine->agency_id, AGENCY_ID_BYTES);
     bool first = topic_find(engine, &topic_pins, &own, &pin) == SIZE_MAX, noted = first;
     if (first) (void)!pin_keep(engine, batch, SIZE_MAX, &own);
@@ -193,7 +194,7 @@ void pins_look(struct engine *engine) {
         (void)!pin_keep(engine, batch, i, &pin);
     }
     access_do(engine, ACCESS_LIMIT, limit_heard);
-    /* The limit is sent first, so that no node has the pin without it. */
+    /* Send label limits before pins, so that no other node has a pin without its limit. */
     for (size_t i = 0; i < engine->name_count; i++) limit_note(engine, &engine->names[i]);
     for (size_t i = 0; i < engine->name_count; i++) noted = pinned_note(engine, batch, &engine->names[i], first) || noted;
     for (size_t i = 0; (i = topic_next(engine, &topic_pins, i, NULL, 0, &pin)) != SIZE_MAX; i++) {
