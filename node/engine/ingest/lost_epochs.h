@@ -12,11 +12,10 @@
 
 #define LOST_ASK_TYPE   "comity-epochs-lost"
 #define LOST_GIVEN_TYPE "comity-epochs-back"
-#define LOST_LOG_BYTES                                                                                                             \
 /* size of one requested range: the id of the node that made the epochs, and the numbers of the first and last EPOCH entry */
-(NODE_ID_BYTES + 8 + 8)
+#define LOST_LOG_BYTES (NODE_ID_BYTES + 8 + 8)
 
-    struct matter_visitor;
+struct matter_visitor;
 
 struct lost_ask {
     struct bytes logs; /* the requested ranges of epochs, one per log, LOST_LOG_BYTES each */
