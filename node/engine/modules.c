@@ -61,7 +61,7 @@
 #define LATE_STATE(name) .state = {&name##_slot, 0}
 #define CLIENT(name)     .client = {&name##_slot, sizeof *name##_of(NULL)}
 
-/* Row order is call order. A new module is a folder, and a row here. */
+/* All modules, in the order in which they are called. To add a module, add a folder and a row here. */
 static const struct module list[] = {
     {.name = "withdraw",
      STATE(recalls),
@@ -214,7 +214,7 @@ static const struct module list[] = {
 };
 static_assert(sizeof list / sizeof *list <= STATE_SLOTS, "raise STATE_SLOTS");
 
-/* The first row of a type counts. */
+/* The handler of each type of message between nodes. If a type appears twice, the first row is used. */
 static const struct message_type messages[] = {
     {GROUPS_TYPE, group_hear, false},
     {GROUP_REPLY_TYPE, group_reply_take, false},

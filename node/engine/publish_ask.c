@@ -69,7 +69,7 @@ static enum err audience_take(struct engine *engine, struct client *client, cons
     if (why) return server_refuse(client, ERR_DENIED, "%s; nothing was published", why);
     if (!ask->to_all && ask->recipients.count == 0)
         return server_refuse(client, ERR_DENIED, "no recipient was named; nothing was published");
-    const size_t count = ask->to_all ? gossip_agency_count(engine->gossip) : 1; /* the first is this agency */
+    const size_t count = ask->to_all ? gossip_agency_count(engine->gossip) : 1; /* agency 0 is this node's own */
     enum err err = OK;
     for (size_t i = 0; err == OK && i < count; i++) err = audience_agency(engine, client, i, rows);
     return err == OK ? audience_named(engine, client, &ask->recipients, rows) : err;
@@ -86,7 +86,8 @@ enum err publish_ask(struct engine *engine, struct client *client, const struct 
         recipients_close(engine, publication);
         publication->open = publication->parts = true;
         publication->recipients_changes = engine->recipients_changes;
-        /* If all recipients are away and this node's prekey is due, a block has no reader. It waits until the prekey is renewed. */
+        /* If we can encrypt for no recipient, not even this node while its key is due for renewal, queue the items in the outbox
+           until the key is renewed. */
         publication->boxed = !publication->lint && (outbox_takes(engine) || publication->audience.count == 0);
         pack_write_array(&body, (uint32_t)publication->rows);
         buf_put(&body, bytes_of_buf(&rows));
@@ -134,10 +135,10 @@ static void item_told(struct client *client, const struct item_verdict *verdict)
         publishing->frame_refused++;
 }
 
-/* --- a publication that ends before its client ends it --- */
+/* --- aborting a publication before its client ends it --- */
 
-/* Keeps the connection, because an outer process also uses it for other users. Further requests for this publication are
-   refused. */
+/* Aborts the client's publication, and refuses further requests for it. The connection stays open, because a process such as the
+   web server shares it among users. */
 static void stop(struct engine *engine, struct client *client, const char *why) {
     publisher_drop(engine, &publishing_of(client)->publication);
     publishing_of(client)->stalled = false;
@@ -205,7 +206,8 @@ static enum err item_take(struct engine *engine, struct publication *publication
                               : items_publish(engine, publication, encoded, flags, verdict);
 }
 
-/* Takes items until the frame ends or no draft is free: then the client stalls, and its socket is not read. */
+/* Publishes items until the frame ends or too many log entries are in progress. In that case the client is paused, and its socket
+   is not read. */
 static enum err items_go_on(struct engine *engine, struct client *client) {
     struct publishing *publishing = publishing_of(client);
     struct publication *publication = &publishing->publication;

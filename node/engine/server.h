@@ -11,9 +11,11 @@ struct frame;
 enum err server_init(struct engine *engine) MUST_USE;
 void server_free(struct engine *engine);
 void server_accept(struct engine *engine);
-void server_link(struct engine *engine, const struct frame *frame);  /* FRAME_PEER of an outer role: another connection */
-void server_login(struct engine *engine, const struct frame *frame); /* FRAME_LOGIN: the login user of a local client */
+/* Accepts a connection from the web, live or hook process, passed in FRAME_PEER. */
+void server_link(struct engine *engine, const struct frame *frame);
+/* Handles FRAME_LOGIN, in which the parent reports a local client's login user. */
+void server_login(struct engine *engine, const struct frame *frame);
 void server_client(struct engine *engine, struct client *client);
-void server_progress(struct engine *engine); /* resumes waiting clients after drafts were stored or pages arrived */
+void server_progress(struct engine *engine); /* resumes waiting clients after own log entries or received objects were stored */
 
 #endif

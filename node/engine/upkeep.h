@@ -6,7 +6,7 @@
 
 struct engine;
 
-/* Opens the store; loads chains, logs and epochs into the core. */
+/* Opens the store; loads the agencies' key records, the logs and the epochs into the gossip core. */
 enum err upkeep_open(struct engine *engine, char why[static 256]) MUST_USE;
 void upkeep_tick(struct engine *engine);
 void upkeep_new_prekey(struct engine *engine, struct bytes body);

@@ -10,8 +10,8 @@
 
 #include <string.h>
 
-#define TURN_BYTES (2u << 20) /* bytes of pages that one query reads, */
-#define TURN_FOUND 256        /* unless it finds this many matches first */
+#define TURN_BYTES (2u << 20) /* most bytes of pages that one step of the scan reads */
+#define TURN_FOUND 256        /* a step of the scan ends early after this many matches */
 
 static void word_put(struct buf *out, struct bytes word) {
     if (word.size > 0 && out->size > 0) buf_put_text(out, "; ");
@@ -43,7 +43,7 @@ struct bytes ledger_words(const struct item *item, struct buf *scratch) {
     return bytes_of_buf(scratch);
 }
 
-/* --- a turn --- */
+/* --- one bounded step of the scan --- */
 
 struct schema_list ledger_scan_question(struct buf *out, uint64_t cursor, struct bytes value) {
     struct buf question = {0};

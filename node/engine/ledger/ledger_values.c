@@ -4,10 +4,10 @@
 
 #include <string.h>
 
-/* Records the personal or police data that a block disclosed, as salted marks. A search for a value or an id finds the row even
+/* Records the personal or police data that a block disclosed, as salted hashes. A search for a value or an id finds the row even
    after the data is gone, but no value can be read from the row. */
 
-#define MARKS_MAX 2048 /* in one row */
+#define MARKS_MAX 2048 /* most salted hashes in one ledger row */
 
 struct marking {
     const uint8_t *salt;

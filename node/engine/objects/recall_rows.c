@@ -9,7 +9,7 @@
 #include <string.h>
 
 LAYOUT_OF(recall_row, recall_row, IS8(1), U8(state), U8(reader, 0, OURS_UNKNOWN), U64(by), U64(noted_ms), U64(withdrawn_ms),
-          U64(erased_ms), U64(count), FIXED(agency_id)); /* then the recall */
+          U64(erased_ms), U64(count), FIXED(agency_id)); /* the encoded recall follows these fields */
 
 void recall_meta_name(char out[static RECALL_META_BYTES], const char *prefix, const uint8_t *node_id, uint64_t block) {
     char hex[2 * NODE_ID_BYTES + 1];
@@ -98,7 +98,7 @@ bool recall_place_of(const struct recall_place *place, uint32_t index, uint32_t 
 bool revocation_doubts(const struct engine *engine, const struct tombstone_cut_known *cut, uint64_t seq) {
     struct buf bytes = {0};
     struct entry entry;
-    bool verified, recent = true; /* an entry that is not here has no date */
+    bool verified, recent = true; /* an entry that is not stored here has no known date, and counts as recent */
     if (store_entry(engine->store, cut->node_id, seq, &bytes, &verified) == OK && entry_parse(&entry, bytes_of_buf(&bytes)) == OK)
         recent = entry.time_ms >= cut->since_ms;
     buf_free(&bytes);

@@ -24,7 +24,7 @@ void valueids_again(struct valueids *ids) { valueids_free(ids); }
 
 bool valueids_busy(struct valueids *ids) {
     bool busy = ids->going_on;
-    ids->going_on = false; /* the caller may have disconnected */
+    ids->going_on = false; /* reset it each time, as the waiting caller may have disconnected */
     return busy;
 }
 
@@ -58,7 +58,7 @@ static enum err put(struct valueids *ids, uint64_t hash, uint64_t cursor) {
     return OK;
 }
 
-/* For a share, the values of the object inside are added. */
+/* Adds the STIX ids of an item's values to the table. For a forwarded object, uses the values of the original inside. */
 static enum err item_put(struct valueids *ids, const struct item *item, uint64_t cursor) {
     struct item original;
     struct share_facts facts;
@@ -81,7 +81,7 @@ static enum err page_put(struct valueids *ids, const struct page *page) {
     return err;
 }
 
-/* Continues the scan towards the end of the store. */
+/* Adds the next stored items to the table, a bounded number per call. */
 static enum err go_on(struct engine *engine) {
     struct valueids *ids = valueids_of(engine);
     for (uint64_t looked = 0; looked < TURN_ITEMS;) {

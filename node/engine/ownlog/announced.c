@@ -25,7 +25,7 @@ bool announced_find(const struct announced *announced, const uint8_t node_id[sta
     return node != NULL;
 }
 
-/* True if the node's features have changed. */
+/* Records a node's protocol features in memory. Returns true if they changed. */
 static bool put(struct engine *engine, const uint8_t *node_id, uint32_t features) {
     struct announced *announced = announced_of(engine);
     struct announced_node *node = find(announced, node_id);
@@ -48,7 +48,7 @@ static void keep(struct engine *engine, const uint8_t *node_id, uint32_t feature
     char name[64], hex[2 * NODE_ID_BYTES + 1];
     uint8_t value[4];
     struct store_batch *batch = store_batch_new(engine->store);
-    if (!batch) return; /* the node announces them again on the next link */
+    if (!batch) return; /* nothing is lost: the node sends its features again on the next link */
     hex_encode(hex, bytes_of(node_id, NODE_ID_BYTES));
     snprintf(name, sizeof name, META_FEATURES "%s", hex);
     put_be32(value, features);

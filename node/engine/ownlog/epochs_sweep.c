@@ -8,13 +8,13 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* Deletes epoch secrets that are no longer needed, a few in each turn. Recalled and expired blocks then stay unreadable even if
+/* Deletes epoch secrets that are no longer needed, a few per call. Recalled and expired blocks then stay unreadable even if
    keys are stolen later. */
 
-#define EACH       4                            /* rows in one turn */
-#define FRESH_MS   (7ull * 24 * 3600 * 1000)    /* blocks of a younger epoch may still arrive */
-#define BLOCKS_MS  (26ull * 3600 * 1000)        /* an epoch's last block follows it by a day at the most */
-#define BLOCKS_MAX (AUTHOR_EPOCH_BLOCKS + 4096) /* entries checked after the epoch's entry */
+#define EACH       4                            /* most stored epochs checked per call */
+#define FRESH_MS   (7ull * 24 * 3600 * 1000)    /* until an epoch is this old, its blocks may still arrive */
+#define BLOCKS_MS  (26ull * 3600 * 1000)        /* an epoch's last block is written at most a day after the epoch begins */
+#define BLOCKS_MAX (AUTHOR_EPOCH_BLOCKS + 4096) /* most log entries searched for blocks after an epoch's entry */
 
 struct looking {
     struct engine *engine;
@@ -30,7 +30,7 @@ static bool entry_visit(void *context, uint64_t seq, bool verified, struct bytes
     struct block_body body;
     (void)verified;
     if (++looking->seen > BLOCKS_MAX || bytes.size < ENTRY_HEADER_BYTES) return false;
-    if (bytes.data[1] != ENTRY_BLOCK) return true; /* the type alone tells most entries apart */
+    if (bytes.data[1] != ENTRY_BLOCK) return true; /* skip other entry types without parsing them */
     if (entry_parse(&entry, bytes) != OK || entry.time_ms > looking->epoch_ms + BLOCKS_MS) return false;
     if (block_body_read(&body, entry.body) != OK || body.epoch_seq != looking->epoch_seq) return true;
     looking->used = store_payload_exists(engine->store, entry.node_id, seq) ||
@@ -90,7 +90,8 @@ static void row_look(struct engine *engine, const struct row *row, uint64_t now_
         store_batch_meta(batch, row->name, bytes_of_text("1"));
         store_commit(engine->store, batch, 0);
     }
-    /* A released version stored no secret: request it while a prekey can still open the epoch. */
+    /* The first release did not store epoch secrets. Ask the key process for this one while it still has the key that opens the
+       epoch. */
     if (use && !row->secret && memcmp(node_id, engine->node_id, NODE_ID_BYTES) != 0) epochs_arrived(engine, &entry);
     buf_free(&bytes);
 }

@@ -8,9 +8,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define NAME_ID      16 /* bytes of an agency's id in a row's key */
+#define NAME_ID      16 /* bytes of an agency's id that go into a row's store key */
 #define HEAD_BYTES   (1 + 1 + 4 + AGENCY_ID_BYTES)
-#define NOTES_LOOKED 64 /* recent notes that are searched for a run to extend */
+#define NOTES_LOOKED 64 /* how many of the latest notes are searched for a range of positions to extend */
 
 const uint8_t OWED_EVERYBODY[AGENCY_ID_BYTES] = {0};
 const uint8_t OWED_COPIES[AGENCY_ID_BYTES] = {1};
@@ -27,7 +27,7 @@ static void name_of(char out[static STORE_META_KEY_BYTES_MAX + 1], const uint8_t
     snprintf(out + size, STORE_META_KEY_BYTES_MAX + 1 - size, "%016llx", (unsigned long long)number);
 }
 
-/* --- the lists --- */
+/* --- each agency's list of objects still to be sent --- */
 
 static struct owed_list *list_find(const struct owed *owed, const uint8_t *agency_id) {
     for (size_t i = 0; i < owed->count; i++)
@@ -67,7 +67,7 @@ bool owed_is_copy(const struct engine *engine, uint64_t cursor) {
     return owed->count > 0 && spans_has(&owed->lists->spans, cursor);
 }
 
-/* --- rows --- */
+/* --- stored rows --- */
 
 LAYOUT_OF(owed_row, owed_row, IS8(1), U8(flags), U32(word_bytes), FIXED(agency_id));
 
@@ -97,8 +97,8 @@ static void row_keep(struct engine *engine, struct store_batch *batch, const str
     buf_free(&row);
 }
 
-/* Extends the last row. Publications are consecutive, so usually its last run just grows. False: the row has other flags, or is
-   full. */
+/* Adds ranges of store positions to the list's last row. Publications are consecutive, so usually its last range just grows. False:
+   the row has other flags, or is full. */
 static bool row_grow(struct owed_list *list, unsigned flags, const struct span *runs, size_t count) {
     if (list->number == 0 || list->flags != flags) return false;
     struct span *last = &list->runs[list->run_count - 1];
@@ -201,7 +201,8 @@ void owed_free(struct engine *engine) {
 
 /* --- updates from publications --- */
 
-/* Items that moved into this block stay owed to the agencies to which they were owed at their old cursors. */
+/* Items that were republished in this block have new store positions. Agencies that were still to get them at the old positions now
+   get them at the new ones. */
 static void moved(struct engine *engine, struct store_batch *batch, const struct draft *draft, uint64_t from, uint64_t until) {
     const struct owed *owed = owed_of(engine);
     struct bytes none = {0};
@@ -222,7 +223,7 @@ static void moved(struct engine *engine, struct store_batch *batch, const struct
 void owed_block(struct engine *engine, struct store_batch *batch, const struct draft *draft, uint64_t from, uint64_t until) {
     struct span run = {from, until};
     struct bytes none = {0};
-    if (from >= until) return; /* its items are in the pages of another block */
+    if (from >= until) return; /* the block has no pages of its own: its items are in another block's */
     moved(engine, batch, draft, from, until);
     if (draft->copy) owed_add(engine, batch, OWED_COPIES, 0, none, &run, 1);
     if (draft->everybody) owed_add(engine, batch, OWED_EVERYBODY, 0, none, &run, 1);

@@ -12,11 +12,11 @@
 #include <string.h>
 
 #define SECRET_BYTES (4 + 32 + NODE_ID_BYTES)
-#define OWN_ROW      0 /* this node's secret with itself: never stored, because the key process derives it from the prekey */
+#define OWN_ROW      0 /* index of this node's secret with itself; never stored, as the key process derives it from its key */
 #define KEY_BYTES    96
 #define TEXT_BYTES   (8 + PAIR_GIVEN_BYTES)
-#define TEXTS_GIVEN  8             /* an author's newest ciphertexts that are passed to the key process with an epoch */
-#define FORGET_EVERY PREKEY_DAY_MS /* the prekeys that the ciphertexts were made for are deleted by then */
+#define TEXTS_GIVEN  8             /* how many of an author's newest ML-KEM ciphertexts go to the key process with an epoch */
+#define FORGET_EVERY PREKEY_DAY_MS /* how often ML-KEM ciphertexts are deleted whose decryption keys no longer exist */
 #define FORGET_MS    (PREKEY_KEEP_MS + 2 * PREKEY_DAY_MS)
 
 static void key_of(char out[static KEY_BYTES], const char *prefix, const uint8_t *node_id) {
@@ -31,7 +31,7 @@ static void entry_key(char out[static KEY_BYTES], const char *prefix, const uint
     snprintf(out, KEY_BYTES, "%s%s/%016llx", prefix, hex, (unsigned long long)seq);
 }
 
-/* --- readers --- */
+/* --- secrets shared with recipient nodes --- */
 
 static struct pair_row *row_find(const struct pairs *pairs, const uint8_t *node_id) {
     for (size_t i = 0; i < pairs->count; i++)
@@ -47,7 +47,8 @@ static struct pair_row *row_get(struct pairs *pairs, const uint8_t *node_id) {
     return row;
 }
 
-/* Ignores secrets that were shared under an earlier node key of this directory: readers search only the new log for them. */
+/* Loads one stored ML-KEM secret. Ignores those shared under an earlier key of this node, because recipients search only the new
+   key's log for the ciphertexts. */
 static bool row_load(void *context, const char *key, struct bytes value) {
     struct engine *engine = context;
     uint8_t node_id[NODE_ID_BYTES];
@@ -82,7 +83,7 @@ static bool key_load(void *context, const char *key, struct bytes value) {
     return true;
 }
 
-/* Reads the ML-KEM key that a node published for this prekey. */
+/* Reads the ML-KEM public key that the recipient node published for its key reader->prekey_id. */
 static bool kem_key(struct engine *engine, const struct epoch_reader *reader, struct buf *out) {
     char key[KEY_BYTES];
     key_of(key, META_KEM_KEY, reader->node_id);
@@ -94,12 +95,12 @@ static bool kem_key(struct engine *engine, const struct epoch_reader *reader, st
 bool pairs_fill(const struct engine *engine, struct epoch_reader *reader) {
     const struct pair_row *row = row_find(pairs_of(engine), reader->node_id);
     const bool shared = row && row->prekey_id == reader->prekey_id;
-    memset(reader->pair_secret, 0, sizeof reader->pair_secret); /* the reader may have been sealed to before */
+    memset(reader->pair_secret, 0, sizeof reader->pair_secret); /* clear any secret left from an earlier use of `reader` */
     if (shared) memcpy(reader->pair_secret, row->secret, sizeof reader->pair_secret);
     return shared;
 }
 
-/* Can a new secret be shared with this reader, if `reserved` more rows are taken already? */
+/* Should a new ML-KEM secret be shared with this recipient? `reserved` more rows of the table count as taken. */
 static bool due(const struct engine *engine, const struct epoch_reader *reader, size_t reserved) {
     const struct pair_row *row = row_find(pairs_of(engine), reader->node_id);
     if (row ? row->prekey_id == reader->prekey_id : pairs_of(engine)->count + reserved >= PAIRS_MAX) return false;
@@ -112,7 +113,7 @@ bool pairs_due(const struct engine *engine, const struct audience *audience) {
     return false;
 }
 
-/* Reads an announced key, which may still be on its way to the disk. */
+/* Reads a recipient's ML-KEM public key, and waits for pending writes if it is not on disk yet. */
 static bool announced_key(struct engine *engine, const struct epoch_reader *reader, struct buf *out) {
     if (kem_key(engine, reader, out)) return true;
     store_wait(engine->store);
@@ -171,7 +172,7 @@ size_t pairs_count(const struct engine *engine) {
     return count;
 }
 
-/* --- this node's key --- */
+/* --- this node's ML-KEM key --- */
 
 struct forgetting {
     struct store_batch *batch;
@@ -235,7 +236,7 @@ void pairs_key(struct engine *engine, uint32_t prekey_id, struct bytes body) {
         pairs->told = prekey_id;
 }
 
-/* --- authors --- */
+/* --- ML-KEM ciphertexts that other nodes made for this node --- */
 
 static void text_ask(struct engine *engine, const struct entry *entry) {
     struct buf frame = {0};
@@ -279,7 +280,7 @@ static bool text_give(void *context, const char *key, struct bytes value) {
     struct buf *texts = context;
     (void)key;
     if (value.size != TEXT_BYTES) return true;
-    if (texts->size == TEXTS_GIVEN * PAIR_GIVEN_BYTES) { /* drop the oldest one */
+    if (texts->size == TEXTS_GIVEN * PAIR_GIVEN_BYTES) { /* full: drop the oldest ciphertext */
         memmove(texts->data, texts->data + PAIR_GIVEN_BYTES, texts->size - PAIR_GIVEN_BYTES);
         texts->size -= PAIR_GIVEN_BYTES;
     }

@@ -12,12 +12,12 @@
 #define WEEK_MS    (7 * PREKEY_DAY_MS)
 #define SAVE_MS    (10ull * 60000)
 #define STILL_MS   (25ull * 3600 * 1000)
-#define NODES_EACH 100 /* a mesh with more nodes makes prekeys less often: each costs a ciphertext for every pair (5.15) */
+#define NODES_EACH 100 /* each this many nodes add a day between key rotations, as a new key costs a ciphertext per pair */
 
 static bool reseals(const struct engine *engine, const uint8_t *node_id) {
     uint32_t features;
     if (announced_find(announced_of(engine), node_id, &features)) return (features & FEATURE_SAY) != 0;
-    /* There has never been a link to the node. The first release publishes no ML-KEM key. */
+    /* We never had a link to the node, so infer its version: only later releases publish an ML-KEM key. */
     for (size_t i = 0; i < kem_keys_of(engine)->count; i++)
         if (memcmp(kem_keys_of(engine)->list[i].node_id, node_id, NODE_ID_BYTES) == 0) return true;
     return false;
@@ -35,7 +35,7 @@ const char *prekeys_kept_for(const struct engine *engine) {
     return NULL;
 }
 
-/* Returns the interval between two prekeys. */
+/* Returns the time between two rotations of this node's short-lived key. */
 static uint64_t every_ms(const struct engine *engine) {
     uint64_t days = (gossip_log_count(engine->gossip) + NODES_EACH - 1) / NODES_EACH;
     return days < 1 ? PREKEY_DAY_MS : days * PREKEY_DAY_MS < PREKEY_ROTATE_MS ? days * PREKEY_DAY_MS : PREKEY_ROTATE_MS;
@@ -45,7 +45,7 @@ bool prekeys_due(struct engine *engine, const struct prekey *newest, uint64_t no
     const struct prekeys *prekeys = prekeys_of(engine);
     if (!newest || prekey_rotate_due(newest, now_ms)) return true;
     if (now_ms < newest->created_ms + every_ms(engine) || prekeys->counted_ms == 0) return false;
-    /* The key file has eight slots. */
+    /* The key file holds at most eight short-lived keys, so a new one needs a free slot. */
     return newest->id - (prekeys->over > 0 ? prekeys->over - 1 : 0) < KEYFILE_PREKEYS_MAX && !prekeys_kept_for(engine);
 }
 
@@ -65,7 +65,7 @@ static void save(struct engine *engine) {
     prekeys->kept_ms = prekeys->together_ms;
 }
 
-/* Records the time at which a new prekey appeared. True if there is a new one. */
+/* Records when this node's newest short-lived key first appeared. Returns true if there is a new key. */
 static bool newest_note(struct engine *engine) {
     struct prekeys *prekeys = prekeys_of(engine);
     const struct prekey *newest = gossip_prekey(engine->gossip, engine->node_id);

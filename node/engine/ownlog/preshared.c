@@ -10,15 +10,15 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define NAME_BYTES 16                  /* bytes of an agency's id in the keys of its rows */
-#define KEYS_MAX   (PRESHARED_MAX + 1) /* with the agency's secret */
+#define NAME_BYTES 16                  /* bytes of an agency's id that go into its store keys */
+#define KEYS_MAX   (PRESHARED_MAX + 1) /* one key per partner, plus the secret that this agency's own nodes share */
 #define KEYS_ALL   (PRESHARED_BYTES * (1 + PRESHARED_FORMER))
 
 static bool is_own(const struct engine *engine, const uint8_t *agency_id) {
     return memcmp(agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0;
 }
 
-/* --- announcements of other nodes --- */
+/* --- other nodes' proofs that they hold a pre-shared key --- */
 
 static struct preshared_told *told_get(struct engine *engine, const uint8_t *node_id) {
     struct preshared *preshared = preshared_of(engine);
@@ -34,7 +34,8 @@ static struct preshared_told *told_get(struct engine *engine, const uint8_t *nod
     return told;
 }
 
-/* Tells all nodes of that agency whether this node holds a key. With a null batch the statement is committed at once. */
+/* Tells all nodes of that agency whether this node holds a pre-shared key for it. With a null batch the message is committed at
+   once. */
 static enum err say(struct engine *engine, struct store_batch *batch, const uint8_t *agency_id, bool asks) {
     uint8_t proof[HASH_BYTES];
     const uint8_t *key = preshared_with(engine, agency_id);
@@ -59,7 +60,7 @@ void preshared_take(struct engine *engine, struct store_batch *batch, const stru
         return;
     }
     struct preshared_told *told = told_get(engine, seen->node_id);
-    if (!told) return; /* the node is still sealed to without the key */
+    if (!told) return; /* no room: we keep encrypting for that node without the pre-shared key */
     memcpy(told->agency_id, seen->agency_id, AGENCY_ID_BYTES);
     memset(told->proof, 0, sizeof told->proof);
     if (word.proof.size > 0) memcpy(told->proof, word.proof.data, sizeof told->proof);
@@ -72,7 +73,7 @@ void preshared_take(struct engine *engine, struct store_batch *batch, const stru
                       engine_agency_name(engine, seen->agency_id));
 }
 
-/* --- opening --- */
+/* --- keys for decrypting epochs --- */
 
 void preshared_give(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES], struct buf *out) {
     const struct preshared_key *key = preshared_find(engine, agency_id);
@@ -104,7 +105,8 @@ static struct preshared_key *key_add(struct preshared *preshared, const uint8_t 
     return key;
 }
 
-/* Setting the same key again does not push out a former key. */
+/* Makes `wanted` the current pre-shared key, and keeps the old one as a former key. Setting the same key again evicts no former
+   key. */
 static void key_replace(struct preshared_key *key, struct bytes wanted) {
     const bool same = wanted.size > 0 && sodium_memcmp(key->keys[0], wanted.data, PRESHARED_BYTES) == 0;
     if (!same && !sodium_is_zero(key->keys[0], PRESHARED_BYTES)) memmove(key->keys[1], key->keys[0], KEYS_ALL - PRESHARED_BYTES);
@@ -138,7 +140,7 @@ enum err preshared_set(struct engine *engine, const uint8_t agency_id[static AGE
     return err;
 }
 
-/* Does the agency have a node that an announcement would reach, besides this one? */
+/* Does the agency have a node, other than this one, that we could tell about a pre-shared key? */
 static bool has_listener(const struct engine *engine, const uint8_t *agency_id) {
     const struct agency *agency = engine_agency(engine, agency_id);
     return agency && (!is_own(engine, agency_id) || agency->node_count > 1);
@@ -184,7 +186,8 @@ static bool told_load(void *context, const char *name, struct bytes value) {
     return true;
 }
 
-/* The file decides which secret is in use, because it outlives the store. The row adds the former secrets. */
+/* Loads the secret that this agency's nodes share. Its file decides which secret is current, because the file outlives the store.
+   The stored row adds the former secrets. */
 static enum err agency_secret_load(struct engine *engine) {
     struct preshared_key *key = preshared_find(engine, engine->agency_id);
     uint8_t secret[PRESHARED_BYTES];

@@ -46,7 +46,7 @@ static size_t readers_of(struct engine *engine, uint64_t block) {
     return place;
 }
 
-/* Both items have the same id, label and marks. */
+/* Are the two items the same version of an object? The caller has checked that id, label and markings are equal. */
 static bool same_version(struct engine *engine, const struct item *held, const struct item *item, unsigned flags) {
     if (flags & (CONTROL_ITEM_GENERATED | CONTROL_ITEM_CONVERTED)) return restated_same(held->text, item->text, true);
     if (held->modified_ms != item->modified_ms) return false;
@@ -55,8 +55,8 @@ static bool same_version(struct engine *engine, const struct item *held, const s
     return same;
 }
 
-/* Compares marks, ignoring the selector: once the whole object has the label of its strictest part, that part is no longer
-   stricter. */
+/* Compares two items' markings, ignoring the selector that names the most strictly marked part: once the whole object has that
+   part's label, the part is no longer stricter. */
 static bool same_marks(struct bytes a, struct bytes b) {
     struct marks marks_a, marks_b;
     struct buf plain_a = {0}, plain_b = {0};
@@ -132,7 +132,7 @@ bool publisher_reads(struct engine *engine, const uint8_t node_id[static NODE_ID
     return false;
 }
 
-/* Is one of the items with the same content owed to this agency (or in this set)? */
+/* Is a stored duplicate of the current item already queued for this agency? The id may also be OWED_EVERYBODY. */
 static bool is_owed(const struct engine *engine, const uint8_t *agency_id) {
     const struct buf *same = &publisher_of(engine)->same;
     for (size_t at = 0; at < same->size; at += 16)
@@ -147,7 +147,7 @@ static void lacks_add(const struct engine *engine, struct publication *publicati
     if (!is_owed(engine, agency_id)) buf_put_raw(lacks, agency_id, AGENCY_ID_BYTES);
 }
 
-/* An agency that cannot be sealed to now may have received the item earlier. */
+/* Did an agency that we cannot encrypt for now already receive the current item earlier? */
 static bool away_has(struct engine *engine, const uint8_t *agency_id) {
     const struct agency *agency = engine_agency(engine, agency_id);
     for (size_t i = 0; agency && i < agency->node_count; i++)
@@ -155,7 +155,8 @@ static bool away_has(struct engine *engine, const uint8_t *agency_id) {
     return false;
 }
 
-/* Finds the recipients that can read none of the items found so far. True: all have the object, and nothing has to be noted. */
+/* Lists in publication->lacks the recipients that can read none of the item's stored duplicates. True: all have the object, and
+   nothing has to be recorded. */
 static bool all_have(struct engine *engine, struct publication *publication) {
     const struct audience *audience = &publication->audience;
     const struct buf *away = &publication->away;

@@ -11,12 +11,12 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define WINDOW      64     /* statements in flight to one node */
-#define WAITING_MAX 100000 /* for one node */
+#define WINDOW      64     /* most unacknowledged messages in flight to one node */
+#define WAITING_MAX 100000 /* most messages queued for one node */
 #define ANSWER_MS   30000
-#define DIAL_MS     15000 /* between dials of a node with queued statements; doubles up to 32 times this value */
+#define DIAL_MS     15000 /* pause between attempts to connect to a node with queued messages; doubles up to 32 times this value */
 #define DIALS_MAX   5
-#define LOG_MS      (24ull * 3600 * 1000) /* after this long without a link to a live node, its statements go through the log */
+#define LOG_MS      (24ull * 3600 * 1000) /* after this long without a link to a live node, messages for it go through the log */
 
 static void name_of(char out[static STORE_META_KEY_BYTES_MAX + 1], const uint8_t *node_id, uint64_t number) {
     char hex[2 * NODE_ID_BYTES + 1];
@@ -49,7 +49,7 @@ static bool only_reads_logs(const struct engine *engine, const uint8_t *node_id)
     return announced_find(announced_of(engine), node_id, &features) && (features & FEATURE_SAY) == 0;
 }
 
-/* Appends the unrevoked nodes of the agency, except this node. False: one of them only reads logs. */
+/* Appends the unrevoked nodes of the agency, except this node. False: one of them does not support direct messages. */
 static bool nodes_add(const struct engine *engine, struct buf *nodes, const uint8_t *agency_id, const uint8_t *only) {
     const struct agency *agency = engine_agency(engine, agency_id);
     for (size_t i = 0; agency && i < agency->node_count; i++) {
@@ -90,7 +90,7 @@ bool say_keep(struct engine *engine, struct store_batch *batch, const struct sta
 
 /* --- sending --- */
 
-/* Moves the queued statements to the log, or with `gone` drops them. */
+/* Moves a node's queued direct messages to the log, or drops them if `gone` is set. */
 static void queue_leave(struct engine *engine, struct say_queue *queue, bool gone) {
     struct store_batch *batch = store_batch_new(engine->store);
     struct buf record = {0};
@@ -110,15 +110,15 @@ static void queue_leave(struct engine *engine, struct say_queue *queue, bool gon
     queue->at = queue->first;
     queue->open = 0;
     buf_free(&record);
-    /* An empty commit would keep the store from settling. */
+    /* Commit only if something moved: empty commits would keep the store from ever becoming idle. */
     if (moved > 0)
         store_commit(engine->store, batch, 0);
     else if (batch)
         store_batch_free(batch);
 }
 
-/* Moves a statement to the log's queue, where it waits for a strong enough epoch without delaying others. ERR_NOT_FOUND: it has
-   left this queue. ERR_NO_PREKEY: try later. */
+/* Moves a direct message to the log's queue, where it waits for the keys that it requires without delaying others. ERR_NOT_FOUND:
+   it is no longer in this queue. ERR_NO_PREKEY: try later. */
 static enum err record_move(struct engine *engine, const char *name, struct bytes record) {
     struct store_batch *batch = store_batch_new(engine->store);
     if (!batch) return ERR_NO_PREKEY;
@@ -131,8 +131,8 @@ static enum err record_move(struct engine *engine, const char *name, struct byte
     return ERR_NOT_FOUND;
 }
 
-/* OK: sent. ERR_BUSY: the record is still being written, or the session is not ready. ERR_NO_PREKEY: try later. Any other error:
-   the record is missing, damaged or too old. */
+/* Encrypts and sends queued message `number`. OK: sent. ERR_BUSY: the record is still being written, or the session is not ready.
+   ERR_NO_PREKEY: try later. Any other error: the record is missing, damaged or too old. */
 static enum err record_send(struct engine *engine, const struct say_queue *queue, uint64_t number) {
     struct event event = {.kind = EVENT_SAY, .say = {.node_id = queue->node_id, .number = number}};
     struct buf record = {0}, sealed = {0};
@@ -156,7 +156,7 @@ static enum err record_send(struct engine *engine, const struct say_queue *queue
     return err;
 }
 
-/* Sends an unconfirmed statement again. One that has left the queue meanwhile is no longer waited for. */
+/* Resends an unacknowledged message. If it has left the queue meanwhile, stops waiting for its acknowledgement. */
 static bool record_resend(struct engine *engine, struct say_queue *queue, unsigned place) {
     enum err err = record_send(engine, queue, queue->first + place);
     if (err == ERR_NOT_FOUND) queue->open &= ~(1ull << place);
@@ -245,7 +245,7 @@ void say_confirmed(struct engine *engine, const struct action *action) {
     char name[STORE_META_KEY_BYTES_MAX + 1];
     if (!queue || number < queue->first || number >= queue->at || (queue->open & 1ull << (number - queue->first)) == 0) return;
     struct store_batch *batch = store_batch_new(engine->store);
-    if (!batch) return; /* the statement will be sent again */
+    if (!batch) return; /* the message stays queued, and will be sent again */
     name_of(name, queue->node_id, number);
     store_batch_meta_delete(batch, name);
     store_commit(engine->store, batch, 0);
@@ -264,7 +264,7 @@ static void item_take(struct engine *engine, const uint8_t *node_id, uint64_t nu
     struct gossip_log_view log;
     if (says->heard_count == SAY_HEARD_MAX || !gossip_log_find(engine->gossip, node_id, &log)) return;
     struct store_batch *batch = store_batch_new(engine->store);
-    if (!batch) return; /* the peer will send it again */
+    if (!batch) return; /* unacknowledged, so the peer will send the message again */
     struct statement_seen seen = {
         .agency_id = log.agency_id, .node_id = node_id, .arrived_ms = engine_wall_ms(engine), .item = &item};
     if (item_decode(&item, encoded) != OK || !statement_take_said(engine, batch, &seen)) engine->counters.statements_unknown++;
@@ -274,7 +274,8 @@ static void item_take(struct engine *engine, const uint8_t *node_id, uint64_t nu
     store_commit(engine->store, batch, heard->ticket);
 }
 
-/* ERR_BUSY: retry after the key process has replied. The peer repeats a message that cannot be opened. */
+/* Decrypts and handles a direct message. ERR_BUSY: retry after the key process has replied. The peer repeats a message that cannot
+   be decrypted. */
 static enum err message_take(struct engine *engine, const uint8_t *node_id, uint64_t number, struct bytes sealed, bool again) {
     struct buf item = {0};
     const struct meter meter = meter_start(node_id);
@@ -305,8 +306,8 @@ void say_answered(struct engine *engine, uint64_t which, const struct frame *fra
     for (size_t i = 0; node_id && i < says->waiting_count; i++) {
         struct say_waiting waiting = says->waiting[i];
         bool other = memcmp(waiting.node_id, node_id, NODE_ID_BYTES) != 0;
-        /* A session that cannot be opened was sealed to a deleted prekey. The peer sends the statement again, sealed to the prekey
-           that it knows by then. */
+        /* If the session key cannot be decrypted, it was encrypted for a key that we have deleted. Drop the message: the peer
+           resends it, encrypted for the key that it knows by then. */
         bool busy = other || (ready && message_take(engine, waiting.node_id, waiting.number, bytes_of_buf(&waiting.sealed), true) ==
                                            ERR_BUSY);
         if (busy)

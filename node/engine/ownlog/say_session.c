@@ -17,7 +17,7 @@
 #define VERSION       1
 #define OPENING_BYTES sizeof(((struct say_session *)NULL)->opening)
 #define EPOCH_BYTES   (OPENING_BYTES - SIGN_BYTES)
-#define LINK_SAY      3 /* type of the signed string, beside 1 and 2 of the handshake */
+#define LINK_SAY      3 /* type tag of a session's signature; the link handshake uses 1 and 2 */
 
 static struct say_session *session_find(struct engine *engine, const uint8_t *node_id, bool out) {
     for (size_t i = 0; i < SAY_SESSIONS_MAX; i++) {
@@ -44,21 +44,21 @@ static struct say_session *session_place(struct engine *engine, const uint8_t *n
     return place;
 }
 
-/* The key process returns this tag with its reply. */
+/* Returns the tag for a request about this session; the key process echoes it in its reply. */
 static uint64_t tag_of(const struct engine *engine, const struct say_session *session) {
     return key_tag(KEY_TAG_SAY, session->serial * SAY_SESSIONS_MAX + (uint64_t)(session - says_of(engine)->sessions));
 }
 
-/* The signature covers the opening and its recipient. */
+/* Builds the data to be signed for a session: its encrypted key (`opening`) and the recipient's node id. */
 static void subject_of(struct sign_subject *subject, const uint8_t *agency_id, const uint8_t *opening, const uint8_t *reader) {
     *subject = (struct sign_subject){.purpose = SIGN_LINK, .type = LINK_SAY, .suite = AGENCY_SUITE};
     memcpy(subject->agency, agency_id, AGENCY_ID_BYTES);
     hash_of(subject->hash, "comity-say", bytes_of(opening, EPOCH_BYTES), bytes_of(reader, NODE_ID_BYTES));
 }
 
-/* --- to a node --- */
+/* --- outgoing sessions --- */
 
-/* Describes the node as an epoch reader. */
+/* Fills `out` with the node's current public key, as needed to encrypt an epoch or session for it. */
 static enum err epoch_reader_of(struct engine *engine, const uint8_t *node_id, struct epoch_reader *out) {
     struct audience all = {0};
     struct gossip_log_view log;
@@ -78,14 +78,14 @@ static enum err epoch_reader_of(struct engine *engine, const uint8_t *node_id, s
     return err;
 }
 
-/* Fills the reader's slot. A new ML-KEM secret is shared only on demand, because its entry in the log shows that this node has
-   something to say. */
+/* Sets the secrets that protect a session with this recipient. A new ML-KEM secret is shared only if `needs` demands it, because
+   its log entry reveals that this node has a message to send. */
 static enum err slot_fill(struct engine *engine, struct epoch_reader *reader, unsigned needs, unsigned *strength) {
     struct audience one = {.readers = reader, .count = 1};
     uint32_t features = 0;
     enum err err = needs & STRENGTH_ML_KEM ? publisher_slots(engine, &one) : OK;
     if (err != OK) return err;
-    /* The reader cannot open the session before it has that entry. */
+    /* Wait until the log entry with the ML-KEM ciphertext is durable: the recipient needs it to open the session. */
     if ((needs & STRENGTH_ML_KEM) && publisher_of(engine)->durable < publisher_of(engine)->shared_seq) return ERR_BUSY;
     /* Earlier releases try no pre-shared key when they open a session. */
     if (announced_find(announced_of(engine), reader->node_id, &features) && (features & FEATURE_STRENGTH))
@@ -156,7 +156,7 @@ enum err say_seal(struct engine *engine, const uint8_t node_id[static NODE_ID_BY
     return buf_result(out);
 }
 
-/* --- from a node --- */
+/* --- incoming sessions --- */
 
 /* Verifies a signed session that this node has not opened yet, and asks the key process to open it. */
 static enum err session_take(struct engine *engine, const uint8_t *node_id, const uint8_t *opening) {
@@ -218,7 +218,7 @@ void say_session_again(struct engine *engine, const uint8_t node_id[static NODE_
     if (session) session->told = false;
 }
 
-/* Pending requests will get no reply. The next statement repeats the request. */
+/* After a restart of the key process, pending requests get no reply. Drops their sessions, so that the next message asks again. */
 void say_key_restarted(struct engine *engine) {
     for (size_t i = 0; says_of(engine) && i < SAY_SESSIONS_MAX; i++) {
         struct say_session *session = &says_of(engine)->sessions[i];

@@ -15,7 +15,7 @@ static bool is_partner(const struct engine *engine, const struct epoch_reader *r
     return memcmp(reader->agency_id, engine->agency_id, AGENCY_ID_BYTES) != 0;
 }
 
-/* --- filling --- */
+/* --- choosing each recipient's secrets --- */
 
 void slots_renew(const struct engine *engine, struct audience *audience) {
     for (size_t i = 0; i < audience->count; i++) {
@@ -31,11 +31,13 @@ unsigned slots_fill_one(const struct engine *engine, struct epoch_reader *reader
     unsigned strength = pairs_fill(engine, reader) ? STRENGTH_ML_KEM : STRENGTH_X25519;
     if (!preshared_held(engine, reader->agency_id, reader->node_id)) return strength;
     pair_mix(reader, preshared_with(engine, reader->agency_id));
-    /* The author's own slot has no key exchange to protect: the agency's secret alone does what ML-KEM does for the others. */
+    /* The author's copy of the secret involves no key exchange, so the agency's own secret protects it as well as ML-KEM protects
+       the others. */
     return memcmp(reader->node_id, engine->node_id, NODE_ID_BYTES) == 0 ? STRENGTH_ALL : strength | STRENGTH_PRESHARED;
 }
 
-/* `slots` covers each slot's strength and pre-shared key. It leaves out the ML-KEM secrets, which change with every prekey. */
+/* Sets each recipient's secrets. audience->slots becomes a hash of each recipient's kinds of keys and pre-shared key. It leaves out
+   the ML-KEM secrets, which change with every key rotation. */
 void slots_fill(const struct engine *engine, struct audience *audience) {
     uint8_t next[HASH_BYTES];
     audience->strength = STRENGTH_ALL;
@@ -59,7 +61,7 @@ static unsigned strength_of(const struct engine *engine, const struct epoch_read
     return strength;
 }
 
-/* --- the policy --- */
+/* --- checking the keys against the policy --- */
 
 bool slots_allowed(const struct engine *engine, const struct audience *audience, unsigned labels) {
     bool for_label = false;
@@ -102,7 +104,7 @@ void slots_apart(const struct engine *engine, struct audience *audience, struct 
     audience->count = kept;
 }
 
-/* --- what was written --- */
+/* --- records of which keys protected each epoch --- */
 
 void slots_used(struct engine *engine, const struct audience *audience) {
     unsigned partners = STRENGTH_ALL;
@@ -113,7 +115,7 @@ void slots_used(struct engine *engine, const struct audience *audience) {
         partners &= strength_of(engine, &audience->readers[i]);
         any = true;
     }
-    /* Without a partner, nobody expects a pre-shared key. */
+    /* If no partner is a recipient, a missing pre-shared key does not count as a weakness. */
     slots_of(engine)->weakened |= (any ? partners : STRENGTH_ML_KEM) & ~audience->strength;
 }
 

@@ -4,8 +4,8 @@
 #include "node/engine/ownlog/publisher.h"
 #include "node/store/keys.h"
 
-/* Partners as witnesses: this node publishes a signed end of the ledger in its log, at most once an hour. If someone restores
-   yesterday's store to hide today's requests, the partners send that entry back. */
+/* Partners as witnesses: this node publishes a signed checkpoint of the ledger in its log, at most once an hour. If someone
+   restores yesterday's store to hide today's requests, the partners send that entry back. */
 
 void witness_work(struct engine *engine) {
     struct ledger *ledger = ledger_of(engine);

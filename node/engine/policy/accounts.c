@@ -23,7 +23,7 @@ struct accounts {
     struct login_limits limits;
 };
 
-/* If the file cannot be read, nobody can log in. */
+/* Loads DIR/web.users. If the file cannot be read, nobody can log in. */
 static void file_read(struct engine *engine) {
     struct accounts *accounts = accounts_of(engine);
     struct buf file = {0};
@@ -70,7 +70,7 @@ static bool session_take(void *context, const char *key, struct bytes value) {
     return true;
 }
 
-/* Ends the sessions whose user's passphrase has changed, at whichever node. */
+/* Ends the sessions whose user's passphrase has changed, on this or another node of the agency. */
 static void sessions_look(struct engine *engine) {
     const struct users *users = accounts_users(engine);
     for (size_t i = 0; users && i < ACCOUNTS_SESSIONS_MAX; i++) {

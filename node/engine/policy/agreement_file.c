@@ -10,11 +10,11 @@
 #define HOUR_MS      UINT64_C(3600000)
 #define RETENTION_MS (100 * 366 * 24 * HOUR_MS)
 
-/* The file's contents so far; readers of single values find them in tree->context. */
+/* The agreement parsed so far. The callbacks that read single YAML values find it in tree->context. */
 struct work {
     struct agreement agreement;
-    const char *names[LIMIT_AGREEMENT_PARTIES]; /* as the file calls the parties, in the order of agreement.parties */
-    bool policy_after;                          /* after expiry, the policy file alone decides */
+    const char *names[LIMIT_AGREEMENT_PARTIES]; /* the parties' names as written in the file, in the order of agreement.parties */
+    bool policy_after;                          /* once the agreement expires, the policy file alone decides what is shared */
     agreement_file_name *resolve;
     void *context;
     struct buf *out;
@@ -26,7 +26,7 @@ static bool time_read(struct yaml_tree *tree, const struct yaml_node *node, void
            yaml_tree_refuse(tree, node, "\"%s\" is not a time; write it in UTC: 2026-01-31T12:00:00Z", node->text);
 }
 
-/* Parties are kept in the order of their ids. */
+/* Adds a party to the agreement, keeping the parties sorted by id. */
 static bool party_add(struct yaml_tree *tree, const struct yaml_node *node, void *member) {
     struct work *work = tree->context;
     struct agreement *agreement = &work->agreement;

@@ -44,7 +44,7 @@ enum err agreements_named(const struct engine *engine, struct bytes digits, stru
 SCHEMA_OF(agreement_kept, agreement_known, IS(1), FIXED(introducer), BIN(text), UINT_ROWS(state.signed_ms, agreement.party_count),
           UINT(state.ended_ms), UINT(state.ended_by));
 
-/* Copies the text, which is only borrowed until now. */
+/* Copies the agreement's text, which was borrowed until now, into memory that `known` owns. */
 static enum err text_take(struct agreement_known *known) {
     buf_put(&known->encoded, known->text);
     known->text = bytes_of_buf(&known->encoded);
@@ -94,7 +94,7 @@ static enum err load_one(void *context, const char *key, struct bytes value) {
 /* An unreadable agreement stops the start: ignoring it would allow sharing that it forbids. */
 enum err agreements_load(struct engine *engine) { return meta_load(engine->store, META_AGREEMENT, load_one, engine); }
 
-/* --- statements of the parties --- */
+/* --- signatures and terminations by the parties --- */
 
 struct agreement_known *agreements_find(const struct engine *engine, const uint8_t id[static HASH_BYTES]) {
     for (size_t i = 0; i < agreements_of(engine)->count; i++)
@@ -123,7 +123,7 @@ enum err agreements_take(struct engine *engine, struct store_batch *batch, const
     enum err err = *out ? agreement_take(&(*out)->state, &(*out)->agreement, said->word, author, said->time_ms)
                         : begin(engine, author, said, out);
     if (err == OK) err = keep(batch, *out);
-    /* Invalidates earlier policy decisions. */
+    /* Changing this counter invalidates cached policy decisions. */
     if (err == OK) engine->facts_changes++;
     return err;
 }

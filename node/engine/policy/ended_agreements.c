@@ -18,7 +18,7 @@ static bool policy_follows(const struct agreement *agreement) {
     return false;
 }
 
-/* After expiry, a partner's statement that ends the agreement permanently has no effect here. */
+/* Was the agreement terminated? After it has expired, only a termination by this agency counts, not one by a partner. */
 static bool ended(const struct engine *engine, const struct agreement_known *known) {
     const struct agreement_state *state = &known->state;
     if (state->ended_ms == 0) return false;

@@ -10,7 +10,7 @@
 
 #define PERMISSIONS_MAX 256
 
-enum { SLOT_READER, SLOT_AUTHOR }; /* slots for the reader's and the author's agreements */
+enum { SLOT_READER, SLOT_AUTHOR }; /* indexes of the buffers for agreements with the recipient and with the author */
 
 static void strength_fill(struct policy_facts *facts, struct engine *engine) {
     struct policy_reader *reader = &facts->reader;
@@ -39,7 +39,7 @@ void policy_context_fill(struct policy_facts *out, struct engine *engine, enum p
         if (exit == POLICY_PUBLISH || exit == POLICY_RESHARE) strength_fill(out, engine);
         reader->agreement_count = agreements_facts(engine, SLOT_READER, agency_id, &reader->agreements);
     }
-    /* A group whose roster this node lacks is not in the facts, so its objects are refused. */
+    /* A group whose member list this node lacks is left out, so the policy refuses its objects. */
     reader->group_count = groups_facts(engine, exit, agency_id ? agency_id : engine->agency_id, &reader->groups);
 }
 

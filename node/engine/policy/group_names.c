@@ -28,7 +28,7 @@ static group_owner owner_of(const char *label, struct bytes a, struct bytes b) {
     return get_be64(hash) | 1; /* never 0 */
 }
 
-/* The index of a mark, or the index at which to insert it. */
+/* Binary search: returns the index of the binding with hash `mark`, or the index at which to insert it. */
 static size_t place_of(const struct group_names *names, uint64_t mark) {
     size_t low = 0, high = names->count;
     while (low < high) {
@@ -46,7 +46,7 @@ static struct group_meaning *row_find(struct group_names *names, uint64_t mark) 
     return at < names->count && names->rows[at].mark == mark ? &names->rows[at] : NULL;
 }
 
-/* Null: there is no room. */
+/* Inserts a binding with hash `mark`. Returns null if there is no room. */
 static struct group_meaning *row_add(struct group_names *names, uint64_t mark) {
     size_t at = place_of(names, mark);
     if (names->count == GROUP_NAMES_MAX) return NULL;
@@ -59,7 +59,7 @@ static struct group_meaning *row_add(struct group_names *names, uint64_t mark) {
     return &names->rows[at];
 }
 
-/* With a null group, the name is reserved for the next group that has it. */
+/* Binds the name with hash `mark` to a group. With a null group, the name is reserved for the next group that has it. */
 static void bind(struct engine *engine, uint64_t mark, const struct group_known *known) {
     struct group_names *names = &groups_of(engine)->names;
     char key[sizeof META_GROUP_NAME + MARK_DIGITS];
@@ -89,7 +89,7 @@ void group_names_free(struct engine *engine) {
     groups_of(engine)->names = (struct group_names){0};
 }
 
-/* --- meaning --- */
+/* --- resolving a name to its group --- */
 
 static bool unbound(const struct group_meaning *row) {
     static const uint8_t nothing[HASH_BYTES];
@@ -103,8 +103,8 @@ static const struct group_known *at_work(const struct engine *engine, struct byt
     return group_phase(found, engine_wall_ms(engine)) == ROSTER_OVER ? NULL : found;
 }
 
-/* Binds a name that has no row yet. `before`: the name may have been in use before bindings were stored, so it is bound to the last
-   group that had it, not to a later one. */
+/* Binds a group name to a group, unless it is already bound for this owner. `before`: the name may have been in use before bindings
+   were stored, so it is bound to the last group that had it, not to a later one. */
 static void settle(struct engine *engine, group_owner owner, struct bytes text, bool before) {
     uint64_t mark = mark_of(owner, text);
     if (row_find(&groups_of(engine)->names, mark)) return;
@@ -124,13 +124,14 @@ bool group_meant(struct engine *engine, group_owner owner, struct bytes text, co
     return true;
 }
 
-/* --- owners --- */
+/* --- ids of the tokens, subscriptions and hooks that use names --- */
 
 group_owner group_owner_token(const uint8_t token_hash[static HASH_BYTES]) {
     return owner_of("comity-group-token", bytes_of(token_hash, HASH_BYTES), bytes_of(NULL, 0));
 }
 
-/* Includes the creation time, because a number may be reused after the last subscription was removed. */
+/* A subscription's id for name bindings. It includes the creation time, because a number may be reused after the last subscription
+   was removed. */
 group_owner group_owner_subscription(uint64_t number, uint64_t created_ms) {
     uint8_t which[16];
     put_be64(which, number);

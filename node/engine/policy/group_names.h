@@ -10,7 +10,7 @@
 #include <stdbool.h>
 #include <stddef.h>
 
-#define GROUP_NAMES_MAX 65536 /* at this limit, a newly used name matches no group */
+#define GROUP_NAMES_MAX 65536 /* most name-to-group bindings; at this limit, a newly used name matches no group */
 
 struct engine;
 struct filter;
@@ -18,27 +18,27 @@ struct group_known;
 struct subscription;
 struct token;
 
-/* The token, subscription or hook that uses a name. 0: no owner, so the name means any group that has it now. */
+/* Identifies the token, subscription or hook that uses a group name. 0: no owner, so the name means any group that has it now. */
 typedef uint64_t group_owner;
 
 struct group_meaning {
     uint64_t mark;
-    uint8_t id[HASH_BYTES]; /* zeros: the next group of that name */
+    uint8_t id[HASH_BYTES]; /* the group that the name is bound to; zeros: the next group that gets the name */
 };
 struct group_names {
-    struct group_meaning *rows; /* sorted by mark */
+    struct group_meaning *rows; /* name-to-group bindings, sorted by `mark` (a hash of owner and name) */
     size_t count, capacity;
 };
 
-/* Call once groups and subscriptions are loaded. A name left unbound by an earlier version is bound to the group that has the name
-   now, or had it last. */
+/* Loads the bindings of names to groups; call once groups and subscriptions are loaded. A name left unbound by an earlier version
+   is bound to the group that has the name now, or had it last. */
 enum err group_names_load(struct engine *engine) MUST_USE;
 void group_names_free(struct engine *engine);
-/* Binds the names in new tokens after DIR/web.tokens has changed. */
+/* Binds the group names in new tokens to the groups that have them now. Call after DIR/web.tokens has changed. */
 void group_names_tokens(struct engine *engine);
-/* The names in the filter of a new subscription are bound in the same way. */
 
-/* Binds the names in a filter, such as a hook's. */
+/* Binds the group names for the filter of a hook or new subscription to the groups that have them now. `before`: the filter may
+   predate stored bindings, so a name may also be bound to the last group that had it. */
 void group_names_filter(struct engine *engine, group_owner owner, const struct filter *filter, bool before);
 
 group_owner group_owner_token(const uint8_t token_hash[static HASH_BYTES]);

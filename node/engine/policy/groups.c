@@ -115,7 +115,7 @@ enum err groups_named(const struct engine *engine, struct bytes name, struct gro
         count++;
     }
     if (count == 0) return ERR_NOT_FOUND;
-    /* A name may be used again once its group is over. */
+    /* A name may be reused once its group has ended, so several matches are fine if only one is active. */
     return count == 1 || running == 1 ? OK : ERR_EXISTS;
 }
 
@@ -146,10 +146,10 @@ static enum err more_keep(struct store_batch *batch, const struct group_known *k
 }
 
 struct group_row {
-    bool roster; /* `part` is a roster; false: a membership */
+    bool roster; /* true: `part` holds the encoded member list; false: only this agency's membership */
     uint8_t introducer[AGENCY_ID_BYTES], told[HASH_BYTES];
     bool over;
-    uint64_t purge_from; /* an interrupted walk restarts here, which also covers late arrivals */
+    uint64_t purge_from; /* store position at which an interrupted purge restarts; this also covers late arrivals */
     uint64_t pass_cursor, pass_old_until;
     struct bytes newcomers, part;
 };
@@ -236,7 +236,7 @@ static enum err more_load(void *context, const char *key, struct bytes value) {
     return OK;
 }
 
-/* An unreadable roster stops the start: ignoring it would admit agencies that it excludes. */
+/* An unreadable member list aborts start-up: ignoring it would admit agencies that it excludes. */
 enum err groups_load(struct engine *engine) {
     enum err err = meta_load(engine->store, META_GROUP, known_load, engine);
     return err == OK ? meta_load(engine->store, META_GROUP_MORE, more_load, engine) : err;

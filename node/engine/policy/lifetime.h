@@ -14,7 +14,7 @@ bool lifetime_over(const struct item *item, uint64_t now_ms);
    arrival. */
 uint64_t lifetime_end_here_ms(const struct engine *engine, const struct page_head *head, const struct item *item);
 bool lifetime_over_here(const struct engine *engine, const struct page_head *head, const struct item *item, uint64_t now_ms);
-/* The policy file's limit alone, for an object that arrived at `arrived_ms`; 0: no limit. */
+/* When an object that arrived at `arrived_ms` expires under the policy file's retention limit for its label; 0: no limit. */
 uint64_t lifetime_label_end_ms(const struct engine *engine, uint64_t arrived_ms, const struct item *item);
 
 #endif

@@ -11,15 +11,17 @@ enum permission_state {
     PERMISSION_ASKED = 1,
     PERMISSION_GRANTED = 2,
     PERMISSION_DENIED = 3,
-    PERMISSION_WITHDRAWAL_SENT = 4, /* the author has sent the withdrawal */
-    PERMISSION_WITHDRAWN = 5        /* a node of the other agency has received the withdrawal */
+    PERMISSION_WITHDRAWAL_SENT = 4, /* the author has sent a message that withdraws the permission */
+    PERMISSION_WITHDRAWN = 5        /* a node of the other agency has received the message that withdraws the permission */
 };
 
-/* Views are borrowed from the row's bytes. */
+/* One stored permission to forward an object. Its pointers refer to the stored row's bytes. */
 struct permission_row {
-    struct topic_head head; /* of_us: the object is ours, and another agency asks */
+    struct topic_head head; /* head.of_us is set if the object is ours and another agency asks to forward it */
     struct permit
-        permit; /* node, number and index are zero if only the leaf is known; the reason is the request's or the denial's */
+        /* The permission's terms. Its node, number and index are zero if only the object's hash (leaf) is known. Its reason is that
+           of the request or of the denial. */
+        permit;
 };
 SCHEMA_FOR(permission_row);
 

@@ -221,8 +221,8 @@ void policy_communities_write(struct json_out *json, const void *record, bool ya
 
 /* --- introductions --- */
 
-/* Reads "2 of [cert.a, cert.b]". Inside a map in braces such a list would end the value, so policy_file.c has rewritten it as "2 of
-   (cert.a; cert.b)". */
+/* Reads "2 of [cert.a, cert.b]". Inside a YAML map in braces the brackets and commas would end the value, so policy_file.c has
+   rewritten it as "2 of (cert.a; cert.b)". */
 static bool quorum_read(struct yaml_tree *tree, const struct yaml_node *node, void *record) {
     struct policy_introductions *out = record;
     struct policy_names *by = &out->by;

@@ -12,7 +12,7 @@
 
 #define DAY_MS UINT64_C(86400000)
 
-/* --- exits and labels: which objects may leave, and under which conditions --- */
+/* --- output channels (exits) and labels: which objects may leave, and under which conditions --- */
 
 static bool pap_read(struct yaml_tree *tree, const struct yaml_node *node, void *member) {
     return pap_parse(member, bytes_of_text(node->text)) ||
@@ -32,7 +32,7 @@ static YAML_TABLE(exit_table, policy_exit_limits, "setting of an exit", NULL,
                       FLAG("world", world, "no", "yes"),
                   });
 
-/* "open", "closed", or a map. */
+/* Reads the limits of one output channel: "open", "closed", or a map of settings. */
 static bool exit_read(struct yaml_tree *tree, const struct yaml_node *node, void *member) {
     struct policy_exit_limits *limits = member;
     if (node->kind != YAML_VALUE) return yaml_table_read(tree, node, exit_table(), limits);
@@ -102,7 +102,7 @@ const struct policy_errors *policy_errors_of(const struct policy_settings *setti
     return settings->errors.given ? &settings->errors : &errors_defaults;
 }
 
-/* Kinds with the same half-life share one name in the file. */
+/* Kinds of observables that share one half-life setting in the file, such as IPv4 and IPv6, get the same value here. */
 static bool half_life_whole(struct yaml_tree *tree, const struct yaml_node *map, void *record) {
     unsigned *days = ((struct policy_score *)record)->half_life_days;
     (void)tree;
@@ -139,8 +139,7 @@ static YAML_TABLE(errors_table, policy_errors, "bound for false reports", NULL,
                       DURATION("within", days, 1000, 30 * DAY_MS, .unit = DAY_MS, .json = "within_days"),
                   });
 
-/* --- never_block: which of MISP's warninglists hold values back from files that block (node/neverblock/collect.h reads them)
-   --- */
+/* --- never_block: which MISP warninglists keep values out of blocklists (read by node/neverblock/collect.h) --- */
 
 static const char *folder_problem(const char *text) {
     return *text == '/' ? NULL : "write the absolute path of the folder that has a folder for each list";
@@ -173,7 +172,7 @@ static bool refuse_read(struct yaml_tree *tree, const struct yaml_node *node, vo
     return lists_read(tree, node, record, true);
 }
 
-/* "all" is allowed only for flagging: the whole folder of lists contains many known attackers. */
+/* Reads the warninglists that only flag values. "all" is allowed here, but not for refusing: some lists contain known attackers. */
 static bool flag_read(struct yaml_tree *tree, const struct yaml_node *node, void *record) {
     struct policy_warninglists *lists = record;
     lists->all = node->kind == YAML_VALUE && strcmp(node->text, "all") == 0;

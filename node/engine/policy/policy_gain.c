@@ -7,9 +7,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* Applies one of the rules below to a member of the structs `now`, `before` and `after`. */
+/* Calls `rule`, which undoes a widening of one setting, on that member of the structs `now`, `before` and `after`. */
 #define BACK(rule, member) rule(&now->member, &before->member, &after->member)
-/* For a member whose values have no order. */
+/* Resets a setting to `before` if it was changed. For settings whose values are neither wider nor narrower than each other. */
 #define RESTORE(member) restore(&now->member, &before->member, &after->member, sizeof now->member)
 
 /* --- rules for single settings --- */
@@ -26,7 +26,7 @@ static void requirement(bool *now, const bool *before, const bool *after) {
     if (*before && !*after) *now = true;
 }
 
-/* An upper limit; 0 is no limit. */
+/* Returns `now`, lowered to `before` if the change from `before` to `after` raised this upper limit. 0 means no limit. */
 static uint64_t limit_of(uint64_t now, uint64_t before, uint64_t after) {
     const bool raised = before != 0 && (after == 0 || after > before);
     return raised && (now == 0 || now > before) ? before : now;
@@ -48,7 +48,7 @@ static void minimum(unsigned *now, const unsigned *before, const unsigned *after
 
 static bool has(const struct policy_names *names, const char *name) { return policy_names_has(names, bytes_of_text(name)); }
 
-/* Each name permits something. A null `after` contains every name. */
+/* For a list in which each name permits something: removes the names that the change added. A null `after` contains every name. */
 static void permissions(struct policy_names *now, const struct policy_names *before, const struct policy_names *after) {
     size_t kept = 0;
     for (size_t i = 0; i < now->count; i++)
@@ -57,14 +57,14 @@ static void permissions(struct policy_names *now, const struct policy_names *bef
     now->count = kept;
 }
 
-/* Each name requires something. */
+/* For a list in which each name requires something: restores the names that the change removed. */
 static void requirements(struct policy_names *now, const struct policy_names *before, const struct policy_names *after) {
     for (size_t i = 0; i < before->count && now->count < POLICY_NAMES_MAX; i++)
         if (!has(after, before->names[i]) && !has(now, before->names[i]))
             memcpy(now->names[now->count++], before->names[i], POLICY_NAME_BYTES);
 }
 
-/* Only these names are permitted; an empty list permits all. */
+/* Undoes the widening of an allow-list in which an empty list permits everything. */
 static void choices(struct policy_names *now, const struct policy_names *before, const struct policy_names *after) {
     if (before->count == 0 || (now->count == 0 && after->count > 0)) return;
     permissions(now, before, after->count > 0 ? after : NULL);
@@ -94,7 +94,7 @@ static const char *level_of(const struct policy_agency *agency, const char *auth
     return "";
 }
 
-/* The position of an agency's level among the authority's levels, from 1; 0: it has none. */
+/* The rank of an agency's clearance level among the authority's levels, from 1; 0: it has none. */
 static size_t level_rank(const struct policy_settings *settings, const struct policy_agency *agency, const char *authority) {
     for (size_t i = 0; i < settings->authority_count; i++) {
         const struct policy_authority *known = &settings->authorities[i];
@@ -104,7 +104,7 @@ static size_t level_rank(const struct policy_settings *settings, const struct po
     return 0;
 }
 
-/* `settings` orders the levels. */
+/* Undoes the clearances that a change added to an agency or raised. `settings` gives the order of the classification levels. */
 static void accreditations_back(const struct policy_settings *settings, struct policy_agency *now,
                                 const struct policy_agency *before, const struct policy_agency *after) {
     size_t kept = 0;
@@ -148,7 +148,7 @@ static const struct policy_agency *declared(const struct policy_settings *settin
 
 static enum err agencies_back(struct policy_settings *now, const struct policy_settings *before,
                               const struct policy_settings *after) {
-    /* Deleting an agency's section also deletes its limits. */
+    /* Deleting an agency's section also deleted its limits, so bring deleted sections back. */
     for (size_t i = 0; i < before->agency_count; i++) {
         const char *name = before->agencies[i].name;
         if (policy_settings_agency(now, name) || policy_settings_agency(after, name)) continue;
@@ -180,7 +180,8 @@ static void introductions_back(struct policy_introductions *now, const struct po
     if (before->accept == 0 || now->accept > now->by.count) *now = (struct policy_introductions){.label_max = now->label_max};
 }
 
-/* Removing an authority restricts: its levels are then refused. */
+/* Undoes changes to the classification authorities. A removal stays, because it restricts: the authority's levels are then
+   refused. */
 static void authorities_back(struct policy_settings *now, const struct policy_settings *before,
                              const struct policy_settings *after) {
     size_t kept = 0;
@@ -204,7 +205,8 @@ static bool refuses(const struct policy_warninglists *lists, const struct policy
     return lists->all && !list->refuses;
 }
 
-/* Adding lists restricts. If any list was dropped or weakened, the earlier lists return. */
+/* If the change dropped or weakened any warninglist, restores the earlier lists. Added lists only restrict, so they need no
+   undoing. */
 static void warninglists_back(struct policy_warninglists *now, const struct policy_warninglists *before,
                               const struct policy_warninglists *after) {
     bool weakened = before->folder[0] && (strcmp(before->folder, after->folder) != 0 || (before->all && !after->all));

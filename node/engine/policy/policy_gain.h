@@ -1,19 +1,21 @@
-/* policy_gain: takes back what one change of the policy file permitted, and keeps what it restricted. Pure. */
+/* policy_gain: undoes what one change of the policy file permitted, and keeps what it restricted. No I/O. */
 #ifndef NODE_POLICY_GAIN_H
 #define NODE_POLICY_GAIN_H
 
 #include "gossip/policy/policy_facts.h"
 
-/* Narrows `now` wherever `after` permits more than `before`. Settings that are neither wider nor narrower when they change, such as
-   an agency's nation or the score, return to `before`. ERR_MEMORY. */
+/* Undoes the widening effects of a policy change: narrows `now` wherever `after` permits more than `before`. Settings that are
+   neither wider nor narrower when they change, such as an agency's nation or the score, return to `before`. ERR_MEMORY. */
 enum err policy_take_back(struct policy_settings *now, const struct policy_settings *before,
                           const struct policy_settings *after) MUST_USE;
 
-/* The same for the texts of policy files; an empty text stands for the defaults. Appends `now` or `before` unchanged if the result
-   has the same settings, and otherwise a file without comments. Appends `before` if a file cannot be parsed. */
+/* Applies policy_take_back to the texts of three policy files; an empty text stands for the defaults. Appends `now` or `before`
+   unchanged if the result has the same settings, and otherwise a file without comments. Appends `before` if a file cannot be
+   parsed. */
 void policy_file_take_back(struct buf *out, struct bytes now, struct bytes before, struct bytes after);
 
-/* Parses a file's text; an empty text gives the defaults. Null: it is refused. Release the result with policy_text_free. */
+/* Parses the text of a policy file; an empty text gives the defaults. Null: it is invalid. Release the result with
+   policy_text_free. */
 struct policy_settings *policy_text_parse(struct bytes file);
 void policy_text_free(struct policy_settings *settings);
 

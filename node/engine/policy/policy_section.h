@@ -6,13 +6,13 @@
 #include "gossip/policy/policy_facts.h"
 #include "node/formats/yaml/yaml_table.h"
 
-/* A list of names, each once. */
+/* Declares a YAML setting that is a list of unique names. */
 #define NAMES(key, m, ...) TEXTS(key, m.names, m.count, .unique = true, __VA_ARGS__)
 
 typedef bool policy_reader(struct yaml_tree *tree, const struct yaml_node *node, void *settings);
 typedef void policy_writer(struct json_out *json, const void *settings, bool yaml);
 
-/* policy_agencies.c */
+/* Readers and writers of policy file sections, defined in policy_agencies.c. */
 policy_reader policy_authority_read, policy_agency_read, policy_community_read, policy_client_read;
 policy_writer policy_authorities_write, policy_agencies_write, policy_communities_write;
 const struct yaml_table *policy_own_table(void);

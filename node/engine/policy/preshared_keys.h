@@ -6,26 +6,27 @@
 #include "crypto/pair.h"
 #include "node/engine/runtime/state.h"
 
-#define PRESHARED_MAX    256  /* partners with a pre-shared key */
-#define PRESHARED_FORMER 3    /* former keys that are kept */
-#define PRESHARED_TOLD   4096 /* nodes whose announcement is kept */
+#define PRESHARED_MAX    256  /* most partners with a pre-shared key */
+#define PRESHARED_FORMER 3    /* replaced keys that are kept per partner, to decrypt data still in transit */
+#define PRESHARED_TOLD   4096 /* most nodes for which we keep a proof that they hold a pre-shared key */
 
 struct engine;
 
-/* Contains only bytes, so that it has the layout of its stored row. */
+/* The keys pre-shared with one agency. Contains only byte arrays, so that it has the layout of its stored row. */
 struct preshared_key {
     uint8_t agency_id[AGENCY_ID_BYTES];
-    uint8_t told_as[NODE_ID_BYTES]; /* this node's id when it announced the key; a restored node has another id */
+    /* this node's id when it told the agency that it holds the key; a restored node has another id */
+    uint8_t told_as[NODE_ID_BYTES];
     uint8_t keys[1 + PRESHARED_FORMER][PRESHARED_BYTES];
 };
-/* The last announcement of another node. */
+/* Another node's latest proof that it holds a pre-shared key. */
 struct preshared_told {
     uint8_t node_id[NODE_ID_BYTES];
     uint8_t agency_id[AGENCY_ID_BYTES];
     uint8_t proof[HASH_BYTES];
 };
 struct preshared {
-    struct preshared_key *keys; /* guarded */
+    struct preshared_key *keys; /* the pre-shared keys of each agency, in guarded memory */
     size_t count;
     struct preshared_told *told;
     size_t told_count;
@@ -33,15 +34,15 @@ struct preshared {
 };
 MODULE_STATE(preshared);
 
-/* Returns the keys for this agency, former ones included; null: it never had one. */
+/* Returns the keys pre-shared with this agency, former ones included; null: it never had one. */
 struct preshared_key *preshared_find(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]);
-/* The key in use with this agency; null: there is none. */
+/* Returns the current key pre-shared with this agency; null: there is none. */
 const uint8_t *preshared_with(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]);
-/* Returns the node's last announcement; null: it sent none. */
+/* Returns the node's latest proof that it holds a pre-shared key; null: it sent none. */
 struct preshared_told *preshared_told_by(const struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES]);
-/* Does the announcement prove this key? */
+/* Does the proof in `told` show that its node holds this pre-shared key? */
 bool preshared_same(const struct engine *engine, const struct preshared_told *told, const uint8_t key[static PRESHARED_BYTES]);
-/* Does that node hold the key that is in use with its agency? True for this node itself. */
+/* Does that node hold the key that is currently pre-shared with its agency? True for this node itself. */
 bool preshared_held(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES],
                     const uint8_t node_id[static NODE_ID_BYTES]);
 

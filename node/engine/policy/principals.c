@@ -21,7 +21,7 @@ struct principals {
     struct hook_file hooks;
 };
 
-/* --- the files --- */
+/* --- loading tokens, live clients and hooks --- */
 
 static struct principals *known(struct engine *engine) {
     if (!principals_of(engine)) principals_set(engine, calloc(1, sizeof *principals_of(engine)));
@@ -94,7 +94,7 @@ void principal_of_process(struct engine *engine, struct client *client) {
     struct principal *principal = &client->principal;
     *principal = (struct principal){.role = roles[client->process]};
     if (principal->role != BY_LIVE) return;
-    /* For itself, the live process has the rights of its publisher, which has no clients. */
+    /* Acting for itself, the live process may read only what its PUB socket, which has no known clients, may show. */
     principal->labels = engine->settings.live_pub_max == TLP_NONE ? 0 : rights_labels(engine->settings.live_pub_max);
     principal->exits = 1u << POLICY_LIVE;
     principal->scope.any = true;
@@ -142,7 +142,7 @@ static void token_take(struct engine *engine, struct principal *out, const struc
     if (groups && !out->scope.any) groups_take(engine, &out->scope, token, out->group_names);
 }
 
-/* A console user has the rights of a token with the same label and collections, but only the console exit. */
+/* A console user has the rights of a token with the same label and collections, but may read only through the console. */
 static void user_take(struct engine *engine, struct principal *out, const struct user *user) {
     static const enum principal_role roles[USER_ROLE_COUNT] = {BY_READER, BY_ANALYST, BY_OFFICER, BY_OPERATOR};
     const struct token token = user_token(user);

@@ -15,11 +15,12 @@ struct frame;
 struct principals;
 
 void principals_free(struct engine *engine);
-/* Reads the file again. `told` receives the copy for the web process, with marks instead of hashes (token_mark); a mark grants no
-   access. An unreadable file permits nobody. */
+/* Reloads DIR/web.tokens. `told` receives a copy for the web process in which each token's hash is replaced by an identifier that
+   grants no access (token_mark). An unreadable file permits nobody. */
 void principals_tokens(struct engine *engine, struct buf *told);
 void principals_clients(struct engine *engine, struct buf *told);
-/* The parent starts a hook process with these settings (node/hook/settings/hook_settings.h). */
+/* Called when the parent starts a hook process: takes the hooks' rights from these settings
+   (node/hook/settings/hook_settings.h). */
 void principals_hooks(struct engine *engine, struct bytes settings);
 
 /* Sets the client's principal to the process at the other end of the connection. */
@@ -27,7 +28,7 @@ void principal_of_process(struct engine *engine, struct client *client);
 /* FRAME_ASK_AS: sets the principal for the following requests. An unknown or removed principal may make no request. */
 void principal_ask(struct engine *engine, struct client *client, const struct frame *frame);
 
-/* May the principal fetch from the subscription of this name, which is for this exit? */
+/* May the client fetch from the subscription `name`, which delivers through the output channel `exit`? */
 bool principal_takes(const struct engine *engine, const struct client *client, struct bytes name, enum policy_exit exit);
 /* May the principal publish to these recipients with labels up to `tlp`? Returns null if so, else the reason. */
 const char *principal_sends(const struct engine *engine, const struct client *client, bool to_all, const struct bytes *names,

@@ -7,12 +7,13 @@
 #include "gossip/statements/permit.h"
 #include "node/engine/policy/facts.h"
 
-/* Returns the exit's facts extended for this object, or `facts` itself if the marks need nothing more. A null `grant` means that
-   the author published the object to this agency. Valid until the next call. */
+/* Returns the policy inputs `facts`, extended by the agreements and the permission that let us read this object, or `facts` itself
+   if its markings need neither. A null `grant` means that the author published the object to this agency. Valid until the next
+   call. */
 const struct policy_facts *reading_facts(struct engine *engine, const struct policy_facts *facts, const struct marks *marks,
                                          const uint8_t author[static AGENCY_ID_BYTES], const struct permit *grant);
 
-/* True if these marks need the extra facts from this module. */
+/* True if an object with these markings may be readable only under an agreement or its author's permission (reading_facts). */
 static inline bool reading_facts_needed(const struct marks *marks) {
     return marks->level_count > 0 || (marks->handling & MARKS_H1) != 0;
 }

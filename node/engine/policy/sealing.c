@@ -7,7 +7,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#define NAMED_MAX 4 /* nodes that are named in one text */
+#define NAMED_MAX 4 /* most nodes that one message lists by name */
 
 static bool is_own(const struct engine *engine, const uint8_t *agency_id) {
     return memcmp(agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0;
@@ -29,7 +29,7 @@ unsigned sealing_node(const struct engine *engine, const uint8_t agency_id[stati
            (preshared_held(engine, agency_id, node_id) ? STRENGTH_PRESHARED : 0);
 }
 
-/* Lists the nodes that would get a slot. For an agency that is away, these are the nodes that may get one when it is back. */
+/* Lists the agency's nodes that a new epoch would be encrypted for. If none can be now, lists those that may be once it is back. */
 static size_t nodes_find(struct engine *engine, const uint8_t *agency_id, uint8_t out[static AGENCY_NODES_MAX][NODE_ID_BYTES]) {
     struct audience audience = {0};
     size_t index = 0;

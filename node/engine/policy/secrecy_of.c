@@ -19,7 +19,7 @@ static struct secrecy of_marks(struct engine *engine, const struct item *item, c
     if (!policy_object_of(&object, &marks, item)) return secrecy_unknown();
     if (marks.group.size == HASH_BYTES) memcpy(secrecy.group_id, marks.group.data, HASH_BYTES);
     object.foreign = memcmp(author, engine->agency_id, AGENCY_ID_BYTES) != 0;
-    object.valid_until_ms = 0; /* the record of an object's end outlives the object */
+    object.valid_until_ms = 0; /* ignore expiry: data about an object, such as the record of its end, outlives it */
     for (size_t i = 0; i < sizeof exits / sizeof *exits; i++) {
         policy_context_fill(&facts, engine, exits[i], NULL);
         const struct policy_facts *reading = reading_facts(engine, &facts, &marks, author, grant);
@@ -38,7 +38,7 @@ struct secrecy secrecy_of_item(struct engine *engine, const struct item *item, c
         return of_marks(engine, &original, share.object.entry.agency_id, NULL);
     }
     struct secrecy secrecy = of_marks(engine, item, author, grant);
-    /* A sighting has the marks of its object, except for the group. */
+    /* A sighting carries its object's markings but not its group, so it could belong to any group. */
     if (bytes_equal_text(item->type, SIGHTING_TYPE)) secrecy.any_group = true;
     return secrecy;
 }

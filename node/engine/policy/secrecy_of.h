@@ -1,5 +1,5 @@
-/* secrecy_of: the secrecy (node/control/secrecy.h) of items and messages, and the one rule that decides who sees derived data.
-   node/engine/objects/object.h has the same for stored objects. */
+/* secrecy_of: the access restrictions (struct secrecy, node/control/secrecy.h) that data derived from an item or message inherits,
+   and the one rule that decides who sees such data. For stored objects see object_secrecy in node/engine/objects/object.h. */
 #ifndef NODE_SECRECY_OF_H
 #define NODE_SECRECY_OF_H
 
@@ -10,15 +10,16 @@
 
 struct engine;
 
-/* Of an object or message by this author; an object that is being passed on has that of the original. `grant`: the author's
-   permission under which it was passed on to this agency; null: none. Reads no page. */
+/* Returns the access restrictions of an object or message by this author; a forwarded object has those of the original. `grant`:
+   the author's permission under which it was passed on to this agency; null: none. Reads no page. */
 struct secrecy secrecy_of_item(struct engine *engine, const struct item *item, const uint8_t author[static AGENCY_ID_BYTES],
                                const struct permit *grant);
 
-/* May the principal see data that is derived from this source? A hook sees it by the hook exit, everybody else by the console. */
+/* May the principal see data derived from a source with these restrictions? The policy for hooks applies to a hook, and the policy
+   for the console to everybody else. */
 bool secrecy_shown(const struct engine *engine, const struct principal *principal, const struct secrecy *source);
 
-/* Has the item one of these labels (bits of enum tlp), and is its group in scope? */
+/* Does the item have one of these labels (bits of enum tlp), and is its group in `scope`? */
 bool item_within(const struct item *item, unsigned labels, const struct scope *scope);
 
 #endif

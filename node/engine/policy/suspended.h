@@ -9,7 +9,7 @@
 #include <string.h>
 
 struct suspended_partners {
-    struct buf ids; /* concatenated */
+    struct buf ids; /* the suspended partners' agency ids, concatenated */
 };
 MODULE_STATE(suspended_partners);
 

@@ -14,7 +14,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#define RECORD_BYTES_MAX (1u << 20) /* keeps each outbox record small */
+#define RECORD_BYTES_MAX (1u << 20) /* size limit of one outbox record */
 
 /* --- at the first start with a new key --- */
 
@@ -34,8 +34,8 @@ static uint64_t fork_seq(struct engine *engine, const uint8_t *old_node) {
 }
 
 struct forked_row {
-    struct bytes readers; /* node ids */
-    uint64_t cursor;      /* of the block's first item */
+    struct bytes readers; /* concatenated ids of the block's recipient nodes */
+    uint64_t cursor;      /* store position of the block's first item */
     uint32_t items;
 };
 SCHEMA_FOR(forked_row);
@@ -75,19 +75,19 @@ enum err forked_keep(struct engine *engine, const uint8_t old_node[static NODE_I
     return OK;
 }
 
-/* --- the recorded objects --- */
+/* --- listing and republishing the objects from after the fork --- */
 
 struct work {
     struct engine *engine;
     struct publication publication; /* the items collected for the current readers */
     struct buf readers;
-    struct store_batch *done; /* deletes the finished rows; null: nothing is published */
+    struct store_batch *done; /* batch that deletes the finished rows; null: only list, publish nothing */
     struct buf ids, agencies;
     uint64_t count, listed, agency_count;
     enum err err;
 };
 
-/* Reads the object at this cursor. False: it is a statement, was recalled, or has expired. */
+/* Reads the object at this cursor. False: it is a control message, was recalled, or has expired. */
 static bool object_at(struct engine *engine, uint64_t cursor, struct item *item, struct bytes *encoded) {
     struct page_head head;
     return store_item(engine->store, cursor, &head, item, encoded) == OK && encoded->size > 0 && !statement_is(item->type) &&
@@ -164,7 +164,8 @@ enum err forked_ask(struct engine *engine, struct client *client, const struct f
     enum err err = work.err == OK ? store_meta_each(engine->store, META_FORKED, row_work, &work) : work.err;
     record_put(&work);
     if (err == OK) err = work.err;
-    /* The outbox records reach the disk first. After an interruption all objects are published again, and recognised as known. */
+    /* Delete the rows only once the outbox records are on disk. After a crash in between, all objects are published again and
+       recognised as duplicates. */
     if (err == OK && work.done) {
         store_wait(engine->store);
         store_commit(engine->store, work.done, 0);

@@ -11,11 +11,12 @@ struct engine;
 struct client;
 struct frame;
 
-/* Call at the first start with a new key, before the readers of the old key's epochs are forgotten. */
+/* Records the objects published after the log of `old_node` forked. Call at the first start with a new key, before the recipients
+   of the old key's epochs are forgotten. */
 enum err forked_keep(struct engine *engine, const uint8_t old_node[static NODE_ID_BYTES]) MUST_USE;
-/* The number of recorded objects. */
+/* Returns the number of objects that were published after a fork of this node's log, and wait to be published again. */
 uint64_t forked_count(const struct engine *engine);
-/* FRAME_ASK_FORKED is answered with a document {count, objects, published}; `objects` has at most this many ids. */
+/* most object ids listed in the answer {count, objects, published} to FRAME_ASK_FORKED */
 #define FORKED_IDS_MAX 4096
 
 #endif

@@ -82,7 +82,8 @@ void items_judge(struct engine *engine, struct publication *publication, struct 
     judge(engine, publication, encoded, flags, &item, &carriage, verdict);
 }
 
-/* Adds the item to the block for its carriage. An item that is already in flight counts as known. */
+/* Adds the item to the block for its delivery mode (`carriage`). An item that is already on its way to the store counts as a
+   duplicate. */
 static enum err item_put(struct engine *engine, struct publication *publication, const struct item *item, struct bytes encoded,
                          unsigned flags, enum carriage carriage, struct item_verdict *verdict) {
     struct builder *builder = &publication->builders[carriage];
@@ -115,7 +116,7 @@ static void version_begin(struct engine *engine, struct buf *out, struct item *i
     restated_begin(out->data + (item->text.data - out->data), item->text.size, before.text);
 }
 
-/* Notes that an already stored item is owed to the recipients that lack it. */
+/* Notes that an already stored item must be sent to the recipients that lack it. */
 static void owing_note(struct publication *publication) {
     for (size_t at = 0; at < publication->lacks.size; at += AGENCY_ID_BYTES)
         owed_note(publication, publication->lacks.data + at, publication->held);

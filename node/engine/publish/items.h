@@ -6,20 +6,21 @@
 #include "node/engine/ownlog/publisher.h"
 
 struct item_verdict {
-    enum err err; /* OK accepted, ERR_EXISTS known, ERR_BUSY not decided yet, ERR_DENIED and others refused */
+    enum err err; /* OK: accepted; ERR_EXISTS: already published; ERR_BUSY: not decided yet; any other: refused */
     const char *rule, *reason;
 };
-/* flags: CONTROL_ITEM_ bits */
+/* Checks an encoded item and, if it is allowed, adds it to the publication. `flags`: CONTROL_ITEM_ bits. */
 enum err items_publish(struct engine *engine, struct publication *publication, struct bytes encoded, unsigned flags,
                        struct item_verdict *verdict) MUST_USE;
-/* Publishes a stored item to recipients that lack it. The policy is checked again; a recalled item is not sent. As
+/* Publishes a stored item to recipients that lack it. The policy is checked again; a recalled item is not sent. Results are as for
    items_publish. */
 enum err items_copy(struct engine *engine, struct publication *publication, struct bytes encoded,
                     struct item_verdict *verdict) MUST_USE;
-/* The verdict that items_publish would give before the item goes into a block: form, policy, already known. */
+/* Checks an item's form, the policy, and whether it is already published, as items_publish does, but adds it to no block. */
 void items_judge(struct engine *engine, struct publication *publication, struct bytes encoded, unsigned flags,
                  struct item_verdict *verdict);
-/* The verdict that an item would get if it were not already known. Sets rule and reason for an accepted item too. */
+/* Dry run: gives the verdict that an item would get if it were not already published. Sets rule and reason for an accepted item
+   too. */
 void items_lint(struct engine *engine, struct publication *publication, struct bytes encoded, unsigned flags,
                 struct item_verdict *verdict);
 
@@ -30,9 +31,11 @@ const struct verdict *items_decide(struct engine *engine, struct publication *pu
    that the policy allows. */
 void items_look(struct engine *engine, struct publication *publication, const struct item *item, unsigned flags,
                 struct item_verdict *verdict);
-/* If the item was accepted because the user declared an own source, adds that declaration to the ledger row of its block. */
+/* If the item was accepted because the user stated an independent source for its values, adds that statement to `cause`, for the
+   ledger row of its block. */
 void items_answer(const struct publication *publication, const struct item_verdict *verdict, struct ledger_basis *cause);
-/* Also writes the declaration to a separate ledger row at once, because an item in the outbox gets its block much later. */
+/* Writes the user's statement of an independent source to a ledger row of its own at once, because an item in the outbox gets its
+   block, and that block's row, much later. */
 void items_source(struct engine *engine, struct client *client);
 
 #endif

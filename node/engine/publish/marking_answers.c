@@ -18,7 +18,8 @@ enum err marking_answers_ask(struct engine *engine, struct client *client, const
 void marking_answers_boxed(struct engine *engine, struct client *client) {
     struct publication *publication = &publishing_of(client)->publication;
     struct buf *told = &publication->answers_told;
-    bool later = publication->boxed || publication->lacks.size > 0; /* the block's ledger row will not contain the answers */
+    /* The item gets its block later, and that block's ledger row will lack the operator's decisions on markings. */
+    bool later = publication->boxed || publication->lacks.size > 0;
     if (!later || publication->lint || publication->answers.size == 0) return;
     if (bytes_equal(publication->answers, bytes_of_buf(told))) return;
     struct ledger_basis cause = {0};

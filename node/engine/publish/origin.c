@@ -15,7 +15,7 @@
 #include <string.h>
 
 #define HITS_MAX        64
-#define VALUES_MAX      4 /* values of an item that are looked up; an attribute has one or two */
+#define VALUES_MAX      4 /* most values of an item that are looked up; a MISP attribute has one or two */
 #define PERMISSIONS_MAX 256
 
 /* --- the creator --- */
@@ -64,18 +64,19 @@ static bool nobodys(const struct item *item) {
 
 /* --- the authors of stored texts --- */
 
-/* The texts stored under an id: this agency's first text, and the first text of another agency. */
+/* The first stored version of an object id from this agency, and the first from another agency. */
 struct texts {
-    uint64_t own, other; /* cursors; 0: none */
-    /* The own text came from another node of this agency, so the order of arrival means nothing. */
+    uint64_t own, other; /* store positions of this agency's version and the other agency's; 0: none */
+    /* This agency's version came from another of its nodes, so the order of arrival does not show who published first. */
     bool replicated;
-    uint8_t author[AGENCY_ID_BYTES]; /* this and the following fields describe the other text */
+    uint8_t author[AGENCY_ID_BYTES]; /* author of the other agency's version, which `id`, `tlp` and `reads` also describe */
     char id[ITEM_ID_BYTES_MAX + 1];
     enum tlp tlp;
-    bool reads; /* the user may read it */
+    bool reads; /* the publishing user may read the other agency's version */
 };
 
-/* The same name always gives the same id, so the creator or the modification time must match too. */
+/* Are two objects with the same name-based UUID really one? Anybody can derive that id, so the creator or the modification time
+   must match too. */
 static bool same_making(const struct item *item, const struct item *held) {
     uint8_t room[UUID_CHARS], held_room[UUID_CHARS];
     if (item->modified_ms != 0 && item->modified_ms == held->modified_ms) return true;
@@ -83,7 +84,8 @@ static bool same_making(const struct item *item, const struct item *held) {
     return creator.size > 0 && bytes_equal(creator, property_creator(held->text, held_room));
 }
 
-/* `exact`: the item has the stored text's id. Otherwise its id was derived from that id, which cannot be chance. */
+/* Records the stored version `view` in `texts`. `exact`: the item has that version's id. Otherwise its id was derived from that id,
+   which cannot be chance. */
 static void text_add(struct engine *engine, const struct publication *publication, const struct item *item,
                      const struct object_view *view, bool exact, struct texts *texts) {
     if (memcmp(view->author, engine->agency_id, AGENCY_ID_BYTES) == 0) {
@@ -94,7 +96,7 @@ static void text_add(struct engine *engine, const struct publication *publicatio
     if (texts->other != 0) return;
     bool named = stixid_named(view->item.id), reads = sender_reads(engine, &publication->user, view);
     if (named && exact && !same_making(item, &view->item)) return;
-    /* Anyone who guesses a value can derive such an id, so objects that the user may not read are ignored. */
+    /* Anyone who guesses a value can derive its name-based id, so ignore objects that the user may not read. */
     if (named && !reads) return;
     texts->other = view->cursor;
     texts->tlp = view->item.tlp;
@@ -111,7 +113,8 @@ static void texts_find(struct engine *engine, const struct publication *publicat
             text_add(engine, publication, item, &view, true, texts);
 }
 
-/* An event's attribute is an indicator or an observation, depending on its current flag; its UUID stays the same. */
+/* A MISP attribute becomes an indicator or an observation, depending on its current flag, but keeps its UUID. So look it up under
+   both types. */
 static void texts_of_attribute(struct engine *engine, const struct publication *publication, const struct item *item,
                                struct texts *texts) {
     uint64_t cursors[HITS_MAX];
@@ -138,7 +141,7 @@ static void texts_exported(struct engine *engine, const struct publication *publ
     }
 }
 
-/* Finds the object that an exported row's value came from, if it still contains the value. */
+/* Finds the stored object that a row of an exported table came from, if it still contains the row's value. */
 static void texts_of_row(struct engine *engine, const struct publication *publication, const struct item *item,
                          struct texts *texts) {
     struct object_view view;
@@ -185,7 +188,7 @@ bool origin_refuses(struct engine *engine, const struct publication *publication
     static const char hint[] = "`comity share` passes it on as theirs; it cannot be published as yours";
     struct texts texts = {0};
     bool row = flags & CONTROL_ITEM_GENERATED;
-    /* Nearly always there is nothing to check. */
+    /* Fast path: nearly always, no stored object can match the item. */
     if (row ? publication->references.size == 0 : count == 0 && !(flags & CONTROL_ITEM_CONVERTED) && !stixid_named(item->id))
         return false;
     if (nobodys(item)) return false;

@@ -24,7 +24,7 @@ struct publication;
 bool origin_refuses(struct engine *engine, const struct publication *publication, const struct item *item, unsigned flags,
                     const uint64_t *cursors, size_t count, char reason[static ORIGIN_REASON_BYTES]);
 
-/* Does the text belong to a catalogue that the policy file names? */
+/* Is the item part of a catalogue, a collection of objects that the policy file declares to belong to no agency? */
 bool origin_catalogue(const struct engine *engine, const struct item *item);
 
 #endif

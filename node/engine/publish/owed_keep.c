@@ -4,9 +4,10 @@
 
 #include <string.h>
 
-/* Stores a publication's notes about owed objects as rows. */
+/* Saves which already stored objects of a publication must still be sent to which agency. */
 
-/* Stores and removes all notes for the first note's agency; the other notes remain. */
+/* Takes the first agency in publication->owing, stores all its pending objects, and removes them from that list. Other agencies'
+   stay. */
 static void notes_take(struct engine *engine, struct store_batch *batch, struct publication *publication) {
     struct buf *notes = &publication->owing;
     struct buf runs = {0};

@@ -7,9 +7,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* The remaining items of a recalled block are sealed again to its readers. A reader that is away then cannot open the new block and
-   no longer gets the recalled one, so it would lose any items that it had not fetched. It is therefore owed the remaining items. It
-   left after its newest prekey was made, so it already has older blocks. */
+/* The remaining items of a recalled block are sealed again to its readers. A reader that we cannot encrypt for at that time cannot
+   open the new block and no longer gets the recalled one, so it would lose any items that it had not fetched. The remaining items
+   are therefore queued for it. It went offline after its newest key was made, so it already has older blocks. */
 
 static bool reads(const struct agency *agency, struct bytes node_ids) {
     for (size_t at = 0; at + NODE_ID_BYTES <= node_ids.size; at += NODE_ID_BYTES)
@@ -17,7 +17,7 @@ static bool reads(const struct agency *agency, struct bytes node_ids) {
     return false;
 }
 
-/* When the agency was last online, judging by its prekeys; 0: it has no prekey. */
+/* When the agency was last online, judging by its newest short-lived key; 0: it has none. */
 static uint64_t seen_ms(const struct engine *engine, const struct agency *agency) {
     uint64_t newest = 0;
     for (size_t i = 0; i < agency->node_count; i++) {
@@ -27,7 +27,7 @@ static uint64_t seen_ms(const struct engine *engine, const struct agency *agency
     return newest;
 }
 
-/* The cursors of the remaining items, as runs. */
+/* Writes the store positions of the block's items that were not recalled, as ranges. Returns the number of ranges. */
 static size_t staying(struct span *out, const struct recall_place *place, const struct recall *recall) {
     size_t count = 0;
     uint32_t items = place->own ? place->items : place->map_count + 1, held;

@@ -10,13 +10,13 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* Seals owed objects to their recipients: one agency at a time, row by row. A part of a row becomes blocks; once they are on disk,
-   the row is rewritten with the remainder. After a crash in between, that part's objects are checked again, and nodes that have
-   them do not get them twice. */
+/* Sends agencies the stored objects that they still lack (ownlog/owed.h): one agency at a time, row by row. A batch of a row's
+   objects becomes blocks; once they are on disk, the row is rewritten with the remainder. After a crash in between, that batch is
+   checked again, and nodes that have its objects do not get them twice. */
 
-#define LOOK_MS   2000  /* interval between checks for agencies that are back */
-#define PAGES_MAX 16    /* pages per step */
-#define PART_MAX  16384 /* objects sent before the row is written again */
+#define LOOK_MS   2000  /* interval between checks for agencies that we can encrypt for again */
+#define PAGES_MAX 16    /* most store pages read per step */
+#define PART_MAX  16384 /* most objects sent before the progress is saved */
 
 /* --- the recipient agency --- */
 
@@ -36,7 +36,7 @@ static bool readers_resolve(struct engine *engine, struct owed_sending *sending)
     return false;
 }
 
-/* The next agency that is owed something and can be sealed to. */
+/* Starts sending to the next agency that has objects waiting and that we can encrypt for. */
 static bool session_begin(struct engine *engine) {
     struct owed *owed = owed_of(engine);
     struct owed_sending *sending = &owed->sending;
@@ -71,7 +71,7 @@ static void session_end(struct engine *engine) {
     if (sending->sent > 0)
         log_info("%llu object%s queued for %s %s sealed to it", (unsigned long long)sending->sent, sending->sent == 1 ? "" : "s",
                  name, sending->sent == 1 ? "is" : "are");
-    /* Other agencies may be waiting: check at once, unless no row was finished, in which case the retry needs a pause. */
+    /* If this agency's rows made progress, look for the next waiting agency at once. Otherwise keep the pause before the retry. */
     if (sending->rows > 0) owed_of(engine)->look_ms = 0;
     publisher_drop(engine, &sending->publication);
     sending->sent = sending->refused = sending->rows = sending->number = 0;
@@ -84,9 +84,9 @@ void owed_again(struct engine *engine) {
     owed_of(engine)->look_ms = 0;
 }
 
-/* --- a part of a row --- */
+/* --- sending one batch of a row's objects --- */
 
-/* Begins a part: the next objects go to those of the agency's nodes that lack them. */
+/* Begins a batch: the next objects go to those of the agency's nodes that lack them. */
 static bool part_begin(struct engine *engine, unsigned flags, struct bytes word) {
     struct owed_sending *sending = &owed_of(engine)->sending;
     struct publication *publication = &sending->publication;
@@ -135,7 +135,7 @@ static bool row_read(struct owed_sending *sending, struct owed_row *row) {
     return sending->runs != NULL;
 }
 
-/* The agency's first row that is not done. False: there is none, or the agency can't be sealed to any more. */
+/* Opens the agency's first row with objects still to send. False: there is none, or we can no longer encrypt for the agency. */
 static bool row_open(struct engine *engine) {
     struct owed_sending *sending = &owed_of(engine)->sending;
     char prefix[STORE_META_KEY_BYTES_MAX + 1];
@@ -159,7 +159,7 @@ static bool row_open(struct engine *engine) {
 
 /* --- the recipient nodes --- */
 
-/* Adds this node to the audience, so that it can read its own blocks from its log again. */
+/* Adds this node to the recipients, so that it can read its own blocks from its log again. */
 static void self_add(struct engine *engine, struct audience *audience) {
     struct audience own = {0};
     if (audience_add(&own, engine->gossip, 0, engine_wall_ms(engine)) != OK) own.count = 0;
@@ -223,7 +223,7 @@ static enum err item_send(struct engine *engine, struct bytes encoded) {
     return OK;
 }
 
-/* Sends the own items of a page, from the current position on. */
+/* Sends this agency's items in a store page, from the current position on. */
 static enum err page_send(struct engine *engine, const struct page *page, uint64_t until) {
     struct owed_sending *sending = &owed_of(engine)->sending;
     uint64_t cursor = page->head.cursor;
@@ -239,7 +239,8 @@ static enum err page_send(struct engine *engine, const struct page *page, uint64
     return err;
 }
 
-/* ERR_BUSY: no block can be made now. ERR_LIMIT: enough for this part. ERR_NOT_FOUND: the row is at its end. */
+/* Sends the next objects of the current row. ERR_BUSY: no block can be made now. ERR_LIMIT: the batch is full. ERR_NOT_FOUND: the
+   row is finished. */
 static enum err row_walk(struct engine *engine) {
     struct owed_sending *sending = &owed_of(engine)->sending;
     for (size_t pages = 0; pages < PAGES_MAX && !engine->stopping; pages++) {
@@ -253,7 +254,7 @@ static enum err row_walk(struct engine *engine) {
             continue;
         }
         if (err == ERR_CORRUPT && page.head.item_count > 0)
-            err = OK; /* the damage was logged where it was found */
+            err = OK; /* skip a damaged page; the store has logged it */
         else if (err == OK && memcmp(page.head.agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0)
             err = page_send(engine, &page, run->until);
         if (err != OK) return err;
@@ -297,9 +298,9 @@ static void part_check(struct engine *engine) {
     }
 }
 
-/* --- the turn --- */
+/* --- the work of one round of the engine's loop --- */
 
-/* The part's blocks are on disk: rewrites the row with the remainder. */
+/* Called when a batch's blocks are on disk: rewrites the stored row with the objects that remain to be sent. */
 static void part_end(struct engine *engine, bool over) {
     struct owed_sending *sending = &owed_of(engine)->sending;
     struct store_batch *batch = store_batch_new(engine->store);
@@ -314,10 +315,10 @@ static void part_end(struct engine *engine, bool over) {
     if (!over && !sending->open) session_end(engine);
 }
 
-/* True if the work can continue at once. */
+/* Does one step of sending objects to the current agency. True if the next step can follow at once. */
 static bool go_on(struct engine *engine) {
     struct owed_sending *sending = &owed_of(engine)->sending;
-    /* If a required pre-shared key goes missing midway, the policy would refuse the rest of the row for good. */
+    /* Pause while a required pre-shared key is missing: the policy would otherwise refuse the remaining objects for good. */
     if (sealing_awaits_key(engine, sending->agency_id) || (!sending->open && !row_open(engine))) {
         session_end(engine);
         return false;

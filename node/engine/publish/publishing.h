@@ -9,9 +9,9 @@
 struct publishing {
     struct publication publication;
     const char *over;    /* why the publication ended before the client ended it; null: it did not */
-    bool stalled;        /* in the middle of an ASK_ITEMS frame */
-    struct frame frame;  /* that frame */
-    struct cursor items; /* position in that frame */
+    bool stalled;        /* processing is paused in the middle of an ASK_ITEMS frame */
+    struct frame frame;  /* the ASK_ITEMS frame being processed */
+    struct cursor items; /* read position in the ASK_ITEMS frame being processed */
     uint64_t item_index;
     struct buf answer; /* the ANSWER_ITEMS reply being built */
     uint32_t answer_count;

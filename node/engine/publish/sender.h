@@ -11,7 +11,7 @@
 
 struct engine;
 
-/* Reads the sender from an ASK_PUBLISH. False: it is not well formed. */
+/* Reads the publishing user and its rights from an ASK_PUBLISH request. False: they are not well formed. */
 bool sender_take(struct sender *out, const struct ask_publish *asked) MUST_USE;
 
 /* Do the policy and the user's own rights allow reading this object? Loads no other page. */

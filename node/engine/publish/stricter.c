@@ -19,9 +19,9 @@
 #include <string.h>
 
 #define HITS_MAX    256
-#define SHOWN_BYTES 100 /* the most shown of a value in a refusal */
+#define SHOWN_BYTES 100 /* most bytes of a value that a refusal quotes */
 
-/* The facts about an object with a stricter label that a refusal's reason names. */
+/* Details of a stored object with a stricter label, for the text of a refusal. */
 struct strict {
     enum tlp tlp;
     bool own; /* the object is this agency's own */
@@ -34,8 +34,8 @@ struct look {
     struct engine *engine;
     struct publication *publication;
     const struct item *item;
-    bool listed;    /* the item was made from a value in a list, which has no separately labelled versions */
-    unsigned above; /* labels that are stricter and that the user may read: bits of enum tlp */
+    bool listed;    /* the item was generated from a value in a list, so it has no separately labelled versions */
+    unsigned above; /* labels stricter than the item's that the user may read, as bits of enum tlp */
     char *reason;
 };
 
@@ -51,8 +51,8 @@ static unsigned labels_above(const struct engine *engine, const struct publicati
     return held_known(engine) ? above & heldlabels_of(engine)->labels : above;
 }
 
-/* Does the stored object count? Not if a later version replaced it, if it belongs to a catalogue, or if it is this agency's earlier
-   version of the item itself: an author may change the label. */
+/* Is the stored object's stricter label a reason to refuse the item? Not if a later version replaced it, if it belongs to a public
+   catalogue, or if it is this agency's earlier version of the item itself: an author may change the label. */
 static bool counts(const struct look *look, const struct object_view *view, struct strict *out) {
     struct engine *engine = look->engine;
     if ((look->above >> view->item.tlp & 1) == 0 || origin_catalogue(engine, &view->item)) return false;
@@ -62,7 +62,7 @@ static bool counts(const struct look *look, const struct object_view *view, stru
     out->tlp = view->item.tlp;
     snprintf(out->id, sizeof out->id, "%.*s", (int)view->item.id.size, (const char *)view->item.id.data);
     snprintf(out->author, sizeof out->author, "%s", engine_agency_name(engine, view->author));
-    return !versions_superseded(engine, view); /* checked last, because it may move the page */
+    return !versions_superseded(engine, view); /* checked last, because it may evict the page that `view` points into */
 }
 
 static bool value_found(const struct look *look, struct observable value, struct strict *out) {
@@ -77,7 +77,7 @@ static bool value_found(const struct look *look, struct observable value, struct
     return false;
 }
 
-/* Also finds another spelling of the same value. */
+/* Is this value, in any spelling, stored under a stricter label? If so, `out` describes the object. */
 static bool value_held(const struct look *look, struct observable value, struct strict *out) {
     uint8_t room[ITEM_VALUE_BYTES_MAX];
     const struct observable same = search_key_for_identity(value, room);
@@ -96,7 +96,7 @@ static bool object_held(const struct look *look, struct bytes id, struct strict 
     return false;
 }
 
-/* --- the user's declaration of an own source --- */
+/* --- the user's statement of an independent source for a value --- */
 
 static const char *policy_source(const struct policy_settings *settings, struct bytes name) {
     for (size_t i = 0; name.size > 0 && i < settings->own_sources.count; i++)
@@ -104,7 +104,7 @@ static const char *policy_source(const struct policy_settings *settings, struct 
     return NULL;
 }
 
-/* Was an own source declared, on the command line or in the policy file for a token or a creator? */
+/* Was an independent source for the values stated, on the command line, or in the policy file for this token or creator? */
 static bool source_said(const struct look *look) {
     struct sender *user = &look->publication->user;
     const struct policy_settings *settings = &look->engine->policy;
@@ -143,7 +143,8 @@ static const char *value_judge(const struct look *look, struct observable value)
     return rule;
 }
 
-/* An observable's id reveals its value, whether or not its object is stored. */
+/* Checks a reference to an observable's STIX id. The id is derived from the value, so it reveals the value even if no object with
+   that id is stored. */
 static const char *valueid_judge(const struct look *look, struct bytes id, bool *busy) {
     struct object_view view;
     static uint8_t copy[ITEM_VALUE_BYTES_MAX];
@@ -160,7 +161,7 @@ static const char *valueid_judge(const struct look *look, struct bytes id, bool 
     for (size_t i = 0; err == OK && i < view.item.observable_count; i++) {
         struct observable value = view.item.observables[i];
         if (!scoid_of(made, value) || !bytes_equal_text(id, made)) continue;
-        memcpy(copy, value.value.data, value.value.size); /* the page may leave the cache */
+        memcpy(copy, value.value.data, value.value.size); /* copy the value, because its page may leave the cache */
         value.value.data = copy;
         return value_judge(look, value);
     }
@@ -176,7 +177,8 @@ static const char *reference_judge(const struct look *look, struct bytes id, boo
     bool value = stixid_named(id) && stixid_observable(stixid_type(id));
     if (object_held(look, id, &strict)) {
         if (value) return value_refuse(look, id, &strict);
-        /* For an own object, its label in this same input applies. Otherwise an own source must be declared, as for a value. */
+        /* A reference to our own object is allowed if that object is in the same input, whose label then applies, or if the user
+           stated an independent source. */
         if (strict.own && (inside || source_said(look))) return NULL;
         snprintf(look->reason, STRICTER_REASON_BYTES, "it refers to %s of %s, which is stored here under %s: %s", strict.id,
                  strict.author, tlp_name(strict.tlp),
@@ -193,8 +195,8 @@ const char *stricter_refuses(struct engine *engine, struct publication *publicat
     look.reason = reason;
     struct pack_reader reader = pack_reader_of(references);
     const char *rule = NULL;
-    /* A user who may not read everything waits until the stored labels are known, because a lookup takes longer for a stored
-       value. */
+    /* A user with limited read access must wait until the filter of stored labels is built. Without it, the lookup's timing would
+       reveal whether a value is stored. */
     *busy = publication->user.exit != POLICY_LOCAL && !held_known(engine) && versions_busy(engine);
     if (look.above == 0 || *busy) return NULL;
     for (size_t i = 0; !rule && i < item->observable_count; i++) rule = value_judge(&look, item->observables[i]);

@@ -10,12 +10,13 @@ struct engine;
 struct publication;
 
 #define STRICTER_REASON_BYTES 512
-/* The rule that the ledger records when an item is allowed because the user declared an own source. */
+/* The rule that the ledger records when an item is allowed because the user declared an independent source for its values. */
 #define STRICTER_OWN_SOURCE "derived.own-source"
 
-/* Returns the rule that refuses the item (DERIVED_ in node/formats/derived.h), or null. `references`: the data after the item in
-   ASK_ITEMS, or empty. Values are allowed if the user declares an own source for them; sender.relied is then set. `busy` is set if
-   the answer is not known yet: call again in the next turn. */
+/* Checks whether the item would reveal something stored under a stricter label. Returns the rule that refuses it (DERIVED_ in
+   node/formats/derived.h), or null. `references`: the data after the item in ASK_ITEMS, or empty. Values are allowed if the user
+   declares an independent source for them; sender.relied is then set. `busy` is set if the answer is not known yet: call again in
+   the next round of the engine's loop. */
 const char *stricter_refuses(struct engine *engine, struct publication *publication, const struct item *item, unsigned flags,
                              struct bytes references, char reason[static STRICTER_REASON_BYTES], bool *busy);
 

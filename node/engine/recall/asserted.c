@@ -8,8 +8,8 @@
 
 #include <string.h>
 
-#define VALUES_MAX 8  /* values of one object that are looked up */
-#define HITS_MAX   32 /* objects checked for each value */
+#define VALUES_MAX 8  /* most values of one object that are looked up */
+#define HITS_MAX   32 /* most stored objects checked for each value */
 
 static bool has_value(const struct item *item, struct observable asked) {
     for (size_t i = 0; i < item->observable_count; i++)
@@ -22,7 +22,8 @@ static bool grouped(const struct item *item) {
     return item->marks.size > 0 && (marks_decode(&marks, item->marks) != OK || marks.group.size > 0);
 }
 
-/* The exits of the object at `cursor`, if it matches and has another author. `asked` null: match by id. */
+/* Returns the output channels that may show the object at `cursor`, if it has another author and matches the withdrawn object
+   `gone`: by the value `asked`, or by id if that is null. */
 static unsigned exits_at(struct engine *engine, uint64_t cursor, const struct item *gone, const struct observable *asked,
                          const uint8_t *author) {
     struct object_view other;
@@ -37,7 +38,7 @@ static unsigned exits_at(struct engine *engine, uint64_t cursor, const struct it
 unsigned asserted_exits(struct engine *engine, uint64_t cursor, const struct item *item, const uint8_t *author) {
     uint64_t cursors[HITS_MAX];
     unsigned exits = 0;
-    if (!engine->gossip) return 0; /* the core is needed to know whose objects count */
+    if (!engine->gossip) return 0; /* without the gossip core we cannot tell which authors are trusted */
     size_t count = store_find_id(engine->store, item->id, cursors, HITS_MAX);
     for (size_t i = 0; i < count; i++)
         if (cursors[i] != cursor) exits |= exits_at(engine, cursors[i], item, NULL, author);

@@ -20,7 +20,7 @@ static struct records *holds(const struct engine *engine) { return (struct recor
 
 /* --- copies --- */
 
-/* Fills the copy from a share, which contains the object's proof. */
+/* Fills an evidence copy from a forwarded object, whose wrapper contains the author's proof. */
 static enum err passed_on_copy(struct evidence_copy *copy, const struct item *item) {
     struct share_facts facts;
     struct item original;
@@ -49,7 +49,7 @@ enum err evidence_copy_make(struct engine *engine, uint64_t cursor, struct buf *
     if (bytes_equal_text(item.type, SHARE_TYPE)) {
         err = passed_on_copy(&copy, &item);
     } else {
-        buf_put(&kept, encoded); /* the page may move */
+        buf_put(&kept, encoded); /* copy the item, because its page may leave the cache */
         const enum err proved = prove_item(engine, cursor, &proof, &facts);
         if (proved == OK)
             copy.proof = bytes_of_buf(&proof);
@@ -84,7 +84,7 @@ static enum err copy_keep(struct engine *engine, struct store_batch *batch, uint
     return err;
 }
 
-/* --- the table --- */
+/* --- the table of legal holds --- */
 
 static void marks_set(struct engine *engine) {
     struct records *records = holds(engine);
@@ -113,7 +113,7 @@ bool hold_find(const struct engine *engine, struct bytes id, struct hold *out, u
     return at != SIZE_MAX;
 }
 
-/* Returns the object's id; for a share, the id of the object inside. */
+/* Returns the object's id; for a forwarded object, the id of the original inside. */
 static struct bytes id_of(const struct item *item) {
     struct share_facts facts;
     struct item original;
@@ -150,7 +150,7 @@ struct leaving {
     uint32_t index; /* the item's index in the block that owns the pages */
 };
 
-/* Collects the marked items that are on hold. */
+/* Collects those of the items selected in `marked` that are under a legal hold. */
 static void leaving_find(struct engine *engine, const struct recall_place *place, const struct recall *marked, struct buf *out) {
     struct item item;
     struct page page;
@@ -202,7 +202,7 @@ void holds_keep(struct engine *engine, struct store_batch *batch, const struct r
 
 struct numbers {
     const struct recall *marked;
-    struct buf list; /* hold numbers, 8 bytes each */
+    struct buf list; /* numbers of legal holds, 8 bytes each */
 };
 
 static void number_add(struct buf *list, uint64_t number) {
@@ -248,7 +248,7 @@ bool holds_have(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTE
     return held;
 }
 
-/* --- lifting --- */
+/* --- lifting a legal hold --- */
 
 struct lifting {
     struct engine *engine;
@@ -269,7 +269,7 @@ static bool kept_drop(void *context, const char *key, struct bytes value) {
     return true;
 }
 
-/* No hold keeps items of the block any more. Its author receives "erased" once they are erased. */
+/* Called when no legal hold keeps items of a recalled block any more. Its author gets an "erased" receipt once they are erased. */
 static void block_erase(const struct lifting *lifting, const uint8_t *node_id, uint64_t block) {
     struct recall_row row;
     if (recall_row_get(lifting->engine, node_id, block, &row) != OK) return;

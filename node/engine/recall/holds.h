@@ -30,35 +30,38 @@ SCHEMA_FOR(hold);
 /* One version of an object, with its proofs. */
 struct evidence_copy {
     uint8_t agency_id[AGENCY_ID_BYTES]; /* the author's agency */
-    uint8_t via[AGENCY_ID_BYTES];       /* the agency that passed it on; zeros: none */
+    uint8_t via[AGENCY_ID_BYTES];       /* the agency that forwarded the object; zeros: none */
     uint64_t received_ms;
-    struct bytes proof;      /* gossip/records/proof.h; empty: no proof is available */
-    struct bytes problem;    /* without a proof: the reason */
-    struct bytes item;       /* without a proof: the encoded item */
-    struct bytes permission; /* the proof of the author's permission to pass it on; may be empty */
+    struct bytes proof;      /* proof of authorship (gossip/records/proof.h); empty: none is available */
+    struct bytes problem;    /* if `proof` is empty, the reason why */
+    struct bytes item;       /* if `proof` is empty, the encoded item */
+    struct bytes permission; /* proof that the author permitted forwarding the object; may be empty */
 };
 SCHEMA_FOR(evidence_copy);
-/* Appends the evidence copy of the item at `cursor` to `out`. */
+/* Appends a copy of the stored item at `cursor`, with its proof of authorship, to `out` (struct evidence_copy). */
 enum err evidence_copy_make(struct engine *engine, uint64_t cursor, struct buf *out) MUST_USE;
 
 enum err holds_load(struct engine *engine) MUST_USE;
 
-/* Finds the hold on this object; false: there is none. Views are valid until a hold is set or lifted. */
+/* Finds the legal hold on this object; false: there is none. The pointers in `out` are valid until a hold is set or lifted. */
 bool hold_find(const struct engine *engine, struct bytes id, struct hold *out, uint64_t *number);
-/* Keeps every stored and future version of the object. ERR_EXISTS: it is already on hold. ERR_FULL, ERR_MEMORY. */
+/* Sets a legal hold, which keeps every stored and future version of the object. ERR_EXISTS: it is already on hold. ERR_FULL,
+   ERR_MEMORY. */
 enum err hold_set(struct engine *engine, struct store_batch *batch, const struct hold *hold) MUST_USE;
-/* Deletes the copies; authors of recalled objects then receive "erased". Commit the batch with withdraw_commit. ERR_NOT_FOUND. */
+/* Lifts a legal hold and deletes the copies kept for it; authors of recalled objects then get an "erased" receipt. Commit the batch
+   with withdraw_commit. ERR_NOT_FOUND. */
 enum err hold_lift(struct engine *engine, struct store_batch *batch, struct bytes id) MUST_USE;
 
-/* Visits the copies of a hold. `gone_ms` 0: the object is still in the pages. */
+/* Called for each copy kept under a legal hold. `gone_ms`: when the object itself was removed from the store; 0: it is still
+   there. */
 typedef void hold_copy_visit(void *context, uint64_t cursor, const struct evidence_copy *copy, uint64_t gone_ms,
                              enum tombstone_cause cause);
 enum err hold_copies(struct engine *engine, uint64_t number, hold_copy_visit *visit, void *context) MUST_USE;
 
-/* Called by withdraw.c before the marked items are removed from the pages: copies the items that are on hold. */
+/* Copies those of the items selected in `marked` that are under a legal hold. withdraw.c calls it before it removes them. */
 void holds_keep(struct engine *engine, struct store_batch *batch, const struct recall_place *place, const struct recall *marked,
                 enum tombstone_cause cause);
-/* Records which holds, if any, keep some of the marked items of a recalled block. */
+/* Records which legal holds, if any, keep some of the recalled items (`marked`) of a block. */
 void holds_recalled(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES], uint64_t block,
                     uint64_t holder, const struct recall *marked);
 bool holds_have(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t block);

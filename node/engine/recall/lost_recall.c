@@ -11,8 +11,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define MARK_BIT   (1ull << 63)
-#define NOTE_BYTES (NODE_ID_BYTES + 8 + 4 + 8) /* node, block, index of the item in it, mark of the object's id */
+#define MARK_BIT (1ull << 63)
+/* Size of one noted item: node id, block number, index in the block, hash of the object's id. */
+#define NOTE_BYTES (NODE_ID_BYTES + 8 + 4 + 8)
 #define BLOCK_KEY  (NODE_ID_BYTES + 8)
 #define AGAIN_MS   60000 /* retry interval: other preconditions, such as the lost node's revocation, arrive through the mesh */
 
@@ -64,7 +65,7 @@ void lost_recall_note(struct buf *noted, const struct page_head *head, uint64_t 
 
 static int note_compare(const void *a, const void *b) { return memcmp(a, b, NOTE_BYTES); }
 
-/* Sends the statement to all partners that support it, because the block's readers are not known here. */
+/* Sends the recall message to all partners that support it, because the block's readers are not known here. */
 static enum err tell(struct engine *engine, struct store_batch *batch, struct bytes text) {
     struct buf agencies = {0};
     for (size_t i = 1; i < gossip_agency_count(engine->gossip); i++)
@@ -82,7 +83,7 @@ static enum err tell(struct engine *engine, struct store_batch *batch, struct by
     return err;
 }
 
-/* Several statements may wait for the same block. */
+/* Stores a recall message until its block is here. Several may wait for the same block. */
 static void waiting_put(struct engine *engine, struct store_batch *batch, const uint8_t *by, uint64_t seq,
                         const struct lost_recall *lost, uint64_t block, struct bytes text) {
     struct buf value = {0};
@@ -101,7 +102,7 @@ static void waiting_put(struct engine *engine, struct store_batch *batch, const 
     recalls_of(engine)->lost_due = true;
 }
 
-/* Recalls the marked items of one block. */
+/* Recalls the items selected in `recall` from one block of a lost node. */
 static enum err block_make(struct engine *engine, struct store_batch *batch, const uint8_t *node_id, const struct recall *recall,
                            enum recall_cause cause) {
     struct lost_recall lost = {.cause = cause};
@@ -157,7 +158,7 @@ void lost_recall_make(struct engine *engine, struct buf *noted, enum recall_caus
     buf_free(&object);
 }
 
-/* --- carrying out --- */
+/* --- carrying out recalls made on behalf of a lost node --- */
 
 void lost_recall_take(struct engine *engine, struct store_batch *batch, const struct statement_seen *seen) {
     struct lost_recall lost;
@@ -165,7 +166,7 @@ void lost_recall_take(struct engine *engine, struct store_batch *batch, const st
     struct gossip_log_view log;
     if (memcmp(seen->node_id, engine->node_id, NODE_ID_BYTES) == 0 || !text_read(&lost, &recall, seen->item->text)) return;
     /* The sender may only name nodes of its own agency. Its authority is checked later, once everything that arrived with the
-       statement is known. */
+       message is known. */
     if (!gossip_log_find(engine->gossip, lost.node_id, &log) || memcmp(log.agency_id, seen->agency_id, AGENCY_ID_BYTES) != 0) {
         engine->counters.blocks_bad++;
         return;
@@ -175,7 +176,7 @@ void lost_recall_take(struct engine *engine, struct store_batch *batch, const st
 
 struct looking {
     struct engine *engine;
-    struct store_batch *batch; /* set when a row was handled */
+    struct store_batch *batch; /* null until a stored recall was handled */
 };
 
 static void wait_for(struct engine *engine, const uint8_t *node_id, uint64_t block) {
@@ -193,7 +194,7 @@ void lost_recall_came(struct engine *engine, const struct page_head *head) {
             recalls_of(engine)->lost_due = true;
 }
 
-/* Has the block expired? Then it has nothing left to remove. recall_reads has left its entry in engine->scratch_entry. */
+/* Has the block whose entry is in engine->scratch_entry (put there by recall_reads) expired? Then it has nothing left to remove. */
 static bool over(const struct engine *engine) {
     struct entry entry;
     struct block_body body;
@@ -201,7 +202,7 @@ static bool over(const struct engine *engine) {
            block_body_read(&body, entry.body) == OK && body.expires_ms <= engine_wall_ms(engine);
 }
 
-/* Older rows have no entry number and end with the text. */
+/* Parses a stored recall message. Rows from older versions lack the trailing entry number; *seq is then 0. */
 static bool row_read(struct lost_recall *lost, struct recall *recall, uint64_t *seq, struct bytes value) {
     const size_t size = value.size > NODE_ID_BYTES + 8 ? value.size - NODE_ID_BYTES : 0;
     *seq = size > 0 ? get_be64(value.data + value.size - 8) : 0;

@@ -20,32 +20,33 @@
 #define LOST_RECALL_TYPE "comity-recall-lost"
 
 struct lost_recall {
-    uint8_t node_id[NODE_ID_BYTES]; /* of the lost node */
+    uint8_t node_id[NODE_ID_BYTES]; /* the lost node, which published the block */
     enum recall_cause cause;
-    struct bytes recall; /* as the body of a RECALL entry, without a replacement */
+    struct bytes recall; /* the block and items to recall, encoded like the body of a RECALL entry without a replacement block */
 };
 SCHEMA_FOR(lost_recall);
 
-/* --- the sending node --- */
+/* --- on the node that recalls on behalf of the lost node --- */
 
 /* Is this a node of this agency that can no longer recall anything itself? */
 bool lost_recall_of(const struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES]);
-/* Adds a lost node's item, which is in this node's pages, to `noted`. */
+/* Adds a stored item that a lost node of this agency published to `noted`, the list for lost_recall_make. */
 void lost_recall_note(struct buf *noted, const struct page_head *head, uint64_t cursor, uint64_t id_mark);
-/* Recalls all items in `noted`, and frees it. */
+/* Recalls the lost nodes' items that lost_recall_note collected in `noted`, and frees `noted`. */
 void lost_recall_make(struct engine *engine, struct buf *noted, enum recall_cause cause, struct bytes reason,
                       struct secrecy source);
-/* May this node's pages still contain items that are to be removed? */
+/* May the store still contain items that were recalled on behalf of a lost node? */
 bool lost_recall_waits(const struct engine *engine);
-/* Finds the block with this mark; false: there is none. */
+/* Maps `mark`, the local number given to a lost node's recalled block, back to node id and block number. False: it is unknown. */
 bool lost_recall_block(struct engine *engine, uint64_t mark, uint8_t node_id[static NODE_ID_BYTES], uint64_t *block);
 uint64_t lost_recall_mark(const struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t block);
 
-/* --- all nodes --- */
+/* --- on every node: carrying out recalls made on behalf of a lost node --- */
 
 enum err lost_recall_load(struct engine *engine) MUST_USE;
 void lost_recall_work(struct engine *engine);
-void lost_recall_came(struct engine *engine, const struct page_head *head); /* a block is being read */
+/* call when a received block is read: a recall may be waiting for it */
+void lost_recall_came(struct engine *engine, const struct page_head *head);
 statement_handler lost_recall_take;
 
 #endif

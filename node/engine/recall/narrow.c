@@ -15,9 +15,9 @@ static void name_of(char out[static STORE_META_KEY_BYTES_MAX + 1], uint64_t bloc
     snprintf(out, STORE_META_KEY_BYTES_MAX + 1, META_NARROWED "%016llx", (unsigned long long)block);
 }
 
-/* --- finding the narrowed versions --- */
+/* --- finding older versions that went to more agencies --- */
 
-/* An agency that is no longer pinned, or has no node left, does not count as left out by this publication. */
+/* Does the publication leave out this node's agency? One that is no longer pinned, or has no node left, does not count. */
 static bool leaves_out(const struct engine *engine, const struct publication *publication, const uint8_t *node_id) {
     for (size_t index = 1; index < gossip_agency_count(engine->gossip); index++) {
         const struct agency *agency = gossip_agency(engine->gossip, index);
@@ -42,7 +42,8 @@ static bool epoch_left_out(struct engine *engine, const struct publication *publ
     return left_out;
 }
 
-/* Caches the last result: consecutive objects usually come from a few blocks, and from even fewer epochs. */
+/* Did the block go to an agency that this publication leaves out? Caches the last result: consecutive objects usually come from a
+   few blocks, and from even fewer epochs. */
 static bool block_left_out(struct engine *engine, const struct publication *publication, uint64_t block) {
     struct narrowing *narrowing = narrowing_of(engine);
     struct block_body body;
@@ -79,10 +80,10 @@ void narrow_note(struct engine *engine, const struct publication *publication, c
     if (out->failed) engine_fail(engine, "out of memory for a publication");
 }
 
-/* --- recalling them --- */
+/* --- recalling the older versions --- */
 
-/* Keeps the older version from being republished with its file. The hash of the text is cleared, because a later version may send
-   the same text to other readers. */
+/* Keeps the older version from being republished when its source file is published again. The hash of the text is cleared, because
+   a later version may send the same text to other readers. */
 static void bar(struct engine *engine, struct buf *noted, uint64_t cursor) {
     struct item item;
     struct page_head head;
@@ -103,7 +104,7 @@ static void copies_add(struct engine *engine, struct recall_task *task, uint64_t
     struct buf id = {0};
     if (store_item(engine->store, cursor, &head, &item, &encoded) != OK) return;
     uint64_t modified_ms = item.modified_ms;
-    buf_put(&id, item.id); /* its page may leave the cache */
+    buf_put(&id, item.id); /* copy the id, because its page may leave the cache */
     if (id.failed || store_find_id_all(engine->store, bytes_of_buf(&id), &cursors, &count) != OK) task->failed = true;
     for (size_t i = 0; i < count && !task->failed; i++) {
         if (cursors[i] == cursor || !owed_is_copy(engine, cursors[i])) continue;

@@ -14,9 +14,9 @@ struct engine;
 struct publication;
 
 struct narrowing {
-    size_t blocks; /* blocks whose recalls are still to be made */
+    size_t blocks; /* number of blocks whose older object versions are still to be recalled */
     uint64_t block;
-    struct recall_task task; /* the task for `block` */
+    struct recall_task task; /* recalls the older versions of the objects in `block` */
     /* The cached last result: did the epoch of this node's block include a reader that the publication leaves out? */
     uint64_t asked_block, asked_epoch;
     uint8_t asked_audience[HASH_BYTES];
@@ -26,11 +26,12 @@ MODULE_STATE(narrowing);
 
 enum err narrow_load(struct engine *engine) MUST_USE;
 void narrow_free(struct engine *engine);
-/* Called when the item that was looked up last (publisher_find) has been added to a block of this publication. Appends the cursors
-   of the older versions that the item narrows to `out`, 8 bytes each. `flags`: CONTROL_ITEM_ bits. */
+/* Called when the item that was looked up last (publisher_find) has been added to a block of this publication. Appends the store
+   positions of its older versions that went to agencies now left out to `out`, 8 bytes each. `flags`: CONTROL_ITEM_ bits. */
 void narrow_note(struct engine *engine, const struct publication *publication, const struct item *item, unsigned flags,
                  struct buf *out);
-/* Adds `narrowed` to the batch that stores this node's block with the newer versions. */
+/* Saves `narrowed`, the positions of older versions to recall, in the batch that stores this node's block with the newer
+   versions. */
 void narrow_keep(struct engine *engine, struct store_batch *batch, uint64_t block, struct bytes narrowed);
 void narrow_pump(struct engine *engine);
 

@@ -13,7 +13,7 @@ struct store_batch;
 
 struct object_notice {
     struct bytes id;
-    uint8_t agency_id[AGENCY_ID_BYTES]; /* the author */
+    uint8_t agency_id[AGENCY_ID_BYTES]; /* the object's author */
     enum recall_cause cause;
     uint64_t time_ms;
     struct bytes reason; /* empty for an erasure: the reason may name the person whose data was erased */
@@ -24,7 +24,8 @@ enum err notices_load(struct engine *engine) MUST_USE;
 /* Stores a recall notice that has arrived. */
 void notices_take(struct engine *engine, struct store_batch *batch, const struct page_head *head,
                   const struct recall_notice *notice);
-/* Finds the newest notice about this object; false: there is none. Views are valid until the next notice arrives. */
+/* Finds the newest recall notice about this object; false: there is none. The pointers in `out` are valid until the next notice
+   arrives. */
 bool notices_find(const struct engine *engine, struct bytes id, struct object_notice *out);
 
 #endif

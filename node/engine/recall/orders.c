@@ -10,7 +10,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define LATE_MS   (10ull * 60 * 1000) /* a node that has not carried out an order by then is reported */
+#define LATE_MS   (10ull * 60 * 1000) /* a node that has not carried out a recall order after this long is reported */
 #define IN_ONE_GO 64
 
 struct order {
@@ -55,7 +55,8 @@ static bool over(const void *context, struct bytes value) {
     struct order order;
     (void)context;
     (void)value;
-    return !order_read(&order, value) || order.done.size > 0; /* the oldest first */
+    /* any order that some node has carried out may go; the oldest is dropped first */
+    return !order_read(&order, value) || order.done.size > 0;
 }
 
 static enum err keep(struct engine *engine, struct store_batch *batch, size_t at, const struct order *order) {
@@ -85,7 +86,7 @@ void orders_give(struct engine *engine, struct store_batch *batch, struct bytes 
         engine_notice(engine, "a recall was not sent to this agency's other nodes: recall the object there as well");
 }
 
-/* Format: modified (8 bytes), size of the id (2), id. */
+/* Appends an object to be recalled to `objects`: modification time (8 bytes), size of the id (2), id. */
 void orders_note(struct buf *objects, const struct item *item) {
     buf_put_u64(objects, item->modified_ms);
     buf_put_u16(objects, (uint16_t)item->id.size);
@@ -151,7 +152,7 @@ static enum err copies_add(struct engine *engine, const struct order *order, str
     return err;
 }
 
-/* True: this node has no copy left that the order covers. */
+/* Starts recalling this node's copies of the ordered object. True: no copy that the order covers is left. */
 static bool carry_out(struct engine *engine, const struct order *order) {
     struct recalls *recalls = recalls_of(engine);
     struct recall_task task = {.cause = order->cause == RECALL_BY_ERASURE ? RECALL_BY_ERASURE : RECALL_BY_AUTHOR};
@@ -208,7 +209,7 @@ bool orders_missing(const struct engine *engine, struct bytes object_id, order_m
     return true;
 }
 
-/* Reports one matter for each node, however many objects it still has to recall. */
+/* Reports one open matter for each node that is late with recall orders, however many objects it still has to recall. */
 void orders_matters(struct engine *engine, const struct matter_visitor *visitor) {
     const struct agency *own = gossip_agency(engine->gossip, 0);
     const struct records *records = orders(engine);

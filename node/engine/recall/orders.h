@@ -8,31 +8,32 @@
 #include "node/engine/objects/recall_text.h"
 #include "node/store/store.h"
 
-#define ORDERS_KEPT_MS (75ull * 24 * 3600 * 1000) /* a node that was offline for longer must be set up again */
+/* how long recall orders are kept; a node that was offline for longer must be set up again */
+#define ORDERS_KEPT_MS (75ull * 24 * 3600 * 1000)
 
 struct engine;
 struct item;
 struct matter_visitor;
 
-/* Orders the recall of the object's versions up to `modified_ms`. Does nothing if such an order exists or the agency has no other
-   node. */
+/* Tells this agency's other nodes to recall the object's versions up to `modified_ms`. Does nothing if such an order exists or the
+   agency has no other node. */
 void orders_give(struct engine *engine, struct store_batch *batch, struct bytes object_id, uint64_t modified_ms,
                  enum recall_cause cause, struct bytes reason);
 
-/* The same for objects that other nodes published. orders_note collects them one by one. orders_give_noted gives all the orders in
-   a commit of its own, and frees `objects`. */
+/* To have other nodes of this agency recall objects that they published, collect the objects one by one with orders_note.
+   orders_give_noted then issues all the recall orders in a commit of its own, and frees `objects`. */
 void orders_note(struct buf *objects, const struct item *item);
 void orders_give_noted(struct engine *engine, struct buf *objects, enum recall_cause cause, struct bytes reason);
-bool orders_wanted(const struct engine *engine); /* is there another node? */
+bool orders_wanted(const struct engine *engine); /* does this agency have another node to send recall orders to? */
 enum err orders_load(struct engine *engine) MUST_USE;
 
 typedef void order_visit(void *context, struct bytes value, struct bytes essence);
 void orders_each(const struct engine *engine, order_visit *visit, void *context);
 enum err order_take(struct engine *engine, struct store_batch *batch, struct bytes value) MUST_USE;
 
-/* Carries out the orders that are due. False: some are still in progress. */
+/* Carries out the pending recall orders from this agency's other nodes. False: some are still in progress. */
 bool orders_pump(struct engine *engine);
-/* Visits every node of this agency that has not yet carried out the order for this object. False: there is no such order. */
+/* Visits every node of this agency that has not yet carried out the order to recall this object. False: there is no such order. */
 typedef void order_missing(void *context, const uint8_t *node_id);
 bool orders_missing(const struct engine *engine, struct bytes object_id, order_missing *visit, void *context);
 void orders_matters(struct engine *engine, const struct matter_visitor *visitor);

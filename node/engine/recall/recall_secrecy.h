@@ -1,5 +1,5 @@
-/* recall_secrecy: the secrecy of the objects that this node recalled, which outlives them. It decides who sees a recall's reason,
-   readers and receipts. A lost node's block is named by its mark (lost_recall.h). */
+/* recall_secrecy: the access restrictions of the objects that this node recalled, kept after the objects are gone. They decide who
+   sees a recall's reason, readers and receipts. A lost node's block is named by a local number (lost_recall.h). */
 #ifndef NODE_RECALL_SECRECY_H
 #define NODE_RECALL_SECRECY_H
 
@@ -8,11 +8,12 @@
 
 struct engine;
 
-/* Adds `source` to the secrecy of the block's recall. */
+/* Adds the access restrictions in `source` to those stored for the block's recall. */
 void recall_secrecy_keep(struct engine *engine, struct store_batch *batch, uint64_t block, struct secrecy source);
-/* Returns the secrecy of a block's recall; unknown if an earlier release made the recall. */
+/* Returns the access restrictions of a block's recall; secrecy_unknown() if an earlier release made the recall. */
 struct secrecy recall_secrecy(struct engine *engine, uint64_t block);
-/* The combined secrecy of all versions of this agency's object, whether they are stored or were recalled by this node. */
+/* The combined access restrictions of all versions of this agency's object, whether they are stored or were recalled by this
+   node. */
 struct secrecy recall_secrecy_of_id(struct engine *engine, struct bytes id);
 
 /* A node got an object of the recalled block from `via`. Must its name be left out, because it may be a fellow member of a hidden

@@ -35,27 +35,28 @@
 #include "node/engine/runtime/state.h"
 #include "node/control/secrecy.h"
 
-#define RECALL_IDS_MAX   4096  /* objects in one request */
-#define RECALL_ROUND_MS  500   /* delay from the first removal to the erase round */
-#define RECALL_AGAIN_MS  60000 /* delay before a retry of an erase round that could not rewrite all files */
-#define RECALLS_LEFT_MAX 64    /* tasks whose clients disconnected */
-#define EXPIRY_PAGES_MAX 128   /* pages checked in one pass */
+#define RECALL_IDS_MAX   4096  /* most objects in one recall request */
+#define RECALL_ROUND_MS  500   /* delay from the first removal of an object until the store's files are rewritten to erase it */
+#define RECALL_AGAIN_MS  60000 /* delay before erasure is retried if not all store files could be rewritten */
+#define RECALLS_LEFT_MAX 64    /* most recalls that may continue after their clients disconnected */
+#define EXPIRY_PAGES_MAX 128   /* most pages checked for expired objects in one pass */
 
 struct engine;
 struct client;
 struct frame;
 
-/* A recalled block in progress. It is "noted" until its entry is stored, and "withdrawn" until the erase round has finished. */
+/* A block whose recall is being carried out: first the RECALL entry is stored, then the items are removed from the pages
+   (withdrawn), then they are erased from all files. */
 struct recall_waiting {
     uint8_t node_id[NODE_ID_BYTES];
-    uint64_t block, replacement; /* 0: none */
-    uint64_t ticket;             /* of the entry's commit; 0: stored */
-    uint64_t dated_ms;           /* the entry's date, if it was in the future; 0: the core knows of the recall */
-    uint64_t look_ms, pause_ms;  /* if future-dated: the time of the next check (monotonic), and the current interval */
-    bool traced;                 /* if future-dated: the positions of the replacement's items are recorded */
-    bool came;                   /* the block has just got its pages, which may not be on disk yet */
+    uint64_t block, replacement; /* the recalled block, and the block that republishes its remaining items (0: none) */
+    uint64_t ticket;             /* id of the commit that stores the RECALL entry; 0: it is stored */
+    uint64_t dated_ms;           /* the RECALL entry's date, if it was in the future; 0: the gossip core knows of the recall */
+    uint64_t look_ms, pause_ms;  /* for a future-dated recall: monotonic time of the next check, and the current interval */
+    bool traced;                 /* for a future-dated recall: the positions of the items that remain are recorded */
+    bool came;                   /* the block's items have just been stored, and may not be on disk yet */
     bool withdrawn;
-    bool begun; /* its erase round has begun, or nothing has to be erased */
+    bool begun; /* erasure from the store's files has begun, or nothing has to be erased */
     uint64_t round;
 };
 
@@ -68,10 +69,10 @@ struct recall_task {
     bool active;
     enum recall_cause cause;
     struct buf reason;
-    struct secrecy source; /* the combined secrecy of its items: the reason may mention any of them */
+    struct secrecy source; /* combined access restrictions of the items, as the reason may mention any of them */
     struct recall_item *items;
     size_t item_count, item_capacity, at;
-    size_t sorted; /* number of items that are sorted */
+    size_t sorted; /* number of entries of `items` that are already sorted */
     bool failed;   /* some block could not be recalled */
     uint64_t objects, last_seq;
     uint64_t tag; /* tag of the waiting client's request */
@@ -82,68 +83,69 @@ CLIENT_STATE(recall_task);
 struct receipt {
     enum recall_state state;
     uint64_t count, withdrawn_ms, erased_ms;
-    uint8_t via[AGENCY_ID_BYTES]; /* in a relayed receipt: the agency that passed the object on */
+    uint8_t via[AGENCY_ID_BYTES]; /* if the reader got the object second-hand: the agency that forwarded it */
 };
 SCHEMA_FOR(receipt);
 
 /* A block that this node recalled and that some reader may not have erased yet. */
 struct recall_due {
-    uint64_t block, noted_ms, said_ms; /* said_ms: when it was last reported as overdue; 0: never */
-    uint32_t waiting;                  /* readers that are pinned, not revoked, and not known to have erased it */
-    uint64_t look_ms;                  /* monotonic time of the next check; 0: at its regular turn, within minutes */
-    bool before;                       /* recalled before this start: its completion is not reported */
+    uint64_t block, noted_ms, said_ms; /* said_ms: when the recall was last reported as overdue; 0: never */
+    uint32_t waiting;                  /* number of pinned, unrevoked readers not known to have erased the block */
+    uint64_t look_ms;                  /* monotonic time of the next check for receipts; 0: at the next periodic check */
+    bool before;                       /* the recall predates this start of the node, so its completion is not reported */
 };
-#define RECALL_DUE_MAX    65536 /* blocks that are tracked; only `comity recall status` reports on further ones */
+/* most unconfirmed recalled blocks that are tracked; only `comity recall status` shows further ones */
+#define RECALL_DUE_MAX    65536
 #define RECALL_OVERDUE_MS (24ull * 3600 * 1000)
 static inline bool recall_overdue(const struct recall_due *due, uint64_t now_ms) {
     return due->waiting > 0 && now_ms >= due->noted_ms + RECALL_OVERDUE_MS;
 }
 
 struct recalls {
-    struct recall_due *due; /* in the order in which they were added */
+    struct recall_due *due; /* this node's recalled blocks that still lack receipts, oldest first */
     size_t due_count, due_capacity, due_at;
     uint64_t due_next_ms;       /* no later than the earliest look_ms in `due`; UINT64_MAX: none is set */
-    uint64_t due_look_ms;       /* monotonic time of the next periodic check, which needs no receipt */
+    uint64_t due_look_ms;       /* monotonic time of the next periodic check of `due`, which runs even if no receipt arrives */
     struct returning returning; /* returning.h: recalled objects that are not republished automatically */
     struct recall_waiting *waiting;
     size_t count, capacity;
     bool writing; /* a commit is changing pages; only one runs at a time, so that no page is changed twice from the same state */
     uint64_t ticket, tickets;
-    uint64_t round_due_ms;     /* 0: nothing to erase */
-    uint64_t expired_until_ms; /* everything that was due before this time has been checked */
+    uint64_t round_due_ms;     /* monotonic time at which removed objects are next erased from the files; 0: nothing to erase */
+    uint64_t expired_until_ms; /* all objects that expired before this time have been checked */
     uint64_t sweep_due_ms;     /* time of the next expiry sweep */
     uint64_t items_expired;
-    /* The last RECALL entry made here. The next recall waits until it is stored, because both may change the same pages. */
+    /* Number of this node's last RECALL entry. The next recall waits until it is stored, because both may change the same pages. */
     uint64_t made_seq;
-    struct recall_task expired;                /* this node's expired objects */
+    struct recall_task expired;                /* the task that recalls this node's expired objects */
     struct recall_task left[RECALLS_LEFT_MAX]; /* tasks whose clients disconnected; they are still completed */
     size_t left_count;
     struct records orders;  /* orders.h: objects that the other nodes of this agency must recall too */
-    bool orders_due;        /* some orders may not have been carried out here yet */
-    bool orders_told;       /* the orders changed, and must be sent to the other nodes */
+    bool orders_due;        /* some recall orders from the agency's other nodes may still be pending here */
+    bool orders_told;       /* the recall orders changed, and must be sent to the agency's other nodes */
     struct records holds;   /* holds.h: objects that a court has ordered this node to keep */
-    struct records notices; /* notices.h */
-    struct buf keeping;     /* the items on hold that are being removed from the pages now */
-    /* lost_recall.h: */
-    bool lost_due;          /* there may be items to remove */
-    struct buf lost_blocks; /* awaited blocks with items to remove: node (16 bytes), block (8) */
-    uint64_t lost_again_ms; /* when to check those blocks again even if none has arrived */
+    struct records notices; /* notices.h: who recalled which object, when and why */
+    struct buf keeping;     /* items under a legal hold that are being removed from the pages now */
+    bool lost_due;          /* items recalled on behalf of a lost node may be waiting for removal (lost_recall.h) */
+    struct buf lost_blocks; /* lost nodes' recalled blocks that have not arrived yet: node id (16 bytes), block (8) */
+    uint64_t lost_again_ms; /* when to check `lost_blocks` again even if none has arrived */
 };
 MODULE_STATE(recalls);
 
 /* --- recall_entry.c --- */
-enum err recalls_load(struct engine *engine) MUST_USE; /* at startup, once the logs are in the core */
-/* Reports a log's recalls to the core again. The core forgot the log, and the log's agency is now pinned again. */
+enum err recalls_load(struct engine *engine) MUST_USE; /* call at startup, once the gossip core has loaded the logs */
+/* Reports a node's stored recalls to the gossip core again. Needed when its agency is pinned again, after the core forgot its
+   log. */
 enum err recalls_load_again(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES]) MUST_USE;
 void recalls_free(struct engine *engine);
 /* Tells the core that this node removed a block on its own, before the author's expiry date, and so lacks the block. Must not be
    called from within a step of the core. */
 void recall_ended_tell(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t block);
-/* The block is withdrawn with the current commit: records it as erased after the next erase round. */
+/* For a block whose items the current commit removes: records it as erased once the store's files have been rewritten. */
 void recall_await_erased(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t block);
 /* Records a RECALL entry that is being stored with this batch and ticket. */
 void recall_entry(struct engine *engine, struct store_batch *batch, const struct entry *entry, uint64_t ticket);
-/* Must this future-dated recall still wait? It waits for its date, or for a notice that confirms that the author intended it.
+/* Must this future-dated recall still wait? It waits for its date, or for a message that confirms that the author intended it.
    PROTOCOL.md 5.6 */
 bool recall_waits(struct engine *engine, struct recall_waiting *waiting);
 void recall_truncate(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq);
@@ -152,52 +154,54 @@ void recall_truncate(struct engine *engine, struct store_batch *batch, const uin
    recall that arrives together with the epoch does not wait for that. Leaves the block's entry in engine->scratch_entry. */
 enum ours recall_reads(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t block);
 
-/* `first` is the first item of a block that is being read. If it is the notice of a replacement whose items are already stored
-   here, records an alias in the batch and returns true. The block then gets no pages, and *holder is the block whose pages contain
-   its items. */
+/* After a partial recall, the author republishes the remaining items in a new block that begins with a recall notice. If `first`,
+   the first item of the block being read, is such a notice and those items are already stored here, records an alias in the batch
+   and returns true. The block then gets no pages, and *holder is the block whose pages contain its items. */
 bool recall_alias(struct engine *engine, struct store_batch *batch, const struct page_head *head, struct bytes first,
                   uint64_t *holder);
-/* Called when a block gets its pages. Its recall may be waiting for its date, and its replacement may have arrived first. */
+/* Called when a block's items are stored. A future-dated recall may be waiting for the block, and the block that replaces it may
+   have arrived first. */
 void recall_came(struct engine *engine, const struct page_head *head);
-/* Has this replacement arrived too early to be read? True while recalls are in progress that will record the position of the block
-   that it replaces. `first`: as for recall_alias. */
+/* Has a block that republishes the rest of a recalled block arrived too early to be read? True while recalls are in progress that
+   will record where the old block's items are. `first`: the new block's first item. */
 bool recall_early(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq, struct bytes first);
-/* Called while the block at `place` is withdrawn: records the positions of the remaining items for its replacement. The replacement
-   may itself be recalled before its payload arrives, and then the payload never arrives. */
+/* Called while recalled items are removed from the block at `place`: records where the remaining items are, for the new block that
+   republishes them. That block may itself be recalled before its payload arrives, and then the payload never arrives. */
 void recall_alias_ahead(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES],
                         const struct recall_place *place, const struct recall *recall);
 
 /* --- withdraw.c --- */
-/* Removes the holder's marked items from its pages and from the index. Returns the number of items removed. */
+/* Removes the items selected in `marked` from the pages at `place` and from the index. Returns the number of items removed. */
 size_t withdraw_items(struct engine *engine, struct store_batch *batch, const struct recall_place *place,
                       const struct recall *marked, enum tombstone_cause cause);
-/* Erases the payload and subtracts it from the counters. */
+/* Erases the encrypted payload of block `seq` and subtracts it from the counters. */
 void withdraw_payload(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq);
-void withdraw_stored(struct engine *engine, uint64_t ticket); /* a commit has completed */
+void withdraw_stored(struct engine *engine, uint64_t ticket); /* call when the commit `ticket` has completed */
 void withdraw_pump(struct engine *engine);                    /* continues all pending withdrawals and erasures */
 /* Do the pages still contain anything that this node recalled? */
 bool withdraw_waits(const struct engine *engine);
-/* Erases the block's payload, which could bring the marked items back, and never accepts it again, as if the author had recalled
-   them. No other node is told. Does the same for the block's replacements. */
+/* Erases the block's payload, from which the items selected in `marked` could be restored, and never accepts it again, as if the
+   author had recalled them. No other node is told. Also does this for later blocks that republish the block's items. */
 void withdraw_bar(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES],
                   const uint8_t agency_id[static AGENCY_ID_BYTES], uint64_t block, const struct recall *marked);
-/* Removes the marked items at the request of another node of their author's agency (lost_recall.h), and sends receipts. False: the
-   items are not here. */
+/* Removes the items selected in `recall` at the request of another node of their author's agency (lost_recall.h), and sends
+   receipts. False: the items are not here. */
 bool withdraw_for(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES],
                   const uint8_t agency_id[static AGENCY_ID_BYTES], const struct recall *recall, enum recall_cause cause) MUST_USE;
-/* Builds the statement for a receipt. The caller fills in the recipients. */
+/* Builds the control message that carries a recall receipt. The caller fills in the recipients. */
 struct statement recall_receipt_statement(const struct recall_receipt *receipt);
-/* Sends the receipt of a node that holds no item of a lost node's block. */
+/* Answers a recall made on behalf of a lost node with a receipt that says that this node holds none of the block's items. */
 void withdraw_none(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES],
                    const uint8_t agency_id[static AGENCY_ID_BYTES], uint64_t block);
-/* Follows the author's own recalls, and changes `recall` to the block that now carries the marked items. False: none of them is
-   left. */
+/* Partial recalls move a block's remaining items to a new block. Follows these moves, and updates `recall` to the block that now
+   carries its items. False: none of them is left. */
 bool withdraw_today(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], struct recall *recall);
 /* Commits a batch that changes pages. No other commit may change pages until this one has completed. */
 void withdraw_commit(struct engine *engine, struct store_batch *batch);
 
-/* --- relayed_receipts.c: objects of other authors that `via` had passed on in a recalled block --- */
-/* Called before the marked items are removed from the pages of `place`. Their authors get "withdrawn" now and "erased" later. */
+/* --- relayed_receipts.c: receipts to the original authors of objects that agency `via` forwarded in a block now recalled --- */
+/* Called before the forwarded items selected in `marked` are removed from the pages at `place`. Sends their authors a "withdrawn"
+   receipt; the "erased" receipt follows later. */
 void relayed_receipt_withdrawn(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES],
                                uint64_t block, const uint8_t via[static AGENCY_ID_BYTES], const struct recall_place *place,
                                const struct recall *marked);
@@ -205,9 +209,11 @@ void relayed_receipt_erased(struct engine *engine, struct store_batch *batch, co
                             uint64_t block, const uint8_t via[static AGENCY_ID_BYTES]);
 
 /* --- recall_make.c --- */
-enum err recall_task_add(struct engine *engine, struct recall_task *task, uint64_t cursor) MUST_USE; /* adds an item of this node */
+/* Adds this node's item at store position `cursor` to the items that the task recalls. */
+enum err recall_task_add(struct engine *engine, struct recall_task *task, uint64_t cursor) MUST_USE;
 void recall_task_go_on(struct engine *engine, struct recall_task *task);
-bool recall_task_done(const struct engine *engine, const struct recall_task *task); /* all its entries are stored */
+/* True once all of the task's RECALL entries are stored. */
+bool recall_task_done(const struct engine *engine, const struct recall_task *task);
 void recall_task_free(struct recall_task *task);
 
 /* --- recall_ask.c --- */
@@ -219,7 +225,7 @@ void recall_ask_pump(struct engine *engine);
 
 /* --- recall_receipt.c --- */
 void recall_receipt_take(struct engine *engine, struct store_batch *batch, const struct statement_seen *seen);
-/* Visits each node that this block was sealed to, except this node, with its receipt. */
+/* Called for each recipient node of a recalled block, except this node, with that node's receipt. */
 typedef void recall_reader(void *context, uint64_t block, const uint8_t *node_id, const struct receipt *receipt);
 void recall_readers(struct engine *engine, uint64_t block, recall_reader *visit, void *context);
 /* Visits the nodes that reported getting an object of this block from one of its readers. Nodes that sent no receipt are unknown
@@ -228,9 +234,9 @@ void recall_thirds(struct engine *engine, uint64_t block, recall_reader *visit, 
 
 /* --- recall_due.c: this node's recalls that some reader has not answered yet --- */
 void recall_due_add(struct engine *engine, uint64_t block, uint64_t noted_ms, bool before);
-void recall_due_again(struct engine *engine, uint64_t block); /* a receipt has arrived */
+void recall_due_again(struct engine *engine, uint64_t block); /* call when a receipt for the block has arrived */
 void recall_due_pump(struct engine *engine);
-/* The numbers of blocks that wait for a reader, of those that have waited for a day, and of missing receipts. */
+/* Counts of recalled blocks that still lack a receipt, of those overdue by a day, and of the missing receipts. */
 struct recall_dues {
     uint64_t waiting, overdue, receipts;
 };
@@ -240,10 +246,12 @@ struct recall_dues recall_due_count(const struct engine *engine);
 void expiry_pump(struct engine *engine);
 
 /* --- retention.c --- */
-/* For a received block whose items are in the holder's pages: schedules its payload for erasure when the first item expires. */
+/* For a received block whose items are stored in the pages of block `holder`: schedules its payload for erasure when the first item
+   expires. */
 void retention_alias(struct engine *engine, struct store_batch *batch, const struct page_head *head, uint64_t holder,
                      const struct block *block);
-/* Erases a payload that is due. If this node's policy ended it before its author's expiry date, it is never accepted again. */
+/* Erases a block's payload whose retention time is over. If this node's policy ended it before its author's expiry date, it is
+   never accepted again. */
 void retention_payload(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq,
                        uint64_t now_ms);
 /* At startup: if the retention limits in the policy file changed since the last start, schedules other agencies' pages for a

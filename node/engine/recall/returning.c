@@ -47,7 +47,7 @@ void returning_free(struct engine *engine) {
 
 /* --- the content of an item --- */
 
-/* Never returns zero, which marks a free slot. */
+/* Returns the keyed hash of an object id. Never zero, which marks a free slot. */
 static uint64_t mark_of(const struct engine *engine, struct bytes id) {
     uint64_t mark = store_id_mark(engine->store, id);
     return mark ? mark : 1;
@@ -90,7 +90,7 @@ void returning_bar(struct engine *engine, struct store_batch *batch, const struc
         row.modified_ms = cursor_u64(&walk);
         row.said = cursor_u64(&walk);
         const struct returning_row *before = returning->count > 0 ? place_of(returning, row.mark) : NULL;
-        /* Of several versions the newest counts. */
+        /* If several versions of the object were recalled, keep the record of the newest. */
         if (!before || !before->barred || before->modified_ms <= row.modified_ms) keep(engine, batch, &row);
     }
 }

@@ -19,27 +19,28 @@
 struct engine;
 
 struct returning_row {
-    uint64_t mark; /* 0: free */
+    uint64_t mark; /* keyed hash of the object's id; 0: free slot */
     uint64_t modified_ms, said;
     bool barred;
 };
 
 struct returning {
-    struct returning_row *rows; /* hash table by mark, with linear probing; the capacity is a power of two */
+    /* hash table of recalled objects, keyed by `mark`, with linear probing; the capacity is a power of two */
+    struct returning_row *rows;
     size_t count, capacity;
 };
 
-enum err returning_load(struct engine *engine) MUST_USE; /* once the store is open */
+enum err returning_load(struct engine *engine) MUST_USE; /* call once the store is open */
 void returning_free(struct engine *engine);
 
-/* Adds an item of this node to `items` when somebody has asked for its recall. Pass `items` to returning_bar when the recall is
-   made. */
+/* Adds an item of this node to `items` when somebody has asked for its recall. When the recall is made, pass `items` to
+   returning_bar, which keeps them from being republished automatically. */
 void returning_note(const struct engine *engine, struct buf *items, const struct item *item);
 void returning_bar(struct engine *engine, struct store_batch *batch, const struct buf *items);
-void returning_keep(struct engine *engine, struct buf *items); /* returning_bar in a commit of its own; frees `items` */
+void returning_keep(struct engine *engine, struct buf *items); /* Calls returning_bar in a commit of its own, and frees `items`. */
 /* Was this object recalled, and does this item contain nothing newer? `flags`: CONTROL_ITEM_ bits. */
 bool returning_barred(const struct engine *engine, const struct item *item, unsigned flags);
-/* Lifts the bar: the object is being published again on purpose. */
+/* Allows a recalled object to be published again, because a user asked for that explicitly. */
 void returning_lift(struct engine *engine, struct bytes id);
 
 #endif

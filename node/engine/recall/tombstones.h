@@ -26,10 +26,11 @@
 #include "node/engine/runtime/state.h"
 #include "node/control/scope.h"
 
-#define TOMBSTONE_DAY_MS   (24ull * 3600 * 1000)
-#define TOMBSTONE_KEEP_MS  (30 * TOMBSTONE_DAY_MS)
-#define TOMBSTONE_WAIT_MS  (90 * TOMBSTONE_DAY_MS)
-#define TOMBSTONE_ROWS_MAX 2000000 /* about 400 MB; older rows are deleted, and consumers that missed them start over */
+#define TOMBSTONE_DAY_MS  (24ull * 3600 * 1000)
+#define TOMBSTONE_KEEP_MS (30 * TOMBSTONE_DAY_MS)
+#define TOMBSTONE_WAIT_MS (90 * TOMBSTONE_DAY_MS)
+/* most withdrawal records (about 400 MB); consumers that missed deleted ones must resynchronise */
+#define TOMBSTONE_ROWS_MAX 2000000
 
 struct engine;
 struct permit;
@@ -37,30 +38,31 @@ struct permit;
 /* The reason for a withdrawal. The numbers are stored. */
 enum tombstone_cause {
     TOMBSTONE_RECALL = 1,    /* its author recalled it */
-    TOMBSTONE_EXPIRY = 2,    /* valid_until, or the time for which it may be kept, has passed */
+    TOMBSTONE_EXPIRY = 2,    /* its valid_until or retain_until time has passed */
     TOMBSTONE_RETENTION = 3, /* this node's retention limit has passed */
     TOMBSTONE_ERASURE = 4,   /* erased here, as the law demands */
-    TOMBSTONE_GROUP = 5,     /* its group has ended */
-    TOMBSTONE_NEWER = 6,     /* never stored in a row: the newest version is not for a consumer that got the previous one */
-    TOMBSTONE_REVOKED = 7,   /* its author's node was revoked, and wrote it after the cut */
+    TOMBSTONE_GROUP = 5,     /* the group that the object was published to has ended */
+    TOMBSTONE_NEWER = 6,     /* a newer version exists that this consumer may not have; reported, but never stored */
+    TOMBSTONE_REVOKED = 7,   /* a revoked node wrote the object after its last valid entry */
     TOMBSTONE_CAUSE_END = 8
 };
 /* "recall", "expiry", "retention", "erasure", "group", "newer", "revoked"; null for an unknown number. */
 const char *tombstone_cause_name(enum tombstone_cause cause);
 
-#define TOMBSTONE_ASSERTED (1u << 15) /* flag in `asserted`: the search was done; no exit uses this bit */
+/* flag in tombstone_row.asserted: the field was computed; no enum policy_exit uses this bit */
+#define TOMBSTONE_ASSERTED (1u << 15)
 struct tombstone_row {
     uint64_t number;
-    uint64_t cursor; /* of the item: a consumer that never reached this cursor did not see it */
+    uint64_t cursor; /* the item's store position: a consumer that never reached it did not see the item */
     uint64_t time_ms;
-    unsigned exits;    /* bit n: enum policy_exit n was allowed to show it */
-    unsigned asserted; /* bit n: exit n may also show a matching object of another agency (asserted.h) */
+    unsigned exits;    /* bit n: output channel n (enum policy_exit) was allowed to show the object */
+    unsigned asserted; /* bit n: output channel n may still show a matching object of another agency (asserted.h) */
     enum tombstone_cause cause;
     enum tlp tlp;
     uint8_t author[AGENCY_ID_BYTES];
-    bool grouped; /* it was published to `group` */
+    bool grouped; /* the object was published to `group` */
     uint8_t group[HASH_BYTES];
-    bool of_event; /* it was converted from an attribute of the MISP event `event` */
+    bool of_event; /* the object was converted from an attribute of the MISP event `event` */
     uint8_t event[UUID_BYTES];
     char type[ITEM_TYPE_BYTES_MAX + 1];
     char id[ITEM_ID_BYTES_MAX + 1];
@@ -70,82 +72,91 @@ struct tombstone_row {
 struct tombstone_cut {
     bool active;
     uint8_t node_id[NODE_ID_BYTES];
-    uint64_t after, until; /* covers the entries after `after`, up to `until`; later ones were already reported */
-    uint64_t since_ms;     /* as in struct tombstone_cut_known */
-    uint64_t cursor;       /* position of the scan */
+    uint64_t after, until; /* withdraws the log entries after `after`, up to `until`; later ones were already reported */
+    uint64_t since_ms;     /* if not 0, only entries dated from this time on are withdrawn */
+    uint64_t cursor;       /* store position that the scan has reached */
 };
 
-/* The engine's state of the withdrawal list. */
+/* The engine's state of the withdrawal list, which tells consumers such as feeds and hooks which objects were removed. */
 struct tombstones {
     uint64_t first;   /* number of the oldest row that is kept; last + 1 when none is */
     uint64_t last;    /* number of the newest row on disk */
     uint64_t next;    /* number of the next row to be added */
     struct buf rows;  /* rows that are not in a batch yet */
-    unsigned decided; /* bit n: the cached policy decision for exit n; its inputs follow */
+    unsigned decided; /* cached policy result: bit n is set if output channel n may show an object like decision_* */
     bool decision_set, decision_foreign;
     enum tlp decision_tlp;
     uint8_t decision_marks[256];
     size_t decision_marks_bytes;
     struct tombstone_cut cut;
-    /* Wall clock: the next search for old rows. It runs once a day, so that files are not rewritten every minute. */
+    /* Wall time of the next search for old withdrawal records. It runs once a day, so that files are not rewritten every minute. */
     uint64_t prune_due_ms;
-    uint64_t cuts_told, cuts_due_ms;  /* a checksum of all reported revocations; the time of its next check */
-    uint64_t fences[POLICY_EXIT_END]; /* the number of each exit's newest fence; 0: none. A fence counts once it is on disk */
-    struct buf terms;                 /* visibility.c: the terms when consumers were last notified; empty: never */
-    struct buf awaited;               /* visibility.c: ids of 32 bytes, one after the other */
+    uint64_t cuts_told, cuts_due_ms; /* checksum of the node revocations reported to consumers; when to compare it next */
+    /* For each output channel, the newest row number before which consumers must resynchronise; 0: none. It counts once it is on
+       disk. */
+    uint64_t fences[POLICY_EXIT_END];
+    /* the settings that decide what is shown, as of the last notice to consumers; empty: none yet */
+    struct buf terms;
+    struct buf awaited; /* concatenated 32-byte ids of unpinned agencies and unknown groups whose objects wait here */
     bool terms_read;
     uint64_t terms_due_ms;
 };
 MODULE_STATE(tombstones);
 
-enum err tombstones_load(struct engine *engine) MUST_USE; /* once the store is open */
+enum err tombstones_load(struct engine *engine) MUST_USE; /* call once the store is open */
 void tombstones_free(struct engine *engine);
 /* Starts a new *life* of the store: a new range of row numbers. Needed when the store is a copy that continues on its own, or
-   belongs to an additional node, because it then assigns cursors that another store assigned to other objects. Positions from
+   belongs to an additional node, because it then assigns positions that another store assigned to other objects. Positions from
    elsewhere are invalid, and consumers that present one are told to start over. */
 void tombstones_anew(struct engine *engine, struct store_batch *batch);
-/* Do positions identify their node? Those of an agency's first node need not. */
+/* Do the positions given to consumers identify the node that issued them? Those of an agency's first node need not. */
 bool tombstones_marked(const struct tombstones *gone);
-/* Does position `at` belong to this life of the store? */
+/* Was the consumer's position `at` issued by this store since its last tombstones_anew, not by another node or copy? */
 bool tombstones_same_life(const struct tombstones *gone, uint64_t at);
-/* Returns a position that will never belong to this life of the store. */
+/* Returns a consumer position that this store will always treat as issued elsewhere, which forces a resynchronisation. */
 uint64_t tombstones_elsewhere(const struct tombstones *gone);
-/* Adds a row for the item at `cursor`, which this batch removes from its page. Commit the batch with withdraw_commit. Statements
-   between nodes get no row. For an object that was passed on, the row describes the object inside the share. The views of `item`
-   must point into the caller's memory, not into a page, because the function reads other pages. */
+/* Adds a withdrawal record for the item at `cursor`, which this batch removes from its page. Commit the batch with withdraw_commit.
+   Control messages get no record. For a forwarded object, the record describes the original inside the wrapper. `item` must point
+   into the caller's memory, not into a page, because the function reads other pages. */
 void tombstones_note(struct engine *engine, struct store_batch *batch, const struct page_head *head, uint64_t cursor,
                      const struct item *item, enum tombstone_cause cause);
-/* Returns the exits that may show this object, ignoring its expiry and the end of its group. `grant`: if the object was passed on,
-   its author's permission to pass it on to this agency. */
+/* Returns the output channels (bits of enum policy_exit) that may show this object, ignoring its expiry and the end of its group.
+   `grant`: if the object was passed on, its author's permission to pass it on to this agency. */
 unsigned tombstones_exits(struct engine *engine, const struct page_head *head, const struct item *item, const uint8_t *author,
                           const struct permit *grant);
-void tombstones_seal(struct engine *engine, struct store_batch *batch); /* the batch is complete: called by withdraw_commit */
-void tombstones_dropped(struct engine *engine);                         /* the batch was not committed */
-void tombstones_stored(struct engine *engine);                          /* the batch is on disk */
-/* Called once a minute: deletes old rows. `heard`: the last row that all subscriptions have received. */
+/* Adds the pending withdrawal records to the finished batch. Called by withdraw_commit. */
+void tombstones_seal(struct engine *engine, struct store_batch *batch);
+/* call if the batch with the new withdrawal records was not committed */
+void tombstones_dropped(struct engine *engine);
+/* call when the batch with the new withdrawal records is on disk */
+void tombstones_stored(struct engine *engine);
+/* Called once a minute: deletes old withdrawal records. `heard`: the last record that all subscriptions have received. */
 void tombstones_tick(struct engine *engine, uint64_t now_ms, uint64_t heard);
 
-/* Reserves the next number, which then belongs to no row. Commit the batch with withdraw_commit; no other such commit may be in
-   progress. */
-uint64_t tombstones_number(struct tombstones *gone);
-/* Makes the next number a fence for these exits (bit n: enum policy_exit n). Commit the batch with withdraw_commit; no other such
+/* Reserves the next number in the withdrawal list without adding a record. Commit the batch with withdraw_commit; no other such
    commit may be in progress. */
+uint64_t tombstones_number(struct tombstones *gone);
+/* Makes the consumers of these output channels (bit n: enum policy_exit n) resynchronise, by placing a fence at the next number in
+   the withdrawal list. Commit the batch with withdraw_commit; no other such commit may be in progress. */
 void tombstones_fence(struct engine *engine, struct store_batch *batch, unsigned exits);
-/* Must a consumer start over that is at row `at` and received objects through this exit? */
+/* Must a consumer resynchronise from scratch if it is at position `at` of the withdrawal list and got objects through `exit`? */
 bool tombstones_fenced(const struct tombstones *gone, enum policy_exit exit, uint64_t at);
 
-/* revocation.c: continues to withdraw the objects that revoked nodes wrote after their cut. They are no longer shown to anybody. */
+/* revocation.c: continues to withdraw the objects that revoked nodes wrote after their last valid entry. They are no longer shown
+   to anybody. */
 void revocation_pump(struct engine *engine);
 enum err revocation_load(struct engine *engine) MUST_USE;
 
-/* Visits the rows on disk after number `after`, in order, until `visit` returns false. ERR_CORRUPT, ERR_IO. */
+/* Visits the withdrawal records on disk after number `after`, in order, until `visit` returns false. ERR_CORRUPT, ERR_IO. */
 typedef bool tombstone_visit(void *context, const struct tombstone_row *row);
 enum err tombstones_each(struct engine *engine, uint64_t after, tombstone_visit *visit, void *context) MUST_USE;
-/* True if no other version of the row's object is stored now. */
+/* True if the withdrawn object is gone for good: no other version by its author is stored. Earlier versions outside `labels` and
+   `scope` do not count. */
 bool tombstones_for_good(struct engine *engine, const struct tombstone_row *row, unsigned labels, const struct scope *scope);
 
-/* Pure; for tests. */
+/* Serializes a withdrawal record. No side effects; exported for tests. */
 void tombstone_row_write(struct buf *out, const struct tombstone_row *row);
-enum err tombstone_row_read(struct tombstone_row *out, struct bytes value) MUST_USE; /* without a number. ERR_FORMAT */
+/* Parses a withdrawal record, except for its `number`. ERR_FORMAT: it is malformed. */
+enum err tombstone_row_read(struct tombstone_row *out, struct bytes value) MUST_USE;
 
 #endif

@@ -30,34 +30,34 @@ struct engine;
 #define VISIBILITY_GROUP_BYTES (HASH_BYTES + 1 + 4 + 8)
 
 struct visibility {
-    struct bytes exits;       /* VISIBILITY_EXIT_BYTES per exit: closed, open to the world, highest label, highest PAP */
-    uint8_t rest[HASH_BYTES]; /* hash of the other policy settings, which apply at every exit */
+    struct bytes exits;       /* VISIBILITY_EXIT_BYTES per output channel: closed, public, highest TLP label, highest PAP */
+    uint8_t rest[HASH_BYTES]; /* hash of the policy settings that apply to all output channels */
     struct bytes agencies;    /* ids of the pinned agencies, sorted and concatenated */
     /* VISIBILITY_GROUP_BYTES per known group: id, whether this agency is a member, number of removals, time of the last one. */
     struct bytes groups;
 };
 
 enum err visibility_load(struct engine *engine) MUST_USE; /* called by tombstones_load */
-/* Checks once a second whether the terms have changed. */
+/* Checks once a second whether the settings that decide which objects are shown have changed. */
 void visibility_pump(struct engine *engine);
 
 /* Records that a stored object is hidden until this agency is pinned or this group is known. `batch`: the one that stores the
    object. */
 void visibility_await(struct engine *engine, struct store_batch *batch, const uint8_t id[static HASH_BYTES]);
-/* Called when an object with these marks is stored: it may belong to a group that is not known yet. */
+/* Called when an object with these markings is stored: it may belong to a group that is not known yet. */
 void visibility_arrived(struct engine *engine, struct store_batch *batch, struct bytes marks);
 
-/* Hashes the policy settings that apply at every exit: the markings that the policy understands, and this agency's
+/* Hashes the policy settings that apply to all output channels: the markings that the policy understands, and this agency's
    accreditations. */
 void visibility_rest(uint8_t out[static HASH_BYTES], const struct policy_settings *policy);
 
-/* Pure; for tests. */
+/* The schemas of the stored form; exported for tests. */
 const struct schema *visibility_schema(void), *visibility_exit_schema(void);
 void visibility_exits(struct buf *out, const struct policy_exit_limits exits[static POLICY_EXIT_END]);
-/* Views into the value. ERR_FORMAT. */
+/* Parses the stored form; `out` points into `value`. ERR_FORMAT: it is malformed. */
 enum err visibility_read(struct visibility *out, struct bytes value) MUST_USE;
-/* Bit n is set if exit n may have shown objects that it must now hide, or may show objects that it hid. Ignores groups and waiting
-   objects. */
+/* Bit n is set if output channel n (enum policy_exit) may have shown objects that it must now hide, or may show objects that it
+   hid. Ignores groups and waiting objects. */
 unsigned visibility_changed(const struct visibility *before, const struct visibility *now);
 
 #endif

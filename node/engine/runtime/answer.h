@@ -11,15 +11,16 @@ struct engine;
 /* Answers a request. OK: the request was answered, or will be later (server_later). On any other value the caller ends the request
    with an ERROR (server_end). */
 typedef enum err request_answer(struct engine *engine, struct client *client, const struct frame *frame) MUST_USE;
-/* Checks whether the client's deferred request can be answered now. An error ends the request in the same way. */
+/* Checks whether the client's deferred request can be answered now. If it returns an error, the caller ends the request with an
+   ERROR reply. */
 typedef enum err client_go_on(struct engine *engine, struct client *client) MUST_USE;
 /* Evaluates to `err` and stores the error message for the client. Without a message the client gets the error's default text. This
    is a macro so that compilers see the value. */
 #define server_refuse(client, err, ...) (server_words(client, __VA_ARGS__), (err))
 void server_words(struct client *client, const char *format, ...) __attribute__((format(printf, 2, 3)));
-/* Takes the result of a request_answer or client_go_on. An error ends the request with the stored message. */
+/* Takes the result of a request handler. If it is an error, ends the request with the message that server_refuse stored. */
 void server_end(struct client *client, uint64_t tag, enum err err);
-/* Sends an ERROR at once. For code that answers a client outside of those two callbacks. */
+/* Sends an ERROR at once. For code that answers a client outside a request_answer or client_go_on callback. */
 void server_error(struct client *client, uint64_t tag, enum err err, const char *format, ...) __attribute__((format(printf, 4, 5)));
 
 /* Defers the request (client->tag) to a later round. Until then nothing more is read from this client, and `go_on` is called in
@@ -29,12 +30,13 @@ void server_answer(struct client *client, enum frame_type type, uint64_t tag, st
 /* Sends a record as the whole body (node/control/bodies.h). */
 void server_record(struct client *client, enum frame_type type, uint64_t tag, const struct schema *schema, const void *record);
 
-/* These functions end a request and return OK, so that a handler can return their result. */
-/* Sends DONE with these numbers. */
+/* server_counts, server_bytes and server_document end a request and return OK, so that a handler can return their result. */
+/* Ends the request with a final reply (DONE) that carries `counts`. */
 enum err server_counts(struct client *client, uint64_t tag, const uint64_t *counts, uint32_t count);
-/* Sends these bytes as the reply, then DONE. */
+/* Sends these bytes as the reply, then the frame that ends the request (DONE). */
 enum err server_bytes(struct client *client, enum frame_type type, uint64_t tag, struct bytes bytes);
-/* Sends a document, then DONE, and frees the document. Sends an ERROR instead if the buffer has failed. */
+/* Sends a document, then the frame that ends the request (DONE), and frees the document. Sends an ERROR instead if the buffer has
+   failed. */
 enum err server_document(struct client *client, uint64_t tag, struct buf *document);
 
 #endif

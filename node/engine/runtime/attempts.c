@@ -3,7 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define ATTEMPTS_MAX 16384 /* nodes of pinned agencies; a full table is cleared, which drops unpinned ones */
+#define ATTEMPTS_MAX 16384 /* limit on nodes tracked; a full table is cleared, which drops those of unpinned agencies */
 
 void attempts_free(struct attempts *attempts) {
     free(attempts->list);
@@ -16,7 +16,7 @@ const struct attempt *attempts_find(const struct attempts *attempts, const uint8
     return NULL;
 }
 
-/* Returns null if memory runs out; then nothing is reported about this node. */
+/* Finds or adds the record for this node's key. Returns null if memory runs out; then nothing is reported about the node. */
 static struct attempt *take(struct attempts *attempts, const uint8_t *curve_public) {
     for (size_t i = 0; i < attempts->count; i++)
         if (memcmp(attempts->list[i].curve_public, curve_public, CURVE_KEY_BYTES) == 0) return &attempts->list[i];
@@ -70,7 +70,7 @@ static void ended(struct attempts *attempts, uint32_t link, enum reach reach, st
             (attempt->open = 0);
         else
             (attempt->trying = 0);
-        if (attempt->open) return; /* a redundant link ended */
+        if (attempt->open) return; /* another link to the node is still open */
         attempt->ended = was_open;
         attempt->ended_ms = now_ms;
         attempt->reach = reach;
@@ -83,7 +83,7 @@ void attempts_close(struct attempts *attempts, uint32_t link, const char *why, u
     bool up = true;
     for (size_t i = 0; i < attempts->count; i++)
         if (attempts->list[i].trying == link) up = attempts->list[i].up;
-    /* A dial is abandoned for one reason only: no answer. */
+    /* If we close a link before its handshake is complete, the reason is always that the peer did not answer. */
     ended(attempts, link, up ? REACH_UNKNOWN : REACH_SILENT, up ? bytes_of_text(why) : bytes_of(NULL, 0), now_ms);
 }
 

@@ -7,13 +7,14 @@
 
 struct attempt {
     uint8_t curve_public[CURVE_KEY_BYTES];
-    uint32_t trying, open;                        /* numbers of the link being set up and of the open link; 0: none */
-    bool up;                                      /* the link being set up has completed the CURVE handshake */
-    bool ended;                                   /* the fields below describe the end of an open link, not of an attempt */
-    enum reach reach;                             /* the result; REACH_UNKNOWN: see `why` */
+    uint32_t trying, open; /* numbers of the link being set up and of the open link; 0: none */
+    bool up;               /* the link being set up has completed the CURVE handshake */
+    /* `reach` and `why` tell why an open link ended, not why a connection attempt failed */
+    bool ended;
+    enum reach reach;                             /* outcome of the last attempt; REACH_UNKNOWN: see `why` */
     char why[96];                                 /* the reason as text, if `reach` does not give it; "": not known yet */
-    char endpoint[AGENCY_ENDPOINT_BYTES_MAX + 1]; /* last dialled, as the certificate names it; "": none */
-    uint64_t ended_ms;                            /* monotonic; 0: nothing has ended */
+    char endpoint[AGENCY_ENDPOINT_BYTES_MAX + 1]; /* the address last dialled, as the node's certificate gives it; "": none */
+    uint64_t ended_ms;                            /* monotonic time at which the last attempt or link ended; 0: none has */
 };
 
 struct attempts {
@@ -22,15 +23,15 @@ struct attempts {
 };
 
 void attempts_free(struct attempts *attempts);
-/* Returns null if no attempt was made. */
+/* Returns the last connection attempt to the node with this key; null if none was made. */
 const struct attempt *attempts_find(const struct attempts *attempts, const uint8_t curve_public[static CURVE_KEY_BYTES]);
 
-/* A dial begins; the endpoint is as the certificate names it. */
+/* Records the start of an outbound connection attempt; `endpoint` is as the node's certificate gives it. */
 void attempts_dial(struct attempts *attempts, uint32_t link, const uint8_t curve_public[static CURVE_KEY_BYTES],
                    const char *endpoint);
-/* The CURVE handshake is complete, on an inbound or outbound link. */
+/* Records that the CURVE handshake is complete, on an inbound or outbound link. */
 void attempts_up(struct attempts *attempts, uint32_t link, const uint8_t curve_public[static CURVE_KEY_BYTES]);
-/* The link is open: both sides have authenticated. */
+/* Records that the link is open: both sides have authenticated. */
 void attempts_open(struct attempts *attempts, uint32_t link, const uint8_t curve_public[static CURVE_KEY_BYTES]);
 /* A link or a dial ended: this node closed it, or the network process reported it down. The first reason given is kept. */
 void attempts_close(struct attempts *attempts, uint32_t link, const char *why, uint64_t now_ms);

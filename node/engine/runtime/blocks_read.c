@@ -1,7 +1,7 @@
 #include "node/engine/runtime/runtime.h"
 #include "node/store/keys.h"
 
-/* Counted in the same batch, so that status never disagrees with the pages. */
+/* Saves the counter in the same batch as the pages, so that `comity status` never disagrees with them. */
 void blocks_read_change(struct engine *engine, struct store_batch *batch, int change) {
     uint8_t count[8];
     if (change > 0 || engine->counters.blocks_read > 0) engine->counters.blocks_read += (uint64_t)(int64_t)change;

@@ -6,7 +6,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* 1 + 8 + 8 + 8 bytes: how the clock was last confirmed, the wall time and monotonic time of that, and the time waited since. */
+/* The stored clock state has 1 + 8 + 8 + 8 bytes: how the clock was last confirmed, the wall time and monotonic time of that, and
+   the time waited since. */
 #define LOOK_MS   1000
 #define KEEP_MS   600000
 #define MINUTE_MS 60000ull

@@ -1,5 +1,6 @@
-/* clock_check: whether this node's clock is confirmed. The core decides (gossip/core/clocks.h). This module queries the core,
-   reports the result to the operator, and keeps it across restarts. */
+/* clock_check: whether this node's clock is known to be right, because partners' clocks agree or an operator confirmed it. The core
+   decides (gossip/core/clocks.h). This module queries the core, reports the result to the operator, and keeps it across
+   restarts. */
 #ifndef NODE_CLOCK_CHECK_H
 #define NODE_CLOCK_CHECK_H
 
@@ -8,22 +9,23 @@
 #define CLOCK_REASON_BYTES 256
 
 struct clock_check {
-    struct clocks clocks;            /* copy of the core's state at the last check */
-    uint64_t looked_ms;              /* monotonic */
+    struct clocks clocks;            /* copy of the gossip core's clock state at the last check */
+    uint64_t looked_ms;              /* monotonic time of the last check */
     char reason[CLOCK_REASON_BYTES]; /* human-readable reason for the result */
-    uint8_t kept[25];                /* the stored form */
-    uint64_t kept_ms;                /* monotonic */
+    uint8_t kept[25];                /* the clock's last confirmation, encoded as it is saved in the store */
+    uint64_t kept_ms;                /* monotonic time at which `kept` was last saved */
     bool loaded, told;
-    bool wrong[CLOCKS_WORDS_MAX]; /* this partner's wrong clock was reported to the operator */
+    bool wrong[CLOCKS_WORDS_MAX]; /* for each partner: its wrong clock was reported to the operator */
 };
 
 struct engine;
 
-/* Returns the current result, borrowed until the next call. The result is recomputed once a second. */
+/* Returns whether this node's clock is known to be right; the pointer is valid until the next call. The result is recomputed once a
+   second. */
 const struct clock_check *clock_check(struct engine *engine);
 
-/* FRAME_ASK_CLOCK: this node's time, whether the clock is confirmed and why, and the offsets of partners' clocks. With `confirm` an
-   operator declares the clock correct, which holds until the clock is set. */
+/* The request FRAME_ASK_CLOCK returns this node's time, whether the clock is confirmed and why, and the offsets of partners'
+   clocks. With `confirm` an operator declares the clock correct, which holds until the clock is set. */
 struct client;
 struct frame;
 
@@ -37,10 +39,10 @@ uint64_t clock_erase_ms(struct engine *engine);
 /* A lower bound for the true time: a later timestamp may come from a clock that is ahead. 0: not known yet. */
 uint64_t clock_earliest_ms(struct engine *engine);
 
-/* Pure, for tests: "30 days ahead", "12 minutes behind". */
+/* Formats a clock offset, such as "30 days ahead" or "12 minutes behind". Exported for tests. */
 void clock_apart_text(char *out, size_t size, int64_t ahead_ms);
 
-/* The operator vouches for the time. */
+/* Records that the operator has declared this node's clock correct. */
 void clock_confirm(struct engine *engine);
 
 #endif

@@ -12,22 +12,22 @@ struct engine;
 
 /* A handler that replies in parts pauses when at least this many bytes are queued, and continues when the client has read. */
 #define CLIENT_FULL_BYTES  (256 * 1024)
-#define CLIENT_WORDS_BYTES 512 /* size of an ERROR's message */
+#define CLIENT_WORDS_BYTES 512 /* size of the message in an ERROR reply */
 
 struct client {
-    struct states states; /* of the modules, for this connection; must be first (state.h) */
+    struct states states; /* each module's state for this connection; must be the first member (state.h) */
     bool used;
     uint32_t uid, pid;          /* of the process at the other end */
     enum role process;          /* role of the node process at the other end; 0: not a node process */
     uint64_t number;            /* a serial number of the connection */
     bool naming;                /* waiting for the parent to report the client's login user */
     struct principal principal; /* on whose behalf the client makes requests */
-    bool reasoned;              /* the ledger has the client's reason for looking */
-    /* The value whose erasure the client confirmed as second person: other nodes may be asked to erase it. */
+    bool reasoned;              /* the client has given the ledger a reason for its queries, which the policy may require */
+    /* Hash of the value whose erasure this client approved under the two-person rule; other nodes may then be asked to erase it. */
     uint8_t erases[HASH_BYTES];
     struct channel channel;
     bool later;   /* the request is answered in a later round (server_later) */
-    uint64_t tag; /* tag of that request */
+    uint64_t tag; /* tag of the request whose answer was deferred */
     client_go_on *go_on;
     char words[CLIENT_WORDS_BYTES]; /* error message for the request (server_refuse); empty: the error's default text */
     bool closing;

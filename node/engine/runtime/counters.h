@@ -6,7 +6,7 @@
 
 #include <stdint.h>
 
-#define COUNTERS_RULES_MAX  96 /* the policy has fewer; further rules count as "other" */
+#define COUNTERS_RULES_MAX  96 /* most policy rules with a refusal counter, more than exist; further ones count as "other" */
 #define COUNTERS_RULE_BYTES 40
 
 struct counters_rule {
@@ -14,27 +14,28 @@ struct counters_rule {
     uint64_t count;
 };
 
-/* Zero-initialise. */
+/* The engine's counts since its start. Zero-initialise. */
 struct counters {
     uint64_t blocks_read; /* stored payloads that were read, own ones included */
     uint64_t blocks_bad;  /* malformed objects, and blocks addressed to us whose content was malformed or not as signed */
     uint64_t published, known, refused; /* objects submitted by local users */
     struct counters_rule rules[COUNTERS_RULES_MAX];
     uint64_t rules_other;
-    uint64_t observables_unknown, statements_unknown; /* skipped: only a later version knows them */
-    uint64_t recalls_made, recalls_heard;             /* RECALL entries of this node, and of others */
+    /* values and messages skipped because only a later version knows their type */
+    uint64_t observables_unknown, statements_unknown;
+    uint64_t recalls_made, recalls_heard; /* RECALL entries of this node, and of others */
     uint64_t blocks_withdrawn, objects_withdrawn, blocks_erased;
     uint64_t recalls_completed;    /* recalls by this node that every reader has erased */
     uint64_t sessions;             /* local clients that connected */
     uint64_t questions;            /* frames that local clients sent */
-    uint64_t consumers_reset;      /* fetches that were answered with a reset */
-    uint64_t restarts[ROLE_COUNT]; /* of processes that ended by themselves, since the parent started */
+    uint64_t consumers_reset;      /* fetches answered by telling the consumer to resynchronise from scratch */
+    uint64_t restarts[ROLE_COUNT]; /* restarts per process role after an unrequested exit, since the parent started */
     uint64_t restarted_ms;         /* monotonic: when the last restart was reported; 0: none */
 };
 
 struct engine;
 struct store_batch;
-/* Changes the count of stored payloads that were read. */
+/* Adds `change` to the counter of blocks that were read, and saves the counter in `batch`. */
 void blocks_read_change(struct engine *engine, struct store_batch *batch, int change);
 /* Counts a refusal by this rule. */
 void counters_refused(struct counters *counters, const char *rule);

@@ -9,12 +9,13 @@ struct engine;
 
 struct meter {
     uint8_t node_id[NODE_ID_BYTES];
-    uint64_t started_ns; /* processor time of this thread */
+    uint64_t started_ns; /* this thread's CPU time at the start of the measurement */
 };
 
-/* Measurements must not nest. */
+/* Starts measuring the CPU time spent on this node's data. Measurements must not nest. */
 struct meter meter_start(const uint8_t node_id[static NODE_ID_BYTES]);
-/* Charges the time since the start, and `row_bytes` as if they were entries. Also calls meter_stored. */
+/* Charges the node's quota with the CPU time since meter_start, and with `row_bytes` as if they were log entries. Also calls
+   meter_stored. */
 void meter_stop(struct engine *engine, const struct meter *meter, uint64_t row_bytes);
 /* Tells the core how many bytes the store holds of this node's log. */
 void meter_stored(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES]);

@@ -4,13 +4,13 @@
 
 #include <stdlib.h>
 
-/* Tests run parts of an engine without a list. */
+/* Returns the first module. Some tests run an engine without modules, and get an empty list. */
 static const struct module *first(const struct engine *engine) {
     static const struct module none = {0};
     return engine->modules ? engine->modules->list : &none;
 }
 
-/* The states of a row have the slot with the row's number, counted from 1. */
+/* Allocates a module's state in `slot`, which is the module's row number in the table, counted from 1. */
 static enum err state_new(struct states *states, const struct module_state *state, size_t slot) {
     if (state->slot) *state->slot = slot;
     return state->bytes == 0 || (states->slots[slot] = calloc(1, state->bytes)) ? OK : ERR_MEMORY;

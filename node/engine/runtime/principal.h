@@ -11,12 +11,12 @@
 /* Bit flags, so that a request can list all roles that may make it. */
 enum principal_role {
     BY_LOGIN = 1,   /* a user of this machine at the command line: the node's own user, or root */
-    BY_WEB = 2,     /* the web process for itself, */
-    BY_TOKEN = 4,   /* and for the owner of a token */
-    BY_LIVE = 8,    /* the process of the live feed for itself, */
-    BY_CLIENT = 16, /* and for one of its clients */
-    BY_HOOKS = 32,  /* the hook process for itself, */
-    BY_HOOK = 64,   /* and for one hook */
+    BY_WEB = 2,     /* the web process, acting for itself */
+    BY_TOKEN = 4,   /* the web process, acting for the owner of a token */
+    BY_LIVE = 8,    /* the live feed's process, acting for itself */
+    BY_CLIENT = 16, /* the live feed's process, acting for one of its clients */
+    BY_HOOKS = 32,  /* the hook process, acting for itself */
+    BY_HOOK = 64,   /* the hook process, acting for one hook */
     /* Console users, for whom the web process makes requests, by role (enum user_role, node/access/users.h). */
     BY_READER = 128,
     BY_ANALYST = 256,
@@ -31,28 +31,28 @@ enum principal_role {
 #define PRINCIPAL_TEXT_BYTES (FIELDS_NAME_BYTES_MAX + 16)
 
 struct principal {
-    enum principal_role role;             /* 0: unknown here, may make no request */
-    uint32_t login;                       /* BY_LOGIN: the user who logged in, even after sudo or su */
-    char name[FIELDS_NAME_BYTES_MAX + 1]; /* of the token, client, hook or person */
-    unsigned labels;                      /* labels that it may see: bits of enum tlp */
-    unsigned group_labels;                /* labels that it may see when it requests only group objects */
-    unsigned exits;                       /* exits that it may use: bits of enum policy_exit */
-    struct scope scope;                   /* groups that it may see */
-    uint64_t group_names; /* BY_TOKEN: the group_owner (node/engine/policy/group_names.h) that resolves its group names */
+    enum principal_role role;             /* the kind of requester; 0: unknown, and may make no request */
+    uint32_t login;                       /* for BY_LOGIN: uid of the user who logged in, even after sudo or su */
+    char name[FIELDS_NAME_BYTES_MAX + 1]; /* name of the token, client, hook or person */
+    unsigned labels;                      /* TLP labels that the principal may see, as bits of enum tlp */
+    unsigned group_labels;                /* TLP labels that the principal may see when it requests only group objects */
+    unsigned exits;                       /* output channels that the principal may use, as bits of enum policy_exit */
+    struct scope scope;                   /* groups whose objects the principal may see */
+    uint64_t group_names; /* for BY_TOKEN: the key under which the token's group names are bound to groups (policy/group_names.h) */
     uint64_t session;     /* a console user's session number (node/engine/policy/accounts.h) */
-    bool writes;          /* it may publish and recall */
-    enum tlp write_max;   /* if it writes: the strictest label of the objects that it may replace, even if it may read none */
+    bool writes;          /* the principal may publish and recall */
+    enum tlp write_max;   /* if `writes` is set: the strictest label of objects that it may replace, even without read access */
 };
 
-/* A login principal has all rights. */
+/* Sets `out` to the principal of a local command-line user, who has all rights. */
 void principal_of_login(struct principal *out, uint32_t uid);
 
 /* The principal's name in the ledger and the log: "login 1000", "token soc", "user anna", "web". */
 void principal_text(char out[static PRINCIPAL_TEXT_BYTES], const struct principal *principal);
 const char *principal_role_name(enum principal_role role);
 
-/* The view that a request asks for. principal_narrow reduces it to the principal's rights, and returns false if the principal may
-   not use this exit. */
+/* The output channel, labels and groups that a request asks for. principal_narrow reduces them to the principal's rights, and
+   returns false if the principal may not use the channel. */
 struct principal_view {
     enum policy_exit exit;
     unsigned *labels;

@@ -1,6 +1,6 @@
 /* records: a small table about the node's exchanges with other agencies. The whole table is in memory. Each row is also sealed in
-   the store's meta, written in the batch of the event that caused it. Each agency has a row limit, so that none can crowd out the
-   others. */
+   the store's metadata, written in the batch of the event that caused it. Each agency has a row limit, so that none can crowd out
+   the others. */
 #ifndef NODE_RECORDS_H
 #define NODE_RECORDS_H
 
@@ -9,26 +9,27 @@
 #include "node/store/store.h"
 
 #define RECORDS_MAX      16384
-#define RECORDS_EACH_MAX 1024 /* rows caused by one foreign agency, unless the table sets another limit */
+#define RECORDS_EACH_MAX 1024 /* most rows that one other agency may cause, unless the table sets another limit */
 
 struct records_row {
     uint64_t number;
     uint8_t agency_id[AGENCY_ID_BYTES]; /* the agency that caused the row */
-    uint64_t mark;                      /* 0, or set by the table's user to skip rows without decoding them */
+    uint64_t mark;                      /* optional tag that lets the table's user skip rows without decoding them; 0: none */
     struct buf value;
 };
 
-/* Rows are sorted by number and read through their values. `prefix` is a literal that begins with "secret/" and ends in '/'. */
+/* An in-memory table of encoded rows, sorted by number and mirrored in the store. `prefix`, the start of their store keys, is a
+   literal that begins with "secret/" and ends in '/'. */
 struct records {
     const char *prefix;
-    uint8_t own_id[AGENCY_ID_BYTES]; /* this agency, which has no per-agency limit */
+    uint8_t own_id[AGENCY_ID_BYTES]; /* this node's own agency, which is exempt from the per-agency row limit */
     size_t each_max, max;
     struct records_row *rows;
     size_t count, capacity;
     uint64_t next;
 };
 
-/* `records` must be zeroed, except for limits that differ from the defaults. */
+/* Loads the rows stored under `prefix`. `records` must be zeroed, except for limits that differ from the defaults. */
 enum err records_load(struct records *records, struct store *store, const char *prefix,
                       const uint8_t own_id[static AGENCY_ID_BYTES]) MUST_USE;
 void records_free(struct records *records);
@@ -36,7 +37,8 @@ void records_free(struct records *records);
 /* Adds a row. ERR_FULL: this agency has reached its limit, or the table is full; ERR_MEMORY. */
 enum err records_add(struct records *records, struct store_batch *batch, const uint8_t agency_id[static AGENCY_ID_BYTES],
                      struct bytes value) MUST_USE;
-/* After ERR_FULL: drops the oldest row of this agency that `may_go` accepts. Returns false if there is none. */
+/* Tells whether a row may be dropped. After ERR_FULL, records_make_room drops the agency's oldest row that this callback accepts,
+   and returns false if there is none. */
 typedef bool records_may_go(const void *context, struct bytes value);
 bool records_make_room(struct records *records, struct store_batch *batch, const uint8_t agency_id[static AGENCY_ID_BYTES],
                        records_may_go *may_go, const void *context);
@@ -64,7 +66,8 @@ static inline struct bytes records_at(const struct records *records, size_t inde
 void meta_name_of(char out[static STORE_META_KEY_BYTES_MAX + 1], const char *prefix, const uint8_t id[static HASH_BYTES]);
 bool meta_id_begins(const uint8_t id[static HASH_BYTES], struct bytes digits);
 
-/* Loads every meta value under a prefix. Stops at the first value that `load` rejects, and returns that error. */
+/* Callback of meta_load, called for each stored metadata value under a prefix. The first error stops the loading and is
+   returned. */
 typedef enum err meta_loader(void *context, const char *key, struct bytes value);
 enum err meta_load(struct store *store, const char *prefix, meta_loader *load, void *context) MUST_USE;
 

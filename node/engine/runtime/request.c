@@ -6,7 +6,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#define RECORD_BYTES_MAX 4096 /* limit for the struct of any body */
+#define RECORD_BYTES_MAX 4096 /* upper limit on the size of any request's decoded struct */
 
 bool request_record(const struct request *request, struct frame *frame) {
     static _Alignas(max_align_t) uint8_t record[RECORD_BYTES_MAX];
@@ -18,7 +18,7 @@ bool request_record(const struct request *request, struct frame *frame) {
     return schema_read(record, request->table(), body) == OK;
 }
 
-/* --- rows --- */
+/* --- looking up a request in the table --- */
 
 static bool is_text(const struct pack_reader *reader) {
     uint8_t first = reader->cursor.left > 0 ? *reader->cursor.at : 0;

@@ -15,26 +15,26 @@ struct frame;
 enum request_flags {
     REQUEST_SHOWS = 1,   /* shows objects: refused until a restored node has received the recalls since its backup */
     REQUEST_CHANGES = 2, /* changes a setting of the node: the ledger records the requester, even if the request is then refused */
-    REQUEST_NAME = 4,    /* the ledger also records the name after the verb, or at the start of the body */
-    REQUEST_NAMES = 8,   /* the ledger also records all texts at that position */
+    REQUEST_NAME = 4,    /* the ledger also records the name that follows the request's verb, or that starts its body */
+    REQUEST_NAMES = 8,   /* the ledger also records all strings that follow the request's verb, or that start its body */
 };
 
 struct request {
-    enum frame_type type; /* 0 ends a table */
+    enum frame_type type; /* the request's frame type; 0 ends a table */
     const char *verb;     /* first field of the body ("add", or a number: "2") if one type has several requests; null: any */
-    const char *name;     /* for log and ledger: "group add" */
+    const char *name;     /* the request's name in the log and the ledger, such as "group add" */
     const struct schema *(*table)(void); /* the body's schema; null: not a record, so the handler checks the body */
-    unsigned roles;                      /* enum principal_role: the permitted roles */
-    unsigned flags;                      /* enum request_flags */
+    unsigned roles;                      /* the permitted roles, as bits of enum principal_role */
+    unsigned flags;                      /* bits of enum request_flags */
     request_answer *answer;
 };
 
-/* Returns the row for this frame, or null. */
+/* Returns the entry of `table` that describes the request in this frame, or null. */
 const struct request *request_find(const struct request *table, const struct frame *frame);
 /* Checks the body against the row's schema. For a TABLE body, frame->record then points to the decoded record until the next
    request, so the handler need not parse the body. */
 bool request_record(const struct request *request, struct frame *frame) MUST_USE;
-/* The subject of a request, for the ledger: names separated by spaces. */
+/* Size of the text in which request_about names a request's subject for the ledger: names separated by spaces. */
 #define REQUEST_ABOUT_BYTES 160
 void request_about(char out[static REQUEST_ABOUT_BYTES], const struct request *request, struct bytes body);
 

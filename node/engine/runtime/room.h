@@ -7,22 +7,23 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#define ROOM_BYTES   (192ull << 20) /* for the store's log and buffers, and one rewrite of files */
+#define ROOM_BYTES   (192ull << 20) /* disk space reserved for the store's log and buffers, and one rewrite of files */
 #define ROOM_PART    8              /* on a small disk, reserve at most 1/ROOM_PART of it */
 #define ROOM_LOOK_MS 200
 
 struct engine;
 
 struct room {
-    bool full, low; /* low: the operator is warned while there is still space */
+    bool full, low; /* full: large data is refused; low: there is still space, but the operator is warned */
     uint64_t free_bytes;
-    uint64_t looked_ms, told_ms; /* monotonic; 0: never */
+    uint64_t looked_ms, told_ms; /* monotonic times of the last check and the last warning; 0: never */
 };
 
-/* Pure: the free bytes required on a disk of this size. A full node accepts publications again when a quarter more is free. */
+/* Returns the free bytes required on a disk of this size. If it is already `full`, a quarter more is required before publications
+   are accepted again. */
 uint64_t room_needed(uint64_t size_bytes, bool full);
 
-void room_look(struct engine *engine);                /* at most every ROOM_LOOK_MS */
+void room_look(struct engine *engine);                /* checks the free disk space, at most every ROOM_LOOK_MS */
 const char *room_barred(const struct engine *engine); /* the reason why large data is refused; null: it is accepted */
 
 #endif

@@ -26,7 +26,7 @@
 #include "node/store/labelmap.h"
 #include "node/store/store.h"
 
-#define CHAIN_NAME_BYTES 24 /* bytes of the agency id, in hexadecimal after "chain/": the whole id does not fit into a key */
+#define CHAIN_NAME_BYTES 24 /* bytes of the agency id that follow "chain/" in a store key, in hex; the whole id does not fit */
 
 /* The purpose of a frame to the key process, in the highest byte of its tag. The other bytes identify the request. */
 enum key_tag {
@@ -47,8 +47,8 @@ static inline uint64_t key_tag(enum key_tag purpose, uint64_t which) { return (u
 struct name_of_agency {
     uint8_t agency_id[AGENCY_ID_BYTES];
     char name[TRUST_NAME_BYTES_MAX + 1];
-    unsigned address_kinds; /* node/net/address_kind.h: of the addresses in the card that an operator pinned */
-    bool by_policy;         /* the agency was introduced, and no person has accepted it yet */
+    unsigned address_kinds; /* kinds of addresses in the agency's pinned card (node/net/address_kind.h) */
+    bool by_policy;         /* a partner introduced the agency and the policy accepted it, but no person has yet */
 };
 
 struct link_address {
@@ -56,21 +56,21 @@ struct link_address {
     char text[96];
 };
 
-/* An action of the core that the engine answers with a further event. */
+/* An action of the gossip core whose result the engine must feed back to the core as a further event. */
 struct follow_up {
     enum action_kind kind;
     uint64_t ticket;
     uint8_t node_id[NODE_ID_BYTES];
-    uint8_t agency_id[AGENCY_ID_BYTES]; /* the agency whose chain grew */
+    uint8_t agency_id[AGENCY_ID_BYTES]; /* the agency whose chain of key and certificate records grew */
     uint64_t seq;
     size_t size_max;
 };
 
 struct engine {
-    struct states states; /* of the modules; must be first (state.h) */
+    struct states states; /* each module's state; must be the first member (state.h) */
     struct proc_child child;
     const struct clock *clock;                /* null: the system clock; read it through engine_wall_ms and related functions */
-    const struct modules *modules;            /* modules.c */
+    const struct modules *modules;            /* the tables of modules and message types, from modules.c */
     void (*act)(struct engine *engine);       /* engine_act.c: carries out the core's actions */
     void (*completed)(struct engine *engine); /* engine.c: handles completed commits */
     struct engine_settings settings;
@@ -81,14 +81,14 @@ struct engine {
     size_t follow_up_count, follow_up_capacity;
     struct random random;
     struct block_codec *codec;
-    struct policy_settings policy; /* as read at the start */
+    struct policy_settings policy; /* the policy file as it was read at start-up */
     struct buf scratch, scratch_entry, scratch_page;
 
     uint8_t agency_id[AGENCY_ID_BYTES];
     uint8_t node_id[NODE_ID_BYTES];
     char own_name[AGENCY_NAME_BYTES_MAX + 1];
-    struct buf own_prekeys; /* PREKEY entries of this agency's nodes, as in the card */
-    uint32_t own_records;   /* number of chain records in the card */
+    struct buf own_prekeys; /* the log entries with this agency's nodes' short-lived public keys, as in its card */
+    uint32_t own_records;   /* number of key and certificate records in this agency's card */
     struct buf renew_draft; /* the certificate that the key process is asked to sign */
     bool renew_asked;
     uint64_t renew_noticed_ms;
@@ -96,22 +96,23 @@ struct engine {
     size_t name_count;
 
     struct labelmap labels;
-    struct idset ids;         /* ids of all items, once ids_at has reached ids_end */
-    uint64_t ids_at, ids_end; /* progress of the scan over the items stored before it began */
-    uint64_t labels_from;     /* every item from this cursor on is recorded in `labels` */
-    uint64_t added_next_us;   /* the earliest time for the next added item */
+    struct idset ids;         /* set of all stored items' ids; complete once ids_at has reached ids_end */
+    uint64_t ids_at, ids_end; /* current and final position of the scan that fills `ids` with older items */
+    uint64_t labels_from;     /* every item from this store position on is recorded in `labels` */
+    uint64_t added_next_us;   /* lowest "added" timestamp for the next stored item, so that these times are unique */
     uint64_t facts_changes;   /* counts changes to the policy's facts: a decision is valid only while this count is unchanged */
-    /* Counts changes to the data that recipients are resolved from: a change ends open publications, with the reason below. */
+    /* Counts changes to the data that recipients are resolved from: a change ends open publications, with the reason in
+       `recipients_changed`. */
     uint64_t recipients_changes;
     const char *recipients_changed;
     struct room room;
-    struct clock_check clock_check; /* whether the time used to erase objects is correct */
+    struct clock_check clock_check; /* whether the clock can be trusted for erasing expired objects */
 
     int listener;
     struct client clients[CONTROL_CLIENTS_MAX];
 
     char last_notices[16][320]; /* notices for the operator, newest last */
-    uint64_t notices_ms[16];    /* wall clock */
+    uint64_t notices_ms[16];    /* wall time of each entry of last_notices */
     uint64_t notice_count;
     struct counters counters;
     struct attempts attempts;
@@ -122,14 +123,14 @@ struct engine {
     uint64_t wake_ms; /* the earliest time given to engine_wake_at in this round */
     uint64_t upkeep_due_ms, upkeep_minute_ms;
     bool prekey_asked;
-    bool signing_away;          /* the token with this node's signing key was pulled out */
-    bool replaying;             /* DIR/restored exists: no objects are shown */
-    uint64_t replay_payloads;   /* number of payloads that were still requested */
-    uint64_t replay_moved_ms;   /* monotonic: when that number last changed */
-    uint64_t replay_settled_ms; /* monotonic: since when all announced data is here; 0: some is missing */
-    uint64_t verify_numbers;    /* numbers assigned to consistency checks so far */
+    bool signing_away;          /* the PKCS#11 token with this node's signing key was removed */
+    bool replaying;             /* catching up after a restore from backup (DIR/restored exists): no objects are shown */
+    uint64_t replay_payloads;   /* while catching up after a restore: number of payloads still requested */
+    uint64_t replay_moved_ms;   /* monotonic time at which replay_payloads last changed */
+    uint64_t replay_settled_ms; /* monotonic time since which we hold all data that partners reported; 0: some is missing */
+    uint64_t verify_numbers;    /* counter that numbers the consistency checks with partners */
     bool stopping;
-    bool emptied;     /* a client read its whole backlog: the next round is due */
+    bool emptied;     /* a client read its whole backlog, so the loop must not sleep before the next round */
     int landlock_abi; /* the kernel's Landlock version, queried before entering the sandbox */
     int exit_code;
 };
@@ -146,36 +147,38 @@ static inline void engine_wake_at(struct engine *engine, uint64_t monotonic_ms) 
     if (monotonic_ms < engine->wake_ms) engine->wake_ms = monotonic_ms;
 }
 
-/* The number of the newest item; 0 when there is none. */
+/* Returns the store position of the newest item; 0 when there is none. */
 static inline uint64_t last_cursor(const struct engine *engine) {
     uint64_t next = store_cursor_next(engine->store);
     return next ? next - 1 : 0;
 }
 
-/* notice.c */
+/* --- notice.c: logging and notices for the operator --- */
 /* Ends the node with PROC_EXIT_INTERNAL after this round. The caller still returns normally. */
 void engine_fail(struct engine *engine, const char *format, ...) __attribute__((format(printf, 2, 3)));
 /* Writes to the log and to the notice list that status shows. A repeated message is limited to a few times a minute. */
 void engine_notice(struct engine *engine, const char *format, ...) __attribute__((format(printf, 2, 3)));
-/* Like engine_notice, with an event id; `fields` may be null. */
+/* Writes to the log and to the notices that status shows, with an event id; `fields` may be null. */
 void engine_event(struct engine *engine, enum log_event event, const struct log_field *fields, const char *format, ...)
     __attribute__((format(printf, 4, 5)));
-/* Writes to the log only, with the same rate limit. For events that a partner can trigger at any rate. */
+/* Writes to the log only, and limits a repeated message to a few times a minute. For events that a partner can trigger at any
+   rate. */
 void engine_tell(struct engine *engine, enum log_event event, const struct log_field *fields, const char *format, ...)
     __attribute__((format(printf, 4, 5)));
 
 /* The agency's local name, or its id in hexadecimal if it is not pinned, as a key of a map (node/formats/json/document_map.h). */
 struct document_key agency_key(const struct engine *engine, const char *key, const uint8_t agency_id[static AGENCY_ID_BYTES]);
-/* step.c */
+/* --- step.c: events into the gossip core, and frames to other processes --- */
 /* Sends an event through the core and carries out the resulting actions. Not reentrant: follow-ups are queued. */
 enum err engine_step(struct engine *engine, struct event *event);
-void engine_must_step(struct engine *engine, struct event *event); /* stops the node if memory runs out */
+void engine_must_step(struct engine *engine, struct event *event); /* like engine_step, but stops the node if memory runs out */
 /* Waits until all pending writes are on disk and searchable, then handles their completion. Rows (records.h) reflect new data at
    once, but pages and the index only once it is stored. This function is for rare requests that need both. Do not call it within a
    step or while a batch is being filled. */
 void engine_settle(struct engine *engine);
 void engine_to_key(struct engine *engine, enum frame_type type, uint64_t tag, struct bytes body);
-void engine_sign(struct engine *engine, uint64_t tag, const struct sign_subject *subject); /* signs for this node's agency */
+/* Asks the key process to sign `subject` for this node's agency. */
+void engine_sign(struct engine *engine, uint64_t tag, const struct sign_subject *subject);
 void engine_to_net(struct engine *engine, enum frame_type type, uint64_t tag, struct bytes body);
 void engine_follow_up(struct engine *engine, const struct follow_up *follow_up);
 
@@ -183,7 +186,7 @@ void engine_follow_up(struct engine *engine, const struct follow_up *follow_up);
 const char *engine_agency_name(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]);
 /* Returns a pinned agency or this node's own, else null. Borrowed until the next step. */
 const struct agency *engine_agency(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]);
-/* Was the agency introduced, and accepted by the policy file alone? */
+/* Was the agency introduced by a partner and accepted by the policy file alone, without a person's approval? */
 bool engine_agency_by_policy(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]);
 bool engine_agency_of_name(const struct engine *engine, struct bytes name, uint8_t agency_id[static AGENCY_ID_BYTES]);
 

@@ -11,12 +11,12 @@ struct engine_settings {
     bool sync;
     uint64_t cache_bytes;
     uint64_t payload_quota_bytes;
-    uint64_t allowance_disk_bytes, allowance_entry_bytes, allowance_time_ms; /* as in struct config */
+    uint64_t allowance_disk_bytes, allowance_entry_bytes, allowance_time_ms; /* each partner's quotas, as in struct config */
     char dir[512];
     /* The endpoint at which partners reach this node, from comity.yaml; empty: the node only dials out. */
     char advertise[AGENCY_ENDPOINT_BYTES_MAX + 1];
-    uint64_t web_ends_ms;  /* expiry of the web process's certificate; 0: it has none */
-    enum tlp live_pub_max; /* the strictest label that the live feed's publisher shows; TLP_NONE: no publisher */
+    uint64_t web_ends_ms;  /* when the web process's TLS certificate expires; 0: it has none */
+    enum tlp live_pub_max; /* the strictest label on the live feed's PUB socket; TLP_NONE: there is no such socket */
 };
 SCHEMA_FOR(engine_settings);
 void engine_settings_of_config(struct engine_settings *out, const struct config *config, const char *dir);

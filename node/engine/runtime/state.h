@@ -12,12 +12,13 @@
 #include <assert.h>
 #include <stddef.h>
 
-#define STATE_SLOTS 128 /* modules.c checks that its rows fit */
+#define STATE_SLOTS 128 /* most rows in the table of modules; modules.c checks that they fit */
 
 struct client;
 struct engine;
 
-/* The first member of struct engine and of struct client. Slot 0 belongs to no row and stays null. */
+/* Pointers to the modules' states, indexed by the module's row number in modules.c; slot 0 stays null. The first member of struct
+   engine and of struct client. */
 struct states {
     void *slots[STATE_SLOTS];
 };
@@ -36,7 +37,7 @@ struct states {
     }                                                                                                                              \
     struct T
 
-/* The slot is weak, so that the header can define it. */
+/* Defines the accessor name_of(). The variable name_slot is a weak symbol, so that a header can define it. */
 #define STATE_ACCESSOR(owner, name, T)                                                                                             \
     __attribute__((weak)) size_t name##_slot;                                                                                      \
     static inline struct T *name##_of(const struct owner *holder) {                                                                \

@@ -3,7 +3,7 @@
 
 #include <stdlib.h>
 
-/* Events into the core, and frames to the other processes. */
+/* Passes events to the gossip core, and sends frames to the other processes. */
 
 enum err engine_step(struct engine *engine, struct event *event) {
     event->now_ms = engine_wall_ms(engine);
@@ -33,8 +33,8 @@ void engine_settle(struct engine *engine) {
     engine->completed(engine);
 }
 
-/* A restarted peer process is announced by FRAME_PEER. Frames for it are dropped until then, and the requests are repeated
-   afterwards. */
+/* Queues a frame for another process. While that process is down, frames are dropped; requests are repeated once FRAME_PEER reports
+   its restart. */
 static void to_peer(struct engine *engine, enum role role, enum frame_type type, uint64_t tag, struct bytes body) {
     struct channel *channel = &engine->child.peers[role];
     if (channel->fd >= 0 && channel_queue(channel, type, tag, body) != OK) channel_close(channel);

@@ -9,7 +9,7 @@ enum ticket_owner {
     TICKET_CORE, /* the gossip core counts its own tickets, and never reaches the highest byte */
     TICKET_OUTBOX,
     TICKET_RECALL,
-    TICKET_LEDGER, /* the status of a TAXII POST uses the ledger's numbers too */
+    TICKET_LEDGER, /* also used for the commits that store the status of a TAXII POST */
     TICKET_FETCH,
     TICKET_SAY
 };

@@ -7,9 +7,9 @@
 
 struct topic_head {
     bool of_us;                     /* the other agency asked this one; false: this one asked */
-    unsigned state;                 /* one of the topic's states */
+    unsigned state;                 /* the exchange's current state; each kind of exchange defines its own values */
     uint8_t other[AGENCY_ID_BYTES]; /* the other agency */
-    uint64_t at_ms;                 /* when the state was declared */
+    uint64_t at_ms;                 /* when `state` was declared */
 };
 
 #endif
