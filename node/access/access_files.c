@@ -61,7 +61,8 @@ bool access_is_elsewhere(struct bytes text, struct bytes name) {
 void access_without(struct buf *out, struct bytes text, struct bytes name) {
     while (text.size > 0) {
         struct bytes line = fields_split(&text, '\n'), rest = text, next = fields_split(&rest, '\n');
-        bool mark = bytes_equal_text(line, ACCESS_ELSEWHERE); /* the comment belongs to the next line */
+        /* this comment line marks the next line as received from another node */
+        bool mark = bytes_equal_text(line, ACCESS_ELSEWHERE);
         if (name.size > 0 && bytes_equal(access_key(mark ? next : line, 1), name)) continue;
         buf_put(out, line);
         buf_put_text(out, "\n");

@@ -6,37 +6,37 @@
 
 #include "crypto/bytes.h"
 
-#define ACCESS_LOCK      "access.lock" /* in DIR; flock */
+#define ACCESS_LOCK      "access.lock" /* the lock file (flock) in the node's directory */
 #define ACCESS_ELSEWHERE "# from another node of this agency:"
 
-/* These numbers are sent to other nodes; never reuse one. A new file needs a row in access_files.c. The values after the files are
-   for data that is shared like their lines but stored elsewhere. */
+/* The files that grant access to the node, followed by other kinds of data that the agency's nodes share in the same way. These
+   numbers are sent to other nodes; never reuse one. A new file needs a row in access_files.c. */
 enum access_file {
     ACCESS_TOKENS = 1,
     ACCESS_CLIENTS = 2,
     ACCESS_USERS = 3,
     ACCESS_FILE_END,
-    ACCESS_PIN = 127,          /* never a line: names a pinned partner among the kinds of grants (node/engine/sharing/origins.h) */
-    ACCESS_SUBSCRIPTION = 128, /* node/engine/query/subscription_share.c: which there are, */
-    ACCESS_TAKER = 129,        /* and at which node its consumer goes on from the place that is kept for it */
-    ACCESS_HELD = 130,         /* node/engine/query/held_share.c: decisions about held values */
+    ACCESS_PIN = 127,          /* not a file: marks a grant of access as the pinning of a partner (node/engine/sharing/origins.h) */
+    ACCESS_SUBSCRIPTION = 128, /* the definitions of subscriptions (node/engine/query/subscription_share.c) */
+    ACCESS_TAKER = 129,        /* which node has the valid read position of a subscription */
+    ACCESS_HELD = 130,         /* decisions about quarantined values (node/engine/query/held_share.c) */
     ACCESS_MATTER = 131,       /* node/engine/matters/: which matters were acknowledged */
-    ACCESS_POLICY = 132,       /* node/engine/sharing/shared_policy.c */
+    ACCESS_POLICY = 132,       /* the policy file (node/engine/sharing/shared_policy.c) */
     ACCESS_HISTORY = 133,      /* node/engine/sharing/history.c: since when each node has objects */
     ACCESS_HOLD = 134,         /* node/engine/evidence/hold_share.c: court orders to keep data */
     ACCESS_LIMIT = 135,        /* node/engine/trust/trust_pins.c: introduced partners that no person has accepted */
-    ACCESS_SUSPENDED = 136,    /* node/engine/sharing/suspensions.c: suspended grants, */
-    ACCESS_STOLEN = 137,       /* and which node has reviewed the grants of which stolen node */
+    ACCESS_SUSPENDED = 136,    /* grants of access that are suspended (node/engine/sharing/suspensions.c) */
+    ACCESS_STOLEN = 137,       /* which node has reviewed the access granted by which stolen node */
     ACCESS_PLAIN_END
 };
 
 struct access_kind {
-    const char *name; /* in DIR */
+    const char *name; /* the file's name in the node's directory */
     size_t bytes_max;
     unsigned key_fields; /* the number of leading fields that identify a line; the others may change */
     bool second_once;    /* no two lines may have the same second field */
 };
-/* Returns null for a file of a later version. */
+/* Describes an access file by its number; null if only a later version of Comity knows it. */
 const struct access_kind *access_kind(uint64_t file);
 
 /* Locks all access files. A caller that reads a file in order to rewrite it holds this lock meanwhile. Without `wait`, returns
@@ -48,9 +48,9 @@ void access_let_go(int *fd);
 bool access_next(struct bytes *line, bool *elsewhere, struct bytes *text);
 /* Returns the line's first `fields` fields, with the tabs between them. */
 struct bytes access_key(struct bytes line, unsigned fields);
-/* Does every line of this name come from another node? */
+/* True if all of this name's lines in the access file `text` were received from other nodes of the agency. */
 bool access_is_elsewhere(struct bytes text, struct bytes name);
-/* Appends the file without the lines of a name (no data: keeps all lines). Comments are kept. */
+/* Appends the access file `text` without the lines of `name`; a null name keeps all lines. Comments are kept. */
 void access_without(struct buf *out, struct bytes text, struct bytes name);
 
 #endif

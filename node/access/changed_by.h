@@ -6,10 +6,10 @@
 
 #include "node/access/access_files.h"
 
-#define CHANGED_BY_FILE "changed-by" /* in DIR */
+#define CHANGED_BY_FILE "changed-by" /* file name in the node's directory */
 
 enum err changed_by_note(const char *dir, enum access_file kind, uint32_t login) MUST_USE;
-/* Visits each line, and deletes the file. */
+/* Callback for each line of the changed-by file, which is deleted after it has been read. */
 typedef void changed_by_visit(void *context, enum access_file kind, uint32_t login);
 enum err changed_by_take(const char *dir, changed_by_visit *visit, void *context) MUST_USE;
 

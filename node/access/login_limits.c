@@ -1,6 +1,6 @@
 #include "node/access/login_limits.h"
 
-#define WAYS 8 /* slots that one key may use */
+#define WAYS 8 /* the table of buckets is set-associative: a key may use any of this many slots */
 
 static const struct {
     uint32_t tries, every_ms; /* burst size, and the interval at which one try is regained */
@@ -13,8 +13,8 @@ static uint32_t left_of(const struct login_bucket *bucket, enum login_limit kind
     return bucket->key != 0 && left_ms < full(kind) ? (uint32_t)left_ms : full(kind);
 }
 
-/* The key's bucket; without one, the bucket that would make room for it. That is the fullest, so that attempts with other names do
-   not give a name its attempts back. */
+/* Returns the key's token bucket or, if it has none, the bucket to evict. That is the fullest one, so that an attacker cannot reset
+   an account's limit by trying other names. */
 static struct login_bucket *place_of(struct login_limits *limits, enum login_limit kind, uint64_t key, uint64_t now_ms) {
     struct login_bucket *set = &limits->buckets[kind][(key >> 1) % (LOGIN_LIMITS_PLACES / WAYS) * WAYS], *found = set;
     for (size_t i = 0; i < WAYS; i++) {
@@ -29,7 +29,7 @@ static uint32_t tries_left_ms(struct login_limits *limits, enum login_limit kind
     return bucket->key == key ? left_of(bucket, kind, now_ms) : full(kind);
 }
 
-/* The buckets that count for this try. */
+/* Lists the token buckets (kind and key) that a login attempt is charged to, and returns their number. */
 static size_t kinds_of(enum login_limit kinds[static 2], uint64_t keys[static 2], const struct login_try *by) {
     size_t count = 0;
     if (by->device != 0) {

@@ -8,12 +8,12 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#define LOGIN_LIMITS_PLACES 2048 /* of each kind; beyond, the one with the most attempts left is forgotten */
+#define LOGIN_LIMITS_PLACES 2048 /* token buckets of each kind; when they run out, the one with the most attempts left is reused */
 
 enum login_limit { LOGIN_ADDRESS, LOGIN_ACCOUNT, LOGIN_DEVICE, LOGIN_LIMIT_COUNT };
 
 struct login_bucket {
-    uint64_t key; /* 0: free */
+    uint64_t key; /* hash of the address, account or browser; 0: the bucket is free */
     uint64_t at_ms;
     uint32_t tries_ms; /* remaining attempts, as the milliseconds needed to earn them */
 };
@@ -24,8 +24,8 @@ struct login_limits {
 /* The origin of a login attempt. Keys are hashes, never 0. */
 struct login_try {
     uint64_t address;
-    uint64_t account; /* of the name, whether or not a user has it */
-    uint64_t device;  /* 0: the browser is not known to this account */
+    uint64_t account; /* hash of the user name, whether or not such a user exists */
+    uint64_t device;  /* hash that identifies the browser; 0: it has not logged in to this account before */
 };
 
 /* How long this attempt must wait; 0: it may proceed now. */

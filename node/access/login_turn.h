@@ -9,12 +9,13 @@
 
 struct login_turn {
     pthread_mutex_t lock;
-    atomic_uint waiting; /* known browsers */
+    atomic_uint waiting; /* number of waiting logins from known browsers */
 };
 #define LOGIN_TURN_INIT                                                                                                            \
     { PTHREAD_MUTEX_INITIALIZER, 0 }
 
-/* False: the browser is not known, and somebody else has the turn or waits for it. */
+/* Takes the lock for hashing a passphrase. A `known` browser waits for it; for any other, returns false if the lock is taken or
+   awaited. */
 bool login_turn_take(struct login_turn *turn, bool known);
 void login_turn_end(struct login_turn *turn);
 

@@ -7,24 +7,24 @@
 
 #define COLUMNS_MAX 9
 
-/* How a field's value grows wider. */
+/* How two values of a field in an access file are compared, to tell which grants more. */
 enum order {
     ORDER_END,
-    ORDER_IDENTITY, /* with another value, the line admits somebody else */
-    ORDER_SECRET,   /* any new value admits whoever knows it; "-" admits nobody */
-    ORDER_LINK,     /* a secret whose holder can set the line's other secret, at any node */
+    ORDER_IDENTITY, /* says who is admitted: any change admits somebody else */
+    ORDER_SECRET,   /* a credential: any new value admits whoever knows it; "-" admits nobody */
+    ORDER_LINK,     /* a one-time login link: its holder can set the user's passphrase, at any node */
     ORDER_LABEL,
     ORDER_ROLE,
     ORDER_NUMBER,
-    ORDER_EXPIRY, /* 0 is the latest */
+    ORDER_EXPIRY, /* an expiry time: later grants more, and 0 means never */
     ORDER_LETTERS,
-    ORDER_NAMES,       /* comma-separated; "*" is all names, "-" is none */
-    ORDER_COLLECTIONS, /* the same, and "all" includes the collection of each label */
+    ORDER_NAMES,       /* a comma-separated list of names; "*" is all names, "-" is none */
+    ORDER_COLLECTIONS, /* a list like ORDER_NAMES, in which "all" includes the collection of each label */
 };
 
 struct column {
     enum order order;
-    const char *heading; /* null: the field is not shown */
+    const char *heading; /* the field's name in descriptions for people; null: the field is not shown */
 };
 
 static const struct column columns[ACCESS_FILE_END][COLUMNS_MAX + 1] = {
@@ -59,10 +59,10 @@ bool rights_label_parse(enum tlp *out, struct bytes text) {
 
 unsigned rights_labels(enum tlp label_max) { return (1u << (label_max + 1)) - (1u << TLP_CLEAR); }
 
-/* One field in the three versions of a line. */
+/* One field of an access line: as it is now, and before and after the change that is being undone. */
 struct versions {
     struct bytes now, before, after;
-    bool link_made; /* the change gave the line a new link */
+    bool link_made; /* the change being undone gave the user a new one-time login link */
 };
 
 /* Secrets are hexadecimal. A node that rewrites the file changes upper case to lower case. */
@@ -80,7 +80,7 @@ static bool link_made(enum access_file file, struct bytes before, struct bytes a
     return false;
 }
 
-/* A value that cannot be read counts as the widest. */
+/* Maps a field's value to a number that is higher the more it grants. An unparsable value ranks highest. */
 static uint64_t rank(enum order order, struct bytes text) {
     enum tlp label;
     enum user_role role;
@@ -124,7 +124,7 @@ static void names_common(struct buf *out, enum order order, struct bytes one, st
 
 static bool has_letter(struct bytes text, uint8_t letter) { return text.size > 0 && memchr(text.data, letter, text.size); }
 
-/* False: the line cannot stay. */
+/* Appends the field without the rights that the change added. Returns false if the whole line has to be removed. */
 static bool field_take_back(struct buf *out, enum order order, const struct versions *field) {
     const size_t start = out->size;
     const bool changed = !bytes_equal(field->before, field->after);
@@ -136,7 +136,7 @@ static bool field_take_back(struct buf *out, enum order order, const struct vers
         break;
     case ORDER_SECRET:
     case ORDER_LINK:
-        /* The earlier secret does not come back: it may have been replaced because it had leaked. */
+        /* Clear the credential instead of restoring the earlier one, which may have been replaced because it had leaked. */
         if (same_secret(field->now, field->after) ? changed : order == ORDER_SECRET && field->link_made) kept = bytes_of_text("-");
         break;
     case ORDER_LABEL:
@@ -176,7 +176,8 @@ void rights_take_back(struct buf *out, enum access_file file, struct bytes now, 
         out->size = start;
         return;
     }
-    /* `now` lacks the optional last field, a token's certificate. If the change removed it, the token works without one. */
+    /* The current line lacks the optional last field, a token's client certificate. If the change being undone removed that field,
+       the token would work without a certificate, so drop the line. */
     if (before.size > 0 && after.size == 0) out->size = start;
 }
 

@@ -104,7 +104,7 @@ struct user *users_of_name(const struct users *users, struct bytes name) {
     return at < users->count && bytes_equal_text(name, users->items[at].name) ? &users->items[at] : NULL;
 }
 
-/* Compares all of them, each in constant time. */
+/* Finds the user with this one-time login link. Compares every user's link, each in constant time. */
 struct user *users_of_link(const struct users *users, const uint8_t link[static HASH_BYTES], uint64_t now_ms) {
     struct user *found = NULL;
     for (size_t i = 0; i < users->count; i++) {
@@ -135,13 +135,13 @@ void users_remove(struct users *users, struct bytes name) {
     users->count--;
 }
 
-/* --- what it may, and proofs --- */
+/* --- permissions, and hashes of credentials --- */
 
 struct token user_token(const struct user *user) {
     struct token token = {
         .name = bytes_of_text(user->name), .label_max = user->label_max, .read = true, .rate = TOKENS_RATE_DEFAULT};
-    /* For a user, a group name means the group that had this name when the user was created. A later user with the same user name
-       is a different user. */
+    /* Group names in a user's permissions are bound to this hash, and mean the groups that had those names when the user was
+       created. The salt makes it differ for a later user of the same name. */
     hash_of(token.hash, "comity-user", bytes_of(user->salt, sizeof user->salt), bytes_of_text(user->name));
     if (collections_parse(&token, bytes_of_text(user->scope)) != OK) token.read = false;
     return token;

@@ -13,15 +13,15 @@
 #define USERS_SALT_BYTES     16
 /* size of a link, of a session secret, and of the key derived from a passphrase */
 #define USERS_SECRET_BYTES 32
-#define USERS_LINK_MS      (3ull * 24 * 3600 * 1000)       /* an unused link expires after this time */
+#define USERS_LINK_MS      (3ull * 24 * 3600 * 1000)       /* an unused one-time login link expires after this time */
 #define USERS_DEVICE_BYTES (USERS_SALT_BYTES + HASH_BYTES) /* size of the cookie by which a browser is recognised */
 
 /* Each role includes the rights of the roles before it. */
 enum user_role {
-    USER_READER,   /* sees objects, within the user's label and groups */
-    USER_ANALYST,  /* also sees the mesh, open matters, and why an agency may read an object */
-    USER_OFFICER,  /* also sees the ledger */
-    USER_OPERATOR, /* also sees this node's own state */
+    USER_READER,   /* may see objects, within the user's label and groups */
+    USER_ANALYST,  /* a reader who also sees the mesh, open matters, and why an agency may read an object */
+    USER_OFFICER,  /* an analyst who also sees the ledger */
+    USER_OPERATOR, /* an officer who also sees this node's own state */
     USER_ROLE_COUNT
 };
 const char *user_role_name(enum user_role role);
@@ -30,17 +30,17 @@ bool user_role_parse(enum user_role *out, struct bytes text);
 struct user {
     char name[FIELDS_NAME_BYTES_MAX + 1];
     enum user_role role;
-    enum tlp label_max;               /* CLEAR to AMBER_STRICT */
-    char scope[TOKENS_SCOPE_MAX + 1]; /* as a token's collections */
+    enum tlp label_max;               /* the highest label that the user may read: CLEAR to AMBER_STRICT */
+    char scope[TOKENS_SCOPE_MAX + 1]; /* the collections that the user may read, in a token's syntax: "*", "all,group:NAME" */
     uint64_t made_ms;
     uint8_t salt[USERS_SALT_BYTES];
-    bool keyed, linked;       /* the user has a passphrase; the user has a link */
-    uint8_t key[HASH_BYTES];  /* user_key_hash of the key */
-    uint8_t link[HASH_BYTES]; /* user_link_hash of the link */
+    bool keyed, linked;       /* keyed: the user has set a passphrase. linked: the user has a one-time login link. */
+    uint8_t key[HASH_BYTES];  /* hash (user_key_hash) of the key that is derived from the passphrase */
+    uint8_t link[HASH_BYTES]; /* hash (user_link_hash) of the one-time login link */
     uint64_t link_ends_ms;
 };
 
-/* Sorted by name. Zero-initialise. */
+/* All console users, sorted by name. Zero-initialise. */
 struct users {
     struct user *items;
     size_t count, capacity;
@@ -52,9 +52,9 @@ enum err users_parse(struct users *out, struct bytes file, size_t *line) MUST_US
 void users_free(struct users *users);
 void users_write(struct buf *out, const struct users *users);
 
-struct user *users_of_name(const struct users *users, struct bytes name); /* null: there is none */
+struct user *users_of_name(const struct users *users, struct bytes name); /* null if no user has this name */
 struct user *users_of_link(const struct users *users, const uint8_t link[static HASH_BYTES], uint64_t now_ms);
-/* ERR_EXISTS, ERR_LIMIT, ERR_MEMORY. */
+/* Fails with ERR_EXISTS (the name is taken), ERR_LIMIT (too many users) or ERR_MEMORY. */
 enum err users_add(struct users *users, const struct user *user) MUST_USE;
 void users_remove(struct users *users, struct bytes name);
 

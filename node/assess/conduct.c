@@ -10,7 +10,7 @@ static float same(const struct reliability *estimate, uint32_t one, uint32_t oth
     return estimate->same[(size_t)one * estimate->source_count + other];
 }
 
-/* --- how far each word goes against this source --- */
+/* --- the weight of each source's votes against the judged source --- */
 
 /* True if a source independent of this vote's source votes the same way. */
 static bool seconded(const struct reliability *estimate, size_t vote, size_t from, size_t to) {

@@ -10,11 +10,12 @@
 struct conduct {
     const struct reliability *estimate;
     unsigned sampled;                     /* the estimate sampled one in this many values */
-    const struct reliability_vote *votes; /* all votes on the values that the source reports, sorted by claim */
+    const struct reliability_vote *votes; /* every source's votes on the values that the judged source reports, sorted by claim */
     size_t vote_count;
     uint32_t accused;
-    uint32_t own;    /* the source whose vote alone is enough; UINT32_MAX: none */
-    unsigned voices; /* otherwise this many independent sources must call a value false, and outweigh those that confirm it */
+    uint32_t own; /* a source whose vote alone proves a value false; UINT32_MAX: none */
+    /* without a vote by `own`, this many independent sources must call a value false, and outweigh those that confirm it */
+    unsigned voices;
 };
 
 /* Calls `found` for each claim that is false. False: no memory. */

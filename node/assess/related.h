@@ -12,18 +12,18 @@
    DNS). */
 #define RELATED_HOSTED     0.9
 #define RELATED_VALUES_BIG 50 /* an object with more values is a list: each of its links is weaker */
-#define RELATED_ASKED_BIG  10 /* a queried value that is in more objects than this has weaker links */
+#define RELATED_ASKED_BIG  10 /* if the value searched for is in more objects than this, its links are weaker */
 
 /* A graph node: a value, or an object by its id. Nodes are numbered by index; 0 means none. */
 struct related_node {
     bool object;
     struct bytes key;   /* the lookup key */
     struct bytes label; /* the text to display */
-    double strength;    /* 0 to 1 */
+    double strength;    /* how strongly the node is related to the value searched for: 0 to 1 */
     uint32_t from;      /* the node through which the strongest link came */
-    double share;       /* the strength that came through that link */
+    double share;       /* the strength that came through the strongest link */
     uint32_t degree;    /* number of neighbours; 0: not looked up */
-    bool asserts;       /* malware or a campaign: objects that refer to it belong together, however many they are */
+    bool asserts;       /* the node is malware or a campaign: objects that refer to it belong together, however many they are */
     bool done;
 };
 

@@ -5,25 +5,27 @@
 
 /* Expectation-maximisation in the manner of Dawid and Skene, with these changes. A vote is judged by the votes of other sources,
    never by itself. A new source starts with the rates of a coin toss, and evidence moves each rate away from that. Dependent
-   sources share one vote: a source that copies another repeats its errors more often than chance explains, and a bloc votes
-   together on the claims that divide all sources. A source has a second record for votes cast together with its bloc, so that a
-   good reputation earned elsewhere does not help there. */
+   sources share one vote: a source that copies another repeats its errors more often than chance explains, and a faction votes
+   together on the claims that divide all sources. A source has a second record for votes cast together with its faction ("bloc" in
+   the code), so that a good reputation earned elsewhere does not help there. */
 
-#define ROUNDS      12
-#define COIN        1.0  /* prior for a new source: this many right and this many wrong votes */
-#define COMMON      10.0 /* weight, in votes, of the prior that a source errs equally on true and false claims */
-#define USUAL       6.0  /* weight, in votes, of the prior that a source is as good with its bloc as alone */
-#define WEIGHT_MAX  3.0  /* cap on a vote's log odds: 95 % certain, whatever the source's record */
-#define PRIOR_MAX   3.0  /* the truth of most claims says little about a single claim */
+#define ROUNDS 12
+#define COIN   1.0  /* prior for a new source: this many right and this many wrong votes */
+#define COMMON 10.0 /* weight, in votes, of the prior that a source errs equally on true and false claims */
+/* weight, in votes, of the prior that a source is as reliable when it votes with its faction as when it votes alone */
+#define USUAL       6.0
+#define WEIGHT_MAX  3.0 /* cap on a vote's log odds: 95 % certain, whatever the source's record */
+#define PRIOR_MAX   3.0 /* cap on the prior log odds: that most claims are true says little about a single claim */
 #define PRIOR_VOTES 10.0
 #define SAME_FROM   2.0 /* standard deviations from which two sources start to count as dependent */
 #define SAME_FULL   4.0
-#define GATHERS     0.2 /* fraction of a bloc that may vote alike on a claim by chance */
-#define GATHERED    0.5 /* fraction from which the bloc fully counts as voting together */
-#define BLOC_LEAST  3.0 /* claims on which two sources must agree before they can form a bloc */
-#define HABIT       0.8 /* share of a source's rate of disputed claims that counts as habit; the rest may be the bloc's doing */
-#define CALM_LEAST  5.0 /* undisputed claims that a source needs before its habit is known */
-#define HARD        1.5 /* some claims are harder than others: independent sources err together this much more often */
+#define GATHERS     0.2 /* fraction of a faction (sources that vote together) that may vote alike on a claim by chance */
+#define GATHERED    0.5 /* if this fraction of a faction votes alike on a claim, it fully counts as voting together */
+#define BLOC_LEAST  3.0 /* two sources must agree on this many claims before they can count as a faction */
+/* share of a source's rate of disputed claims that counts as normal for it; the rest may be due to collusion */
+#define HABIT      0.8
+#define CALM_LEAST 5.0 /* undisputed claims that a source must vote on before we trust its normal rate of disputed ones */
+#define HARD       1.5 /* some claims are harder than others: independent sources err together this much more often */
 
 enum { RIGHT_YES, WRONG_NO, RIGHT_NO, WRONG_YES, COUNTS };
 
@@ -34,14 +36,16 @@ struct record {
 
 struct work {
     struct reliability *out;
-    double *weights;        /* each vote's effective weight: signed, and shared among dependent sources */
-    double *gathered;       /* for each vote: how much of its source's bloc voted on this claim, 0 to 1 */
-    struct record *records; /* two for each source: voting alone, and voting with its bloc */
-    float *together;        /* for each pair of sources, lower number first: votes for the same side */
-    float *disputed;        /* for each pair: how disputed those claims are */
-    float *blocs;           /* the bloc strength derived from these two: 0 to 1 */
-    float *errors;          /* for each pair: shared votes that others contradict */
-    float *by_chance;       /* for each pair: how many of those votes independent sources would share */
+    double *weights; /* each vote's effective weight: signed, and shared among dependent sources */
+    /* for each vote: how much of its source's faction (sources that vote together) voted on this claim, 0 to 1 */
+    double *gathered;
+    struct record *records; /* two track records for each source: when it votes alone, and when it votes with its faction */
+    float *together;        /* for each pair of sources, lower number first: how often they voted the same way */
+    float *disputed;        /* for each pair of sources: how disputed the claims are on which they voted the same way */
+    /* for each pair of sources: how strongly they vote as a faction, 0 to 1; derived from `together` and `disputed` */
+    float *blocs;
+    float *errors;    /* for each pair of sources: the votes that both cast and that others contradict */
+    float *by_chance; /* for each pair of sources: how many wrong votes they would share if they were independent */
 };
 
 static double chance(double odds) { return 1 / (1 + exp(-odds)); }
@@ -57,7 +61,8 @@ static float *pair_of(float *pairs, const struct reliability *all, uint32_t one,
     return one < other ? pair(pairs, all, one, other) : pair(pairs, all, other, one);
 }
 
-/* The dependence between the sources of two votes on this claim. Copying always counts; a bloc counts where it has gathered. */
+/* The dependence between the sources of two votes on one claim. Copying always counts; belonging to one faction counts only if the
+   faction votes together on this claim. */
 static double same_on(const struct work *work, size_t vote, size_t other) {
     const struct reliability *all = work->out;
     uint32_t one = all->votes[vote].source, two = all->votes[other].source;
@@ -114,7 +119,8 @@ static double odds_without(const struct work *work, size_t from, size_t to, size
 static double right_of(const double *counts) { return counts[RIGHT_YES] + counts[RIGHT_NO]; }
 static double wrong_of(const double *counts) { return counts[WRONG_YES] + counts[WRONG_NO]; }
 
-/* `usual`: how often the source is right, whether alone or with its bloc. */
+/* Derives a source's vote weights from its track record. `usual`: how often the source is right overall, alone or with its
+   faction. */
 static void record_settle(struct record *record, double usual) {
     const double *counts = record->counts;
     double common = (right_of(counts) + USUAL * usual) / (right_of(counts) + wrong_of(counts) + USUAL);
@@ -147,7 +153,7 @@ static void sources_judge(struct work *work) {
     }
 }
 
-/* --- who is the same voice --- */
+/* --- finding sources that are not independent --- */
 
 /* How disputed a claim is: 0 if at most one source is in the minority, 0.5 with two, approaching 1 with more. */
 static double split_of(const struct reliability *all, uint32_t claim) {
@@ -169,7 +175,8 @@ static double voice(double deviations) {
     return part < 0 ? 0 : part > 1 ? 1 : part;
 }
 
-/* For each vote, finds how much of its bloc votes the same way on the claim. On other claims the members count as independent. */
+/* For each vote, finds how much of its source's faction (sources that vote together) votes the same way on the claim. Where a
+   faction does not, its members count as independent. */
 static void blocs_gather(struct work *work) {
     const struct reliability *all = work->out;
     for (uint32_t claim = 0; claim < all->claim_count; claim++)
@@ -190,16 +197,16 @@ struct habit {
     double votes, disputed, calm;
 };
 
-/* Sources that often vote on disputed claims meet there, which does not make them a bloc, unless neither source is known for
-   anything else. */
+/* How disputed the claims that two sources share may be without suggesting collusion. Sources that often vote on disputed claims
+   meet there by chance; that excuse fails if neither votes on much else. */
 static double habit_of(const struct habit *one, const struct habit *other, double usual) {
     double a = one->disputed / (one->votes + 1), b = other->disputed / (other->votes + 1), most = HABIT * (a > b ? a : b);
     bool strangers = one->calm < CALM_LEAST && other->calm < CALM_LEAST;
     return strangers || most < usual ? usual : most;
 }
 
-/* Finds blocs. Independent sources agree on claims of all kinds; a bloc agrees mostly on disputed claims, because it causes the
-   dispute. */
+/* Finds factions. Independent sources agree on claims of all kinds; a faction agrees mostly on disputed claims, because it causes
+   the dispute. */
 static enum err blocs_find(struct work *work) {
     const struct reliability *all = work->out;
     size_t pairs = (size_t)all->source_count * all->source_count, known = 0;
@@ -290,7 +297,7 @@ static void result_fill(struct work *work) {
     }
 }
 
-/* --- all of it --- */
+/* --- the whole estimate --- */
 
 static enum err votes_index(struct reliability *out) {
     size_t at = 0;
@@ -328,7 +335,7 @@ enum err reliability_estimate(struct reliability *out, const struct reliability_
         err = votes_index(out);
         if (err == OK) err = blocs_find(&work);
         for (size_t i = 0; i < 2 * (size_t)source_count; i++)
-            work.records[i].yes = work.records[i].no = 1; /* the first round: a majority */
+            work.records[i].yes = work.records[i].no = 1; /* equal weights make the first round a majority vote */
         for (unsigned round = 0; round < ROUNDS && err == OK; round++) {
             claims_judge(&work);
             sources_judge(&work);

@@ -16,7 +16,7 @@ struct reliability_vote {
 };
 
 struct reliability_source {
-    double right, wrong; /* so many of its votes were confirmed, or contradicted, by independent sources */
+    double right, wrong; /* how many of the source's votes independent sources confirmed, and contradicted */
     double yes, no;      /* weight of its vote for and against a claim, as log odds; 0: none yet */
 };
 
@@ -26,7 +26,7 @@ struct reliability {
     uint32_t source_count, claim_count;
     struct reliability_source *sources;
     double *truth;  /* each claim's probability of being true */
-    float *same;    /* source_count x source_count: 0 independent, 1 fully dependent */
+    float *same;    /* matrix of the dependence between each pair of sources: 0 independent, 1 fully dependent */
     size_t *firsts; /* index of each claim's first vote, then the end of the last claim's votes */
     double prior;   /* logarithm of the odds that any claim is true */
 };

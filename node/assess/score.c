@@ -9,12 +9,12 @@
 const struct policy_score score_defaults = {
     .half_life_days =
         {
-            [OBSERVABLE_IPV4] = 14, /* addresses change owners quickly */
+            [OBSERVABLE_IPV4] = 14, /* half-life in days: short, because addresses change owners quickly */
             [OBSERVABLE_IPV6] = 14,
             [OBSERVABLE_URL] = 30,
             [OBSERVABLE_DOMAIN] = 60,
             [OBSERVABLE_EMAIL] = 180,
-            [OBSERVABLE_MD5] = 1825, /* a file's hash stays valid */
+            [OBSERVABLE_MD5] = 1825, /* half-life in days: long, because a file's hash stays valid */
             [OBSERVABLE_SHA1] = 1825,
             [OBSERVABLE_SHA256] = 1825,
             [OBSERVABLE_SHA512] = 1825,
@@ -62,7 +62,7 @@ static uint64_t seen_counted(const struct score *score) {
 
 void score_end(struct score *score) {
     const struct policy_score *terms = score_terms(score);
-    double none = 1; /* the part that no report covers */
+    double none = 1; /* the remaining doubt: the share of the score that no report covers */
     qsort(score->reports, score->count, sizeof *score->reports, compare);
     for (size_t i = 0; i < score->count; i++) {
         struct score_report *report = &score->reports[i];

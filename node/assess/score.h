@@ -11,7 +11,7 @@
 
 enum score_count {
     SCORE_COUNTS,
-    SCORE_COPY,    /* has the same source or origin as a report that counts */
+    SCORE_COPY,    /* does not count: it has the same source or origin as a report that does */
     SCORE_EXPIRED, /* expired or revoked */
     SCORE_HARMLESS /* its author reports it as benign, or not for alerting */
 };
@@ -22,15 +22,15 @@ struct score_report {
     bool said; /* the report states its confidence */
     uint64_t age_ms;
     enum score_count counts;
-    double worth; /* 0 to 1 */
+    double worth; /* how much the report contributes to the score: 0 to 1 */
 };
 
 struct score {
-    const struct policy_score *terms; /* null, or none given: the defaults */
+    const struct policy_score *terms; /* the policy's scoring parameters; null or unset: the defaults */
     enum observable_kind kind;
     struct score_report reports[SCORE_REPORTS_MAX]; /* after score_end: sorted by worth, highest first */
     size_t count, more;                             /* more: reports that did not fit */
-    uint64_t seen, harmless;                        /* agencies that saw it; that call it a false positive */
+    uint64_t seen, harmless;                        /* numbers of agencies that saw the value, and that call it a false positive */
     double sources;                                 /* the combined value of the reports */
     unsigned points;
 };
@@ -42,7 +42,7 @@ const struct policy_score *score_terms(const struct score *score);
 unsigned score_half_life_days(const struct score *score);
 void score_add(struct score *score, const struct score_report *report);
 void score_end(struct score *score);
-/* Appends the result, then its terms, one per line. */
+/* Appends the score, then each term of its formula on a line of its own. */
 void score_explain(struct buf *out, const struct score *score);
 
 #endif

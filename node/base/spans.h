@@ -13,11 +13,11 @@ struct span {
     uint64_t from, until;
 };
 
-/* Sorted; no two touch. Zero-initialise. */
+/* A set of numbers, as sorted ranges of which no two touch. Zero-initialise. */
 struct spans {
     struct span *list;
     size_t count, capacity;
-    uint64_t total; /* numbers in the set */
+    uint64_t total; /* how many numbers the set contains */
 };
 
 void spans_free(struct spans *spans);

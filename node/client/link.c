@@ -6,7 +6,7 @@
 
 #include <stdio.h>
 
-/* --- asking --- */
+/* --- sending requests --- */
 
 enum err link_send(struct link *link, const struct link_question *question) {
     struct buf written = {0};
@@ -35,7 +35,8 @@ enum err link_answer(struct link *link, const struct link_question *question, st
     struct frame frame;
     enum err err;
     while ((err = channel_wait(&link->channel, &frame, timeout_ms)) == OK) {
-        if (frame.tag == 0 && frame.type == FRAME_ANSWER_ERROR) return refusal_read(end, frame.body); /* protocol.h */
+        /* tag 0: an error that belongs to no request (node/control/protocol.h) */
+        if (frame.tag == 0 && frame.type == FRAME_ANSWER_ERROR) return refusal_read(end, frame.body);
         if (frame.tag <= link->answered) continue; /* a reply to an abandoned request */
         if (frame.tag > link->asked || frame.tag != link->answered + 1) return ERR_FORMAT;
         if (frame.type == FRAME_ANSWER_DONE || frame.type == FRAME_ANSWER_ERROR) break;
@@ -61,7 +62,7 @@ enum err link_receive(struct link *link, link_part *part, void *context, int tim
     return err == ERR_TIMEOUT ? OK : err;
 }
 
-/* --- both --- */
+/* --- a request and its reply in one call --- */
 
 enum err link_ask(struct link *link, const struct link_question *question, struct link_end *end) {
     int timeout_ms = question->timeout_ms == 0 && link->pool ? link->pool->timeout_ms : question->timeout_ms;
@@ -108,9 +109,10 @@ enum err link_once(const char *dir, const struct link_question *question, struct
     struct link link = {0};
     *end = (struct link_end){0};
     enum err err = control_connect(&link.channel, dir);
-    if (err != OK) return err == ERR_TOO_BIG ? ERR_CLOSED : err; /* no node listens at such a path */
+    /* the path is too long for a socket, so no node can be listening there */
+    if (err != OK) return err == ERR_TOO_BIG ? ERR_CLOSED : err;
     err = link_ask(&link, question, end);
     end->done = bytes_of(NULL, 0);
     channel_close(&link.channel);
-    return err == ERR_CLOSED ? ERR_IO : err; /* the node does run */
+    return err == ERR_CLOSED ? ERR_IO : err; /* we did connect, so do not return ERR_CLOSED, which means that no node is running */
 }

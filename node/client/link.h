@@ -12,9 +12,10 @@ struct link {
     struct channel channel;
     uint64_t asked;         /* the tag of the last request */
     uint64_t answered;      /* the tag of the last request that was answered or abandoned */
-    struct link_pool *pool; /* of an outer process; null: the command line's */
-    struct bytes as;        /* in an outer process: the user it acts for (FRAME_ASK_AS); empty: itself */
-    bool busy;              /* taken from the pool */
+    struct link_pool *pool; /* the pool that owns this connection, in the web, live or hook process; null in a command */
+    /* the client on whose behalf the web, live or hook process asks (FRAME_ASK_AS); empty: the process itself */
+    struct bytes as;
+    bool busy; /* a thread has taken this connection from the pool */
 };
 
 /* Handles each reply to a request except the last. An error ends the request, and further replies are read and dropped. ERR_FORMAT:
@@ -23,24 +24,25 @@ typedef enum err link_part(void *context, const struct frame *frame);
 
 struct link_question {
     enum frame_type type;
-    const struct schema *schema; /* null: an empty array */
+    const struct schema *schema; /* how to encode `record` as the request's body; null: send an empty array */
     const void *record;
-    const struct buf *body; /* in place of a record; null: none */
-    int timeout_ms;         /* the longest wait for a reply; 0: no limit, or the pool's */
-    link_part *part;        /* null: nothing may come before the last answer */
+    const struct buf *body; /* an already encoded request body, sent instead of `record`; null: use `record` */
+    int timeout_ms;         /* the longest wait for a reply; 0: the pool's timeout, or no limit without a pool */
+    link_part *part;        /* called for each reply frame before the final one; null: such frames are an error */
     void *context;
-    const struct schema *told_schema; /* null: the caller reads the body of DONE */
+    const struct schema *told_schema; /* how to decode the final reply frame into `told`; null: the caller decodes it */
     void *told;
 };
-/* A request of node/control/requests.h with its record, among the fields of a question, and as a question of its own:
-       const struct link_question question = {ASK(EVIDENCE, ask_named, asked_text("notice"), asked_text(id)), .timeout_ms = 5000};
-       client_document(&client, QUESTION(STATUS, ask_nothing), &document); */
+/* Build a request of node/control/requests.h. ASK gives the initialisers of a struct link_question for its type and body; QUESTION
+   gives a whole struct. Examples: `const struct link_question question = {ASK(EVIDENCE, ask_named, asked_text("notice"),
+   asked_text(id)), .timeout_ms = 5000};` and `client_document(&client, QUESTION(STATUS, ask_nothing), &document);` */
 #define ASK(TYPE, T, ...)      ASK_OF(TYPE, T, (&(const struct T){__VA_ARGS__}))
 #define QUESTION(TYPE, T, ...) (&(const struct link_question){ASK(TYPE, T, __VA_ARGS__)})
 /* Like ASK and QUESTION, for an existing record; further fields may follow. */
 #define ASK_OF(TYPE, T, RECORD)           .type = FRAME_ASK_##TYPE, .schema = T##_schema(), .record = RECORD
 #define QUESTION_OF(TYPE, T, RECORD, ...) (&(const struct link_question){ASK_OF(TYPE, T, RECORD), __VA_ARGS__})
-/* The fields that read the body of DONE into a record. The record must not contain views. */
+/* Initialisers of a struct link_question that decode the final reply frame into RECORD, a struct T. T must not contain pointers
+   into the frame. */
 #define TOLD(T, RECORD) .told_schema = T##_schema(), .told = RECORD
 
 /* The result of a request. `err` is OK, an error from the engine or from `part`, or the reason why nothing was sent: the record or
@@ -48,7 +50,7 @@ struct link_question {
 struct link_end {
     enum err err;
     char why[LINK_WHY_BYTES]; /* the error message; "": none */
-    struct bytes done;        /* the body of DONE, until the next request */
+    struct bytes done;        /* the body of the final reply frame; valid until the next request */
 };
 
 /* Sends a request and reads all its replies. OK: `end` has the result. After any other value (ERR_CLOSED, ERR_TIMEOUT, ERR_FORMAT,
@@ -64,12 +66,12 @@ enum err link_answer(struct link *link, const struct link_question *question, st
    to `part`. ERR_TIMEOUT: there was none. */
 enum err link_receive(struct link *link, link_part *part, void *context, int timeout_ms) MUST_USE;
 
-/* A `part` for ANSWER_DOCUMENT replies: appends them to `context`, a struct buf, unless it is null. */
+/* A link_part callback for ANSWER_DOCUMENT replies: appends them to `context`, a struct buf, unless it is null. */
 enum err link_document(void *context, const struct frame *frame);
-/* A `part` for replies that are only bytes (struct told_bytes). */
+/* A link_part callback for replies that are only bytes (struct told_bytes). */
 enum err link_bytes(void *out, const struct frame *frame);
-/* link_page is a `part` for ANSWER_PAGE replies, with a struct link_records as the context. It visits each record; the record's
-   views are valid until the visit returns. */
+/* link_page is a link_part callback for ANSWER_PAGE replies, with a struct link_records as the context. It visits each record; the
+   record's views are valid until the visit returns. */
 typedef enum err link_visit(void *context, const struct page_record *record);
 struct link_records {
     link_visit *visit;

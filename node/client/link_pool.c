@@ -54,7 +54,8 @@ enum err link_pool_ask(struct link_pool *pool, struct bytes as, const struct lin
     end->done = bytes_of(NULL, 0);
     link_pool_give(link);
     if (err != OK) return ERR_CLOSED;
-    return end->err == ERR_CLOSED ? ERR_INTERNAL : end->err; /* ERR_CLOSED is reserved for this connection */
+    /* do not pass on the engine's ERR_CLOSED: to our caller it means that this connection broke */
+    return end->err == ERR_CLOSED ? ERR_INTERNAL : end->err;
 }
 
 void link_pool_receive(struct link_pool *pool, link_part *part, void *context) {

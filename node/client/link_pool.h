@@ -1,5 +1,5 @@
-/* link_pool: the connections of an outer process (web, live, hook) to the engine, made by the parent (node/process/proc.h). The
-   engine reports news over one connection, and threads share the others for requests. An outer process that loses a connection, or
+/* link_pool: the connections of the web, live or hook process to the engine, made by the parent (node/process/proc.h). The
+   engine reports news over one connection, and threads share the others for requests. A process that loses a connection, or
    receives a frame that it does not understand, exits and is restarted. */
 #ifndef NODE_LINK_POOL_H
 #define NODE_LINK_POOL_H
@@ -13,10 +13,10 @@
 
 #define LINK_POOL_MAX 4
 struct link_pool {
-    struct link watch; /* the main thread's */
+    struct link watch; /* the connection on which the main thread receives change notifications */
     struct link links[LINK_POOL_MAX];
     size_t count;
-    int timeout_ms;      /* of a request */
+    int timeout_ms;      /* how long a request waits for its reply */
     enum log_event lost; /* the event logged when the pool breaks */
     _Atomic bool broken; /* the engine is no longer reachable */
     pthread_mutex_t lock;
@@ -27,11 +27,12 @@ void link_pool_init(struct link_pool *pool, int timeout_ms, enum log_event lost)
 enum err link_pool_open(struct link_pool *pool, struct proc_child *child) MUST_USE;
 void link_pool_close(struct link_pool *pool);
 
-/* Waits for a free connection, for one request or a series. The connection acts for `as` until it is returned. */
+/* Waits for a free connection, for one request or a series. Until it is returned, its requests are made on behalf of the client
+   `as`. */
 struct link *link_pool_take(struct link_pool *pool, struct bytes as);
 void link_pool_give(struct link *link);
 /* Makes one complete request. Returns the error of the engine or of `part`; ERR_CLOSED: the pool is broken. `done`, if not null,
-   gets a copy of the body of DONE; `end` may be null. */
+   gets a copy of the final reply frame's body; `end` may be null. */
 enum err link_pool_ask(struct link_pool *pool, struct bytes as, const struct link_question *question, struct link_end *end,
                        struct buf *done) MUST_USE;
 /* Handles the frames that the engine has sent over `watch` so far. */

@@ -50,7 +50,7 @@ const char *config_loopback_problem(const char *text) {
     return "it is not encrypted, so it must be a loopback address";
 }
 
-/* --- what is special about single values --- */
+/* --- checks of individual settings --- */
 
 static const char *advertise_problem(const char *text) {
     const char *problem = endpoint_text_problem(text);

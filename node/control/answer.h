@@ -10,12 +10,12 @@
 #include "node/formats/stix/blockable.h"
 #include "node/formats/markings/markrefs.h"
 
-/* Readers' sightings of an object: the count of each kind, the number of agencies, and (struct sighter_told) the counts of each
-   named agency. */
+/* Sightings of an object, as its readers reported them: sighter_told has one named agency's count of each kind of sighting, and
+   sightings_told the totals. */
 struct sighter_told {
     struct bytes name;
     uint64_t counts[SIGHTING_KINDS];
-    uint64_t opinion; /* 0: none */
+    uint64_t opinion; /* the agency's opinion of the object; 0: it gave none */
 };
 struct sightings_told {
     uint64_t counts[SIGHTING_KINDS], agencies;
@@ -30,10 +30,12 @@ struct told_object {
     struct bytes author, agency_id; /* the author's local name, and its id */
     enum tlp tlp;
     uint64_t arrived_ms;
-    struct bytes encoded; /* the item */
-    struct bytes via;     /* the name of the agency that passed it on; no data: none did */
+    struct bytes encoded; /* the item in its encoded form (gossip/records/item.h) */
+    struct bytes via;     /* name of the agency that re-shared the object with us; null: it came from its author */
     struct sightings_told sightings;
-    unsigned trust, voice; /* node/engine/sources/sources.h; the first release sends neither */
+    /* trust: the author's reliability in percent. voice: a number shared by authors that count as one source; 0: independent. Nodes
+       of the first release send neither. */
+    unsigned trust, voice;
 };
 SCHEMA_FOR(told_object);
 SCHEMA_AS(told_counted, told_object);
@@ -48,22 +50,24 @@ struct answer {
     struct bytes via; /* name of the agency that passed it on; empty: its author published it to this node */
     bool counted;     /* `sightings` is valid */
     struct sightings_told sightings;
-    enum sightings_to sightings_to; /* as its author marked it */
-    unsigned trust, voice;          /* of its author: node/engine/sources/sources.h; 100 and 0 if not sent */
-    bool conjunction;               /* its pattern joins values by AND or FOLLOWEDBY, or negates: no value alone means anything */
-    struct blockable blockable;     /* the values that it asks to block */
-    struct markrefs_places places;  /* where its label is written */
-    const char *problem;            /* the defect in the author's text; null: none */
+    enum sightings_to sightings_to; /* who may learn of sightings of the object, as set by its author */
+    /* trust: the author's reliability in percent (100 if not sent). voice: a number shared by authors that count as one source; 0:
+       independent, or not sent. */
+    unsigned trust, voice;
+    bool conjunction;              /* its pattern joins values by AND or FOLLOWEDBY, or negates: no value alone means anything */
+    struct blockable blockable;    /* the values that the object asks its readers to block */
+    struct markrefs_places places; /* where in the object's JSON text its TLP markings stand */
+    const char *problem;           /* description of what is wrong with the object's JSON text; null: nothing */
 };
 
 /* Reads a series of answers; keep one reader for a whole command. */
 struct answer_reader {
     struct jsonwalk *walk;
     struct blockable_reader *blockable;
-    struct answer answer; /* views into the last body */
+    struct answer answer; /* the answer read last; points into that frame's body */
 };
 
-/* ERR_MEMORY. Release with answer_reader_free. */
+/* Fails only with ERR_MEMORY. Release with answer_reader_free. */
 enum err answer_reader_init(struct answer_reader *reader) MUST_USE;
 void answer_reader_free(struct answer_reader *reader);
 
@@ -77,23 +81,24 @@ enum err answer_of_item(struct answer_reader *reader, uint64_t cursor, struct by
 /* Is the object's text JSON? */
 bool answer_text_is_json(const struct answer *answer);
 
-/* "cursor TAB author TAB label TAB object". Text that is not JSON is written as a JSON string. */
+/* Appends the line "cursor TAB author TAB label TAB object". An object text that is not JSON is written as a JSON string. */
 void answer_line(struct buf *out, const struct answer *answer);
 /* Like answer_line, followed by a tab and the conditions of use, if the author set any. */
 void answer_line_marked(struct buf *out, const struct answer *answer);
-/* Only the conditions, on one line without a newline, safe for a terminal. Writes nothing if there are none. */
+/* Appends only the object's conditions of use, on one line without a newline, safe for a terminal. Writes nothing if there are
+   none. */
 void answer_conditions(struct buf *out, const struct answer *answer);
 /* Like answer_line, followed by a tab and the readers' sightings, if any are known: "seen 3, false-positive 0, expired 0 (by 1
    agency)". */
 void answer_line_sighted(struct buf *out, const struct answer *answer);
-/* The object alone, on one line, with its effective label in its object_marking_refs. */
+/* Appends only the object's JSON, on one line, with the TLP label that applies to it in object_marking_refs. */
 void answer_object(struct buf *out, const struct answer *answer);
 /* Like answer_object, and notes in `seen` the marking-definitions that the object refers to. */
 void answer_object_seen(struct buf *out, const struct answer *answer, struct markrefs_seen *seen);
-/* {"author","agency","tlp","cursor","arrived","object"} and a line end; "conditions", "via", "sightings" and "problem" too where
-   there are any. */
+/* Appends one line of JSON: {"author","agency","tlp","cursor","arrived","object"}, plus "conditions", "via", "sightings" and
+   "problem" if the answer has them. */
 void answer_json(struct buf *out, const struct answer *answer);
-/* A human-readable block of lines. */
+/* Appends the object as several lines for a person to read. */
 void answer_block(struct buf *out, const struct answer *answer);
 
 #endif

@@ -12,9 +12,9 @@ struct answer_score {
     uint64_t now_ms;
 };
 
-enum err answer_score_init(struct answer_score *sum) MUST_USE; /* ERR_MEMORY */
+enum err answer_score_init(struct answer_score *sum) MUST_USE; /* fails only with ERR_MEMORY */
 void answer_score_free(struct answer_score *sum);
-/* Starts the score of the next value. `terms` is borrowed from the policy; null: the defaults. */
+/* Starts the score of the next value. `terms`, the policy's scoring parameters, is not copied; null: use the defaults. */
 void answer_score_begin(struct answer_score *sum, enum observable_kind kind, const struct policy_score *terms, uint64_t now_ms);
 /* Adds an object. *over: the object has expired or was revoked. False: its text is not JSON, and it is not counted. */
 bool answer_score_add(struct answer_score *sum, const struct answer *answer, bool *over);

@@ -7,10 +7,10 @@
 
 struct audience_rows {
     struct pack_reader reader;
-    uint32_t left; /* rows, the next one included */
+    uint32_t left; /* number of rows not yet read */
 };
 struct audience_row {
-    struct bytes name, away; /* away: why nothing can be sealed to the agency now; no data: sealing is possible */
+    struct bytes name, away; /* away: why we cannot encrypt for this agency now; null if we can */
     uint64_t nodes;
 };
 SCHEMA_FOR(audience_row);

@@ -10,14 +10,14 @@
 /* A command line argument as a field. Null gives a view without data. A text that is not UTF-8 becomes the empty text: neither can
    name anything. */
 struct bytes asked_text(const char *text);
-/* Reads the first `count` numbers of a DONE. */
+/* Reads the first `count` numbers from the body of ANSWER_DONE, the frame that ends a reply. */
 bool told_counts_read(uint64_t *out, size_t count, struct bytes body) MUST_USE;
 
 struct ask_nothing {
     char none;
 };
 SCHEMA_FOR(ask_nothing);
-/* The name of an agency, the id of an object, and the like. */
+/* A request body that is one name: of an agency, or the id of an object, or the like. */
 struct ask_name {
     struct bytes name;
 };
@@ -57,7 +57,7 @@ struct ask_named {
 };
 SCHEMA_FOR(ask_named);
 
-/* The note is a reason, or another name. */
+/* A request body with a verb, a name and a note. Depending on the verb, the note is a reason or a second name. */
 struct ask_noted {
     struct bytes verb;
     struct bytes name;
@@ -71,7 +71,8 @@ struct ask_verb_number {
 };
 SCHEMA_FOR(ask_verb_number);
 
-/* A value; kind 0: an object's id; LEDGER_SCAN_KIND: any other text (node/engine/ledger/ledger_scan.h). */
+/* Encoding of one value in a list. Kind 0 means an object's id, and LEDGER_SCAN_KIND any other text
+   (node/engine/ledger/ledger_scan.h). */
 SCHEMA_FOR(observable);
 /* The values to look for: all possible readings of a command line argument. */
 struct ask_values {
@@ -85,7 +86,7 @@ struct ask_look {
 };
 SCHEMA_FOR(ask_look);
 
-/* Encodes such a list into `out`. */
+/* Encodes `values` into `out`, and returns them as a list for the field `values` of a request. */
 struct schema_list observables_list(struct buf *out, const struct observable *values, size_t count);
 
 #endif

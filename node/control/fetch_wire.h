@@ -15,28 +15,29 @@ struct fetch_position {
     uint64_t cursor, gone;
 };
 
-/* The kind of consumer that `who` names, which selects its terms (consumers.h). These numbers go into stored hashes. */
+/* The kind of consumer that fetches objects. With the consumer's name it selects the stored record of what that consumer may read
+   (consumers.h). These numbers go into stored hashes. */
 enum fetch_kind {
-    FETCH_KIND_NONE = 0,   /* the node's own user, who has no terms */
-    FETCH_KIND_TOKEN = 1,  /* of the web process */
-    FETCH_KIND_CLIENT = 2, /* of the live feed */
+    FETCH_KIND_NONE = 0,   /* the node's local user, for whom no permissions are recorded */
+    FETCH_KIND_TOKEN = 1,  /* a client of the web process, identified by its token */
+    FETCH_KIND_CLIENT = 2, /* a client of the live feed */
     FETCH_KIND_HOOK = 3,
-    FETCH_KIND_SUBSCRIPTION = 4, /* never in a request: selects a subscription's own terms */
+    FETCH_KIND_SUBSCRIPTION = 4, /* never sent in a request: selects the permissions recorded for a subscription itself */
 };
-#define FETCH_TERMS_BYTES 32 /* a hash */
+#define FETCH_TERMS_BYTES 32 /* size of the hash of a consumer's permissions */
 
 /* A request for the changes after a position. */
 struct fetch_question {
-    struct bytes subscription; /* empty: none */
-    enum policy_exit exit;     /* 0: the subscription's */
-    struct bytes who;          /* for the ledger */
-    unsigned labels;           /* bit n: enum tlp n */
-    uint64_t limit;            /* of objects and withdrawals; 0: the engine's */
+    struct bytes subscription; /* name of the subscription to read from; empty: none */
+    enum policy_exit exit;     /* the output channel whose policy rules apply (TAXII, hook ...); 0: that of the subscription */
+    struct bytes who;          /* the consumer's name, as recorded in the ledger */
+    unsigned labels;           /* the TLP labels to return: bit n stands for value n of enum tlp */
+    uint64_t limit;            /* the most objects and withdrawals to return; 0: the engine's default */
     bool stored;               /* begin at the subscription's stored position; otherwise at `at` */
     struct fetch_position at;
-    struct bytes filter; /* empty: none */
-    bool as_objects;     /* objects come as ANSWER_OBJECT */
-    struct scope scope;  /* the groups to show; all zero: none */
+    struct bytes filter; /* filter expression that objects must match; empty: no filter */
+    bool as_objects;     /* send objects as ANSWER_OBJECT frames instead of ANSWER_PAGE records */
+    struct scope scope;  /* the groups whose objects are returned; all zero: no group's */
     bool fresh;          /* `at` is an assigned start, not a position that the consumer reported: it has received nothing yet */
     enum fetch_kind kind;
     struct bytes terms; /* the consumer's further permissions, hashed by the requesting process; empty: none */
@@ -50,11 +51,11 @@ bool fetch_question_read(struct fetch_question *out, struct bytes body) MUST_USE
 
 /* The consumer's position after a reply. */
 struct fetch_end {
-    uint64_t count; /* objects and withdrawals sent */
+    uint64_t count; /* number of objects and withdrawals sent */
     struct fetch_position at;
     bool more;
     bool reset; /* nothing was sent: the consumer drops its data and continues at `at` */
-    /* Set only for a request with `keeps`, else zero: */
+    /* The next two fields are set only if the request had `keeps` (the consumer mirrors the objects); otherwise they are zero. */
     uint64_t terms;    /* identifies the rules that select the objects; if it changes, fetch from the start */
     uint64_t until_ms; /* wall time from which the result may change with no object added or withdrawn; 1: any time; 0: never */
 };
@@ -63,12 +64,13 @@ SCHEMA_FOR(fetch_end);
 /* The final reply to an ASK_FEED. */
 struct feed_end {
     uint64_t count, after; /* objects sent; the last cursor examined */
-    uint64_t withheld;     /* by the policy */
-    struct stops stops;    /* the lists that contained the omitted values */
+    uint64_t withheld;     /* number of objects that the policy withheld */
+    struct stops stops;    /* the never-block lists that caused values to be left out */
 };
 SCHEMA_FOR(feed_end);
 
-/* The consumer has everything up to `at`, and `delivered` more were delivered. A zero in `at` leaves that position unchanged. */
+/* A consumer's acknowledgement: it has everything up to `at`, and has received `delivered` more objects. A zero in `at` leaves that
+   position unchanged. */
 struct acknowledge_question {
     struct bytes subscription;
     struct fetch_position at;
@@ -76,8 +78,8 @@ struct acknowledge_question {
 };
 SCHEMA_FOR(acknowledge_question);
 
-/* The text of a withdrawal's item: {"cause":"recall"}. */
+/* Writes the JSON text that stands for a withdrawn object, such as {"cause":"recall"}. */
 void fetch_cause_write(struct buf *out, const char *cause);
-struct bytes fetch_cause_read(struct bytes text); /* returns the cause; empty: there is none */
+struct bytes fetch_cause_read(struct bytes text); /* returns the "cause" member of a withdrawal's JSON text; empty if it has none */
 
 #endif

@@ -6,13 +6,14 @@
 
 #define ITEMS_PREFIX_BYTES 5 /* in front of each encoded item: flags 1, length 4 */
 
-/* Appends an item with its CONTROL_ITEM_ flags, its references, and the answers on its markings that allow it to be sent; both may
-   be empty. ERR_TOO_BIG: the item does not fit after the others. After an error `out` is unchanged. */
+/* Appends an item with its CONTROL_ITEM_ flags, the ids that it refers to, and the user's answers on what its unknown markings
+   mean; `references` and `answers` may be empty. ERR_TOO_BIG: the body has no room for the item. After an error `out` is
+   unchanged. */
 enum err items_body_put(struct buf *out, unsigned flags, const struct item *item, struct bytes references,
                         struct bytes answers) MUST_USE;
 
 struct items_row {
-    unsigned flags; /* without the flags that announce references and answers */
+    unsigned flags; /* CONTROL_ITEM_ bits, except _REFERS and _ANSWERED */
     struct bytes encoded, references, answers;
 };
 /* Reads the next item; views point into the body. False: the item is malformed. */

@@ -11,7 +11,8 @@
 #define MATTER_CAUSE_BYTES   360
 #define MATTER_COMMAND_BYTES 200
 
-/* X(NAME, word): the word appears in ids, JSON and metrics, and never changes. */
+/* The kinds of open matters (things that need a person's attention), as X(NAME, "name"). The string appears in ids, JSON and
+   metrics, and never changes. */
 #define MATTER_KINDS(X)                                                                                                            \
     X(TRUST, "trust")             /* trust in keys and nodes */                                                                    \
     X(CERTIFICATE, "certificate") /* an expiring certificate */                                                                    \
@@ -21,7 +22,7 @@
     X(PERMISSION, "permission")   /* a request to re-share an object of this agency */                                             \
     X(SIGNATURE, "signature")     /* an agreement or group change for this agency to sign */                                       \
     X(AGREEMENT, "agreement")     /* an expiring agreement */                                                                      \
-    X(HELD, "held")               /* objects that may block only after a decision */                                               \
+    X(HELD, "held")               /* objects kept out of block lists until a person decides */                                     \
     X(SEEN, "seen")               /* a value seen in own logs before its indicator came */                                         \
     X(DELIVERY, "delivery")       /* objects that do not reach a partner or this node */                                           \
     X(PROBLEM, "problem")         /* a problem of this node */
@@ -34,13 +35,14 @@ enum matter_kind {
         MATTER_KIND_END
 };
 const char *matter_kind_name(enum matter_kind kind);
-enum matter_kind matter_kind_of(struct bytes word); /* MATTER_NONE: unknown word */
+enum matter_kind matter_kind_of(struct bytes word); /* MATTER_NONE if no kind has this name */
 
 struct matter {
     enum matter_kind kind;
     char id[MATTER_ID_BYTES];           /* "request-17": stable while the matter is open, also across restarts */
     uint8_t agency_id[AGENCY_ID_BYTES]; /* the partner concerned; zeros: none */
-    /* the secrecy of the matter's subject: secrecy_of_agency(), or that of the object or message */
+    /* The label and group of what the matter is about, which decide who may see it: secrecy_of_agency(), or those of the object or
+       message. */
     struct secrecy source;
     bool urgent;                        /* comes before other matters, whatever its deadline */
     bool once;                          /* a past event that does not end by itself: acknowledging settles it */
@@ -54,18 +56,18 @@ struct matter_visitor {
     void (*visit)(void *context, const struct matter *matter);
     void *context;
     uint64_t now_ms;
-    /* May the reader see this source? Null: it sees everything. */
+    /* Returns whether the requesting user may see data with this label and group. Null: the user sees everything. */
     bool (*sees)(void *context, const struct secrecy *source);
 };
 
 static inline bool matter_sees(const struct matter_visitor *visitor, struct secrecy source) {
     return !visitor->sees || visitor->sees(visitor->context, &source);
 }
-/* For a matter that counts things: returns `count` and joins their source to the matter's, or returns 0 if the reader may not see
-   them. So the count is the same as if the hidden things did not exist. */
+/* For a matter that reports a number of things. If the user may see data labelled `source`, returns `count` and restricts the
+   matter to that label too. Otherwise returns 0, as if the hidden things did not exist. */
 uint64_t matter_count(const struct matter_visitor *visitor, struct matter *matter, struct secrecy source, uint64_t count);
 
-/* These functions fill in the texts. A text that does not fit is truncated at a character boundary. */
+/* Set a matter's id, cause and command, like printf. A text that does not fit is truncated at a character boundary. */
 void matter_id(struct matter *matter, enum matter_kind kind, const char *format, ...) __attribute__((format(printf, 3, 4)));
 void matter_cause(struct matter *matter, const char *format, ...) __attribute__((format(printf, 2, 3)));
 void matter_command(struct matter *matter, const char *format, ...) __attribute__((format(printf, 2, 3)));

@@ -13,10 +13,11 @@
 #define PAGE_RECORD_COPIED 128
 
 struct page_record {
-    uint64_t cursor, added_us; /* for a withdrawal, added_us is the number of its row; 0: it has none */
+    uint64_t cursor, added_us; /* added_us: the time of arrival; for a withdrawal, the number of its tombstone (0: it has none) */
     enum tlp tlp;
-    unsigned versions;            /* CONTROL_VERSION_ bits, PAGE_RECORD_COPIED */
-    struct bytes author, encoded; /* the operator's name for the agency, at most 255 bytes; gossip/records/item.h */
+    unsigned versions; /* CONTROL_VERSION_ bits, PAGE_RECORD_COPIED */
+    /* author: the agency's local name, at most 255 bytes. encoded: the item (gossip/records/item.h). */
+    struct bytes author, encoded;
 };
 SCHEMA_FOR(page_record);
 

@@ -9,18 +9,18 @@
 
 /* The result for one object. */
 struct post_row {
-    struct bytes id;      /* as posted; empty: it has none */
-    struct bytes version; /* a timestamp; empty: it has none */
-    struct bytes message; /* why it was refused; no data: it was not */
+    struct bytes id;      /* the object's id as posted; empty if it had none */
+    struct bytes version; /* the object's version timestamp; empty if it had none */
+    struct bytes message; /* why the object was refused; null if it was accepted */
 };
 SCHEMA_FOR(post_row);
 static inline bool post_row_refused(const struct post_row *row) { return row->message.data != NULL; }
 
 struct post_status {
     bool complete;
-    uint64_t asked_ms;                   /* wall clock */
-    uint64_t total, successes, failures; /* objects; the rows may list fewer */
-    struct bytes away;                   /* the recipients that are away and receive the objects later; empty: none */
+    uint64_t asked_ms;                   /* when the POST arrived (wall clock) */
+    uint64_t total, successes, failures; /* numbers of objects; `rows` may list fewer */
+    struct bytes away;                   /* names the recipients that are unreachable and get the objects later; empty: none */
     struct schema_list rows;
 };
 

@@ -12,27 +12,28 @@
 
 #define CONTROL_SOCKET_NAME    "control.sock"
 #define CONTROL_CLIENTS_MAX    64
-#define CONTROL_ITEM_GENERATED 1 /* a duplicate is recognised by id, ignoring timestamps */
-#define CONTROL_ITEM_CONVERTED 2 /* a duplicate is recognised by content, ignoring timestamps */
-#define CONTROL_ITEM_REFERS    4 /* its references follow the item */
-#define CONTROL_ITEM_AGAIN     8 /* published although it was recalled */
+#define CONTROL_ITEM_GENERATED 1 /* item flag: recognise a duplicate by its id, ignoring timestamps */
+#define CONTROL_ITEM_CONVERTED 2 /* item flag: recognise a duplicate by its content, ignoring timestamps */
+#define CONTROL_ITEM_REFERS    4 /* item flag: the item is followed by the ids that it refers to */
+#define CONTROL_ITEM_AGAIN     8 /* item flag: publish the item although it was recalled before */
 #define CONTROL_RULE_RECALLED  "recalled"
-#define CONTROL_ITEM_ANSWERED  16 /* next follow the operator's answers on its markings */
+#define CONTROL_ITEM_ANSWERED  16 /* item flag: the item is followed by the operator's answers on what its markings mean */
 
-#define CONTROL_RECALL_BY_SOURCE  16   /* added to the cause */
-#define CONTROL_RECALL_COPIES_MAX 4096 /* cursors in one ASK_RECALL */
+#define CONTROL_RECALL_BY_SOURCE  16   /* flag that is added to the `cause` of an ASK_RECALL request */
+#define CONTROL_RECALL_COPIES_MAX 4096 /* the most cursors (stored copies) that one ASK_RECALL may name */
 
 #define CONTROL_KEPT_MAX       4096
-#define CONTROL_KEPT_BYTES_MAX (1024 * 1024)          /* size of one document */
-#define CONTROL_KEPT_ALL_MAX   (256ull * 1024 * 1024) /* size of all documents */
-#define CONTROL_KEPT_MS        (25ull * 3600 * 1000)  /* a client that returns after exactly a day finds the document */
+#define CONTROL_KEPT_BYTES_MAX (1024 * 1024)          /* size limit of one stored TAXII status document */
+#define CONTROL_KEPT_ALL_MAX   (256ull * 1024 * 1024) /* size limit of all stored TAXII status documents together */
+/* lifetime of a TAXII status document: over 24 hours, so that a daily client still finds it */
+#define CONTROL_KEPT_MS (25ull * 3600 * 1000)
 
 #define CONTROL_PAGE_BYTES_MAX (16 * 1024 * 1024) /* the most that an ASK_PAGE returns, whatever its limit */
 #define CONTROL_WATCH_TOKENS   1
 #define CONTROL_WATCH_CLIENTS  2
-#define CONTROL_WATCH_SAYS     4 /* the process confirms each received file with ASK_HELD */
+#define CONTROL_WATCH_SAYS     4 /* ASK_WATCH flag: the process will acknowledge each file that it receives, with ASK_HELD */
 
-/* The live process's counts since its start. SESSIONS and STARVING are current values. */
+/* The live process's counters since its start. _SESSIONS and _STARVING are gauges: they give the current number. */
 enum control_live {
     CONTROL_LIVE_SESSIONS,
     CONTROL_LIVE_OBJECTS,
@@ -41,10 +42,10 @@ enum control_live {
     CONTROL_LIVE_REFUSED,      /* connections over the limit, and messages that LIVE.md does not define */
     CONTROL_LIVE_KEYS_REFUSED, /* handshakes with a key that is not authorised */
     CONTROL_LIVE_MESSAGES,     /* messages handed to ZeroMQ, including those without an object */
-    CONTROL_LIVE_BYTES,        /* their bytes */
-    CONTROL_LIVE_STARVING,     /* sessions with new data that have granted no credit for a while */
-    CONTROL_LIVE_STARVED,      /* how often a session began to starve */
-    CONTROL_LIVE_PUBLISHED,    /* messages of the lossy publisher */
+    CONTROL_LIVE_BYTES,        /* total size of the messages handed to ZeroMQ */
+    CONTROL_LIVE_STARVING,     /* sessions with data to send whose client has granted no flow-control credit for a while */
+    CONTROL_LIVE_STARVED,      /* how often a session with data to send ran out of flow-control credit for a while */
+    CONTROL_LIVE_PUBLISHED,    /* messages sent on the feed's publish socket, which drops them for slow listeners */
     CONTROL_LIVE_LOST,         /* published messages that a slow listener did not get */
     CONTROL_LIVE_COUNT
 };
@@ -53,11 +54,13 @@ enum control_live {
 #define CONTROL_VERSION_FIRST   2
 #define CONTROL_VERSION_BETWEEN 4
 #define CONTROL_NAMELESS        "(no longer pinned)" /* shown for every agency that no longer has a name */
-#define CONTROL_VERSION_GONE    8                    /* in the reply to an ASK_TAKE: a withdrawal */
-#define CONTROL_VERSION_HELD    16 /* with GONE, for a consumer that `keeps`: another version or copy of the object is stored */
+/* in the reply to an ASK_TAKE: this record says that an object was withdrawn */
+#define CONTROL_VERSION_GONE 8
+/* on a withdrawal, for a consumer that mirrors the objects: another version or copy of the object is still stored */
+#define CONTROL_VERSION_HELD 16
 
-/* For a withdrawal: another agency still asserts the same about its values (ASSERTED), or none does as far as this consumer may
-   know (ALONE). Neither bit: not checked. */
+/* Flags on the record of a withdrawn object. _ASSERTED: another agency still reports the same values. _ALONE: none does, as far as
+   this consumer may know. Neither bit: not checked. */
 #define CONTROL_VERSION_ASSERTED 32
 #define CONTROL_VERSION_ALONE    64
 

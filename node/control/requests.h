@@ -15,8 +15,9 @@
              function checks it.
    roles     enum principal_role; flags: enum request_flags (node/engine/runtime/request.h)
 
-   The comment on a row gives its answer: the frames, then the DONE that ends it. An ERROR (told_error) may end it at any point.
-   "document" means one ANSWER_DOCUMENT, a map with string keys, and DONE []. In a set of labels or exits, bit n is enum tlp n or
+   The comment on a row gives its reply. Frames named ANSWER_... come first; an array [...] or a struct is the body of the
+   ANSWER_DONE frame that ends every reply. An ANSWER_ERROR (told_error) may end it at any point. "A document" means one
+   ANSWER_DOCUMENT, a map with string keys, and an empty ANSWER_DONE. In a set of labels or output channels, bit n is enum tlp n or
    enum policy_exit n. */
 #include "node/control/requests_console.h"
 #include "node/control/requests_evidence.h"

@@ -3,46 +3,50 @@
 #ifdef REQUEST
 
 VERBS(150, ASK_USER)
-/* Both: DONE [link str]. The link is shown only once. */
+/* "add" and "link" reply with [link str], the user's one-time login link. It cannot be requested again. */
 VERB(ASK_USER, "add", "user add", TABLE(ask_user), BY_LOGIN, CHANGES | NAME, accounts_ask_add)
 VERB(ASK_USER, "link", "user link", TABLE(ask_named), BY_LOGIN, CHANGES | NAME, accounts_ask_link)
 VERB(ASK_USER, "change", "user change", TABLE(ask_user), BY_LOGIN, CHANGES | NAME, accounts_ask_change)
-/* Both: DONE [sessions ended uint] */
+/* "remove" and "end" reply with [number of sessions ended]. */
 VERB(ASK_USER, "remove", "user remove", TABLE(ask_named), BY_LOGIN, CHANGES | NAME, accounts_ask_remove)
 VERB(ASK_USER, "end", "user end", TABLE(ask_user_end), BY_LOGIN, CHANGES | NAME, accounts_ask_end)
-VERB(ASK_USER, "list", "user list", TABLE(ask_verb), BY_LOGIN, 0, accounts_ask_list)             /* document */
-VERB(ASK_USER, "sessions", "user sessions", TABLE(ask_verb), BY_LOGIN, 0, accounts_ask_sessions) /* document */
-/* document on the session's user. */
+VERB(ASK_USER, "list", "user list", TABLE(ask_verb), BY_LOGIN, 0, accounts_ask_list)             /* reply: one key-value map */
+VERB(ASK_USER, "sessions", "user sessions", TABLE(ask_verb), BY_LOGIN, 0, accounts_ask_sessions) /* reply: one key-value map */
+/* Reply: a document that describes the user who is logged in to this session. */
 VERB(ASK_USER, "self", "user self", TABLE(ask_verb), BY_USERS, 0, accounts_ask_self)
-/* As `end`, for the user's own sessions. */
+/* Ends one or all of the calling user's own sessions. Reply: [number of sessions ended]. */
 VERB(ASK_USER, "logout", "user logout", TABLE(ask_verb_number), BY_USERS, CHANGES, accounts_ask_logout)
-/* A login with name and passphrase has two steps. `salt`: DONE [salt bin, the browser is known bool]. `login`, with the key that
-   Argon2id derives from the passphrase: DONE [session bin, device bin, ends_ms uint]. */
+/* A login with name and passphrase has two steps. "salt" replies with [salt bin, whether the browser is known]. "login" takes the
+   key that Argon2id derives from the passphrase, and replies with [session bin, device bin, ends_ms uint]. */
 VERB(ASK_USER, "salt", "user salt", TABLE(ask_login), BY_WEB, 0, accounts_ask_salt)
 VERB(ASK_USER, "login", "user login", TABLE(ask_login), BY_WEB, 0, accounts_ask_login)
-/* The same two steps with a link. `welcome`: DONE [name str, salt bin]. `passphrase`: as `login`. */
+/* A login by one-time link has two steps. "welcome" replies with [name str, salt bin]. "passphrase" takes the key derived from the
+   new passphrase, and replies with [session bin, device bin, ends_ms uint]. */
 VERB(ASK_USER, "welcome", "user welcome", TABLE(ask_welcome), BY_WEB, 0, accounts_ask_welcome)
 VERB(ASK_USER, "passphrase", "user passphrase", TABLE(ask_welcome), BY_WEB, 0, accounts_ask_passphrase)
 
 /* Counts of the objects that the principal may read, for the last `number` hours (24 to 168) and as many hours before.
-   document {before, concerns: [{agency, id, list, seen, seen_last_ms, since_ms, tlp, value}...] (node/engine/ingest/concerns.h),
-   concerns_more, counting: the sums are not complete yet, hours, labels, left_out, now, own: [48 sums of this agency's objects],
-   own_before, own_now, received: [the same for other agencies], sources: [{agency, before, kind, now}...], until_ms} */
+   Reply: a document {before, concerns: [{agency, id, list, seen, seen_last_ms, since_ms, tlp, value}...]
+   (node/engine/ingest/concerns.h), concerns_more, counting: the sums are not complete yet, hours, labels, left_out, now, own: [48
+   sums of this agency's objects], own_before, own_now, received: [the same for other agencies], sources: [{agency, before, kind,
+   now}...], until_ms} */
 REQUEST(151, ASK_TODAY, "today", TABLE(ask_number), BY_LOGIN | BY_USERS, SHOWS, tallies_ask)
 VERBS(152, ASK_LOOK)
-/* Like `search`; kind 0 looks for an id. ANSWER_OBJECT... for at most 200 objects, DONE [found uint] */
+/* Searches for objects with one of the values; a value of kind 0 is an object id. Reply: an ANSWER_OBJECT frame for each of at most
+   200 objects, then [number found]. */
 VERB(ASK_LOOK, "value", "look value", TABLE(ask_look), BY_LOGIN | BY_USERS, SHOWS, people_ask_value)
-/* One step through the newest objects between two cursors (before 0: from the end).
-   ANSWER_OBJECT..., DONE [examined uint, before uint: for the next step; 0: that was all] */
+/* Returns a batch of the newest objects between two cursors (`before` 0: start at the newest). Reply: ANSWER_OBJECT frames, then
+   [number examined, `before` for the next batch or 0 at the end]. */
 VERB(ASK_LOOK, "newest", "look newest", TABLE(ask_newest), BY_LOGIN | BY_USERS, SHOWS, people_ask_newest)
-/* document {id, decisions: [{author, label, readers: [{agency, allow, reason, rule}...]}...]} */
+/* Which agencies may read an object, and why. Reply: a document {id, decisions: [{author, label, readers: [{agency, allow, reason,
+   rule}...]}...]}. */
 VERB(ASK_LOOK, "readers", "look readers", TABLE(ask_named), BY_LOGIN | BY_ANALYSTS, SHOWS, why_readers)
 VERBS(153, ASK_OFFICE)
-/* The groups whose objects the principal may see, and this node's newest recalls. document {groups: [{ends_ms, label, members,
-   name}...], recalls: [{reason, receipts: [{agency, erased_ms, state, withdrawn_ms}...], since_ms, waiting}...]} */
+/* The groups whose objects the principal may see, and this node's newest recalls. Reply: a document {groups: [{ends_ms, label,
+   members, name}...], recalls: [{reason, receipts: [{agency, erased_ms, state, withdrawn_ms}...], since_ms, waiting}...]} */
 VERB(ASK_OFFICE, "work", "work", TABLE(ask_verb), BY_LOGIN | BY_ANALYSTS, 0, office_ask_work)
-/* One step backwards through the disclosure ledger. document {before: for the next step; 0: that was all, rows: [{by, kind, number,
-   text, time_ms}...]} */
+/* Returns a batch of the disclosure ledger's rows, newest first. Reply: a document {before: where the next batch starts, or 0 at
+   the end; rows: [{by, kind, number, text, time_ms}...]}. */
 VERB(ASK_OFFICE, "ledger", "ledger newest", TABLE(ask_rows), BY_LOGIN | BY_OFFICERS, 0, office_ask_ledger)
 
 #elif !defined NODE_REQUESTS_CONSOLE_H
@@ -51,7 +55,7 @@ VERB(ASK_OFFICE, "ledger", "ledger newest", TABLE(ask_rows), BY_LOGIN | BY_OFFIC
 #include "node/access/users.h"
 #include "node/control/bodies.h"
 
-/* verb: "add" or "change". An empty text leaves that setting unchanged. */
+/* Adds or changes a console user; `verb` is "add" or "change". An empty text leaves that setting unchanged. */
 struct ask_user {
     struct bytes verb;
     struct bytes name;
@@ -61,14 +65,15 @@ struct ask_user {
 };
 SCHEMA_FOR(ask_user);
 
-/* number: of the session; 0: all sessions. */
+/* Ends the session with this number of the named console user; number 0 ends all of them. */
 struct ask_user_end {
     struct bytes name;
     uint64_t number;
 };
 SCHEMA_FOR(ask_user_end);
 
-/* device: the value that the browser got at an earlier login; empty: none. Only the first step may lack the key. */
+/* A step of a console login. `device` is the cookie that the browser got at an earlier login, or empty. `key` may be empty only in
+   the first step, which asks for the salt. */
 struct ask_login {
     struct bytes verb;
     struct bytes name;
@@ -96,7 +101,8 @@ struct ask_newest {
 };
 SCHEMA_FOR(ask_newest);
 
-/* Rows before a number (0: the end), of one kind, whose principal's name contains `by`; empty: any. */
+/* Selects the ledger rows before row `before` (0: from the newest) that have this kind and whose user's name contains `by`. An
+   empty `kind` or `by` matches all. */
 struct ask_rows {
     uint64_t before;
     struct bytes kind;

@@ -3,17 +3,17 @@
 #ifdef REQUEST
 
 VERBS(109, ASK_EVIDENCE)
-/* Every stored version of an object, in a form that others can check. ANSWER_DOCUMENT {agency, chain} before each author's
-   versions, and for each version {agency, author, consents: [{proof, to}...], item (only without a proof), problem: why there is no
-   proof, proof (gossip/records/proof.h), received_ms, via, withdrawn_because, withdrawn_ms}. DONE [count uint] */
+/* Exports every stored version of an object, in a form that others can check. Reply: a document {agency, chain} before each
+   author's versions; for each version a document {agency, author, consents: [{proof, to}...], item (only without a proof), problem:
+   why there is no proof, proof (gossip/records/proof.h), received_ms, via, withdrawn_because, withdrawn_ms}; then [count]. */
 VERB(ASK_EVIDENCE, "export", "evidence export", TABLE(ask_named), BY_LOGIN, SHOWS, evidence_export_ask)
-/* A legal hold keeps a copy even if the object is withdrawn. DONE [1] */
+/* Places a legal hold, which keeps a copy even if the object is withdrawn. Reply: [1]. */
 VERB(ASK_EVIDENCE, "hold", "evidence hold", TABLE(ask_noted), BY_LOGIN, CHANGES | NAMES, evidence_hold_ask)
 VERB(ASK_EVIDENCE, "release", "evidence release", TABLE(ask_noted), BY_LOGIN, CHANGES | NAMES, evidence_lift_ask)
-VERB(ASK_EVIDENCE, "list", "evidence list", TABLE(ask_verb), BY_LOGIN, 0, evidence_list_ask) /* document */
-/* Records in the ledger the user's reason for the requests that follow on this connection. DONE [1] */
+VERB(ASK_EVIDENCE, "list", "evidence list", TABLE(ask_verb), BY_LOGIN, 0, evidence_list_ask) /* reply: one key-value map */
+/* Records in the ledger the user's reason for the requests that follow on this connection. Reply: [1]. */
 VERB(ASK_EVIDENCE, "reason", "reason", TABLE(ask_named), BY_LOGIN, CHANGES | NAME, evidence_reason_ask)
-/* document {by, cause, reason, withdrawn_ms} on the withdrawal of an object. */
+/* Who withdrew an object, when and why. Reply: a document {by, cause, reason, withdrawn_ms}. */
 VERB(ASK_EVIDENCE, "notice", "evidence notice", TABLE(ask_named), BY_LOGIN, 0, evidence_notice_ask)
 
 #endif

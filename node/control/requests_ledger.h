@@ -2,32 +2,34 @@
    node/control/requests.h explains the notation. */
 #ifdef REQUEST
 
-/* ANSWER_LEDGER..., DONE [count uint, last uint]. The answers are told_ledger_row for LEDGER_ROWS, told_ledger_head for
-   LEDGER_HEADS (the signed ends), and otherwise told_ledger_block. */
+/* Reads the ledger. Reply: ANSWER_LEDGER frames, then [count, last number]. Each frame holds a told_ledger_row for LEDGER_ROWS, a
+   told_ledger_head (a signature over the ledger) for LEDGER_HEADS, and otherwise a told_ledger_block. */
 REQUEST(136, ASK_LEDGER, "ledger", TABLE(ask_ledger), BY_LOGIN, 0, ledger_ask)
-/* Records that the ledger is exported, then signs its end. DONE [number uint, 0] once both are durable. */
+/* Records that the ledger is exported, then signs it up to its last row. Reply, once both are on disk: [row number, 0]. */
 REQUEST(137, ASK_LEDGER_SIGN, "ledger sign", TABLE(ask_name), BY_LOGIN, 0, ledger_ask_sign)
-/* Every stored version of every object that contains one of the values (kind 0: that has this id). ANSWER_HELD told_held..., DONE
-   [count uint, more uint]. */
+/* Finds every stored version of every object that contains one of the values (a value of kind 0 is an object id). Reply:
+   ANSWER_HELD frames (struct told_held), then [count, more]. */
 REQUEST(138, ASK_SUBJECT, "subject", TABLE(ask_values), BY_LOGIN, SHOWS, ledger_ask_subject)
-/* For each row about a block of this node: ANSWER_HELD... for the block's objects that are still stored, then ANSWER_LEDGER
-   told_disclosed. DONE [next row uint or 0 at the end, last uint: the `until` of the next request]. */
+/* Lists the objects that this node disclosed. Reply, for each ledger row about one of its blocks: ANSWER_HELD frames for the
+   block's objects that are still stored, then the row (ANSWER_LEDGER, told_disclosed). Last comes [next row or 0 at the end, the
+   `until` for the next request]. */
 REQUEST(155, ASK_DISCLOSED, "ledger objects", TABLE(ask_disclosed), BY_LOGIN, SHOWS, disclosed_ask)
-/* Erases the objects with these values (own objects are recalled), their copies in the outbox and in POST status documents, and the
-   details of these rows. ANSWER_LEDGER told_erased, then the answer of `recall`. */
+/* Erases the objects with the given values (own objects are recalled), their copies in the outbox and in TAXII status documents,
+   and the details of the given ledger rows. Reply: ANSWER_LEDGER (struct told_erased), then the same as to ASK_RECALL. */
 REQUEST(139, ASK_ERASE, "erase", TABLE(ask_erase), BY_LOGIN, 0, ledger_erase_ask)
 
-/* The same for all nodes of this agency. For each node, this one first: a document {answered, here, node, why: the reason for no
-   answer}, then that node's answer as described below. DONE [other nodes uint]. */
+/* Ledger checks, searches and erasures at all nodes of this agency. Reply, for each node, this one first: a document {answered,
+   here, node, why: the reason for no answer}, then that node's result. Last comes [number of other nodes]. */
 VERBS(154, ASK_NODES)
-/* A document with the node's verdict on its ledger (ledger_check_document). */
+/* Each node checks its ledger, and returns a document with the verdict (ledger_check_document). */
 VERB(ASK_NODES, "verify", "nodes verify", TABLE(ask_verb), BY_LOGIN, 0, nodes_ask_verify)
-/* ANSWER_HELD, ANSWER_KEPT (the same for objects that only a legal hold keeps), ANSWER_LEDGER, and a document {more,
-   texts_read}. */
+/* Each node looks for data about a value, and returns its objects (ANSWER_HELD; ANSWER_KEPT if only a legal hold keeps them), its
+   ledger rows (ANSWER_LEDGER), and a document {more, texts_read}. */
 VERB(ASK_NODES, "subject", "nodes subject", TABLE(ask_nodes_subject), BY_LOGIN, SHOWS, nodes_ask_subject)
-/* A document {erased}. A node that does not answer now erases and answers when it returns. */
+/* Each node erases the data about a value, and returns a document {erased}. A node that is offline does so when it returns. */
 VERB(ASK_NODES, "erase", "nodes erase", TABLE(ask_noted), BY_LOGIN, 0, nodes_ask_erase)
-/* Another node's erasure that waited for a second person here. DONE [] once it has begun. */
+/* Starts an erasure that another node of this agency requested and that needed a second person's approval here. Reply: empty, once
+   it has begun. */
 REQUEST(165, ASK_ERASE_FOR_NODE, "erase for another node", TABLE(ask_erase_for_node), BY_LOGIN, 0, nodes_ask_erase_here)
 
 #elif !defined NODE_REQUESTS_LEDGER_H
@@ -37,7 +39,7 @@ REQUEST(165, ASK_ERASE_FOR_NODE, "erase for another node", TABLE(ask_erase_for_n
 #include "node/store/store.h"
 
 enum ledger_part { LEDGER_ROWS = 1, LEDGER_HEADS = 2, LEDGER_BLOCKS = 3, LEDGER_WITNESSES = 4 };
-/* until 0: to the end. */
+/* Selects ledger records of one kind (`part`) by number; `until` 0 means up to the last one. */
 struct ask_ledger {
     enum ledger_part part;
     uint64_t from;
@@ -45,7 +47,7 @@ struct ask_ledger {
 };
 SCHEMA_FOR(ask_ledger);
 
-/* A row as it is stored; damaged or erased parts are empty. */
+/* A ledger row as it is stored; fields that are damaged or erased are empty. */
 struct told_ledger_row {
     uint64_t number;
     struct bytes row;
@@ -55,13 +57,14 @@ struct told_ledger_row {
 };
 SCHEMA_FOR(told_ledger_row);
 SCHEMA_AS(told_disclosed, told_ledger_row);
-/* head empty: it is damaged. */
+/* A signature over the ledger up to some row; `head` is empty if the stored record is damaged. */
 struct told_ledger_head {
     struct bytes head;
 };
 SCHEMA_FOR(told_ledger_head);
 
-/* A BLOCK entry of this node, which must have rows; or a CHECKPOINT, with its content in place of the Merkle root. */
+/* An entry of this node's log that the ledger is checked against: a BLOCK, for which the ledger must have rows, or a CHECKPOINT,
+   whose content is then in `root` instead of a Merkle root. */
 struct told_ledger_block {
     uint64_t seq;
     uint8_t node_id[NODE_ID_BYTES];
@@ -69,7 +72,7 @@ struct told_ledger_block {
 };
 SCHEMA_FOR(told_ledger_block);
 
-/* Selects rows by number (until 0: to the end), time and the recipient's agency id (empty: any). */
+/* Selects ledger rows by number (`until` 0: up to the last), by time, and by the recipient's agency id (`to` empty: any). */
 struct ask_disclosed {
     uint64_t from;
     uint64_t until;
@@ -90,8 +93,8 @@ struct told_held {
 };
 SCHEMA_FOR(told_held);
 
-/* rows: ledger rows whose details are erased. cursors: items that have the value in their text only, which no index covers.
-   before_ms: only versions that their author wrote until then; 0: all. */
+/* An erasure of the objects with these values. rows: ledger rows whose details are erased too. cursors: further objects that have a
+   value only in free text, which no index covers. before_ms: erase only versions written until then; 0: all. */
 struct ask_erase {
     struct schema_list values;
     struct schema_list rows;
@@ -101,7 +104,8 @@ struct ask_erase {
 };
 SCHEMA_FOR(ask_erase);
 
-/* Counts of other agencies' objects, ledger rows, objects in the outbox, and rows of POST status documents. */
+/* The result of an erasure: how many objects of other agencies, ledger rows, objects in the outbox, and rows of TAXII status
+   documents it erased. */
 struct told_erased {
     uint64_t others;
     uint64_t rows;
@@ -110,14 +114,16 @@ struct told_erased {
 };
 SCHEMA_FOR(told_erased);
 
-/* known: the question_version_mark of each version to leave out. */
+/* Asks another node of this agency for its data about `value`. `known` lists the object versions to leave out, each as its 8-byte
+   question_version_mark. */
 struct ask_nodes_subject {
     struct bytes value;
     struct bytes known;
 };
 SCHEMA_FOR(ask_nodes_subject);
 
-/* id, node_id: the question, and the node that asked it. since_ms: what was published later stays. */
+/* An erasure that another node of this agency requested. id, node_id: identify the request and that node. since_ms: objects
+   published after this time are not erased. */
 struct ask_erase_for_node {
     uint8_t id[16], node_id[16];
     uint64_t since_ms;

@@ -2,73 +2,79 @@
    node/control/requests.h explains the notation. */
 #ifdef REQUEST
 
-REQUEST(86, ASK_STATUS, "status", TABLE(ask_nothing), BY_LOGIN, 0, status_node)              /* document */
-REQUEST(87, ASK_PEERS, "peers", TABLE(ask_nothing), BY_LOGIN | BY_ANALYSTS, 0, status_peers) /* document */
-REQUEST(172, ASK_ALLOWANCES, "allowances", TABLE(ask_nothing), BY_LOGIN, 0, allowances_ask)  /* document */
-REQUEST(132, ASK_LINKS, "links", TABLE(ask_flag), BY_LOGIN | BY_ANALYSTS, 0, missing_ask)    /* document */
-REQUEST(145, ASK_CLOCK, "clock", TABLE(ask_flag), BY_LOGIN, 0, clock_ask)                    /* document */
-/* document, after a node of that agency has signed the heads of the common logs. */
+REQUEST(86, ASK_STATUS, "status", TABLE(ask_nothing), BY_LOGIN, 0, status_node)              /* reply: one key-value map */
+REQUEST(87, ASK_PEERS, "peers", TABLE(ask_nothing), BY_LOGIN | BY_ANALYSTS, 0, status_peers) /* reply: one key-value map */
+REQUEST(172, ASK_ALLOWANCES, "allowances", TABLE(ask_nothing), BY_LOGIN, 0, allowances_ask)  /* reply: one key-value map */
+REQUEST(132, ASK_LINKS, "links", TABLE(ask_flag), BY_LOGIN | BY_ANALYSTS, 0, missing_ask)    /* reply: one key-value map */
+REQUEST(145, ASK_CLOCK, "clock", TABLE(ask_flag), BY_LOGIN, 0, clock_ask)                    /* reply: one key-value map */
+/* Compares logs with the named agency. Reply: a document, once one of its nodes has signed the latest entries of the logs that both
+   hold. */
 REQUEST(89, ASK_VERIFY, "verify", TABLE(ask_name), BY_LOGIN, 0, consistency_ask)
-/* ANSWER_FIGURES (node/control/metrics.h), DONE []. No object is read. */
+/* Returns the metrics, without reading any object. Reply: one ANSWER_FIGURES frame (node/control/metrics.h). */
 REQUEST(127, ASK_FIGURES, "figures", TABLE(ask_nothing), BY_LOGIN | BY_WEB, 0, metrics_tell)
-/* DONE [] once DIR/backup/store is a copy of the store. The client removes the copy. */
+/* Copies the store to DIR/backup/store. Reply: empty, once the copy is complete. The client has to remove the copy. */
 REQUEST(129, ASK_BACKUP, "backup", TABLE(ask_nothing), BY_LOGIN, CHANGES, backup_ask)
-/* To list: ANSWER_DOCUMENT... for the entries after the number, DONE told_quarantine. Other verbs: document. */
+/* Lists or decides on quarantined values. Reply when listing: a document for each entry after `number`, then a told_quarantine.
+   Reply to other verbs: one document. */
 REQUEST(125, ASK_QUARANTINE, "quarantine", TABLE(ask_verb_number), BY_LOGIN, 0, quarantine_ask)
-/* Adopts a longer chain of this agency, with PREKEY entries. DONE [records uint] */
+/* Adopts a longer version of this agency's chain (its signed records of keys and nodes), with the nodes' PREKEY entries. Reply:
+   [number of records]. */
 REQUEST(92, ASK_CHAIN, "chain", TABLE(ask_chain), BY_LOGIN, 0, own_chain_ask)
-/* The id of an entry in a node's log, by number or the last one stored. DONE told_entry */
+/* Returns the id of the entry with a given number in a node's log, or of the last one stored. Reply: struct told_entry. */
 REQUEST(93, ASK_ENTRY_ID, "entry id", TABLE(ask_entry), BY_LOGIN, 0, own_entry_ask)
 
 /* --- partners --- */
-/* Reads DIR/trust/NAME.card again, or all cards. DONE [agencies uint] */
+/* Reads DIR/trust/NAME.card again, or all cards. Reply: [number of agencies]. */
 REQUEST(88, ASK_TRUST_RELOAD, "trust", TABLE(ask_trust), BY_LOGIN, 0, trust_reload_ask)
-/* ANSWER_CARD [chain bin], DONE []. The chain as this node knows it may be longer than the one in DIR/trust. */
+/* Returns an agency's chain (its signed records of keys and nodes) in an ANSWER_CARD frame. It may be longer than the one in
+   DIR/trust. */
 REQUEST(126, ASK_CARD, "card", TABLE(ask_name), BY_LOGIN, 0, trust_card_ask)
-/* ANSWER_CARD [bin], DONE []. For each node of that agency with a known prekey: the node's id and the body of its newest PREKEY. */
+/* Returns an agency's prekeys in an ANSWER_CARD frame: for each of its nodes with a known prekey, the node's id and the body of its
+   newest PREKEY entry. */
 REQUEST(190, ASK_PREKEYS, "prekeys", TABLE(ask_name), BY_LOGIN, 0, trust_prekeys_ask)
-/* Unless noted: document {code, ends, open, listening, problem, name, card, accepted, agreed, used} on the invitation
-   (gossip/statements/invitation.h) and its guest. */
+/* Invitations (gossip/statements/invitation.h). Unless a verb says otherwise, the reply is a document on the invitation and the
+   invited agency: {code, ends, open, listening, problem, name, card, accepted, agreed, used}. */
 VERBS(134, ASK_INVITE)
 VERB(ASK_INVITE, "make", "invite", TABLE(ask_invite), BY_LOGIN, CHANGES, invitation_ask_make)
 VERB(ASK_INVITE, "show", "invite show", TABLE(ask_verb), BY_LOGIN, 0, invitation_ask_show)
 VERB(ASK_INVITE, "accept", "invite accept", TABLE(ask_verb), BY_LOGIN, CHANGES, invitation_ask_accept)
 VERB(ASK_INVITE, "end", "invite end", TABLE(ask_verb), BY_LOGIN, CHANGES, invitation_ask_end)
-/* Introduces a partner and other partners to each other. DONE [agencies uint] */
+/* Introduces one partner to several others, and them to it. Reply: [number of agencies]. */
 VERB(ASK_INVITE, "introduce", "introduce", TABLE(ask_introduce), BY_LOGIN, CHANGES | NAME, introduction_ask_send)
-/* The introduced agencies that wait to be accepted: document {introductions: [{agency, card, fingerprint, introduced_by, note,
-   since}...]} */
+/* Lists the agencies that partners introduced and that wait to be accepted. Reply: a document {introductions: [{agency, card,
+   fingerprint, introduced_by, note, since}...]}. */
 VERB(ASK_INVITE, "introduced", "introduced", TABLE(ask_verb), BY_LOGIN, 0, introduction_ask_list)
-/* DONE [] once the agency is pinned. */
+/* Accepts an agency that a partner introduced. Reply: empty, once the agency is pinned. */
 VERB(ASK_INVITE, "take", "trust accept", TABLE(ask_noted), BY_LOGIN, CHANGES | NAME, introduction_ask_take)
-/* Sets or removes the key pre-shared with a partner. DONE [] */
+/* Sets or removes the key pre-shared with a partner. Reply: empty. */
 VERB(ASK_INVITE, "preshared", "trust psk", TABLE(ask_preshared), BY_LOGIN, CHANGES | NAME, preshared_ask_set)
-/* document {preshared: [{agency, held, nodes, holding}...]}. holding: how many of the partner's nodes reported the same key. */
+/* Lists the pre-shared keys. Reply: a document {preshared: [{agency, held, nodes, holding}...]}, where `holding` is how many of the
+   partner's nodes reported the same key. */
 VERB(ASK_INVITE, "preshared-list", "trust psk list", TABLE(ask_verb), BY_LOGIN, 0, preshared_ask_list)
 
 /* --- grants and their origins (node/engine/sharing/origins.h) --- */
 VERBS(164, ASK_GRANT)
-/* A document {by, id, kind, made_there, name, node, rights, since, state} for each grant, DONE []. */
+/* Lists who was granted access. Reply: a document {by, id, kind, made_there, name, node, rights, since, state} for each grant. */
 VERB(ASK_GRANT, "list", "grant list", TABLE(ask_verb), BY_LOGIN, 0, grants_ask_list)
-/* Both end a suspension. DONE [1 if it was the policy's] */
+/* "confirm" keeps a suspended grant of access, and "discard" drops it. Reply: [1 if the grant was a change of the policy]. */
 VERB(ASK_GRANT, "confirm", "grant confirm", TABLE(ask_named), BY_LOGIN, CHANGES | NAME, grants_ask_decide)
 VERB(ASK_GRANT, "discard", "grant discard", TABLE(ask_named), BY_LOGIN, CHANGES | NAME, grants_ask_decide)
-/* Ends `two_persons` for the named acts. DONE [] */
+/* Lets one person do the named actions again, for which the setting `two_persons` required two. Reply: empty. */
 VERB(ASK_GRANT, "one-person", "grant one-person", TABLE(ask_named), BY_LOGIN, CHANGES | NAME, grants_ask_one_person)
 
-/* --- open matters (node/engine/matters/matters.h), limited to the principal's labels, groups and exit --- */
+/* --- open matters (node/engine/matters/matters.h), limited to the caller's labels, groups and output channel --- */
 VERBS(133, ASK_MATTER)
-/* A document for each matter, one with counts, DONE told_matters. */
+/* Lists the open matters. Reply: a document for each, one document with counts, then a told_matters. */
 VERB(ASK_MATTER, "list", "matter list", TABLE(ask_matters), BY_LOGIN | BY_TOKEN | BY_HOOK | BY_USERS, 0, matters_ask_list)
-/* Both: document */
+/* "show" and "acknowledge" each reply with a document. */
 VERB(ASK_MATTER, "show", "matter show", TABLE(ask_named), BY_LOGIN | BY_TOKEN | BY_HOOK, 0, matters_ask_show)
 VERB(ASK_MATTER, "acknowledge", "matter acknowledge", TABLE(ask_noted), BY_LOGIN, CHANGES | NAME, matters_ask_acknowledge)
-/* An act that waits for a second person (node/engine/admin/second_person.h): document {about, at_ms, by, name; for an erasure
-   reason and value; for an agreement text}. */
+/* Shows an action that waits for a second person's approval (node/engine/admin/second_person.h). Reply: a document {about, at_ms,
+   by, name}, plus reason and value for an erasure, or text for an agreement. */
 VERB(ASK_MATTER, "act", "matter act", TABLE(ask_named), BY_LOGIN, 0, second_person_ask)
-/* Carries the act out, and is answered as that act. */
+/* Approves and carries out an action that waited for a second person. The reply is that action's own. */
 VERB(ASK_MATTER, "confirm", "matter confirm", TABLE(ask_named), BY_LOGIN, 0, second_person_ask)
-VERB(ASK_MATTER, "refuse", "matter refuse", TABLE(ask_named), BY_LOGIN, 0, second_person_ask) /* DONE [] */
+VERB(ASK_MATTER, "refuse", "matter refuse", TABLE(ask_named), BY_LOGIN, 0, second_person_ask) /* reply: empty */
 
 #elif !defined NODE_REQUESTS_NODE_H
 #define NODE_REQUESTS_NODE_H
@@ -77,7 +83,7 @@ VERB(ASK_MATTER, "refuse", "matter refuse", TABLE(ask_named), BY_LOGIN, 0, secon
 #include "node/control/matter.h"
 #include "node/identity/trust_files.h"
 
-/* number: of the last entry sent. */
+/* Ends a listing of the quarantine; `number` is that of the last entry sent. */
 struct told_quarantine {
     uint64_t number;
     bool more;
@@ -90,7 +96,7 @@ struct ask_chain {
 };
 SCHEMA_FOR(ask_chain);
 
-/* node_id empty: this node. */
+/* Selects an entry in the log of `node_id` (empty: this node): the last one, or number `seq`. */
 struct ask_entry {
     struct bytes node_id;
     bool last;
@@ -105,14 +111,14 @@ struct told_entry {
 };
 SCHEMA_FOR(told_entry);
 
-/* name empty: all cards. */
+/* Names the agency whose card is read again; empty: all cards. */
 struct ask_trust {
     struct bytes name;
 };
 SCHEMA_FOR(ask_trust);
 
-/* as: the guest's local name; empty: the name that the guest gives. address: where the guest finds this node; empty: as in
-   comity.yaml. partners: names of the agencies that are introduced to the guest, and the guest to them. */
+/* Creates an invitation. as: our local name for the invited agency; empty: the name that it gives. address: where it finds this
+   node; empty: as in comity.yaml. partners: the agencies to introduce to it, and it to them. */
 struct ask_invite {
     struct bytes as;
     struct bytes address;
@@ -128,14 +134,15 @@ struct ask_introduce {
 };
 SCHEMA_FOR(ask_introduce);
 
-/* key empty: the current key is removed. */
+/* Sets the key pre-shared with `agency`; an empty `key` removes it. */
 struct ask_preshared {
     struct bytes agency;
     struct bytes key;
 };
 SCHEMA_FOR(ask_preshared);
 
-/* kind empty: any. place and id: from the told_matters of the previous part. */
+/* Lists open matters of one kind (empty: all kinds). To continue a listing, copy `place` and `id` from the told_matters of the
+   previous reply. */
 struct ask_matters {
     struct bytes kind;
     uint64_t limit;

@@ -4,32 +4,36 @@
 
 /* The body of ANSWER_OBJECT is struct told_object (node/control/answer.h). */
 
-/* ANSWER_OBJECT..., DONE [count uint]. An address also matches the stored CIDRs that contain it. */
+/* Finds objects by value; an address also matches stored CIDRs that contain it. Reply: ANSWER_OBJECT frames, then [count]. */
 REQUEST(83, ASK_SEARCH, "search", TABLE(ask_values), BY_LOGIN, SHOWS, query_search)
-/* The values stored after a cursor, a few pages at a time, for a client that looks for them elsewhere.
-   ANSWER_VALUES: for each value u8 kind, u16 length, value; DONE [cursor uint, more 0 or 1]. */
+/* Returns a batch of the values stored after a cursor, for a client that looks for them elsewhere. Reply: ANSWER_VALUES frames (for
+   each value: u8 kind, u16 length, value), then [cursor, more: 0 or 1]. */
 REQUEST(135, ASK_VALUES, "values", TABLE(ask_held), BY_LOGIN, SHOWS, query_values)
-/* ANSWER_OBJECT..., DONE [count uint] */
+/* Gets objects by id. Reply: ANSWER_OBJECT frames, then [count]. */
 REQUEST(84, ASK_GET, "get", TABLE(ask_get), BY_LOGIN, SHOWS, query_get)
-/* ANSWER_OBJECT..., DONE feed_end (node/control/fetch_wire.h); no DONE with `follow`. */
+/* Streams the objects after a cursor. Reply: ANSWER_OBJECT frames, then a struct feed_end (node/control/fetch_wire.h); with
+   `follow` the reply never ends. */
 REQUEST(85, ASK_FEED, "feed", TABLE(ask_feed), BY_LOGIN, SHOWS, query_feed)
-/* The objects after a cursor and a moment, in order of arrival: ANSWER_PAGE... (node/control/page_record.h), DONE told_page_end. */
+/* Returns the objects after a cursor and a time, in order of arrival. Reply: ANSWER_PAGE frames (node/control/page_record.h), then
+   a told_page_end. */
 REQUEST(112, ASK_PAGE, "page", TABLE(ask_page), BY_LOGIN | BY_TOKEN | BY_LIVE, SHOWS, query_page)
 /* The changes after a consumer's position, or with `stored` after the subscription's (node/control/fetch_wire.h).
    Withdrawals come first, as records with CONTROL_VERSION_GONE. The cursor is the object's; added_us is the tombstone's number (0:
-   there is none, a newer version is not for this consumer). The item has type, id, label, the moment as its time of modification,
-   and the text {"cause": "recall", "expiry", "retention", "erasure", "group", "revoked" or "newer"}. Objects after the position get
-   no withdrawal; objects of which another version is stored get one only with `keeps`.
-   ANSWER_PAGE... (with as_objects: ANSWER_OBJECT...), DONE fetch_end. */
+   there is none, a newer version is not for this consumer). The item has type, id, label, the time of withdrawal as its time of
+   modification, and the text {"cause": "recall", "expiry", "retention", "erasure", "group", "revoked" or "newer"}. Objects after
+   the position get no withdrawal; objects of which another version is stored get one only with `keeps`.
+   Reply: ANSWER_PAGE frames (with as_objects: ANSWER_OBJECT frames), then a struct fetch_end. */
 REQUEST(116, ASK_TAKE, "take", TABLE(fetch_question), READERS, SHOWS, fetch_ask)
-/* DONE [] once the subscription's position is on disk. The position only moves forward, but is set after a reset, and stays between
-   a rewind and the next stored `take`. With cursor and gone 0 only the counts change. */
+/* Stores how far a subscription's consumer has read. Reply: empty, once that is on disk. The position only moves forward, with two
+   exceptions: after a reset any position is accepted, and after a rewind none is until the next ASK_TAKE from the stored position.
+   If cursor and gone are 0, only the counts change. */
 REQUEST(117, ASK_TAKEN, "taken", TABLE(acknowledge_question), READERS, 0, acknowledge_ask)
-/* document {id, to, decisions: [{author, label, exit, allow, rule, reason, inputs: [{name, value}...], sent}...]} for each author's
-   newest version. `sent`: yes, no or waits; empty if another node published the object or `to` is an exit. */
+/* Explains the policy's decision on each author's newest version of an object. Reply: a document {id, to, decisions: [{author,
+   label, exit, allow, rule, reason, inputs: [{name, value}...], sent}...]}. `sent` is yes, no or waits; it is empty if another node
+   published the object, or if `to` is an output channel and not an agency. */
 REQUEST(130, ASK_WHY, "why", TABLE(ask_why), BY_LOGIN | BY_ANALYSTS, SHOWS, why_ask)
 
-/* Each is answered with a document, except `test`. Filters: deploy/manual/FILTER.md. */
+/* Manages subscriptions. Every verb except "test" replies with a document. deploy/manual/FILTER.md describes the filters. */
 VERBS(115, ASK_SUBSCRIPTION)
 VERB(ASK_SUBSCRIPTION, "add", "subscription add", TABLE(ask_subscription_add), BY_LOGIN | BY_HOOK, CHANGES | NAME,
      subscription_ask_add)
@@ -38,8 +42,8 @@ VERB(ASK_SUBSCRIPTION, "rewind", "subscription rewind", TABLE(ask_subscription_r
      subscription_ask_rewind)
 VERB(ASK_SUBSCRIPTION, "show", "subscription show", TABLE(ask_named), READERS, 0, subscription_ask_show)
 VERB(ASK_SUBSCRIPTION, "list", "subscription list", TABLE(ask_subscription_list), BY_LOGIN, 0, subscription_ask_list)
-/* ANSWER_OBJECT... for the newest matches, DONE [count, examined, matched, withheld by policy or label, cursor after which the
-   search began]. */
+/* Tries out a filter. Reply: ANSWER_OBJECT frames for the newest matches, then [count, examined, matched, withheld by policy or
+   label, cursor after which the search began]. */
 VERB(ASK_SUBSCRIPTION, "test", "subscription test", TABLE(ask_subscription_test), BY_LOGIN, SHOWS, subscription_ask_test)
 
 #elif !defined NODE_REQUESTS_OBJECTS_H
@@ -50,22 +54,23 @@ VERB(ASK_SUBSCRIPTION, "test", "subscription test", TABLE(ask_subscription_test)
 #include "node/control/scope.h"
 #include "node/formats/filter/filter.h"
 
-/* all: the values of all objects, not only of indicators. */
+/* Requests the values stored after the cursor `after`: those of indicators, or with `all` those of all objects. */
 struct ask_held {
     uint64_t after;
     bool all;
 };
 SCHEMA_FOR(ask_held);
 
-/* author null: any. */
+/* Requests the object with this id; a null `author` means any author. */
 struct ask_get {
     struct bytes id;
     struct bytes author;
 };
 SCHEMA_FOR(ask_get);
 
-/* type and author null, tlp_max TLP_NONE: any. limit 0: none. exit left out: local. If filter and subscription are both null,
-   neither is sent: a node of the first release takes both or neither. */
+/* Requests the objects after a cursor. A null type or author, TLP_NONE and limit 0 mean no restriction. `exit`, the output channel,
+   defaults to POLICY_LOCAL. If filter and subscription are both null, neither is sent: a node of the first release takes both or
+   neither. */
 struct ask_feed {
     uint64_t after;
     bool follow;
@@ -79,8 +84,9 @@ struct ask_feed {
 };
 SCHEMA_FOR(ask_feed);
 
-/* versions: the CONTROL_VERSION_ bits that are wanted; 0: all versions, unmarked; CONTROL_VERSION_GONE alone: the last month's
-   withdrawals, and `after` is a tombstone's number. No types, no ids: any. */
+/* Requests a page of objects. versions: the CONTROL_VERSION_ bits that are wanted; 0: all versions, without these bits set;
+   CONTROL_VERSION_GONE alone: the last month's withdrawals, and `after` is then a tombstone's number. Empty `types` or `ids` match
+   all. */
 struct ask_page {
     uint64_t after;
     uint64_t after_us;
@@ -102,7 +108,7 @@ struct told_page_end {
 };
 SCHEMA_FOR(told_page_end);
 
-/* to: an agency or an exit. */
+/* Asks why object `id` may or may not go to `to`, which names an agency or an output channel (enum policy_exit). */
 struct ask_why {
     struct bytes id;
     struct bytes to;
@@ -124,13 +130,13 @@ struct ask_subscription_rewind {
 };
 SCHEMA_FOR(ask_subscription_rewind);
 
-/* after: the last name of the previous part. */
+/* Lists subscriptions. To continue a listing, set `after` to the last name of the previous reply. */
 struct ask_subscription_list {
     struct bytes after;
 };
 SCHEMA_FOR(ask_subscription_list);
 
-/* Without a name, the filter alone is tested. */
+/* Tries out the named subscription; if `name` is empty, only `filter`. */
 struct ask_subscription_test {
     struct bytes name;
     struct bytes filter;

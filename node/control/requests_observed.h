@@ -3,27 +3,30 @@
 #ifdef REQUEST
 
 VERBS(146, ASK_OBSERVED)
-VERB(ASK_OBSERVED, "start", "observed start", TABLE(ask_observed_start), BY_LOGIN, 0, retro_ask_start) /* DONE [] */
-VERB(ASK_OBSERVED, "stop", "observed stop", TABLE(ask_verb), BY_LOGIN, 0, retro_ask_stop)              /* DONE [] */
-/* number: a day, counted from 1970. DONE [] */
+VERB(ASK_OBSERVED, "start", "observed start", TABLE(ask_observed_start), BY_LOGIN, 0, retro_ask_start) /* reply: empty */
+VERB(ASK_OBSERVED, "stop", "observed stop", TABLE(ask_verb), BY_LOGIN, 0, retro_ask_stop)              /* reply: empty */
+/* Erases the values seen in this agency's logs on one day; `number` counts days since 1970. Reply: empty. */
 VERB(ASK_OBSERVED, "erase", "observed erase", TABLE(ask_verb_number), BY_LOGIN, 0, retro_ask_erase)
-/* document with purpose, window and days. */
+/* Shows what is remembered from this agency's logs. Reply: a document with the purpose, the time window and the days stored. */
 VERB(ASK_OBSERVED, "show", "observed show", TABLE(ask_verb), BY_LOGIN, 0, retro_ask_show)
-/* The values are the possible readings of one text. document {days, first, last, seen: in words, times: an estimate} */
+/* Was a value seen in this agency's logs? The request lists the possible readings of one text. Reply: a document {days, first,
+   last, seen: in words, times: an estimate}. */
 VERB(ASK_OBSERVED, "look", "observed look", TABLE(ask_look), BY_LOGIN, 0, retro_ask_look)
 
-/* The other verbs are for `comity match`. This one gets the key of a day (0: today). DONE told_observed_day */
+/* For `comity match`: gets the key with which the values seen on a day are hashed (day 0: today). Reply: struct
+   told_observed_day. */
 VERB(ASK_OBSERVED, "begin", "match --remember", TABLE(ask_verb_number), BY_LOGIN, CHANGES, retro_ask_begin)
-/* DONE [] once the fingerprints are on disk. */
+/* Stores fingerprints (keyed hashes) of values seen in a log. Reply: empty, once they are on disk. */
 VERB(ASK_OBSERVED, "put", "observed put", TABLE(ask_observed_put), BY_LOGIN, 0, retro_ask_put)
-/* Gets the byte offset up to which a log was read before. DONE [at uint] */
+/* Gets the byte offset up to which a log file was read before. Reply: [offset]. */
 VERB(ASK_OBSERVED, "place", "observed place", TABLE(ask_observed_place), BY_LOGIN, 0, retro_ask_place)
-/* Stores that offset. DONE [] */
+/* Stores the byte offset up to which a log file has been read. Reply: empty. */
 VERB(ASK_OBSERVED, "read", "observed read", TABLE(ask_observed_read), BY_LOGIN, 0, retro_ask_read)
-/* Reports sightings of a value. DONE [objects uint: their authors get the sighting] */
+/* Reports sightings of a value to the authors of the objects that contain it. Reply: [number of those objects]. */
 VERB(ASK_OBSERVED, "tell", "match --tell", TABLE(ask_observed_tell), BY_LOGIN, 0, retro_ask_tell)
 
-/* node/engine/sources/sources.h. document {sources: [{agency, confirmed, contradicted, ...}...]} */
+/* Returns each reporting agency's reliability (node/engine/sources/sources.h). Reply: a document {sources: [{agency, confirmed,
+   contradicted, ...}...]}. */
 REQUEST(147, ASK_SOURCES, "sources", TABLE(ask_nothing), BY_LOGIN, 0, sources_ask)
 
 #elif !defined NODE_REQUESTS_OBSERVED_H
@@ -44,14 +47,15 @@ struct told_observed_day {
 };
 SCHEMA_FOR(told_observed_day);
 
-/* fingerprints: 8 bytes each, in rising order; the last byte is the count. */
+/* The values seen on one day, as fingerprints of 8 bytes in ascending order. The last byte of each encodes how often the value was
+   seen. */
 struct ask_observed_put {
     uint64_t day;
     struct bytes fingerprints;
 };
 SCHEMA_FOR(ask_observed_put);
 
-/* start: a hash of the log's first bytes, which identifies the log. */
+/* Identifies a log file by `start`, a hash of its first bytes. */
 struct ask_observed_place {
     struct bytes start;
 };
@@ -66,7 +70,7 @@ SCHEMA_FOR(ask_observed_read);
 
 struct ask_observed_tell {
     struct observable value;
-    uint64_t count; /* of log lines with the value */
+    uint64_t count; /* number of log lines that contain the value */
 };
 SCHEMA_FOR(ask_observed_tell);
 

@@ -2,34 +2,37 @@
    node/control/requests.h explains the notation. */
 #ifdef REQUEST
 
-/* First the files that were asked for and that this process may have (ANSWER_TOKENS: the tokens; ANSWER_CLIENTS: DIR/live.clients),
-   each again when it changes. Then ANSWER_WATCH told_newest, at once and after every change. No DONE. */
+/* Subscribes to changes; the reply never ends. First come the requested files that this process may have (ANSWER_TOKENS: the
+   tokens; ANSWER_CLIENTS: DIR/live.clients), each again when it changes. Then ANSWER_WATCH (struct told_newest), at once and after
+   every change. */
 REQUEST(113, ASK_WATCH, "watch", TABLE(ask_watch), BY_LOGIN | BY_WEB | BY_LIVE | BY_HOOKS, 0, watch_begin)
-/* The process confirms the oldest file that it has not confirmed yet. No answer. */
+/* Acknowledges the oldest unacknowledged file (tokens or live clients) that ASK_WATCH sent to this process. There is no reply. */
 REQUEST(124, ASK_HELD, "held", TABLE(ask_nothing), BY_WEB | BY_LIVE, 0, watch_held)
-/* DONE [] once all watchers have confirmed the current file. ERR_BUSY: one watcher is late; the file takes effect there when it
-   confirms. */
+/* Sends the current tokens file to the processes that watch it. Reply: empty, once all have acknowledged it. ERR_BUSY: one is late;
+   the file takes effect there when it acknowledges. */
 REQUEST(114, ASK_TOKENS, "tokens", TABLE(ask_nothing), BY_LOGIN, 0, watch_tokens)
-/* From a login: [act str], answered like `tokens`. From the live process: its counts; DONE []. */
+/* From a local user, with the body [action str]: sends DIR/live.clients to the processes that watch it, and replies like
+   ASK_TOKENS. From the live process: reports its counters; the reply is empty. */
 REQUEST(118, ASK_CLIENTS, "live clients", ANY, BY_LOGIN | BY_LIVE, 0, watch_clients)
-/* The groups that the token names: ANSWER_GROUPS [[id bin, name str]...], DONE [] */
+/* Lists the groups that the caller's token names. Reply: one ANSWER_GROUPS frame [[id bin, name str]...]. */
 REQUEST(98, ASK_GROUPS, "groups", TABLE(ask_nothing), BY_TOKEN, 0, query_groups)
-/* Stores the status of a TAXII POST. DONE [] once it is on disk. */
+/* Stores the status of a TAXII POST. Reply: empty, once it is on disk. */
 REQUEST(96, ASK_KEEP, "keep", TABLE(ask_keep), BY_WEB, 0, post_store_put)
-REQUEST(97, ASK_KEPT, "kept", TABLE(ask_kept), BY_TOKEN, 0, post_store_get) /* ANSWER_KEPT [document bin], DONE [] */
-/* ANSWER_KEPT [DIR/markings.yaml bin; empty if there is none], DONE [] */
+/* reply: an ANSWER_KEPT frame with the stored status of a TAXII POST */
+REQUEST(97, ASK_KEPT, "kept", TABLE(ask_kept), BY_TOKEN, 0, post_store_get)
+/* Reply: an ANSWER_KEPT frame with the contents of DIR/markings.yaml; they are empty if there is no such file. */
 REQUEST(99, ASK_MARKINGS, "markings", TABLE(ask_nothing), BY_WEB, 0, marking_answers_ask)
 
 VERBS(119, ASK_HOOK)
-/* ANSWER_HOOK told_hook for every `run`. No DONE. */
+/* The hook process subscribes to `comity hook run`. The reply never ends: one ANSWER_HOOK frame (struct told_hook) for each run. */
 VERB(ASK_HOOK, "attach", "hook attach", TABLE(ask_verb), BY_HOOKS, 0, hooks_ask_attach)
-/* Sets the document that answers `list`. */
+/* The hook process reports the state of its hooks, as the document that the engine returns for "hook list". */
 VERB(ASK_HOOK, "tell", "hook tell", TABLE(ask_hook_tell), BY_HOOKS, 0, hooks_ask_tell)
-/* document {hooks: [{name, answered, ...}...]} */
+/* Reply: a document {hooks: [{name, answered, ...}...]}. */
 VERB(ASK_HOOK, "list", "hook list", TABLE(ask_verb), BY_LOGIN, 0, hooks_ask_list)
-/* DONE [number uint] once the run is passed to the hook process. */
+/* Runs a hook now. Reply: [number of the run], once it is passed to the hook process. */
 VERB(ASK_HOOK, "run", "hook run", TABLE(ask_named), BY_LOGIN, 0, hooks_ask_run)
-VERB(ASK_HOOK, "reload", "hook reload", TABLE(ask_verb), BY_LOGIN, 0, hooks_ask_reload) /* DONE told_reload */
+VERB(ASK_HOOK, "reload", "hook reload", TABLE(ask_verb), BY_LOGIN, 0, hooks_ask_reload) /* reply: struct told_reload */
 
 #elif !defined NODE_REQUESTS_PROCESSES_H
 #define NODE_REQUESTS_PROCESSES_H
@@ -38,14 +41,14 @@ VERB(ASK_HOOK, "reload", "hook reload", TABLE(ask_verb), BY_LOGIN, 0, hooks_ask_
 #include "node/control/bodies.h"
 #include "node/control/protocol.h"
 
-/* files: CONTROL_WATCH_ bits. */
+/* Selects the files whose changes a process wants to receive; `files` has CONTROL_WATCH_ bits. */
 struct ask_watch {
     uint64_t files;
 };
 SCHEMA_FOR(ask_watch);
 
-/* The newest object, its time of arrival, and the newest tombstone. added_us UINT64_MAX: other nodes of the agency have assigned
-   times too, so every object has to be checked. */
+/* Reports the newest object's cursor and time of arrival, and the newest tombstone's number. added_us is UINT64_MAX if other nodes
+   of the agency have assigned arrival times too; the client then has to check every object. */
 struct told_newest {
     uint64_t cursor;
     uint64_t added_us;
@@ -53,7 +56,8 @@ struct told_newest {
 };
 SCHEMA_FOR(told_newest);
 
-/* who: a token's name. number and document: the POST's number and status (node/control/post_status.h). */
+/* The status of a TAXII POST, to be stored. who: the name of the client's token. number: identifies the POST. document: the status
+   (node/control/post_status.h). */
 struct ask_keep {
     struct bytes who;
     struct bytes number;

@@ -2,9 +2,9 @@
    node/control/requests.h explains the notation. */
 #ifdef REQUEST
 
-/* Opens the connection's publication.
-   ANSWER_AUDIENCE [[name str, nodes uint, why str?]...], DONE []. No nodes: a group member that is not pinned here and gets
-   nothing. With `why`: nothing can be sealed to that agency now, and it gets the objects later. */
+/* Begins a publication on this connection. Reply: one ANSWER_AUDIENCE frame with the recipients, [[name str, nodes uint, why
+   str?]...]. nodes is 0 for a group member that is not pinned here and gets nothing. `why` says why we cannot encrypt for an agency
+   now; it gets the objects later. */
 REQUEST(80, ASK_PUBLISH, "publish", TABLE(ask_publish), BY_LOGIN | BY_TOKEN, 0, publish_ask)
 /* Opens a dry run: ANSWER_ITEMS reports the decision on each item (err 0: it may go), and nothing is published. */
 REQUEST(131, ASK_LINT, "lint", TABLE(ask_publish), BY_LOGIN, 0, publish_ask)
@@ -12,19 +12,19 @@ REQUEST(131, ASK_LINT, "lint", TABLE(ask_publish), BY_LOGIN, 0, publish_ask)
    With _REFERS: u32 length and [[id str, inside bool]...], the ids that the item refers to, without its creator and markings.
    `inside`: the same input holds that object under no stricter label. A generated item refers to the object from which its value
    was exported. With _ANSWERED: u32 length and a text, the user's answers on the meaning of the item's markings, one a line.
-   ANSWER_ITEMS [told_item...] for items that are refused or known (ERR_EXISTS; with the rule "recalled" the item was recalled and
-   is not published), then DONE [accepted uint, known uint, refused uint], possibly before the sync. */
+   Reply: ANSWER_ITEMS [told_item...] for items that are refused or known (ERR_EXISTS; with the rule "recalled" the item was
+   recalled and is not published), then [accepted uint, known uint, refused uint], possibly before the sync. */
 REQUEST(81, ASK_ITEMS, "publish items", ANY, BY_LOGIN | BY_TOKEN, 0, publish_items)
-/* DONE [accepted uint, known uint, refused uint, cursor uint], after all accepted items are synced. */
+/* Ends a publication. Reply, once all accepted items are on disk: [accepted, already known, refused, cursor]. */
 REQUEST(82, ASK_COMMIT, "publish commit", TABLE(ask_nothing), BY_LOGIN | BY_TOKEN, 0, publish_commit)
-/* A pinned agency is to get the objects published for everybody, as far as it lacks them and may have them. DONE [objects uint]
-   once that is on disk. */
+/* Queues for the named pinned agency the objects that were published for everybody, as far as it lacks them and may have them.
+   Reply: [number of objects], once the queue is on disk. */
 REQUEST(90, ASK_HISTORY, "history", TABLE(ask_name), BY_LOGIN, 0, owed_ask)
 
-/* document, once the RECALL entries are stored and this node no longer shows the objects. */
+/* Recalls objects. Reply: a document, once the RECALL entries are stored and this node no longer shows the objects. */
 REQUEST(94, ASK_RECALL, "recall", TABLE(ask_recall), BY_LOGIN | BY_TOKEN, 0, recall_ask)
-REQUEST(95, ASK_RECALL_STATUS, "recall status", TABLE(ask_name), BY_LOGIN, 0, recall_status_ask) /* document */
-REQUEST(91, ASK_FORKED, "forked", TABLE(ask_flag), BY_LOGIN, 0, forked_ask)                      /* document */
+REQUEST(95, ASK_RECALL_STATUS, "recall status", TABLE(ask_name), BY_LOGIN, 0, recall_status_ask) /* reply: one key-value map */
+REQUEST(91, ASK_FORKED, "forked", TABLE(ask_flag), BY_LOGIN, 0, forked_ask)                      /* reply: one key-value map */
 
 #elif !defined NODE_REQUESTS_PUBLISH_H
 #define NODE_REQUESTS_PUBLISH_H
@@ -33,9 +33,9 @@ REQUEST(91, ASK_FORKED, "forked", TABLE(ask_flag), BY_LOGIN, 0, forked_ask)     
 #include "node/control/bodies.h"
 #include "node/control/scope.h"
 
-/* tlp TLP_NONE: each object's own label. Recipients are expressions (gossip/policy/setexpr.h). own_source: the user's statement on
-   the source of values that this node holds under a stricter label; empty: none. The other fields describe the user of an outer
-   process; exit 0: a local login asks. */
+/* Begins a publication. tlp: the label; TLP_NONE: each object's own. recipients: set expressions (gossip/policy/setexpr.h).
+   own_source: the user's statement on where values come from that this node holds under a stricter label; may be empty. The other
+   fields describe the client for whom the web, live or hook process asks; `exit` is 0 if a local user asks. */
 struct ask_publish {
     enum tlp tlp;
     bool to_all;
@@ -48,7 +48,7 @@ struct ask_publish {
 };
 SCHEMA_FOR(ask_publish);
 
-/* The outcome for one item; err: enum err. */
+/* The outcome of publishing one item; `err` is an enum err. */
 struct told_item {
     uint64_t index;
     uint64_t err;
@@ -57,8 +57,8 @@ struct told_item {
 };
 SCHEMA_FOR(told_item);
 
-/* cause: 1 recall or 3 erasure (enum recall_cause), plus CONTROL_RECALL_BY_SOURCE. With cursors only those items are recalled,
-   otherwise every version. */
+/* A recall. cause: 1 for a recall or 3 for an erasure (enum recall_cause), optionally plus CONTROL_RECALL_BY_SOURCE. If `cursors`
+   is not empty, only those stored items are recalled; otherwise every version of `ids`. */
 struct ask_recall {
     unsigned cause;
     struct bytes reason;

@@ -15,7 +15,7 @@ VERB(ASK_GROUP, "close", "group close", TABLE(ask_named), BY_LOGIN, CHANGES | NA
 
 VERBS(111, ASK_AGREEMENT)
 VERB(ASK_AGREEMENT, "list", "agreement list", TABLE(ask_verb), BY_LOGIN, 0, agreement_ask_list)
-/* ANSWER_DOCUMENT..., in their stored form */
+/* Reply: a document for each agreement, in the form in which it is stored. */
 VERB(ASK_AGREEMENT, "copy", "agreement copy", TABLE(ask_verb), BY_LOGIN, CHANGES, agreement_ask_copy)
 VERB(ASK_AGREEMENT, "show", "agreement show", TABLE(ask_named), BY_LOGIN, 0, agreement_ask_show)
 VERB(ASK_AGREEMENT, "propose", "agreement propose", TABLE(ask_agreement_propose), BY_LOGIN, CHANGES, agreement_ask_propose)
@@ -36,7 +36,7 @@ VERB(ASK_REQUEST, "1", "request send", TABLE(ask_request_send), BY_LOGIN, CHANGE
 VERB(ASK_REQUEST, "2", "request list", TABLE(ask_number), BY_LOGIN, 0, topic_list)
 VERB(ASK_REQUEST, "3", "request asker", TABLE(ask_numbered), BY_LOGIN, 0, inquiry_asker)
 VERB(ASK_REQUEST, "4", "request tell", TABLE(ask_request_tell), BY_LOGIN, CHANGES, inquiry_tell)
-/* One request in full. The requesting agency learns that a person has seen it. */
+/* Shows one request for information in full. The requesting agency learns that a person has seen it. */
 VERB(ASK_REQUEST, "5", "request show", TABLE(ask_numbered), BY_LOGIN, 0, inquiry_show)
 VERB(ASK_REQUEST, "6", "request extend", TABLE(ask_request_extend), BY_LOGIN, CHANGES, inquiry_extend)
 VERB(ASK_REQUEST, "7", "alert seen", TABLE(ask_numbered), BY_LOGIN, SHOWS, alert_seen)
@@ -51,7 +51,7 @@ VERB(ASK_REQUEST, "8", "alert receipts", TABLE(ask_number), BY_LOGIN, 0, topic_l
 #include "gossip/statements/sighting.h"
 #include "node/control/bodies.h"
 
-/* admins: in addition to this agency. */
+/* Creates a group. `admins` are the agencies that administer it besides this one. */
 struct ask_group_create {
     struct bytes name;
     enum tlp ceiling;
@@ -65,7 +65,7 @@ struct ask_group_create {
 };
 SCHEMA_FOR(ask_group_create);
 
-/* verb: "add" or "remove". */
+/* Changes a group's members; `verb` is "add" or "remove". */
 struct ask_group_members {
     struct bytes verb;
     struct bytes name;
@@ -73,7 +73,7 @@ struct ask_group_members {
 };
 SCHEMA_FOR(ask_group_members);
 
-/* agreement, case_ref empty: none. */
+/* Links the named group to an agreement and a case reference; either may be empty. */
 struct ask_group_link {
     struct bytes name;
     struct bytes agreement;
@@ -90,16 +90,18 @@ enum { VERB_PERMISSION_ASK = 1, VERB_PERMISSION_GRANT, VERB_PERMISSION_DENY, VER
 struct ask_permission {
     uint64_t verb;
     struct bytes object,
-        other; /* other: the object's author (null: any), or the agency that is answered (null: the one that asked) */
-    struct schema_list readers; /* the agencies that are to get the object; none in an answer: those in the request */
+        /* other: in a request to re-share, the object's author (null: any); in an answer, the agency answered (null: the one that
+           asked) */
+        other;
+    struct schema_list readers; /* the agencies that are to get the object; if empty in an answer: all that the request named */
     struct bytes reason;
-    uint64_t until_ms; /* of a grant, as in struct permit */
+    uint64_t until_ms; /* when a granted permission to re-share expires; 0: never */
     uint8_t codes;
 };
 SCHEMA_FOR(ask_permission);
 SCHEMA_AS(ask_permission_grant, ask_permission);
 
-/* author null: any. */
+/* Re-shares a partner's object with `readers`; a null `author` means any author. */
 struct ask_share {
     struct bytes object;
     struct bytes author;
@@ -107,7 +109,8 @@ struct ask_share {
 };
 SCHEMA_FOR(ask_share);
 
-/* count: a number of sightings, or an opinion; 0 takes back all earlier reports of that kind. */
+/* Reports a sighting of an object. `count` is the number of sightings or, for an opinion, its grade; 0 retracts all earlier reports
+   of that kind. */
 struct ask_sighting {
     struct bytes object;
     struct bytes author;
@@ -135,12 +138,13 @@ SCHEMA_FOR(ask_numbered);
 
 struct ask_request_send {
     struct bytes asked;
-    struct inquiry inquiry; /* without its id, the agency's id and the time; its own table limits the texts */
-    struct bytes marks;     /* encoded; empty: none */
-    enum tlp tlp;           /* TLP_NONE: TLP:AMBER */
+    /* the request for information, without its id, the agency's id and the time; struct inquiry's own schema limits the texts */
+    struct inquiry inquiry;
+    struct bytes marks; /* the request's handling markings, encoded; empty: none */
+    enum tlp tlp;       /* the request's label; TLP_NONE means TLP:AMBER */
 };
 SCHEMA_FOR(ask_request_send);
-/* state: the next state. objects: ids. */
+/* Moves a request for information to `state`. `objects` lists the ids of the objects that answer it. */
 struct ask_request_tell {
     struct bytes id;
     enum inquiry_state state;

@@ -1,5 +1,5 @@
 /* scope: the groups whose objects a requester may see. This is independent of labels: a requester who may not see a group sees none
-   of its objects, by any exit. */
+   of its objects, through any output channel. */
 #ifndef NODE_SCOPE_H
 #define NODE_SCOPE_H
 
@@ -9,7 +9,8 @@
 
 #include <string.h>
 
-/* The decoded form of "only bool, [group id bin...] or nil" in a request. */
+/* The groups whose objects a requester may see. In a request it is encoded as `only`, then an array of group ids, or nil for any
+   group. */
 struct scope {
     bool any;  /* the objects of all groups are allowed */
     bool only; /* objects without a group are excluded */
@@ -17,7 +18,7 @@ struct scope {
     size_t count;
 };
 
-/* The group list as a field of a record; `only` is a separate field. */
+/* Encodes a scope's list of groups as one field of a record; `only` needs a separate field. */
 extern const struct schema_own scope_own;
 
 /* `group` is the id of the object's group, or empty if it has none. */

@@ -7,7 +7,7 @@
 #include "node/export/export.h"
 
 struct export_withdrawal {
-    struct bytes author, id; /* of the object */
+    struct bytes author, id; /* the withdrawn object's author and id */
     struct bytes event;      /* UUID of the MISP event that the object belonged to; empty: none */
     enum tlp tlp;
     uint64_t time_ms;

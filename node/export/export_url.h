@@ -8,12 +8,13 @@
 #define EXPORT_URL_PATH_BYTES (3 * ITEM_VALUE_BYTES_MAX + 1) /* room for every byte escaped, plus a slash */
 
 struct export_url {
-    bool secure;                     /* https */
+    bool secure;                     /* the scheme is https */
     unsigned port;                   /* 0: the scheme's default port */
     char host[ITEM_VALUE_BYTES_MAX]; /* as in the URL; an IPv6 address in brackets, as RFC 5952 writes it */
     size_t host_size;
-    /* Path and query, the path without "." and ".."; never empty. User names and fragments are never sent. */
-    uint8_t sent[EXPORT_URL_PATH_BYTES];    /* as a client writes them into its request */
+    /* The URL's path and query in two forms, with "." and ".." resolved; never empty. User name and fragment are left out, as in an
+       HTTP request. */
+    uint8_t sent[EXPORT_URL_PATH_BYTES];    /* path and query as a client writes them in its request */
     uint8_t decoded[EXPORT_URL_PATH_BYTES]; /* `sent` with its escapes decoded */
     size_t sent_size, decoded_size;
     bool
@@ -21,7 +22,8 @@ struct export_url {
         steady;
 };
 
-/* `url` must be in normal form (gossip/records/item.h). EXPORT_SCHEME, EXPORT_NAME (no host): the URL gives no HTTP request. */
+/* Splits `url`, which must be in normal form (gossip/records/item.h). Returns EXPORT_SCHEME if it is not an HTTP URL, and
+   EXPORT_NAME if it has no host. */
 enum export_reason export_url_read(struct export_url *out, struct bytes url);
 
 #endif

@@ -64,7 +64,7 @@ void misp_tags(struct json_out *json, const struct item *item, enum tlp tlp, con
     struct buf conditions = {0};
     struct tagging tagging = {.json = json_out_of(&conditions), .own = own};
     const struct markrefs_label label = markrefs_label_of(item, tlp);
-    tagging.json.comma = true; /* the label's tag came before */
+    tagging.json.comma = true; /* the TLP label's tag is already in the array */
     if (item->marks.size > 0 && marks_decode(&marks, item->marks) == OK) conditions_each(&marks, condition_add, &tagging);
     if (own || label.pap != PAP_NONE || conditions.size > 0) {
         json_out_key(json, "Tag");

@@ -9,8 +9,8 @@
 /* Writes {"name": ...} as an element of an array. */
 void misp_tag(struct json_out *json, struct bytes name);
 
-/* The author's own tags; null: none. Without them, the key "Tag" is written only if there is more to say than the event's TLP
-   label. */
+/* The tags that an object's author gave it. If a null pointer is passed instead, the key "Tag" is written only if there is more to
+   say than the event's TLP label. */
 struct misp_own_tags {
     const struct bytes *tags;
     size_t count;

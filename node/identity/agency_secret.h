@@ -1,12 +1,12 @@
-/* agency_secret: the pre-shared key of an agency with itself. It is mixed into the slots of the agency's own nodes. The mesh never
-   carries it: `comity node add --from` and backups copy its file. The file has the form of any pre-shared key's file: one line of
-   32 bytes in base64, as `wg genpsk` writes it. PROTOCOL.md 5.17 */
+/* agency_secret: the pre-shared key of an agency with itself. It is mixed into the key that encrypts epoch secrets for the agency's
+   own nodes. The mesh never carries it: `comity node add --from` and backups copy its file. The file has the form of any pre-shared
+   key's file: one line of 32 bytes in base64, as `wg genpsk` writes it. PROTOCOL.md 5.17 */
 #ifndef NODE_AGENCY_SECRET_H
 #define NODE_AGENCY_SECRET_H
 
 #include "crypto/pair.h"
 
-#define AGENCY_SECRET_FILE       "agency.secret" /* in the node's directory, 0600 */
+#define AGENCY_SECRET_FILE       "agency.secret" /* file name in the node's directory; mode 0600 */
 #define PRESHARED_FILE_BYTES_MAX 1024
 
 /* False: the text is not a key, or the key is all zeros. */

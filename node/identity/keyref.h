@@ -15,7 +15,8 @@ struct keyref {
 
 /* True if the file is a key reference rather than a sealed key. */
 bool keyref_is(struct bytes file);
-enum err keyref_write(struct buf *out, const struct keyref *keyref) MUST_USE; /* appends; ERR_MEMORY */
-enum err keyref_read(struct keyref *out, struct bytes file) MUST_USE;         /* ERR_FORMAT; ERR_SYNTAX: invalid URL */
+enum err keyref_write(struct buf *out, const struct keyref *keyref) MUST_USE; /* appends to `out`; fails only with ERR_MEMORY */
+/* ERR_FORMAT: not a key reference; ERR_SYNTAX: its URL is invalid */
+enum err keyref_read(struct keyref *out, struct bytes file) MUST_USE;
 
 #endif

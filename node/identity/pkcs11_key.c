@@ -13,7 +13,7 @@
 static CK_BBOOL yes = CK_TRUE, no = CK_FALSE;
 static CK_OBJECT_CLASS private_half = CKO_PRIVATE_KEY;
 
-/* --- finding it --- */
+/* --- finding the key --- */
 
 /* Finds at most `max` objects with these attributes. A `max` of 2 is enough to tell one match from several. */
 static CK_RV objects_find(const struct pkcs11_token *token, CK_ATTRIBUTE *wanted, CK_ULONG count, CK_OBJECT_HANDLE *out,
@@ -53,7 +53,8 @@ static bool flag_read(const struct pkcs11_key *key, CK_ATTRIBUTE_TYPE type, bool
     return attribute_read(&key->token, key->handle, type, room).ulValueLen == sizeof(CK_BBOOL) ? room[0] != CK_FALSE : unsaid;
 }
 
-/* Tokens give the 32 bytes bare, in an octet string, in a bit string, or in a SubjectPublicKeyInfo (RFC 8410). */
+/* Reads an Ed25519 public key. Tokens give its 32 bytes bare, in an octet string, in a bit string, or in a SubjectPublicKeyInfo
+   (RFC 8410). */
 static bool point_read(struct pkcs11_key *key, CK_OBJECT_HANDLE object, CK_ATTRIBUTE_TYPE type) {
     static const struct {
         size_t size;
@@ -69,8 +70,8 @@ static bool point_read(struct pkcs11_key *key, CK_OBJECT_HANDLE object, CK_ATTRI
     return false;
 }
 
-/* Makers' tools pair the halves by id and label, by one of them, or keep the public half in the private key's object. A wrong
-   guess shows at the first signature. */
+/* Finds the public key that belongs to the private key. Vendors' tools pair the two by id and label, by one of these, or keep the
+   public key in the private key's object. A wrong guess shows at the first signature. */
 static enum err public_find(struct pkcs11_key *key, char problem[static PKCS11_PROBLEM_MAX]) {
     const struct pkcs11_token *token = &key->token;
     uint8_t id_room[NAME_BYTES_MAX], label_room[NAME_BYTES_MAX];
@@ -129,7 +130,7 @@ enum err pkcs11_key_find(struct pkcs11_key *key, char problem[static PKCS11_PROB
     return public_find(key, problem);
 }
 
-/* --- making it --- */
+/* --- generating the key --- */
 
 static CK_RV pair_make(struct pkcs11_key *key, uint8_t *curve, CK_ULONG curve_bytes) {
     const struct pkcs11_token *token = &key->token;

@@ -10,7 +10,7 @@ struct pkcs11_key {
     CK_OBJECT_HANDLE handle;
     uint8_t public_key[SIGN_PUBLIC_BYTES];
     bool extractable; /* the key can be exported: it was generated elsewhere, or carelessly */
-    bool pin_each;    /* it wants the PIN for each signature (CKA_ALWAYS_AUTHENTICATE), as a PIV card's signature key does */
+    bool pin_each;    /* the key needs the PIN for each signature (CKA_ALWAYS_AUTHENTICATE), as a PIV card's signature key does */
 };
 
 /* Finds the key that the token's URL names; log in first. ERR_NOT_FOUND: there is none, and pkcs11_key_make may create it.

@@ -174,8 +174,8 @@ enum err pkcs11_open(struct pkcs11_token *out, const char *url, char problem[sta
     if (err == OK) err = modules_load(out, problem);
     if (err == OK) err = token_find(out, problem);
     if (err != OK) return err;
-    /* Open a read-only session: some smart cards refuse a read-write session to users who may sign. pkcs11_key_make opens one when
-       needed. */
+    /* Fall back to a read-only session if this fails: some smart cards refuse a read-write session to users who may sign.
+       pkcs11_key_make opens one when needed. */
     CK_RV answer = out->module->C_OpenSession(out->slot, CKF_SERIAL_SESSION | CKF_RW_SESSION, NULL, NULL, &out->session);
     if (answer == CKR_TOKEN_WRITE_PROTECTED || answer == CKR_SESSION_READ_ONLY)
         answer = out->module->C_OpenSession(out->slot, CKF_SERIAL_SESSION, NULL, NULL, &out->session);

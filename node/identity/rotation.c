@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define ROOM 3 /* records needed: the ROOT, its charter, and one more */
+#define ROOM 3 /* free records that the chain needs for a key rotation: the new ROOT, the restatement of its nodes, and one more */
 
 bool rotation_full(struct bytes chain) { return agency_common(chain, chain) + ROOM > AGENCY_RECORDS_MAX; }
 
@@ -35,8 +35,9 @@ enum err rotation_charter(struct buf *chain, struct agency *agency, struct sign_
     return err;
 }
 
-/* Appends the records that the new ROOT follows, without the old charter, as far as they form a valid chain without it. After a
-   charter, a thief's ops key can sign records that released versions refuse. *at: the agency's state after these records. */
+/* Appends the records that the new ROOT record will follow: those that form a valid chain without the old charter (the root-signed
+   restatement of the nodes), which is left out. After a charter, a stolen operational key can sign records that released versions
+   refuse. *at: the agency's state after these records. */
 static enum err base_write(struct buf *out, struct agency *at, const struct request *request) {
     struct bytes chain = bytes_of_buf(&request->chain);
     struct buf released = {0};
@@ -53,7 +54,8 @@ static enum err base_write(struct buf *out, struct agency *at, const struct requ
     return buf_result(out);
 }
 
-/* A ROOT may name only nodes that the preceding records have; the charter reinstates the others. */
+/* A ROOT record may name only nodes that the preceding records have. Moves the others from the draft to `restored`, to be
+   reinstated by the record after it. */
 static void surviving_settle(struct agency_root_draft *draft, const struct agency *at, const struct agency *now,
                              unsigned *restored) {
     size_t kept = 0;

@@ -8,10 +8,10 @@
 struct trust_admission {
     const char *dir, *name;
     const struct card_file *file;
-    const uint8_t *own_id;      /* DIR's agency */
+    const uint8_t *own_id;      /* id of this node's own agency */
     bool chosen;                /* a person chose this very agency; otherwise only a partner vouches for it */
-    struct trust_origin origin; /* the caller sets the introducers */
-    /* Set by trust_admit: */
+    struct trust_origin origin; /* who introduced the agency; the caller fills in the introducers */
+    /* The remaining fields are results, set by trust_admit. */
     enum trust_change change;
     bool removed; /* the agency is not pinned, and was removed before */
     char problem[TRUST_PROBLEM_MAX];
@@ -20,7 +20,7 @@ struct trust_admission {
 /* An agency that no person chose is refused with ERR_REVOKED if it was removed. Otherwise it gets the label limit for introduced
    agencies. Other errors as trust_judge. Writes nothing. */
 enum err trust_admit(struct trust_admission *admission) MUST_USE;
-/* Writes the card that trust_admit accepted. A newer card of a pinned agency keeps its origin. */
+/* Writes the card that trust_admit accepted. A newer card of a pinned agency keeps the note on who introduced it. */
 enum err trust_admitted_write(const struct trust_admission *admission) MUST_USE;
 
 enum err trust_removal_note(const char *dir, const uint8_t agency_id[static AGENCY_ID_BYTES]) MUST_USE;

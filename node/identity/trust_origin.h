@@ -9,14 +9,14 @@
 
 struct trust_origin {
     char introducers[TRUST_ORIGIN_BYTES]; /* the introducers' local names, separated by ", "; "": not introduced */
-    bool by_policy;                       /* no person has accepted it yet */
+    bool by_policy;                       /* the policy accepted the agency automatically, and no person has yet */
 };
 
-/* The result is all zeros if the file has no origin lines or does not exist. */
+/* Reads who introduced an agency from its card file. The result is all zeros if the file does not say, or does not exist. */
 void trust_origin_read(struct trust_origin *out, const char *dir, const char *name);
-/* Appends the origin lines, which precede the card. */
+/* Appends the lines "introduced by: ..." and "accepted by: ...", which precede the card in its file. */
 void trust_origin_put(struct buf *out, const struct trust_origin *origin);
-/* Writes the card like trust_file_write, with a new origin. */
+/* Writes the card like trust_file_write, with a new note on who introduced the agency. */
 enum err trust_origin_write(const char *dir, const char *name, const struct card_file *file,
                             const struct trust_origin *origin) MUST_USE;
 

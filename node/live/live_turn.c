@@ -1,5 +1,5 @@
-/* live_turn: chooses whose request goes to the engine next. Sessions and the publisher take turns, so that no client waits for
-   another's pages. */
+/* live_turn: chooses whose request goes to the engine next. Client sessions and the publish socket are served round-robin, so that
+   no client waits for another's pages. */
 #include "node/live/live_state.h"
 
 #include <string.h>

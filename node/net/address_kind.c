@@ -33,7 +33,8 @@ static unsigned kind_ipv6(const struct in6_addr *address) {
     if (IN6_IS_ADDR_UNSPECIFIED(address) || IN6_IS_ADDR_MULTICAST(address)) return ADDRESS_NOWHERE;
     if (IN6_IS_ADDR_V4MAPPED(address) || IN6_IS_ADDR_V4COMPAT(address) || memcmp(bytes, nat64, sizeof nat64) == 0)
         return kind_ipv4(get_be32(bytes + 12));
-    if (bytes[0] == 0x20 && bytes[1] == 0x02) return kind_ipv4(get_be32(bytes + 2)); /* 6to4 */
+    /* a 6to4 address: classify the IPv4 address in it */
+    if (bytes[0] == 0x20 && bytes[1] == 0x02) return kind_ipv4(get_be32(bytes + 2));
     if (IN6_IS_ADDR_LINKLOCAL(address)) return ADDRESS_LINK_LOCAL;
     return (bytes[0] & 0xfe) == 0xfc || IN6_IS_ADDR_SITELOCAL(address) ? ADDRESS_PRIVATE : ADDRESS_PUBLIC;
 }

@@ -18,7 +18,7 @@ enum address_kind {
 unsigned address_kind(struct bytes endpoint);
 /* Classifies the source address that the system would use to reach a literal endpoint. Nothing is sent. 0: there is no route. */
 unsigned address_kind_from(struct bytes endpoint);
-/* "private", "loopback" ... */
+/* Returns a kind's name, such as "private" or "loopback". */
 const char *address_kind_name(unsigned kind);
 
 #endif

@@ -1,4 +1,5 @@
-/* net_invite: a listener for one guest, who knows an invitation's code but no key of this node (gossip/statements/invitation.h).
+/* net_invite: a listener for one invited agency (the guest), which knows an invitation's code but no key of this node
+   (gossip/statements/invitation.h).
 
    ZeroMQ gives each listening socket one CURVE key, and the guest can only use a key derived from the code, so the invitation needs
    its own socket. That socket shares the node's port, which firewalls already allow. The kernel assigns each connection to one of
@@ -18,16 +19,17 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-#define CALLER_MS    5000
-#define BACKLOG      8
-#define SERIAL_NONE  UINT64_MAX /* marks this listener's connections in the guard; they need no serial number */
-#define OPTION_FD    89         /* ZMQ_USE_FD: use a socket that is already listening */
+#define CALLER_MS 5000
+#define BACKLOG   8
+/* serial number of this listener's connections in the connection guard (node/curve/), which need no real one */
+#define SERIAL_NONE  UINT64_MAX
+#define OPTION_FD    89 /* ZMQ_USE_FD: use a socket that is already listening */
 #define STEP_MAX     16
-#define FILTER_STEPS 8 /* BPF instructions for each caller */
+#define FILTER_STEPS 8 /* BPF instructions for each network whose connections go to this listener */
 #define IPV4_SOURCE  12
 #define IPV6_SOURCE  8
 
-/* --- whose connections are led here --- */
+/* --- the socket filter that routes connections to this listener --- */
 
 static void caller_filter(struct sock_filter *out, const struct net_caller *caller) {
     bool ipv4 = caller->version == 4;
@@ -40,7 +42,7 @@ static void caller_filter(struct sock_filter *out, const struct net_caller *call
         BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, get_be32(caller->network), 0, 3),
         BPF_STMT(BPF_LD | BPF_W | BPF_ABS, second),
         BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, get_be32(caller->network + (ipv4 ? 0 : 4)), 0, 1),
-        BPF_STMT(BPF_RET | BPF_K, 1), /* selects the port's second socket */
+        BPF_STMT(BPF_RET | BPF_K, 1), /* return 1: the connection goes to the port's second socket, the invitation's */
     };
     memcpy(out, steps, sizeof steps);
 }
@@ -158,7 +160,7 @@ void net_invite_open(struct net *net, struct bytes body) {
         net->door.zap.guest = net->invite.guest;
 }
 
-/* --- the guest --- */
+/* --- messages from the invited agency --- */
 
 static void events_hear(struct net *net, uint64_t now_ms) {
     struct net_invite *invite = &net->invite;
@@ -175,7 +177,7 @@ static void events_hear(struct net *net, uint64_t now_ms) {
     }
 }
 
-/* True if the message comes from the guest and is complete. */
+/* True if the message comes from the invited agency and is complete. */
 static bool message_good(struct net *net, zmq_msg_t *routing_id, zmq_msg_t *content, int fd) {
     struct net_invite *invite = &net->invite;
     const char *user = zmq_msg_gets(content, "User-Id");
@@ -194,7 +196,7 @@ static void guest_hear(struct net *net, zmq_msg_t *routing_id, zmq_msg_t *conten
         curve_guard_cut(&net->door.guard, fd);
         return;
     }
-    /* One connection at a time: a guest that connects again has lost its earlier connection. */
+    /* One connection at a time: if the invited agency connects again, it has lost its earlier connection. */
     if (invite->connection >= 0 && invite->connection != fd) curve_guard_cut(&net->door.guard, invite->connection);
     curve_guard_linked(&net->door.guard, fd);
     invite->connection = fd;
@@ -229,7 +231,7 @@ void net_invite_step(struct net *net, uint64_t now_ms) {
 
 void net_invite_send(struct net *net, struct bytes message) {
     struct net_invite *invite = &net->invite;
-    if (invite->connection < 0) return; /* the guest asks again when it reconnects */
+    if (invite->connection < 0) return; /* not connected: drop the message; the invited agency asks again when it reconnects */
     if (zmq_send(invite->router.handle, invite->routing_id, invite->routing_id_bytes, ZMQ_SNDMORE | ZMQ_DONTWAIT) < 0 ||
         zmq_send(invite->router.handle, message.data, message.size, ZMQ_DONTWAIT) < 0)
         log_debug("the guest is gone: %s", zmq_strerror(errno));

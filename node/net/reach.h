@@ -26,7 +26,7 @@ enum reach {
         REACH_COUNT
 };
 
-const char *reach_word(enum reach reach); /* "" when unknown */
+const char *reach_word(enum reach reach); /* the outcome's keyword; "" if it is unknown */
 const char *reach_text(enum reach reach);
 /* Parses the reason in a NET_DOWN; REACH_UNKNOWN for any other reason. */
 enum reach reach_of(struct bytes text);
@@ -34,7 +34,8 @@ enum reach reach_of(struct bytes text);
 /* Finds out why a TCP connection to a literal endpoint fails. ZeroMQ reports only that it failed, so this opens a probe connection
    that carries no data. Returns a descriptor for reach_step, or -1 if *out is known at once. */
 int reach_ask(const char *endpoint, enum reach *out);
-/* Returns true, and closes the descriptor, when *out is known or `last` says that time is up. */
+/* Polls the probe connection that reach_ask opened. Returns true, and closes the descriptor, when *out is known or `last` says that
+   time is up. */
 bool reach_step(int fd, bool last, enum reach *out);
 
 #endif

@@ -56,7 +56,7 @@ static void own_put(struct work *work, const char *host) {
     const char *reason;
     char registered[HOST_BYTES];
     arena_reset(&work->arena);
-    if (!strchr(host, '.') && !strchr(host, ':')) return; /* "localhost", "*" */
+    if (!strchr(host, '.') && !strchr(host, ':')) return; /* skip hosts without a dot or colon, such as "localhost" and "*" */
     if (observable_of_list(&value, bytes_of_text(host), &work->arena, &reason) != OK) return;
     if (value.kind == OBSERVABLE_IPV4 || value.kind == OBSERVABLE_IPV6) {
         const uint8_t any[16] = {0};

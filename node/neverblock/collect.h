@@ -13,16 +13,17 @@
 
 #define COLLECT_MADE          "never-block.made"  /* the file that the engine reads; rebuilt at each start */
 #define COLLECT_OWN           "never-block.txt"   /* the operator's own entries (deploy/examples/never-block.txt.example) */
-#define COLLECT_POPULAR       "popular-names.txt" /* instead of the popular names that come with the program */
+#define COLLECT_POPULAR       "popular-names.txt" /* if this file exists, it replaces the built-in list of popular names */
 #define COLLECT_POPULAR_NAMES 1000
 
 struct collect_source {
     const char *dir;
     const struct config *config; /* this node's own names and addresses */
-    const struct agency *own;    /* the addresses of the agency's other nodes come from here */
+    const struct agency *own;    /* this agency, for the addresses of its other nodes */
     const struct policy_warninglists *warninglists;
 };
 
-/* Appends the compact form to `compact`, and to `problems` a line for each thing that was left out. ERR_MEMORY, ERR_TOO_BIG. */
+/* Gathers all never-block lists and appends them to `compact`, in the form that the engine reads. Appends to `problems` a line for
+   each thing that was left out. Fails with ERR_MEMORY or ERR_TOO_BIG. */
 enum err collect(struct buf *compact, const struct collect_source *source, struct buf *problems) MUST_USE;
 #endif

@@ -17,7 +17,7 @@
 #define GRAM_BYTES  4 /* a substring entry is indexed by this many leading bytes */
 #define GRAM_SLOTS  32768
 
-/* --- names, and values that are blocked anyway: a hash table of places in the compact form --- */
+/* --- hash tables of names and of exceptions; they hold offsets into the encoded lists --- */
 
 struct place {
     uint32_t at; /* offset of the value in `copy` */
@@ -38,8 +38,9 @@ struct lists {
     size_t count;
     struct table anyway, stopped, flagged;
     struct table suffixes;
-    struct table below, trees; /* names whose subdomains are flagged; names whose subdomains get the same verdict */
-    struct table own;          /* this agency's own names; its networks follow */
+    /* below: names whose subdomains are only flagged. trees: names whose subdomains get the name's own verdict. */
+    struct table below, trees;
+    struct table own; /* this agency's own names; its networks follow */
     struct ranges stopped_ranges, flagged_ranges, own_ranges;
     struct place *parts, *regexes;
     size_t part_count, regex_count;
@@ -137,7 +138,7 @@ static const struct place *regex_find(const struct lists *lists, struct bytes te
     return NULL;
 }
 
-/* --- the question --- */
+/* --- judging a value --- */
 
 static struct lists_verdict verdict_of(const struct lists *lists, enum lists_word word, size_t list) {
     return (struct lists_verdict){word, lists->about[list].name};
@@ -243,9 +244,9 @@ uint64_t lists_date_ms(const struct lists_about *about) {
 
 const struct lists_about *lists_about(const struct lists *lists, size_t index) { return &lists->about[index]; }
 
-/* --- what is judged otherwise than before --- */
+/* --- comparing two versions of the lists --- */
 
-/* A hash of the entries that stop more than single values. */
+/* A hash of the entries that match more than single values: networks, name trees and patterns. */
 static uint64_t wide_hash(const struct lists *lists) {
     uint64_t sum = 0;
     for (size_t i = 0; lists && i < lists->trees.count; i++)
@@ -293,9 +294,8 @@ bool lists_compare(const struct lists *a, const struct lists *b, bool (*each)(vo
     return wide_hash(a) == wide_hash(b) && lone(a, b, each, context) && lone(b, a, each, context);
 }
 
-/* --- the compact form: magic 4, then each list: 1, name and date (each after its length 1), flags 1, entries 4, and of each entry
-   match 1,
-   kind 1, length 1, value; at the end 0 --- */
+/* --- the encoded form (sizes in bytes): magic 4; for each list the byte 1, name and date (each after its length 1), flags 1, entry
+   count 4; for each of its entries match 1, kind 1, length 1, value; at the end the byte 0 --- */
 
 #define REFUSES 1u
 #define OWN     2u
@@ -341,7 +341,7 @@ enum err lists_write_end(struct lists_writer *writer) {
     return writer->count > LISTS_MAX ? ERR_TOO_BIG : buf_result(&writer->out);
 }
 
-/* --- the reader: twice over the same bytes, first to check and count them --- */
+/* --- the parser: two passes over the same bytes, the first to check and count the entries --- */
 
 struct entry {
     struct place place;

@@ -16,7 +16,7 @@
 #define LISTS_NAME_BYTES_MAX 64
 #define LISTS_DATE_BYTES_MAX 16
 #define LISTS_ENTRIES_MAX    2000000
-#define LISTS_BYTES_MAX      (64 * 1024 * 1024) /* size limit of the compact form */
+#define LISTS_BYTES_MAX      (64 * 1024 * 1024) /* size limit of all never-block lists in their encoded form */
 
 enum lists_word { LISTS_FREE, LISTS_FLAGGED, LISTS_STOPPED };
 
@@ -31,8 +31,8 @@ enum lists_match {
     LISTS_BELOW = 2,  /* as LISTS_EXACT; names below it are flagged */
     LISTS_PART = 3,   /* as LISTS_EXACT; names that contain it are flagged */
     LISTS_REGEX = 4,  /* an extended regular expression (POSIX), without regard to case */
-    LISTS_ANYWAY = 5, /* exactly this value is free, whatever the lists say */
-    LISTS_TREE = 6,   /* the name, and all names below it */
+    LISTS_ANYWAY = 5, /* an exception: exactly this value may be blocked, whatever the lists say */
+    LISTS_TREE = 6,   /* matches the name, and all names below it */
     LISTS_SUFFIX = 7, /* a public suffix: export formats omit it anyway (export/export_value.h), so only lists_explain reports it */
     LISTS_MATCH_COUNT = 8
 };
@@ -48,7 +48,7 @@ struct lists_about {
 
 struct lists;
 
-/* Null lists: everything is free. */
+/* May this value be blocked, and if not, which never-block list forbids it? With null `lists`, every value may. */
 struct lists_verdict lists_judge(const struct lists *lists, struct observable value);
 /* Like lists_judge, for explanations to people: also reports values that no export format writes anyway. */
 struct lists_verdict lists_explain(const struct lists *lists, struct observable value);
@@ -59,14 +59,14 @@ const char *lists_own(const struct lists *lists, struct observable value);
 size_t lists_count(const struct lists *lists);
 const struct lists_about *lists_about(const struct lists *lists, size_t index);
 
-/* Calls `each` for every name and single address that only one of the two stops. Returns false if `each` does, or if networks, name
-   trees or patterns differ, because the affected values cannot be listed then. */
+/* Calls `each` for every name and single address that only one of `a` and `b` forbids to block. Returns false if `each` does, or if
+   networks, name trees or patterns differ, because the affected values cannot be listed then. */
 bool lists_compare(const struct lists *a, const struct lists *b, bool (*each)(void *context, struct observable value),
                    void *context) MUST_USE;
 
 uint64_t lists_date_ms(const struct lists_about *about); /* 0: the list has no valid date */
 
-/* --- the compact form --- */
+/* --- encoding the lists for the engine --- */
 
 struct lists_writer {
     struct buf out;
@@ -78,12 +78,14 @@ struct lists_writer {
 /* Zero-initialise the writer, then write each list followed by its entries. If several lists have a value, the first one is
    reported. */
 void lists_write_list(struct lists_writer *writer, const struct lists_about *about);
-/* `value`: a domain or network in normal form; for LISTS_PART and LISTS_REGEX, a text of kind OBSERVABLE_TEXT. */
+/* Adds an entry to the current list. `value` is a domain or network in normal form; for LISTS_PART and LISTS_REGEX, a text of kind
+   OBSERVABLE_TEXT. */
 void lists_write_entry(struct lists_writer *writer, enum lists_match match, struct observable value);
-/* ERR_MEMORY, ERR_TOO_BIG. The bytes are writer->out, which the caller frees. */
+/* Finishes the encoded lists in writer->out, which the caller frees. Fails with ERR_MEMORY or ERR_TOO_BIG. */
 enum err lists_write_end(struct lists_writer *writer) MUST_USE;
 
-/* ERR_FORMAT, ERR_VERSION, ERR_TOO_BIG, ERR_MEMORY. Copies what it keeps. */
+/* Parses lists that a lists_writer encoded, copying what it keeps. Fails with ERR_FORMAT, ERR_VERSION, ERR_TOO_BIG or
+   ERR_MEMORY. */
 enum err lists_read(struct lists **out, struct bytes compact) MUST_USE;
 struct bytes lists_compact(const struct lists *lists); /* the bytes that the lists were read from */
 void lists_free(struct lists *lists);

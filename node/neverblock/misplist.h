@@ -14,12 +14,13 @@
 
 struct misplist_result {
     uint32_t taken, refused;
-    bool silent;                          /* the list covers neither names nor addresses */
-    char problem[MISPLIST_PROBLEM_BYTES]; /* "FILE:LINE: problem and fix"; if entries were refused, for the first one */
+    bool silent; /* the list has no effect: it covers neither names nor addresses */
+    /* "FILE:LINE: problem and fix"; if several entries were refused, it describes the first */
+    char problem[MISPLIST_PROBLEM_BYTES];
 };
 
-/* ERR_SYNTAX with result->problem: nothing of the list was written. ERR_MEMORY. OK: entries that are not understood were left out
-   and counted. `name`: the list's local name. */
+/* Converts one warninglist; `name` is its local name. Entries that are not understood are left out and counted. ERR_SYNTAX, with
+   result->problem: nothing of the list was written. May also fail with ERR_MEMORY. */
 enum err misplist_write(struct lists_writer *writer, struct bytes json, const char *file, const char *name, bool refuses,
                         struct misplist_result *result) MUST_USE;
 

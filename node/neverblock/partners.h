@@ -15,7 +15,7 @@ struct partner_row {
     uint8_t kind, size, value[PARTNERS_VALUE_BYTES];
 };
 
-/* Zero-initialise; release with partners_free. */
+/* The hosts of partners, which no export may block. Zero-initialise; release with partners_free. */
 struct partners {
     struct partner_row *rows;
     size_t count;
@@ -29,7 +29,7 @@ bool partners_note(struct partners *partners, const char *endpoint, uint64_t now
 void partners_expire(struct partners *partners, uint64_t now_ms, void (*gone)(void *context, struct observable value),
                      void *context);
 struct observable partners_value(const struct partners *partners, size_t index);
-/* Rebuilds `lists` if the partners have changed. ERR_MEMORY. */
+/* Rebuilds `lists` if the partners have changed. Fails only with ERR_MEMORY. */
 enum err partners_finish(struct partners *partners) MUST_USE;
 void partners_free(struct partners *partners);
 

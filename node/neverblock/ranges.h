@@ -10,13 +10,13 @@
 /* A network, IPv4 as its mapped IPv6 form (::ffff:a.b.c.d). */
 struct range {
     uint8_t address[RANGES_ADDRESS_BYTES];
-    uint32_t parent; /* the narrowest network that contains it, or UINT32_MAX */
+    uint32_t parent; /* index of the narrowest network that contains this one; UINT32_MAX: none does */
     uint16_t list;
     uint8_t bits;
 };
 
 struct ranges {
-    struct range *rows; /* by address, the wider one first; no network twice */
+    struct range *rows; /* the networks, sorted by address and then widest first, without duplicates */
     size_t count;
 };
 

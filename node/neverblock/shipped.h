@@ -4,10 +4,10 @@
 
 #include "node/neverblock/lists.h"
 
-/* Public resolvers, root servers, names that are never public. */
+/* Returns the text of the built-in list of public resolvers, root servers and names that are never public. */
 struct bytes shipped_well_known(void);
 struct bytes shipped_popular(void);
-/* `popular`: include the built-in popular names, because no newer list exists. */
+/* Writes the built-in never-block lists. Set `popular` to include the popular names, if no newer list of them exists. */
 void shipped_write(struct lists_writer *writer, bool popular);
 
 #endif

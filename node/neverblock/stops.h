@@ -14,7 +14,7 @@ struct stops_row {
 SCHEMA_FOR(stops_row);
 
 struct stops {
-    struct stops_row rows[STOPS_ROWS_MAX]; /* the last row sums up all further lists */
+    struct stops_row rows[STOPS_ROWS_MAX]; /* one row for each never-block list; the last row sums up all lists that do not fit */
     size_t count;
 };
 

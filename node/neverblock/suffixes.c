@@ -10,7 +10,7 @@
 #define DATE_MARK  "// VERSION: "
 #define HEAD_BYTES 4096
 
-static psl_ctx_t *opened; /* for the life of the process */
+static psl_ctx_t *opened; /* the installed public suffix list; kept for the life of the process */
 
 const char *suffixes_path(void) {
     static const char *const paths[] = {"/usr/local/share/publicsuffix/public_suffix_list.dat",

@@ -9,7 +9,8 @@
 
 #define SUFFIXES_BYTES_MAX (16 * 1024 * 1024)
 
-/* The file's path, or null if none is installed. It accesses files, so call it before entering a sandbox. */
+/* Returns the path of the public suffix list, or null if none is installed. It accesses files, so call it before entering a
+   sandbox. */
 const char *suffixes_path(void);
 
 /* The newest of the installed list and the one compiled into libpsl; the latter alone until suffixes_open was called. Null: there

@@ -16,20 +16,20 @@
 enum err textlist_value(struct observable *out, struct bytes text, struct arena *arena, const char **reason) MUST_USE;
 
 struct textlist_options {
-    const char *file;     /* for messages */
+    const char *file;     /* the file's name, for error messages */
     const char *list;     /* the list's name until the first "# list:" */
-    const char *date;     /* the default if the file has no date; may be null */
-    uint32_t entries_max; /* further entries are ignored; 0: only LISTS_ENTRIES_MAX applies */
-    bool exceptions;      /* "block anyway" is allowed */
+    const char *date;     /* the list's date if the file gives none; may be null */
+    uint32_t entries_max; /* the most entries to read; further ones are ignored. 0: only LISTS_ENTRIES_MAX applies */
+    bool exceptions;      /* the file may contain exceptions: lines "block anyway VALUE" */
     bool own;             /* the entries belong to this agency */
 };
 
 struct textlist_result {
     uint32_t taken, refused;
-    char problem[TEXTLIST_PROBLEM_BYTES]; /* for the first refused line: "FILE:LINE: problem and fix" */
+    char problem[TEXTLIST_PROBLEM_BYTES]; /* describes the first refused line: "FILE:LINE: problem and fix" */
 };
 
-/* Lines that are not understood are left out and counted; all others are taken. */
+/* Parses a text list of names and addresses into `writer`. Lines that are not understood are left out and counted. */
 void textlist_write(struct lists_writer *writer, struct bytes text, const struct textlist_options *options,
                     struct textlist_result *result);
 

@@ -15,6 +15,6 @@ struct laststop {
 /* Best effort: if the file cannot be written, the reason is still in the log. */
 void laststop_write(const char *dir, uint64_t at_ms, const char *why);
 void laststop_forget(const char *dir);
-bool laststop_read(const char *dir, struct laststop *out); /* false: there is none */
+bool laststop_read(const char *dir, struct laststop *out); /* false: no reason for a stop is recorded */
 
 #endif

@@ -5,7 +5,8 @@
 #include <sys/resource.h>
 #include <unistd.h>
 
-/* A value that nobody sets by hand, and lower than any limit that an administrator would set. */
+/* The value of the resource limit that marks a hook's program: one that nobody sets by hand, and lower than any that an
+   administrator would set. */
 #define MARK 23
 
 bool program_mark_set(void) {
@@ -18,7 +19,7 @@ bool program_marked(pid_t pid) {
     /* A process whose pid is not visible here is in an unrelated PID namespace, which no child of the launcher is. */
     if (pid == 0) return false;
     if (prlimit(pid, PROGRAM_MARK_RESOURCE, NULL, &found) == 0) return found.rlim_max == MARK;
-    /* The call is refused for a process with other user or group ids. A hook's program has this process's ids, and only root could
-       change them. */
+    /* prlimit fails with EPERM for a process with other user or group ids. Such a process is no hook's program, unless we are root:
+       only root could have changed its ids. */
     return errno != EPERM || geteuid() == 0;
 }

@@ -15,9 +15,10 @@
 
 #define PROGRAM_MARK_RESOURCE 10 /* RLIMIT_LOCKS, which not every C library names */
 
-/* Marks this process and everything that it starts. False on failure. */
+/* Marks this process, and everything that it starts, as a hook's program. False on failure. */
 bool program_mark_set(void);
-/* Is this process marked? `pid`: as the kernel reports it for a connected socket. A process that has exited counts as marked. */
+/* True if the process is a hook's program or descends from one. `pid`: as the kernel reports it for a connected socket. Also true
+   if the process has exited. */
 bool program_marked(pid_t pid);
 
 #endif

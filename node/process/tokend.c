@@ -35,10 +35,10 @@ struct holder {
     bool open, patient;
     bool pin_refused; /* the PIN is not tried again, so that the token is not locked */
     bool gone;        /* the token is absent, and that was reported */
-    uint8_t *pin;     /* guarded */
+    uint8_t *pin;     /* the token's PIN, in guarded memory */
     size_t pin_bytes;
     uint64_t look_ms;
-    struct waiting waiting[WAITING_MAX]; /* a ring buffer */
+    struct waiting waiting[WAITING_MAX]; /* queued signing requests, as a ring buffer */
     size_t first, count;
 };
 
@@ -213,7 +213,8 @@ enum err tokend_start(struct tokend *out, const struct tokend_options *options, 
     snprintf(why, TOKEND_WHY_BYTES, "%s", err_text(err));
     if (err == OK) err = proc_spawn(&spawn, ROLE_TOKEN, &out->channel, &pid);
     if (err != OK) return err;
-    buf_reserve(&settings, 4 + options->pin.size + options->file.size); /* no copy of the PIN is left behind */
+    /* reserve first, so that no reallocation leaves a copy of the PIN in freed memory */
+    buf_reserve(&settings, 4 + options->pin.size + options->file.size);
     err = tokend_options_write(&settings, options);
     if (err == OK) err = channel_send(&out->channel, FRAME_SETTINGS, 0, bytes_of_buf(&settings));
     if (settings.data) secret_wipe(settings.data, settings.capacity);

@@ -17,18 +17,18 @@
 int tokend_main(int parent_fd);
 
 #define TOKEND_WHY_BYTES 600
-/* The tag of an unsolicited FRAME_KEY_REFUSED, sent only by a process that is not `patient`: the token was removed (ERR_CLOSED), or
-   is back (OK). The key process forwards it to the engine. */
+/* The tag of an unsolicited FRAME_KEY_REFUSED, which the signing process sends unless it has the option `patient`: the token was
+   removed (ERR_CLOSED), or is back (OK). The key process forwards it to the engine. */
 #define TOKEND_NEWS_TAG ((uint64_t)10 << 56)
 
-/* The key process's side: one for each of its keys that lives in a token. */
+/* The key process's handle of a child process that signs with a PKCS#11 token; there is one for each key in a token. */
 struct tokend {
-    struct channel channel; /* fd -1: there is none */
+    struct channel channel; /* connection to the signing process; fd -1: none is running */
     struct keyref ref;
 };
 
 struct tokend_options {
-    struct bytes file; /* the keyref */
+    struct bytes file; /* contents of the file that says where the key is (node/identity/keyref.h) */
     struct bytes pin;
     enum log_level log_level;
     bool patient;

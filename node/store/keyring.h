@@ -6,14 +6,14 @@
 #include "crypto/bytes.h"
 
 #define KEYRING_CHECK_BYTES    32
-#define KEYRING_OVERHEAD_BYTES 40 /* nonce 24, tag 16 */
+#define KEYRING_OVERHEAD_BYTES 40 /* bytes that sealing adds: a nonce of 24 and a tag of 16 */
 #define KEYRING_TAG_BYTES      8
 #define KEYRING_HASH_KEY_BYTES 16
 
 struct keyring {
-    uint8_t seal_key[32];                      /* XChaCha20-Poly1305 */
-    uint8_t index_key[KEYRING_HASH_KEY_BYTES]; /* SipHash-2-4 over terms */
-    /* SipHash-2-4 over a record's value; place_key then hashes the record's key with that result */
+    uint8_t seal_key[32];                      /* XChaCha20-Poly1305 key that seals small secrets */
+    uint8_t index_key[KEYRING_HASH_KEY_BYTES]; /* SipHash-2-4 key that hashes the values and ids in the index */
+    /* SipHash-2-4 key for a record's checksum: it hashes the value, and place_key then hashes the record's key with that result */
     uint8_t value_key[KEYRING_HASH_KEY_BYTES];
     uint8_t place_key[KEYRING_HASH_KEY_BYTES];
     uint8_t check[KEYRING_CHECK_BYTES]; /* saved in the store, to detect a wrong store key before anything is read with it */

@@ -13,7 +13,7 @@
    file is open; then an unencrypted tail. Each part is sealed under its own number, with a key derived from the day's key and the
    file's nonce, as in XChaCha20. */
 
-#define BLOCK_SMALL     256 /* entries */
+#define BLOCK_SMALL     256 /* fingerprints in a small block */
 #define BLOCK_LARGE     1024
 #define COUNT_LARGE     (20ull << 20) /* from this many entries on, large blocks keep the index small */
 #define BLOCK_BYTES_MAX (BLOCK_LARGE * 9 + 16)
@@ -23,9 +23,10 @@
 #define MAGIC_BYTES     16
 #define NONCE_BYTES     16
 #define TAIL_BYTES      (MAGIC_BYTES + NONCE_BYTES + 1 + 2 * 8)
-#define INDEX_NUMBER    (1ull << 63) /* the index's sealing number; blocks are numbered from 0 */
-#define GROWS_COUNT     (1ull << 26) /* a file that will be merged keeps enough bits for a day with this many fingerprints */
-#define OUT_BYTES       (256 * 1024)
+/* the number from which the nonce of the file's index is made; the blocks use numbers from 0 */
+#define INDEX_NUMBER (1ull << 63)
+#define GROWS_COUNT  (1ull << 26) /* a file that will be merged keeps enough bits for a day with this many fingerprints */
+#define OUT_BYTES    (256 * 1024)
 
 struct place {
     uint32_t first, at;
@@ -39,7 +40,7 @@ struct observed_file {
     struct place *places; /* the start of each block, and the end of the last one */
 };
 
-/* --- how often --- */
+/* --- approximate counts --- */
 
 static const struct {
     uint64_t from, about;
@@ -54,7 +55,7 @@ unsigned observed_often(uint64_t times) {
 
 uint64_t observed_times(unsigned which) { return often[which < OBSERVED_OFTEN_END ? which : OBSERVED_OFTEN_END - 1].about; }
 
-/* --- sealed parts --- */
+/* --- encrypting and decrypting blocks and the index --- */
 
 static void key_make(uint8_t out[static OBSERVED_KEY_BYTES], const uint8_t *key, const uint8_t nonce[static NONCE_BYTES]) {
     crypto_core_hchacha20(out, nonce, key, NULL);
@@ -65,7 +66,7 @@ static void number_put(uint8_t out[static 12], uint64_t number) {
     put_be64(out + 4, number);
 }
 
-/* Reads a part and decrypts it in place in `data`. */
+/* Reads a block or the index from offset `at`, and decrypts it in place in `data`. */
 static enum err part_read(const struct observed_file *file, uint64_t number, uint64_t at, uint8_t *data, size_t size) {
     uint8_t nonce[12];
     ssize_t got = pread(file->fd, data, size, (off_t)at);
@@ -77,7 +78,7 @@ static enum err part_read(const struct observed_file *file, uint64_t number, uin
     return OK;
 }
 
-/* --- blocks: for each fingerprint how often, in 1 or 4 bits, and its distance from the one before --- */
+/* --- blocks: for each fingerprint its count, in 1 or 4 bits, and its distance from the previous fingerprint --- */
 
 struct block {
     uint64_t keys[BLOCK_LARGE];
@@ -87,7 +88,7 @@ struct block {
 
 struct bits {
     uint8_t *bytes;
-    size_t at; /* bit */
+    size_t at; /* current position, in bits */
 };
 
 /* Writes at most 56 bits. The buffer must have eight spare bytes after the last one used. */
@@ -139,7 +140,7 @@ static uint64_t distance_get(struct bits *bits, unsigned rest, size_t end) {
 /* Returns the encoded size. `out` must be all zeros. */
 static size_t block_write(uint8_t out[static BLOCK_BYTES_MAX + 8], const struct block *block) {
     struct bits bits = {out, 8 * HEAD_BYTES};
-    unsigned zeros = 0; /* addresses have fewer bits than hashes */
+    unsigned zeros = 0; /* trailing zero bits common to all gaps; addresses have many, being shorter than hashes */
     uint64_t span = block->keys[block->count - 1] - block->keys[0], ends = 0;
     for (size_t i = 1; i < block->count; i++) ends |= block->keys[i] - block->keys[i - 1];
     if (ends) zeros = (unsigned)__builtin_ctzll(ends);
@@ -243,7 +244,7 @@ static uint64_t block_before(const struct observed_file *file, uint64_t fingerpr
     return low;
 }
 
-#define FIND_BLOCKS 64 /* the most blocks read for a large network */
+#define FIND_BLOCKS 64 /* the most blocks that one lookup reads; only the range of a large network reaches it */
 
 enum err observed_file_find(const struct observed_file *file, uint64_t first, uint64_t last, uint64_t *times) {
     struct block block;
@@ -267,9 +268,9 @@ struct source {
     size_t left;
     const struct observed_file *file;
     struct block block;
-    uint64_t next; /* block */
+    uint64_t next; /* number of the next block to read */
     size_t at;
-    uint64_t key; /* widened to 64 bits, however many its file keeps */
+    uint64_t key; /* the current fingerprint, widened to 64 bits however many its file keeps */
     uint64_t times;
     bool over;
 };

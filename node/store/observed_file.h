@@ -13,14 +13,15 @@
 #define OBSERVED_MISS_BITS   20
 #define OBSERVED_SOURCES_MAX 64
 
-/* The approximate count that the low byte of an entry encodes. */
+/* observed_often maps a count to one of this many classes, which fit into the low byte of an entry; observed_times maps a class
+   back to an approximate count. */
 #define OBSERVED_OFTEN_END 9
 unsigned observed_often(uint64_t times);
 uint64_t observed_times(unsigned often);
 
 struct observed_file;
 
-/* ERR_NOT_FOUND, ERR_CORRUPT (damaged, or sealed with another key), ERR_IO, ERR_MEMORY. */
+/* Fails with ERR_NOT_FOUND, ERR_CORRUPT (the file is damaged, or sealed with another key), ERR_IO or ERR_MEMORY. */
 enum err observed_file_open(struct observed_file **out, const char *path, const uint8_t key[static OBSERVED_KEY_BYTES]) MUST_USE;
 void observed_file_close(struct observed_file *file); /* null is ignored */
 uint64_t observed_file_count(const struct observed_file *file);
@@ -34,8 +35,8 @@ struct observed_sources {
     const uint64_t *entries;
     size_t entry_count;
     struct observed_file *const *files;
-    size_t file_count;       /* together with the entries, at most OBSERVED_SOURCES_MAX */
-    bool grows;              /* the file will be merged with others, so it keeps extra bits */
+    size_t file_count;       /* number of files to merge; with the in-memory entries, at most OBSERVED_SOURCES_MAX inputs */
+    bool grows;              /* the file will be merged with others later, so keep more bits of each fingerprint */
     const atomic_bool *stop; /* may be null; set it to cancel the write, which returns ERR_CLOSED */
 };
 /* Writes and syncs the file, replacing any old one atomically. ERR_FULL, ERR_IO, ERR_CORRUPT, ERR_MEMORY. Any thread may call it;

@@ -1,13 +1,13 @@
-/* store: the bytes that each node's log takes here. The sums are written with the batches that change them. */
+/* store_usage: the bytes that each node's log takes in this store. The sums are written with the batches that change them. */
 #include "node/store/keys.h"
 #include "node/store/store_private.h"
 
 #include <stdlib.h>
 #include <string.h>
 
-#define PAGE_NODE_AT 8 /* the node id in a page's head (pages.h) */
+#define PAGE_NODE_AT 8 /* offset of the node id in a page's header (pages.h) */
 
-/* The row of this node; appended if there is none. Null without memory. */
+/* Returns the usage counters of a node's log, adding a row if there is none. Null if out of memory. */
 static struct usage_row *row_of(struct usage_rows *rows, const uint8_t *node_id) {
     for (size_t i = rows->count; i-- > 0;)
         if (memcmp(rows->list[i].node_id, node_id, NODE_ID_BYTES) == 0) return &rows->list[i];
@@ -28,7 +28,8 @@ struct store_usage *store_batch_usage(struct store_batch *batch, const uint8_t n
     return row ? &row->usage : &lost;
 }
 
-/* `change` wraps around below zero. The sum stops at zero, because a recount leaves out the index. */
+/* Adds `change`, which may be negative in two's complement. The sum stops at zero, because a recount leaves out the index and so
+   can be too low. */
 static void sum_change(uint64_t *sum, uint64_t change) { *sum = (*sum + change) >> 63 ? 0 : *sum + change; }
 
 static void row_write(struct store_batch *batch, const struct usage_row *row) {
@@ -74,7 +75,7 @@ static bool row_load(void *context, const char *key, struct bytes value) {
     struct cursor cursor = cursor_of(value);
     struct usage_row *row =
         hex_decode(node_id, sizeof node_id, bytes_of_text(key + strlen(META_USAGE))) ? row_of(context, node_id) : NULL;
-    if (!row) return true; /* the sums then differ from the totals */
+    if (!row) return true; /* skip the record; the per-node sums then differ from the store's totals */
     row->usage.entries = cursor_u64(&cursor);
     row->usage.entry_bytes = cursor_u64(&cursor);
     row->usage.payloads = cursor_u64(&cursor);
@@ -82,7 +83,8 @@ static bool row_load(void *context, const char *key, struct bytes value) {
     return true;
 }
 
-/* Counts as far as the family can be read. Damage is reported when the damaged record is needed. */
+/* Recounts each node's usage from a column family, as far as it can be read. Damage is reported only when the damaged record is
+   needed. */
 static enum err family_count(struct store *store, enum rocks_family family) {
     struct rocks_range range;
     struct bytes key, value;
@@ -114,7 +116,7 @@ enum err store_usage_open(struct store *store) {
         payloads += store->usage.list[i].usage.payloads;
     }
     if (read && entries == store->totals.entries && payloads == store->totals.payloads) return OK;
-    /* An earlier release wrote this store. Its index terms name no author, and stay uncounted. */
+    /* An earlier release wrote this store, so recount from zero. Index entries name no author, and stay uncounted. */
     for (size_t i = 0; i < store->usage.count; i++) store->usage.list[i].usage = (struct store_usage){0};
     store->usage_recounted = true;
     enum err error = family_count(store, ROCKS_ENTRIES);

@@ -13,7 +13,7 @@ struct lookup {
     struct {
         struct taxii_copy *items;
         size_t count, room;
-    } copies[TAXII_VALUES_MAX]; /* by the index of the id in `scan` */
+    } copies[TAXII_VALUES_MAX]; /* the stored copies of each object, indexed like the ids in `scan` */
     bool failed;
 };
 
@@ -86,7 +86,7 @@ static bool chosen(const struct lookup *lookup, const struct taxii_page *page, c
     if (!entry->doubtful || at == lookup->scan.id_count) return !entry->doubtful;
     for (size_t i = 0; i < lookup->copies[at].count; i++)
         if (lookup->copies[at].items[i].cursor == entry->cursor) return lookup->copies[at].items[i].chosen;
-    return false; /* withdrawn meanwhile */
+    return false; /* the object was withdrawn in the meantime */
 }
 
 /* Puts the ids of the next entries into the scan, as many as fit into one request. Returns the index of the entry after them. */

@@ -7,13 +7,13 @@
 #include "node/web/web_state.h"
 
 struct taxii_entry {
-    size_t start; /* offset in the text */
-    size_t id;    /* offset in `ids`, for an entry that needs a second check */
+    size_t start; /* offset of the entry's JSON in the page's text */
+    size_t id;    /* offset of the object's id in `ids`; set only if its other versions have to be looked up */
     uint64_t cursor, added_us;
     bool doubtful;
 };
 
-/* Zero-initialise it; release it with taxii_page_free, unless the text was taken over. */
+/* A TAXII response under construction. Zero-initialise it; release it with taxii_page_free, unless the caller took over `text`. */
 struct taxii_page {
     struct buf text; /* JSON, with a comma after each entry */
     struct buf ids;
@@ -24,8 +24,8 @@ struct taxii_page {
 void taxii_page_free(struct taxii_page *page);
 /* Call after writing an entry's text, which began at `start`. If memory runs out, the text is marked as failed. */
 void taxii_page_add(struct taxii_page *page, const struct web_record *record, size_t start, bool doubtful);
-/* Looks up the other versions of the entries that need a second check, and removes those that the filter excludes. Returns the
-   errors of web_page. */
+/* For entries that may not match the filter's choice of versions, looks up the object's other versions, and removes the entries
+   that the filter excludes. Returns the errors of web_page. */
 enum err taxii_page_settle(struct taxii_page *page, struct web *web, const struct taxii_filter *filter, unsigned labels) MUST_USE;
 
 #endif

@@ -10,7 +10,7 @@
 
 #define DAY_SECONDS       (24 * 3600ull)
 #define AUTHORITY_SECONDS (3650 * DAY_SECONDS)
-#define SERVER_SECONDS    (824 * DAY_SECONDS) /* the limit is 825 days, both ends included */
+#define SERVER_SECONDS    (824 * DAY_SECONDS) /* Apple's programs accept at most 825 days, counting the first and the last */
 #define EARLIER_SECONDS   DAY_SECONDS         /* backdating, because clients' clocks differ */
 #define AUTHORITY_NAME    "CN=Comity"
 #define KEY_PEM_BYTES     1024 /* a P-256 key needs 230 */
@@ -82,7 +82,7 @@ enum err web_certificate_authority(struct buf *authority, struct buf *key, uint6
     return result(good && !key->failed, authority);
 }
 
-/* --- one that is there --- */
+/* --- checking and renewing an existing certificate --- */
 
 static bool is_authority(gnutls_x509_crt_t crt) {
     char name[sizeof AUTHORITY_NAME];

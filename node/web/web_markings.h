@@ -9,7 +9,8 @@ struct web;
 
 struct web_markings {
     struct answers answers;
-    struct buf used; /* the answers used for the next object, one per line, as the ledger records them */
+    /* the operator's definitions that were applied to the next object's markings, one per line, as the ledger records them */
+    struct buf used;
 };
 
 /* Loads the file's present contents. If it cannot be read, no marking is defined, and the log says so. */

@@ -4,7 +4,7 @@
 
 /* If the engine does not answer in this time, the monitoring system is told so before its own timeout. */
 #define METRICS_MS 5000
-/* More frequent requests get the cached response, because the listener has no tokens and no rate limits. */
+/* The metrics are cached for this long, because their listener has no tokens and no rate limits. */
 #define METRICS_AGE_MS 200
 
 enum err web_figures_open(struct web *web) { return proc_child_link(&web->child, &web->figures_link.channel); }

@@ -41,7 +41,7 @@ static void feed_free(struct feed *feed) {
     *feed = (struct feed){0};
 }
 
-/* --- making one --- */
+/* --- building a feed --- */
 
 static void file_end(struct feed *feed) {
     if (feed->count > 0) feed->files[feed->count - 1].end = feed->text.size;

@@ -7,7 +7,7 @@
 
 #include "node/web/web_state.h"
 
-/* `file`: the path after /misp/. */
+/* Serves a file of the MISP feed; `file` is the URL's path after /misp/. */
 enum MHD_Result web_misp(struct web_request *request, const char *file);
 
 #endif

@@ -13,7 +13,7 @@ enum err web_kept_put(struct web *web, const char *user, const char *id, uint64_
 }
 
 enum err web_kept_get(struct web *web, const struct web_user *user, const char *id, struct buf *out) {
-    if (!uuid_valid(bytes_of_text(id))) return ERR_NOT_FOUND; /* never ask the engine for such an id */
+    if (!uuid_valid(bytes_of_text(id))) return ERR_NOT_FOUND; /* not a UUID: do not pass it to the engine */
     const struct link_question question = {ASK(KEPT, ask_kept, asked_text(user->name), asked_text(id)), .part = link_bytes,
                                            .context = out};
     enum err err = web_ask(web, &user->proof, &question, NULL, NULL);

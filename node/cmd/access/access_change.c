@@ -30,7 +30,7 @@ enum outcome access_change_save(const struct invocation *invocation, struct acce
     enum err err = buf_result(&file);
     if (err == OK) err = dir_write(invocation->dir, change->kind->name, bytes_of_buf(&file), 0600);
     buf_free(&file);
-    access_let_go(&change->lock); /* the node reads the file next */
+    access_let_go(&change->lock); /* unlock before notifying the node, which reads the file next */
     if (err != OK)
         return command_fail(invocation, OUTCOME_INTERNAL, "%s/%s: %s; nothing was changed", invocation->dir, change->kind->name,
                             err_text(err));

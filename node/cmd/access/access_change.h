@@ -11,15 +11,15 @@ struct access_change {
     enum access_file which;
     const struct access_kind *kind;
     struct buf file; /* the file's present contents; empty if it does not exist */
-    int lock;        /* held while the file is changed; -1: read-only */
+    int lock;        /* descriptor of the lock that is held while the file is changed; -1: opened only for reading */
 };
 
-/* Ends with access_change_end, also after a failure. */
+/* Opens and reads an access file. Call access_change_end afterwards, even after a failure. */
 enum outcome access_change_open(const struct invocation *invocation, struct access_change *change, enum access_file file,
                                 bool write);
 void access_change_end(struct access_change *change);
 
-/* Rewrites the file without the lines of this name (no data: keeps all lines), and adds this line (no data: none), which ends with
+/* Rewrites the file without the lines of the name `without` (null: keeps all lines), and adds `added` (null: none), which ends with
    a newline. Then sends `question` to the node, if one is running, and waits for the answer. */
 enum outcome access_change_save(const struct invocation *invocation, struct access_change *change, struct bytes without,
                                 struct bytes added, const struct link_question *question);

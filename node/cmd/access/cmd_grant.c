@@ -1,4 +1,4 @@
-/* comity grant: who admitted which token, client, user or partner, and the decision about what a stolen node admitted. */
+/* comity grant: lists who admitted which token, client, user or partner, and confirms or discards what a stolen node admitted. */
 #include "node/cmd/access/cmd_grant.h"
 
 #include "node/base/dir.h"
@@ -14,11 +14,11 @@
 #define LIST_MS 30000
 
 struct listing {
-    const char *node; /* the first digits of a node's id; null: all nodes */
+    const char *node; /* list only grants made by the node whose id begins with these digits; null: all nodes */
     struct document_rows rows;
 };
 
-/* A grant without an origin may be from any node. */
+/* Adds a grant to the listing if the wanted node made it, or may have: a grant without a recorded origin may be from any node. */
 static enum err row_take(void *context, const struct frame *frame) {
     struct listing *listing = context;
     const struct bytes node = document_string(frame->body, "node");
@@ -80,7 +80,7 @@ static enum outcome decide(const struct invocation *invocation, const char *id) 
 
 static enum outcome decide_each(const struct invocation *invocation) { return command_each(invocation, decide); }
 
-/* The node keeps this request for a second person, or refuses it. */
+/* Asks to lift the two-person rule for some actions. The node holds this request for a second person's approval, or refuses it. */
 static enum outcome one_person(const struct invocation *invocation) {
     const char *acts = invocation->arguments[1];
     return client_once(invocation, QUESTION(GRANT, ask_named, asked_text("one-person"), asked_text(acts)), NULL, 0);

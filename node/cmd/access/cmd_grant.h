@@ -1,11 +1,11 @@
-/* cmd_grant: the list of grants, for other commands. */
+/* cmd_grant: lets other commands list who was granted access (tokens, clients, users, partners). */
 #ifndef NODE_CMD_GRANT_H
 #define NODE_CMD_GRANT_H
 
 #include "crypto/bytes.h"
 
-/* Appends a table of the grants that this node (its id in hexadecimal; null: any node) made, and of those without an origin.
-   ERR_CLOSED: no node runs in `dir`. */
+/* Appends a table of the access that `node` (its id in hexadecimal; null: any node) granted, and of grants whose origin is not
+   recorded. ERR_CLOSED: no node runs in `dir`. */
 enum err grants_of_node(struct buf *out, const char *dir, const char *node) MUST_USE;
 
 #endif

@@ -15,7 +15,7 @@
 
 #define CONSOLE_PATH "/console/"
 
-/* --- the link --- */
+/* --- the one-time login link --- */
 
 /* Appends the address at which a browser reaches the web process. */
 static void address_put(struct buf *out, const struct config *config) {
@@ -34,7 +34,7 @@ static void address_put(struct buf *out, const struct config *config) {
         buf_put_format(out, "%s:", name);
         listen += size;
     }
-    buf_put_text(out, *listen ? listen : "HOST:PORT"); /* web_listen is empty: a note says so */
+    buf_put_text(out, *listen ? listen : "HOST:PORT"); /* a placeholder if web_listen is not set; a note tells the user */
 }
 
 static enum outcome link_say(const struct invocation *invocation, struct bytes done) {
@@ -66,7 +66,7 @@ static enum outcome link_say(const struct invocation *invocation, struct bytes d
     return OUTCOME_SUCCESS;
 }
 
-/* --- questions --- */
+/* --- requests to the node --- */
 
 /* Converts --groups ("*": all; "-": none; or names) to a token's collections. Null if out of memory. */
 static char *collections_of(const char *groups) {
@@ -83,7 +83,7 @@ static char *collections_of(const char *groups) {
     return NULL;
 }
 
-/* Sends the change and prints `said`; if that is null, prints the link from the answer. */
+/* Sends a change of a user to the node, and prints the text `said`; if that is null, prints the login link from the reply. */
 static enum outcome change(const struct invocation *invocation, const struct link_question *question, const char *said) {
     struct client client = {.link.channel.fd = -1};
     struct bytes done = {0};
@@ -132,7 +132,7 @@ static enum outcome end(const struct invocation *invocation) {
     return change(invocation, QUESTION(USER, ask_user_end, asked_text(invocation->arguments[1]), number), "is logged out.");
 }
 
-/* Creates a new link for the named user, or removes the account. */
+/* Creates a new one-time login link for the named user, or removes the account. */
 static enum outcome named(const struct invocation *invocation) {
     const struct ask_named ask = {asked_text(invocation->arguments[0]), asked_text(invocation->arguments[1])};
     return change(invocation, QUESTION_OF(USER, ask_named, &ask),

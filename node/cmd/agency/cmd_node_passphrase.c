@@ -38,7 +38,7 @@ static enum outcome file_seal(const struct invocation *invocation, struct change
     if (open && err == OK) change->sealed++;
     if (err == ERR_PASSPHRASE && keyfile_open(change->keys, bytes_of_buf(&file), passphrase_bytes(&change->after)) == OK) {
         change->sealed++;
-        err = OK; /* already changed by the interrupted command */
+        err = OK; /* an earlier, interrupted run has already changed this file's passphrase */
     } else if (err == ERR_PASSPHRASE && name != files[FILES - 1]) {
         (void)command_fail(invocation, OUTCOME_SUCCESS, "%s/%s has a different passphrase and is left unchanged", invocation->dir,
                            name);

@@ -4,7 +4,7 @@
 #include "node/cmd/agency/ownchain.h"
 #include "node/cmd/cli/setup.h"
 
-/* Builds the charter's node list: all nodes unchanged, except those that are restored or ended. */
+/* Builds the list of nodes that the root keys will sign: all nodes unchanged, except those that the command restores or ends. */
 static void nodes_settle(const struct invocation *invocation, struct agency *agency, unsigned restored) {
     size_t kept = 0;
     for (size_t i = 0; i < agency->node_count; i++) {

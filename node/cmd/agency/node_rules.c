@@ -31,7 +31,7 @@ static enum err files_bring(const char *dir, const char *from, const char **name
     return err;
 }
 
-/* The first node has no secret yet if it has never run this version. */
+/* Copies the agency's pre-shared key to the new node. The first node has none yet if it has never run this version. */
 static enum err secret_bring(const char *dir, const char *from, const char **name) {
     struct random random;
     uint8_t key[PRESHARED_BYTES];

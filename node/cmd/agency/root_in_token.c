@@ -47,7 +47,7 @@ static bool committed(const struct agency *agency, const uint8_t key[static SIGN
     return false;
 }
 
-/* The public half of the committed key in an opened FILE. */
+/* Gets the public half of the next root key from the key file that `signer` has opened. */
 static void committed_public(uint8_t out[static SIGN_PUBLIC_BYTES], const struct signer *signer) {
     if (signer->ref.kind != 0)
         memcpy(out, signer->ref.public_key, SIGN_PUBLIC_BYTES);
@@ -55,7 +55,7 @@ static void committed_public(uint8_t out[static SIGN_PUBLIC_BYTES], const struct
         sign_public_of_seed(out, offer_committed(signer->keys));
 }
 
-/* --- the key after it --- */
+/* --- creating the root key that will follow the next one --- */
 
 /* Creates the key in a token, and writes its reference to PATH.next. */
 static enum outcome in_token(const struct invocation *invocation, const struct agency *agency, const char *url, const char *path,
@@ -126,7 +126,7 @@ static enum outcome waiting_make(const struct invocation *invocation, struct sig
     return url ? in_token(invocation, agency, url, signer->path, &waiting->ref) : in_file(invocation, signer, agency, waiting);
 }
 
-/* --- the step --- */
+/* --- the rotation --- */
 
 /* Finishes an interrupted rotation: the chain already has FILE's key in force and commits to the key in FILE.next, so only the
    files must be moved. */

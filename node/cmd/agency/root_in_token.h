@@ -9,7 +9,8 @@
 /* True if this rotation involves a token. `signer` has opened FILE, which has the next root key. */
 bool root_in_token(const struct invocation *invocation, const struct signer *signer);
 
-/* Finishes an interrupted rotation, and opens the committed key for signing (signer->key). The key after it is created where
+/* Finishes an interrupted rotation, and opens the next root key, to which the chain has committed, for signing (signer->key). The
+   key after it is created where
    --next-root-key says, or else as a file, and is kept as FILE.next. *offer gets both keys. */
 enum outcome root_in_token_make(const struct invocation *invocation, const struct agency *agency, struct signer *signer,
                                 struct offer *offer) MUST_USE;

@@ -21,7 +21,8 @@ static const char *pin_file(const struct invocation *invocation, const char *lab
     return other;
 }
 
-/* `again`: the session needs no PIN, but the key does. */
+/* Gets the PIN and logs in to the token. `again`: the session is logged in already, but the key needs the PIN for each
+   signature. */
 static enum outcome login(struct token_key *key, const struct invocation *invocation, bool again) {
     char problem[PKCS11_PROBLEM_MAX] = "", prompt[PKCS11_LABEL_BYTES + 64];
     struct passphrase pin = {0};
@@ -56,7 +57,8 @@ static enum outcome token_open(struct token_key *key, const struct invocation *i
     return err == OK ? login(key, invocation, false) : refused(invocation, key->ref.url, err, problem);
 }
 
-/* Another key of the same token may have logged the session in without this one seeing the PIN. */
+/* Asks for the PIN if the key needs it for each signature and we do not have it. That happens when the session was logged in for
+   another key of the same token. */
 static enum outcome pin_ensure(struct token_key *key, const struct invocation *invocation) {
     return key->key.pin_each && !pkcs11_pin_at_hand(&key->key.token) ? login(key, invocation, true) : OUTCOME_SUCCESS;
 }

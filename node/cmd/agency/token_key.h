@@ -7,7 +7,7 @@
 #include "node/identity/passphrase.h"
 #include "node/identity/pkcs11_key.h"
 
-/* An option of commands that may open a token. */
+/* The option --pin-file, for commands that may open a PKCS#11 token. */
 #define TOKEN_PIN_OPTION                                                                                                           \
     { "pin-file", "[TOKEN=]FILE", "take the PIN of a PKCS#11 token from FILE instead of the terminal; once for each token" }
 
@@ -31,7 +31,8 @@ enum err token_key_write(struct token_key *key, const char *dir, const char *nam
                          const uint8_t agency_id[static AGENCY_ID_BYTES]) MUST_USE;
 void token_key_close(struct token_key *key);
 
-/* For crypto/sign_key.h; borrows the key. If the token does not sign, its error goes to standard error. */
+/* Wraps the token's key as a struct sign_key (crypto/sign_key.h), without taking ownership. If signing fails, the token's error
+   goes to standard error. */
 struct sign_key token_key_signing(struct token_key *key);
 
 #endif

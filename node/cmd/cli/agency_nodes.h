@@ -12,7 +12,8 @@ struct agency_nodes {
         /* One document per node, this node's first: {answered, here, node, why}, plus the keys of that node's summary. */
         [AGENCY_NODES_MAX];
     size_t count;
-    link_part *part; /* receives the parts of a node's answer before its summary; that node is the last one in the list */
+    /* callback for the frames of a node's answer that precede its summary; that node is then the last one in the list */
+    link_part *part;
     void *context;
 };
 
@@ -22,7 +23,7 @@ enum outcome agency_nodes_ask(struct agency_nodes *nodes, struct client *client,
 void agency_nodes_unasked(struct agency_nodes *nodes, const struct agency *own, const uint8_t node_id[static NODE_ID_BYTES]);
 void agency_nodes_free(struct agency_nodes *nodes);
 
-/* For one of the nodes: its display name ("node 3f2a0c11"), and why it did not answer (empty if it did). */
+/* Buffer size for a node's display name ("node 3f2a0c11"), and for the reason why it did not answer (empty if it did). */
 #define AGENCY_NODE_TEXT_BYTES 160
 void agency_node_name(char out[static AGENCY_NODE_TEXT_BYTES], const struct buf *node);
 struct bytes agency_node_silent(const struct buf *node);

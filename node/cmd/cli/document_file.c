@@ -128,8 +128,8 @@ static enum err report_read(const struct job *job, const struct converter *conve
 
 struct listing {
     size_t files;
-    unz64_file_pos last; /* of these */
-    uint64_t bytes;      /* unpacked, as the archive claims */
+    unz64_file_pos last; /* position in the archive of the last file counted */
+    uint64_t bytes;      /* the file's unpacked size, as the archive claims it */
     bool workbook, word, open_document, locked;
 };
 

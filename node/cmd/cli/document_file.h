@@ -1,5 +1,5 @@
-/* document_file: the content of a file that has to be there as a whole: the one file of a ZIP archive, and the text that Debian's
-   converters make of PDF, Word and Excel files. */
+/* document_file: reads formats that cannot be streamed: the only file of a ZIP archive, and the text that Debian's converters make
+   of PDF, Word and Excel files. */
 #ifndef NODE_DOCUMENT_FILE_H
 #define NODE_DOCUMENT_FILE_H
 
@@ -11,8 +11,8 @@
 /* True if the data begins like a ZIP archive or a PDF document. */
 bool document_file_begins(struct bytes head);
 
-/* Appends the content of `file`, a descriptor of a file without a name. With `table`, the result is to be published: a report is
-   refused, and so is a workbook with several sheets. Any error comes with a reason. */
+/* Appends the text of `file`, the descriptor of an unnamed temporary file. Set `table` if the result is to be published as a table:
+   prose documents are then refused, and so are workbooks with several sheets. Any error fills in `reason`. */
 enum err document_file_read(struct buf *out, int file, bool table, char reason[static DOCUMENT_FILE_REASON_BYTES]) MUST_USE;
 
 #endif

@@ -18,7 +18,7 @@
 #define PARTS_KEY "x_comity_parts"
 #define PARTS_MAX (FILE_PARTS_BYTES_MAX / FILE_PART_BYTES)
 
-/* --- to objects --- */
+/* --- splitting a file into objects --- */
 
 static void id_new(char out[static 64], const char *type) {
     uint8_t uuid[UUID_BYTES];
@@ -129,13 +129,13 @@ enum outcome file_parts_option(const struct invocation *invocation, const char *
     return outcome;
 }
 
-/* --- and back --- */
+/* --- reassembling a file from its objects --- */
 
 struct joining {
     struct jsonwalk *walk;
-    char key[32]; /* of the JSON value that comes next */
+    char key[32]; /* the key of the JSON value that comes next */
     char author[TRUST_NAME_BYTES_MAX + 1];
-    struct buf ids; /* of the parts, packed */
+    struct buf ids; /* ids of the artifact objects that hold the file's content, as MessagePack strings */
     uint32_t count;
     char sha256[2 * crypto_hash_sha256_BYTES + 1];
     struct buf content;
@@ -182,7 +182,8 @@ static void on_scalar(void *context, enum jsonwalk_scalar scalar, struct bytes n
     (void)number;
 }
 
-/* If several authors have the id, the first one is used, and the parts are requested from that author. */
+/* Reads the STIX file object. If several authors have one with this id, the first is used, and the content is requested from that
+   author. */
 static enum err object_take(void *context, const struct answer *answer) {
     struct joining *joining = context;
     struct jsonwalk_fault fault;
@@ -227,7 +228,7 @@ enum outcome file_parts_ids(struct client *client, const char *id, struct buf *i
     return outcome;
 }
 
-/* Checks that all parts are present and match the author's hash. */
+/* Checks that all pieces of the file are present and match the author's hash. */
 static enum outcome whole(const struct invocation *invocation, const struct joining *joining, const char *id) {
     uint8_t hash[crypto_hash_sha256_BYTES];
     char text[2 * sizeof hash + 1];

@@ -13,7 +13,8 @@ enum outcome file_parts_option(const struct invocation *invocation, const char *
 /* Reassembles the file with this id, checks it, and writes it to `path`, readable only by the user. `from`: its author's name;
    null: any author. */
 enum outcome file_parts_save(const struct invocation *invocation, const char *id, const char *from, const char *path) MUST_USE;
-/* Appends the ids of the file's parts, packed; none where the id is not that of a file. */
+/* Appends, as MessagePack strings, the ids of the artifact objects that hold the file's content; nothing if `id` is not that of a
+   file. */
 enum outcome file_parts_ids(struct client *client, const char *id, struct buf *ids, uint32_t *count) MUST_USE;
 
 #endif

@@ -9,7 +9,8 @@
 
 enum outcome history_give(const struct invocation *invocation, const char *name, uint64_t *objects) {
     enum outcome outcome = client_once(invocation, QUESTION(HISTORY, ask_name, asked_text(name)), objects, 1);
-    return outcome == OUTCOME_NOT_FOUND ? OUTCOME_REFUSED : outcome; /* the exit code for any unknown recipient */
+    /* use the same exit code as publish does for an unknown recipient */
+    return outcome == OUTCOME_NOT_FOUND ? OUTCOME_REFUSED : outcome;
 }
 
 enum outcome history_ready(const struct invocation *invocation) {

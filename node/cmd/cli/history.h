@@ -11,7 +11,7 @@ enum outcome history_give(const struct invocation *invocation, const char *name,
 enum outcome history_ready(const struct invocation *invocation) MUST_USE;
 void history_text(struct buf *out, const char *name, uint64_t objects);
 
-/* comity publish --again-to NAME */
+/* Runs `comity publish --again-to NAME`. */
 enum outcome history_run(const struct invocation *invocation, const char *name) MUST_USE;
 
 #endif

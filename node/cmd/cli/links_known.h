@@ -7,13 +7,14 @@
 #include "node/formats/json/json_out.h"
 
 struct links_known {
-    struct buf document; /* node/engine/admin/missing.h; empty: the node was not asked, or did not answer */
+    /* the node's report on missing links (node/engine/admin/missing.h); empty: it was not asked, or did not answer */
+    struct buf document;
 };
 
 #define LINKS_WHY_BYTES 512
 
-/* With `all`, lists every node without a link. Otherwise lists the nodes that should have one, and other reasons why objects do not
-   reach their readers. */
+/* Asks the node for its missing links. With `all`, it lists every node without a link; otherwise only those that should have one,
+   and other reasons why objects do not reach their readers. */
 void links_ask(struct links_known *links, const struct invocation *invocation, bool all);
 void links_free(struct links_known *links);
 
@@ -24,6 +25,7 @@ enum links_state links_of(const struct links_known *links, struct bytes agency, 
 /* For a stored publication: appends the recipients (as named in ANSWER_AUDIENCE) that have no link with this node, so that the
    publication waits for them. Appends nothing if there are none, or if other nodes relay it. */
 void links_awaited_text(struct buf *out, const struct invocation *invocation, struct bytes audience);
-void links_awaited_json(struct json_out *json, const struct invocation *invocation, struct bytes audience); /* an array of names */
+/* writes the recipients that have no link as a JSON array of names */
+void links_awaited_json(struct json_out *json, const struct invocation *invocation, struct bytes audience);
 
 #endif

@@ -5,7 +5,7 @@
 #include "node/formats/json/jsonwalk.h"
 #include "node/base/moment.h"
 
-#define LINE_TEXT_BYTES 1000 /* shown of each text in a line */
+#define LINE_TEXT_BYTES 1000 /* the most bytes of each property that a list entry shows */
 
 static void on_open(void *context, bool object) {
     (void)object;

@@ -4,15 +4,15 @@
 
 #include "crypto/bytes.h"
 
-struct answer; /* node/control/answer.h */
+struct answer; /* defined in node/control/answer.h */
 
 #define OBJECT_TEXTS_MAX 8
 
-/* Set `names` and `count`, and zero the rest. */
+/* The texts of chosen top-level properties of a JSON object. Set `names` and `count`, and zero the rest. */
 struct object_texts {
     const char *const *names;
-    int count;                          /* at most OBJECT_TEXTS_MAX */
-    struct buf texts[OBJECT_TEXTS_MAX]; /* in the order of `names`; empty: the property is absent */
+    int count;                          /* number of `names`; at most OBJECT_TEXTS_MAX */
+    struct buf texts[OBJECT_TEXTS_MAX]; /* each property's text, in the order of `names`; empty if the property is absent */
     unsigned depth;
     int at; /* index of the property being read; -1: one that is not wanted */
 };

@@ -5,7 +5,7 @@
 #define COLUMNS      100
 #define NAME_COLUMNS 16
 
-/* The heading of each task, and its first command in the table. */
+/* The sections of `comity --help`: each one's heading, and its first command in the table of commands. */
 static const struct group {
     const char *title, *first;
 } groups[] = {

@@ -27,9 +27,9 @@ static void cut(char *text, size_t most) {
 
 struct column {
     char heading[64], *key;
-    unsigned most; /* characters that are shown; 0: all */
+    unsigned most; /* the most characters shown in a cell; 0: no limit */
     print_cell *cell;
-    size_t width; /* 0: the column is empty in every row */
+    size_t width; /* the column's width; 0: it is empty in every row */
 };
 
 /* Parses the next column of a column list (print.h); false at the end. */

@@ -13,16 +13,16 @@ struct print_own {
     print_cell *cell;
 };
 
-/* Columns and facts are described by a text: "id 16, state, answer: reason" shows 16 characters of the key "id", then "state", and
-   "reason" under the heading "answer". */
+/* The parameters `columns` and `facts` below are format strings: "id 16, state, answer: reason" shows 16 characters of the key
+   "id", then "state", and "reason" under the heading "answer". */
 
-/* The rows of the document's array under this key, with a heading, or nothing when there are none. A column that is empty in every
-   row is left out. `own` may be null. Returns the number of rows. */
+/* Prints the document's array with the key `array` as a table with a heading, or nothing if it is empty. A column that is empty in
+   every row is left out. `own` (computed columns) may be null. Returns the number of rows. */
 size_t print_table(struct buf *out, struct bytes document, const char *array, const char *columns, const struct print_own *own);
 
 /* Prints "heading value", unless the value is empty. */
 void print_fact(struct buf *out, const char *heading, struct bytes document, const char *key);
-/* Like print_fact, for a list of facts. */
+/* Prints a line "heading value" for each key of the document that `facts` lists, unless its value is empty. */
 void print_facts(struct buf *out, struct bytes document, const char *facts);
 /* Prints each text of an array as "  * TEXT". */
 void print_items(struct buf *out, struct bytes document, const char *array);
@@ -35,7 +35,7 @@ void print_text(struct buf *out, const char *heading, struct bytes text);
         buf_free(&print_line_text);                                                                                                \
     } while (0)
 
-/* The table of a document that is a list, or `none` when it has no row. */
+/* Prints an array of the document as a table, or the text `none` if it has no rows. */
 enum err print_list(struct buf *out, struct bytes document, const char *array, const char *columns, const struct print_own *own,
                     const char *none) MUST_USE;
 

@@ -11,7 +11,7 @@
 struct private_file {
     const struct invocation *invocation;
     const char *path;
-    FILE *file; /* "-": standard output */
+    FILE *file; /* the open file; standard output if the path is "-" */
     char temporary[DIR_PATH_MAX];
     bool failed; /* something could not be written */
 };

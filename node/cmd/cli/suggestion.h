@@ -4,11 +4,12 @@
 
 #include "crypto/bytes.h"
 
-/* Set `typed`, leave the rest zero, and offer each known word. */
+/* The search for the known word that is closest to a mistyped one. Set `typed`, zero the rest, and call suggestion_offer for each
+   known word. */
 struct suggestion {
     struct bytes typed;
-    const char *best; /* null: no word is close enough */
-    size_t distance;  /* from `typed` to `best`, in inserted, deleted, replaced and swapped letters */
+    const char *best; /* the closest known word so far; null: none is close enough */
+    size_t distance;  /* edit distance from `typed` to `best`: inserted, deleted, replaced and swapped letters */
     char text[64];    /* " (did you mean 'best'?)", to be appended to a message; or "" */
 };
 

@@ -11,7 +11,8 @@
 #include <unistd.h>
 
 #define RAW_BYTES (256 * 1024)
-/* Real logs and feeds shrink to a hundredth at best; a file that is made to fill a disk shrinks to a thousandth or less. */
+/* Limit on the compression ratio. Real logs and feeds shrink to a hundredth at best; a decompression bomb shrinks to a thousandth
+   or less. */
 #define RATIO_MAX        700
 #define RATIO_FREE_BYTES (256u << 20)
 
@@ -131,7 +132,8 @@ static enum err unpacked_read(struct textfile *file, uint8_t *out, size_t room, 
 static enum err decoding_begin(struct textfile *file, struct bytes head) {
     struct encoding *encoding = &file->encoding;
     if (foreign_binary(head)) return fail(file, ERR_FORMAT, foreign_binary(head));
-    if (!encoding_find(encoding, head)) encoding->form = ENCODING_PLAIN; /* a few bytes */
+    /* detection failed, as it may on very few bytes: leave the text unconverted */
+    if (!encoding_find(encoding, head)) encoding->form = ENCODING_PLAIN;
     struct bytes text = encoding_read(encoding, head);
     if (foreign_noise(text))
         return fail(file, ERR_FORMAT, "this is binary data, or packed in an unknown way: convert it to text first");
@@ -151,7 +153,7 @@ enum err textfile_read(struct textfile *file, uint8_t *out, size_t room, size_t 
     while (file->text_left.size == 0) {
         size_t size = 0;
         for (size_t more = 1; file->error == OK && more > 0 && size < room; size += more) {
-            /* The encoding is detected from the first piece, so that must not end early with a short compressed part. */
+            /* The encoding is detected from the first chunk, so for compressed input keep reading until that chunk is full. */
             if (size > 0 && (file->decoding || !file->packed || size >= RAW_BYTES)) break;
             file->error = unpacked_read(file, out + size, room - size, &more);
         }

@@ -1,4 +1,4 @@
-/* textfile: the text of a file or pipe as UTF-8 with line feeds, however it was saved: packed (decompress.h), as a document
+/* textfile: the text of a file or pipe as UTF-8 with line feeds, however it was saved: compressed (decompress.h), as a document
    (document_file.h), or in another encoding (encoding.h). Every command reads foreign input through it. Input that is no text is an
    error with a reason. */
 #ifndef NODE_TEXTFILE_H
@@ -7,23 +7,26 @@
 #include "node/cmd/cli/document_file.h"
 #include "node/formats/text/encoding.h"
 
-/* Set the first three fields and zero the others; release it with textfile_close. */
+/* A reader that turns a file or pipe into UTF-8 text. Set the first three fields and zero the others; release it with
+   textfile_close. */
 struct textfile {
-    int fd;                                  /* borrowed */
-    bool table;                              /* as in document_file_read */
+    int fd; /* the input; the caller closes it */
+    /* the input is to be published as a table: refuse prose documents, and workbooks with several sheets */
+    bool table;
     uint64_t bytes_max;                      /* the most that compressed input may expand to; 0: any size, with a plausible ratio */
     char reason[DOCUMENT_FILE_REASON_BYTES]; /* the message of the last error */
 
-    enum err error;            /* sticky */
-    bool begun, decoding;      /* the container format is known; the encoding is known too */
-    bool packed;               /* compressed or a document, so it will not grow */
-    struct buf raw;            /* as read from `fd`, or a document's content */
+    enum err error; /* the first error; every later read returns it again */
+    /* begun: the compression or document format has been detected. decoding: so has the character encoding. */
+    bool begun, decoding;
+    bool packed;               /* the input is compressed or a document, so it will not grow */
+    struct buf raw;            /* the bytes as read from `fd`, or a document's extracted text */
     struct bytes raw_left;     /* the unconsumed part of `raw` */
     const char *format;        /* the name of the compression format */
-    struct decompress *stream; /* null: the input is not compressed */
+    struct decompress *stream; /* the decompressor; null if the input is not compressed */
     uint64_t bytes_read, bytes_unpacked;
     struct encoding encoding;
-    struct bytes text_left; /* converted, and not handed out yet */
+    struct bytes text_left; /* text that is converted to UTF-8 but not yet returned to the caller */
 };
 
 void textfile_close(struct textfile *file);

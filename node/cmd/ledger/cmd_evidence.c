@@ -19,7 +19,7 @@
 #include <string.h>
 
 struct finding {
-    struct buf ids; /* packed texts */
+    struct buf ids; /* object ids, as MessagePack strings */
     uint64_t count;
 };
 
@@ -146,9 +146,9 @@ static enum outcome export_object(const struct invocation *invocation) {
     return outcome;
 }
 
-/* --- holds --- */
+/* --- legal holds --- */
 
-/* One request with a verb and two texts. */
+/* Sends the node an evidence request with a verb, an object's id and a text. */
 static enum outcome tell(const struct invocation *invocation, struct client *client, const char *verb, struct bytes id,
                          const char *text) {
     enum outcome outcome =
@@ -163,7 +163,7 @@ static enum outcome tell(const struct invocation *invocation, struct client *cli
     return outcome;
 }
 
-/* Collects the ids of the objects that match a filter, as packed texts. */
+/* Collects the ids of the objects that match a filter, as MessagePack strings. */
 static enum err id_take(void *context, const struct answer *answer) {
     struct finding *finding = context;
     pack_write_str(&finding->ids, answer->item.id);

@@ -19,12 +19,12 @@ struct letter {
     const struct subject *subject;
     struct jsonwalk *walk;
     struct buf out;
-    char key[64];       /* of the JSON value that comes next */
+    char key[64];       /* the key of the JSON value that comes next */
     bool passed_over;   /* this key is technical and is not shown */
     const char *reason; /* why the object's content may have to be withheld; null: no reason */
 };
 
-/* --- words --- */
+/* --- writing text --- */
 
 static void text_put(struct buf *out, struct bytes text) {
     for (size_t i = 0; i < text.size; i++) {
@@ -53,7 +53,7 @@ static void moment_put(struct buf *out, const char *name, uint64_t ms) {
     line_put(out, name, bytes_of(moment, sizeof "2026-01-31" - 1), NULL);
 }
 
-/* --- the object's own words: the values in it that say something to people --- */
+/* --- the object's properties that mean something to a lay reader --- */
 
 static void on_key(void *context, struct bytes key) {
     static const char *const technical[] = {"id",

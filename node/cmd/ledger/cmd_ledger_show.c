@@ -27,7 +27,7 @@ struct showing {
     struct buf out;
     uint64_t shown;
     bool with_objects;
-    struct buf objects; /* the objects of the next row */
+    struct buf objects; /* the objects received for the ledger row that comes next */
     uint64_t held, gone;
     struct disclosure_record record;
 };
@@ -152,7 +152,7 @@ static enum err object_take(struct showing *showing, struct bytes body) {
     return buf_result(&showing->objects);
 }
 
-/* A row's objects arrive before the row itself. */
+/* Handles one reply frame. The node sends a ledger row's objects before the row itself. */
 static enum err answer_take(void *context, const struct frame *frame) {
     struct showing *showing = context;
     struct told_ledger_row told;

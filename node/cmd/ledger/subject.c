@@ -17,7 +17,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* --- the question --- */
+/* --- asking the node for objects --- */
 
 static bool personal_is(struct bytes encoded) {
     struct item item;
@@ -56,8 +56,8 @@ static struct held *held_new(struct subject *subject) {
 /* True if the object is listed already. The text scan finds each object once, but also finds those that the index returned. */
 static bool held_already(const struct subject *subject, uint64_t cursor) {
     const size_t count = subject->scanning ? subject->indexed_count : subject->held_count;
-    for (size_t i = 0; i < count; i++)
-        if (subject->held[i].cursor == cursor) return true; /* or it matched another reading of the value */
+    for (size_t i = 0; i < count; i++) /* an object may also be listed because it matched another interpretation of the value */
+        if (subject->held[i].cursor == cursor) return true;
     return false;
 }
 
@@ -105,7 +105,7 @@ static enum outcome texts_ask(struct subject *subject) {
 
 struct keeping {
     struct subject *subject;
-    struct buf ids; /* packed texts */
+    struct buf ids; /* object ids, as MessagePack strings */
     uint32_t count;
 };
 
@@ -117,7 +117,8 @@ static enum err kept_take(void *context, const struct frame *frame) {
     struct held held = {.kept = true, .on_hold = true};
     struct bytes encoded = document_bin(frame->body, "item"), author = document_string(frame->body, "author");
     if (frame->type != FRAME_ANSWER_DOCUMENT) return ERR_FORMAT;
-    if (document_number(frame->body, "withdrawn_ms") == 0) return OK; /* a chain, or an object that was already found */
+    /* skip the agencies' certificate chains, and objects that are not withdrawn: the search has found those */
+    if (document_number(frame->body, "withdrawn_ms") == 0) return OK;
     if (encoded.size == 0 && proof_decode(&proof, document_bin(frame->body, "proof")) == OK) encoded = proof.item;
     if (item_decode(&item, encoded) != OK) return ERR_FORMAT;
     const enum subject_match match = subject_in_kept(&item, bytes_of_text(subject->value));
@@ -179,7 +180,7 @@ static enum outcome held_ask(struct subject *subject) {
     return OUTCOME_SUCCESS;
 }
 
-/* --- its rows --- */
+/* --- the ledger rows about the subject --- */
 
 static bool row_concerns(const struct subject *subject, const struct disclosure_row *row, const struct disclosure_record *record) {
     const struct bytes details = bytes_of_buf(&record->details);
@@ -210,8 +211,8 @@ static void found_line(struct subject *subject, struct buf *out, const struct di
     json_out_object_end(&json);
 }
 
-/* Adds a disclosure's readers to each object that it carried. The row names the object's block, or has the object's id as a
-   mark. */
+/* Adds a ledger row's recipients to each object that it disclosed. The row names the object's block, or has a keyed hash of the
+   object's id. */
 static void readers_note(struct subject *subject, const struct disclosure_record *record) {
     struct item item;
     struct bytes details = bytes_of_buf(&record->details), node = ledger_details_bin(details, "node");

@@ -15,14 +15,14 @@ struct held {
     uint64_t cursor, seq, arrived_ms;
     uint8_t node_id[NODE_ID_BYTES];
     char author[TRUST_NAME_BYTES_MAX + 1];
-    bool personal;                  /* marked as personal or police data */
+    bool personal;                  /* the object is marked as personal or police data */
     bool by_text;                   /* found by the text scan, not by the index */
-    bool named;                     /* contains the value itself, not just a similar name */
-    bool on_hold;                   /* a copy will stay, under a court order */
+    bool named;                     /* the object contains the value itself, not just a similar name */
+    bool on_hold;                   /* a court order will keep a copy even after an erasure */
     bool kept;                      /* no longer searchable, but kept under a court order */
     char at[2 * NODE_ID_BYTES + 1]; /* the node of this agency that holds it; empty: this one, perhaps others too */
     struct buf encoded;
-    struct buf readers; /* ids of the agencies that it was disclosed to according to the ledger, each once */
+    struct buf readers; /* ids of the agencies that the object was disclosed to according to the ledger, each once */
 };
 
 /* A ledger row that concerns the value, as one line. */
@@ -49,7 +49,7 @@ struct subject {
     bool scanning;                  /* the text scan is running; the index's results came before it */
     size_t indexed_count;           /* number of results from the index */
     bool readers_wanted;            /* also look up the recipients of each object */
-    struct agency_nodes nodes;      /* asked by subject_nodes */
+    struct agency_nodes nodes;      /* the agency's other nodes and whether they answered; filled in by subject_nodes */
     char at[2 * NODE_ID_BYTES + 1]; /* the node whose answer is being read; empty: this node */
 };
 
@@ -59,7 +59,8 @@ enum outcome subject_open(struct subject *subject, const struct invocation *invo
 enum outcome subject_nodes(struct subject *subject) MUST_USE;
 void subject_close(struct subject *subject);
 
-/* Iterates over the places that may contain personal data and were not searched; false at the end. */
+/* Buffer size for the description of a data source that may contain personal data and was not searched. The function below iterates
+   over these sources, and returns false at the end. */
 #define SUBJECT_PLACE_BYTES 320
 bool subject_not_searched(char out[static SUBJECT_PLACE_BYTES], const struct subject *subject, size_t index);
 

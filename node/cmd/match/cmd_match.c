@@ -31,8 +31,8 @@ struct matching {
     struct buf out, value;
     struct buf last; /* kind, value and line of the previous hit: a line reports each value once */
     uint64_t last_line, found;
-    uint64_t active_ms;                  /* monotonic: when a log last had new lines */
-    bool exact, remembers, tells, again; /* again: these lines were remembered before */
+    uint64_t active_ms;                  /* when a log last had new lines (monotonic clock) */
+    bool exact, remembers, tells, again; /* again: an earlier run with --remember has already recorded these lines */
     struct match_remember remember;
     struct match_tell tell;
 };
@@ -72,7 +72,8 @@ static void hit_text(struct matching *matching, const struct match_log *log, con
     buf_put_u8(&matching->out, '\n');
 }
 
-/* A line reports each value once, and a certain hit replaces a possible one of the same value. */
+/* True if this match is not printed: a line reports each value once, and a certain match replaces a possible one of the same
+   value. */
 static bool passed_over(struct matching *matching, const struct match_hit *hit) {
     struct buf *last = &matching->last;
     if (hit->doubt != LOGSCAN_SURE && (matching->exact || match_scan_sure_follows(matching->scan, hit))) return true;
@@ -100,7 +101,7 @@ static enum outcome hits_print(struct matching *matching, const struct match_log
         if (passed_over(matching, &hit)) continue;
         enum outcome outcome = match_held_text(&matching->held, hit.value, &objects);
         if (outcome != OUTCOME_SUCCESS) return outcome;
-        if (objects.size == 0) continue; /* it was recalled, or may not be shown */
+        if (objects.size == 0) continue; /* the value's objects were recalled, or may not be shown */
         buf_clear(&matching->value);
         observable_text(&matching->value, hit.value);
         (matching->invocation->json ? hit_json : hit_text)(matching, log, &hit, objects);
@@ -113,7 +114,7 @@ static enum outcome hits_print(struct matching *matching, const struct match_log
     return OUTCOME_SUCCESS;
 }
 
-/* Never exits with 1, which would mean that nothing was found in the log. */
+/* Reports a log that cannot be opened. Never gives exit code 1, which would mean that nothing was found in the log. */
 static enum outcome open_fail(const struct matching *matching, const char *path, enum err err) {
     if (err == ERR_DENIED) return setup_unreadable(matching->invocation, path, err);
     return command_fail(matching->invocation, err == ERR_NOT_FOUND ? OUTCOME_USAGE : command_outcome(err), "%s: %s", path,
@@ -145,7 +146,7 @@ static enum outcome hand_in(struct matching *matching, bool now) {
     return outcome;
 }
 
-/* Scans whole lines of a log, which may all have been remembered before. */
+/* Scans whole lines of a log. `again`: an earlier run with --remember has already recorded them. */
 static enum outcome lines_look(struct matching *matching, struct match_log *log, struct bytes lines, bool again) {
     enum outcome outcome;
     uint64_t count;
@@ -158,7 +159,8 @@ static enum outcome lines_look(struct matching *matching, struct match_log *log,
     } while (node_back(matching, &outcome));
     for (size_t i = 0; i < MATCH_WORKERS_MAX && matching->remembers && !again && outcome == OUTCOME_SUCCESS; i++)
         outcome = match_remember_add(&matching->remember, match_scan_met(matching->scan, i));
-    log->input.lines += count - (lines.data[lines.size - 1] != '\n'); /* the rest of a long line has the same number */
+    /* do not count an unterminated last line: its rest comes in the next chunk, under the same number */
+    log->input.lines += count - (lines.data[lines.size - 1] != '\n');
     return outcome;
 }
 
@@ -196,7 +198,8 @@ static enum outcome follow(struct matching *matching) {
                                unopened, strerror(errno));
         unopened_before = unopened;
         for (size_t i = 0; i < matching->logs.count && outcome == OUTCOME_SUCCESS; i++) {
-            match_input_again(&matching->logs.list[i]->input); /* the logs before it may have taken long */
+            /* check for new data again: reading the earlier logs may have taken long */
+            match_input_again(&matching->logs.list[i]->input);
             outcome = log_look(matching, matching->logs.list[i], &unreadable);
         }
         if (outcome == OUTCOME_SUCCESS) outcome = hand_in(matching, false);
@@ -211,7 +214,7 @@ static enum outcome follow(struct matching *matching) {
     return outcome;
 }
 
-/* A log that cannot be read decides the exit code, and the others are still checked. */
+/* Scans all logs. One that cannot be read decides the exit code, but the others are still scanned. */
 static enum outcome match(struct matching *matching) {
     enum outcome failed = OUTCOME_SUCCESS;
     if (matching->logs.follow) return follow(matching);
@@ -220,7 +223,7 @@ static enum outcome match(struct matching *matching) {
         enum outcome outcome = log_look(matching, matching->logs.list[i], &unreadable);
         if (outcome != OUTCOME_SUCCESS && !unreadable) return outcome;
         if (unreadable) failed = outcome;
-        textfile_close(&matching->logs.list[i]->input.text); /* a document's text may be large */
+        textfile_close(&matching->logs.list[i]->input.text); /* free the buffers now: a document's text may be large */
     }
     enum outcome outcome = hand_in(matching, true);
     if (outcome != OUTCOME_SUCCESS) return outcome;

@@ -14,7 +14,7 @@
 
 #define DAYS_USUAL 90
 
-/* --- for people --- */
+/* --- text output --- */
 
 static void day_put(void *context, struct bytes value) {
     char values[HUMAN_BYTES], bytes[HUMAN_BYTES];

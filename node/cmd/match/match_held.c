@@ -38,7 +38,7 @@ static enum err values_take(void *context, const struct frame *frame) {
     return frame->type == FRAME_ANSWER_VALUES ? buf_result(context) : ERR_FORMAT;
 }
 
-/* The node reads the next pages while the values of the last ones are added. */
+/* Fetches the stored values in batches. Requests are pipelined, so that the node reads the next batch while we add the last one. */
 static enum outcome values_read(struct match_held *held) {
     uint64_t told[2] = {held->after, 1};
     struct buf values = {0};
@@ -103,7 +103,7 @@ struct summary {
     bool expired;
 };
 
-/* Names, each followed by ", ". */
+/* True if `author` is in `authors`, a list of names each followed by ", ". */
 static bool author_listed(struct bytes authors, struct bytes author) {
     while (authors.size > 0) {
         const uint8_t *end = memmem(authors.data, authors.size, ", ", 2);
@@ -152,7 +152,7 @@ static void summary_put(const struct summary *summary, bool json, struct buf *ou
     buf_put_format(out, "\t%s\t%s old%s", tlp_name(summary->tlp), age, summary->expired ? ", expired" : "");
 }
 
-/* --- answers that are remembered --- */
+/* --- the cache of objects by value --- */
 
 static size_t key_of(uint8_t key[static 1 + ITEM_VALUE_BYTES_MAX], struct observable value) {
     key[0] = (uint8_t)value.kind;
@@ -206,7 +206,7 @@ enum outcome match_held_ask(struct match_held *held, struct observable value) {
         answers_forget(held);
         answer = answer_at(held, key, size);
     }
-    assert(size > 0); /* the kind, at least */
+    assert(size > 0); /* a key has at least the byte for the value's kind */
     answer->value = malloc(size);
     if (!answer->value) return command_fail(held->client.invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
     memcpy(answer->value, key, size);

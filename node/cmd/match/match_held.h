@@ -16,9 +16,9 @@ struct match_held {
     bool all; /* also match values of objects that are not indicators */
     uint64_t after;
     struct match_answer {
-        uint8_t *value; /* kind and value; null: free */
+        uint8_t *value; /* the cache key: the value's kind, then its bytes; null: the slot is free */
         size_t size;
-        struct buf text; /* empty: no object may be shown */
+        struct buf text; /* what to print about the value's objects; empty: none of them may be shown */
     } * answers;
     size_t answer_count;
     struct match_answer *asked[MATCH_ASKED_MAX];
@@ -28,7 +28,7 @@ struct match_held {
 /* Fetches all values, and prints any error. Call match_held_free even after a failure. */
 enum outcome match_held_open(struct match_held *held, const struct invocation *invocation) MUST_USE;
 void match_held_free(struct match_held *held);
-/* Fetches the values added since, and drops the cached answers, which may have been recalled. */
+/* Fetches the values that were stored since the last fetch, and drops the cached objects, which may have been recalled. */
 enum outcome match_held_again(struct match_held *held) MUST_USE;
 /* Requests the objects with this value, unless they are cached. Many requests are pipelined before match_held_text reads an
    answer. */

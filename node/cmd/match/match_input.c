@@ -10,7 +10,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#define CUT_SEARCH_BYTES 8192 /* longer than any value */
+#define CUT_SEARCH_BYTES 8192 /* how far back to look for a word boundary when splitting a long line; longer than any value */
 
 enum err match_input_open(struct match_input *input, const char *path) {
     bool standard = strcmp(path, "-") == 0;
@@ -37,7 +37,7 @@ static size_t tail_read(const struct match_input *input, uint8_t out[static MATC
     return got > 0 ? (size_t)got : 0;
 }
 
-/* As much as fits; of a pipe what is there. */
+/* Fills the buffer from a file; from a pipe, reads only what is available. */
 static enum err fill(struct match_input *input) {
     bool regular = lseek(input->fd, 0, SEEK_CUR) >= 0;
     enum err err = OK;
@@ -52,7 +52,7 @@ static enum err fill(struct match_input *input) {
     return err;
 }
 
-/* The size of the first part of an overlong line. */
+/* Returns where to split an overlong line: at a word boundary near the end of the buffer. */
 static size_t part_size(const struct match_input *input) {
     for (size_t size = input->size; input->size - size < CUT_SEARCH_BYTES; size--)
         if (strchr(" \t\"", input->data[size - 1])) return size;
@@ -85,7 +85,7 @@ enum err match_input_next(struct match_input *input, struct bytes *lines) {
 void match_input_again(struct match_input *input) {
     uint8_t tail[MATCH_TAIL_BYTES];
     if (input->fd == STDIN_FILENO || input->text.packed || input->cut || lseek(input->fd, 0, SEEK_CUR) < 0) return;
-    /* The size alone is not enough: the file may have grown again since it was truncated. */
+    /* Detect truncation by content too, not only by size: the file may have grown again since it was truncated. */
     input->cut =
         input->tail_size > 0 && !bytes_equal(bytes_of(tail, tail_read(input, tail)), bytes_of(input->tail, input->tail_size));
     input->ended = input->cut;

@@ -8,8 +8,10 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#define RENAMED_IDLE_MS (24 * 3600 * 1000) /* a writer that was not told of the rotation may be quiet for long */
-#define DELETED_IDLE_MS (60 * 1000)        /* an open file keeps its space on the disk */
+/* idle time after which a renamed log is closed; long, because a writer that missed the rotation may be quiet for hours */
+#define RENAMED_IDLE_MS (24 * 3600 * 1000)
+/* idle time after which a deleted log is closed; short, because an open file keeps its disk space */
+#define DELETED_IDLE_MS (60 * 1000)
 
 enum err match_logs_add(struct match_logs *logs, const char *path) {
     if (logs->count == MATCH_LOGS_MAX) return ERR_LIMIT;

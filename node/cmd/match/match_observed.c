@@ -98,7 +98,8 @@ static enum outcome file_read(struct matching *matching, const char *path) {
     if (file.fd < 0) return command_fail(matching->invocation, OUTCOME_USAGE, "%s: %s", path, strerror(errno));
     struct json *json = json_new(&handlers, OBJECT_BYTES, 0);
     enum err err = json != NULL ? OK : ERR_MEMORY;
-    enum outcome outcome = OUTCOME_SUCCESS; /* a syntax error was reported, and the data before it counts */
+    /* a syntax error is no failure here: it has been reported, and the data before it is still used */
+    enum outcome outcome = OUTCOME_SUCCESS;
     matching->path = path;
     for (size_t size = 1; err == OK && size > 0;) {
         err = textfile_read(&file, piece, sizeof piece, &size);
@@ -215,7 +216,8 @@ static enum outcome indicators_look(struct matching *matching) {
         (void)command_fail(matching->invocation, OUTCOME_SUCCESS, "%" PRIu64 " more patterns were not evaluated",
                            matching->unevaluated - UNEVALUATED_SHOWN);
     if (matching->found > 0) return OUTCOME_SUCCESS;
-    return matching->refused ? OUTCOME_REFUSED : OUTCOME_NOT_FOUND; /* what was not read may have matched */
+    /* do not report "not found" if some input was unreadable: it might have matched */
+    return matching->refused ? OUTCOME_REFUSED : OUTCOME_NOT_FOUND;
 }
 
 static enum outcome look(struct matching *matching, char *const *paths, size_t count) {

@@ -48,7 +48,8 @@ enum outcome match_place_next(struct match_place *place, struct match_remember *
     memcpy(place->head + place->head_size, piece.data, more);
     place->head_size += more;
     if (begins && place->head_size == sizeof place->head) outcome = known_ask(place, remember, input, true);
-    /* The log may have been shorter when it was last read. */
+    /* No offset is stored under the hash of the first 4 KiB. The log may have been shorter when it was last read, so look it up by
+       its first line. */
     if (begins && outcome == OUTCOME_SUCCESS && place->known == 0) outcome = known_ask(place, remember, input, false);
     if (place->known > input->at) *known = place->known - input->at < piece.size ? (size_t)(place->known - input->at) : piece.size;
     place->at = input->at + piece.size;

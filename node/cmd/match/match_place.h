@@ -9,19 +9,21 @@
 
 #define MATCH_PLACE_HEAD 4096
 
-/* Zero-initialise. `reads` false: the input is not a file, and counts every time. */
+/* How far a log has been read. Zero-initialise. If `reads` is false the input is not a file, so no offset is stored and its lines
+   count in every run. */
 struct match_place {
     bool reads;
-    uint8_t head[MATCH_PLACE_HEAD]; /* the first bytes */
+    uint8_t head[MATCH_PLACE_HEAD]; /* the log's first bytes, which identify it */
     size_t head_size;
-    uint64_t known;    /* bytes that were remembered before */
+    uint64_t known;    /* number of bytes that an earlier run has already recorded */
     uint64_t at, kept; /* the current offset; the offset that the node has stored */
 };
 
-/* The next piece of the log. Returns how many of its bytes were remembered before: whole lines, unless the log was cut. */
+/* Accounts for the next chunk of the log, and reports how many of its bytes an earlier run has already recorded: whole lines,
+   unless the log was truncated. */
 enum outcome match_place_next(struct match_place *place, struct match_remember *remember, const struct match_input *input,
                               struct bytes piece, size_t *known) MUST_USE;
-/* Call when all pieces so far are remembered: the node stores the offset. */
+/* Has the node store the current offset. Call it once the values of all chunks so far are stored. */
 enum outcome match_place_keep(struct match_place *place, struct match_remember *remember, const struct match_input *input) MUST_USE;
 
 #endif

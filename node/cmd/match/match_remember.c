@@ -9,7 +9,7 @@
 #include <poll.h>
 #include <stdlib.h>
 
-#define PLACES     (1u << 21) /* 25 MB; at most half of the slots are used */
+#define PLACES     (1u << 21) /* slots of the hash table of fingerprints (25 MB); at most half are used */
 #define PART_COUNT (128u * 1024)
 #define DAY_MS     (24ull * 3600 * 1000)
 #define BUSY_MS    200
@@ -45,7 +45,7 @@ void match_remember_close(struct match_remember *remember) {
     memset(remember->key, 0, sizeof remember->key);
 }
 
-/* --- to the node --- */
+/* --- sending fingerprints to the node --- */
 
 static int compare(const void *a, const void *b) {
     uint64_t x = *(const uint64_t *)a, y = *(const uint64_t *)b;
@@ -108,14 +108,16 @@ enum outcome match_remember_add(struct match_remember *remember, struct bytes fi
     for (size_t i = 0; i + 8 <= fingerprints.size; i += 8) {
         uint64_t fingerprint;
         memcpy(&fingerprint, fingerprints.data + i, sizeof fingerprint);
-        if (fingerprint == 0) continue;                          /* 0.0.0.0 */
-        size_t at = (fingerprint * 0x9e3779b97f4a7c15ull) >> 43; /* PLACES is 2^21 */
+        /* 0 marks a free slot; it is the fingerprint of 0.0.0.0, which we skip */
+        if (fingerprint == 0) continue;
+        /* multiplicative hash: keep the top 21 bits, because the table has 2^21 slots */
+        size_t at = (fingerprint * 0x9e3779b97f4a7c15ull) >> 43;
         while (remember->places[at] && remember->places[at] != fingerprint) at = (at + 1) % PLACES;
         remember->count += !remember->places[at];
         remember->places[at] = fingerprint;
         if (remember->counts[at] < UINT32_MAX) remember->counts[at]++;
         if (remember->count < PLACES / 2) continue;
-        bool fresh; /* a new day is noticed between two pieces of a log */
+        bool fresh; /* ignored here: a change of day is noticed between two chunks of a log */
         uint32_t wanted = remember->wanted_day;
         remember->wanted_day = remember->day;
         enum outcome outcome = match_remember_hand(remember, true, &fresh);

@@ -6,19 +6,22 @@
 #include "node/cmd/cli/client.h"
 #include "node/formats/values/fingerprint.h"
 
-#define MATCH_REMEMBER_MS 30000 /* the longest that values wait here; at most OBSERVED_LATE_MS */
+/* the longest that values are buffered before they are sent to the node; at most OBSERVED_LATE_MS */
+#define MATCH_REMEMBER_MS 30000
 
 struct match_logs;
 
 struct match_remember {
     struct client client;
-    struct match_logs *logs;  /* set by the caller after opening: while they are followed, a stopped node is waited for */
-    uint32_t wanted_day, day; /* since 1970; wanted 0: today */
+    /* the logs being read, set by the caller after opening; while they are followed, we wait for a stopped node instead of
+       failing */
+    struct match_logs *logs;
+    uint32_t wanted_day, day; /* the day to record values under, as requested (0: today) and as in effect; in days since 1970 */
     uint8_t key[FINGERPRINT_KEY_BYTES];
-    uint64_t *places; /* fingerprints; 0: free */
+    uint64_t *places; /* hash table of fingerprints; 0 marks a free slot */
     uint32_t *counts;
     size_t count;
-    uint64_t due_ms; /* monotonic */
+    uint64_t due_ms; /* when the fingerprints have to be sent to the node (monotonic clock) */
 };
 
 /* Fetches the day's key from the node, and prints any error. Call match_remember_close even after a failure. */

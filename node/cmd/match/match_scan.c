@@ -8,16 +8,16 @@
 #include <string.h>
 #include <unistd.h>
 
-#define LOOK_AHEAD_MAX   64          /* hits */
-#define PART_BYTES_LEAST (64 * 1024) /* a smaller part is scanned faster than a thread wakes up */
+#define LOOK_AHEAD_MAX   64          /* the most matches that match_scan_sure_follows looks ahead */
+#define PART_BYTES_LEAST (64 * 1024) /* the least text worth giving to a thread: less is scanned faster than a thread wakes up */
 
 struct worker {
     struct match_scan *scan;
     struct logscan logscan;
     struct bytes lines;
-    uint64_t first;   /* number of lines in the earlier parts */
+    uint64_t first;   /* number of lines before this worker's share of the text */
     struct buf found; /* struct found records, each followed by its value and padding */
-    struct buf met;   /* fingerprints */
+    struct buf met;   /* fingerprints of all values that this worker saw, as uint64_t */
     pthread_t thread;
     bool started;
 };
@@ -100,7 +100,7 @@ struct match_scan *match_scan_new(const struct valueset *set) {
     for (size_t i = 0; i < MATCH_WORKERS_MAX && (i == 0 || (long)i < processors); i++) {
         struct worker *worker = &scan->workers[i];
         *worker = (struct worker){.scan = scan, .logscan = {.set = set, .found = on_found, .context = worker}};
-        /* The caller's own thread takes the first part. */
+        /* Worker 0 needs no thread: it runs on the caller's. */
         if (i > 0 && pthread_create(&worker->thread, NULL, work, worker) != 0) break;
         worker->started = i > 0;
         scan->worker_count++;

@@ -9,7 +9,7 @@
 struct match_scan;
 
 struct match_hit {
-    uint64_t line; /* counted from 1 within this piece */
+    uint64_t line; /* line number, counted from 1 within the scanned chunk */
     struct bytes text;
     struct observable value;
     enum logscan_doubt doubt;
@@ -27,9 +27,10 @@ void match_scan_remember(struct match_scan *scan, const uint8_t *key);
 /* The fingerprints that worker 0, 1, ... of MATCH_WORKERS_MAX noted in the last run: an array of uint64_t. */
 struct bytes match_scan_met(const struct match_scan *scan, size_t worker);
 
-/* The next hit of the last run; false: there is none. Views into the lines, and into the scan until its next run. */
+/* Gets the next match of the last match_scan_run; false if there is none. It points into the lines and into `scan`, and is valid
+   until the next run. */
 bool match_scan_next(struct match_scan *scan, struct match_hit *hit);
-/* Is one of the next hits a sure one of the same line and value? */
+/* True if one of the next matches is a certain (not merely possible) match of the same value in the same line. */
 bool match_scan_sure_follows(struct match_scan *scan, const struct match_hit *hit);
 void match_scan_again(struct match_scan *scan); /* restarts at the first hit */
 

@@ -11,12 +11,12 @@
 
 struct match_tell {
     struct match_told {
-        struct observable value; /* its bytes are owned */
+        struct observable value; /* the value that was seen; this struct owns its bytes */
         uint64_t lines;
-        bool handed; /* already sent to the node, so that a call that failed later can be repeated */
+        bool handed; /* the count was sent to the node already, and is skipped when a failed call is repeated */
     } * values;      /* a hash table with 2 * MATCH_TELL_MAX slots */
     size_t count;
-    uint64_t due_ms; /* monotonic */
+    uint64_t due_ms; /* when the counts have to be sent to the node (monotonic clock) */
 };
 
 bool match_tell_add(struct match_tell *tell, struct observable value) MUST_USE; /* false: no memory */

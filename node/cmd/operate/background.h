@@ -5,9 +5,10 @@
 
 #include "node/cmd/cli/command.h"
 
-#define BACKGROUND_LOG "node.log" /* in the node's directory */
+#define BACKGROUND_LOG "node.log" /* name of the log file in the node's directory */
 
-/* Both are -1 in every process but the child of background_fork; the functions below then do nothing. */
+/* The descriptors of a node that starts in the background. Both are -1 except in the child of background_fork; with -1 the
+   background_ functions do nothing. */
 struct background {
     int ready; /* the parent waits for a byte on this pipe */
     int log;

@@ -35,7 +35,7 @@ static enum outcome part_take(struct listing *listing) {
     return client_exchange(&listing->client, question, entry_take, listing, NULL);
 }
 
-/* --- for people --- */
+/* --- text output --- */
 
 struct words {
     struct buf *out;
@@ -46,7 +46,7 @@ struct words {
 static void moment_put(struct buf *out, uint64_t ms) {
     char text[MOMENT_TEXT_BYTES];
     moment_text(text, ms);
-    buf_put_format(out, "%.10s %.5s", text, text + 11); /* to the minute */
+    buf_put_format(out, "%.10s %.5s", text, text + 11); /* print the date and the time without seconds */
 }
 
 /* Appends untrusted text, truncated and escaped for a terminal. */

@@ -38,7 +38,7 @@ static enum outcome list(const struct invocation *invocation) {
     return outcome;
 }
 
-/* --- a second person's word --- */
+/* --- approval by a second person --- */
 
 /* A confirmed action gives the same replies that its requester would have received. */
 static enum err act_take(void *context, const struct frame *frame) {
@@ -93,7 +93,7 @@ static enum outcome second(const struct invocation *invocation, const char *id) 
     return outcome;
 }
 
-/* --- one --- */
+/* --- showing one matter --- */
 
 static enum err one_words(struct buf *out, struct bytes document) {
     matter_words(out, document);

@@ -12,7 +12,7 @@
 #define PART_ROWS  500
 #define SAFE_BYTES (4 * MATTER_CAUSE_BYTES)
 
-/* --- from the node --- */
+/* --- fetching the matters from the node --- */
 
 struct listing {
     struct buf rows, counts;
@@ -56,7 +56,7 @@ enum outcome matter_list(struct client *client, const char *kind, uint64_t limit
     return outcome;
 }
 
-/* --- in words --- */
+/* --- text output --- */
 
 static void text_put(struct buf *out, struct bytes text) {
     char safe[SAFE_BYTES];
@@ -68,7 +68,7 @@ static void moment_put(struct buf *out, const char *before, uint64_t ms) {
     char text[MOMENT_TEXT_BYTES];
     if (ms == 0) return;
     moment_text(text, ms);
-    buf_put_format(out, "%s%.10s %.5s", before, text, text + 11); /* to the minute */
+    buf_put_format(out, "%s%.10s %.5s", before, text, text + 11); /* print the date and the time without seconds */
 }
 
 void matter_words(struct buf *out, struct bytes matter) {
@@ -91,7 +91,7 @@ void matter_words(struct buf *out, struct bytes matter) {
     buf_put_u8(out, '\n');
 }
 
-/* --- for status --- */
+/* --- the summary in `comity status` --- */
 
 struct pressing {
     struct buf *out;

@@ -4,7 +4,7 @@
 
 #include "node/cmd/cli/client.h"
 
-#define MATTER_STATUS_ROWS 10 /* matters shown by status */
+#define MATTER_STATUS_ROWS 10 /* the most open matters that `comity status` lists */
 
 /* Appends a document: {matters: [...], matters_acknowledged, matters_due, matters_kinds: {KIND: count}, matters_open,
    matters_urgent}, the most pressing first. `kind`: "" for any; `limit`: rows, 0: all. */

@@ -78,9 +78,9 @@ enum err peers_page(struct buf *out, struct bytes document) {
     return buf_result(out);
 }
 
-/* --- accounts --- */
+/* --- partners' quotas (--accounts) --- */
 
-/* "USED of LIMIT", both as `human` writes them. */
+/* Appends "USED of LIMIT", with both numbers formatted by `human`. */
 static void share_put(struct buf *out, void (*human)(char[static HUMAN_BYTES], uint64_t), uint64_t used, uint64_t limit) {
     char used_text[HUMAN_BYTES], limit_text[HUMAN_BYTES];
     human(used_text, used);

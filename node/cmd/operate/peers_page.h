@@ -5,7 +5,7 @@
 #include "crypto/bytes.h"
 
 enum err peers_page(struct buf *out, struct bytes document) MUST_USE;
-/* With --accounts: what each partner has used of its allowances. */
+/* Formats `comity peers --accounts`: how much of its quotas each partner has used. */
 enum err peers_accounts_page(struct buf *out, struct bytes document) MUST_USE;
 
 #endif

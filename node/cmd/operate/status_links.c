@@ -10,7 +10,7 @@
 #include <string.h>
 
 #define ROWS_SHOWN_MAX 12
-#define MOVED_S        60 /* a node with its ops key has announced its new address by then */
+#define MOVED_S        60 /* seconds within which a node that has its agency's operational key publishes a changed address */
 
 struct saying {
     status_say *wrong;
@@ -38,7 +38,7 @@ static void wait_say(void *context, struct bytes row) {
     char name[128], why[256], text[600];
     uint64_t objects = document_number(row, "objects");
     log_escape(why, sizeof why, document_string(row, "away"));
-    if (why[0] && objects > 0) return; /* reported as an open matter */
+    if (why[0] && objects > 0) return; /* this problem is already reported as an open matter */
     if (saying->waits++ >= ROWS_SHOWN_MAX) return;
     log_escape(name, sizeof name, document_string(row, "agency"));
     if (why[0])
@@ -72,7 +72,7 @@ void status_links(struct bytes document, status_say *wrong, void *context) {
     more_say(&saying, saying.links, "nodes without a link");
     document_each(document, "waiting_for", wait_say, &saying);
     more_say(&saying, saying.waits, "agencies with queued objects");
-    /* If publishing has a reason to wait, the page has already mentioned the outbox. */
+    /* Mention the objects in the outbox, unless publishing is blocked: then the status page has done so already. */
     if (outbox > 0 && document_string(document, "publishing_reason").size == 0) {
         snprintf(text, sizeof text, "%" PRIu64 " objects wait in the outbox to be published", outbox);
         wrong(context, text);
@@ -94,7 +94,7 @@ void status_links_page(struct buf *out, struct bytes document) {
     size_t head = 0;
     bool known = status_page(&page, document) > 0;
     status_links(document, line_add, &lines);
-    /* The verdict follows the first empty line; the open matters come before it. */
+    /* Find the status page's overall verdict: it follows the first empty line, after the open matters. */
     while (head + 2 < page.size && memcmp(page.data + head, "\n\n", 2) != 0) head++;
     head += 2;
     buf_put_raw(out, page.data, head);
@@ -105,7 +105,8 @@ void status_links_page(struct buf *out, struct bytes document) {
     if (known)
         head += strlen(wrong);
     else if (waits || lines.size > 0)
-        head += strlen(well) - (lines.size > 0); /* the empty line stays */
+        /* skip the "all is well" text, but keep the empty line after it if there are problems to list */
+        head += strlen(well) - (lines.size > 0);
     buf_put_raw(out, page.data + head, page.size - head);
     buf_free(&page);
     buf_free(&lines);

@@ -1,4 +1,5 @@
-/* comity join: a partner's code instead of its card: both sides exchange their cards, see them, and pin each other. */
+/* comity join: uses a partner's invitation code instead of its card file: both sides exchange their cards, review them, and pin
+   each other. */
 #include "node/base/clock.h"
 #include "node/base/log.h"
 #include "node/cmd/cli/client.h"
@@ -28,14 +29,14 @@ struct other {
 
 struct join {
     struct other *others;
-    uint32_t other_count, more; /* more: the number that the host offers */
+    uint32_t other_count, more; /* other_count: introduced agencies that we took. more: how many the inviting node offers. */
     const struct invocation *invocation;
     struct guest_link line;
     struct card_file own, host;
     char name[TRUST_NAME_BYTES_MAX + 1];
     bool running;
     bool confirmed;                   /* the other side has acknowledged that it is pinned here */
-    struct trust_admission admission; /* of the agency that invites */
+    struct trust_admission admission; /* the check whether the inviting agency may be pinned */
 };
 
 /* --- the code --- */
@@ -206,7 +207,7 @@ static enum outcome pin(struct join *join) {
     if (outcome != OUTCOME_SUCCESS) return outcome;
     outcome = others_pin(join);
     if (outcome != OUTCOME_SUCCESS) return outcome;
-    /* Even without an answer both sides are pinned; the code just stays open there until it expires. */
+    /* Both sides are pinned even if this message gets no answer; the invitation code then just stays valid until it expires. */
     join->confirmed = guest_link_send(&join->line, &(struct invitation_message){.kind = INVITATION_PINNED}) == OK &&
                       guest_link_receive(&join->line, &message, LAST_WORD_MS) == OK;
     return OUTCOME_SUCCESS;

@@ -10,8 +10,9 @@
 #define ADDRESSES_MAX 8
 #define CONNECT_MS    10000
 #define REACH_MS      1500
-#define TRIES_MAX     6 /* the first connection only tells the node where a guest calls from: node/net/net_invite.c */
-#define TRY_PAUSE_MS  250
+/* connection attempts; the first always fails, and only shows the inviting node our address (node/net/net_invite.c) */
+#define TRIES_MAX    6
+#define TRY_PAUSE_MS 250
 
 void guest_link_start(struct guest_link *line, const struct invitation_code *code, const struct invitation_keys *keys) {
     *line = (struct guest_link){.code = code, .keys = keys, .socket.fd = -1, .monitor.fd = -1};
@@ -124,7 +125,7 @@ enum err guest_link_open(struct guest_link *line) {
     return ERR_NOT_FOUND;
 }
 
-/* --- talking --- */
+/* --- sending and receiving --- */
 
 enum err guest_link_send(struct guest_link *line, struct invitation_message *message) {
     struct buf body = {0};

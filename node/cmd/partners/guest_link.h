@@ -17,12 +17,12 @@ struct guest_link {
 void guest_link_start(struct guest_link *line, const struct invitation_code *code, const struct invitation_keys *keys);
 void guest_link_end(struct guest_link *line);
 
-/* ERR_NOT_FOUND: the name or address does not answer; ERR_KEY: a node answers, and does not know the code. `problem` says what to
-   do. */
+/* Connects to the inviting node. ERR_NOT_FOUND: the name or address does not answer; ERR_KEY: a node answers, but does not know the
+   invitation code. `problem` then says what to do. */
 enum err guest_link_open(struct guest_link *line) MUST_USE;
 /* ERR_CLOSED: the connection broke. */
 enum err guest_link_send(struct guest_link *line, struct invitation_message *message) MUST_USE;
-/* ERR_TIMEOUT, ERR_CLOSED, and what invitation_read returns. */
+/* Receives the next message. Fails with ERR_TIMEOUT, ERR_CLOSED, or an error of invitation_read. */
 enum err guest_link_receive(struct guest_link *line, struct invitation_message *out, unsigned timeout_ms) MUST_USE;
 
 #endif

@@ -9,7 +9,7 @@
 #include <stdio.h>
 #include <unistd.h>
 
-#define QR_MARGIN 2 /* light modules around it, of the four that the standard wants: the terminal adds its own */
+#define QR_MARGIN 2 /* light border around the QR code, in modules; the standard wants four, but the terminal adds its own margin */
 
 enum outcome newcomer_confirm(const struct invocation *invocation, const struct card *card, const char *name) {
     struct buf text = {0};
@@ -30,7 +30,7 @@ void newcomer_removed_note(const struct invocation *invocation, const char *name
     command_fail(invocation, OUTCOME_SUCCESS, "note: %s was pinned here before, and was removed", name);
 }
 
-/* Two modules in a character; dark ones are those that stay empty, for most terminals are dark. */
+/* Each character shows two modules of the QR code. Dark modules are left blank, because most terminals have a dark background. */
 void newcomer_qr(const char *text) {
     static const char *const blocks[] = {"\u2588", "\u2584", "\u2580", " "};
     QRcode *code = isatty(STDOUT_FILENO) ? QRcode_encodeString8bit(text, 0, QR_ECLEVEL_L) : NULL;

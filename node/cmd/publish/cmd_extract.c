@@ -29,7 +29,7 @@ struct row {
     enum observable_kind kind;
     bool defanged;
     enum extract_aside aside;
-    size_t value, value_size, sentence, sentence_size; /* in `texts` */
+    size_t value, value_size, sentence, sentence_size; /* offsets and sizes in `texts` of the value and of the sentence around it */
 };
 
 struct extraction {

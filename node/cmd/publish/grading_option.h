@@ -1,5 +1,4 @@
-/* grading_option: how good a source and its information are, as the command line says it: "B2", "europol-4x4:A1",
-   "uk-3x5x2:1AP". */
+/* grading_option: parses the rating of a source and its information on the command line: "B2", "europol-4x4:A1", "uk-3x5x2:1AP". */
 #ifndef NODE_GRADING_OPTION_H
 #define NODE_GRADING_OPTION_H
 

@@ -5,7 +5,7 @@
 #include "node/cmd/cli/command.h"
 #include "node/formats/intake.h"
 
-/* INTAKE_AUTO if the option was not given. */
+/* Parses the option --format; *out is INTAKE_AUTO if it was not given. */
 enum outcome input_format(const struct invocation *invocation, enum intake_format *out) MUST_USE;
 
 /* Appends a hint for an input without any valid value: prose may have been mistaken for a list or a table. */

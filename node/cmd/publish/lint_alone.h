@@ -8,7 +8,7 @@
 /* True if no recipients were given and the input is one file. */
 bool lint_alone_asked(const struct invocation *invocation);
 
-/* Refused when a line, an object or a value cannot be read. */
+/* Reports how the file is read, without a node. Returns OUTCOME_REFUSED if a line, an object or a value cannot be read. */
 enum outcome lint_alone(const struct invocation *invocation) MUST_USE;
 
 #endif

@@ -94,7 +94,8 @@ static void decide(const struct linting *linting, const struct item *item, struc
         struct policy_reader reader = {
             .exit = POLICY_PUBLISH, .name = name, .recipients = linting->name_count, .named = !linting->to_all};
         reader.agency = policy_settings_agency(&linting->settings, name);
-        reader.strength = reader.strength_there = STRENGTH_ALL; /* which keys partners have is known to the node alone */
+        /* only a running node knows which keys (ML-KEM, pre-shared) partners have, so assume all of them */
+        reader.strength = reader.strength_there = STRENGTH_ALL;
         policy_decide(verdict, &object, &reader, &context);
         if (!verdict->allow) return;
     }

@@ -7,7 +7,7 @@
 #include "gossip/records/marks.h"
 #include "node/cmd/publish/audience.h"
 
-/* Exit 3 when anything would be refused. */
+/* Checks the input against a policy file. The exit code is 3 if anything would be refused. */
 enum outcome lint_policy(const struct invocation *invocation, const struct audience_request *request,
                          const struct marks *marks) MUST_USE;
 

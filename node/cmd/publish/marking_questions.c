@@ -171,7 +171,7 @@ enum outcome marking_questions_ask(const struct marking_questions *questions, co
     return outcome;
 }
 
-/* --- kept and given --- */
+/* --- definitions of markings from --marking and markings.yaml --- */
 
 static enum outcome file_read(const struct invocation *invocation, struct buf *yaml, struct answers *out) {
     char message[ANSWERS_ERROR_BYTES] = "";
@@ -222,7 +222,7 @@ enum outcome marking_answers_keep(const struct invocation *invocation, struct by
     return outcome;
 }
 
-/* --- the talk --- */
+/* --- asking the user during a publication --- */
 
 enum outcome marking_talk_open(struct marking_talk *talk, const struct invocation *invocation) {
     *talk = (struct marking_talk){0};
@@ -282,7 +282,7 @@ enum outcome marking_talk_ask(struct marking_talk *talk, const struct invocation
     size_t answered = 0;
     *again = false;
     if (talk->questions.count == 0) return OUTCOME_SUCCESS;
-    /* The answers that were fresh in the first pass have had their objects published. */
+    /* The objects that use the definitions typed earlier have been published, so those no longer count as new. */
     for (size_t i = 0; i < talk->answers.count; i++) talk->answers.list[i].fresh = false;
     enum outcome outcome = marking_questions_ask(&talk->questions, invocation, &talk->answers, &answered);
     marking_questions_free(&talk->questions);

@@ -12,7 +12,7 @@
 #define MARKING_QUESTIONS_MAX 1000 /* the most distinct markings that are reported */
 #define MARKING_SOURCES_MAX   16   /* the most sources recorded for one marking */
 
-/* Rows for the table of options of a command that takes such answers. */
+/* The command line options with which the user says what an unknown marking means, as rows for a command's table of options. */
 #define ANSWER_OPTIONS                                                                                                             \
     {"marking", "NAME=MEANING", "the meaning of an unknown marking: TLP:AMBER, AUTHORITY:LEVEL, none; may be repeated"},           \
         {"remember", NULL, "save the --marking answers for the creator of these objects, in DIR/markings.yaml"}, {                 \
@@ -28,11 +28,12 @@ struct marking_question {
     uint64_t objects;
 };
 
-/* Zero-initialise it; release it with marking_questions_free. */
+/* The unknown markings found in an input, to ask the user about. Zero-initialise; release with marking_questions_free. */
 struct marking_questions {
     struct marking_question *list;
     size_t count, capacity;
-    uint64_t left_out; /* markings of objects beyond MARKING_QUESTIONS_MAX */
+    /* occurrences of markings that are not listed because there are more than MARKING_QUESTIONS_MAX distinct ones */
+    uint64_t left_out;
     struct arena texts;
 };
 
@@ -46,17 +47,18 @@ void marking_questions_add(struct marking_questions *questions, const struct int
 void marking_questions_text(const struct marking_questions *questions, struct buf *out);
 void marking_questions_json(const struct marking_questions *questions, struct json_out *json);
 
-/* Asks at the terminal, and adds the answers, marked as fresh. *answered: their number. */
+/* Asks at the terminal what each unknown marking means, and adds the answers with their flag `fresh` (just typed) set. *answered:
+   their number. */
 enum outcome marking_questions_ask(const struct marking_questions *questions, const struct invocation *invocation,
                                    struct answers *answers, size_t *answered) MUST_USE;
 
-/* Loads the answers of --marking, then those of DIR/markings.yaml. Release `out` even after a failure. */
+/* Loads the operator's definitions of markings from --marking, then from DIR/markings.yaml. Release `out` even after a failure. */
 enum outcome marking_answers(const struct invocation *invocation, struct answers *out) MUST_USE;
 
-/* Saves an answer in DIR/markings.yaml, unless it is there already. */
+/* Saves the definition of a marking in DIR/markings.yaml, unless it is there already. */
 enum outcome marking_answers_keep(const struct invocation *invocation, struct bytes source, const struct answer *answer) MUST_USE;
 
-/* --- a publication's talk with its user about markings --- */
+/* --- asking the user about unknown markings during a publication --- */
 
 #define MARKING_TALK_USES_MAX 64
 
@@ -64,35 +66,38 @@ struct marking_talk {
     struct answers answers;
     struct marking_questions questions;
     struct buf
-        used;   /* the answers used for the next object, one per line as the ledger records them: "House: yellow = TLP:AMBER" */
-    bool fresh; /* one of the used answers is fresh */
-    bool again; /* second pass: only objects that use a fresh answer are published */
+        /* the definitions of markings applied to the next object, one per line as the ledger records them: "House: yellow =
+           TLP:AMBER" */
+        used;
+    bool fresh; /* the next object uses a definition of a marking that the user has just typed */
+    bool again; /* second pass over the input: publish only objects whose markings the user has just defined */
     struct marking_use {
-        size_t answer; /* index in the list of answers */
+        size_t answer; /* index of the marking's definition in `answers` */
         struct bytes source;
-    } uses[MARKING_TALK_USES_MAX]; /* the uses of fresh answers, each listed once */
+    } uses[MARKING_TALK_USES_MAX]; /* where the definitions that the user has just typed were used, without duplicates */
     size_t use_count;
-    uint64_t objects, others; /* objects refused for unknown markings, and for other reasons */
+    uint64_t objects, others; /* numbers of objects refused for unknown markings, and for other reasons */
     struct arena texts;
 };
 
 enum outcome marking_talk_open(struct marking_talk *talk, const struct invocation *invocation) MUST_USE;
 void marking_talk_close(struct marking_talk *talk);
 
-/* Callback from the intake: an answer is used for the next object. */
+/* Callback from the file parser: notes that the operator's definition of a marking applies to the next object. */
 void marking_talk_answered(struct marking_talk *talk, const struct answer *answer, struct bytes source);
-/* Call for each object; true if it is to be published in this pass. Its answers stay in `used` until marking_talk_next. */
+/* Call for each object; true if it is to be published in this pass over the input. The definitions of its markings stay in `used`
+   until marking_talk_next. */
 bool marking_talk_takes(const struct marking_talk *talk);
 void marking_talk_next(struct marking_talk *talk);
 
 /* The creator of objects that do not name one: --made-by, or the file's name. */
 struct bytes marking_talk_source(const struct invocation *invocation, const char *path);
 
-/* With --remember, saves the answers that were used. */
+/* With --remember, saves the definitions of markings that were used in DIR/markings.yaml. */
 enum outcome marking_talk_remember(const struct marking_talk *talk, const struct invocation *invocation) MUST_USE;
 /* True if there is a terminal on which to ask about this input. */
 bool marking_talk_asks(const struct invocation *invocation, const char *path);
-/* Asks the open questions. *again: the answers make a second pass over the input worthwhile. */
+/* Asks the user what the unknown markings mean. Sets *again if the answers make a second pass over the input worthwhile. */
 enum outcome marking_talk_ask(struct marking_talk *talk, const struct invocation *invocation, bool *again) MUST_USE;
 
 #endif

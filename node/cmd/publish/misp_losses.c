@@ -63,7 +63,7 @@ static size_t missing_count(const struct misp_remembered *before, const struct m
     return count;
 }
 
-/* Attributes that are missing now stay remembered. */
+/* Adds the attributes of the event's last publication to `now`, so that those missing from it stay on record. */
 static bool merge(struct misp_remembered *now, const struct misp_remembered *before) {
     uint8_t(*all)[UUID_BYTES] = realloc(now->attributes, (now->count + before->count + 1) * UUID_BYTES);
     size_t count = now->count;
@@ -94,7 +94,8 @@ enum err misp_losses_event(struct misp_losses *losses, const struct misp_event *
     } else if (missing > 0 && doubtful(losses, before->count, now.count)) {
         keep(losses, now.uuid, missing);
         now.timestamp = before->timestamp;
-        missing = 0; /* the loss is found again when the operator confirms it, or in the event's next version */
+        /* recall nothing now; the missing attributes are found again when the operator confirms, or in the event's next version */
+        missing = 0;
         err = merge(&now, before) ? OK : ERR_MEMORY;
     }
     for (size_t i = 0; err == OK && missing > 0 && i < before->count; i++)

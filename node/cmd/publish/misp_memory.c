@@ -67,7 +67,7 @@ static bool number_next(struct bytes *line, int base, uint64_t *out) {
     return *end == 0;
 }
 
-/* "UUID TIMESTAMP SOURCE ATTRIBUTE...": the source in hexadecimal digits. */
+/* Parses the line "UUID TIMESTAMP SOURCE ATTRIBUTE...", in which SOURCE is hexadecimal. */
 static void line_read(struct shard *shard, struct bytes line) {
     struct misp_remembered event = {0};
     struct bytes word;
@@ -125,7 +125,7 @@ static enum err shard_write(const struct misp_memory *memory, size_t at) {
     return err;
 }
 
-/* --- all of them --- */
+/* --- the whole folder --- */
 
 static struct misp_remembered *find(struct misp_memory *memory, const uint8_t uuid[static UUID_BYTES]) {
     struct shard *shard = shard_of(memory, uuid[0]);

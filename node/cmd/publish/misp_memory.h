@@ -9,9 +9,9 @@
 
 struct misp_remembered {
     uint8_t uuid[UUID_BYTES];
-    uint64_t timestamp;                /* seconds; 0: it had none */
-    uint64_t source;                   /* the feed that it came from; 0: it was published individually */
-    uint8_t (*attributes)[UUID_BYTES]; /* owned; sorted */
+    uint64_t timestamp;                /* the event's timestamp in seconds; 0: it had none */
+    uint64_t source;                   /* the feed that the event came from; 0: it was published individually */
+    uint8_t (*attributes)[UUID_BYTES]; /* the UUIDs of the event's attributes, sorted; this struct owns the array */
     size_t count;
 };
 
@@ -20,9 +20,9 @@ struct misp_memory;
 struct misp_memory *misp_memory_new(const char *dir); /* `dir`: the node's directory; null if out of memory */
 void misp_memory_free(struct misp_memory *memory);
 
-/* Null: it was not published before. Valid until the next call. */
+/* Returns an event's state at its last publication, valid until the next call; null if it was never published. */
 const struct misp_remembered *misp_memory_find(struct misp_memory *memory, const uint8_t uuid[static UUID_BYTES]);
-/* Replaces the stored state of the event; the attributes are copied. ERR_MEMORY. */
+/* Replaces the stored state of the event; the attributes are copied. Fails only with ERR_MEMORY. */
 enum err misp_memory_put(struct misp_memory *memory, const struct misp_remembered *event) MUST_USE;
 void misp_memory_forget(struct misp_memory *memory, const uint8_t uuid[static UUID_BYTES]);
 
@@ -30,7 +30,7 @@ void misp_memory_forget(struct misp_memory *memory, const uint8_t uuid[static UU
 typedef void misp_memory_visit(void *context, const struct misp_remembered *event);
 void misp_memory_each(struct misp_memory *memory, uint64_t source, misp_memory_visit *visit, void *context);
 
-/* Writes what changed. Errors as of dir_write. */
+/* Writes the changed files to disk. Returns the errors of dir_write. */
 enum err misp_memory_save(struct misp_memory *memory) MUST_USE;
 
 #endif

@@ -14,7 +14,7 @@ struct hit {
 
 struct neverblock_warning {
     struct lists *lists;
-    struct hit hits[LISTS_MAX]; /* indexed by list */
+    struct hit hits[LISTS_MAX]; /* the matches on each never-block list, by the list's index */
 };
 
 struct neverblock_warning *neverblock_warning_new(const char *dir) {

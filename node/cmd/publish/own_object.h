@@ -15,7 +15,7 @@ void own_object_begin(struct json_out *json, const char *type, const char *uuid,
 /* Writes a property, unless its value is empty or 0. */
 void own_object_text(struct json_out *json, const char *key, const char *value);
 void own_object_time(struct json_out *json, const char *key, uint64_t ms);
-/* Publishes and frees the object. Prints its id after the given words, unless those are null. */
+/* Publishes and frees the object. Unless `said` is null, prints that text followed by the object's id. */
 enum outcome own_object_publish(const struct invocation *invocation, struct publish_task task, struct buf *object, const char *said,
                                 const char *uuid) MUST_USE;
 #endif

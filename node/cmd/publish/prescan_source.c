@@ -7,10 +7,10 @@
 
 #define WINDOW_BYTES (512 * 1024)
 
-/* A range of the input. It covers the matches that begin in it. */
+/* The byte range of the input that one thread scans. It reports the matches that begin in that range. */
 struct part {
     const struct source *source;
-    uint64_t from, end; /* end UINT64_MAX: to the end of the input */
+    uint64_t from, end; /* offsets in the input; an `end` of UINT64_MAX means to its end */
     struct prescan prescan;
     enum err err;
     int error; /* errno of this thread */

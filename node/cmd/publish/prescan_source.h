@@ -6,9 +6,9 @@
 #include "node/cmd/publish/source.h"
 #include "node/formats/stix/prescan.h"
 
-#define PRESCAN_HALVED_MIN (4 * 1024 * 1024) /* inputs of this size or more are halved */
+#define PRESCAN_HALVED_MIN (4 * 1024 * 1024) /* inputs of this size or more are scanned as two halves in parallel */
 
-/* Adds the findings to *prescan. ERR_IO, with errno set; ERR_MEMORY. */
+/* Scans the whole input and adds the findings to *prescan. Fails with ERR_IO, which sets errno, or ERR_MEMORY. */
 enum err prescan_source(struct prescan *prescan, const struct source *source, uint64_t halved_min) MUST_USE;
 
 #endif

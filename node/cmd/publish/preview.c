@@ -34,6 +34,6 @@ enum outcome preview(struct derived *derived, const struct invocation *invocatio
             path, STRICTEST_MAX);
     if (err == ERR_IO) return command_fail(invocation, OUTCOME_INTERNAL, "reading %s: %s", path, strerror(error));
     if (err == ERR_MEMORY) return command_fail(invocation, OUTCOME_INTERNAL, "%s", err_text(err));
-    err = source_again(source); /* bad input is reported when it is published */
+    err = source_again(source); /* ignore parse errors here: the publishing pass reports them */
     return err == OK ? OUTCOME_SUCCESS : command_fail(invocation, OUTCOME_INTERNAL, "reading %s again: %s", path, err_text(err));
 }

@@ -7,8 +7,8 @@
 #include "node/cmd/publish/source.h"
 #include "node/formats/derived.h"
 
-/* Leaves the source at its start. `path`: the name for messages. On failure the reason has been printed, and nothing was
-   published. */
+/* Reads the input once to find objects that mention more strictly labelled ones, then rewinds it. `path`: the name for messages. On
+   failure the reason has been printed, and nothing was published. */
 enum outcome preview(struct derived *derived, const struct invocation *invocation, const struct intake_options *options,
                      struct source *source, const char *path) MUST_USE;
 

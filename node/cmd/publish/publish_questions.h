@@ -8,7 +8,7 @@
 /* Asks for the publisher's own source of values that are stored here under a stricter label. False: none was given. */
 bool publish_source_asked(const struct invocation *invocation, const struct publish_task *task,
                           char out[static AUDIENCE_SOURCE_BYTES + 1]);
-/* Asks whether to recall what MISP events have lost, although little of them is left. */
+/* Asks whether to recall the attributes that vanished from MISP events, although so many did that the export may be broken. */
 bool publish_missing_asked(const struct invocation *invocation, const struct publish_task *task);
 
 /* Asks about each unknown marking at a terminal, then reads the input again for the objects that the answers allow. `outcome`: that

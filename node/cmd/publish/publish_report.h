@@ -16,36 +16,41 @@
 /* One publication from its file to its report. */
 struct work {
     const struct invocation *invocation;
-    struct neverblock_warning *neverblock_warning; /* null: no warnings */
-    const char *path;                              /* "standard input" for - */
+    /* collects values that are on a never-block list, to warn about them; null: no warnings */
+    struct neverblock_warning *neverblock_warning;
+    const char *path; /* the input's name for messages; "standard input" for "-" */
     struct publication *publication;
     struct publication_counts counts;
-    struct derived derived; /* the label check on the current input as a whole */
-    uint64_t sourceless;    /* objects refused because no own source was named */
+    struct derived derived; /* finds objects in the input that mention other objects with a stricter label */
+    /* number of objects refused because the node holds their values under a stricter label and the user named no source of their
+       own */
+    uint64_t sourceless;
     bool lint;
-    struct buf refusals; /* JSON: comma-separated objects; text: the line under construction */
+    /* the refused objects: with --json as comma-separated JSON objects, otherwise the line under construction */
+    struct buf refusals;
     uint64_t refused_here, listed, left_out;
-    uint64_t bytes_read, bytes_all; /* all: 0 when unknown */
+    uint64_t bytes_read, bytes_all; /* progress through the input; bytes_all is 0 if its size is unknown */
     struct progress progress;
     bool complete; /* the input was read to its end without error */
     struct misp_side misp;
-    struct misp_losses losses; /* its `memory` is null if nothing is published */
+    struct misp_losses losses; /* finds attributes that vanished from MISP events; its `memory` is null if nothing is published */
     struct {
-        struct stixcheck *check;                                  /* null: none was needed yet */
-        uint64_t invalid;                                         /* invalid objects that were published unchanged */
-        char example[ITEM_ID_BYTES_MAX + STIXCHECK_REASON_BYTES]; /* an example of them, with the reason */
+        struct stixcheck *check;                                  /* the STIX validator; null until it is first needed */
+        uint64_t invalid;                                         /* number of invalid STIX objects that were published unchanged */
+        char example[ITEM_ID_BYTES_MAX + STIXCHECK_REASON_BYTES]; /* the id of one invalid object, and what is wrong with it */
     } sound;
-    struct misp_folder *folder; /* the feed's folder; null for a single file */
+    struct misp_folder *folder; /* the folder of a MISP feed; null if the input is a single file */
     struct intake_options options;
     struct column_choices columns; /* the operator's choices for a table's columns */
     struct buf layout;             /* how the columns are read, for lint */
     enum intake_format format;     /* the input's format */
     struct still_recalled recalled;
     const struct publish_task *task;
-    struct publish_ids *ids; /* null if the ids were not requested */
+    struct publish_ids *ids; /* collects the ids of the published objects; null if they were not requested */
 };
 
-/* `audience`: the result of audience_open. `committed`: all accepted objects are on disk. */
+/* Prints the publication's report as JSON. `audience`: the recipients, from audience_open. `committed`: all accepted objects are on
+   disk. */
 void publish_report_json(const struct work *work, struct bytes audience, bool committed);
 void publish_report_progress(struct work *work); /* call while reading; prints at intervals */
 /* callback of intake_options, with which lint shows how a table is read */

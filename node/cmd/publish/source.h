@@ -1,5 +1,5 @@
-/* source: an input that can be read twice: a file, bytes in memory, or the text of a pipe or of a packed file (textfile.h), which
-   is kept beside it in a temporary file without a name, sealed under a key that only this process has. */
+/* source: an input that can be read twice: a file, bytes in memory, or the text of a pipe or of a compressed file (textfile.h),
+   which is kept beside it in a temporary file without a name, sealed under a key that only this process has. */
 #ifndef NODE_SOURCE_H
 #define NODE_SOURCE_H
 
@@ -8,13 +8,13 @@
 #include <sys/types.h>
 
 struct source {
-    int fd;            /* borrowed, or the temporary file; -1: the input is `data` */
-    struct bytes data; /* borrowed */
-    bool sealed;       /* fd is the temporary file */
+    int fd;            /* the caller's descriptor, or our temporary file; -1: the input is `data` */
+    struct bytes data; /* the input, if it is in memory; the caller owns it */
+    bool sealed;       /* `fd` is our encrypted temporary copy of the input */
     off_t first;       /* the file's offset when it was opened as a source */
     uint64_t at;       /* bytes read so far */
     uint8_t key[32], nonce[24];
-    char reason[DOCUMENT_FILE_REASON_BYTES]; /* why it could not be opened */
+    char reason[DOCUMENT_FILE_REASON_BYTES]; /* why the input could not be opened */
 };
 
 #define SOURCE_UNPACKED_MAX (4ull << 30) /* the most bytes that gzip input may expand to */

@@ -12,11 +12,11 @@
 #define STILL_RECALLED_OPTION                                                                                                      \
     { "again", "ID[,ID...]", "publish this object although it was recalled; may be repeated" }
 
-/* Zero-initialise. */
+/* The previously recalled objects that a publication meets. Zero-initialise. */
 struct still_recalled {
-    struct buf again; /* ids, each with a 2-byte length prefix */
+    struct buf again; /* the ids given to --again, each with a 2-byte length prefix */
     uint64_t count;
-    struct buf ids; /* ids of the skipped objects, in the same format */
+    struct buf ids; /* ids of the objects skipped because they were recalled, each with a 2-byte length prefix */
     uint64_t named;
 };
 

@@ -6,7 +6,7 @@
 #include "node/formats/json/json_out.h"
 #include "node/formats/table/table.h"
 
-/* Rows of a command's table of options. */
+/* The options that describe a CSV table's columns, as rows for a command's table of options. */
 #define TABLE_OPTIONS                                                                                                              \
     {"column", "NAME=KIND",                                                                                                        \
      "how to read a column of a table, by its name or number: as url, sha256, type, description, none ..."},                       \
@@ -14,10 +14,11 @@
         "dates", "ORDER", "day-first or month-first: what 01/02/2031 means in a table"                                             \
     }
 
-/* The views in `out` live as long as the invocation. */
+/* Parses the options that describe columns. `out` points into the invocation's arguments. */
 enum outcome table_options(const struct invocation *invocation, struct column_choices *out) MUST_USE;
 
-/* How each column is read, and why: lines for people; "columns": [{"column", "name", "read_as", "by", "cells", "fitting"}...]. */
+/* Reports how each column is read, and why: as lines for people, or as JSON: "columns": [{"column", "name", "read_as", "by",
+   "cells", "fitting"}...]. */
 void table_options_text(struct buf *out, const struct table *table);
 void table_options_json(struct json_out *json, const struct table *table);
 

@@ -8,7 +8,7 @@
 
 struct listing {
     struct buf *out;
-    struct bytes name; /* only this one; empty: all */
+    struct bytes name; /* show only the agency with this name; empty: all */
     size_t found;
 };
 

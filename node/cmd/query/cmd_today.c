@@ -19,7 +19,8 @@ static void source_words(void *context, struct bytes row) {
     buf_put_format(out, "\t%" PRIu64 "\t%" PRIu64 " before\n", now, before);
 }
 
-/* "portal.example	police.example	on the list our-services, seen here on 3 December, once" */
+/* Formats a reported value that concerns this agency: "portal.example police.example on the list our-services, seen here on 3
+   December, once". */
 static void concern_words(void *context, struct bytes row) {
     struct buf *out = context;
     char value[600], agency[160], list[160];

@@ -16,7 +16,7 @@ static const char *const asserting[] = {"malware", "campaign",       "intrusion-
 
 struct related_held {
     bool known;
-    struct bytes ends; /* for each: u8 kind (0: an object), u16 length, value or id */
+    struct bytes ends; /* the object's neighbours in the graph, each as u8 kind (0: an object), u16 length, value or id */
     double hosted;
 };
 
@@ -99,7 +99,7 @@ static void on_reference(void *context, struct bytes id, enum reference_kind kin
     end_put(context, 0, id);
 }
 
-/* "malware Emotet (cert.example)" */
+/* Appends an object's display name, such as "malware Emotet (cert.example)". */
 static void label_put(struct related_look *look, struct buf *out, const struct answer *answer) {
     struct jsonwalk_fault fault;
     uint32_t root;
@@ -146,7 +146,7 @@ static uint32_t object_take(struct related_look *look, const struct answer *answ
     return node;
 }
 
-/* --- questions --- */
+/* --- requests to the node --- */
 
 struct asking {
     struct related_look *look;

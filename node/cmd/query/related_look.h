@@ -12,7 +12,7 @@ struct related_look {
     struct jsontree tree;
     struct related related;
     struct arena arena;
-    struct related_held *held; /* one for each graph node that is an object */
+    struct related_held *held; /* cached data for each graph node that is an object */
     size_t held_count;
     uint32_t *ends; /* neighbours of the node being looked up */
     size_t end_count, end_capacity;
@@ -23,7 +23,7 @@ struct related_look {
 enum outcome related_look_open(struct related_look *look, const struct invocation *invocation) MUST_USE;
 void related_look_close(struct related_look *look);
 
-/* The node that the user's text stands for: a value, or an object's id; 0: it is neither. */
+/* Returns the graph node for the user's text, which is a value or an object's id; 0 if it is neither. */
 uint32_t related_look_node(struct related_look *look, struct bytes text);
 /* Fetches all neighbours of this graph node, and links them to it. */
 enum outcome related_look_at(struct related_look *look, uint32_t node) MUST_USE;

@@ -5,10 +5,10 @@
 #define COLUMN     280
 #define ROW        26
 #define MARGIN     20
-#define TEXT_BYTES 44 /* the most shown of a label */
+#define TEXT_BYTES 44 /* the most bytes of a node's caption that are drawn */
 
 struct place {
-    unsigned column, row; /* row: from 1; 0: not drawn */
+    unsigned column, row; /* position in the drawing; rows count from 1, and row 0 means that the node is not drawn */
 };
 
 /* Escapes untrusted text for XML: special characters become references, and control characters, which XML forbids, become

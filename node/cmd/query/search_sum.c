@@ -54,7 +54,8 @@ void search_sum_add(struct search_sum *sum, const struct answer *answer) {
     uint64_t said_ms = answer->item.modified_ms ? answer->item.modified_ms : answer->arrived_ms;
     enum blockable_answer blocks = answer->blockable.answer;
     bool over;
-    if (!answer_score_add(&sum->of, answer, &over)) return; /* answer_block reports the object's defect */
+    /* the object's text is not JSON; answer_block reports that when it prints the object */
+    if (!answer_score_add(&sum->of, answer, &over)) return;
     if (answer->trust < 100) doubt_add(sum, answer);
     if (answer->sightings.counts[SIGHTING_SEEN] > sum->seen_times) sum->seen_times = answer->sightings.counts[SIGHTING_SEEN];
     sum->asked = sum->asked || (blocks == BLOCKABLE_VALUES && !over);

@@ -12,11 +12,12 @@ struct search_sum {
     uint64_t first_ms, last_ms, seen_times;
     enum tlp tlp;
     bool asked;                        /* some object currently asks to block the value */
-    enum blockable_answer not_blocked; /* otherwise: why the last object does not */
-    struct buf doubts;                 /* a line for each author whose confidence counts less */
+    enum blockable_answer not_blocked; /* if no object asks to block the value: why the last one does not */
+    struct buf doubts;                 /* a line of text for each author whose confidence is scaled down as unreliable */
 };
 
-/* Null without memory. `value` and `terms` (null: the defaults) are borrowed. */
+/* Starts the summary for a value; null if out of memory. `value` and `terms` (the scoring parameters; null: the defaults) are not
+   copied. */
 struct search_sum *search_sum_new(struct observable value, const struct policy_score *terms);
 void search_sum_free(struct search_sum *sum);
 void search_sum_add(struct search_sum *sum, const struct answer *answer);

@@ -9,7 +9,7 @@
 #include "node/formats/json/document_put.h"
 #include "node/formats/json/jsontree.h"
 
-#define SHOWN_MAX 1000 /* with more results, the words are too common */
+#define SHOWN_MAX 1000 /* the most results shown; with more, the search words are too common */
 
 /* The kind that the value looks like. */
 static enum observable_kind kind_of(const char *value) {
@@ -31,7 +31,7 @@ bool search_texts_shown(const struct search_texts *search, uint64_t cursor, size
     return false;
 }
 
-/* Several words that may be a first and a last name. One word in a text is no person. */
+/* True if the search text has several words that may be a first and a last name. A single word is not taken for a person. */
 static bool full_name(const struct person_wanted *wanted) { return wanted->named && wanted->person.count > 1; }
 
 /* Does the object stand for a person or account that has the wanted name? */
@@ -126,7 +126,7 @@ static enum outcome requests_ask(struct search_texts *search) {
     return outcome;
 }
 
-/* --- both --- */
+/* --- searching both objects and requests --- */
 
 static void words_put(struct search_texts *search) {
     const bool below = kind_of(search->value) == OBSERVABLE_DOMAIN && !command_has(search->client->invocation, "below");

@@ -12,17 +12,17 @@ struct search_texts {
     bool read_objects;     /* also scan the texts of objects */
     struct buf shown;      /* cursors of objects that were shown, 8 bytes each: those of the index come first */
     size_t indexed;        /* how many of `shown` came from the index */
-    uint64_t found;        /* objects that only their texts led to */
-    uint64_t persons;      /* those of `found` and `requests` that mention a person of this name */
-    uint64_t requests;     /* requests that mention the value */
-    bool more;             /* there are more than are shown */
+    uint64_t found;        /* number of objects found only by scanning their text */
+    uint64_t persons;      /* how many of the objects and requests found by their text mention a person of this name */
+    uint64_t requests;     /* number of requests for information that mention the value */
+    bool more;             /* there are more results than are shown */
     struct buf out, words; /* words: a line on the data that was not searched */
 };
 
 /* True for a name or other word, for which texts are scanned by default. An address needs no scan: its index is complete. */
 bool search_texts_wanted(const char *value);
 
-/* Prints what it finds. */
+/* Searches the texts of objects, alerts and requests for the value, and prints the results. */
 enum outcome search_texts_run(struct search_texts *search) MUST_USE;
 /* Is the object among the first `count` that were shown? */
 bool search_texts_shown(const struct search_texts *search, uint64_t cursor, size_t count);

@@ -22,7 +22,8 @@ static bool below(struct observable value, struct bytes domain) {
     return memcmp(name.data + front, domain.data, domain.size) == 0 && (front == 0 || name.data[front - 1] == '.');
 }
 
-/* The filter is exact for networks. For a domain it passes every value that has its letters. */
+/* Checks an object that passed the node's filter. That filter is exact for networks, but for a domain it passes every value that
+   contains the name as a substring. */
 static enum err object_check(void *context, const struct answer *answer) {
     const struct looking *looking = context;
     bool inside = looking->outer.kind != OBSERVABLE_DOMAIN;

@@ -20,7 +20,7 @@ static void alert_words(struct buf *out, const struct answer *answer) {
 static void alert_whole(struct buf *out, const struct answer *answer) {
     static const char *const names[] = {"alert_kind", "about", "valid_until", "description"}, *const headings[] = {"kind", "about",
                                                                                                                    "until", "text"};
-    static char safe[4 * ALERT_TEXT_BYTES + 1]; /* large */
+    static char safe[4 * ALERT_TEXT_BYTES + 1]; /* static, because it is too large for the stack */
     struct buf conditions = {0};
     struct object_texts alert = {.names = names, .count = 4};
     answer_conditions(&conditions, answer);

@@ -14,8 +14,8 @@
 #define TASK_TEXT_BYTES_MAX 8192
 
 struct task {
-    const char *text, *agency, *of; /* of: the task that was done */
-    uint64_t due_ms, at_ms;         /* 0: none */
+    const char *text, *agency, *of; /* of: in a report that a task is done, that task's id */
+    uint64_t due_ms, at_ms;         /* the task's deadline, and the common time of action; 0: none */
     char agency_id[2 * AGENCY_ID_BYTES + 1];
     char uuid[UUID_CHARS + 1];
 };

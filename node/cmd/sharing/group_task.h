@@ -6,8 +6,9 @@
 #include "node/cmd/cli/command.h"
 
 enum outcome
-group_task(const struct invocation *invocation) MUST_USE; /* task NAME --text TEXT [--for AGENCY] [--due TIME] | --at TIME */
-enum outcome group_done(const struct invocation *invocation) MUST_USE; /* done NAME TASK-ID */
-enum outcome group_plan(const struct invocation *invocation) MUST_USE; /* plan NAME */
+/* runs `comity group task NAME --text TEXT [--for AGENCY] [--due TIME]`, or with `--at TIME` */
+group_task(const struct invocation *invocation) MUST_USE;
+enum outcome group_done(const struct invocation *invocation) MUST_USE; /* runs `comity group done NAME TASK-ID` */
+enum outcome group_plan(const struct invocation *invocation) MUST_USE; /* runs `comity group plan NAME` */
 
 #endif

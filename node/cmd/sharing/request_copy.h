@@ -1,12 +1,12 @@
 /* request_copy: a copy of a request for information that was sent, for others to read: an object of type x-comity-request, under
-   the same marks. EU Directive 2023/977, article 4(1), wants one for the agency's own contact point. */
+   the same markings. EU Directive 2023/977, article 4(1), wants one for the agency's own contact point. */
 #ifndef NODE_REQUEST_COPY_H
 #define NODE_REQUEST_COPY_H
 
 #include "node/cmd/cli/command.h"
 
-/* Publishes it to the agencies of --copy. `id`: 32 digits of the request, which has already been sent. `personal`: it is about a
-   person. */
+/* Publishes a copy of a request for information, which has already been sent, to the agencies of --copy. `id`: the request's 32
+   hexadecimal digits. `personal`: it is about a person. */
 enum outcome request_copy(const struct invocation *invocation, struct bytes id, bool personal) MUST_USE;
 
 #endif

@@ -10,7 +10,7 @@
 #define SECOND_MS UINT64_C(1000)
 #define DAY_MS    (24 * 3600 * SECOND_MS)
 
-/* --- what is special about single values --- */
+/* --- checks of individual settings --- */
 
 static bool inside(const char *path, const char *folder) {
     size_t size = strlen(folder);

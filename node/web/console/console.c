@@ -109,12 +109,12 @@ bool console_engine_alone(struct console_ask *ask, const struct link_question *q
     return engine_ask(ask, NULL, question, done, out) == OK;
 }
 
-/* --- questions --- */
+/* --- API requests --- */
 
 static const struct {
     const char *name;
     console_answer *answer;
-    bool stranger; /* allowed without a login */
+    bool stranger; /* the request is allowed without a login */
 } questions[] = {
     {"login", console_login, true},      {"welcome", console_welcome, true}, {"passphrase", console_passphrase, true},
     {"logout", console_logout, false},   {"self", console_self, true},       {"today", console_today, false},

@@ -15,7 +15,7 @@
 struct console_file {
     const char *name, *type;
     struct bytes gzipped;
-    char etag[24]; /* with its quotes */
+    char etag[24]; /* the HTTP ETag, including its quotes */
 };
 /* assets.c: finds an embedded file; null if there is none with this name. */
 const struct console_file *console_file_find(const char *name);
@@ -32,7 +32,7 @@ struct console_ask {
     size_t field_count;
     bool logged_in; /* the browser sent a session cookie */
     struct web_proof proof;
-    char cookies[CONSOLE_COOKIES][224]; /* to be set with the answer; "": none */
+    char cookies[CONSOLE_COOKIES][224]; /* cookies to set in the response; "": unused */
     unsigned status;                    /* HTTP error status; 0: success */
 };
 /* Returns a form field; empty if it was not sent. */
@@ -45,8 +45,8 @@ uint64_t console_number(const struct console_ask *ask, const char *name, uint64_
 bool console_takes(const char *url);
 enum MHD_Result console_handle(struct web_request *request);
 
-/* Sends a request to the engine as the session's user; `done` (may be null) receives the body of DONE. If the engine refuses, the
-   response becomes {"error": its code, "text": its message}, and false is returned. */
+/* Sends a request to the engine as the session's user; `done` (may be null) receives the final reply frame's body. If the engine
+   refuses, the response becomes {"error": its code, "text": its message}, and false is returned. */
 bool console_engine(struct console_ask *ask, const struct link_question *question, struct buf *done, struct buf *out);
 /* Like console_engine, for requests that the web process makes on its own behalf. */
 bool console_engine_alone(struct console_ask *ask, const struct link_question *question, struct buf *done, struct buf *out);
@@ -54,11 +54,11 @@ void console_refuse(struct console_ask *ask, struct buf *out, unsigned status, e
 
 /* An API handler. It writes its response to `out`. */
 typedef void console_answer(struct console_ask *ask, struct buf *out);
-console_answer console_login, console_welcome, console_passphrase, console_logout; /* console_login.c */
+console_answer console_login, console_welcome, console_passphrase, console_logout; /* the API handlers in console_login.c */
 
 console_answer console_self, console_today, console_matters, console_readers, console_why, console_work, console_mesh,
-    console_ledger;                            /* console_pages.c */
-console_answer console_search, console_newest; /* console_objects.c */
+    console_ledger;                            /* these API handlers are in console_pages.c */
+console_answer console_search, console_newest; /* the API handlers in console_objects.c */
 
 /* --- console_http.c --- */
 /* Reads a cookie that this agency's console has set. A cookie's name ends with the agency, because browsers share cookies between

@@ -1,5 +1,5 @@
-/* console_login: passphrases. Argon2id is computed here, one at a time: attempts cost this process 64 MiB at most, and those of
-   strangers one of its threads. */
+/* console_login: passphrases. Argon2id is computed here, one at a time: attempts cost this process 64 MiB at most, and those from
+   unknown browsers one of its threads. */
 #include "node/web/console/console.h"
 
 #include "node/access/users.h"
@@ -13,13 +13,15 @@
 /* RFC 9106, 4: the recommended parameters for limited memory. */
 #define ARGON_PASSES       3
 #define ARGON_MEMORY_BYTES (64u * 1024 * 1024)
-#define PASSPHRASE_MIN     12 /* characters */
+#define PASSPHRASE_MIN     12 /* minimum length in characters */
 #define SESSION_SECONDS    (12ull * 3600)
-#define DEVICE_SECONDS     (400ull * 24 * 3600) /* browsers keep no cookie for longer */
+/* lifetime of the cookie that identifies a browser: the longest that browsers allow */
+#define DEVICE_SECONDS (400ull * 24 * 3600)
 
 static struct login_turn argon = LOGIN_TURN_INIT;
 
-/* ERR_BUSY: another one is being computed, and this browser is not known. */
+/* Derives the login key from a passphrase with Argon2id. ERR_BUSY: another key is being derived, and the browser is not `known`, so
+   it may not wait. */
 static enum err key_make(uint8_t out[static USERS_SECRET_BYTES], struct bytes passphrase, struct bytes salt, bool known) {
     if (salt.size != USERS_SALT_BYTES) return ERR_FORMAT;
     if (!login_turn_take(&argon, known)) return ERR_BUSY;
@@ -46,7 +48,8 @@ static bool question(struct console_ask *ask, const uint8_t *link, const uint8_t
     return console_engine_alone(ask, QUESTION_OF(USER, ask_welcome, &by_link), done, out);
 }
 
-/* The salt, and with a link the user's name. `known`: the browser has a valid link, or has logged in to this account before. */
+/* Asks the engine for the user's salt and, when logging in by one-time link, the user's name. Sets *known if the browser has a
+   valid link, or has logged in to this account before. */
 static bool salt_ask(struct console_ask *ask, const uint8_t *link, struct buf *salt, struct buf *name, bool *known,
                      struct buf *out) {
     struct buf done = {0};

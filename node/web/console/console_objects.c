@@ -17,7 +17,7 @@ struct objects {
     struct answer_reader reader;
     struct buf *out;
     uint64_t count;
-    struct answer_score *score; /* null: no score is wanted */
+    struct answer_score *score; /* accumulates the value's score over the objects; null: no score is wanted */
 };
 
 static enum err object_take(void *context, const struct frame *frame) {
@@ -50,7 +50,7 @@ static void objects_free(struct objects *objects) {
     free(objects);
 }
 
-/* --- a value, or an id --- */
+/* --- searching for a value or an id --- */
 
 /* True for an object id: a type, "--" and a UUID. */
 static bool is_id(struct bytes text) {
@@ -59,7 +59,7 @@ static bool is_id(struct bytes text) {
            dashes[25] == '-';
 }
 
-/* False: there is nothing to search for. `list` holds the values. */
+/* Builds the search request from the form, encoding the values into `list`. False: there is nothing to search for. */
 static bool question(struct console_ask *ask, struct buf *list, struct ask_look *look) {
     struct observable candidates[OBSERVABLE_CANDIDATES_MAX] = {{.kind = 0}};
     struct bytes text = console_field(ask, "value");
@@ -72,7 +72,7 @@ static bool question(struct console_ask *ask, struct buf *list, struct ask_look 
     return count > 0;
 }
 
-/* "score": {points, reports...}: its terms, so that it can be recalculated by hand. */
+/* Writes the member "score": {points, reports...} with all terms of the formula, so that it can be recalculated by hand. */
 static void score_put(struct score *score, struct buf *out) {
     static const char *const words[] = {"counts", "copy", "expired", "harmless"};
     struct json_out json = json_out_of(out);
@@ -128,7 +128,7 @@ void console_search(struct console_ask *ask, struct buf *out) {
     objects_free(objects);
 }
 
-/* --- the newest --- */
+/* --- the newest objects --- */
 
 void console_newest(struct console_ask *ask, struct buf *out) {
     uint64_t until_ms = clock_monotonic_ms() + STEPS_MS, limit = console_number(ask, "limit", 50), looked = 0;

@@ -72,13 +72,14 @@ void console_why(struct console_ask *ask, struct buf *out) {
 
 void console_work(struct console_ask *ask, struct buf *out) { document(ask, QUESTION(OFFICE, ask_verb, asked_text("work")), out); }
 
-/* {"peers": nodes and links, "links": why some are missing} */
+/* Responds with {"peers": the nodes and links of the mesh, "links": why some links are missing}. */
 void console_mesh(struct console_ask *ask, struct buf *out) {
     struct buf peers = {0}, links = {0};
     document(ask, QUESTION(PEERS, ask_nothing), &peers);
     if (ask->status == 0) document(ask, QUESTION(LINKS, ask_flag, true), &links);
     if (ask->status != 0) {
-        buf_put(out, links.size > 0 ? bytes_of_buf(&links) : bytes_of_buf(&peers)); /* the refusal and its reason */
+        /* a request failed: respond with the engine's error */
+        buf_put(out, links.size > 0 ? bytes_of_buf(&links) : bytes_of_buf(&peers));
     } else {
         buf_put_text(out, "{\"peers\":");
         buf_put(out, bytes_of_buf(&peers));
