@@ -193,8 +193,7 @@ enum err retro_ask_tell(struct engine *engine, struct client *client, const stru
     size_t found = 0;
     if (value.kind == 0 || value.kind >= OBSERVABLE_KIND_COUNT || value.value.size == 0 || count == 0)
         return server_refuse(client, ERR_FORMAT, "the value is not valid, or it was never seen");
-    /* Do not report values on a never-block list: everybody sees popular names, and the others would reveal whose names they
-       are. */
+    /* Skip values on a never-block list: everybody sees popular names, so reporting them would only reveal whose they are. */
     if (neverblock_judge(engine, value).word == LISTS_FREE) found = store_find_value(engine->store, value, cursors, TELL_MAX);
     for (size_t i = 0; i < found; i++) {
         if (object_view_at(engine, &view, cursors[i]) != OK || !may_tell(engine, &view)) continue;

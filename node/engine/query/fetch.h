@@ -26,7 +26,7 @@ struct fetch_state {
     bool active, test;
     /* the consumer's terms are recorded and its start position is known; nothing is scanned before that */
     bool placed;
-    bool stored, fresh; /* copies of the request's flags of the same names */
+    bool stored, fresh; /* stored: begin at the subscription's stored position; fresh: the consumer has received nothing yet */
     /* hashed identity and terms (labels, groups, filter) of the consumer and of the subscription */
     struct consumer_stand stands[2];
     size_t stand_count;

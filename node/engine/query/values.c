@@ -7,7 +7,7 @@
    the client asks again. The client uses `search` to get the matching objects that it may see. */
 
 #define TURN_ITEMS 4096
-/* a frame is sent once it has this many bytes, which leaves room for the values of one more page */
+/* the collected values are sent once they reach this size, which is well below the size limit of a frame */
 #define FRAME_BYTES (128 * 1024)
 
 static void item_put(struct buf *out, const struct item *item) {

@@ -133,7 +133,7 @@ struct topic_said {
     const uint8_t *to;   /* id of the recipient agency */
     enum tlp tlp;
     const uint8_t *uuid; /* UUID for the item that carries the message; null: a random one */
-    bool over_link;      /* passed on as `over_link` of struct statement (ownlog/statement.h) */
+    bool over_link;      /* send it directly, not through the log, if the recipient supports that */
     /* Set if the message contains free text or refers to an object: the policy then checks it under these marks. Null: no check. */
     struct marks *marks;
     /* The retention limit to use if a clause requires one and the marks have none; 0: the message is refused in that case. */
