@@ -89,10 +89,9 @@ SCHEMA_FOR(ask_agreement_propose);
 enum { VERB_PERMISSION_ASK = 1, VERB_PERMISSION_GRANT, VERB_PERMISSION_DENY, VERB_PERMISSION_LIST, VERB_PERMISSION_WITHDRAW };
 struct ask_permission {
     uint64_t verb;
-    struct bytes object,
-        /* other: in a request to re-share, the object's author (null: any); in an answer, the agency answered (null: the one that
-           asked) */
-        other;
+    /* other: in a request to re-share, the object's author (null: any); in an answer, the agency answered (null: the one that
+       asked) */
+    struct bytes object, other;
     struct schema_list readers; /* the agencies that are to get the object; if empty in an answer: all that the request named */
     struct bytes reason;
     uint64_t until_ms; /* when a granted permission to re-share expires; 0: never */

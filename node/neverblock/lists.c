@@ -246,7 +246,7 @@ const struct lists_about *lists_about(const struct lists *lists, size_t index) {
 
 /* --- comparing two versions of the lists --- */
 
-/* A hash of the entries that match more than single values: networks, name trees and patterns. */
+/* A hash of the entries that forbid blocking more than a single value: networks, name trees and patterns. */
 static uint64_t wide_hash(const struct lists *lists) {
     uint64_t sum = 0;
     for (size_t i = 0; lists && i < lists->trees.count; i++)

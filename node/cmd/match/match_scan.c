@@ -8,7 +8,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#define LOOK_AHEAD_MAX   64          /* the most matches that match_scan_sure_follows looks ahead */
+#define LOOK_AHEAD_MAX   64          /* the most later matches that match_scan_sure_follows examines */
 #define PART_BYTES_LEAST (64 * 1024) /* the least text worth giving to a thread: less is scanned faster than a thread wakes up */
 
 struct worker {

@@ -65,10 +65,9 @@ enum outcome marking_answers_keep(const struct invocation *invocation, struct by
 struct marking_talk {
     struct answers answers;
     struct marking_questions questions;
-    struct buf
-        /* the definitions of markings applied to the next object, one per line as the ledger records them: "House: yellow =
+    /* the definitions of markings applied to the next object, one per line as the ledger records them: "House: yellow =
            TLP:AMBER" */
-        used;
+    struct buf used;
     bool fresh; /* the next object uses a definition of a marking that the user has just typed */
     bool again; /* second pass over the input: publish only objects whose markings the user has just defined */
     struct marking_use {
