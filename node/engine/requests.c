@@ -2,7 +2,7 @@
 #include "node/engine/requests.h"
 
 #include "node/control/fetch_wire.h"
-#include "node/control/requests.h" /* the bodies; below, the rows */
+#include "node/control/requests.h" /* first inclusion: declares the request bodies; the second one, below, builds the table */
 #include "node/engine/runtime/request_answers.h"
 
 #define SHOWS   REQUEST_SHOWS

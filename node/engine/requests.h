@@ -4,6 +4,6 @@
 
 #include "node/engine/runtime/request.h"
 
-extern const struct request requests[]; /* ended by a row of type 0 */
+extern const struct request requests[]; /* all control socket requests; a row of type 0 ends the table */
 
 #endif

@@ -52,7 +52,7 @@ struct ledger_basis {
                 /* the operator's decisions on what unknown markings mean, without duplicates; not saved in the store */
                 [LEDGER_ANSWER_BYTES];
 };
-/* --- ledger_basis.c --- */
+/* --- ledger_basis.c: collecting why a block's items may be disclosed --- */
 /* Adds an item's label and markings, and the policy rule that allowed it, to `cause`. Either `item` or `rule` may be null. */
 void ledger_basis_add(struct ledger_basis *cause, const struct item *item, const char *rule);
 /* Adds the operator's decisions on unknown markings that allowed an item to be disclosed, one a line: "House: yellow =
@@ -77,7 +77,7 @@ void ledger_clauses_join(char list[static LEDGER_CLAUSES_MAX][LEDGER_CLAUSE_BYTE
 #define LEDGER_SESSION_MS      60000
 #define LEDGER_WHO_MAX         64
 struct ledger_asker {
-    uint32_t pid, uid; /* of the requesting process */
+    uint32_t pid, uid; /* process id and user id of the requesting process */
     struct principal principal;
 };
 struct ledger_session {
@@ -101,7 +101,7 @@ struct ledger {
     uint64_t witness_ms, witness_number; /* wall time and row number of the last signed checkpoint sent to partners */
     struct disclosure_head head;
     struct ledger_session sessions[LEDGER_SESSIONS_MAX];
-    uint64_t sessions_due_ms; /* monotonic: when a session may expire next */
+    uint64_t sessions_due_ms; /* monotonic time at which the next session may expire */
 };
 MODULE_STATE(ledger);
 
@@ -134,17 +134,17 @@ struct ledger_client {
 CLIENT_STATE(ledger_client);
 void ledger_left(struct engine *engine, struct client *client);
 
-/* --- ledger_witness.c --- */
+/* --- ledger_witness.c: when to send partners a signed checkpoint of the ledger --- */
 void ledger_witness_load(struct engine *engine);
 bool ledger_witness_due(const struct engine *engine);
 
-/* --- ledger.c --- */
+/* --- ledger.c: opening, writing and signing the ledger --- */
 /* Writes the ledger's first row if it is empty, and a row for the node's start. Call once the store is open and the core knows the
    pinned agencies. */
 enum err ledger_open(struct engine *engine) MUST_USE;
 /* Notes the hash of the policy file that was just read, for the start row. */
 void ledger_policy(struct engine *engine);
-bool ledger_policy_changed(const struct engine *engine); /* the file has changed since it was read */
+bool ledger_policy_changed(const struct engine *engine); /* True if the policy file has changed since it was read. */
 void ledger_tick(struct engine *engine, uint64_t monotonic_ms);
 void ledger_stored(struct engine *engine, uint64_t ticket);
 uint64_t ledger_due_ms(const struct engine *engine);
@@ -166,10 +166,10 @@ void ledger_in(struct engine *engine, struct store_batch *batch, const struct pa
 /* Records an administrative act ("trust", "group", ...) and its subject. The actor is the client, or the node itself if `client` is
    null. The row goes into `batch`, or is committed at once if `batch` is null. `about` must not contain an observable's value. */
 void ledger_act(struct engine *engine, struct store_batch *batch, const struct client *client, const char *act, const char *about);
-/* Writes the field `by` of a row's details. */
+/* Writes who acted (the field `by`) into the details of a ledger row. */
 void ledger_by_put(struct buf *details, const struct principal *principal);
 
-/* --- ledger_access.c --- */
+/* --- ledger_access.c: recording local clients' queries --- */
 /* Starts recording a query. Queries by the same command share one ledger row until ledger_access_turn is called. */
 void ledger_access(struct engine *engine, struct client *client, const char *command);
 /* Records a value that the query asks for: an object id if `kind` is 0, else an observable. */
@@ -184,7 +184,7 @@ bool ledger_access_holds(const struct engine *engine, const struct client *clien
 /* Writes the ledger row for the queries in `look` at once. `ticket` identifies the commit, as in store_commit. */
 void ledger_access_put(struct engine *engine, const struct ledger_access *look, const struct ledger_asker *asker, uint64_t ticket);
 
-/* --- ledger_session.c --- */
+/* --- ledger_session.c: recording repeated queries as sessions --- */
 /* Records that this user (a token's name, at most LEDGER_WHO_MAX bytes) requests objects through the output channel `exit`, through
    the client's process. Replies wait until the row for the session's start is on disk. */
 void ledger_session_look(struct engine *engine, struct client *client, enum policy_exit exit, const char *who);

@@ -11,7 +11,7 @@ struct engine;
 
 /* A stored object with its author. The pointers refer to the cached store page, and are valid until the next page is read. */
 struct object_view {
-    struct page_head head; /* the head of the object's page */
+    struct page_head head; /* header of the store page that contains the object */
     uint64_t cursor;
     const uint8_t *author; /* agency id of the object's author */
     const uint8_t *via;    /* id of the agency that forwarded the object; null: we got it from its author */

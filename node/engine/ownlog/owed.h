@@ -68,7 +68,7 @@ struct owed_sending {
     uint64_t at;                  /* the next store position to send, within runs[run] */
     uint64_t last;                /* the last entry of this node's log before the current batch of copies */
     uint64_t taken;               /* number of objects copied in the current batch */
-    bool flushing;                /* the copies are being written to disk */
+    bool flushing;                /* the current batch of copies is being written to disk */
     struct buf page;              /* the page that is being read */
     bool *lacks;                  /* for each node in `all`: true if it lacks the objects and so gets this publication */
     uint64_t rows, sent, refused; /* rows completed; objects sent and refused */
@@ -113,7 +113,7 @@ struct owed_row {
     struct bytes word;  /* agencies excluded from the objects' group (node/engine/ownlog/exclusion.h) */
     struct cursor runs; /* ranges of store positions: for each, the first position (8 bytes) and the one after the last (8) */
 };
-bool owed_row_read(struct owed_row *out, struct bytes row); /* false: not a valid row */
+bool owed_row_read(struct owed_row *out, struct bytes row); /* Parses a stored row; false: it is not valid. */
 
 /* Called when a block of this node is stored at the positions `from` to `until`. Records which agencies must get its objects
    later. */
@@ -128,13 +128,13 @@ enum err owed_keep(struct engine *engine, struct publication *publication) MUST_
    encrypted for now. */
 void owed_recalled(struct engine *engine, struct store_batch *batch, const struct entry *entry);
 
-/* --- owed_ask.c --- */
+/* --- owed_ask.c: client requests, status and metrics --- */
 /* Writes "waiting_for" of the status document: the agencies that cannot be encrypted for now, and those for which objects are
    waiting. */
 void owed_status(const struct engine *engine, struct buf *out);
 void owed_figures(const struct engine *engine, struct metrics *out);
 
-/* --- owed_send.c --- */
+/* --- owed_send.c: sending agencies the objects that they lack --- */
 void owed_pump(struct engine *engine);  /* continues sending objects to the agencies that lack them */
 void owed_again(struct engine *engine); /* call when trust changes: rechecks which agencies we can encrypt for */
 

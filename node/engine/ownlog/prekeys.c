@@ -53,7 +53,7 @@ static void save(struct engine *engine) {
     struct prekeys *prekeys = prekeys_of(engine);
     struct store_batch *batch = store_batch_new(engine->store);
     struct buf value = {0};
-    if (!batch) return; /* retried in a minute */
+    if (!batch) return; /* the save is retried in a minute */
     buf_put_u64(&value, prekeys->together_ms);
     for (size_t i = 0; i < prekeys->count; i++) {
         buf_put_u32(&value, prekeys->noted[i].id);

@@ -232,7 +232,7 @@ void publisher_known_free(struct engine *engine);
 void publisher_same(struct engine *engine, const struct item *item);
 bool publisher_reads(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], bool copies);
 
-/* --- own_row.c --- */
+/* --- own_row.c: ledger rows for this node's blocks --- */
 /* Adds the ledger row for a block of this node, before its batch is committed. The row's `to` lists the other agencies that can
    read the block. */
 void ledger_out(struct engine *engine, struct store_batch *batch, const struct draft *draft);

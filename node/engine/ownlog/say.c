@@ -42,7 +42,7 @@ static struct say_queue *queue_of(struct says *says, const uint8_t *node_id) {
     return queue;
 }
 
-/* --- queueing --- */
+/* --- queueing direct messages --- */
 
 static bool only_reads_logs(const struct engine *engine, const uint8_t *node_id) {
     uint32_t features;

@@ -51,7 +51,8 @@ void accounts_look(struct engine *engine, struct client *client, const char *com
 struct users *accounts_users(struct engine *engine);      /* null: DIR/web.users cannot be read, and nobody is let in */
 struct session *accounts_sessions(struct engine *engine); /* returns an array of ACCOUNTS_SESSIONS_MAX slots */
 struct login_limits *accounts_limits(struct engine *engine);
-bool accounts_session_over(const struct session *session, uint64_t now_ms); /* also true for a free slot */
+/* Has the session expired? Also true for a free slot. */
+bool accounts_session_over(const struct session *session, uint64_t now_ms);
 /* Starts a session; `secret` is set to the secret for the browser. */
 void accounts_session_begin(struct engine *engine, const struct user *user, struct bytes address,
                             uint8_t secret[static USERS_SECRET_BYTES]);

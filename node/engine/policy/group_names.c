@@ -13,7 +13,7 @@
 
 #define MARK_DIGITS 16
 
-/* --- rows --- */
+/* --- the sorted table of name-to-group bindings --- */
 
 static uint64_t mark_of(group_owner owner, struct bytes text) {
     uint8_t hash[HASH_BYTES], who[8];
@@ -25,7 +25,7 @@ static uint64_t mark_of(group_owner owner, struct bytes text) {
 static group_owner owner_of(const char *label, struct bytes a, struct bytes b) {
     uint8_t hash[HASH_BYTES];
     hash_of(hash, label, a, b);
-    return get_be64(hash) | 1; /* never 0 */
+    return get_be64(hash) | 1; /* set the low bit, because 0 means "no owner" */
 }
 
 /* Binary search: returns the index of the binding with hash `mark`, or the index at which to insert it. */

@@ -75,7 +75,7 @@ uint64_t group_agreed_ms(const struct group_known *known, const uint8_t agency_i
     return 0;
 }
 
-/* --- the list --- */
+/* --- the list of known groups --- */
 
 enum err groups_add(struct engine *engine, struct group_known *known) {
     struct groups *groups = groups_of(engine);

@@ -87,7 +87,7 @@ enum roster_place group_standing(const struct engine *engine, const struct group
                                  const uint8_t agency_id[static AGENCY_ID_BYTES]);
 
 bool group_admin(const struct group_known *known, const uint8_t agency_id[static AGENCY_ID_BYTES]);
-bool group_led(const struct engine *engine, const struct group_known *known); /* is this agency one of its admins? */
+bool group_led(const struct engine *engine, const struct group_known *known); /* is this agency one of the group's admins? */
 
 /* Shown in reports instead of the name of a hidden group's member, since only the admins may know the members. group_conceals tells
    when to use it: never for an admin, or for this agency. */
@@ -128,7 +128,8 @@ enum err group_tell(struct engine *engine, struct store_batch *batch, struct gro
                     struct bytes version) MUST_USE;
 /* Handles a received group message (type GROUPS_TYPE). */
 statement_handler group_hear;
-bool group_belongs(const struct engine *engine, const struct group_known *known); /* is, or was, this agency one of its members? */
+/* is, or was, this agency a member of the group? */
+bool group_belongs(const struct engine *engine, const struct group_known *known);
 /* Callback for exporting the groups' state to the other nodes of this agency. They merge it with group_copy_take. */
 struct copy_visitor {
     /* `essence` is the part of the exported `value` that is equal on all nodes of the agency. */

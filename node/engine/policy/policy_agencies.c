@@ -120,7 +120,7 @@ static bool agency_get(struct yaml_tree *tree, const struct yaml_node *place, co
     return true;
 }
 
-/* Markings have nations in capitals ("REL TO PL"). */
+/* Reads a nation code and converts it to capitals, as markings write it ("REL TO PL"). */
 static bool nation_read(struct yaml_tree *tree, const struct yaml_node *node, void *member) {
     for (char *at = member; *at; at++) {
         if (*at >= 'a' && *at <= 'z') *at = (char)(*at - 'a' + 'A');

@@ -213,7 +213,7 @@ static YAML_TABLE(never_block_table, policy_warninglists, "setting of the never-
                       JSON_FLAG("flag_all", all),
                   });
 
-/* --- the file --- */
+/* --- the policy file as a whole --- */
 
 static const char *identity_problem(const char *text) {
     return bytes_equal_text(stixid_type(bytes_of_text(text)), "identity")

@@ -71,7 +71,7 @@ static void choices(struct policy_names *now, const struct policy_names *before,
     if (now->count == 0) *now = *before;
 }
 
-/* --- sections --- */
+/* --- undoing changes in each section of the policy --- */
 
 static void exit_back(struct policy_exit_limits *now, const struct policy_exit_limits *before,
                       const struct policy_exit_limits *after) {

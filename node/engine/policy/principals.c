@@ -194,7 +194,7 @@ void principal_ask(struct engine *engine, struct client *client, const struct fr
     }
 }
 
-/* --- other permissions --- */
+/* --- what a principal may fetch, publish and recall --- */
 
 bool principal_takes(const struct engine *engine, const struct client *client, struct bytes name, enum policy_exit exit) {
     const struct principal *principal = &client->principal;

@@ -75,7 +75,7 @@ bool sealing_weak_nodes(struct engine *engine, const uint8_t agency_id[static AG
     return weak > 0;
 }
 
-/* --- requirements --- */
+/* --- which keys the policy requires --- */
 
 bool sealing_needs_key(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]) {
     bool any = false;

@@ -18,7 +18,7 @@
 #define VALUES_MAX      4 /* most values of an item that are looked up; a MISP attribute has one or two */
 #define PERMISSIONS_MAX 256
 
-/* --- the creator --- */
+/* --- does the object name this agency as its creator? --- */
 
 /* Is the identity with this UUID in a list of "identity--..."? */
 static bool among(const struct policy_names *identities, struct bytes uuid) {
@@ -62,7 +62,7 @@ static bool nobodys(const struct item *item) {
            stixid_observable(item->type);
 }
 
-/* --- the authors of stored texts --- */
+/* --- who published the stored versions of the object --- */
 
 /* The first stored version of an object id from this agency, and the first from another agency. */
 struct texts {
@@ -157,7 +157,7 @@ static void texts_of_row(struct engine *engine, const struct publication *public
             text_add(engine, publication, item, &view, false, texts);
 }
 
-/* --- the rule --- */
+/* --- the rule against publishing another agency's object as our own --- */
 
 /* Has the author given permission for every recipient? The author itself needs none. */
 static bool permitted(const struct engine *engine, const struct publication *publication, const struct texts *texts) {

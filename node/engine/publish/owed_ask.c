@@ -16,7 +16,7 @@
 
 #define ROW_RUNS_MAX 4096 /* most ranges of store positions in one row: 64 KiB */
 
-/* --- history --- */
+/* --- sending a new partner the objects published before it joined --- */
 
 /* Queues all objects that were published for everybody for this agency. Those that it has, or may not have, are skipped when
    sending. */

@@ -229,7 +229,7 @@ static enum err page_send(struct engine *engine, const struct page *page, uint64
     uint64_t cursor = page->head.cursor;
     struct bytes encoded;
     buf_clear(&sending->page);
-    buf_put(&sending->page, page->plain); /* a copy, because other pages are loaded meanwhile */
+    buf_put(&sending->page, page->plain); /* copy the page, because loading other pages may evict it */
     enum err err = buf_result(&sending->page);
     struct cursor walk = cursor_of(bytes_of_buf(&sending->page));
     for (; err == OK && cursor < until && block_frame_next(&walk, &encoded); cursor++) {

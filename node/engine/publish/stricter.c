@@ -120,7 +120,7 @@ static bool source_said(const struct look *look) {
     return text != NULL;
 }
 
-/* --- the rules --- */
+/* --- refusing values and references that have a stricter label --- */
 
 static const char *value_refuse(const struct look *look, struct bytes what, const struct strict *strict) {
     bool local = look->publication->user.exit == POLICY_LOCAL;

@@ -18,7 +18,7 @@ SCHEMA(evidence_copy, IS(1), FIXED(agency_id), FIXED(via), UINT(received_ms), BI
 
 static struct records *holds(const struct engine *engine) { return (struct records *)(uintptr_t)&recalls_of(engine)->holds; }
 
-/* --- copies --- */
+/* --- evidence copies of objects --- */
 
 /* Fills an evidence copy from a forwarded object, whose wrapper contains the author's proof. */
 static enum err passed_on_copy(struct evidence_copy *copy, const struct item *item) {

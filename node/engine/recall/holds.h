@@ -29,7 +29,7 @@ SCHEMA_FOR(hold);
 
 /* One version of an object, with its proofs. */
 struct evidence_copy {
-    uint8_t agency_id[AGENCY_ID_BYTES]; /* the author's agency */
+    uint8_t agency_id[AGENCY_ID_BYTES]; /* id of the agency that authored the object */
     uint8_t via[AGENCY_ID_BYTES];       /* the agency that forwarded the object; zeros: none */
     uint64_t received_ms;
     struct bytes proof;      /* proof of authorship (gossip/records/proof.h); empty: none is available */

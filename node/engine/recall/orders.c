@@ -165,7 +165,7 @@ static bool carry_out(struct engine *engine, const struct order *order) {
         task.active = true;
         task.objects = 1;
         returning_keep(engine, &noted);
-        recalls->left[recalls->left_count++] = task; /* recall_ask_pump finishes it */
+        recalls->left[recalls->left_count++] = task; /* recall_ask_pump finishes the task in the background */
         return false;
     }
     buf_free(&noted);

@@ -132,7 +132,7 @@ struct recalls {
 };
 MODULE_STATE(recalls);
 
-/* --- recall_entry.c --- */
+/* --- recall_entry.c: recording RECALL entries --- */
 enum err recalls_load(struct engine *engine) MUST_USE; /* call at startup, once the gossip core has loaded the logs */
 /* Reports a node's stored recalls to the gossip core again. Needed when its agency is pinned again, after the core forgot its
    log. */
@@ -170,7 +170,7 @@ bool recall_early(struct engine *engine, const uint8_t node_id[static NODE_ID_BY
 void recall_alias_ahead(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES],
                         const struct recall_place *place, const struct recall *recall);
 
-/* --- withdraw.c --- */
+/* --- withdraw.c: removing and erasing objects --- */
 /* Removes the items selected in `marked` from the pages at `place` and from the index. Returns the number of items removed. */
 size_t withdraw_items(struct engine *engine, struct store_batch *batch, const struct recall_place *place,
                       const struct recall *marked, enum tombstone_cause cause);
@@ -208,7 +208,7 @@ void relayed_receipt_withdrawn(struct engine *engine, struct store_batch *batch,
 void relayed_receipt_erased(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES],
                             uint64_t block, const uint8_t via[static AGENCY_ID_BYTES]);
 
-/* --- recall_make.c --- */
+/* --- recall_make.c: writing this node's RECALL entries --- */
 /* Adds this node's item at store position `cursor` to the items that the task recalls. */
 enum err recall_task_add(struct engine *engine, struct recall_task *task, uint64_t cursor) MUST_USE;
 void recall_task_go_on(struct engine *engine, struct recall_task *task);
@@ -216,14 +216,14 @@ void recall_task_go_on(struct engine *engine, struct recall_task *task);
 bool recall_task_done(const struct engine *engine, const struct recall_task *task);
 void recall_task_free(struct recall_task *task);
 
-/* --- recall_ask.c --- */
+/* --- recall_ask.c: clients' requests to recall --- */
 enum err recall_ask_go_on(struct engine *engine, struct client *client) MUST_USE;
 /* The client has disconnected: its recall continues without it, in memory only. After a crash, repeating the request recalls the
    rest. */
 void recall_ask_leave(struct engine *engine, struct client *client);
 void recall_ask_pump(struct engine *engine);
 
-/* --- recall_receipt.c --- */
+/* --- recall_receipt.c: storing readers' receipts --- */
 void recall_receipt_take(struct engine *engine, struct store_batch *batch, const struct statement_seen *seen);
 /* Called for each recipient node of a recalled block, except this node, with that node's receipt. */
 typedef void recall_reader(void *context, uint64_t block, const uint8_t *node_id, const struct receipt *receipt);
@@ -242,10 +242,10 @@ struct recall_dues {
 };
 struct recall_dues recall_due_count(const struct engine *engine);
 
-/* --- expiry.c --- */
+/* --- expiry.c: removing expired objects --- */
 void expiry_pump(struct engine *engine);
 
-/* --- retention.c --- */
+/* --- retention.c: the policy's limits on how long received objects are kept --- */
 /* For a received block whose items are stored in the pages of block `holder`: schedules its payload for erasure when the first item
    expires. */
 void retention_alias(struct engine *engine, struct store_batch *batch, const struct page_head *head, uint64_t holder,

@@ -13,7 +13,7 @@
 #define CAPACITY_MIN 64
 #define VALUE_BYTES  16
 
-/* --- the table --- */
+/* --- the hash table of recalled objects --- */
 
 static struct returning_row *place_of(const struct returning *returning, uint64_t mark) {
     size_t at = (size_t)mark & (returning->capacity - 1);

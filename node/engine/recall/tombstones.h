@@ -37,7 +37,7 @@ struct permit;
 
 /* The reason for a withdrawal. The numbers are stored. */
 enum tombstone_cause {
-    TOMBSTONE_RECALL = 1,    /* its author recalled it */
+    TOMBSTONE_RECALL = 1,    /* the object's author recalled it */
     TOMBSTONE_EXPIRY = 2,    /* its valid_until or retain_until time has passed */
     TOMBSTONE_RETENTION = 3, /* this node's retention limit has passed */
     TOMBSTONE_ERASURE = 4,   /* erased here, as the law demands */
@@ -82,7 +82,7 @@ struct tombstones {
     uint64_t first;   /* number of the oldest row that is kept; last + 1 when none is */
     uint64_t last;    /* number of the newest row on disk */
     uint64_t next;    /* number of the next row to be added */
-    struct buf rows;  /* rows that are not in a batch yet */
+    struct buf rows;  /* withdrawal records that are not in a store batch yet */
     unsigned decided; /* cached policy result: bit n is set if output channel n may show an object like decision_* */
     bool decision_set, decision_foreign;
     enum tlp decision_tlp;

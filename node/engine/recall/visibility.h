@@ -37,7 +37,8 @@ struct visibility {
     struct bytes groups;
 };
 
-enum err visibility_load(struct engine *engine) MUST_USE; /* called by tombstones_load */
+/* Loads the saved settings that decide which objects are shown. Called by tombstones_load. */
+enum err visibility_load(struct engine *engine) MUST_USE;
 /* Checks once a second whether the settings that decide which objects are shown have changed. */
 void visibility_pump(struct engine *engine);
 

@@ -148,7 +148,7 @@ uint64_t clock_erase_ms(struct engine *engine) {
 
 uint64_t clock_earliest_ms(struct engine *engine) {
     uint64_t wall_ms = engine_wall_ms(engine), monotonic_ms = engine_monotonic_ms(engine);
-    (void)clock_check(engine); /* gives the core the confirmation stored before the start */
+    (void)clock_check(engine); /* makes sure that the core has the clock confirmation saved by the last run */
     return clocks_earliest_ms(gossip_clocks(engine->gossip, wall_ms, monotonic_ms), wall_ms, monotonic_ms);
 }
 

@@ -17,7 +17,7 @@ struct engine;
 struct client {
     struct states states; /* each module's state for this connection; must be the first member (state.h) */
     bool used;
-    uint32_t uid, pid;          /* of the process at the other end */
+    uint32_t uid, pid;          /* user id and process id of the process at the other end */
     enum role process;          /* role of the node process at the other end; 0: not a node process */
     uint64_t number;            /* a serial number of the connection */
     bool naming;                /* waiting for the parent to report the client's login user */

@@ -30,7 +30,7 @@ struct counters {
     uint64_t questions;            /* frames that local clients sent */
     uint64_t consumers_reset;      /* fetches answered by telling the consumer to resynchronise from scratch */
     uint64_t restarts[ROLE_COUNT]; /* restarts per process role after an unrequested exit, since the parent started */
-    uint64_t restarted_ms;         /* monotonic: when the last restart was reported; 0: none */
+    uint64_t restarted_ms;         /* monotonic time at which the last process restart was reported; 0: none */
 };
 
 struct engine;

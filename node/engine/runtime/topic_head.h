@@ -6,7 +6,7 @@
 #include "crypto/agency.h"
 
 struct topic_head {
-    bool of_us;                     /* the other agency asked this one; false: this one asked */
+    bool of_us;                     /* true: the other agency made the request; false: this agency did */
     unsigned state;                 /* the exchange's current state; each kind of exchange defines its own values */
     uint8_t other[AGENCY_ID_BYTES]; /* the other agency */
     uint64_t at_ms;                 /* when `state` was declared */
