@@ -10,8 +10,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#define SHOWN_BYTES 100         /* the most shown of a value in a refusal */
-#define HEAD_BYTES  (80 * 1024) /* enough to detect the format and a table's layout */
+#define SHOWN_BYTES 100         /* the most bytes of a value that a refusal's message shows */
+#define HEAD_BYTES  (80 * 1024) /* bytes of the input that are enough to detect its format and a table's layout */
 
 void derived_free(struct derived *derived) {
     intake_free(derived->intake);
@@ -19,7 +19,7 @@ void derived_free(struct derived *derived) {
     *derived = (struct derived){0};
 }
 
-/* --- the first reading --- */
+/* --- the extra pass over the input --- */
 
 static enum err on_accept(void *context, const struct item *item, const struct intake_place *place) {
     struct derived *derived = context;
@@ -123,7 +123,7 @@ bool derived_containers(const struct derived *derived) {
     return derived->options.format != INTAKE_LIST && (!derived_wants_prescan(derived) || derived->prescan.refers);
 }
 
-/* --- one object --- */
+/* --- checking one object --- */
 
 /* The references of the current object. */
 struct found {

@@ -9,9 +9,11 @@
 #include "node/formats/intake.h"
 #include "node/formats/strictest.h"
 
-#define DERIVED_REFERENCE    "derived.reference" /* rule ids; the engine uses them too */
-#define DERIVED_VALUE        "derived.value"
-#define DERIVED_HELD         "derived.held" /* checked only by the engine; naming an own source overrides it */
+/* id of the rule that refuses a reference to a more strictly marked object; the engine uses it too */
+#define DERIVED_REFERENCE "derived.reference"
+#define DERIVED_VALUE     "derived.value"
+/* id of the rule that only the engine checks, against its stored objects; naming an own source overrides it */
+#define DERIVED_HELD         "derived.held"
 #define DERIVED_REASON_BYTES 400
 
 struct derived {
@@ -19,9 +21,9 @@ struct derived {
     struct prescan prescan;
     struct strictest strictest;
     struct intake *intake; /* the intake of the extra pass */
-    bool unlabelled;       /* a table without a column for labels */
-    bool values;           /* labels may differ, so values are compared too */
-    bool active;           /* each object must be checked */
+    bool unlabelled;       /* the input is a table without a column for labels */
+    bool values;           /* the input's labels may differ, so values are compared as well as references */
+    bool active;           /* the input needs this check, so each object must pass derived_refuses */
     bool full;             /* the input exceeds the limits of this check, so none of it may be published */
 };
 

@@ -7,7 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define KIND_ID          0 /* the kind of an id; distinct from enum observable_kind */
+#define KIND_ID          0 /* the kind under which object ids are hashed; distinct from every enum observable_kind */
 #define LABEL_BITS       7u
 #define FIRST_CAPACITY   1024
 #define TEXT_BYTES_LEAST 16
@@ -25,7 +25,7 @@ static uint64_t hash_of_term(const struct strictest *strictest, uint8_t kind, st
     term[0] = kind;
     if (size > 0) memcpy(term + 1, value.data, size);
     crypto_shorthash(hash, term, size + 1, strictest->key);
-    return (get_be64(hash) & ~(uint64_t)LABEL_BITS) | 1u << 3; /* never 0 */
+    return (get_be64(hash) & ~(uint64_t)LABEL_BITS) | 1u << 3; /* never 0, which marks a free slot */
 }
 
 static size_t slot_of(const uint64_t *slots, size_t capacity, uint64_t hash) {

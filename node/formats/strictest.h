@@ -6,16 +6,16 @@
 
 #include "gossip/records/item.h"
 
-#define STRICTEST_MAX (4u * 1024 * 1024) /* ids and values: 64 MB */
+#define STRICTEST_MAX (4u * 1024 * 1024) /* the most ids and values that are recorded; they take 64 MB */
 #define STRICTEST_KEY 16
 
 struct strictest {
     uint64_t *slots; /* open addressing: a hash with the label in its lowest 3 bits; 0: free */
     size_t count, capacity;
-    uint8_t key[STRICTEST_KEY]; /* random, so that nobody can provoke collisions */
+    uint8_t key[STRICTEST_KEY]; /* random key of the hash, so that nobody can provoke collisions */
 };
 
-void strictest_free(struct strictest *strictest); /* keeps the key */
+void strictest_free(struct strictest *strictest); /* frees the table, but keeps the hash key for reuse */
 /* Records the object's label for its id, and with `values` also for its values. ERR_LIMIT: more than STRICTEST_MAX; ERR_MEMORY. */
 enum err strictest_note(struct strictest *strictest, const struct item *item, bool values) MUST_USE;
 

@@ -1,4 +1,5 @@
-/* Every grant has an origin; what a stolen node widened is suspended; two persons cannot be overruled by one. */
+/* Every grant of access records who made it. Access that a stolen node granted is suspended. One person cannot override the
+   two-person rule. */
 #include "node/access/access_files.h"
 #include "node/base/dir.h"
 #include "node/engine/matters/acknowledgements.h"
@@ -44,7 +45,7 @@ static void policy_start(struct world *world, size_t node, const char *text) {
     world_run(world, 10 * SECOND);
 }
 
-/* A field of the first row of `grant list` about this name, until the next call; "absent": there is no such row. */
+/* Returns a field of the first row of `grant list` about this name, valid until the next call; "absent": there is no such row. */
 static const char *grant(struct world *world, size_t node, const char *name, const char *key) {
     static char value[128];
     char quoted[80];
@@ -60,7 +61,7 @@ static const char *grant(struct world *world, size_t node, const char *name, con
     return value;
 }
 
-/* The second person confirms the only act that waits. */
+/* Confirms the only pending action as a second user, as the two-person rule requires. */
 static int second_person(struct world *world, size_t node, unsigned login) {
     char id[64];
     const char *at = strstr(world_must(world, node, "matter list --json"), "signature-act-");
@@ -98,7 +99,7 @@ static void test_origins(void **state) {
     world_run(world, 10 * SECOND);
     assert_string_equal(grant(world, A, "siem", "state"), "active");
     assert_string_equal(grant(world, A, "b", "state"), "no origin");
-    /* The theft comes to light later, at another node, while that is stopped. */
+    /* Stop this node, so that it is offline when another node learns of the theft. */
     world_stop(world, third);
     world_must(world, third, "node revoke %s --stolen", id);
     world_must(world, third, "token add offline");
@@ -110,7 +111,7 @@ static void test_origins(void **state) {
     world_close(world);
 }
 
-/* What the stolen node widened is suspended at all nodes; what it removed or restricted, and other nodes' grants, stay. */
+/* Access that the stolen node granted is suspended at all nodes. Its removals and restrictions stay, as do other nodes' grants. */
 static void test_stolen_access(void **state) {
     (void)state;
     struct world *world = world_open(2, 2);
@@ -145,7 +146,7 @@ static void test_stolen_access(void **state) {
     world_run(world, MINUTE);
     assert_true(says(world, A, "user list --json", "\"operator\"") && says(world, A, "token list", "spare"));
     assert_false(says(world, A, "token list", "backdoor") || says(world, A, "matter list --json", "trust-suspended-"));
-    /* The node that confirmed answers for these grants now. */
+    /* The node that confirmed the grants is now their origin, so revoking it suspends them again. */
     revoke_at_a(world, third, "--after 0");
     assert_string_equal(grant(world, A, "spare", "state"), "suspended");
     world_must(world, A, "user remove desk");
@@ -153,7 +154,8 @@ static void test_stolen_access(void **state) {
     world_close(world);
 }
 
-/* A node that was offline hears of the revocation before it hears of the removal, and narrows the line that it still has. */
+/* A node that was offline learns of a node's revocation before it learns that an access entry was removed. Its suspension of the
+   stale entry must not undo the removal. */
 static void test_late_suspension_undoes_no_removal(void **state) {
     (void)state;
     struct world *world = world_open(2, 9);
@@ -212,7 +214,8 @@ static void test_suspended_partner(void **state) {
 
 static bool a_lacks_c_and_d(size_t by, size_t whom) { return by != A || whom < C; }
 
-/* The policy names its introducers, and a stolen node chose who has that name. */
+/* The policy trusts introductions from a named partner, but a stolen node pinned that partner. While the pin is suspended, its
+   introductions do not count. */
 static void test_suspended_partner_introduces_nobody(void **state) {
     (void)state;
     struct world *world = world_open_where(4, 10, a_lacks_c_and_d);
@@ -262,7 +265,7 @@ static void test_partner_introduced_after_the_revocation(void **state) {
     world_close(world);
 }
 
-/* The policy is narrowed in the running node and in the file; the stolen node's restriction stays. */
+/* What a stolen node allowed in the policy is undone, in the running node and in the file. What it restricted stays. */
 static void test_stolen_policy(void **state) {
     (void)state;
     struct world *world = world_open(3, 4);
@@ -290,7 +293,7 @@ static void test_stolen_policy(void **state) {
     world_close(world);
 }
 
-/* An invalid file between two valid ones must not hide what the second one widens. */
+/* An invalid policy file between two valid ones must not hide the permissions that the second one adds. */
 static void test_stolen_policy_after_an_invalid_one(void **state) {
     (void)state;
     struct world *world = world_open(2, 11);
@@ -312,7 +315,8 @@ static void test_stolen_policy_after_an_invalid_one(void **state) {
     world_close(world);
 }
 
-/* Sends a line as a node of an earlier release does: without the statement that names its maker. */
+/* Sends an access entry (a token or user) to the agency's other nodes as an earlier release does: without the statement that says
+   who created it. */
 static void line_plant(struct world *world, size_t node, const struct access_line *line) {
     struct engine *engine = world->nodes[node].engine;
     struct store_batch *batch = store_batch_new(engine->store);
@@ -326,7 +330,8 @@ static void line_plant(struct world *world, size_t node, const struct access_lin
 #define KEY_OF(name)   name "\t00112233445566778899aabbccddeeff00112233445566778899aabbccddeeff"
 #define TOKEN_OF(name) KEY_OF(name) "\tTLP:AMBER\tr\t0\t50\t*\t-"
 
-/* The signer of the entry is the origin, whatever a record says, and no line gets in under another line's key. */
+/* A grant's origin is the node that signed the log entry, whatever the record claims. No access entry can be stored under another
+   one's key. */
 static void test_origin_is_the_signer(void **state) {
     (void)state;
     struct world *world = world_open(2, 5);
@@ -396,7 +401,8 @@ static void test_thief_silences_no_matter(void **state) {
     world_close(world);
 }
 
-/* The limit for an introduced agency holds at every node, until a person accepts it at any of them. */
+/* The label limit for an agency that was pinned by introduction holds at every node, until a person accepts the agency at any
+   node. */
 static void test_introduced_at_all_nodes(void **state) {
     (void)state;
     struct world *world = world_open_where(3, 6, a_lacks_c);
@@ -415,7 +421,7 @@ static void test_introduced_at_all_nodes(void **state) {
     world_close(world);
 }
 
-/* The rule holds at every node at once, and one person cannot end it by editing the file. */
+/* The two-person rule applies at every node at once, and one person cannot end it by editing the policy file. */
 static void test_two_persons_stay(void **state) {
     (void)state;
     struct world *world = world_open(2, 7);
@@ -439,7 +445,7 @@ static void test_two_persons_stay(void **state) {
     world_close(world);
 }
 
-/* A node without the rule cannot make the others erase on one person's word. */
+/* A node without the two-person rule cannot make the other nodes erase data at one person's request. */
 static void test_erasure_by_one_person_waits(void **state) {
     (void)state;
     struct world *world = world_open(2, 8);

@@ -1,5 +1,5 @@
-/* Derived data and side effects keep to the label, groups and marks of their source: the cases that test_comparison.c cannot
-   have. */
+/* Derived data and side effects respect the label, groups and markings of their source. These are the cases that test_comparison.c
+   cannot cover. */
 #include "node/base/dir.h"
 #include "node/control/items_body.h"
 #include "node/control/requests.h"
@@ -74,7 +74,8 @@ static void test_token_displaces_nothing(void **state) {
     world_close(world);
 }
 
-/* The indicator's PAP closes the console, so neither the matter nor the first page tells that its value was seen here. */
+/* The indicator's PAP level bars it from the console, so neither the open matters nor the front page reveal that its value was seen
+   in local logs. */
 static void test_seen_here_heeds_marks(void **state) {
     (void)state;
     struct world *world = world_open(2, 2);
@@ -215,7 +216,7 @@ static void test_reason_of_a_recall_order(void **state) {
     world_close(world);
 }
 
-/* The answers to wrong passphrases are the same for a user's name and for nobody's. */
+/* A wrong passphrase gets the same reply for an existing user as for an unknown name. */
 static void test_logins_tell_no_names(void **state) {
     (void)state;
     struct world *world = world_open(1, 5);

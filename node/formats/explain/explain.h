@@ -12,14 +12,15 @@ struct explain {
     struct buf *out;               /* receives lines of offset, name and value */
     const uint8_t *start;          /* start of the file: offsets count from here */
     char path[EXPLAIN_NAME_BYTES]; /* path of the current record: "card.chain[0]" */
-    bool wrong;                    /* `problem` names the invalid field and the reason */
+    bool wrong;                    /* an invalid field was found; `problem` names it and the reason */
     char problem[512];
 };
 
 /* Describes the record at the front of `text`, and advances `text` past it. False: the record is invalid, and `problem` says
    why. */
 bool explain_record(struct explain *explain, const char *name, const struct schema *schema, struct bytes *text);
-/* Writes one line. The caller that prints it must escape the value for a terminal. */
+/* Writes one line of the description: a field's offset, name and value. The caller that prints it must escape the value for a
+   terminal. */
 void explain_line(struct explain *explain, const uint8_t *at, const char *name, const char *format, ...)
     __attribute__((format(printf, 4, 5)));
 /* Records a problem, unless one was recorded before. Returns false. */

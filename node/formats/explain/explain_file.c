@@ -123,7 +123,7 @@ static bool entries(struct explain *explain, struct bytes text) {
     return true;
 }
 
-/* --- files with a beginning of their own --- */
+/* --- files that begin with a magic number --- */
 
 static struct bytes sized(const uint8_t *at, size_t width) {
     return bytes_of(at + width, width == 2 ? get_be16(at) : get_be32(at));
@@ -211,7 +211,7 @@ static const struct {
     {PRESHARED_TYPE, preshared_word_schema},   {"invitation", invitation_message_schema},
 };
 
-/* --- which it is --- */
+/* --- detecting the kind of file --- */
 
 static bool proof(struct explain *explain, struct bytes file) { return one(explain, proof_schema(), file); }
 static bool offer(struct explain *explain, struct bytes file) { return one(explain, &explain_offer, file); }
@@ -225,7 +225,7 @@ static const struct {
              {"message", NULL, message}, {"payload", NULL, payload},       {"proof", NULL, proof},
              {"item", NULL, item}};
 
-/* Guesses the kind of a file without a signature: an entry starts with its version and type, a message with a short array. */
+/* Guesses the kind of a file without a magic number: an entry starts with its version and type, a message with a short array. */
 static const char *kind_guess(struct bytes file) {
     for (size_t i = 0; i < sizeof kinds / sizeof *kinds; i++)
         if (kinds[i].magic && file.size >= 8 && memcmp(file.data, kinds[i].magic, 8) == 0) return kinds[i].kind;

@@ -6,8 +6,8 @@
 
 #define EXPLAIN_KINDS "card, request, offer, key, chain, entries, message, payload, proof, item, or a statement's type"
 
-/* `kind` is one of the kinds above, or null to detect it. False, with explain->problem set: the file is invalid or of no known
-   kind. */
+/* Describes a file field by field. `kind` names its kind, or null to detect it. False, with explain->problem set: the file is
+   invalid or of no known kind. */
 bool explain_file(struct explain *explain, const char *kind, struct bytes file);
 
 #endif

@@ -32,8 +32,8 @@ struct document_key {
     struct bytes text;
 };
 
-/* The keys end with one that has no name. The first function writes a whole map; the second adds keys to a map whose header is
-   written. */
+/* `keys` ends with a key that has no name. document_map_write writes a whole map; the function after it adds keys to a map whose
+   header is already written. */
 void document_map_write(struct buf *out, const struct document_key *keys);
 void document_keys_write(struct buf *out, const struct document_key *keys);
 #define document_map(out, ...)  document_map_write(out, (const struct document_key[]){__VA_ARGS__, {0}})
@@ -45,17 +45,17 @@ void json_out_keys_write(struct json_out *json, const struct document_key *keys)
 #define json_out_keys(json, ...) json_out_keys_write(json, (const struct document_key[]){__VA_ARGS__, {0}})
 #define json_out_map(json, ...)  (json_out_object(json), json_out_keys(json, __VA_ARGS__), json_out_object_end(json))
 
-/* The value is a text (const char *, struct bytes), an unsigned number, a bool (cast a comparison: it is an int, which does not
-   compile), the rows of an array (struct document_rows *) or a struct schema_list. */
+/* One key of a map, with its value. The value is a text (const char *, struct bytes), an unsigned number, a bool (cast a
+   comparison: it is an int, which does not compile), the rows of an array (struct document_rows *) or a struct schema_list. */
 #define KEY(name, value)                                                                                                           \
     _Generic((value), char *: document_key_chars, const char *: document_key_chars, struct bytes: document_key_text,               \
              bool: document_key_bool, unsigned char: document_key_uint, unsigned short: document_key_uint,                         \
              unsigned: document_key_uint, unsigned long: document_key_uint, unsigned long long: document_key_uint,                 \
              struct document_rows *: document_key_rows, struct schema_list: document_key_list)(name, value)
-#define KEY_TIME(name, ms)   ((struct document_key){name, DOCUMENT_TIME, ms, {0}})   /* 0 is written as nil */
-#define KEY_MOMENT(name, ms) ((struct document_key){name, DOCUMENT_MOMENT, ms, {0}}) /* 0 is written as 1970-01-01 */
+#define KEY_TIME(name, ms)   ((struct document_key){name, DOCUMENT_TIME, ms, {0}})   /* a time; 0 is written as nil */
+#define KEY_MOMENT(name, ms) ((struct document_key){name, DOCUMENT_MOMENT, ms, {0}}) /* a time; 0 is written as 1970-01-01 */
 #define KEY_NIL(name)        KEY_TIME(name, 0)
-/* written as hexadecimal text */
+/* A key whose bytes are written as hexadecimal text. */
 #define KEY_HEX(name, bytes, size) ((struct document_key){name, DOCUMENT_HEX, 0, bytes_of(bytes, size)})
 #define KEY_IF(condition, key)     ((condition) ? (key) : (struct document_key){"", DOCUMENT_LEFT_OUT, 0, {0}})
 

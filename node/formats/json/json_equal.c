@@ -6,7 +6,7 @@
 
 /* Computes a digest of a value. The digests of members and list entries are added, so their order does not matter. */
 struct reader {
-    uint8_t key[crypto_shorthash_KEYBYTES]; /* random for each comparison, so that no collision can be prepared */
+    uint8_t key[crypto_shorthash_KEYBYTES]; /* hash key, random for each comparison so that no collision can be prepared */
     uint64_t sums[JSON_DEPTH_MAX + 2];
     uint64_t names[JSON_DEPTH_MAX + 2]; /* hash of the current member's name, for each level */
     size_t depth;

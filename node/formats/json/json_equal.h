@@ -5,7 +5,7 @@
 
 #include "crypto/bytes.h"
 
-/* Also false if a text cannot be parsed or memory runs out. */
+/* True if the two JSON texts have the same content. False also if a text cannot be parsed or memory runs out. */
 bool json_equal(struct bytes a, struct bytes b);
 
 #endif

@@ -7,19 +7,19 @@
 
 struct pick {
     /* What to look for. */
-    const char *wanted; /* may be null */
-    uint8_t *room;      /* may be null */
+    const char *wanted; /* the string to compare the member with; may be null */
+    uint8_t *room;      /* buffer that receives the member's string; may be null */
     size_t room_bytes;
     /* The current position in the text. */
-    const char *rest; /* the keys of the path that were not met yet; null: all were */
-    size_t depth;     /* of open objects and lists */
-    size_t entered;   /* how many of them lie on the path */
+    const char *rest; /* the keys of the path that are still to be found; null: all were found */
+    size_t depth;     /* number of open objects and lists */
+    size_t entered;   /* number of open objects and lists that lie on the path */
     bool next;        /* the next value lies on the path */
     bool in_list;     /* the member at the path is a list, which is open */
-    bool left;        /* the walk is past the place of the member; no key stands twice, so that place does not come again */
+    bool left;        /* the walk has left the object that could hold the member; keys are unique, so it cannot come later */
     /* The result. */
     bool exists, is_true, has;
-    size_t size; /* of the string in `room` */
+    size_t size; /* size of the string that was copied into `room` */
 };
 
 /* Called once for each value. True: it is the member at the path. */
@@ -72,8 +72,8 @@ static void on_scalar(void *context, enum jsonwalk_scalar scalar, struct bytes n
     if (value_begin(pick)) pick->is_true = scalar == JSONWALK_TRUE;
 }
 
-/* Most texts lack what is asked for, and need no parse to show it: JSON writes a string of letters, digits, '_' and '-' as it is,
-   or with \u escapes. Other strings have more spellings. */
+/* A quick check that saves parsing most texts: false if the JSON text cannot contain the string. JSON writes letters, digits, '_'
+   and '-' literally or as \u escapes. Other strings have more spellings, so the result for them is true. */
 static bool may_contain(struct bytes text, const char *string, size_t size) {
     if (strspn(string, "abcdefghijklmnopqrstuvwxyz0123456789_-") < size) return true;
     return memmem(text.data, text.size, string, size) || memmem(text.data, text.size, "\\u", 2);

@@ -15,13 +15,13 @@ enum jsontree_kind {
     JSONTREE_OBJECT
 };
 
-/* Nodes are identified by their index; 0 means none. */
+/* One JSON value. Nodes refer to each other by index; 0 means none. */
 struct jsontree_node {
     enum jsontree_kind kind;
     uint32_t next;     /* the next value in the same array or object */
     uint32_t child;    /* the first value inside an array or object */
     struct bytes key;  /* its name, if it is a member of an object */
-    struct bytes text; /* a string, decoded; a number, as written */
+    struct bytes text; /* the decoded text of a string, or a number as it was written */
 };
 
 struct jsontree {
@@ -35,7 +35,7 @@ struct jsontree {
     bool failed;
 };
 
-enum err jsontree_init(struct jsontree *tree) MUST_USE; /* ERR_MEMORY */
+enum err jsontree_init(struct jsontree *tree) MUST_USE; /* fails only with ERR_MEMORY */
 void jsontree_free(struct jsontree *tree);
 void jsontree_clear(struct jsontree *tree); /* forgets all values, and keeps the memory */
 
@@ -44,9 +44,9 @@ void jsontree_clear(struct jsontree *tree); /* forgets all values, and keeps the
 enum err jsontree_add(struct jsontree *tree, struct bytes text, uint32_t *root, struct jsonwalk_fault *fault) MUST_USE;
 
 static inline const struct jsontree_node *jsontree_at(const struct jsontree *tree, uint32_t node) { return &tree->nodes[node]; }
-/* The member of an object, or 0. */
+/* Returns the index of the object's member with this key; 0 if there is none. */
 uint32_t jsontree_member(const struct jsontree *tree, uint32_t object, struct bytes key);
-/* A member that is a string; else an empty view. */
+/* Returns the object's member with this key if it is a string; otherwise empty bytes. */
 struct bytes jsontree_string(const struct jsontree *tree, uint32_t object, const char *key);
 
 #endif

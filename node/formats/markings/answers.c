@@ -27,12 +27,13 @@ static bool sound(struct bytes text) {
     return true;
 }
 
-/* AUTHORITY:LEVEL, as --level takes it. */
+/* Parses a classification written as AUTHORITY:LEVEL, the form that --level takes. */
 static bool level_read(struct bytes text, struct marks *marks) {
     const uint8_t *colon = text.size > 0 ? memchr(text.data, ':', text.size) : NULL;
     if (!colon || colon == text.data || colon + 1 == text.data + text.size) return false;
     size_t size = (size_t)(colon - text.data);
-    if (scheme_name_of(bytes_of(text.data, size)) != SCHEME_NAME_NONE) return false; /* "TLP:PURPLE" */
+    /* an invalid label such as "TLP:PURPLE" is not a national level */
+    if (scheme_name_of(bytes_of(text.data, size)) != SCHEME_NAME_NONE) return false;
     struct marks_level level = {.authority = bytes_of(text.data, size), .level = bytes_of(colon + 1, text.size - size - 1)};
     if (level.authority.size > MARKS_NAME_BYTES_MAX || level.level.size > MARKS_NAME_BYTES_MAX) return false;
     marks->levels[marks->level_count++] = level;
@@ -94,7 +95,7 @@ const struct answer *answers_find(const struct answers *answers, struct bytes so
                                                              : 0;
         if (score == 0 || (one->source.size > 0 && !same(one->source, source))) continue;
         if (one->source.size > 0) score += 4;
-        if (one->fresh) score += 8; /* a new answer overrides a stored one */
+        if (one->fresh) score += 8; /* a definition entered during this run overrides a saved one */
         if (score > score_best) {
             best = one;
             score_best = score;

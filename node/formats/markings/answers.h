@@ -12,14 +12,14 @@
 
 struct answer {
     struct bytes source;  /* the objects' creator: an identity's id, a MISP organisation, a file or a token; empty: any */
-    struct bytes name;    /* of the marking, or its id */
-    struct bytes meaning; /* "TLP:AMBER", "PAP:RED", "EU:R-UE/EU-R", "none" */
-    struct marks marks;   /* `meaning`, parsed; views live as long as the answers */
+    struct bytes name;    /* the marking's name, or its definition's id */
+    struct bytes meaning; /* what the operator says the marking means: "TLP:AMBER", "PAP:RED", "EU:R-UE/EU-R", "none" */
+    struct marks marks;   /* `meaning` in parsed form; its texts are valid as long as the struct answers */
     enum tlp tlp;
-    bool fresh; /* given while the input was being read; for the caller's use */
+    bool fresh; /* the operator entered this definition during the current run, not in the saved file */
 };
 
-/* Zero-initialise it; release it with answers_free. */
+/* The operator's definitions of unknown markings. Zero-initialise it; release it with answers_free. */
 struct answers {
     struct answer *list;
     size_t count, capacity;
@@ -28,13 +28,13 @@ struct answers {
 
 void answers_free(struct answers *answers);
 
-/* Adds an answer, or changes the one for the same source and name. ERR_RANGE: the meaning is invalid, or a name is empty, too long
-   or has control characters; ERR_LIMIT, ERR_MEMORY. */
+/* Adds the operator's definition of a marking, or changes the one for the same source and name. ERR_RANGE: the meaning is invalid,
+   or a name is empty, too long or has control characters; ERR_LIMIT, ERR_MEMORY. */
 enum err answers_add(struct answers *answers, struct bytes source, struct bytes name, struct bytes meaning, bool fresh) MUST_USE;
 
-/* Finds the answer for a marking by its name or its definition's id (may be empty), for this source or for any source. A fresh
-   answer wins, then the source's own. Names are compared ignoring case; "Classification: Stufe 3" also matches "Classification".
-   Null: there is no answer. */
+/* Finds the operator's definition of a marking by its name or id (may be empty), for this source or for any source. One entered
+   during this run wins, then one for this very source. Names are compared ignoring case; "Classification: Stufe 3" also matches
+   "Classification". Null: there is none. */
 const struct answer *answers_find(const struct answers *answers, struct bytes source, struct bytes name, struct bytes id);
 
 #endif

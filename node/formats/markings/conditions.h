@@ -11,14 +11,14 @@
 typedef void conditions_visit(void *context, const char *name, struct bytes text);
 void conditions_each(const struct marks *marks, conditions_visit *visit, void *context);
 
-/* All of them in one line: "handling H1; purpose investigation; kept until 2036-01-01T00:00:00Z". Appends nothing where there are
-   none. */
+/* Appends all conditions of use as one line: "handling H1; purpose investigation; kept until 2036-01-01T00:00:00Z". Appends nothing
+   where there are none. */
 void conditions_line(struct buf *out, const struct marks *marks);
 
-/* The prefix of a comment with such a line in a file of values. The conditions apply to all values in the file. */
+/* In a file of values, the prefix of a comment that states conditions of use. They apply to all values in the file. */
 #define CONDITIONS_REMARK "conditions of use: "
 
-/* conditions_read.c: parses one condition, or a whole line of them, and adds it to the marks as views. False: it is not
+/* Parses one condition of use, or a whole line of them, and adds it to `marks`, which then point into the text. False: it is not
    understood. */
 bool conditions_read(struct marks *marks, struct bytes name, struct bytes text) MUST_USE;
 bool conditions_line_read(struct marks *marks, struct bytes line) MUST_USE;
@@ -36,8 +36,8 @@ void conditions_json(struct json_out *json, const struct marks *marks);
 /* Appends the conditions as Comity's STIX extension (stixmarks.h). Labels and IEP are left out: they are markings. */
 void conditions_extension(struct json_out *json, const struct marks *marks);
 
-/* conditions_put.c: adds that extension to the STIX object that begins at `start` in `out`, for the conditions that the encoded
-   marks contain and the object's text lacks. The conditions then stay with the object when it is passed to another tool. */
+/* Adds Comity's extension to the STIX object that begins at `start` in `out`, for the conditions of use that the encoded `marks`
+   contain and the object's text lacks. The conditions then stay with the object when it is passed to another tool. */
 void conditions_put(struct buf *out, size_t start, struct bytes marks);
 
 #endif

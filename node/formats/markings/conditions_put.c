@@ -11,7 +11,7 @@
 struct looking {
     struct bytes text;
     unsigned depth;
-    size_t inside; /* offset after their opening brace; 0: there are none */
+    size_t inside; /* offset after the opening brace of "extensions"; 0: the object has no such member */
 };
 
 static void on_open(void *context, bool object) {
@@ -59,7 +59,7 @@ static bool says_anything(const struct marks *marks) {
 
 /* Appends the extension's object; false if the marks have nothing that belongs in it. */
 static bool extension_write(struct buf *out, struct bytes encoded) {
-    struct marks *marks = malloc(sizeof *marks); /* large */
+    struct marks *marks = malloc(sizeof *marks); /* on the heap, because the struct is large */
     struct json_out json = json_out_of(out);
     bool says = marks && marks_decode(marks, encoded) == OK && says_anything(marks);
     if (says) conditions_extension(&json, marks);
@@ -72,7 +72,7 @@ void conditions_put(struct buf *out, size_t start, struct bytes encoded) {
     static const char name[] = "\"" STIXMARKS_EXTENSION "\":";
     if (encoded.size == 0 || out->failed || out->size < start + 2 || out->data[out->size - 1] != '}') return;
     struct bytes text = bytes_of(out->data + start, out->size - start);
-    if (jsonpick_exists(text, "extensions." STIXMARKS_EXTENSION)) return; /* the author's text already has them */
+    if (jsonpick_exists(text, "extensions." STIXMARKS_EXTENSION)) return; /* the author's text already has the extension */
     struct buf extension = {0}, rest = {0};
     if (!extension_write(&extension, encoded)) {
         out->failed |= extension.failed;

@@ -6,9 +6,9 @@
 
 struct holder {
     uint64_t key;
-    size_t first, count; /* its range in `refs` */
+    size_t first, count; /* the range of this container's references in `refs` */
     enum tlp tlp;
-    uint32_t label; /* index in `labels`, from 1; 0: none */
+    uint32_t label; /* index of its label in `labels`, from 1; 0: none */
     bool own;
 };
 
@@ -17,7 +17,7 @@ struct container_labels_marks {
 };
 
 struct held {
-    uint64_t key; /* 0: free */
+    uint64_t key; /* hash of the object's id; 0: a free slot */
     uint32_t label;
     uint8_t tlp;
 };
@@ -100,7 +100,7 @@ static enum err labels_join(struct container_labels *holders, uint32_t a, uint32
     return OK;
 }
 
-/* --- holders --- */
+/* --- containers --- */
 
 enum err container_labels_add(struct container_labels *holders, struct bytes id, const uint64_t *refs, size_t ref_count,
                               const struct container_label *label, bool own) {
@@ -128,7 +128,7 @@ static struct held *held_at(const struct container_labels *holders, uint64_t key
     return &holders->held[at];
 }
 
-/* Passes one holder's label on to all objects that it refers to. */
+/* Passes one container's label on to all objects that it refers to. */
 static enum err hand_on(struct container_labels *holders, const struct holder *holder, bool *changed) {
     enum tlp tlp = holder->tlp;
     uint32_t label = holder->label, joined;

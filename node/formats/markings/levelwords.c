@@ -4,8 +4,8 @@
 
 #include <string.h>
 
-/* Folded names of the levels that a policy file knows (node/engine/policy/policy_agencies.c). A longer name comes before the names
-   that it contains. */
+/* Normalised (fold.h) names of the levels that a policy file knows (node/engine/policy/policy_agencies.c). A longer name comes
+   before the names that it contains. */
 static const struct named {
     const char *words, *authority, *level;
 } names[] = {

@@ -5,7 +5,8 @@
 
 #include "node/formats/markings/scheme.h"
 
-/* Recognises a folded text (node/formats/text/fold.h) that is exactly a level's name. */
+/* Recognises a text that is exactly a classification level's name. The text must be normalised by fold()
+   (node/formats/text/fold.h). */
 enum scheme_said levelwords_read(const char *folded, struct marks *marks) MUST_USE;
 
 /* Finds a level's name inside a longer text, given both as written and folded. Words that have another meaning in plain English

@@ -6,7 +6,7 @@
 #define HEAD(uuid, created)                                                                                                        \
     "{\"type\":\"marking-definition\",\"spec_version\":\"2.1\",\"id\":\"" PREFIX uuid "\",\"created\":\"" created "\","
 
-/* OASIS: STIX extension definition of TLP 2.0. */
+/* Creation time of the TLP 2.0 markings, from OASIS's STIX extension definition. */
 #define TLP_20_CREATED "2022-10-01T00:00:00.000Z"
 #define TLP_20(label, uuid, shown, word)                                                                                           \
     {                                                                                                                              \
@@ -16,7 +16,7 @@
                                        "{\"extension_type\":\"property-extension\",\"tlp_2_0\":\"" word "\"}}}"                    \
     }
 
-/* STIX 2.1, 7.2.1.4. */
+/* Creation time of the TLP 1.0 markings, from STIX 2.1, 7.2.1.4. */
 #define TLP_10_CREATED "2017-01-20T00:00:00.000Z"
 #define TLP_10(label, uuid, shown, word)                                                                                           \
     {                                                                                                                              \

@@ -6,17 +6,17 @@
 #include "gossip/records/label.h"
 #include "gossip/records/marks.h"
 
-#define MARKDEFS_ID_BYTES 56 /* "marking-definition--" and a UUID */
+#define MARKDEFS_ID_BYTES 56 /* length of an id: "marking-definition--" and a UUID */
 #define MARKDEFS_COUNT    13
 
 struct markdef {
     const char *id, *name, *created;
     enum tlp tlp; /* either `tlp` or `pap` is set */
     enum pap pap;
-    const char *text; /* the object, minified */
+    const char *text; /* the marking-definition as minified JSON */
 };
 
-/* TLP 2.0 by rising label, PAP likewise, then TLP 1.0. */
+/* The well-known marking-definitions: TLP 2.0 from least to most strict, then PAP in that order, then TLP 1.0. */
 extern const struct markdef markdefs[MARKDEFS_COUNT];
 
 /* The index of the definition with this id, ignoring case; MARKDEFS_COUNT if there is none. */
@@ -27,8 +27,8 @@ size_t markdefs_find(struct bytes id);
 size_t markdefs_of_tlp(enum tlp tlp, bool old);
 size_t markdefs_of_pap(enum pap pap);
 
-/* The PAP label of a marking-definition's id: of one of these, or of the extension that OASIS published for PAP
-   (extension-definition--f8d78575-edfd-406e-8e84-6162a8450f5b). PAP_NONE: it is another one. */
+/* Returns the PAP label that a marking-definition's id stands for, if it is in `markdefs` or in the extension that OASIS published
+   for PAP (extension-definition--f8d78575-edfd-406e-8e84-6162a8450f5b). Otherwise PAP_NONE. */
 enum pap markdefs_pap_of(struct bytes id);
 
 /* True for a well-known copyright statement, which restricts nobody. */

@@ -8,7 +8,8 @@
 #define KEY        "\"object_marking_refs\""
 #define REFS_FIRST KEY ":["
 
-/* Marks are a map with ascending keys, and PAP has the lowest key (gossip/records/marks.h). */
+/* Reads the PAP label from encoded markings. They are a map with ascending keys, of which PAP has the lowest
+   (gossip/records/marks.h). */
 static enum pap pap_of_marks(struct bytes marks) {
     struct pack_reader reader = pack_reader_of(marks);
     if (marks.size == 0 || pack_read_map(&reader) == 0 || pack_read_uint(&reader) != 1) return PAP_NONE;
@@ -20,7 +21,7 @@ struct markrefs_label markrefs_label_of(const struct item *item, enum tlp tlp) {
     return (struct markrefs_label){tlp_stricter(item->tlp, tlp), pap_of_marks(item->marks)};
 }
 
-/* --- the form that is known at once: a list of the label alone --- */
+/* --- fast path: an object_marking_refs list that holds only the label --- */
 
 static void id_put(struct buf *out, size_t definition) { buf_put_raw(out, markdefs[definition].id, MARKDEFS_ID_BYTES); }
 
@@ -58,7 +59,7 @@ static bool list_says(struct bytes text, size_t at, struct markrefs_label label,
     return memcmp(list, "\"]", 2) == 0;
 }
 
-/* For when the list's position is unknown: texts that were labelled here have it at their end. A JSON string cannot contain an
+/* True if the text ends with this label's object_marking_refs, as texts that were labelled here do. A JSON string cannot contain an
    unescaped quote, so a match is the object's own key. */
 static bool ends_labelled(struct bytes text, struct markrefs_label label, struct markrefs_seen *seen) {
     static const char key[] = "," KEY ":";
@@ -68,7 +69,7 @@ static bool ends_labelled(struct bytes text, struct markrefs_label label, struct
            list_says(text, text.size - tail, label, seen);
 }
 
-/* --- where things stand in any other text --- */
+/* --- finding object_marking_refs in any other text --- */
 
 /* Returns the offset after the string that begins at `at`. */
 static size_t string_end(struct bytes text, size_t at) {
@@ -164,7 +165,7 @@ static struct bytes inside(struct bytes string) { return bytes_of(string.data + 
 static bool weaker(struct bytes id, struct markrefs_label label, bool *tlp, bool *pap) {
     enum tlp says_tlp = tlp_of_marking(id);
     enum pap says_pap = markdefs_pap_of(id);
-    /* OpenCTI's own id for a label is known to few tools: the published one is added to it. */
+    /* Few tools know OpenCTI's own ids for TLP labels, so only a standard id counts; otherwise one is added. */
     if (says_tlp != TLP_NONE && says_tlp >= label.tlp && markdefs_find(id) < MARKDEFS_COUNT) *tlp = true;
     if (says_pap != PAP_NONE && says_pap >= label.pap) *pap = true;
     return (says_tlp != TLP_NONE && says_tlp < label.tlp) || (says_pap != PAP_NONE && says_pap < label.pap);
@@ -265,7 +266,7 @@ void markrefs_put(struct buf *out, struct bytes text, struct markrefs_label labe
     markrefs_put_at(out, text, label, NULL, seen);
 }
 
-/* --- without them --- */
+/* --- removing references to labels --- */
 
 /* Appends the references of a list, starting with the one at `at`, except those to labels. Returns the offset after the closing
    bracket; 0 if it is not a list of strings. */

@@ -18,7 +18,7 @@ struct markrefs_label markrefs_label_of(const struct item *item, enum tlp tlp);
 
 /* The marking-definitions to which texts refer, gathered while they are written. */
 struct markrefs_seen {
-    unsigned known; /* bit n: markdefs[n] */
+    unsigned known; /* bit n is set if a text referred to markdefs[n] */
     void *context;
     void (*other)(void *context, struct bytes id); /* called for each reference to any other definition; may be null */
 };
@@ -28,26 +28,26 @@ struct markrefs_seen {
    `seen` may be null. */
 void markrefs_put(struct buf *out, struct bytes text, struct markrefs_label label, struct markrefs_seen *seen);
 
-/* The relevant positions in a text. A caller that walks the text anyway (jsonwalk.h) records them, which saves markrefs_put_at a
-   walk of its own. */
+/* Where an object's text has object_marking_refs, and which STIX version it is. A caller that walks the text anyway (jsonwalk.h)
+   records them, which saves markrefs_put_at a walk of its own. */
 struct markrefs_places {
     bool known;                       /* the positions were recorded */
-    bool spec_said, spec_21, created; /* it has spec_version; that is 2.1; it has `created` */
+    bool spec_said, spec_21, created; /* the object has spec_version; its spec_version is 2.1; it has `created` */
     bool spec_next;                   /* while walking: the next value is spec_version */
     size_t refs;                      /* offset after the key object_marking_refs; 0: there is none */
 };
 
-/* Call for each top-level key. */
+/* Records the position of a key. Call it for each top-level key during the JSON walk. */
 static inline void markrefs_key(struct markrefs_places *places, struct bytes text, struct bytes key) {
     places->spec_next = key.size == 12 && memcmp(key.data, "spec_version", 12) == 0;
     if (key.size == 7 && memcmp(key.data, "created", 7) == 0) places->created = true;
     if (key.size != 19 || memcmp(key.data, "object_marking_refs", 19) != 0) return;
-    /* A key that had to be unescaped points outside the text; the text is searched later then. */
+    /* A key that had to be unescaped points outside the text, so its position is unknown and must be searched for later. */
     places->known = key.data >= text.data && key.data < text.data + text.size;
     places->refs = places->known ? (size_t)(key.data - text.data) + key.size + 1 : 0;
 }
 
-/* Call for each string that is the value of a top-level key. */
+/* Records the value of spec_version. Call it for each string that is the value of a top-level key. */
 static inline void markrefs_value(struct markrefs_places *places, struct bytes value) {
     if (!places->spec_next) return;
     places->spec_next = false;

@@ -19,7 +19,7 @@ static bool among(const char *words, const char *const *list, size_t count) {
 }
 #define AMONG(words, list) among(words, list, sizeof(list) / sizeof *(list))
 
-/* --- colours --- */
+/* --- TLP and PAP colours --- */
 
 /* If `words` begins with `word`, returns the rest. */
 static const char *past(const char *words, const char *word) {
@@ -240,7 +240,7 @@ enum scheme_name scheme_name_of(struct bytes name) {
     char text[64];
     if (name.size < 3 || !fold(text, sizeof text, name, true)) return SCHEME_NAME_NONE;
     const char *words = past(text, "x"), *last = word_last(text);
-    bool own = words != NULL; /* x_acme_classification */
+    bool own = words != NULL; /* a custom property, such as x_acme_classification */
     if (!own) words = text;
     if (fold_find(text, "tlp") || fold_find(text, "traffic light protocol") || tlp_words(text)) return SCHEME_NAME_TLP;
     if (strncmp(text, "tlpmarking", 10) == 0 || strcmp(text, "tlplevel") == 0) return SCHEME_NAME_TLP;

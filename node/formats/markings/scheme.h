@@ -7,19 +7,19 @@
 #include "gossip/records/marks.h"
 
 enum scheme_said {
-    SCHEME_OTHER,  /* it follows no scheme: free text */
-    SCHEME_GOOD,   /* understood: added to marks and label */
-    SCHEME_UNKNOWN /* it follows a scheme, but its level is not known */
+    SCHEME_OTHER,  /* the text is free text, not a classification */
+    SCHEME_GOOD,   /* the classification was understood, and added to the markings or the TLP label */
+    SCHEME_UNKNOWN /* the text looks like a classification, but its level is not known */
 };
 
 /* The kind of values that the name of a column or property indicates. */
 enum scheme_name {
-    SCHEME_NAME_NONE,  /* no classification */
+    SCHEME_NAME_NONE,  /* the column or property holds no classification */
     SCHEME_NAME_TLP,   /* a TLP label, also without "TLP:" */
     SCHEME_NAME_PAP,   /* a PAP label, also without "PAP:" */
     SCHEME_NAME_LEVEL, /* a classification of any scheme: a value that is not understood is an unknown one */
     SCHEME_NAME_LABEL, /* perhaps a classification: other values are free text */
-    SCHEME_NAME_TAGS   /* tags: each names its scheme itself */
+    SCHEME_NAME_TAGS   /* a list of tags, each of which names its own scheme */
 };
 
 /* Classifies a name such as "TLP Marking", "x_tlp", "pap", "classification", "attribute_tag" or "label", ignoring case, also in
@@ -30,11 +30,11 @@ enum scheme_name scheme_name_of(struct bytes name) MUST_USE;
    texts added to the marks are static. *tlp becomes the stricter of the two labels. */
 enum scheme_said scheme_tag(struct bytes tag, struct marks *marks, enum tlp *tlp) MUST_USE;
 
-/* Reads the value of a column or property with such a name. Lists are separated by comma, semicolon or |; the result is unknown if
-   any part is. */
+/* Reads the value of a column or property whose name scheme_name_of has classified. Lists are separated by comma, semicolon or |;
+   the result is unknown if any part is. */
 enum scheme_said scheme_value(enum scheme_name name, struct bytes value, struct marks *marks, enum tlp *tlp) MUST_USE;
 
-/* The next value of such a list, without the brackets and quotes around it; false at the end. */
+/* Takes the next value off a list separated by comma, semicolon or |, without its brackets and quotes. False at the end. */
 bool scheme_part(struct bytes *list, struct bytes *part);
 
 /* Reads prose, such as a STIX statement, which may name a level anywhere. Two different levels give SCHEME_UNKNOWN. */

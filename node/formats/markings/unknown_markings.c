@@ -7,7 +7,7 @@ void unknown_markings_merge(struct marks *into, const struct marks *more) {
     if (!marking_merge(into, more)) *into = (struct marks){.unknown = bytes_of_text(MARKING_CONTRADICTION)};
 }
 
-/* Makes a text fit for the marks: short, and without control characters. */
+/* Shortens a text and cleans it of control characters, so that it can be stored in struct marks. */
 static struct bytes shown(struct bytes what) {
     if (what.size > MARKS_NAME_BYTES_MAX) what.size = MARKS_NAME_BYTES_MAX;
     while (what.size > 0 && !pack_utf8_valid(what)) what.size--;

@@ -13,7 +13,7 @@
 /* Derives a UUID from two texts, deterministically. */
 void misp_made_uuid(char out[static UUID_CHARS + 1], const char *what, struct bytes a, struct bytes b);
 
-/* The type of the attribute that a value becomes: "domain". */
+/* Returns the MISP attribute type for this kind of value, such as "domain". */
 const char *misp_made_type(enum observable_kind kind);
 
 /* True if this UUID was derived for the object's value, or for the attribute that the object came from. `author`: the author's name

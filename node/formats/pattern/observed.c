@@ -53,7 +53,7 @@ static struct observed_slot *slot_of(struct observed_slot *table, size_t slots, 
     return &table[at];
 }
 
-/* --- what comes in --- */
+/* --- adding objects --- */
 
 static enum err observation_add(struct observed *observed, uint32_t node) {
     const struct jsontree *tree = &observed->tree;
@@ -121,7 +121,7 @@ enum err observed_add_alone(struct observed *observed, struct bytes text, struct
     return OK;
 }
 
-/* --- when all is there --- */
+/* --- resolving references after the last object --- */
 
 static enum err object_add(struct observed *observed, struct bytes id, uint32_t node) {
     struct observed_object *object =

@@ -7,7 +7,7 @@
 
 /* A cyber-observable object of an observation. */
 struct observed_object {
-    struct bytes id; /* in STIX 2.0: its number in "objects" */
+    struct bytes id; /* the object's id; in STIX 2.0, its key in "objects" */
     struct bytes type;
     uint32_t node;
 };
@@ -17,7 +17,7 @@ struct observation {
     int64_t first_us, last_us;
     bool alone;                  /* a single observable, not wrapped in observed-data */
     uint64_t count;              /* number_observed: counts as this many identical observations */
-    uint32_t object, object_end; /* its range in observed.objects, sorted by id */
+    uint32_t object, object_end; /* the range of this observation's objects in observed.objects, where they are sorted by id */
 };
 
 struct observed_slot {
@@ -27,16 +27,16 @@ struct observed_slot {
 
 struct observed {
     struct jsontree tree;
-    struct observation *list; /* after observed_end: sorted by last_us */
+    struct observation *list; /* the observations; observed_end sorts them by last_us */
     size_t count, capacity;
     struct observed_object *objects;
     size_t object_count, object_capacity;
-    uint32_t *roots; /* STIX objects with an id, until observed_end */
+    uint32_t *roots; /* JSON tree nodes of the STIX objects that have an id; used only until observed_end */
     size_t root_count, root_capacity;
     struct observed_slot *ids, *texts; /* hash tables: objects by id; all strings, to rule out absent constants quickly */
     size_t id_slots, text_slots;
     uint64_t seed;
-    size_t unusable; /* skipped observed-data: without a time, or observed 0 times */
+    size_t unusable; /* number of observed-data objects skipped because they have no time, or were observed 0 times */
 };
 
 /* `seed` must be random, so that nobody can provoke hash collisions. ERR_MEMORY. */
@@ -50,7 +50,7 @@ enum err observed_add_alone(struct observed *observed, struct bytes text, struct
 /* Call after everything was added, before patterns are evaluated. ERR_MEMORY. */
 enum err observed_end(struct observed *observed) MUST_USE;
 
-/* The object of this id in this observation; 0: none. */
+/* Returns the JSON tree node of the object with this id in this observation; 0 if there is none. */
 uint32_t observed_find(const struct observed *observed, const struct observation *observation, struct bytes id);
 /* False if no string in the input equals this text. */
 bool observed_has_text(const struct observed *observed, struct bytes text);

@@ -23,14 +23,14 @@ void pattern_accounts_free(struct pattern_accounts *accounts) {
     *accounts = (struct pattern_accounts){0};
 }
 
-/* Takes up to `most` steps out of the pool. */
+/* Borrows up to `most` evaluation steps from the author's budget. */
 static uint64_t lend(struct pattern_account *account, uint64_t most) {
     const uint64_t lent = account->pool < most ? account->pool : most;
     account->pool -= lent;
     return lent;
 }
 
-/* Returns the unused part of a loan. The free share is used first, and is not saved up. */
+/* Returns unused evaluation steps to the author's budget. The pattern's free steps are used first, and are not saved up. */
 static void settle(struct pattern_account *account, uint64_t lent, uint64_t left, enum err err) {
     account->pool += left < lent ? left : lent;
     account->left_out += err == ERR_LIMIT;

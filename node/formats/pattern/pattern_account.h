@@ -10,21 +10,21 @@
 
 struct pattern_account {
     struct buf author;
-    uint64_t pool;     /* steps that are left */
-    uint64_t left_out; /* patterns that were refused with ERR_LIMIT */
+    uint64_t pool;     /* evaluation steps left in this author's budget */
+    uint64_t left_out; /* number of this author's patterns that were refused with ERR_LIMIT */
 };
 
-/* Zero-initialise it. */
+/* The work budgets of all authors of patterns. Zero-initialise it. */
 struct pattern_accounts {
     struct pattern_account *list;
     size_t count, capacity;
 };
 
-/* Valid until the next call; null without memory. */
+/* Returns this author's work budget, valid until the next call; null if out of memory. */
 struct pattern_account *pattern_account_of(struct pattern_accounts *accounts, struct bytes author);
 void pattern_accounts_free(struct pattern_accounts *accounts);
 
-/* pattern_plan_make and pattern_match_run, within the account and at its cost. */
+/* Wrappers of pattern_plan_make and pattern_match_run that limit the work to the author's budget, and charge it there. */
 enum err pattern_account_plan(struct pattern_account *account, struct pattern_plan *plan, struct bytes text,
                               enum pattern_version version, struct pattern_fault *fault) MUST_USE;
 enum err pattern_account_run(struct pattern_account *account, struct pattern_match *match, const struct pattern_plan *plan,

@@ -6,12 +6,12 @@
 #include <stdlib.h>
 
 #define NONE      UINT32_MAX
-#define DEPTH_MAX 1000 /* limit on nested choices */
+#define DEPTH_MAX 1000 /* limit on the recursion depth of the backtracking search */
 
 /* The observations that match one bracket, or several brackets joined by OR. */
 struct pattern_leaf {
     uint32_t part;
-    size_t from, to; /* its range in the list of candidates */
+    size_t from, to; /* the range of its matching observations in the list of candidates */
 };
 
 struct pattern_candidate {
@@ -28,9 +28,9 @@ struct pattern_goal {
 
 struct pattern_use {
     uint64_t count;
-    uint32_t first;  /* binding */
+    uint32_t first;  /* the first binding that uses this observation */
     uint32_t from;   /* the binding from which the current search reached this observation */
-    uint64_t search; /* number of the last search that reached it */
+    uint64_t search; /* number of the last search for an augmenting path that reached this observation */
 };
 
 static bool satisfied(struct pattern_match *match, uint32_t goals);

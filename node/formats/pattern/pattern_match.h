@@ -11,19 +11,21 @@
 /* The assignment of one observation to one bracket of the pattern. */
 struct pattern_binding {
     uint32_t part;
-    int64_t first_max, last_min; /* the bounds that FOLLOWEDBY and the qualifiers impose */
+    /* the latest start and the earliest end that FOLLOWEDBY and the qualifiers allow the observation */
+    int64_t first_max, last_min;
     uint32_t observation;
     uint32_t before, after; /* other bindings to the same observation (if number_observed is above 1) */
 };
 
-/* Zero-initialise it, and reuse it for the next pattern. Use one for each set of observations. */
+/* The state of a pattern evaluation. Zero-initialise it, and reuse it for the next pattern. Use one for each set of
+   observations. */
 struct pattern_match {
-    uint64_t budget; /* steps that are left; set it before each run */
+    uint64_t budget; /* evaluation steps that are left; set it before each run */
     const struct pattern_plan *plan;
     const struct observed *observed;
     uint32_t *found; /* after a match: the matching observations, each once, in order */
     size_t found_count, found_capacity;
-    /* The rest is scratch. */
+    /* The remaining members are internal working memory. */
     struct pattern_binding *bindings;
     size_t binding_count, binding_capacity;
     struct pattern_leaf *leaves;
@@ -32,7 +34,7 @@ struct pattern_match {
     size_t candidate_count, candidate_capacity;
     struct pattern_goal *goals;
     size_t goal_count, goal_capacity;
-    struct pattern_use *uses; /* one for each observation */
+    struct pattern_use *uses; /* for each observation, which brackets are using it */
     size_t use_count;
     uint32_t *queue;
     size_t queue_capacity;
@@ -42,7 +44,7 @@ struct pattern_match {
     bool failed; /* memory ran out */
 };
 
-/* ERR_LIMIT: the budget ended before the answer was known; ERR_MEMORY. */
+/* Evaluates a compiled pattern on the observations. ERR_LIMIT: the budget ran out before the answer was known. ERR_MEMORY. */
 enum err pattern_match_run(struct pattern_match *match, const struct pattern_plan *plan, const struct observed *observed,
                            bool *fits) MUST_USE;
 void pattern_match_free(struct pattern_match *match);

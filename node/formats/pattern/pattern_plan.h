@@ -6,10 +6,11 @@
 #include "node/formats/values/address.h"
 #include "node/formats/pattern/pattern.h"
 
-#define PATTERN_REPEATS_MAX   1000000
-#define PATTERN_COMPILE_STEPS 20000000 /* of work, for the regular expressions of one pattern: as PATTERN_STEPS */
+#define PATTERN_REPEATS_MAX 1000000
+/* work budget for compiling the regular expressions of one pattern, in the units of PATTERN_STEPS */
+#define PATTERN_COMPILE_STEPS 20000000
 
-struct pattern_regex; /* pattern_regex.h */
+struct pattern_regex; /* a compiled regular expression (pattern_regex.h) */
 
 struct pattern_constant {
     enum pattern_literal literal;
@@ -19,8 +20,8 @@ struct pattern_constant {
     bool truth;
 };
 
-/* Parts are in postfix order: the right (or only) operand is directly before its part, and the left operand is before the right
-   one's `first`. */
+/* One node of a pattern's expression tree. Parts are in postfix order: the right (or only) operand is directly before its part, and
+   the left operand is before the right one's `first`. */
 struct pattern_part {
     bool compares; /* a comparison; otherwise an operator or qualifier */
     enum pattern_joint joint;
@@ -29,16 +30,17 @@ struct pattern_part {
     bool plain;     /* a bracket, or brackets joined by OR: one observation can satisfy it */
     uint32_t first; /* index of the first part of this subexpression */
     struct bytes object;
-    uint32_t step, step_count;         /* the steps of the object path */
-    uint32_t constant, constant_count; /* several for IN */
-    struct pattern_regex *regex;       /* for MATCHES */
+    uint32_t step, step_count; /* the object path: its first index and length in the plan's `steps` */
+    /* the constants compared with: first index and count in the plan's `constants`; only IN has several */
+    uint32_t constant, constant_count;
+    struct pattern_regex *regex; /* the compiled expression of a MATCHES comparison */
     uint8_t network[ADDRESS_IPV6_BYTES + 1];
-    uint8_t network_size; /* for ISSUBSET and ISSUPERSET */
-    uint32_t times;       /* for REPEATS */
-    int64_t from, to;     /* microseconds, for START and STOP; WITHIN uses only `to` */
+    uint8_t network_size; /* bytes used in `network`, the operand of ISSUBSET or ISSUPERSET */
+    uint32_t times;       /* the count of a REPEATS qualifier */
+    int64_t from, to;     /* the times of START and STOP in microseconds; for WITHIN, `to` is the duration */
 };
 
-/* Zero-initialise it, and reuse it for the next pattern. */
+/* A compiled STIX pattern. Zero-initialise it, and reuse it for the next pattern. */
 struct pattern_plan {
     struct arena arena;
     struct pattern_part *parts;
@@ -47,16 +49,16 @@ struct pattern_plan {
     size_t step_count, step_capacity;
     struct pattern_constant *constants;
     size_t constant_count, constant_capacity;
-    uint64_t compile_max;        /* set by the caller: steps for compiling; 0: PATTERN_COMPILE_STEPS */
+    uint64_t compile_max;        /* work budget for compiling, set by the caller; 0: PATTERN_COMPILE_STEPS */
     uint64_t compile_left;       /* the steps left after compiling */
-    struct pattern_fault *fault; /* set only while the plan is built */
+    struct pattern_fault *fault; /* receives the description of an error; set only while the plan is built */
     struct bytes text;
     enum err err;
 };
 
-/* Errors of pattern_read, and ERR_SYNTAX for what the grammar allows and the specification does not: REPEATS 0 TIMES, a set of
-   different types, a regular expression that is none. ERR_LIMIT: compiling would cost too much.
-   The text is borrowed as long as the plan is used. */
+/* Compiles a STIX pattern. Returns the errors of pattern_read, and ERR_SYNTAX for what the grammar allows and the specification
+   does not: REPEATS 0 TIMES, a set of different types, an invalid regular expression. ERR_LIMIT: compiling would cost too much. The
+   text must outlive the plan. */
 enum err pattern_plan_make(struct pattern_plan *plan, struct bytes text, enum pattern_version version,
                            struct pattern_fault *fault) MUST_USE;
 void pattern_plan_free(struct pattern_plan *plan);

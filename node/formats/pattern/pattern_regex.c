@@ -13,7 +13,7 @@
 struct pattern_regex {
     pcre2_code *text, *binary;
     struct buf
-        /* The expression for binary values, compiled on first use. `failed`: it has characters above U+00FF, which no byte can
+        /* The expression compiled for binary values, on first use. `failed`: it has characters above U+00FF, which no byte can
            match. */
         narrow;
     pcre2_match_context *context;
@@ -75,10 +75,11 @@ static bool may_ignore_case(struct bytes expression) {
     return false;
 }
 
-/* An upper bound for the character that stands at `at`, if it ends a range. */
+/* Returns an upper bound for the code point at `at`, assuming that it ends a range in a character class. */
 static uint32_t range_end(struct bytes expression, size_t at) {
     const uint32_t first = character(expression, &at);
-    if (first == ' ' || first == '\t') return CHARACTER_LAST; /* (?xx) skips it */
+    /* (?xx) ignores white space here, so the range's end could be anything */
+    if (first == ' ' || first == '\t') return CHARACTER_LAST;
     if (first != '\\' || at == expression.size) return first;
     const uint32_t escaped = character(expression, &at);
     if (escaped == 'x' && at < expression.size && expression.data[at] == '{') {
@@ -92,7 +93,7 @@ static uint32_t range_end(struct bytes expression, size_t at) {
         return CHARACTER_LAST;
     }
     if (escaped == 'o' || escaped == 'N' || escaped == 'Q' || escaped == 'E') return CHARACTER_LAST;
-    return escaped > 0777 ? escaped : 0777; /* three octal digits at most */
+    return escaped > 0777 ? escaped : 0777; /* an octal escape has at most three digits */
 }
 
 /* PCRE2 cannot be interrupted while it compiles, so the cost is estimated first, from above. Looking up group names is quadratic in
@@ -112,10 +113,11 @@ static uint64_t compile_cost(struct bytes expression) {
 
 struct steps {
     uint64_t *budget;
-    size_t frame_bytes; /* copied at each point to come back to; grows with the number of groups */
+    size_t frame_bytes; /* bytes that PCRE2 copies at each backtracking point; grows with the number of groups */
 };
 
-/* One item may run over the whole rest of the value, and a long class takes longer for each character. */
+/* PCRE2's callout, which charges the budget for each step. One item may scan the whole rest of the value, and a long character
+   class takes longer for each character. */
 static int on_step(pcre2_callout_block *block, void *context) {
     const struct steps *steps = context;
     const uint64_t rest = block->subject_length - block->current_position, length = block->next_item_length;
@@ -123,7 +125,8 @@ static int on_step(pcre2_callout_block *block, void *context) {
     return spend(steps->budget, cost) ? 0 : PCRE2_ERROR_CALLOUT;
 }
 
-/* The caller has paid compile_cost. Counted repetitions make long code of a short expression, which is paid here. */
+/* Compiles the expression; the caller has already charged compile_cost. Counted repetitions turn a short expression into long code,
+   which is charged here. */
 static pcre2_code *compiled(struct bytes expression, uint32_t options, uint64_t *budget, char *reason, size_t reason_size) {
     PCRE2_SIZE at;
     size_t code_bytes = 0;
@@ -189,7 +192,8 @@ bool pattern_regex_finds(struct pattern_regex *regex, struct bytes value, bool b
     if (value.size == 0) value = bytes_of_text("");
     pcre2_pattern_info(code, PCRE2_INFO_FRAMESIZE, &steps.frame_bytes);
     pcre2_set_callout(regex->context, on_step, &steps);
-    /* Not kept for the next value: it holds on to the backtracking memory, up to HEAP_KIB_MAX for each expression of a pattern. */
+    /* The match data is not reused for the next value, because it keeps its backtracking memory: up to HEAP_KIB_MAX for each
+       expression of a pattern. */
     pcre2_match_data *found = pcre2_match_data_create(1, NULL);
     int result = found ? pcre2_match(code, value.data, value.size, 0, binary ? 0 : PCRE2_NO_UTF_CHECK, found, regex->context)
                        : PCRE2_ERROR_NOMEMORY;
@@ -202,7 +206,7 @@ bool pattern_regex_finds(struct pattern_regex *regex, struct bytes value, bool b
 
 /* --- LIKE --- */
 
-/* Backtracks only to the last %: an earlier one cannot match anything that the last one cannot. */
+/* Matches SQL's LIKE. Backtracks only to the last %: an earlier one cannot match anything that the last one cannot. */
 static bool like(struct bytes pattern, struct bytes value, uint64_t *budget) {
     size_t p = 0, v = 0, back_p = SIZE_MAX, back_v = 0;
     while (v < value.size) {

@@ -6,16 +6,18 @@
 #include "node/formats/json/jsontree.h"
 #include "node/formats/pattern/pattern_plan.h"
 
-enum pattern_coding { PATTERN_PLAIN, PATTERN_CODED_HEX, PATTERN_CODED_BASE64 }; /* properties named ..._hex and ..._bin */
+/* how a property's value is encoded: hex if its name ends in _hex, base64 if in _bin */
+enum pattern_coding { PATTERN_PLAIN, PATTERN_CODED_HEX, PATTERN_CODED_BASE64 };
 
 struct pattern_value {
     enum { PATTERN_IS_OTHER, PATTERN_IS_NUMBER, PATTERN_IS_BOOL, PATTERN_IS_STRING, PATTERN_IS_BINARY } kind;
-    struct bytes text; /* of strings and binary data */
+    struct bytes text; /* the content, if the value is a string or binary data */
     long double number;
     bool truth;
 };
 
-/* Decoded data lives in `scratch` until it is cleared. */
+/* Converts a JSON node to a value for comparisons. Decoded hex or base64 data is stored in `scratch`, and valid until that is
+   cleared. */
 struct pattern_value pattern_value_of(const struct jsontree_node *node, enum pattern_coding coding, struct buf *scratch);
 
 /* True if the value satisfies this comparison, which must not be EXISTS. Subtracts the cost of LIKE and MATCHES from *budget. */

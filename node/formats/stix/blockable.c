@@ -37,7 +37,7 @@ struct blockable_reader {
     struct blockable *out;
     unsigned depth;
     uint8_t inside[5]; /* the kind of container at each depth */
-    uint8_t expected;  /* the value expected after the last key */
+    uint8_t expected;  /* the kind of JSON value that is expected after the last key */
     unsigned forms;    /* indexed values that were normalised again so far */
     bool revoked, benign, told, other_language, valued, broken;
     uint64_t valid_from_ms, valid_until_ms, start_ms, stop_ms;
@@ -151,7 +151,7 @@ static void observable_find(struct blockable_reader *reader, struct observable w
 struct pattern_walk {
     struct blockable_reader *reader;
     struct conjuncts conjuncts;
-    bool certificates, files; /* hashes of these were compared */
+    bool certificates, files; /* the pattern compares hashes of certificates; of files */
 };
 
 static void on_comparison(void *context, const struct pattern_comparison *comparison) {
@@ -164,7 +164,8 @@ static void on_comparison(void *context, const struct pattern_comparison *compar
         *(bytes_equal_text(comparison->path.object, "x509-certificate") ? &walk->certificates : &walk->files) = true;
 }
 
-/* START and STOP say when all of it has to be seen. Of several such windows the time that they share counts. */
+/* Handles an operator or qualifier. START and STOP limit when the pattern applies; of several such windows, their intersection
+   counts. */
 static void on_join(void *context, const struct pattern_join *join) {
     struct pattern_walk *walk = context;
     struct blockable_reader *reader = walk->reader;
@@ -198,11 +199,11 @@ static void pattern_read_values(struct blockable_reader *reader, struct bytes pa
     if (reader->out->joined) reader->out->missing = 0;
 }
 
-/* --- the text --- */
+/* --- walking the object's JSON --- */
 
 #define IS(text) (memcmp(key.data, text, sizeof(text) - 1) == 0)
 
-/* Compares lengths first, because this runs for every key of every object. */
+/* Identifies a property by its key. Compares lengths first, because this runs for every key of every object. */
 static enum what property_of(struct bytes key) {
     switch (key.size) {
     case 6: return IS("labels") ? LABELS : NOTHING;

@@ -13,20 +13,21 @@ enum blockable_answer {
     BLOCKABLE_REVOKED,
     BLOCKABLE_BENIGN, /* indicator_types or a label marks it as benign */
     BLOCKABLE_TOLD,   /* MISP's to_ids is off: for information only, not for alerting */
-    /* Its values are narrowed by AND or FOLLOWEDBY (conjuncts.h), negated, or must repeat: no single value is an indicator. */
+    /* The pattern's values are combined by AND or FOLLOWEDBY (conjuncts.h), negated, or must repeat, so no value may be blocked
+       alone. */
     BLOCKABLE_JOINED,
-    /* It describes values without naming one (LIKE, MATCHES, ...), or is not a STIX pattern. */
+    /* The pattern describes values without naming one (LIKE, MATCHES, ...), or is not a STIX pattern. */
     BLOCKABLE_FORM,
     BLOCKABLE_BROKEN /* its pattern or its times are invalid */
 };
 
 struct blockable {
     enum blockable_answer answer;
-    bool joined;                /* the condition of BLOCKABLE_JOINED is met, whatever the answer is */
-    bool certificates;          /* its hashes are all those of X.509 certificates, and not of files */
-    uint64_t from_ms, until_ms; /* wall time: in force from the first until before the second; until_ms 0: for ever */
+    bool joined;                /* the pattern combines values as for BLOCKABLE_JOINED, even if another result takes precedence */
+    bool certificates;          /* all hashes in the pattern are of X.509 certificates, not of files */
+    uint64_t from_ms, until_ms; /* the period of blocking in wall time, excluding until_ms; until_ms 0: no end */
     size_t missing;             /* values that the text asks to block and that are not indexed */
-    uint64_t named[(ITEM_OBSERVABLES_MAX + 63) / 64]; /* a bit for each of the item's observables */
+    uint64_t named[(ITEM_OBSERVABLES_MAX + 63) / 64]; /* a bit for each of the item's observables, set if it is to be blocked */
 };
 
 static inline bool blockable_names(const struct blockable *blockable, size_t index) {
@@ -35,7 +36,7 @@ static inline bool blockable_names(const struct blockable *blockable, size_t ind
 
 struct blockable_reader;                                     /* reusable; one per thread */
 struct blockable_reader *blockable_reader_new(void);         /* null if out of memory */
-void blockable_reader_free(struct blockable_reader *reader); /* null is ignored */
+void blockable_reader_free(struct blockable_reader *reader); /* accepts null */
 
 /* Call before walking the text of `item`, whose observables must be sorted. */
 void blockable_begin(struct blockable_reader *reader, const struct item *item, struct blockable *out);

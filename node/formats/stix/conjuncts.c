@@ -34,7 +34,8 @@ static bool same_place(const struct conjunct *a, const struct conjunct *b) {
     return bytes_equal(a->object, b->object) && bytes_equal(a->reference, b->reference);
 }
 
-/* Does `extra` say nothing that `value` has not said? Two hashes by one algorithm would contradict each other. */
+/* True if the comparison `extra` adds no condition to `value`. Two hashes by one algorithm do not count, because they would
+   contradict each other. */
 static bool restates(const struct conjunct *extra, const struct conjunct *value) {
     if (value->what == CONJUNCT_VALUE)
         return extra->what == CONJUNCT_TYPE && same_place(extra, value) && (value->kinds & ~extra->kinds) == 0;

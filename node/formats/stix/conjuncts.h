@@ -6,18 +6,19 @@
 
 #include "node/formats/pattern/pattern.h"
 
-#define CONJUNCTS_MAX (3 * PATTERN_DEPTH_MAX) /* operands that wait for their operator */
+#define CONJUNCTS_MAX (3 * PATTERN_DEPTH_MAX) /* stack size: the most operands that can wait for their operator */
 
-/* Zero-initialise it, and pass on the events of pattern_read_joined. */
+/* The state of the check whether a pattern's values can be blocked separately. Zero-initialise it, and feed it the events of
+   pattern_read_joined. */
 struct conjuncts {
-    bool narrowed; /* the answer: some AND, FOLLOWEDBY or repetition asks for more than one value */
+    bool narrowed; /* the result: some AND, FOLLOWEDBY or repetition requires more than one value to match */
     struct conjunct {
         enum { CONJUNCT_OTHER, CONJUNCT_TYPE, CONJUNCT_VALUE, CONJUNCT_HASH, CONJUNCT_SIZE } what;
         struct bytes object, reference;
-        unsigned kinds; /* a bit for each observable_kind that it allows or has */
+        unsigned kinds; /* a bit for each observable_kind that this operand allows or has */
     } stack[CONJUNCTS_MAX];
     size_t count;
-    bool in_set; /* the last operand is an IN whose values are still being told */
+    bool in_set; /* the last operand is an IN whose values are still arriving */
 };
 
 void conjuncts_compare(struct conjuncts *conjuncts, const struct pattern_comparison *comparison);

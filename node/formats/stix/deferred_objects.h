@@ -4,13 +4,13 @@
 
 #include "node/formats/text/input.h"
 
-#define DEFERRED_OBJECTS_BYTES_MAX (256 * 1024 * 1024) /* compressed: some gigabytes of STIX */
+#define DEFERRED_OBJECTS_BYTES_MAX (256 * 1024 * 1024) /* limit on the queue's compressed size; enough for some gigabytes of STIX */
 
 struct deferred_objects_piece;
 
-/* Zero-initialise it; release it with deferred_objects_free. */
+/* A queue of objects that wait for the end of the input. Zero-initialise it; release it with deferred_objects_free. */
 struct deferred_objects {
-    struct buf filling; /* records: place, size, text */
+    struct buf filling; /* the newest objects, not yet compressed: for each its position in the input, size and text */
     struct deferred_objects_piece *pieces;
     size_t count, capacity;
     size_t bytes; /* compressed size of all pieces */
@@ -21,7 +21,7 @@ static inline bool deferred_objects_empty(const struct deferred_objects *aside) 
     return aside->count == 0 && aside->filling.size == 0;
 }
 
-/* ERR_LIMIT: there is no room for more, and nothing was added. ERR_MEMORY. */
+/* Appends an object to the queue. ERR_LIMIT: the queue is full, and nothing was added. ERR_MEMORY. */
 enum err deferred_objects_add(struct deferred_objects *aside, struct bytes text, const struct intake_place *place) MUST_USE;
 
 /* Visits all objects, from the first at every call. Stops and returns the result of `visit` if that is not OK. ERR_MEMORY. */

@@ -6,14 +6,14 @@
 
 #include "gossip/records/label.h"
 
-#define PRESCAN_AHEAD 4096 /* look-ahead after a position; a chunk must be larger */
-#define PRESCAN_BACK  32   /* look-behind before a position */
+#define PRESCAN_AHEAD 4096 /* bytes that the scan may read after its position; a chunk must be larger */
+#define PRESCAN_BACK  32   /* bytes that the scan may read before its position */
 
 struct prescan {
     unsigned labels;  /* the labels found: bits of enum tlp */
     bool refers;      /* some object may refer to another one */
     bool unsure;      /* some text may carry a label that the scan could not read */
-    uint8_t last[64]; /* the last marking's id: the next one is usually the same */
+    uint8_t last[64]; /* the id of the last marking seen, cached because the next one is usually the same */
     size_t last_size;
     size_t seen; /* bytes at the start of the next window that were already scanned */
 };

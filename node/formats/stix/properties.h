@@ -5,7 +5,7 @@
 
 #include "node/formats/text/uuid.h"
 
-/* The identity in `created_by_ref`, or else the organisation that made the MISP event. */
+/* Returns the UUID of the object's creator: the identity in `created_by_ref`, or else the organisation that made the MISP event. */
 struct bytes property_creator(struct bytes text, uint8_t room[static UUID_CHARS]);
 /* The MISP event of which the object was an attribute. */
 struct bytes property_event(struct bytes text, uint8_t room[static UUID_CHARS]);

@@ -19,13 +19,13 @@ static bool ends(struct bytes text, const char *tail) {
     return text.size >= size && memcmp(text.data + text.size - size, tail, size) == 0;
 }
 
-/* --- all ids --- */
+/* --- finding all ids in a text --- */
 
 struct walking {
     references_visit *visit;
     void *context;
-    size_t depth, list_depth; /* list_depth: of the list whose strings are references; 0: none is open */
-    bool next, creator;       /* next: the last key announces one reference, or a list of them */
+    size_t depth, list_depth; /* the current nesting depth, and that of the open list of references (0: none is open) */
+    bool next, creator;       /* the last key's value is a reference or a list of them; that key names a creator */
 };
 
 static void on_open(void *context, bool object) {
@@ -75,7 +75,7 @@ enum err references_each(struct bytes text, references_visit *visit, void *conte
     return err;
 }
 
-/* --- those in the index --- */
+/* --- the ids that the store indexes --- */
 
 bool references_is_id(struct bytes text) {
     const struct bytes type = stixid_type(text);

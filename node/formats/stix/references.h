@@ -5,14 +5,14 @@
 #include "gossip/codec/schema.h"
 #include "gossip/records/item.h"
 
-#define REFERENCES_MAX         65536 /* an object of the largest size has fewer */
-#define REFERENCES_INDEXED_MAX 10000 /* of one object */
+#define REFERENCES_MAX         65536 /* limit on the references of one object; even an object of the largest size has fewer */
+#define REFERENCES_INDEXED_MAX 10000 /* the most references of one object that are indexed */
 
 /* Prefix for the UUID of a MISP event. Objects made from the event's attributes refer to this id, although no object has it. */
 #define REFERENCES_EVENT "x-misp-event--"
 
-/* A publishing command sends the engine a list of these after the object (CONTROL_ITEM_REFERS). `inside`: the same input has that
-   object. */
+/* One reference of an object. A publishing command sends the engine a list of these after the object (CONTROL_ITEM_REFERS).
+   `inside`: the referenced object is in the same input. */
 struct reference {
     struct bytes id;
     bool inside;
@@ -22,11 +22,11 @@ SCHEMA_FOR(reference);
 /* Where in an object an id appears. */
 enum reference_kind {
     REFERENCE_PROPERTY, /* in a property whose name ends in _ref or _refs, at any depth, other than a marking or a creator */
-    REFERENCE_CREATOR,  /* in one that ends in _by_ref: who made or changed the object */
+    REFERENCE_CREATOR,  /* in a property whose name ends in _by_ref: who made or changed the object */
     REFERENCE_OTHER     /* anywhere else: the object's own id, a marking, a custom property, a key */
 };
 
-/* `id` is valid during the call only. */
+/* Called for each id that is found. `id` is valid only during the call. */
 typedef void references_visit(void *context, struct bytes id, enum reference_kind kind);
 /* Visits every string of the text that is an id. Returns the errors of jsonwalk_run; ids before the error were visited. */
 enum err references_each(struct bytes text, references_visit *visit, void *context) MUST_USE;
@@ -35,9 +35,9 @@ enum err references_each(struct bytes text, references_visit *visit, void *conte
    text. Its own id, identities, markings and extension definitions are left out, because nearly every object names them. Stored
    indexes depend on this choice. False: out of memory. Invalid JSON is no error: a partner may have signed any text. */
 bool references_indexed(const struct item *item, references_visit *visit, void *context) MUST_USE;
-/* Is `id` one of those? */
+/* True if references_indexed would visit `id` for this item. */
 bool references_include(const struct item *item, struct bytes id);
-/* Has the text the form TYPE--UUID, with a type that STIX allows? */
+/* True if the text has the form TYPE--UUID, with a type that STIX allows. */
 bool references_is_id(struct bytes text);
 
 #endif

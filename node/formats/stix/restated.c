@@ -14,7 +14,7 @@ static const char *const moments[] = {"\"valid_from\"", "\"first_observed\"", "\
 /* Members that a MISP export writes for each event, and members that change with any part of an event. Texts converted from an
    event (misp_put.c) have these keys nowhere else. */
 static const struct {
-    const char *key, *value; /* the value as JSON; null: any */
+    const char *key, *value; /* a member's key, and its value as JSON; null: any value */
 } passing[] = {
     {"\"modified\"", NULL}, {"\"timestamp\"", NULL},          {"\"orgc\"", NULL},        {"\"orgc_uuid\"", NULL},
     {"\"tags\"", NULL},     {"\"threat_level_id\"", "\"4\""}, {"\"analysis\"", "\"2\""},

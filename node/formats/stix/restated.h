@@ -1,4 +1,4 @@
-/* restated: checks whether a text of an object has the same content as an earlier text. Parts that exits, intakes and conversions
+/* restated: checks whether a text of an object has the same content as an earlier text. Parts that exports, imports and conversions
    write by themselves are ignored: the references to labels, which are compared separately, and, in objects made from a MISP event,
    the time and the creator. Pure. */
 #ifndef NODE_RESTATED_H
@@ -10,10 +10,12 @@
    creation time. */
 void restated_begin(uint8_t *text, size_t size, struct bytes before);
 
-/* Both are minified texts with the same id. `converted`: they were converted here from another format. False if memory runs out. */
+/* True if two minified texts with the same id have the same content. `converted`: they were converted here from another format.
+   False if memory runs out. */
 bool restated_same(struct bytes a, struct bytes b, bool converted);
 
-/* Appends the content of a text without those parts and without its timestamps. The result is the same for every restatement. */
+/* Appends an object's text without label references, timestamps and other parts that tools add by themselves. The result is the
+   same each time the same content is published. */
 void restated_plain(struct buf *out, struct bytes text);
 
 #endif

@@ -23,13 +23,14 @@ struct stix {
     struct item item;
     struct marks marks;
     struct unknown_markings unclear;
-    struct buf encoded;  /* marks */
+    struct buf encoded;  /* the current object's markings, encoded */
     struct buf labelled; /* the current object's text with its label added */
 
-    struct deferred_objects aside;   /* objects that wait for a marking-definition, or for a holder that refers to them */
-    struct container_labels holders; /* the holders among the objects so far */
-    int containers;                  /* whether the input can have holders; -1: not asked yet */
-    bool holders_wait;               /* some of the waiting objects are holders */
+    /* objects that wait for a marking-definition, or for a container (such as a report) that refers to them */
+    struct deferred_objects aside;
+    struct container_labels holders; /* the containers (reports, groupings ...) read so far */
+    int containers;                  /* whether the input can have containers such as reports; -1: the callback was not asked yet */
+    bool holders_wait;               /* some of the deferred objects are themselves containers */
     bool last;                       /* the input has ended: anything still missing stays unknown */
 };
 
@@ -46,7 +47,7 @@ enum err stixlabel_hold(struct stix *stix) MUST_USE;
 /* For a refused object: its label still applies to the objects that it holds. A malformed marking counts as unknown. */
 enum err stixlabel_hold_refused(struct stix *stix) MUST_USE;
 
-/* True if the object has no label of its own, and so inherits that of its holders. */
+/* True if the object has no label of its own, and so inherits that of the reports and other containers that refer to it. */
 bool stixlabel_missing(const struct stix *stix);
 
 #endif

@@ -9,7 +9,7 @@
 
 #define NAME_BYTES_MIN 3
 #define NAME_BYTES_MAX 250
-#define SHAPES         64 /* the number of valid shapes that are cached */
+#define SHAPES         64 /* the number of valid object structures (jsonwalk_shape) that are cached */
 
 /* The standard's types (sections 4 to 7) and the properties that each requires besides the common ones. "a|b": one of them;
    "a&b|c": a and b, or c. */
@@ -155,7 +155,7 @@ void stixcheck_free(struct stixcheck *check) {
     free(check);
 }
 
-/* --- what has to be there --- */
+/* --- required properties --- */
 
 static bool has(const struct stixcheck *check, const char *name, size_t size) {
     for (size_t at = 0; at < check->names.size;) {

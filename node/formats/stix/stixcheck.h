@@ -12,8 +12,8 @@ struct stixcheck;
 struct stixcheck *stixcheck_new(void); /* null if out of memory */
 void stixcheck_free(struct stixcheck *check);
 
-/* On false, `reason` names the property. `shape`: the text's jsonwalk_shape, under which a valid result is cached; 0: unknown. STIX
-   2.0 objects and non-standard types are checked only for their form. */
+/* True if the object is valid STIX; otherwise `reason` names the faulty property. `shape`: the text's jsonwalk_shape, under which a
+   valid result is cached; 0: unknown. STIX 2.0 objects and non-standard types are checked only for their form. */
 bool stixcheck_valid(struct stixcheck *check, const struct item *item, uint64_t shape, char reason[static STIXCHECK_REASON_BYTES]);
 
 #endif

@@ -25,7 +25,7 @@ static void selector_set(struct stix *stix, struct bytes selector) {
     marks_add(stix, &part);
 }
 
-/* False if a marking-definition has not arrived yet. */
+/* Adds the meaning of a marking that the object refers to. False if its marking-definition has not arrived yet. */
 static bool referred_add(struct stix *stix, const struct stix_marking *marking) {
     const struct marking_entry *entry = markings_find(&stix->markings, marking->id);
     struct marks marks = {.pap = markdefs_pap_of(marking->id)};
@@ -58,7 +58,7 @@ static enum err extension_add(struct stix *stix) {
     return OK;
 }
 
-/* Adds the labels that the object inherits from its holders. */
+/* Adds the labels that the object inherits from the reports and other containers that refer to it. */
 static void inherited_label_add(struct stix *stix) {
     struct container_label label;
     struct marks marks;

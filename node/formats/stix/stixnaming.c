@@ -8,7 +8,7 @@
 
 #define SHOWN_BYTES_MAX 200 /* size limit for showing an unknown "key: value" */
 #define KEY_BYTES_MAX   64
-#define EVIDENCE        0x80 /* a flag that is cached together with the enum scheme_name */
+#define EVIDENCE        0x80 /* flag for keys that hold observed data (is_evidence); cached together with the enum scheme_name */
 
 /* True for header fields, document metadata and the like. They are observed data, not markings, whatever their names are. */
 static bool is_evidence(struct bytes key) {
@@ -21,7 +21,7 @@ static bool is_evidence(struct bytes key) {
 
 void stixnaming_key(struct stixobject *object, struct bytes key, bool foreign) {
     struct stixnaming *naming = &object->naming;
-    if (naming->depth > 0) return; /* the outermost name decides */
+    if (naming->depth > 0) return; /* inside a classification property, nested keys are ignored */
     int kind = foreign ? EVIDENCE : memo_find(&object->names, key);
     if (kind < 0) {
         kind = is_evidence(key) ? EVIDENCE : (int)scheme_name_of(key);

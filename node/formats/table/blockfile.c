@@ -27,7 +27,7 @@ struct blockfile {
     struct intake_place place;
     struct arena arena;
     struct generate generate;
-    enum err error; /* sticky */
+    enum err error; /* the first error; all later calls return it */
 };
 
 struct blockfile *blockfile_new(const struct intake_options *options, uint64_t offset_first) {
@@ -86,7 +86,7 @@ static struct bytes word_take(struct bytes *text) {
 
 /* --- response policy zones --- */
 
-/* "24.0.2.0.192" is 192.0.2.0/24, and "128.1.zz.db8.2001" is 2001:db8::1/128. */
+/* Converts an RPZ name to a network: "24.0.2.0.192" is 192.0.2.0/24, and "128.1.zz.db8.2001" is 2001:db8::1/128. */
 static struct bytes network_of(struct blockfile *file, struct bytes name) {
     struct bytes parts[10];
     size_t count = 0, size = 0;
@@ -158,7 +158,7 @@ static enum err elements_read(struct blockfile *file, struct bytes line) {
     return err;
 }
 
-/* --- all of them --- */
+/* --- reading lines of any of these formats --- */
 
 static enum err rule_read(struct blockfile *file, struct bytes line) {
     bool known;

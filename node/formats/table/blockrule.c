@@ -36,8 +36,9 @@ static struct bytes content_read(struct buf *out, struct bytes text) {
 
 /* The values that a request is compared with. */
 struct request {
-    struct buf host, header, path, sent; /* http.host, http.host.raw, http.uri, http.uri.raw */
-    /* the Host header is shorter than this; the length shows the default port, and so the scheme */
+    /* the contents that the rule matches in http.host, http.host.raw, http.uri and http.uri.raw */
+    struct buf host, header, path, sent;
+    /* The rule's upper bound on the Host header's length. It reveals the default port, and so the URL's scheme. */
     size_t header_below;
 };
 

@@ -5,13 +5,13 @@
 #include "gossip/records/item.h"
 
 struct blockrule {
-    enum observable_kind kind; /* OBSERVABLE_TEXT: an address, whose form shows its version */
-    struct buf value;          /* its text */
-    struct bytes label;        /* the message's last part, such as "TLP:GREEN": a view of the line */
+    enum observable_kind kind; /* the value's kind; OBSERVABLE_TEXT: an IP address, whose text shows whether it is IPv4 or IPv6 */
+    struct buf value;          /* the blocked value, as text */
+    struct bytes label;        /* the last part of the rule's msg, such as "TLP:GREEN"; points into the line */
 };
 
-/* False if `comity export` did not write the rule. A name has two rules; the one for TLS handshakes sets *known and adds
-   nothing. */
+/* Parses one Suricata rule; false if `comity export` did not write it. A domain name has two rules; the one for TLS handshakes sets
+   *known and adds nothing. */
 bool blockrule_read(struct blockrule *out, struct bytes line, bool *known) MUST_USE;
 
 #endif

@@ -7,7 +7,7 @@
 
 #include <string.h>
 
-#define NAME_BYTES 64 /* after folding; a longer name is judged by its individual words */
+#define NAME_BYTES 64 /* size limit of a normalised column name; a longer name is judged by its individual words */
 
 #define DOMAIN KINDS_OF(OBSERVABLE_DOMAIN)
 #define URL    KINDS_OF(OBSERVABLE_URL)

@@ -18,15 +18,15 @@ enum column_use {
     COLUMN_LABELS,
     COLUMN_CONFIDENCE,
     COLUMN_TO_IDS,
-    COLUMN_ACTION, /* "Block", "Allowed" */
-    COLUMN_STATUS, /* "revoked", "active": rowstatus.h */
-    COLUMN_ID,     /* of the object that had the value, as `comity export csv` writes it */
+    COLUMN_ACTION, /* what to do with the value, such as "Block" or "Allowed" */
+    COLUMN_STATUS, /* whether the row still applies, such as "revoked" or "active" (rowstatus.h) */
+    COLUMN_ID,     /* the id of the object that had the value, as `comity export csv` writes it */
     COLUMN_USE_COUNT
 };
 
 struct column {
     enum column_use use;
-    unsigned kinds; /* for COLUMN_VALUE; with several kinds, the value's form decides */
+    unsigned kinds; /* the kinds of value that a COLUMN_VALUE may hold, as bits; with several, each value's form decides */
     bool exact;     /* the whole name has this meaning; otherwise only some words do, and the cells must agree */
 };
 
@@ -42,7 +42,7 @@ const char *column_text(struct column column);
 
 /* The operator's choice for a column of a table. */
 struct column_choice {
-    struct bytes name; /* as in the table, in any case, or its number from 1 */
+    struct bytes name; /* the column's name in any case, or its number counted from 1 */
     struct column column;
 };
 #define COLUMN_CHOICES_MAX 64

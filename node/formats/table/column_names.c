@@ -2,20 +2,20 @@
 
 #include <string.h>
 
-/* Folded names (fold.h): English, then German, French, Spanish, Portuguese, Italian, Dutch and Polish, also without accents where
-   people omit them. */
+/* Known column names, normalised by fold(): English, then German, French, Spanish, Portuguese, Italian, Dutch and Polish, also
+   without accents where people omit them. */
 static const struct {
     enum column_use use;
     unsigned kinds;
     const char *names;
-    bool cells; /* the cells must agree, because the name has another meaning in some language */
+    bool cells; /* the name counts only if the cells agree, because it has another meaning in some language */
 } columns[] = {
     {COLUMN_VALUE, KINDS_ANY,
      "|value|values|indicator|indicators|indicator value|ioc|iocs|ioc value|observable|observables|observable value"
      "|wert|werte|indikator|indikatoren|valeur|valeurs|indicateur|indicateurs|valor|valores|indicador|indicadores"
      "|valore|valori|indicatore|indicatori|waarde|waarden|indicatoren|wartość|wartości|wskaźnik|wskaźniki|",
      false},
-    {COLUMN_VALUE, KINDS_ANY, "|data|", true}, /* a date in Italian, Polish and Portuguese */
+    {COLUMN_VALUE, KINDS_ANY, "|data|", true}, /* "data" means a date in Italian, Polish and Portuguese */
     {COLUMN_VALUE, KINDS_ADDRESS, "|start|start ip|", false},
     {COLUMN_END, 0, "|end|end ip|", false},
     {COLUMN_TYPE, 0,

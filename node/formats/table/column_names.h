@@ -4,7 +4,7 @@
 
 #include "node/formats/table/column.h"
 
-/* `folded`: the whole name after fold(). False if it is not a known name. */
+/* Looks up a column's meaning by its whole name, normalised by fold(). False if the name is not known. */
 bool column_named(const char *folded, struct column *out);
 
 #endif

@@ -6,7 +6,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#define SHOWN_BYTES_MAX 200 /* "heading: value" */
+#define SHOWN_BYTES_MAX 200 /* size limit for showing an unknown marking as "heading: value" */
 
 void csvmarks_column(struct csvmarks *marks, size_t field, struct bytes heading, enum scheme_name otherwise,
                      struct arena *headings) {

@@ -7,20 +7,20 @@
 #include "node/formats/table/generate.h"
 #include "node/formats/markings/scheme.h"
 
-/* Zero-initialise it for each table. */
+/* A table's classification columns, and the current row's markings. Zero-initialise it for each table. */
 struct csvmarks {
     struct csvmarks_column {
         size_t field;
         enum scheme_name name;
-        bool text;            /* prose, which may name a level among other words */
-        bool conditions;      /* conditions of use, as conditions.h writes them */
-        struct bytes heading; /* lives as long as the arena given to csvmarks_heading */
+        bool text;            /* the column holds prose, which may name a classification level among other words */
+        bool conditions;      /* the column holds conditions of use, as conditions.h writes them */
+        struct bytes heading; /* the column's name; valid as long as the arena given to csvmarks_heading */
     } columns[CSV_COLUMNS_MAX];
     size_t count;
     struct marks marks; /* the current row's marks */
 };
 
-/* Registers such a column. `otherwise`: the column's scheme if its heading names none. */
+/* Registers a column that holds classifications. `otherwise` is the scheme to assume if its heading names none. */
 void csvmarks_column(struct csvmarks *marks, size_t field, struct bytes heading, enum scheme_name otherwise,
                      struct arena *headings);
 

@@ -70,7 +70,7 @@ static struct bytes cell_of(const struct csvsource *reader, const struct csvrow 
     return reader->fields[use] < 0 ? bytes_of(NULL, 0) : csvrow_field(row, (size_t)reader->fields[use]);
 }
 
-/* --- what holds for the row --- */
+/* --- properties of the whole row --- */
 
 static bool among(struct bytes text, const char *const *words) {
     char folded[32];
@@ -91,7 +91,7 @@ static bool confidence_word(struct bytes text, int *out) {
     return *out > 0;
 }
 
-/* "80", "80.0", "80,00", "80 %", "8.0E+01": however a spreadsheet shows a whole number. */
+/* Parses a confidence in any way that a spreadsheet shows a whole number: "80", "80.0", "80,00", "80 %", "8.0E+01". */
 static bool confidence_read(struct bytes text, int *out) {
     char number[16];
     unsigned value;
@@ -210,7 +210,7 @@ bool csvsource_row(struct csvsource *reader, const struct csvrow *row, struct ge
     return labels_read(reader, cell_of(reader, row, COLUMN_LABELS), source);
 }
 
-/* --- its values --- */
+/* --- the row's values --- */
 
 static enum observable_kind single(unsigned kinds) {
     return (kinds & (kinds - 1)) == 0 ? (enum observable_kind)__builtin_ctz(kinds) : OBSERVABLE_TEXT;
@@ -227,7 +227,7 @@ static bool range_read(struct csvsource *reader, struct bytes cell, struct csvso
     return count > 0;
 }
 
-/* "a@one.example; b@two.example": all parts have to be values of these kinds. */
+/* Reads a cell with several values, such as "a@one.example; b@two.example". All of them must be of these kinds. */
 static bool several_read(struct csvsource *reader, struct bytes cell, unsigned kinds, struct csvsource_values *out) {
     size_t count = out->count;
     for (size_t at = 0, end = 0; at < cell.size; at = ++end) {
@@ -240,7 +240,7 @@ static bool several_read(struct csvsource *reader, struct bytes cell, unsigned k
                           &ignored) != OK ||
             !(kinds_accepted(kinds) & KINDS_OF(reading->value.kind)))
             return false;
-        /* A hash with its file's name, or a name with its address, is no enumeration. */
+        /* Values of mixed kinds, such as a hash and its file's name, are not a list of values. Only IPv4 and IPv6 may be mixed. */
         if (reading->value.kind != out->list[out->count].value.kind && (kinds & KINDS_ADDRESS) != kinds) return false;
     }
     if (count < out->count + 2) return false;
@@ -302,7 +302,8 @@ static int digit(uint8_t c) {
     return c >= '0' && c <= '9' ? c - '0' : (c | 0x20) >= 'a' && (c | 0x20) <= 'f' ? (c | 0x20) - 'a' + 10 : -1;
 }
 
-/* Zeek's Intel::URL is a request with its escapes undone, and \x20 for a byte that its file can't hold. */
+/* Converts Zeek's Intel::URL to a URL. Zeek writes a request with its escapes undone, and \x20 for a byte that its file cannot
+   hold. */
 static struct bytes zeek_url(struct csvsource *reader, struct bytes cell) {
     uint8_t *out = arena_take(&reader->arena, 3 * cell.size);
     size_t size = 0;

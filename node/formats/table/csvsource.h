@@ -14,7 +14,7 @@
 struct csvsource_column {
     size_t field;
     unsigned kinds;
-    bool typed; /* the row's type column narrows its kind */
+    bool typed; /* the row's type column says which kind of value this column's cell holds */
 };
 
 /* A cache of the types seen so far, with their meanings. */
@@ -27,21 +27,21 @@ struct csvsource_type {
 };
 
 struct csvsource {
-    const struct intake_options *options; /* borrowed, as is the table */
+    const struct intake_options *options; /* the intake's options; like the table, not owned */
     const struct table *table;
-    int fields[COLUMN_USE_COUNT]; /* for each use, the index of its field, or -1 */
+    int fields[COLUMN_USE_COUNT]; /* for each enum column_use, the index of the field that has it, or -1 */
     int tlp;                      /* the field whose cells have to be TLP labels, or -1 */
     struct csvsource_column values[CSV_COLUMNS_MAX];
     size_t value_count;
     struct csvsource_status {
         size_t field;
         enum rowstatus reading;
-    } statuses[CSV_COLUMNS_MAX]; /* columns that may speak against a row */
+    } statuses[CSV_COLUMNS_MAX]; /* the columns that may mark a row as revoked, inactive or benign */
     size_t status_count;
     struct csvmarks marks;
     struct csvsource_type types[CSVSOURCE_TYPES];
     bool windows;       /* the row was not UTF-8: non-ASCII letters are a guess, so no value may contain one */
-    struct arena arena; /* for the current row */
+    struct arena arena; /* memory for the current row */
     char reason[CSVSOURCE_REASON_BYTES];
 };
 

@@ -16,14 +16,15 @@
 struct record {
     struct bytes keys[CSV_COLUMNS_MAX], values[CSV_COLUMNS_MAX];
     size_t count, depth;
-    bool nested; /* it holds an object */
+    bool nested; /* the object has a nested object */
     bool full;   /* it has more members than a table has columns */
     struct arena arena;
 };
 
 struct jsonrows {
-    const struct intake_options *options; /* of the caller */
-    struct intake_options own;            /* a copy that maps positions in the generated table back to the objects */
+    const struct intake_options *options; /* the caller's options */
+    /* a copy of the options, whose callbacks map positions in the generated table back to the JSON objects */
+    struct intake_options own;
     struct json *json;
     struct jsonwalk *walk;
     struct csv *csv;
@@ -88,7 +89,7 @@ static enum err record_read(struct record *record, struct jsonwalk *walk, struct
     return jsonwalk_run(walk, text, record, fault);
 }
 
-/* --- places --- */
+/* --- positions in the input --- */
 
 #define ROWS_MAX 65536
 
@@ -211,7 +212,7 @@ static enum err row_feed(struct jsonrows *records, const struct intake_place *pl
             if (bytes_equal_text(record->keys[at], (const char *)name)) cell_put(&records->line, record->values[at]);
     }
     struct row row = {*place, records->next_line};
-    if (records->rows.size == ROWS_MAX * sizeof row) { /* the older half was reported long ago */
+    if (records->rows.size == ROWS_MAX * sizeof row) { /* full: drop the older half, which was reported long ago */
         records->rows.size /= 2;
         memcpy(records->rows.data, records->rows.data + records->rows.size, records->rows.size);
     }
@@ -339,7 +340,7 @@ enum err jsonrows_finish(struct jsonrows *records) {
     return err != OK ? err : begun;
 }
 
-/* --- is it one? --- */
+/* --- detecting this format --- */
 
 /* The size of the object at the start of the text; 0 if it is incomplete. */
 static size_t object_size(struct bytes text) {

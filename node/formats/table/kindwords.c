@@ -130,7 +130,7 @@ static size_t next(const char **word) {
 }
 
 enum kindwords_said kindwords_type(struct bytes type, unsigned *kinds) {
-    /* Filler words, which do not change the meaning of the words above. */
+    /* Filler words, which do not change the kind of value that a name refers to. */
     static const char *const fillers[] = {
         "address", "addr",    "name",      "value",       "port",        "path",       "dst",         "src",   "intel",
         "type",    "file",    "source",    "dest",        "indicator",   "observable", "destination", "full",  "host",

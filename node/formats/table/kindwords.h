@@ -5,22 +5,22 @@
 
 #include "gossip/records/item.h"
 
-#define KINDS_OF(kind) (1u << (kind)) /* a set of kinds is a bit for each observable_kind */
+#define KINDS_OF(kind) (1u << (kind)) /* the bit for one observable_kind in a set of kinds */
 #define KINDS_ADDRESS  (KINDS_OF(OBSERVABLE_IPV4) | KINDS_OF(OBSERVABLE_IPV6))
 #define KINDS_HASH                                                                                                                 \
     (KINDS_OF(OBSERVABLE_MD5) | KINDS_OF(OBSERVABLE_SHA1) | KINDS_OF(OBSERVABLE_SHA256) | KINDS_OF(OBSERVABLE_SHA512))
-/* kinds that name a network location */
+/* The kinds of values that name a network location. */
 #define KINDS_PLACE (KINDS_ADDRESS | KINDS_OF(OBSERVABLE_DOMAIN) | KINDS_OF(OBSERVABLE_URL))
 #define KINDS_ANY   (KINDS_PLACE | KINDS_OF(OBSERVABLE_EMAIL) | KINDS_HASH)
 
-/* A column of names also accepts addresses, which are unambiguous. */
+/* Returns the kinds that a column accepts. A column of domain names also accepts IP addresses, which are unambiguous. */
 static inline unsigned kinds_accepted(unsigned kinds) {
     return kinds & KINDS_OF(OBSERVABLE_DOMAIN) ? kinds | KINDS_ADDRESS : kinds;
 }
 
 enum kindwords_said {
     KINDWORDS_UNKNOWN,
-    KINDWORDS_KINDS, /* *kinds holds them */
+    KINDWORDS_KINDS, /* the text names supported kinds of value, which are returned in *kinds */
     KINDWORDS_OTHER, /* not a supported kind of value: a file name, a mutex, a CVE */
     KINDWORDS_THREAT /* a sort of threat ("phishing", "botnet_cc"), which says nothing of the value's form */
 };
@@ -32,10 +32,10 @@ enum kindwords_said kindwords_type(struct bytes type, unsigned *kinds) MUST_USE;
    words that name something else take precedence ("URL status", "Domain registrar"). */
 unsigned kindwords_column(struct bytes name) MUST_USE;
 
-/* Does the name speak of something that looks like a file's hash and is none ("JA3 hash", "SSL SHA-1")? */
+/* True if the name refers to something that looks like a file's hash but is not one ("JA3 hash", "SSL SHA-1"). */
 bool kindwords_fingerprint(struct bytes name);
 
-/* "IPv4 and IPv6 addresses", "SHA-256 hashes", for people. */
+/* Describes a set of kinds for messages: "IPv4 and IPv6 addresses", "SHA-256 hashes". */
 const char *kindwords_text(unsigned kinds);
 
 #endif

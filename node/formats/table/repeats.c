@@ -6,7 +6,7 @@
 #define SLOTS_FIRST 1024
 
 struct repeats_slot {
-    uint64_t id; /* 0: free */
+    uint64_t id; /* part of the value's id; 0: a free slot */
     uint64_t text;
 };
 

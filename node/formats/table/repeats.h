@@ -9,14 +9,16 @@ enum repeats_said { REPEATS_NEW, REPEATS_SAME, REPEATS_OTHER };
 
 struct repeats_slot;
 
-/* Zero-initialise; release with repeats_free. Takes 16 bytes for each value, and as much again in reserve. */
+/* The values seen so far in one input. Zero-initialise; release with repeats_free. Takes 16 bytes for each value, and as much again
+   in reserve. */
 struct repeats {
     struct repeats_slot *slots;
     size_t count, capacity;
 };
 
 void repeats_free(struct repeats *repeats);
-/* `id`: 8 random bytes of the value's id; `text`: all its details. If memory runs out, every value counts as new. */
+/* Records a value, and returns whether it appeared before. `id` is 8 random bytes of the value's id, and `text` all its details. If
+   memory runs out, every value counts as new. */
 enum repeats_said repeats_add(struct repeats *repeats, uint64_t id, struct bytes text);
 
 #endif

@@ -6,11 +6,12 @@
 
 #define WORDS_BYTES 32
 
-/* Folded, between bars. */
+/* Words that mark a row as not an indicator in any column; normalised by fold(), and separated by bars. */
 static const char certain[] =
     "|revoked|benign|inactive|false positive|falsepositive|whitelisted|allowlisted|retracted|withdrawn|not malicious|"
     "non malicious|not for detection|do not block|known good|widerrufen|inaktiv|révoqué|inactif|revocado|inactivo|";
-/* Under a name such as "status". Feeds call a server "offline" and still mean it to be blocked. */
+/* Words that mark a row as not an indicator only in a column such as "status". "Offline" is not one: feeds still mean such a server
+   to be blocked. */
 static const char likely[] =
     "|clean|harmless|legitimate|legit|safe|good|fp|expired|deprecated|deleted|removed|disabled|retired|rejected|not active|"
     "allowed|harmlos|gutartig|abgelaufen|bénin|benigno|";
@@ -42,7 +43,8 @@ enum rowstatus rowstatus_of_name(const char *folded) {
 
 bool rowstatus_objects(enum rowstatus column, struct bytes cell) {
     char words[WORDS_BYTES];
-    if (column == ROWSTATUS_NONE && (cell.size < 6 || cell.size > 20 || cell.data[0] < 'A')) return false; /* nearly every cell */
+    /* fast path: nearly every cell ends here */
+    if (column == ROWSTATUS_NONE && (cell.size < 6 || cell.size > 20 || cell.data[0] < 'A')) return false;
     if (!fold(words, sizeof words, cell, false)) return column == ROWSTATUS_AGAINST;
     if (column == ROWSTATUS_AGAINST) return words[0] && !among(no, words) && !among("|null|none|n a|na|nan|unknown|", words);
     return among(certain, words) || (column != ROWSTATUS_NONE && among(likely, words)) ||

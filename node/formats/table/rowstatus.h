@@ -1,22 +1,22 @@
-/* rowstatus: cells that say that their row is no indicator, or none any more: revoked, benign, inactive, not for detection. Pure.
-   */
+/* rowstatus: recognises cells that say that their row is not an indicator, or no longer one: revoked, benign, inactive, not for
+   detection. Pure. */
 #ifndef NODE_ROWSTATUS_H
 #define NODE_ROWSTATUS_H
 
 #include "crypto/bytes.h"
 
-/* How a column's cells are read. */
+/* How a column's cells can mark their row as not an indicator. */
 enum rowstatus {
-    ROWSTATUS_NONE,    /* its name says nothing: only words that can mean nothing else count */
-    ROWSTATUS_WORDS,   /* "status", "verdict" */
-    ROWSTATUS_AGAINST, /* "revoked": anything but no speaks against the row, also a date */
-    ROWSTATUS_FOR      /* "active": no speaks against the row */
+    ROWSTATUS_NONE,    /* an ordinary column: only unambiguous words such as "revoked" exclude the row */
+    ROWSTATUS_WORDS,   /* a column such as "status" or "verdict": more words exclude the row */
+    ROWSTATUS_AGAINST, /* a column such as "revoked": any cell but "no" excludes the row, even a date */
+    ROWSTATUS_FOR      /* a column such as "active": the cell "no" excludes the row */
 };
 
-/* `folded`: the column's name (fold.h). */
+/* Classifies a column by its name, which must be normalised by fold(). */
 enum rowstatus rowstatus_of_name(const char *folded);
 
-/* Does the cell, which is not empty, speak against its row? */
+/* True if this cell, which must not be empty, marks its row as not an indicator. */
 bool rowstatus_objects(enum rowstatus column, struct bytes cell);
 
 #endif

@@ -86,7 +86,8 @@ static bool names_row(const struct csvrow *row, const struct tablerows *walk, st
         if (kind != OBSERVABLE_TEXT && (kind != OBSERVABLE_DOMAIN || memchr(cell.data, '[', cell.size))) return false;
         domains = domains || (kind == OBSERVABLE_DOMAIN && (walk || !field_path(cell)));
         struct column column = column_of_name(cell);
-        *known += column.use != COLUMN_LEFT_OUT && column.use != COLUMN_STATUS; /* "active" is as often a cell */
+        /* a word such as "active" is as often a cell as a column name */
+        *known += column.use != COLUMN_LEFT_OUT && column.use != COLUMN_STATUS;
         *values = *values || column.use == COLUMN_VALUE;
     }
     return !domains || (walk && names_despite_domains(walk, cells));
@@ -128,7 +129,7 @@ static struct split split_find(struct bytes text, bool last, struct tablecells *
     return best;
 }
 
-/* --- the names --- */
+/* --- the header row --- */
 
 static void names_take(struct table *table, const struct csvrow *row, uint64_t line, struct arena *arena) {
     table->names_line = line;
@@ -190,7 +191,7 @@ static void names_find(struct table *table, struct tablerows *walk, size_t field
     }
     if (most > 0) return;
     bool commented = names_in_comment(table, walk, fields, cells, arena);
-    if (!commented && table->names_line > 0 && data) return; /* a header of unknown names */
+    if (!commented && table->names_line > 0 && data) return; /* keep the header already found, although its names are unknown */
     table->first_at = walk->start;
     table->first_line = walk->start_line;
     if (!commented) {
@@ -199,7 +200,7 @@ static void names_find(struct table *table, struct tablerows *walk, size_t field
     }
 }
 
-/* --- all of it --- */
+/* --- learning the whole layout --- */
 
 static bool fail(struct table *table, uint64_t line, const char *reason) {
     table->fault_line = line;

@@ -14,22 +14,22 @@
 enum table_by { TABLE_BY_NAME, TABLE_BY_CELLS, TABLE_BY_OPERATOR };
 
 struct table_column {
-    struct bytes name; /* as in the table; empty: no name. Lives as long as the arena */
+    struct bytes name; /* the column's name in the header; empty: it has none. Valid as long as the arena */
     struct column column;
     enum table_by by;
-    unsigned filled;   /* cells of the sample with something in them */
-    unsigned fitting;  /* those that are values of the column's kinds: the confidence is fitting / filled */
-    const char *doubt; /* why the column is skipped although it has values; null: it is not */
-    uint64_t until_ms; /* the latest of its dates, where all cells are dates; else 0 */
+    unsigned filled;   /* number of non-empty cells in the sample */
+    unsigned fitting;  /* number of sampled cells that are values of the column's kinds; the confidence is fitting / filled */
+    const char *doubt; /* why the column is skipped although it has values; null: it is not skipped */
+    uint64_t until_ms; /* the column's latest date, if all its cells are dates; otherwise 0 */
 };
 
 struct table {
     char delimiter;
     uint64_t names_line;   /* the header's line, from 1; 0: there is no header */
     size_t first_at;       /* offset of the first row of values */
-    uint64_t first_line;   /* from 1 */
+    uint64_t first_line;   /* line number of the first row of values, from 1 */
     enum date_order dates; /* the order used for ambiguous dates */
-    bool texts;            /* the other columns have text, not just numbers */
+    bool texts;            /* the columns that hold no values have text, not just numbers */
     size_t count;
     struct table_column columns[CSV_COLUMNS_MAX];
     bool unclear;        /* an ambiguous table: the operator must say how to read it */
@@ -40,11 +40,12 @@ struct table {
 /* The beginning of an input. */
 struct table_sample {
     struct bytes text;
-    bool last;  /* it is the whole input */
+    bool last;  /* the sample is the whole input */
     bool named; /* the delimiter is known to be a comma, and the first row to be the header */
 };
 
-/* `choices` may be null. False: `reason` says why the sample is not a table. */
+/* Learns a table's layout from the sample. `choices` are the operator's, and may be null. False: table->reason says why the sample
+   is not a table. */
 bool table_learn(struct table *table, struct table_sample sample, const struct column_choices *choices,
                  struct arena *arena) MUST_USE;
 

@@ -17,13 +17,13 @@ struct seen {
     unsigned filled, kinds[OBSERVABLE_KIND_COUNT];
     unsigned numbers, dates;
     uint64_t latest_ms;      /* the latest date among the cells */
-    unsigned blanks;         /* cells of several words */
+    unsigned blanks;         /* number of cells with several words */
     unsigned types, threats; /* cells that name a kind of value, supported or not; cells that name a sort of threat */
-    unsigned kinded;         /* words for kinds of values that can be published */
+    unsigned kinded;         /* number of cells that name a kind of value that can be published */
     unsigned ids;            /* cells that are STIX ids */
     unsigned labels;         /* cells that are full TLP or PAP labels */
     unsigned alone;          /* rows in which no other value column was filled */
-    unsigned orders[3];      /* dates that prove an order */
+    unsigned orders[3];      /* for each enum date_order, the number of dates that prove it */
 };
 
 struct tablecells {
@@ -46,7 +46,7 @@ enum observable_kind tablecells_kind(struct tablecells *cells, struct bytes cell
     arena_reset(&cells->arena);
     enum err err = reading_value(&reading, OBSERVABLE_TEXT, READING_PUBLISH, cell, &cells->arena, &reason);
     if (err == OK) return reading.value.kind;
-    /* Several e-mail addresses count as the first one does. */
+    /* A cell with several e-mail addresses has the kind of its first one. */
     size_t size = 0;
     while (size < cell.size && !strchr(",; |", cell.data[size])) size++;
     if (size == cell.size || !memchr(cell.data + size, '@', cell.size - size)) return OBSERVABLE_TEXT;
@@ -112,7 +112,7 @@ void tablecells_add(struct tablecells *cells, const struct table *table, const s
     if (values == 1) cells->columns[at].alone++;
 }
 
-/* --- judging --- */
+/* --- deciding each column's meaning --- */
 
 struct judging {
     struct tablecells *cells;
@@ -311,7 +311,7 @@ static void cells_settle(struct judging *judging) {
     }
 }
 
-/* Cells such as "TLP:RED" classify, whatever their column is called. */
+/* A column with cells such as "TLP:RED" holds labels, whatever its name is. */
 static void labels_settle(struct judging *judging) {
     for (size_t i = 0; i < judging->table->count; i++) {
         struct table_column *column = &judging->table->columns[i];
@@ -323,7 +323,7 @@ static void labels_settle(struct judging *judging) {
     }
 }
 
-/* These meanings may each have only one column. */
+/* Checks the column meanings of which a table may have only one. */
 static bool singles_settle(struct judging *judging) {
     struct table *table = judging->table;
     size_t seen[COLUMN_USE_COUNT];

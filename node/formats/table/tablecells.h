@@ -15,10 +15,10 @@ enum observable_kind tablecells_kind(struct tablecells *cells, struct bytes cell
 /* True for a placeholder: "n/a", "-", "none". */
 bool tablecells_empty(struct bytes cell);
 
-/* Adds a row of values to the statistics. The columns must already have the meanings of their names. */
+/* Adds a row of values to the statistics. Each column must already have the meaning that its name suggests. */
 void tablecells_add(struct tablecells *cells, const struct table *table, const struct csvrow *row);
 
-/* Settles the columns. False: table->reason says which ones are unclear, and which option settles it. */
+/* Decides each column's meaning. False: table->reason says which columns are ambiguous, and which option resolves that. */
 bool tablecells_judge(struct tablecells *cells, struct table *table, const struct column_choices *choices) MUST_USE;
 
 /* True if the input is evidently a table, even without being declared as one. */

@@ -22,7 +22,8 @@ bool tablerows_comment(struct bytes text, char delimiter) {
     return text.data[0] == '#' || (delimiter == ';' && text.size > 1 && text.data[0] == ';' && text.data[1] == ' ');
 }
 
-/* "# id,url" and "#fields<TAB>indicator" name columns; in "#,url" the mark itself is a name. */
+/* Strips the comment sign from a header such as "# id,url" or "#fields<TAB>indicator". In "#,url" the sign itself is a column
+   name. */
 static struct bytes uncommented(struct bytes text) {
     static const char fields[] = "#fields\t";
     size_t size = sizeof fields - 1;

@@ -7,12 +7,12 @@
 struct tablerows {
     struct csvrow row; /* the current row */
     struct bytes text;
-    bool last;       /* the text ends where the input does */
+    bool last;       /* the text reaches to the end of the input */
     size_t at, next; /* offsets of the current row and of the next */
-    uint64_t line;   /* from 1 */
+    uint64_t line;   /* line number of the current row, from 1 */
     size_t start;    /* offset of the first row */
     uint64_t start_line;
-    struct bytes names; /* the last comment, without its mark: it may name the columns */
+    struct bytes names; /* the last comment without its comment sign, kept because it may name the columns */
     uint64_t names_line;
 };
 

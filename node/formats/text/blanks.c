@@ -2,7 +2,8 @@
 
 static bool plain(uint8_t c) { return c == ' ' || (c >= '\t' && c <= '\r'); }
 
-/* In UTF-8: U+00A0, U+00AD, U+200B to U+200F, U+202F, U+2060, U+3000, U+FEFF, and the other spaces from U+2000 on. */
+/* True for these blank characters in UTF-8: U+00A0, U+00AD, U+200B to U+200F, U+202F, U+2060, U+3000, U+FEFF, and the other spaces
+   from U+2000 on. */
 static bool wide(const uint8_t *at) {
     if (at[0] == 0xe2 && at[1] == 0x80) return at[2] <= 0x8f || at[2] == 0xaf;
     return (at[0] == 0xe2 && at[1] == 0x81 && at[2] == 0xa0) || (at[0] == 0xe3 && at[1] == 0x80 && at[2] == 0x80) ||

@@ -50,7 +50,7 @@ static unsigned month_word(struct reader *reader) {
     unsigned month = month_of_word(bytes_of(reader->at, size));
     if (month == 0) return 0;
     reader->at += size;
-    (void)take(reader, '.'); /* "Jan.", "sept." */
+    (void)take(reader, '.'); /* skip the dot of an abbreviation: "Jan.", "sept." */
     return month;
 }
 
@@ -62,7 +62,7 @@ static bool worded(struct reader *reader, struct day *out) {
     struct reader trial = *reader;
     unsigned digits;
     if (left(&trial) && letter(*trial.at) && (out->month = month_word(&trial)) == 0) {
-        while (left(&trial) && letter(*trial.at)) trial.at++; /* the day of the week */
+        while (left(&trial) && letter(*trial.at)) trial.at++; /* skip the day of the week */
     }
     bool month_first = out->month > 0;
     blanks(&trial);
@@ -107,7 +107,7 @@ static enum date_said numbered(struct reader *reader, enum date_order order, str
     return order != DATE_ORDER_UNKNOWN || parts[0] == parts[1] ? DATE_GOOD : DATE_UNCLEAR;
 }
 
-/* "+02:00", "-0600", "Z", "UTC", "GMT", also in brackets; seconds east of Greenwich. */
+/* Reads a time zone ("+02:00", "-0600", "Z", "UTC", "GMT", also in brackets) as seconds east of Greenwich. */
 static bool zone(struct reader *reader, long *east) {
     unsigned hours, minutes = 0;
     bool bracket = take(reader, '(');
@@ -168,7 +168,7 @@ static bool epoch(struct bytes text, uint64_t *out_ms) {
     return size == 10 || size == 13;
 }
 
-/* `whole_day`: the date has no time. */
+/* Parses a date with an optional time. `whole_day` tells the caller that the text has no time. */
 static enum date_said parse(uint64_t *out_ms, struct bytes text, enum date_order order, enum date_order *proved, bool *whole_day) {
     struct reader reader;
     struct day day = {0};
@@ -186,7 +186,7 @@ static enum date_said parse(uint64_t *out_ms, struct bytes text, enum date_order
     *whole_day = !left(&reader);
     if (!clock_time(&reader, &tm, &ms, &east) || left(&reader)) return DATE_NONE;
     time_t seconds = timegm(&tm);
-    /* an impossible date, such as 31 April */
+    /* Refuse an impossible date, such as 31 April. */
     if (!gmtime_r(&seconds, &back) || back.tm_mon != (int)day.month - 1) return DATE_NONE;
     int64_t total = ((int64_t)seconds - east) * 1000 + ms;
     *out_ms = total < 1 ? 1 : (uint64_t)total;

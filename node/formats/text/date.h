@@ -9,7 +9,7 @@
 enum date_order { DATE_ORDER_UNKNOWN, DATE_DAY_FIRST, DATE_MONTH_FIRST };
 
 enum date_said {
-    DATE_NONE,   /* no date */
+    DATE_NONE,   /* the text is not a date */
     DATE_GOOD,   /* *out_ms has the time: never 0, and 1 for times before 1970 */
     DATE_UNCLEAR /* ambiguous: the order of day and month is not known */
 };

@@ -7,15 +7,15 @@
 #include <zlib.h>
 #include <zstd.h>
 
-#define GZIP_WINDOW    31           /* zlib.h: the largest window, with a gzip header */
-#define XZ_MEMORY_MAX  (512u << 20) /* `xz -9` needs 65 MB */
-#define STEP_BYTES_MAX (1u << 30)   /* zlib and bzip2 count in unsigned int */
+#define GZIP_WINDOW    31           /* zlib's windowBits for the largest window with a gzip header */
+#define XZ_MEMORY_MAX  (512u << 20) /* memory limit of the xz decoder; a file from `xz -9` needs 65 MB */
+#define STEP_BYTES_MAX (1u << 30)   /* the most bytes in one call, because zlib and bzip2 count in unsigned int */
 
 enum format { NONE, GZIP, ZSTD, XZ, BZIP2 };
 
 struct decompress {
     enum format format;
-    bool open; /* a part is being read, and the library's state exists */
+    bool open; /* a compressed stream is being read, so the library's state exists */
     union {
         z_stream gzip;
         ZSTD_DStream *zstd;
@@ -24,7 +24,7 @@ struct decompress {
     };
 };
 
-/* One call of a library, which counts both sizes down. */
+/* The input and output buffers of one call to a decompression library, which reduces both sizes by what it used. */
 struct step {
     const uint8_t *in;
     size_t in_left;
@@ -39,10 +39,11 @@ static bool begins(struct bytes head, const char *magic, size_t size) {
 
 static enum format format_of(struct bytes head) {
     if (begins(head, "\x1f\x8b", 2)) return GZIP;
-    if (begins(head, "\x28\xb5\x2f\xfd", 4) || begins(head, "\x50\x2a\x4d\x18", 4)) return ZSTD; /* pzstd writes the second */
+    /* the second magic number begins files from pzstd */
+    if (begins(head, "\x28\xb5\x2f\xfd", 4) || begins(head, "\x50\x2a\x4d\x18", 4)) return ZSTD;
     if (begins(head, "\3757zXZ", 5)) return XZ;
     if (head.size < DECOMPRESS_MAGIC_BYTES || !begins(head, "BZh", 3)) return NONE;
-    /* "BZh" may begin a text: a block or the end mark has to follow. */
+    /* Plain text may begin with "BZh" too, so require the magic number of a bzip2 block or end of stream after it. */
     return memcmp(head.data + 4, "1AY&SY", 6) == 0 || memcmp(head.data + 4, "\x17rE8P\x90", 6) == 0 ? BZIP2 : NONE;
 }
 
@@ -134,7 +135,8 @@ static enum err bzip2_step(bz_stream *bzip2, struct step *step) {
 enum err decompress_step(struct decompress *stream, struct bytes *packed, uint8_t *out, size_t room, size_t *written) {
     *written = 0;
     if (!stream->open) {
-        while (packed->size > 0 && packed->data[0] == 0) *packed = bytes_of(packed->data + 1, packed->size - 1); /* padding */
+        /* skip zero padding */
+        while (packed->size > 0 && packed->data[0] == 0) *packed = bytes_of(packed->data + 1, packed->size - 1);
         if (packed->size == 0) return OK;
         stream->open = part_begin(stream);
         if (!stream->open) return ERR_MEMORY;

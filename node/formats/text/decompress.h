@@ -8,18 +8,18 @@
 
 struct decompress;
 
-/* The name of the format that begins with `head`; null: none of these. */
+/* Returns the name of the compression format that `head` begins with; null if it is not a supported one. */
 const char *decompress_format(struct bytes head);
 
-/* For the format that begins with `head`. Null without memory. */
+/* Creates a decompressor for the format that `head` begins with. Null if out of memory. */
 struct decompress *decompress_new(struct bytes head);
-void decompress_free(struct decompress *stream); /* null is fine */
+void decompress_free(struct decompress *stream); /* accepts null */
 
 /* Takes bytes off the front of *packed and writes at most `room` bytes. If it does neither, it needs more input. ERR_CORRUPT;
    ERR_MEMORY, also if the data asks for more than a fair share. */
 enum err decompress_step(struct decompress *stream, struct bytes *packed, uint8_t *out, size_t room, size_t *written) MUST_USE;
 
-/* May the input end here? If not, it was cut off. */
+/* True if the compressed input may end here; false means that it was truncated. */
 bool decompress_whole(const struct decompress *stream);
 
 #endif

@@ -24,7 +24,8 @@ bool encoding_find(struct encoding *encoding, struct bytes head) {
 
 void encoding_find_lines(struct encoding *encoding, struct bytes text, bool last) {
     const uint8_t *carriage = text.size > 0 ? memchr(text.data, '\r', text.size) : NULL;
-    bool followed = carriage && (last || carriage + 1 < text.data + text.size); /* by no line feed: there is none */
+    /* a carriage return at the very end may still get its line feed */
+    bool followed = carriage && (last || carriage + 1 < text.data + text.size);
     encoding->carriage = followed && !memchr(text.data, '\n', text.size);
 }
 
@@ -97,7 +98,7 @@ struct bytes encoding_read(struct encoding *encoding, struct bytes piece) {
 }
 
 bool encoding_windows(struct buf *out, struct bytes text) {
-    /* 0x80 to 0x9f; the others are Latin-1, whose numbers are those of Unicode. */
+    /* The code points of Windows-1252's bytes 0x80 to 0x9f. All other bytes equal their Unicode code points. */
     static const uint16_t characters[32] = {0x20ac, 0,      0x201a, 0x0192, 0x201e, 0x2026, 0x2020, 0x2021, 0x02c6, 0x2030, 0x0160,
                                             0x2039, 0x0152, 0,      0x017d, 0,      0,      0x2018, 0x2019, 0x201c, 0x201d, 0x2022,
                                             0x2013, 0x2014, 0x02dc, 0x2122, 0x0161, 0x203a, 0x0153, 0,      0x017e, 0x0178};

@@ -5,12 +5,12 @@
 
 #include "crypto/bytes.h"
 
-/* Zero-initialise it. */
+/* The state of one input's conversion to UTF-8. Zero-initialise it. */
 struct encoding {
     enum { ENCODING_PLAIN, ENCODING_UTF16_LITTLE, ENCODING_UTF16_BIG } form;
     bool carriage;    /* lines end in a carriage return */
     uint8_t kept[3];  /* the incomplete character at the end of the last piece */
-    size_t kept_size; /* of it */
+    size_t kept_size; /* number of bytes in `kept` */
     struct buf text;
 };
 

@@ -6,7 +6,8 @@
 
 #define EXCERPT_BYTES(most) ((most) + 4) /* size of `out` for at most this many bytes of text */
 
-/* Invalid UTF-8 and control characters become question marks. Returns `out`. */
+/* Copies at most `most` bytes of the text to `out` for a message, and returns `out`. Invalid UTF-8 and control characters become
+   question marks. */
 const char *excerpt(char *out, size_t most, struct bytes text);
 
 #endif

@@ -4,9 +4,9 @@
 
 #include "crypto/bytes.h"
 
-/* Letters and digits are kept, also non-ASCII ones; anything else separates words, including no-break spaces and dashes. With
-   `camel`, so does a change from lower to upper case ("tlpMarking"). The result is zero-terminated. False: `out` was too small and
-   is truncated. */
+/* Writes the text as lower-case words with single spaces. Letters and digits are kept, also non-ASCII ones; anything else separates
+   words, including no-break spaces and dashes. With `camel`, so does a change from lower to upper case ("tlpMarking"). The result
+   is zero-terminated. False: `out` was too small and is truncated. */
 bool fold(char *out, size_t room, struct bytes text, bool camel);
 
 /* Finds these whole words in folded text; null if they are absent. */

@@ -54,7 +54,8 @@ bool foreign_noise(struct bytes head) {
         high += byte >= 0x80;
         controls += byte > 0 && byte < ' ' && !strchr("\t\n\v\f\r\x1b", byte);
     }
-    /* Some logs separate their fields with a control character, and a crash leaves runs of zeros in others. */
+    /* Control characters alone do not prove binary data: some logs separate their fields with one, and a crash leaves runs of zeros
+       in others. */
     return controls > 3 && controls * 25 > head.size - zeros && (zeros > 0 || high * 4 > head.size);
 }
 

@@ -16,7 +16,7 @@ struct memo {
     } places[MEMO_PLACES];
 };
 
-/* Inline, because it runs for every property of every object. */
+/* Returns the cache slot for this text. Inline, because it runs for every property of every object. */
 static inline struct memo_place *memo_place_of(struct memo *memo, struct bytes text) {
     uint64_t first = 0, last = 0;
     size_t part = text.size < 8 ? text.size : 8;

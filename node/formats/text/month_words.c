@@ -5,7 +5,7 @@
 #define WORD_BYTES   24
 #define PREFIX_BYTES 3
 
-/* English, German, French, Spanish, Portuguese, Italian, Dutch, and Polish (in the genitive, as in dates). */
+/* Month names in English, German, French, Spanish, Portuguese, Italian, Dutch, and Polish (in the genitive, as in dates). */
 static const char *const names[12] = {
     " january januar jänner janvier enero janeiro gennaio januari stycznia",
     " february februar février fevrier febrero fevereiro febbraio februari lutego",

@@ -4,7 +4,8 @@
 
 #include "crypto/bytes.h"
 
-/* "Jan", "January", "août": 1 to 12. Three letters suffice where they name one month; 0: no month, or two of them. */
+/* Returns 1 to 12 for a month's name ("Jan", "January", "août"). Three letters suffice if they are unambiguous. 0: no month, or an
+   ambiguous one. */
 unsigned month_of_word(struct bytes word);
 
 #endif

@@ -92,14 +92,14 @@ static size_t word_next(struct bytes *text, char word[static WORD_BYTES]) {
         char one[2] = {(char)(letter < 0x80 ? letter | (letter >= 'A' && letter <= 'Z' ? 0x20 : 0) : 0), 0};
         bool simple = (one[0] >= 'a' && one[0] <= 'z') || (one[0] >= '0' && one[0] <= '9');
         const char *put = simple ? one : letter < 0x80 ? NULL : plain(letter);
-        if (!put && letter == '\'') put = ""; /* O'Neill */
+        if (!put && letter == '\'') put = ""; /* drop apostrophes, as in O'Neill */
         if (!put && size > 0) break;
         for (; put && *put && size < WORD_BYTES; put++) word[size++] = *put;
     }
     return size;
 }
 
-/* --- keys: spellings of one name are alike --- */
+/* --- keys: one normal form for all spellings of a name --- */
 
 static const struct {
     const char *from, *to;
@@ -141,11 +141,11 @@ static bool nearly(const char *a, size_t a_size, const char *b, size_t b_size) {
     return rest <= 1 || (rest == 2 && a[same] == b[same + 1] && a[same + 1] == b[same]);
 }
 
-/* --- most words of a text are no name: their letters alone say so --- */
+/* --- quick filter: a word's set of letters rules out most words --- */
 
 #define LETTER(letter) (1u << ((letter) - 'a'))
 #define DIGIT          (1u << 26)
-#define SPECIAL        (1u << 27) /* possibly part of a word, but it must be decoded first */
+#define SPECIAL        (1u << 27) /* flag for a byte that may be part of a word, but must be decoded first */
 
 #define BOTH(letter, bits) [(letter)] = (bits), [(letter) - 'a' + 'A'] = (bits)
 
@@ -225,7 +225,7 @@ static const uint8_t *word_in(const struct wanted *wanted, struct bytes text) {
     return NULL;
 }
 
-/* --- the name --- */
+/* --- parsing a name --- */
 
 /* Sorts the rarest word first, because it rules out most texts. */
 static unsigned weight(const char *key) {
@@ -255,7 +255,7 @@ bool person_in(const struct person *person, struct bytes text) {
     return true;
 }
 
-/* --- the value itself --- */
+/* --- searching for the literal value --- */
 
 static uint32_t small(uint32_t letter) { return letter >= 'A' && letter <= 'Z' ? letter | 0x20 : letter; }
 
@@ -289,9 +289,9 @@ bool person_exact_in(struct bytes text, struct bytes value) {
     return false;
 }
 
-/* --- either --- */
+/* --- searching literally and as a name --- */
 
-/* An address or a number has no other spelling. */
+/* True if the value may be a person's name. An address or a number is not, and has no other spellings. */
 static bool may_be_name(struct bytes value) {
     for (size_t i = 0; i < value.size; i++) {
         uint8_t byte = value.data[i];
@@ -318,7 +318,7 @@ struct bytes person_excerpt(const struct person_wanted *wanted, struct bytes tex
     }
     const uint8_t *from = at - text.data > EXCERPT_BYTES / 3 ? at - EXCERPT_BYTES / 3 : text.data;
     const uint8_t *until = end - from > EXCERPT_BYTES ? from + EXCERPT_BYTES : end;
-    while (from < until && (*from & 0xc0) == 0x80) from++; /* no half letters */
+    while (from < until && (*from & 0xc0) == 0x80) from++; /* do not start in the middle of a UTF-8 character */
     while (until > from && until < end && (*until & 0xc0) == 0x80) until--;
     return bytes_of(from, (size_t)(until - from));
 }

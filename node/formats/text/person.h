@@ -14,7 +14,8 @@ struct person {
     size_t count;
 };
 
-/* False if the name has no word of three or more letters. Shorter words ("de", "J.") are ignored. */
+/* Splits a name into words to search for. False if it has no word of three or more letters. Shorter words ("de", "J.") are
+   ignored. */
 bool person_parse(struct person *out, struct bytes name);
 
 /* Does the text contain all the words? JSON escapes (\u00fc) are decoded. Any character other than a letter or digit separates
@@ -26,7 +27,7 @@ bool person_exact_in(struct bytes text, struct bytes value);
 
 /* A value to search for in texts: literally, and as a name if it may be one. */
 struct person_wanted {
-    struct bytes value; /* a view */
+    struct bytes value; /* the text to search for; not copied */
     struct person person;
     bool named;
 };

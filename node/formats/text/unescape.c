@@ -10,7 +10,7 @@
 /* One escape: its size, and the character that it stands for. Size 0: there is none. */
 struct escape {
     size_t size;
-    uint32_t character; /* 0: nothing */
+    uint32_t character; /* the code point that the escape stands for; 0: it is dropped */
     bool byte;          /* `character` is one byte of UTF-8 */
 };
 
@@ -22,7 +22,7 @@ static bool starts(struct bytes text, const char *start) {
     return text.size >= strlen(start) && memcmp(text.data, start, strlen(start)) == 0;
 }
 
-/* Exactly `count` digits at `at`. */
+/* Parses exactly `count` digits at `at`, in this base. */
 static bool number(uint32_t *out, struct bytes text, size_t at, size_t count, unsigned base) {
     *out = 0;
     if (at + count > text.size) return false;
@@ -45,10 +45,11 @@ static void escape_put(struct buf *out, struct escape escape) {
         buf_put_raw(out, utf8, (size_t)size);
 }
 
-/* An escaped zero separates, as other control characters do. */
+/* Makes an escape for this code point. An escaped zero becomes a space, so that it separates values as other control characters
+   do. */
 static struct escape character(size_t size, uint32_t code) { return (struct escape){size, code ? code : ' ', false}; }
 
-/* --- each kind, at the front of a text --- */
+/* --- parsers for each kind of escape at the start of a text --- */
 
 static struct escape backslash(struct bytes text) {
     uint32_t code;
@@ -61,7 +62,7 @@ static struct escape backslash(struct bytes text) {
     return next && strchr("\\/\"'=|],", next) ? character(2, next) : (struct escape){0};
 }
 
-/* ESC [ parameters, and a letter (ECMA-48 5.4). */
+/* Parses a terminal escape sequence: ESC [, parameters, and a letter (ECMA-48 5.4). */
 static struct escape terminal(struct bytes text) {
     if (starts(text, "\x1b(B")) return (struct escape){.size = 3};
     for (size_t i = 2; starts(text, "\x1b[") && i < text.size && i < SEQUENCE_BYTES_MAX && text.data[i] >= ' '; i++)
@@ -85,14 +86,15 @@ static struct escape entity(struct bytes text) {
     return number(&code, text, first, size - 1 - first, first == 3 ? 16 : 10) ? character(size, code) : (struct escape){0};
 }
 
-/* "(12)": its size, and the number. */
+/* Parses a length such as "(12)" in Windows' DNS log. Returns its size in bytes, and the number in *length. */
 static size_t label_mark(struct bytes text, uint32_t *length) {
     for (size_t digits = 1; digits <= 2 && starts(text, "("); digits++)
         if (number(length, text, 1, digits, 10) && starts(from(text, 1 + digits), ")")) return digits + 2;
     return 0;
 }
 
-/* A length in front of a label that has it and is followed by another length; or the (0) behind a label. */
+/* Recognises a length in a DNS name written as (4)name(3)org(0): one that fits its label and is followed by another length, or the
+   final (0). */
 static struct escape dns_label(struct bytes line, size_t at) {
     uint32_t length = 0, next;
     const size_t size = label_mark(from(line, at), &length);
@@ -149,9 +151,9 @@ enum unescape_backslashes unescape_backslashes(struct bytes line, bool inner) {
 bool unescape_line(struct buf *out, struct bytes line, bool backslashes) {
     static const bool begins[256] = {
         ['\\'] = true, [ESC] = true, ['&'] = true, ['('] = true, [0] = true, ['#'] = true, ['['] = true};
-    static const char marks[] = "\\\x1b&(#["; /* and the zero behind them */
+    static const char marks[] = "\\\x1b&(#["; /* bytes that can begin an escape; the terminating zero is one of them */
     size_t copied = 0, first = line.size;
-    /* Most lines have none, which memchr sees several times faster than a loop. */
+    /* Most lines have no escapes, which memchr finds out several times faster than a loop. */
     for (size_t i = 0; i < sizeof marks && first > 0; i++) {
         const uint8_t *mark = memchr(line.data, marks[i], first);
         if (mark) first = (size_t)(mark - line.data);
@@ -180,7 +182,7 @@ size_t unescape_entity(struct buf *out, struct bytes text) {
 
 static bool parts_parameters(uint8_t c) { return c <= ' ' || strchr("&=?\"'<>|", c); }
 
-/* The first escape; null: there is none. *mark: the character that begins escapes there. */
+/* Finds the first escape in a URL parameter; null: there is none. *mark gets the escape character: '%', or Proofpoint's '-'. */
 static const uint8_t *parameter_find(struct bytes text, uint8_t *mark) {
     const uint8_t *end = text.data + text.size, *at = text.data;
     uint32_t code;
@@ -194,8 +196,8 @@ static const uint8_t *parameter_find(struct bytes text, uint8_t *mark) {
     return wrapped ? wrapped : at < end ? at : NULL;
 }
 
-/* The value of a query's parameter is taken whole. Of a URL that is none, only a segment is: its escapes are its own, and undoing
-   them would make another URL of it. */
+/* Finds where to start decoding around an escape. A query parameter's value is decoded whole. In a URL that is not a parameter,
+   only one path segment is, because decoding all its escapes would make a different URL. */
 static const uint8_t *parameter_start(struct bytes text, const uint8_t *escape) {
     const uint8_t *start = escape, *segment = NULL;
     for (; start > text.data && !parts_parameters(start[-1]); start--)

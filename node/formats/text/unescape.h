@@ -5,12 +5,13 @@
 #include "crypto/bytes.h"
 
 enum unescape_backslashes {
-    UNESCAPE_NONE, /* no backslash begins an escape */
+    UNESCAPE_NONE, /* the line has no backslash escapes */
     UNESCAPE_SURE,
-    UNESCAPE_GUESS /* some could, and could as well be part of a Windows path: C:\temp\new */
+    UNESCAPE_GUESS /* some backslashes could be escapes, or be part of a Windows path: C:\temp\new */
 };
 
-/* `inner`: one layer was undone already, so backslashes that are left are more likely to be meant. */
+/* Judges whether the line's backslashes are escapes. `inner`: one layer of escapes was undone already, so the remaining backslashes
+   are more likely literal. */
 enum unescape_backslashes unescape_backslashes(struct bytes line, bool inner);
 
 /* Replaces `out` by the line without terminal sequences, syslog's #011, XML entities, the zeros of stray UTF-16, "[.]" and the
@@ -18,8 +19,8 @@ enum unescape_backslashes unescape_backslashes(struct bytes line, bool inner);
    blanks. False: the line has none of these, and `out` is untouched. */
 bool unescape_line(struct buf *out, struct bytes line, bool backslashes);
 
-/* Takes the next parameter that has %XX escapes, or Proofpoint's -XX, off *text and replaces `out` by what it means. False: there
-   is none. */
+/* Finds the next URL parameter in *text that has %XX escapes (or Proofpoint's -XX), decodes it into `out`, and advances *text past
+   it. False: there is none. */
 bool unescape_parameter(struct buf *out, struct bytes *text);
 
 /* Appends the character of the XML or HTML entity at the front of `text`. Returns the entity's size; 0: there is none. */

@@ -19,13 +19,14 @@ static bool is_blank(uint8_t byte) { return byte <= ' '; }
 
 /* --- sentences --- */
 
-/* Does a sentence end in front of `at`? At a mark with a blank behind it, and at an empty line or a list's next point. */
+/* True if a sentence ends before `at`: at punctuation followed by a space, at an empty line, or at a list's next item. */
 static bool ends_before(struct bytes text, size_t at) {
     if (at == 0 || at >= text.size) return true;
     if (text.data[at - 1] != '\n')
         return at > 1 && is_blank(text.data[at]) && strchr(".!?", text.data[at - 1]) && text.data[at - 1] != 0;
     while (at < text.size && (text.data[at] == ' ' || text.data[at] == '\t')) at++;
-    return at == text.size || strchr("\n\r*-", text.data[at]) || text.data[at] >= 0x80; /* also what a bullet is made of */
+    /* a non-ASCII byte may begin a bullet character */
+    return at == text.size || strchr("\n\r*-", text.data[at]) || text.data[at] >= 0x80;
 }
 
 static struct bytes sentence_of(struct bytes text, size_t start, size_t end, uint8_t out[static EXTRACT_SENTENCE_BYTES]) {
@@ -41,7 +42,7 @@ static struct bytes sentence_of(struct bytes text, size_t start, size_t end, uin
             out[size++] = ' ';
     }
     while (size > 0 && out[size - 1] == ' ') size--;
-    size_t begun = 0; /* a list's mark goes, and a letter that was cut, at both ends */
+    size_t begun = 0; /* trim a leading bullet, and partial UTF-8 characters at both ends */
     while (begun < size && strchr("-* ", out[begun])) begun++;
     while (begun < size && (out[begun] & 0xc0) == 0x80) begun++;
     size_t whole = size;
@@ -62,8 +63,8 @@ static bool scheme_follows(struct bytes url, size_t at) {
     return memmem(url.data + at, url.size - at < 9 ? url.size - at : 9, "://", 3) != NULL;
 }
 
-/* In prose and code: at a bracket that it did not open, a footnote mark, the next URL, or the words of a script without blanks; and
-   before the marks that end a sentence. */
+/* Trims a URL found in prose or code. It ends at a bracket that it did not open, a footnote mark, the next URL, or text in a script
+   without spaces, and before a sentence's final punctuation. */
 static struct bytes url_cut(const struct valuescan_token *token, uint8_t before) {
     struct bytes url = token->text;
     size_t open = 0, at = (size_t)(end_of(token->host) - url.data);
@@ -94,22 +95,23 @@ static struct bytes url_cut(const struct valuescan_token *token, uint8_t before)
 struct first {
     enum observable_kind kind;
     enum extract_aside aside;
-    size_t value_at, value_size; /* in `values` */
-    size_t start, end;           /* in the text */
+    size_t value_at, value_size; /* the value's offset and size in the buffer `values` */
+    size_t start, end;           /* the value's position in the report's text */
 };
 
-enum mark { SEEN, DEFANGED, LISTED, FIRM, MARK_COUNT }; /* FIRM: somewhere it is neither cited nor code */
+/* flags of a value; FIRM: it appears at least once outside references and code */
+enum mark { SEEN, DEFANGED, LISTED, FIRM, MARK_COUNT };
 
 struct extracting {
     struct bytes text;
     struct bytes word, plain; /* the current word, as written and refanged */
-    struct buf bare;          /* that word without backslashes */
+    struct buf bare;          /* the current word without backslashes */
     struct buf unescaped;
-    const uint8_t *covered; /* in `plain`: the end of the last value, whose parts are no values */
+    const uint8_t *covered; /* end of the last value in `plain`; nothing inside that value is reported separately */
     bool alone;             /* the word is alone on its line, apart from a bullet */
     enum prose_heading section;
     struct valueset marks[MARK_COUNT];
-    bool defangs[OBSERVABLE_KIND_COUNT]; /* by kind_group */
+    bool defangs[OBSERVABLE_KIND_COUNT]; /* for each kind_group: the text defangs some values of that kind */
     struct buf firsts, values;
     struct arena words, arena; /* for the current word, and for one value */
     bool failed;
@@ -120,14 +122,16 @@ static enum observable_kind kind_group(enum observable_kind kind) {
     return kind == OBSERVABLE_URL || kind == OBSERVABLE_EMAIL ? OBSERVABLE_DOMAIN : kind;
 }
 
-/* Only the value's own characters count, not the code around it; nor does a backslash, as in a regular expression. */
+/* True if the value was defanged in the text. Only its own characters count, not the code around it; a backslash, as in a regular
+   expression, does not count. */
 static bool is_defanged(struct extracting *extracting, struct bytes text) {
     if (!bytes_equal(observable_refang(text, &extracting->arena), text)) return true;
     if (bytes_equal(extracting->word, extracting->plain)) return false;
     const size_t at = (size_t)(text.data - extracting->plain.data), size = extracting->bare.size;
     const size_t from = at > NEAR_BYTES && at < size ? at - NEAR_BYTES : 0,
                  reach = size - from < 3 * NEAR_BYTES ? size - from : 3 * NEAR_BYTES;
-    const uint8_t *query = memchr(text.data, '&', text.size); /* which may have been "&amp;" */
+    /* compare only up to an '&', which may have been written as "&amp;" */
+    const uint8_t *query = memchr(text.data, '&', text.size);
     return !memmem(extracting->bare.data + from, reach, text.data, query ? (size_t)(query - text.data) : text.size);
 }
 
@@ -153,7 +157,7 @@ static bool marked(const struct extracting *extracting, enum mark which, struct 
 static void value_note(struct extracting *extracting, struct observable value, bool defanged, enum extract_aside aside,
                        struct bytes text) {
     if (!marked(extracting, SEEN, value)) {
-        /* Undoing the defanging moved it a little, which does not change its sentence. */
+        /* This offset is slightly off after refanging, but still lies in the right sentence. */
         const size_t start = (size_t)(extracting->word.data - extracting->text.data) + (size_t)(text.data - extracting->plain.data);
         const struct first first = {value.kind, aside, extracting->values.size, value.value.size, start, start + text.size};
         buf_put_raw(&extracting->firsts, &first, sizeof first);
@@ -198,7 +202,8 @@ static void token_take(void *context, const struct valuescan_token *token) {
     const bool url = token->kind == VALUESCAN_URL, scheme = url && token->host.data != text.data;
     const uint8_t *at = token->kind == VALUESCAN_EMAIL ? memrchr(text.data, '@', text.size) : NULL;
     const struct bytes host = at ? bytes_of(at + 1, (size_t)(end_of(text) - at) - 1) : url ? token->host : text;
-    if (at && !(memchr(host.data, '.', host.size) && reading_top_known(host))) { /* "name.example (at) noon" */
+    /* not an e-mail address, as in "name.example (at) noon" */
+    if (at && !(memchr(host.data, '.', host.size) && reading_top_known(host))) {
         if (memchr(extracting->word.data, ' ', extracting->word.size))
             valuescan_text(bytes_of(text.data, (size_t)(at - text.data)), token_take, context);
         return;
@@ -318,7 +323,8 @@ static struct bytes name_at(struct bytes page, size_t at) {
     return bytes_of(page.data + at, end - at);
 }
 
-/* Behind the element that begins here, when its content is no text; else behind the tag. */
+/* Skips an HTML tag, and returns the offset after it. For elements whose content is not text (script, style, head), skips the whole
+   element. */
 static size_t tag_skip(struct bytes page, size_t at, struct buf *out) {
     static const char *const silent[] = {"script", "style", "head"};
     struct bytes rest = bytes_of(page.data + at + 1, page.size - at - 1);

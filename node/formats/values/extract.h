@@ -18,10 +18,11 @@ struct extract_value {
     struct observable value;
     bool defanged; /* it is defanged somewhere in the text (refang.h) */
     enum extract_aside aside;
-    struct bytes sentence; /* of its first occurrence: on one line, at most EXTRACT_SENTENCE_BYTES */
+    /* the sentence around the value's first occurrence, on one line and at most EXTRACT_SENTENCE_BYTES long */
+    struct bytes sentence;
 };
 
-/* The views are valid only during the call. */
+/* Called for each value found. The texts in `found` are valid only during the call. */
 typedef void extract_found(void *context, const struct extract_value *found);
 
 /* Reports each value once, in the order of the text. A value is what valuescan.h finds and could be published; values that were

@@ -7,7 +7,7 @@
 #include <sodium.h>
 #include <string.h>
 
-#define IPV4_SHIFT 31 /* one bit distinguishes IPv4 addresses from hashes */
+#define IPV4_SHIFT 31 /* position of an IPv4 address in a fingerprint; it leaves the top bit to distinguish addresses from hashes */
 
 static uint64_t hashed(const uint8_t *key, enum observable_kind kind, struct bytes value) {
     uint8_t text[1 + ITEM_VALUE_BYTES_MAX], hash[crypto_shorthash_BYTES];

@@ -8,7 +8,7 @@
 
 #define FINGERPRINT_KEY_BYTES 16
 #define FINGERPRINT_HASHED    (1ull << 63)
-#define FINGERPRINTS_MAX      8 /* the most for one observed value */
+#define FINGERPRINTS_MAX      8 /* the most fingerprints that one observed value can have */
 
 /* Computes the fingerprints of an observed value in normal form (node/formats/values/observable.h): its own, and those of the
    parent domains and networks by which it may be queried. Returns their number. */

@@ -37,7 +37,7 @@ bool logline_sought(const struct logline *line, struct observable value, enum lo
     return true;
 }
 
-/* A guessed reading repeats the line's other values, which would count twice. */
+/* Passes a value to the `met` callback, except in a guessed unescaping of the line, which would count the line's values twice. */
 static void meet(const struct logline *line, struct observable value) {
     if (line->scan->met && !line->guessed) line->scan->met(line->scan->context, value);
 }
@@ -66,7 +66,8 @@ static void name_meet(const struct logline *line, struct bytes name) {
     if (last.size > 1) meet(line, (struct observable){OBSERVABLE_DOMAIN, bytes_of(lowered, name.size)});
 }
 
-/* Each name above it, from the last label on, and then the name: the hash goes on where the last dot left it. */
+/* Looks up each parent domain, shortest first, and then the name itself. The hash is extended label by label, so this takes one
+   pass. */
 static void names_look(const struct logline *line, struct bytes name) {
     const struct valueset *set = line->scan->set;
     struct observable held;
@@ -86,7 +87,7 @@ static void name_look(struct logline *line, const struct valuescan_token *token)
     struct bytes name = token->text;
     struct observable value;
     for (size_t i = 0; i < name.size; i++) all |= name.data[i];
-    if (all & 0x80) { /* the set has the name as DNS does */
+    if (all & 0x80) { /* a non-ASCII name: the set stores it in Punycode */
         if (!normal(line, &value, OBSERVABLE_DOMAIN, name)) return;
         memcpy(ascii, value.value.data, value.value.size);
         name = bytes_of(ascii, value.value.size);
@@ -99,7 +100,8 @@ static void name_look(struct logline *line, const struct valuescan_token *token)
 /* --- all kinds --- */
 
 static void address_look(struct logline *line, const struct valuescan_token *token) {
-    if (token->unsure && line->address_held && token->value.kind == OBSERVABLE_IPV6) return; /* by its first reading */
+    /* the address already matched in its first interpretation */
+    if (token->unsure && line->address_held && token->value.kind == OBSERVABLE_IPV6) return;
     line->address_held = valueset_has_address(line->scan->set, token->value);
     if ((line->address_held || line->scan->met) && valuescan_version(line->text, token)) return;
     if (!token->unsure) meet(line, token->value);
@@ -141,8 +143,8 @@ static void inner_look(struct logline line, size_t depth, bool guessed) {
         depth + 1);
 }
 
-/* Escapes that are certain are undone before anything is looked for. A URL's own escapes are part of it, so its parameters are read
-   both ways; and so are backslashes that may be those of a Windows path. */
+/* Scans one layer of a line. Escapes that are certain are undone before anything is looked for. A URL's own escapes are part of it,
+   so its parameters are read both ways; and so are backslashes that may be those of a Windows path. */
 static void layer_look(struct logline line, size_t depth) {
     struct buf *inner = depth < LOGSCAN_LAYERS ? &line.scan->layers[depth] : NULL;
     const enum unescape_backslashes backslashes = unescape_backslashes(line.text, depth > 0);

@@ -1,5 +1,6 @@
-/* logscan: finds held values in lines of ordinary logs, whatever their format: names and those below a listed name, addresses and
-   those in a listed network, URLs (logurl.h), e-mail addresses and hashes. Escapes are undone first (unescape.h). Pure. */
+/* logscan: finds stored indicator values in lines of ordinary logs, whatever their format: names and those below a listed name,
+   addresses and those in a listed network, URLs (logurl.h), e-mail addresses and hashes. Escapes are undone first (unescape.h).
+   Pure. */
 #ifndef NODE_LOGSCAN_H
 #define NODE_LOGSCAN_H
 
@@ -16,31 +17,31 @@ enum logscan_doubt {
     LOGSCAN_NO_PATH,  /* the log shows only the host of an encrypted request */
     LOGSCAN_AMBIGUOUS /* the characters can also be read in another way */
 };
-/* A doubt's keyword, such as "no-query", and its sentence for people. */
+/* Return the keyword of a reason for doubting a match, such as "no-query", and the sentence that explains it. */
 const char *logscan_doubt_name(enum logscan_doubt doubt);
 const char *logscan_doubt_text(enum logscan_doubt doubt);
 
-/* `held`: the set's entry, in normal form: for a name, the listed name; for an address in a network, that address. `line`: the line
-   as it is in the log, without the line ending. Views are valid during the call only. The same value may be reported several times
-   for one line. */
+/* Called for each match. `held` is the matching value in normal form: for a name, the listed name; for an address in a network,
+   that address. `line`: the line as it is in the log, without the line ending. Views are valid during the call only. The same value
+   may be reported several times for one line. */
 typedef void logscan_found(void *context, struct bytes line, struct observable held, enum logscan_doubt doubt);
 
-/* Any value of a line, held or not, in normal form. A URL is one where it stands whole; names are told once, without those above
-   them. */
+/* Called with every value in a line, in normal form, whether or not it is searched for. A URL is reported only if it appears whole;
+   a domain name is reported once, without its parent domains. */
 typedef void logscan_met(void *context, struct observable value);
 
 struct logscan {
     const struct valueset *set;
     logscan_found *found;
-    logscan_met *met; /* null: only what is held is looked for, which is faster */
+    logscan_met *met; /* called for every value in the log; null: only the set's values are looked for, which is faster */
     void *context;
     struct arena arena;
     struct buf layers[LOGSCAN_LAYERS];
-    uint64_t lines; /* looked at so far */
+    uint64_t lines; /* number of lines scanned so far */
     bool failed;    /* memory ran out, so some line was not fully scanned */
 };
 
-/* Whole lines: each ends with a line end, but perhaps the last. */
+/* Scans whole lines. Each must end with a newline, except perhaps the last. */
 void logscan_lines(struct logscan *scan, struct bytes lines);
 void logscan_free(struct logscan *scan);
 

@@ -8,8 +8,8 @@
 #include <ctype.h>
 
 #define URL_BYTES_MAX (3 * ITEM_VALUE_BYTES_MAX) /* the most bytes examined: each byte of a stored URL may be escaped */
-#define CUTS_MAX      12                         /* places in one URL where it may end */
-#define HOSTS_MAX     64                         /* of one record */
+#define CUTS_MAX      12                         /* the most possible end positions that are tried for one URL */
+#define HOSTS_MAX     64                         /* the most hosts that are considered in one log record */
 #define PATHS_MAX     16
 #define PORTS_MAX     16
 
@@ -30,7 +30,7 @@ static struct bytes until(struct bytes text, const char *marks) {
 
 static bool ends_sentence(struct bytes url) { return url.size > 8 && among(url.data[url.size - 1], ".,;:!?)]}|_*"); }
 
-/* `kind`: VALUESET_URL_HOST or VALUESET_URL_PORT. */
+/* True if the set may have a URL with this host. `kind` is VALUESET_URL_HOST or VALUESET_URL_PORT. */
 static bool host_held(struct logline *line, unsigned kind, struct bytes host) {
     const struct valueset *set = line->scan->set;
     uint64_t hash = valueset_begin(set);
@@ -40,7 +40,8 @@ static bool host_held(struct logline *line, unsigned kind, struct bytes host) {
         hash = valueset_byte(hash, host.data[i] >= 'A' && host.data[i] <= 'Z' ? host.data[i] | 0x20 : host.data[i]);
         all |= host.data[i] == ':' ? 0x80 : host.data[i];
     }
-    /* International names and IPv6 addresses have other spellings: only their URL's normal form tells. */
+    /* International names and IPv6 addresses have several spellings, so they always pass here; the URL's normal form decides
+       later. */
     return (all & 0x80) || valueset_has_hash(set, valueset_end(hash, kind));
 }
 
@@ -62,11 +63,11 @@ static void beginning_tell(struct logline *line, enum valueset_beginning which, 
     for (size_t i = 0; i < count; i++) logline_tell(line, (struct observable){OBSERVABLE_URL, found[i]}, doubt);
 }
 
-/* Does `mark` end a field or bracket that `before` began? 0: nothing stands before. */
+/* True if the byte `mark` may end a field or bracket that the byte `before` began; `before` is 0 if nothing precedes the field. */
 static bool closes(uint8_t before, uint8_t mark) { return before == 0 || before == mark || before == '=' || among(mark, "|)]}&"); }
 
-/* `url` has a scheme, and may go on into what follows it. `before`: the byte in front of it in the line. Returns whether it is
-   held. */
+/* Looks up a URL with a scheme, whose end is uncertain: `url` may include text that follows it. `before` is the byte before it in
+   the line. True if the set has it. */
 static bool url_look(struct logline *line, struct bytes url, uint8_t before, enum logscan_doubt doubt) {
     struct bytes whole = url;
     bool held = url_tell(line, whole, doubt);
@@ -88,7 +89,7 @@ static bool url_look(struct logline *line, struct bytes url, uint8_t before, enu
     return false;
 }
 
-/* In the arena, which is reset first. An empty `port`: none is written. */
+/* Builds a URL from its parts in the arena, which is reset first. An empty `port` is left out. */
 static struct bytes url_make(struct logline *line, const char *scheme, struct bytes host, struct bytes port, struct bytes path) {
     const bool ipv6 = memchr(host.data, ':', host.size) != NULL;
     const struct bytes parts[] = {
@@ -131,7 +132,7 @@ void logurl_whole(struct logline *line, const struct valuescan_token *url) {
     }
 }
 
-/* --- tunnels --- */
+/* --- proxy tunnels (CONNECT) --- */
 
 static struct bytes digits_at(const uint8_t *at, const uint8_t *end) {
     size_t size = 0;
@@ -157,7 +158,7 @@ void logurl_host(struct logline *line, struct bytes host) {
     if (!url_tell(line, origin, LOGSCAN_NO_PATH)) beginning_tell(line, VALUESET_ORIGIN, origin, LOGSCAN_NO_PATH);
 }
 
-/* --- host and path apart --- */
+/* --- host and path in separate fields --- */
 
 /* What a field's key says about the host in it. */
 enum role { NO_KEY, REQUESTED, OTHER_KEY, UNRELATED };
@@ -165,7 +166,7 @@ enum role { NO_KEY, REQUESTED, OTHER_KEY, UNRELATED };
 struct record {
     struct logline *line;
     struct bytes text;
-    const uint8_t *covered; /* the end of the last URL, path or e-mail address, whose parts are no fields */
+    const uint8_t *covered; /* end of the last URL, path or e-mail address; nothing inside it is a separate field */
     struct host {
         struct bytes text;
         enum role role;
@@ -173,7 +174,7 @@ struct record {
     } hosts[HOSTS_MAX];
     struct bytes paths[PATHS_MAX];
     size_t host_count, path_count;
-    bool keyed; /* some host is REQUESTED */
+    bool keyed; /* some field's key identifies its value as the requested host */
 };
 
 static bool key_has(const char *key, const char *const *words) {
@@ -205,8 +206,9 @@ static void field_add(void *context, const struct valuescan_token *token) {
     record->keyed |= role == REQUESTED;
 }
 
-/* Without keys, a request's host is the last name in front of its path. If there is none, it is an address in front of it (but not
-   the client, which begins a web server's line), or the first name behind it. */
+/* True if this host belongs to the path by its position. In a log without keys, a request's host is the last name in front of its
+   path. If there is none, it is an address in front of it (but not the client, which begins a web server's line), or the first name
+   behind it. */
 static bool placed_for(const struct record *record, const struct host *host, struct bytes path) {
     const struct host *before = NULL, *behind = NULL;
     for (const struct host *other = record->hosts; other < record->hosts + record->host_count; other++) {
@@ -220,7 +222,7 @@ static bool placed_for(const struct record *record, const struct host *host, str
            (host->text.data > record->text.data || record->host_count == 1 || *end_of(host->text) == ':');
 }
 
-/* Numbers of the record that may be a port. Returns how many. */
+/* Collects the numbers in a log record that may be a port. Returns how many. */
 static size_t ports_find(struct bytes out[static PORTS_MAX], struct bytes text) {
     size_t count = 0;
     for (const uint8_t *at = text.data, *end = end_of(text); at < end && count < PORTS_MAX;) {
@@ -251,7 +253,7 @@ static void request_look(const struct record *record, const struct host *host, s
     }
 }
 
-/* Up to the next object of a JSON array. */
+/* Takes one log record off *rest: the text up to the next object of a JSON array. */
 static struct bytes record_take(struct bytes *rest) {
     size_t size = 0;
     for (; size < rest->size; size++) {

@@ -7,14 +7,14 @@
 #include <ctype.h>
 
 #define SENTENCE_WORDS_MIN 6
-#define REPORT_WORDS_MIN   40 /* a list may have a few lines of introduction */
-#define WORD_BYTES_MAX     24 /* on average; more than that in a line is encoded data, not prose */
+#define REPORT_WORDS_MIN   40 /* the fewest words of prose that make a text a report; a list may have a few lines of introduction */
+#define WORD_BYTES_MAX     24 /* limit on a line's average word length; above it, the line is encoded data, not prose */
 #define HEADING_BYTES_MAX  100
 
 struct line {
     struct bytes text;
-    bool valued; /* something in it may be a value */
-    bool entry;  /* one begins the line, or a cell of it */
+    bool valued; /* something in the line may be a value */
+    bool entry;  /* a value begins the line, or one of its cells */
 };
 
 static void token_note(void *context, const struct valuescan_token *token) {
@@ -39,7 +39,7 @@ static struct line line_of(struct bytes text) {
     return line;
 }
 
-/* Runs of letters that a blank follows; in scripts without blanks, two letters count as one. */
+/* Counts words: runs of letters followed by a space. In scripts without spaces, two letters count as one word. */
 static size_t words_count(struct bytes text) {
     size_t halves = 0;
     for (size_t i = 0; i < text.size; i++) {

@@ -1,5 +1,5 @@
-/* prose: what tells a report from a list: sentences, the headings above its references and file names, and names that are more
-   likely those of files. Pure. */
+/* prose: heuristics that tell a report from a list: sentences, the headings of sections with references or file names, and domain
+   names that are more likely file names. Pure. */
 #ifndef NODE_PROSE_H
 #define NODE_PROSE_H
 

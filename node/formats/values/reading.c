@@ -10,7 +10,7 @@
 #include <strings.h>
 
 #define NAME_BYTES_MAX  253
-#define LABEL_BYTES_MAX 14 /* "SHA-256 hash:" */
+#define LABEL_BYTES_MAX 14 /* size limit of a hash's label, such as "SHA-256 hash:" */
 
 static bool has(struct bytes text, char c) { return text.size > 0 && memchr(text.data, c, text.size) != NULL; }
 static bool digit(uint8_t c) { return c >= '0' && c <= '9'; }
@@ -42,7 +42,7 @@ bool reading_top_known(struct bytes name) {
     for (size_t i = 0; i < name.size; i++) text[i] = (char)tolower(name.data[i]);
     text[name.size] = 0;
     const char *dot = strrchr(text, '.'), *top = dot ? dot + 1 : text;
-    /* shortcut for the most common ones */
+    /* Fast path for the most common top-level domains. */
     if (strcmp(top, "com") == 0 || strcmp(top, "net") == 0 || strcmp(top, "org") == 0) return true;
     const psl_ctx_t *known = psl_builtin();
     if (!known || top_special(top)) return true;
@@ -78,7 +78,7 @@ struct bytes reading_labelled(struct bytes text) {
     return kind != OBSERVABLE_TEXT && kind == hash_kind(bytes_of(rest.data, size)) ? rest : text;
 }
 
-/* "name:443", "name|443" and "[2001:db8::1]:443": the port goes to `port`, and the brackets go. */
+/* Splits the port off "name:443", "name|443" or "[2001:db8::1]:443" into `port`, and returns the host without brackets. */
 static struct bytes port_take(struct bytes text, struct bytes *port) {
     size_t end = text.size;
     while (end > 0 && digit(text.data[end - 1])) end--;

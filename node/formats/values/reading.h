@@ -14,24 +14,25 @@ enum reading_purpose {
 
 struct reading {
     struct observable value;   /* in normal form */
-    struct observable written; /* in form 1 (observable.h) */
+    struct observable written; /* the value in version 1 of the normal form, which older nodes use (observable.h) */
     struct bytes port;         /* the port after an address or a name; empty: none */
 };
 
-/* `kind`: the kind that the input declares; OBSERVABLE_TEXT: none, so the value's form decides. Addresses, names and URLs are
-   always distinguished by their form. A URL without a scheme is an http URL. Results are views into `text` or `arena`. */
+/* Parses one value. `kind`: the kind that the input declares; OBSERVABLE_TEXT: none, so the value's form decides. Addresses, names
+   and URLs are always distinguished by their form. A URL without a scheme is an http URL. Results are views into `text` or
+   `arena`. */
 enum err reading_value(struct reading *out, enum observable_kind kind, enum reading_purpose purpose, struct bytes text,
                        struct arena *arena, const char **reason) MUST_USE;
 
-/* `text` from its hash on, if it begins with the right algorithm's name: "sha256:ca97...", "MD5 hash: 0cc1... (a note)". */
+/* Strips a leading algorithm name that fits the hash after it, as in "sha256:ca97..." or "MD5 hash: 0cc1... (a note)", and returns
+   the rest. */
 struct bytes reading_labelled(struct bytes text);
 
 /* Does the name end in a top-level domain that exists? If not, it is more likely a file's or a user's. */
 bool reading_top_known(struct bytes name);
 
-/* Addresses that are not written as one network: "192.0.2.16 - 192.0.2.31", "192.0.2.16-31", "192.0.2.0 255.255.255.0",
-   "192.0.2.*": the fewest networks that hold just those. Returns how many; 0: `text` is none of these, or *reason says what is
-   wrong with it. */
+/* Converts an address range ("192.0.2.16 - 192.0.2.31", "192.0.2.16-31", "192.0.2.0 255.255.255.0", "192.0.2.*") to the fewest
+   networks that cover exactly it. Returns their number; 0: `text` is not a range, or *reason says what is wrong with it. */
 size_t reading_networks(struct observable out[static READING_NETWORKS_MAX], struct bytes text, struct arena *arena,
                         const char **reason);
 

@@ -1,4 +1,4 @@
-/* Ranges, netmasks and wildcards; the second half of reading.h. */
+/* Parses address ranges, netmasks and wildcards; implements reading_networks of reading.h. */
 #define _GNU_SOURCE /* memmem */
 #include "node/formats/values/address.h"
 #include "node/formats/values/reading.h"

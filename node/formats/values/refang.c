@@ -82,7 +82,7 @@ static bool fanged(struct bytes text) {
     static const uint8_t signs[256] = {['['] = 1, ['('] = 1, ['{'] = 1, ['\\'] = 1, [']'] = 1};
     for (size_t i = 0; i < text.size; i++)
         if (signs[text.data[i]]) return true;
-    /* hxxp and the like, but not the many names that begin with an h */
+    /* Accept defanged schemes such as hxxp:, but not the many names that merely begin with an h. */
     if (text.size < 7 || lower(text.data[0]) == 't' || memchr(text.data, ':', text.size < 8 ? text.size : 8) == NULL) return false;
     return !starts(text, "http") && (lower(text.data[0]) == 'h' || lower(text.data[0]) == 'f' || starts(text, "meow:"));
 }

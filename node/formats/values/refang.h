@@ -4,8 +4,8 @@
 
 #include "node/formats/text/arena.h"
 
-/* hxxp, h**p, h[tt]p, [hxxp://], meow://; [.] (.) {.} [dot], also with blanks around, [. and \.; [:] [::] [://] [/] [@] [at] (at);
-   http:\\name\path. Returns `text` itself where there is nothing to undo. */
+/* Undoes these forms of defanging: hxxp, h**p, h[tt]p, [hxxp://], meow://; [.] (.) {.} [dot], also with blanks around, [. and \.;
+   [:] [::] [://] [/] [@] [at] (at); http:\\name\path. Returns `text` itself where there is nothing to undo. */
 struct bytes observable_refang(struct bytes text, struct arena *arena);
 
 /* For "evil [dot] example": the size of such a marker at the front of `text`, with the spaces around it; 0: there is none. */

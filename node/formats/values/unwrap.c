@@ -8,16 +8,16 @@
 
 #define PIECES_MAX      8
 #define PIECE_BYTES_MIN 8    /* minimum size of a wrapped hash's first piece */
-#define LABEL_REACH     300  /* bytes from a label such as "SHA-256", or from the last hash below it */
+#define LABEL_REACH     300  /* a label such as "SHA-256" applies for this many bytes after it, or after the last hash below it */
 #define WRAP_WIDTH_MIN  40   /* a shorter line was not wrapped at a margin */
-#define LINE_BYTES_MAX  1024 /* a longer line was not wrapped either */
+#define LINE_BYTES_MAX  1024 /* a line longer than this was not wrapped at a margin */
 
 struct unwrap {
     uint8_t *text;
     size_t size;
     size_t line;     /* where the current line begins */
     size_t digits;   /* the hash length that a label announced; 0: unknown */
-    size_t label_at; /* where that was last confirmed */
+    size_t label_at; /* offset of the last label or hash that confirmed `digits` */
 };
 
 static bool hash_size(size_t digits) { return digits == 32 || digits == 40 || digits == 64 || digits == 128; }
@@ -73,7 +73,8 @@ struct piece {
     size_t at, size;
 };
 
-/* The next line goes on at its start, or, in a table, in the same column. Size 0: it does not. */
+/* Finds the digits that continue a hash on the next line: at its start or, in a table, in the same column. Size 0: there are
+   none. */
 static struct piece piece_next(const struct unwrap *unwrap, struct piece piece, size_t column) {
     const size_t line = line_next(unwrap, piece.at), first = blanks_skip(unwrap, line);
     if (ends_line(unwrap, piece.at + piece.size) && digits_at(unwrap, first) > 0)
@@ -87,8 +88,8 @@ static bool decimal(const struct unwrap *unwrap, struct piece piece) {
     return true;
 }
 
-/* How many pieces, from the first one on, make one hash; 1: it stands alone. Without a label, a piece that could be a hash by
-   itself is one, unless it is followed by digits that could be nothing else. */
+/* Returns how many line fragments, from the first on, form one wrapped hash; 1: it is not wrapped. Without a label, a piece that
+   could be a hash by itself is one, unless it is followed by digits that could be nothing else. */
 static size_t pieces_find(const struct unwrap *unwrap, struct piece pieces[static PIECES_MAX]) {
     const size_t wanted = pieces[0].at - unwrap->label_at <= LABEL_REACH ? unwrap->digits : 0, column = pieces[0].at - unwrap->line;
     const bool whole = hash_size(pieces[0].size);
@@ -103,7 +104,7 @@ static size_t pieces_find(const struct unwrap *unwrap, struct piece pieces[stati
         total += next.size;
         if (total == wanted) return count + 1;
         if (wanted == 0 && hash_size(total) && next.size < pieces[count - 1].size) return count + 1;
-        /* Pieces of one size may as well be a list of short ids. */
+        /* Without a label, do not join fragments of equal size: they may be a list of short ids. */
         if (wanted == 0 && hash_size(total) && next.size > pieces[count - 1].size && count == 1 && !hash_size(next.size)) best = 2;
     }
     return best;
@@ -118,7 +119,8 @@ static void hash_put(struct unwrap *unwrap, struct buf *out, struct piece first)
         if (i > 0) memset(unwrap->text + pieces[i].at, ' ', pieces[i].size);
     }
     if (count > 1 && first.at - unwrap->label_at <= LABEL_REACH) unwrap->label_at = first.at;
-    if (count == 1 && first.size == unwrap->digits) unwrap->digits = 0; /* such hashes fit a line, so shorter ones are no halves */
+    /* such hashes fit on a line, so shorter ones are not fragments of them */
+    if (count == 1 && first.size == unwrap->digits) unwrap->digits = 0;
 }
 
 /* --- names and URLs --- */
@@ -153,7 +155,7 @@ static bool continues(struct bytes last, struct bytes first, size_t width) {
     return strchr("&%_?", last.data[last.size - 1]) || has(first, "=") || (has(first, "/") && (has(first, ".") || first.size > 12));
 }
 
-/* At a line's end: where the next line continues the word that `out` ends with; 0: it does not. */
+/* At the end of a line, returns the offset at which the next line continues the last word in `out`; 0: it does not. */
 static size_t continuation(const struct unwrap *unwrap, const struct buf *out, size_t newline) {
     const size_t start = blanks_skip(unwrap, newline + 1);
     size_t end = start, last = out->size;

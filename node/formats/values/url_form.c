@@ -8,7 +8,7 @@
 struct parts {
     struct bytes front; /* scheme, "://", user and password */
     struct bytes host;
-    struct bytes port; /* with its colon; empty: none */
+    struct bytes port; /* the port with its colon; empty: none */
     struct bytes path;
     struct bytes rest; /* query and fragment */
     const char *usual_port;
@@ -112,7 +112,7 @@ static size_t dots_resolve(uint8_t *path, size_t size) {
     return kept;
 }
 
-/* --- all of it --- */
+/* --- the whole URL --- */
 
 static size_t host_put(uint8_t *out, struct bytes host) {
     uint8_t address[ADDRESS_IPV6_BYTES];
@@ -130,7 +130,7 @@ static size_t host_put(uint8_t *out, struct bytes host) {
     return host.size;
 }
 
-/* Letters beyond ASCII are sent as escapes (RFC 3987 3.1). */
+/* Counts the non-ASCII bytes, which clients send as escapes (RFC 3987 3.1). */
 static size_t letters_beyond(struct bytes text) {
     size_t count = 0;
     for (size_t i = 0; i < text.size; i++) count += text.data[i] >= 0x80;

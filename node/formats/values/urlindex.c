@@ -2,7 +2,7 @@
 
 #include <stdlib.h>
 
-#define PLACES_FIRST 256 /* a power of two, as all capacities */
+#define PLACES_FIRST 256 /* initial capacity of the hash table; always a power of two */
 
 void urlindex_free(struct urlindex *index) {
     buf_free(&index->texts);
@@ -10,7 +10,7 @@ void urlindex_free(struct urlindex *index) {
     *index = (struct urlindex){0};
 }
 
-/* A free place, or the oldest one of this hash if it has all that it may. */
+/* Returns the slot for a new URL: a free one, or this hash's oldest if it already has the maximum number of URLs. */
 static struct urlindex_place *place_for(const struct urlindex *index, uint64_t hash) {
     struct urlindex_place *oldest = NULL;
     size_t same = 0;

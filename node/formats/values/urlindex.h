@@ -1,5 +1,5 @@
-/* urlindex: finds held URLs by a beginning of theirs, for logs that show no more than that. For each beginning it keeps the few
-   URLs that came last. Only one thread may add, and only while no thread looks. Pure. */
+/* urlindex: finds stored URLs by a prefix, for logs that show only that much of a URL. For each prefix it keeps the few URLs that
+   were added last. Only one thread may add, and only while no thread reads. Pure. */
 #ifndef NODE_URLINDEX_H
 #define NODE_URLINDEX_H
 
@@ -7,7 +7,7 @@
 
 #define URLINDEX_FOUND_MAX 3
 
-/* Zero-initialise it. */
+/* A hash table from URL prefixes to URLs. Zero-initialise it. */
 struct urlindex {
     struct buf texts;
     struct urlindex_place {
@@ -19,7 +19,7 @@ struct urlindex {
 
 void urlindex_free(struct urlindex *index);
 
-/* `hash`: the hash of a prefix of `url`, not 0. False if out of memory. */
+/* Adds a URL under `hash`, the hash of one of its prefixes, which must not be 0. False if out of memory. */
 bool urlindex_add(struct urlindex *index, uint64_t hash, struct bytes url) MUST_USE;
 
 /* Finds the URLs with this prefix hash and returns their number. The views are valid until the next addition. */

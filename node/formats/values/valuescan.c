@@ -14,14 +14,14 @@
 enum class {
     DIGIT = 1,
     HEX = 2,
-    LETTER = 4, /* g to z */
+    LETTER = 4, /* letters that are not hexadecimal digits: g to z */
     DOT = 8,
     COLON = 16,
     AT = 32,
-    DASH = 64,  /* and the underscore */
-    PLUS = 128, /* belongs to a value only in front of an @ */
+    DASH = 64,  /* hyphen and underscore */
+    PLUS = 128, /* '+', which belongs to a value only before the @ of an e-mail address */
     PERCENT = 256,
-    HIGH = 512, /* of UTF-8 */
+    HIGH = 512, /* bytes of non-ASCII UTF-8 characters */
 };
 
 static const uint16_t classes[256] = {
@@ -106,7 +106,7 @@ static struct bytes url_from(struct scan *scan, const uint8_t *start) {
     return between(start, at);
 }
 
-/* `colon` is followed by two slashes. */
+/* Handles a URL with a scheme; `colon` points at its "://". */
 static void url_look(struct scan *scan, const uint8_t *word, const uint8_t *colon) {
     const uint8_t *scheme = colon, *host = colon + 3, *at = host;
     while (scheme > word && (classes[scheme[-1]] & (LETTER | HEX))) scheme--;
@@ -151,7 +151,8 @@ static bool ipv4_tell(struct scan *scan, struct bytes text, bool unsure) {
     return true;
 }
 
-/* tcpdump writes a port behind a fourth dot; a single digit there is more likely part of a version or a section's number. */
+/* Reports an IPv4 address. tcpdump writes a port after a fourth dot; a single digit there is more likely part of a version or a
+   section's number. */
 static void ipv4_look(struct scan *scan, struct bytes text) {
     const uint8_t *dot = ipv4_tell(scan, text, false) ? NULL : memrchr(text.data, '.', text.size);
     size_t digits = dot ? (size_t)(end_of(text) - dot) - 1 : 0;
@@ -162,7 +163,8 @@ static bool word_ends(const char *word, const char *end) {
     return strlen(word) >= strlen(end) && strcmp(word + strlen(word) - strlen(end), end) == 0;
 }
 
-/* "192.0.2.1-192.0.2.9", "192.0.2.1_443", "src_192.0.2.1"; but "openssl-1.1.1.4" is a package. */
+/* Finds IPv4 addresses inside a word, as in "192.0.2.1-192.0.2.9", "192.0.2.1_443" or "src_192.0.2.1", but not in a package name
+   such as "openssl-1.1.1.4". */
 static void ipv4_parts_look(struct scan *scan, struct bytes word, unsigned has) {
     char key[VALUESCAN_KEY_BYTES];
     bool first = true;
@@ -189,7 +191,8 @@ static bool ipv6_tell(const struct scan *scan, struct bytes text, bool unsure) {
     return true;
 }
 
-/* Groups of hexadecimal digits. A port may follow behind a dot or a colon, and the first group may be a word such as "add". */
+/* Looks for an IPv6 address in a run of hexadecimal groups. A port may follow behind a dot or a colon, and the first group may be a
+   word such as "add". */
 static void ipv6_run_look(const struct scan *scan, struct bytes run) {
     while (run.size > 2 && run.data[run.size - 1] == '.') run.size--;
     if (run.size > 2 && run.data[run.size - 1] == ':' && (run.data[run.size - 2] != ':' || run.data[run.size - 3] == ':'))
@@ -209,7 +212,8 @@ static void ipv6_run_look(const struct scan *scan, struct bytes run) {
         (void)ipv6_tell(scan, between(colon + 1, end_of(run)), whole);
 }
 
-/* The runs of a word in which each part between colons may be a group: "outside:2001:db8::7". */
+/* Looks for IPv6 addresses in a word such as "outside:2001:db8::7": in each run of colon-separated parts that may be hexadecimal
+   groups. */
 static void ipv6_look(const struct scan *scan, struct bytes word) {
     size_t colons = 0;
     bool shortened = false;
@@ -217,7 +221,7 @@ static void ipv6_look(const struct scan *scan, struct bytes word) {
         colons += word.data[i] == ':';
         shortened = shortened || (i > 0 && word.data[i] == ':' && word.data[i - 1] == ':');
     }
-    if (!shortened && colons < 6) return; /* a time of day, a MAC address */
+    if (!shortened && colons < 6) return; /* too few colons for IPv6: a time of day or a MAC address */
     const uint8_t *run = word.data;
     for (struct bytes rest = word; rest.size > 0;) {
         const struct bytes part = part_take(&rest, COLON | DASH | AT | PLUS);
@@ -237,7 +241,7 @@ static void hashes_look(const struct scan *scan, struct bytes word) {
     while (word.size >= 32) {
         struct bytes part = part_take(&word, DOT | DASH | COLON | PLUS | AT | HIGH);
         if (part.size > 2 && part.data[0] == '0' && part.data[1] == 'x' && part.size != 42)
-            part = bytes_of(part.data + 2, part.size - 2); /* 42: a wallet */
+            part = bytes_of(part.data + 2, part.size - 2); /* strip "0x", except from 42 characters, which are a wallet address */
         const enum observable_kind kind = part.size == 32    ? OBSERVABLE_MD5
                                           : part.size == 40  ? OBSERVABLE_SHA1
                                           : part.size == 64  ? OBSERVABLE_SHA256
@@ -256,7 +260,7 @@ static struct bytes trim(struct bytes word) {
     return word;
 }
 
-/* A word without colons. */
+/* Looks for values in a word that has no colons. */
 static void part_look(struct scan *scan, struct bytes part, unsigned has) {
     part = trim(part);
     if ((has & DOT) && part.size >= 4 && !(has & ~(DIGIT | DOT))) {
@@ -273,7 +277,7 @@ static void part_look(struct scan *scan, struct bytes part, unsigned has) {
     if (part.size >= 32) hashes_look(scan, part);
 }
 
-/* Returns the word from the domain on. */
+/* Looks for an e-mail address in a word with an @. Returns the rest of the word from the domain on. */
 static struct bytes email_look(struct scan *scan, struct bytes word) {
     const uint8_t *at = memrchr(word.data, '@', word.size), *local = at;
     while (local > word.data && !(classes[local[-1]] & (COLON | AT))) local--;
@@ -317,8 +321,8 @@ static void word_look(struct scan *scan, struct bytes word, unsigned has) {
 
 /* --- text --- */
 
-/* A word with percent signs or bytes beyond ASCII, of which only letters belong to values. Where a script has no blanks, a value
-   stands directly between its letters; or these are part of a name, which is the second reading. */
+/* Scans a word with percent signs or non-ASCII bytes, of which only letters belong to values. In a script without spaces, a value
+   may stand directly between letters, or the letters may be part of a domain name; both are tried. */
 static void mixed_look(struct scan *scan, struct bytes word) {
     const uint8_t *piece = word.data, *whole = word.data, *end = end_of(word);
     for (const uint8_t *at = word.data; at <= end;) {
@@ -357,7 +361,7 @@ void valuescan_text(struct bytes text, valuescan_found *found, void *context) {
     }
 }
 
-/* --- what stands in front --- */
+/* --- the context before a value --- */
 
 bool valuescan_key(char out[static VALUESCAN_KEY_BYTES], struct bytes text, const uint8_t *at) {
     const uint8_t *end = at;
@@ -371,7 +375,8 @@ bool valuescan_key(char out[static VALUESCAN_KEY_BYTES], struct bytes text, cons
     return assigned && end > start && classes[end[-1]] != DIGIT; /* "sshd[7]: 192.0.2.1" and "12:00:01 > name" have no key */
 }
 
-/* RFC 9110 10.1.5: "Chrome/". Squid's HIER_DIRECT/, a protocol, an interface or a path in front of an address are no products. */
+/* True if a product name such as "Chrome/" precedes the slash (RFC 9110 10.1.5). Squid's HIER_DIRECT/, a protocol, an interface or
+   a path before an address do not count. */
 static bool product_before(struct bytes text, const uint8_t *slash) {
     static const char lower_case[] = "opr curl okhttp openresty nginx wget python node git aws cli ms rv";
     char name[VALUESCAN_KEY_BYTES];
@@ -390,7 +395,8 @@ bool valuescan_version(struct bytes text, const struct valuescan_token *address)
     char key[VALUESCAN_KEY_BYTES];
     const uint8_t *start = address->text.data, *end = end_of(address->text);
     if (address->value.kind != OBSERVABLE_IPV4 || start == text.data) return false;
-    if (end + 1 < end_of(text) && *end == ':' && classes[end[1]] == DIGIT) return false; /* it has a port */
+    /* an address with a port is not a version number */
+    if (end + 1 < end_of(text) && *end == ':' && classes[end[1]] == DIGIT) return false;
     if (start[-1] == '/') return product_before(text, start - 1);
     (void)valuescan_key(key, text, start);
     return word_ends(key, "version") || word_ends(key, "_ver") ||

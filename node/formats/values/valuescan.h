@@ -12,15 +12,16 @@ enum valuescan_kind { VALUESCAN_ADDRESS, VALUESCAN_HASH, VALUESCAN_NAME, VALUESC
 
 struct valuescan_token {
     enum valuescan_kind kind;
-    /* A view into the scanned text. A URL or path goes on to the next blank or quote: commas and brackets in it may end it, or not.
-       */
+    /* The token; points into the scanned text. A URL or path extends to the next space or quote, so it may include a comma or
+       bracket at which it really ends. */
     struct bytes text;
-    struct observable value; /* of an address or hash, in normal form; valid during the call */
-    struct bytes host;       /* of a URL; it begins where `text` does if the URL has no scheme */
-    bool unsure;             /* a second reading of the same characters, such as an IPv6 address whose last group is a port */
+    struct observable value; /* the normal form, if the token is an address or hash; valid only during the callback */
+    struct bytes host;       /* the host, if the token is a URL; it begins where `text` does if the URL has no scheme */
+    /* the token is an alternative interpretation of the same characters, such as an IPv6 address whose last group is a port */
+    bool unsure;
 };
 
-/* A URL or e-mail address comes before the values inside it. */
+/* Called for each token. A URL or e-mail address is reported before the values inside it. */
 typedef void valuescan_found(void *context, const struct valuescan_token *token);
 void valuescan_text(struct bytes text, valuescan_found *found, void *context);
 

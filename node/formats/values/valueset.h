@@ -11,14 +11,14 @@
 #define VALUESET_URL_PORT (OBSERVABLE_KIND_COUNT + 1)
 
 struct valueset {
-    uint64_t seed;    /* random, so that nobody can provoke collisions */
-    uint64_t *places; /* hashes; 0: free */
+    uint64_t seed;    /* random seed of the hash, so that nobody can provoke collisions */
+    uint64_t *places; /* hash table of the values' hashes; 0: a free slot */
     size_t mask, count;
     uint64_t *
         /* A bit filter with sixteen bits for each usable slot. It fits the processor's cache, and answers nearly all queries. */
         bits;
     size_t bit_mask;
-    uint64_t ipv4, ipv6[3]; /* bit n: there are networks of this length */
+    uint64_t ipv4, ipv6[3]; /* bit n is set if the set has an IPv4 (or IPv6) network with prefix length n */
     bool kinds[OBSERVABLE_KIND_COUNT + 2];
     struct urlindex urls;
 };
@@ -37,7 +37,7 @@ static inline uint64_t valueset_begin(const struct valueset *set) { return set->
 static inline uint64_t valueset_byte(uint64_t hash, uint8_t byte) { return (hash ^ byte) * VALUESET_FACTOR; }
 static inline uint64_t valueset_end(uint64_t hash, unsigned kind) {
     hash = (hash ^ (hash >> 32) ^ kind) * VALUESET_FACTOR;
-    return (hash ^ (hash >> 29)) | 1; /* never 0 */
+    return (hash ^ (hash >> 29)) | 1; /* never 0, which marks a free slot */
 }
 
 static inline bool valueset_has_hash(const struct valueset *set, uint64_t hash) {
@@ -52,8 +52,8 @@ static inline bool valueset_has_hash(const struct valueset *set, uint64_t hash) 
 struct bytes valueset_url_host(struct bytes url);
 
 enum valueset_beginning {
-    VALUESET_ORIGIN, /* "https://host:port/", of URLs whose path a proxy cannot see */
-    VALUESET_PATH    /* all but the query, of URLs that have one */
+    VALUESET_ORIGIN, /* the prefix "https://host:port/", for URLs whose path a proxy cannot see */
+    VALUESET_PATH    /* the URL up to its query, for URLs that have one */
 };
 /* Finds some stored URLs with this prefix, in normal form. Returns their number. */
 size_t valueset_urls(const struct valueset *set, enum valueset_beginning which, struct bytes beginning,

@@ -306,7 +306,7 @@ static void field_write(struct json_out *json, const struct yaml_field *field, c
     struct bytes text = bytes_of_buf(json->out);
     if (!yaml || text.size < 4) return;
     if (memcmp(text.data + text.size - 4, "null", 4) == 0 || memcmp(text.data + text.size - 2, "{}", 2) == 0) {
-        json->out->size = before; /* omitted in a file */
+        json->out->size = before; /* take the field back: a YAML file omits null and empty maps */
         json->comma = comma;
     }
 }

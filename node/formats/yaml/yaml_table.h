@@ -26,15 +26,15 @@
 #define YAML_WORDS_MAX 4
 
 enum yaml_field_kind {
-    YAML_OWN,      /* handled entirely by `read` and `write` */
-    YAML_IS_1,     /* always 1: the version of a file; no member */
-    YAML_CHARS,    /* char[]: a text without control characters; with `words` one of these */
-    YAML_BYTES,    /* struct bytes: such a text, valid as long as the tree */
-    YAML_VIEW,     /* const char *: likewise */
-    YAML_LABEL,    /* enum tlp */
+    YAML_OWN,      /* a field that its own `read` and `write` functions handle entirely */
+    YAML_IS_1,     /* the file's version, which must be 1; it has no struct member */
+    YAML_CHARS,    /* a text without control characters, copied into a char[]; if `words` is set, it must be one of them */
+    YAML_BYTES,    /* a text without control characters, as a struct bytes that is valid as long as the YAML tree */
+    YAML_VIEW,     /* a text without control characters, as a const char * that is valid as long as the YAML tree */
+    YAML_LABEL,    /* a TLP label, stored as an enum tlp */
     YAML_WORD,     /* bool or enum: the index of one of `words` */
-    YAML_NUMBER,   /* unsigned or uint64_t */
-    YAML_DURATION, /* unsigned or uint64_t: "90 days", "12 hours" */
+    YAML_NUMBER,   /* a number, stored as unsigned or uint64_t */
+    YAML_DURATION, /* a duration such as "90 days" or "12 hours", stored as unsigned or uint64_t */
     YAML_SECTION,  /* a map with a table of its own */
 };
 
@@ -48,26 +48,26 @@ struct yaml_field {
 
     /* Limits of the value. */
     const char *needed;   /* for a required key: an example of its value; null: the key is optional */
-    uint64_t least, most; /* numbers, milliseconds, labels, or bytes of a text; most 0: the member's capacity */
+    uint64_t least, most; /* minimum and maximum of a number, duration (ms), label or text size; most 0: the member's capacity */
     uint64_t unit;        /* for a duration: milliseconds per unit of the member; 0 means 1 */
     const char *words[YAML_WORDS_MAX];
     const struct yaml_table *(*of)(void);
     bool empty;                               /* a text may be "", which skips the checks below */
     bool unique;                              /* no two values of a list are the same */
-    bool any;                                 /* `read` takes a value, a list or a map */
+    bool any;                                 /* the `read` function accepts any YAML node: a value, a list or a map */
     const char *(*problem)(const char *text); /* returns why a text is invalid, or null */
     const char *such;                         /* a valid example, for the error message */
     /* Further checks after a value was read. On failure it sets the error message and returns false. */
     bool (*read)(struct yaml_tree *tree, const struct yaml_node *node, void *member);
 
-    /* The value if the file omits the key. */
+    /* The next members say what happens if the file omits the key. */
     uint32_t said_at;     /* offset of the bool that records whether the file has the key; 0: none */
-    const void *defaults; /* the whole member; null: keep the member's current value */
+    const void *defaults; /* the default value of the whole member; null: keep the member's current value */
 
     /* A custom writer. If it is null, a YAML_OWN field is not written. `yaml`: in the file's notation; otherwise for programs. */
     void (*write)(struct json_out *json, const void *member, bool yaml);
     const char *about; /* a comment to print above the key, in YAML */
-    const char *json;  /* its name in JSON, if that differs; "": not in JSON */
+    const char *json;  /* the key's name in JSON output, if that differs; "": it is left out of JSON */
     bool json_only;
 };
 
@@ -124,7 +124,7 @@ void yaml_list_add(char list[static YAML_LIST_BYTES], const char *separator, con
 /* A nested map. TABLE: the member is a struct with its own table. PART: the table covers further members of the same struct. */
 #define TABLE(key, m, table, ...) YAML_MEMBER(key, m, YAML_SECTION, .of = table, __VA_ARGS__)
 #define PART(key, table, ...)     YAML_ROW(key, YAML_SECTION, .of = table, __VA_ARGS__)
-/* A bool that appears only in JSON. */
+/* A bool field that appears only in JSON output, not in the YAML file. */
 #define JSON_FLAG(key, m) FLAG(key, m, "no", "yes", .json_only = true)
 /* Fields with their own read and write functions. With SPREAD these get the whole struct. */
 #define OWN(key, m, ...) YAML_MEMBER(key, m, YAML_OWN, __VA_ARGS__)
@@ -133,7 +133,7 @@ void yaml_list_add(char list[static YAML_LIST_BYTES], const char *separator, con
 #define TEXTS(key, m, count, ...)         YAML_MEMBERS(key, m, count, YAML_TEXT(*((record *)0)->m), __VA_ARGS__)
 #define TABLES(key, m, count, table, ...) YAML_MEMBERS(key, m, count, YAML_SECTION, .of = table, __VA_ARGS__)
 #define OWNS(key, m, count, ...)          YAML_MEMBERS(key, m, count, YAML_OWN, __VA_ARGS__)
-/* The last row stays null, as exec requires. */
+/* A list of custom fields whose last array element stays null, as the argument list of exec requires. */
 #define OWNS_ENDED(key, m, count, ...) YAML_ARRAY(key, m, count, 1, YAML_OWN, __VA_ARGS__)
 
 #define YAML_TEXT(member) _Generic(member, char * : YAML_CHARS, struct bytes : YAML_BYTES, const char * : YAML_VIEW)
