@@ -175,6 +175,17 @@ def single_keys(pairs):
         raise ValueError("a key stands twice")
     return dict(pairs)
 
+def unexplained(rows, since, until):
+    """The numbers of rows from `since` to `until` that lack their details although no erasure accounts for that (LEDGER.md)."""
+    outside = lambda line: line["time"] < (since or "") or (until and line["time"] >= until)
+    erasures = [line for line in rows if line["kind"] == "erase"]
+    if any(line["packed"] is None and outside(line) for line in erasures):
+        return []  # an erasure after `until` comes without the list of its rows
+    erased = {each for line in erasures for each in (line["details"] or {}).get("rows", [])}
+    last_erasure = erasures[-1]["number"] if erasures else 0  # an earlier search may have lost its salt by it
+    return [line["number"] for line in rows if line["packed"] is None and line["number"] not in erased
+            and not outside(line) and not (line["kind"] == "look" and line["number"] < last_erasure)]
+
 def main():
     if len(sys.argv) not in (2, 3):
         sys.exit(__doc__)
@@ -199,6 +210,9 @@ def main():
             faults.append("row %d: the details in words are not those that were committed to" % at)
         elif line["packed"] is None and line["details"] is not None:
             faults.append("row %d: the details in words come without the bytes that were committed to" % at)
+    if not faults:
+        faults += ["row %d: its details are missing, and no erasure names it" % at
+                   for at in unexplained(rows, first.get("since"), first.get("until"))]
     node = bytes.fromhex(last["node"])
     end, key = bytes.fromhex(last["row_hash"]) + node, signers.keys.get(node)
     what = digest("comity-ledger-head", last["signed"].to_bytes(8, "big") + last["time_ms"].to_bytes(8, "big") + end)

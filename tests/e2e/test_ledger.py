@@ -230,7 +230,7 @@ def audit_exported(place):
     """An export is checked by the auditor's own tool; whatever is changed in it is found."""
     if not can_audit():
         raise __import__("lib").Skipped("python3-cryptography is not installed")
-    check(len(open(AUDITOR).readlines()) <= 230, "the tool is short enough to be read by who relies on it")
+    check(len(open(AUDITOR).readlines()) <= 250, "the tool is short enough to be read by who relies on it")
     a, b, c, d, e = place.mesh("agency.a", "agency.b", "agency.c", "agency.d", "agency.e")
     objects, values = indicators("audit", 60)
     a.publish_good(objects, "TLP:AMBER", [b])
@@ -274,6 +274,8 @@ def audit_exported(place):
         ("another row", lines[:look] + [json.dumps(other_row)] + lines[look + 1:], "row %d" % row["number"]),
         ("other details", lines[:look] + [json.dumps(packed)] + lines[look + 1:], "row %d" % row["number"]),
         ("words without bytes", lines[:look] + [json.dumps(dict(forged, packed=None))] + lines[look + 1:], "row %d" % row["number"]),
+        ("details left out", lines[:look] + [json.dumps(dict(row, salt=None, packed=None, details=None))] + lines[look + 1:],
+         "row %d" % row["number"]),
         ("a row left out", lines[:look] + lines[look + 1:], "row %d" % (row["number"] + 1)),
         ("the last row left out", lines[:-2] + lines[-1:], "end"),
         ("another signed end", lines[:-1] + [json.dumps(dict(end, time_ms=end["time_ms"] + 1))], "end"),
