@@ -84,8 +84,8 @@ static void lacking_judge(void *context, struct bytes partner) {
     uint64_t refused = document_number(partner, "refused"), unreadable = document_number(partner, "unreadable");
     safe(name, document_string(partner, "agency"));
     if (refused > 0)
-        wrong(context, "%s refuses %llu payloads of this agency: its payload quota is full. Ask it to raise that", name,
-              (unsigned long long)refused);
+        wrong(context, "%s refuses %llu payloads of this agency: its payload quota or disk allowance is full. Ask it to raise that",
+              name, (unsigned long long)refused);
     if (unreadable > 0)
         wrong(context, "%s cannot read %llu payloads of this agency: `comity verify --with` it", name,
               (unsigned long long)unreadable);

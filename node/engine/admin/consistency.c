@@ -69,7 +69,8 @@ static void reason(struct reasons *reasons, const char *format, ...) {
 
 static void lacks_reasons(struct reasons *reasons, const char *who, const char *author, const uint64_t *lacks, bool there) {
     static const char *const texts[LACK_KINDS + 1] = {
-        [LACK_REFUSED] = "are refused there: its quota for this author is full (payload_quota in its comity.yaml)",
+        [LACK_REFUSED] =
+            "are refused there: its quota for this author is full (payload_quota or allowance.disk in its comity.yaml)",
         [LACK_ENDED] = "were removed there before their author's date, by retention, erasure or the end of a group",
         [LACK_UNREADABLE] = "cannot be read there: damaged at creation, or of a later version",
         [LACK_KINDS] = "are missing there, for a reason that this version does not know"};
