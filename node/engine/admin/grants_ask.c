@@ -2,6 +2,7 @@
 #include "node/access/rights.h"
 #include "node/base/dir.h"
 #include "node/control/requests_node.h"
+#include "node/engine/policy/policy_difference.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/sharing/shared_pins.h"
@@ -19,7 +20,8 @@ struct listed {
     struct bytes key, text;
     const struct origin *origin; /* who made the grant; null: unknown */
     uint64_t at_ms;
-    struct bytes id; /* id of the grant's suspension; empty: it is not suspended */
+    struct bytes id;      /* id of the grant's suspension; empty: it is not suspended */
+    struct bytes earlier; /* of a policy: the file that `text` replaces, or would replace */
 };
 
 static void row_send(const struct engine *engine, struct client *client, const struct listed *row) {
@@ -27,6 +29,7 @@ static void row_send(const struct engine *engine, struct client *client, const s
     struct buf rights = {0}, document = {0};
     origin_grant_name(name, engine, row->kind, row->key);
     if (access_kind(row->kind)) rights_describe(&rights, (enum access_file)row->kind, row->text);
+    if (row->kind == ACCESS_POLICY && row->origin) policy_difference(&rights, row->earlier, row->text);
     if (row->kind == ACCESS_LIMIT) buf_put_text(&rights, "no longer limited as an introduced agency");
     if (!pack_utf8_valid(bytes_of_buf(&rights))) buf_clear(&rights);
     document_map(&document, KEY("by", row->origin ? row->origin->by : ""), KEY_HEX("id", row->id.data, row->id.size),
@@ -48,6 +51,8 @@ static void grant_send(const struct engine *engine, struct client *client, uint6
         created |= row.change.before.size == 0 || kind == ACCESS_PIN;
         listed.origin = &row.origin;
         listed.at_ms = row.at_ms;
+        listed.earlier = row.change.before;
+        listed.text = row.change.after;
         if (!row.reviewed) row_send(engine, client, &listed);
     }
     if (!created) row_send(engine, client, &(struct listed){.state = "no origin", .kind = kind, .key = key, .text = text});
@@ -61,10 +66,16 @@ static enum err list_go_on(struct engine *engine, struct client *client) {
         suspensions_of(engine)->awaited = true;
         return OK;
     }
+    struct buf policy = {0};
+    enum err err = policy_here(&policy, engine);
+    if (err != OK) buf_put_text(&policy, "unreadable"); /* no valid policy, so no difference is claimed */
     for (size_t i = 0; suspension_next(engine, &i, &line, &held); i++) {
         const struct bytes id = bytes_of(line.key.data, SUSPENSION_ID_BYTES);
-        row_send(engine, client, &(struct listed){"suspended", held.kind, held.key, held.held, &held.origin, held.at_ms, id});
+        row_send(
+            engine, client,
+            &(struct listed){"suspended", held.kind, held.key, held.held, &held.origin, held.at_ms, id, bytes_of_buf(&policy)});
     }
+    buf_free(&policy);
     for (size_t k = 0; k < sizeof kinds / sizeof *kinds; k++)
         for (size_t i = 0; access_each(engine, kinds[k], &i, &line); i++)
             if (line.key.size > 0 && (line.text.size > 0 || kinds[k] == ACCESS_LIMIT))

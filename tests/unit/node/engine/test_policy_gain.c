@@ -1,4 +1,5 @@
 /* Tests undoing the permissions that one change of the policy file added. */
+#include "node/engine/policy/policy_difference.h"
 #include "node/engine/policy/policy_file.h"
 #include "node/engine/policy/policy_gain.h"
 #include "node/formats/yaml/yaml_table.h"
@@ -77,8 +78,23 @@ static void test_earlier_text_returns(void **state) {
     }
 }
 
+static void test_difference(void **state) {
+    struct buf text = {0};
+    (void)state;
+    policy_difference(&text, bytes_of_text(V1 "min_sources: 2\n"), bytes_of_text(""));
+    assert_true(bytes_equal_text(bytes_of_buf(&text), "+ min_sources: 1; - min_sources: 2"));
+    for (size_t i = 0; i < sizeof pairs / sizeof *pairs; i++) {
+        buf_clear(&text);
+        policy_difference(&text, bytes_of_text(pairs[i][0]), bytes_of_text(pairs[i][0]));
+        assert_int_equal(text.size, 0);
+        policy_difference(&text, bytes_of_text(pairs[i][0]), bytes_of_text(pairs[i][1]));
+        assert_true(text.size > 0 && (text.data[0] == '+' || text.data[0] == '-'));
+    }
+    buf_free(&text);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {cmocka_unit_test(test_widening_goes_and_restricting_stays),
-                                       cmocka_unit_test(test_earlier_text_returns)};
+                                       cmocka_unit_test(test_earlier_text_returns), cmocka_unit_test(test_difference)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

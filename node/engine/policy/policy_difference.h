@@ -1,0 +1,11 @@
+/* policy_difference: what a change of the policy file does, as text for the person who must confirm it. Pure. */
+#ifndef NODE_POLICY_DIFFERENCE_H
+#define NODE_POLICY_DIFFERENCE_H
+
+#include "crypto/bytes.h"
+
+/* Appends the lines of `comity policy show` that the change adds and removes, on one line: "+ min_sources: 1; - min_sources: 2". An
+   empty text stands for the defaults. */
+void policy_difference(struct buf *out, struct bytes before, struct bytes after);
+
+#endif
