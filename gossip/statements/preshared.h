@@ -5,6 +5,9 @@
 #include "gossip/codec/schema.h"
 
 #define PRESHARED_TYPE "comity-preshared"
+/* The same statement about the agency's secret. It needs a type of its own, because the author's agency reads every statement,
+   also those that are meant for a partner. */
+#define PRESHARED_OWN_TYPE "comity-agency-secret"
 
 struct preshared_word {
     struct bytes proof; /* 32 bytes that prove that the sender has the pre-shared key; empty: it has none */

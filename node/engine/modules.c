@@ -239,6 +239,7 @@ static const struct message_type messages[] = {
     {LOST_RECALL_TYPE, lost_recall_take, false},
     {INTRODUCTION_TYPE, introduction_take, false},
     {PRESHARED_TYPE, preshared_take, false},
+    {PRESHARED_OWN_TYPE, preshared_take, false},
     {GRANT_ASK_TYPE, grants_asked, true},
     {GRANT_TYPE, grants_taken, true},
     {HEIR_TYPE, successors_take, true},

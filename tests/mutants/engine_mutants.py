@@ -122,6 +122,8 @@ MUTANTS = [
      "way->arrived_ms - grant->until_ms > SHARE_GRACE_MS", "false"),
     ("world/test_preshared", "nodes are sealed to with a key that they do not hold",
      "    return told && preshared_same(engine, told, key);", "    return told || key;"),
+    ("world/test_strength", "a sibling's proof for a partner counts as its proof of the agency's secret",
+     "!bytes_equal_text(seen->item->type, type_with(engine, seen->agency_id))", "false"),
     ("world/test_strength", "an epoch is as strong as its last slot", "        audience->strength &= strength;",
      "        audience->strength = strength;"),
     ("world/test_strength", "the author's own slot lacks the agency's secret",

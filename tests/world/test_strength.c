@@ -301,6 +301,32 @@ static void test_required(void **state) {
     world_close(world);
 }
 
+/* A node also reads what its sibling tells a partner about their key. That says nothing about the agency's secret. */
+static void test_sibling_tells_a_partner(void **state) {
+    struct world *world = *state = world_open(2, 314);
+    policy_set(world, "version: 1\nagencies:\n  b: {pre_shared_key: yes}\n");
+    const size_t ours = sibling(world, A);
+    const struct engine *first = world->nodes[A].engine;
+    const struct engine *second = world->nodes[ours].engine;
+    assert_true(preshared_held(first, first->agency_id, second->node_id));
+    assert_true(preshared_held(second, first->agency_id, first->node_id));
+    key_share(world, "ab.key");
+    world_must(world, ours, "trust psk b --file %s", key_path(world, "ab.key"));
+    world_run(world, MINUTE);
+    assert_true(preshared_held(first, first->agency_id, second->node_id));
+    assert_true(preshared_held(second, first->agency_id, first->node_id));
+    assert_int_equal(published(world, "keyed.example", "b"), STRENGTH_ALL);
+    world_must(world, ours, "trust psk b --remove");
+    world_run(world, MINUTE);
+    world_stop(world, A);
+    world_start(world, A);
+    world_run(world, MINUTE);
+    assert_int_equal(published(world, "later.example", "b"), STRENGTH_ALL);
+    assert_true(world_finds(world, ours, "later.example"));
+    assert_false(has_matter(world, "trust-keyless-"));
+    world_close(world);
+}
+
 /* If a required key is lost between the policy's decision and the sealing, no block is made. */
 static void test_keys_change_meanwhile(void **state) {
     struct world *world = *state = world_open(2, 305);
@@ -531,6 +557,7 @@ int main(void) {
         world_test(test_identity),
         world_test(test_weak_own_node),
         world_test(test_required),
+        world_test(test_sibling_tells_a_partner),
         world_test(test_keys_change_meanwhile),
         world_test(test_secrets_over_the_link),
         world_test(test_secrets_through_the_log),

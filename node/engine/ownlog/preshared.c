@@ -20,6 +20,11 @@ static bool is_own(const struct engine *engine, const uint8_t *agency_id) {
 
 /* --- other nodes' proofs that they hold a pre-shared key --- */
 
+/* The type of the statements that are exchanged with this agency. */
+static const char *type_with(const struct engine *engine, const uint8_t *agency_id) {
+    return is_own(engine, agency_id) ? PRESHARED_OWN_TYPE : PRESHARED_TYPE;
+}
+
 static struct preshared_told *told_get(struct engine *engine, const uint8_t *node_id) {
     struct preshared *preshared = preshared_of(engine);
     struct preshared_told *told = preshared_told_by(engine, node_id);
@@ -41,7 +46,7 @@ static enum err say(struct engine *engine, struct store_batch *batch, const uint
     const uint8_t *key = preshared_with(engine, agency_id);
     if (key) pair_proof(proof, key, engine->agency_id, engine->node_id, agency_id);
     const struct preshared_word word = {bytes_of(proof, key ? sizeof proof : 0), asks};
-    const struct statement statement = {.type = PRESHARED_TYPE,
+    const struct statement statement = {.type = type_with(engine, agency_id),
                                         .schema = preshared_word_schema(),
                                         .record = &word,
                                         .agencies = agency_id,
@@ -55,6 +60,7 @@ void preshared_take(struct engine *engine, struct store_batch *batch, const stru
     struct preshared_word word;
     char name[STORE_META_KEY_BYTES_MAX + 1], hex[2 * NODE_ID_BYTES + 1];
     if (memcmp(seen->node_id, engine->node_id, NODE_ID_BYTES) == 0) return;
+    if (!bytes_equal_text(seen->item->type, type_with(engine, seen->agency_id))) return; /* about a key with somebody else */
     if (!preshared_word_read(&word, seen->item->text) || (word.proof.size != 0 && word.proof.size != HASH_BYTES)) {
         engine->counters.blocks_bad++;
         return;

@@ -208,7 +208,8 @@ static const struct {
     {PERMIT_ASK_TYPE, permit_ask_schema},      {PERMIT_GRANT_TYPE, permit_grant_schema},
     {PERMIT_DENY_TYPE, permit_denial_schema},  {PERMIT_WITHDRAW_TYPE, permit_withdrawal_schema},
     {SIGHTING_TYPE, sighting_schema},          {SIGHTING_TOLD_TYPE, sighting_told_schema},
-    {PRESHARED_TYPE, preshared_word_schema},   {"invitation", invitation_message_schema},
+    {PRESHARED_TYPE, preshared_word_schema},   {PRESHARED_OWN_TYPE, preshared_word_schema},
+    {"invitation", invitation_message_schema},
 };
 
 /* --- detecting the kind of file --- */
