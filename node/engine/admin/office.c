@@ -100,16 +100,16 @@ struct receipts {
 };
 
 static void receipt_put(void *context, uint64_t block, const uint8_t *node_id, const struct receipt *receipt) {
-    static const char *const states[] = {"not reached", "withdrawn", "erased", "kept: court order"};
     struct receipts *receipts = context;
+    const struct reader_state state = recall_reader_state(receipts->engine, node_id, receipt);
     struct gossip_log_view log;
     bool known = gossip_log_find(receipts->engine->gossip, node_id, &log);
-    receipts->waiting += receipt->state != RECALL_ERASED && receipt->state != RECALL_KEPT;
+    receipts->waiting += state.awaited;
     if (receipts->count == RECEIPTS_MAX) return;
     receipts->count++;
     const char *agency = known ? engine_agency_name(receipts->engine, log.agency_id) : CONTROL_NAMELESS;
     if (receipts->relayed && recall_conceals(receipts->engine, block, node_id, receipt->via)) agency = GROUP_MEMBER_NAMELESS;
-    document_map(&receipts->rows, KEY("agency", agency), KEY("erased_ms", receipt->erased_ms), KEY("state", states[receipt->state]),
+    document_map(&receipts->rows, KEY("agency", agency), KEY("erased_ms", receipt->erased_ms), KEY("state", state.text),
                  KEY("withdrawn_ms", receipt->withdrawn_ms));
 }
 

@@ -236,7 +236,7 @@ struct status {
 
 static void row_put(struct status *status, uint64_t block, const uint8_t *node_id, const struct receipt *receipt, bool self,
                     bool third) {
-    static const char *const states[] = {"not reached", "withdrawn", "erased", "kept: court order"};
+    const struct reader_state state = recall_reader_state(status->engine, node_id, receipt);
     struct gossip_log_view log;
     char hex[2 * NODE_ID_BYTES + 1], via[2 * AGENCY_ID_BYTES + 1];
     bool known = gossip_log_find(status->engine->gossip, node_id, &log);
@@ -251,10 +251,10 @@ static void row_put(struct status *status, uint64_t block, const uint8_t *node_i
         hex[0] = 0;
     }
     document_map(&status->rows, KEY("agency", agency), KEY("block", block), KEY("erased_ms", receipt->erased_ms), KEY("node", hex),
-                 KEY("objects", receipt->count), KEY("state", states[receipt->state]), KEY("through", third ? through : ""),
+                 KEY("objects", receipt->count), KEY("state", state.text), KEY("through", third ? through : ""),
                  KEY("withdrawn_ms", receipt->withdrawn_ms));
     status->row_count++;
-    status->waiting += receipt->state != RECALL_ERASED && receipt->state != RECALL_KEPT;
+    status->waiting += state.awaited;
 }
 
 static void reader_put(void *context, uint64_t block, const uint8_t *node_id, const struct receipt *receipt) {

@@ -44,13 +44,8 @@ struct look {
 
 static void reader_look(void *context, uint64_t block, const uint8_t *node_id, const struct receipt *receipt) {
     struct look *look = context;
-    struct gossip_log_view log;
     (void)block;
-    const bool answered = receipt->state == RECALL_ERASED || receipt->state == RECALL_KEPT;
-    if (answered || !gossip_log_find(look->engine->gossip, node_id, &log)) return;
-    const struct agency *agency = engine_agency(look->engine, log.agency_id);
-    const struct agency_node *node = agency ? agency_node_find(agency, node_id) : NULL;
-    look->waiting += node && !node->revoked;
+    look->waiting += recall_reader_state(look->engine, node_id, receipt).awaited;
 }
 
 static void overdue_say(struct engine *engine, struct recall_due *due, uint64_t now_ms) {

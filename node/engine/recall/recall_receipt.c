@@ -126,6 +126,19 @@ void recall_readers(struct engine *engine, uint64_t block, recall_reader *visit,
     buf_free(&readers);
 }
 
+struct reader_state recall_reader_state(const struct engine *engine, const uint8_t *node_id, const struct receipt *receipt) {
+    static const char *const texts[] = {"not reached", "withdrawn", "erased", "kept: court order"};
+    struct gossip_log_view log;
+    const bool answered = receipt->state == RECALL_ERASED || receipt->state == RECALL_KEPT;
+    if (answered || memcmp(node_id, engine->node_id, NODE_ID_BYTES) == 0)
+        return (struct reader_state){texts[receipt->state], !answered};
+    const struct agency *agency = gossip_log_find(engine->gossip, node_id, &log) ? engine_agency(engine, log.agency_id) : NULL;
+    const struct agency_node *node = agency ? agency_node_find(agency, node_id) : NULL;
+    if (!node) return (struct reader_state){"not pinned: may still have it", false};
+    if (node->revoked) return (struct reader_state){"revoked: may still have it", false};
+    return (struct reader_state){texts[receipt->state], true};
+}
+
 #define THIRD_READER_CHARS (sizeof META_RELAYED_RECEIPT - 1 + 17)           /* characters before the reader's id in a key */
 #define THIRD_NAME_CHARS   (THIRD_READER_CHARS + 2 * NODE_ID_BYTES + 1 + 4) /* key length without the state suffix */
 

@@ -231,6 +231,12 @@ void recall_readers(struct engine *engine, uint64_t block, recall_reader *visit,
 /* Visits the nodes that reported getting an object of this block from one of its readers. Nodes that sent no receipt are unknown
    here. */
 void recall_thirds(struct engine *engine, uint64_t block, recall_reader *visit, void *context);
+/* Where a reader stands. One that is revoked or no longer pinned cannot answer, so a recall does not wait for it. */
+struct reader_state {
+    const char *text;
+    bool awaited;
+};
+struct reader_state recall_reader_state(const struct engine *engine, const uint8_t *node_id, const struct receipt *receipt);
 
 /* --- recall_due.c: this node's recalls that some reader has not answered yet --- */
 void recall_due_add(struct engine *engine, uint64_t block, uint64_t noted_ms, bool before);

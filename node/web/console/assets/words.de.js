@@ -152,6 +152,8 @@ export default {
   "state.kept: court order": "auf gerichtliche Anordnung aufbewahrt",
   "state.withdrawn": "zurückgezogen",
   "state.not reached": "nicht erreicht",
+  "state.revoked: may still have it": "widerrufen, hat es womöglich noch",
+  "state.not pinned: may still have it": "kein Partner mehr, hat es womöglich noch",
   "withdrawn": "Zurückgezogen",
   "erased": "Gelöscht",
   "groups": "Gruppen und gemeinsame Einsätze",

@@ -153,6 +153,8 @@ export default {
   "state.kept: court order": "kept by court order",
   "state.withdrawn": "withdrawn",
   "state.not reached": "not reached",
+  "state.revoked: may still have it": "revoked, may still have it",
+  "state.not pinned: may still have it": "no longer pinned, may still have it",
   "withdrawn": "Withdrawn",
   "erased": "Erased",
   "groups": "Groups and joint operations",

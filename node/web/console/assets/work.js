@@ -37,7 +37,14 @@ function together(rows) {
 }
 
 // Whoever has not erased yet stands first.
-const order = ["not reached", "withdrawn", "kept: court order", "erased"];
+const order = [
+  "not reached",
+  "withdrawn",
+  "revoked: may still have it",
+  "not pinned: may still have it",
+  "kept: court order",
+  "erased",
+];
 
 function recalls(rows) {
   if (rows.length === 0) return empty(t("recalls.none"));
