@@ -116,6 +116,8 @@
 #define META_ALIAS             "alias/"
 /* per node id, block number: its author has confirmed a future-dated recall */
 #define META_RECALL_MEANT      "meant/"
+/* per node id, block number: a flag that this node also removed items itself from a block recalled for a lost node */
+#define META_RECALL_ENDED      "ended/"
 /* per block number: the block of ours that now carries this block's objects */
 #define META_RECALL_CARRIER    "recall-now/"
 /* per keyed hash, block number: a flag that this agency recalled that object */

@@ -1,5 +1,7 @@
 /* A recalled object is removed everywhere, and its author can see where. */
-#include "tests/world/world.h"
+#include "tests/world/parts.h"
+
+#include "node/engine/runtime/runtime.h"
 
 #include <math.h>
 #include <setjmp.h>
@@ -178,10 +180,113 @@ static void test_spares_its_neighbours(void **state) {
     world_close(world);
 }
 
+static size_t sibling(struct world *world, size_t first) {
+    const size_t node = world_join(world, "--from %s", world_dir(world, first));
+    world_start(world, node);
+    world_run(world, 2 * MINUTE);
+    return node;
+}
+
+static void retire(struct world *world, size_t by, size_t node) {
+    char hex[2 * NODE_ID_BYTES + 1];
+    hex_encode(hex, bytes_of(world->nodes[node].engine->node_id, NODE_ID_BYTES));
+    world_stop(world, node);
+    world_must(world, by, "node revoke %s --key %s/root.key", hex, world_dir(world, by));
+    world_run(world, 2 * MINUTE);
+}
+
+static bool status_has(struct world *world, const char *id, const char *text) {
+    return strstr(world_must(world, A, "recall status %s --json", id), text);
+}
+
+/* A reader that will never answer is named, and not waited for: a revoked node of either agency, or a former partner. */
+static void test_readers_that_are_gone(void **state) {
+    struct world *world = *state = world_open(3, 41);
+    char id[64];
+    const size_t ours = sibling(world, A);
+    const size_t theirs = sibling(world, B);
+    world_publish(world, A, "wrong.example", "amber", "b,c");
+    world_run(world, MINUTE);
+    (void)snprintf(id, sizeof id, "%s", world_id(world, A, "wrong.example"));
+    retire(world, A, ours);
+    retire(world, B, theirs);
+    world_stop(world, C);
+    recall(world, A, "wrong.example");
+    world_run(world, 2 * MINUTE);
+    assert_true(status_has(world, id, "\"waiting\":1") && status_has(world, id, "\"state\":\"not reached\""));
+    assert_true(status_has(world, id, "\"state\":\"revoked: may still have it\""));
+    world_must(world, A, "trust remove c");
+    world_run(world, MINUTE);
+    assert_true(status_has(world, id, "\"complete\":true"));
+    assert_true(status_has(world, id, "\"state\":\"not pinned: may still have it\""));
+    world_close(world);
+}
+
+static void no_alarm(struct world *world) {
+    assert_null(strstr(world_must(world, A, "status"), "cannot read payloads"));
+    assert_non_null(strstr(world_must(world, A, "verify --with b --json"), "\"same\":true"));
+    assert_non_null(strstr(world_must(world, B, "verify --with a --json"), "\"same\":true"));
+}
+
+/* The block of a revoked node that its agency has recalled counts as recalled, not as missing. */
+static void test_for_a_revoked_node(void **state) {
+    struct world *world = *state = world_open(2, 42);
+    char id[64];
+    const size_t ours = sibling(world, A);
+    world_publish(world, ours, "wrong.example", "amber", "b");
+    world_run(world, MINUTE);
+    (void)snprintf(id, sizeof id, "%s", world_id(world, A, "wrong.example"));
+    retire(world, A, ours);
+    const char *told = world_must(world, A, "recall %s --reason 'a mistake' --json", id);
+    assert_true(strstr(told, "\"blocks\":1") && strstr(told, "\"versions\":1"));
+    world_run(world, 5 * MINUTE);
+    assert_false(world_finds(world, B, "wrong.example"));
+    assert_true(status_has(world, id, "\"complete\":true"));
+    no_alarm(world);
+    for (size_t node = A; node <= B; node++) {
+        world_stop(world, node);
+        world_start(world, node);
+    }
+    world_run(world, 5 * MINUTE);
+    no_alarm(world);
+    world_close(world);
+}
+
+/* What a reader removes from such a block on its own, before or after the recall, is still reported. */
+static void test_for_a_revoked_node_and_erased(void **state) {
+    struct world *world = *state = world_open(2, 43);
+    const size_t ours = sibling(world, A);
+    world_publish(world, ours, "wrong.example\nbefore.example", "amber", "b");
+    world_run(world, MINUTE);
+    world_publish(world, ours, "false.example\nafter.example", "amber", "b");
+    world_run(world, MINUTE);
+    retire(world, A, ours);
+    world_must(world, B, "ledger erase before.example --reason wish");
+    recall(world, A, "wrong.example");
+    recall(world, A, "false.example");
+    world_run(world, 5 * MINUTE);
+    assert_non_null(strstr(world_must(world, A, "status --json"), "\"ended\":1"));
+    world_must(world, B, "ledger erase after.example --reason wish");
+    world_run(world, 5 * MINUTE);
+    assert_non_null(strstr(world_must(world, A, "status --json"), "\"ended\":2"));
+    world_stop(world, B);
+    world_start(world, B);
+    world_run(world, 5 * MINUTE);
+    assert_non_null(strstr(world_must(world, A, "status --json"), "\"ended\":2"));
+    world_close(world);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
-        world_test(test_ends_everywhere),    world_test(test_spares_its_neighbours),  world_test(test_overtakes_the_object),
-        world_test(test_crash_in_the_midst), world_test(test_relay_learns_no_reader), world_test(test_ahead_in_a_row),
+        world_test(test_ends_everywhere),
+        world_test(test_spares_its_neighbours),
+        world_test(test_overtakes_the_object),
+        world_test(test_crash_in_the_midst),
+        world_test(test_relay_learns_no_reader),
+        world_test(test_ahead_in_a_row),
+        world_test(test_readers_that_are_gone),
+        world_test(test_for_a_revoked_node),
+        world_test(test_for_a_revoked_node_and_erased),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

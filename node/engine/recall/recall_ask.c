@@ -44,10 +44,32 @@ struct noting {
     struct buf returning; /* returning.h */
     struct buf ordered;   /* versions of this agency's other nodes: orders.h */
     struct buf lost;      /* versions of lost nodes: lost_recall.h */
+    struct buf blocks;    /* for each version in `ordered` and `lost`: its node and block, OTHER_BLOCK_BYTES in all */
 };
+#define OTHER_BLOCK_BYTES (NODE_ID_BYTES + 8)
 
 static void noting_free(struct noting *noting) {
-    buf_free(&noting->returning), buf_free(&noting->ordered), buf_free(&noting->lost);
+    buf_free(&noting->returning);
+    buf_free(&noting->ordered);
+    buf_free(&noting->lost);
+}
+
+static void other_note(struct buf *blocks, const struct page_head *head) {
+    buf_put_raw(blocks, head->node_id, NODE_ID_BYTES);
+    buf_put_u64(blocks, head->seq);
+}
+
+static int other_compare(const void *a, const void *b) { return memcmp(a, b, OTHER_BLOCK_BYTES); }
+
+/* Counts the noted versions and their blocks for the answer, and frees `blocks`. */
+static void others_count(struct recall_task *task, struct buf *blocks) {
+    task->other_versions = blocks->size / OTHER_BLOCK_BYTES;
+    if (task->other_versions > 0) qsort(blocks->data, task->other_versions, OTHER_BLOCK_BYTES, other_compare);
+    for (size_t i = 0; i < task->other_versions; i++) {
+        const uint8_t *each = blocks->data + i * OTHER_BLOCK_BYTES;
+        task->other_blocks += i == 0 || other_compare(each - OTHER_BLOCK_BYTES, each) != 0;
+    }
+    buf_free(blocks);
 }
 
 /* Adds the requested versions of the object that nodes of this agency published. A version that the client may not see counts as
@@ -78,6 +100,7 @@ static enum err object_add(struct engine *engine, struct client *client, struct 
              lost = err == ERR_DENIED && lost_recall_of(engine, head.node_id);
         if (err == OK || lost) returning_note(engine, &noting->returning, &item);
         if (sister || lost) secrecy_join(&recall_task_of(client)->source, secrecy_of_item(engine, &item, engine->agency_id, NULL));
+        if (sister || lost) other_note(&noting->blocks, &head);
         if (sister) orders_note(&noting->ordered, &item);
         if (lost) lost_recall_note(&noting->lost, &head, cursors[i], store_id_mark(engine->store, id));
         own = own || err == OK || sister || lost;
@@ -121,8 +144,8 @@ static uint64_t blocks_of(const struct recall_task *task) {
 static enum err task_answer(struct client *client, uint64_t tag, bool dry) {
     struct recall_task *task = recall_task_of(client);
     struct buf body = {0};
-    document_map(&body, KEY("blocks", blocks_of(task)), KEY("dry_run", dry), KEY("objects", task->objects),
-                 KEY("versions", task->item_count));
+    document_map(&body, KEY("blocks", blocks_of(task) + task->other_blocks), KEY("dry_run", dry), KEY("objects", task->objects),
+                 KEY("versions", task->item_count + task->other_versions));
     recall_task_free(task);
     return server_document(client, tag, &body);
 }
@@ -205,6 +228,7 @@ enum err recall_ask(struct engine *engine, struct client *client, const struct f
                      (const char *)id.data);
         err = object_add(engine, client, id, ask, &noting);
     }
+    others_count(task, &noting.blocks);
     if (err != OK || ask->dry_run) noting_free(&noting);
     if (err != OK) {
         recall_task_free(task);

@@ -93,6 +93,34 @@ void recall_ended_tell(struct engine *engine, const uint8_t node_id[static NODE_
     buf_free(&bytes);
 }
 
+/* Was the row made without a RECALL entry, by withdraw_bar or withdraw_for? */
+static bool without_entry(struct engine *engine, const uint8_t *node_id, const struct recall_row *row) {
+    return row->by == row->recall.block + 1 && !by_author(engine, node_id, row->by, row->recall.block);
+}
+
+bool recall_for_lost(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], const struct recall_row *row) {
+    return row->reader == OURS_YES && without_entry(engine, node_id, row); /* withdraw_bar sends no receipts */
+}
+
+void recall_ended_keep(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES],
+                       uint64_t block) {
+    char name[RECALL_META_BYTES];
+    recall_meta_name(name, META_RECALL_ENDED, node_id, block);
+    store_batch_meta(batch, name, bytes_of("", 1));
+    recall_ended_tell(engine, node_id, block);
+}
+
+/* Did this node remove items of the row's block on its own? */
+static bool ended_here(struct engine *engine, const uint8_t *node_id, const struct recall_row *row) {
+    struct buf value = {0};
+    char name[RECALL_META_BYTES];
+    if (!without_entry(engine, node_id, row)) return false;
+    recall_meta_name(name, META_RECALL_ENDED, node_id, row->recall.block);
+    const bool ended = row->reader != OURS_YES || store_meta(engine->store, name, &value) == OK;
+    buf_free(&value);
+    return ended;
+}
+
 void recall_await_erased(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t block) {
     struct recall_waiting *waiting = waiting_new(engine);
     if (!waiting) return;
@@ -169,8 +197,7 @@ static bool row_tell(struct engine *engine, const char *key, struct bytes value,
     *dated_ms = row->state == RECALL_NOTED ? ahead_ms(engine, node_id, row->by, row->noted_ms, 0) : 0;
     if (*dated_ms != 0 && row->withdrawn_ms == 0) return true;
     engine_must_step(engine, &event);
-    if (row->by == row->recall.block + 1 && !by_author(engine, node_id, row->by, row->recall.block))
-        recall_ended_tell(engine, node_id, row->recall.block);
+    if (ended_here(engine, node_id, row)) recall_ended_tell(engine, node_id, row->recall.block);
     return true;
 }
 

@@ -15,6 +15,7 @@
      "recall/NODE/BLOCK": the state of a recalled block.
      "alias/NODE/BLOCK": for a replacement without pages, the positions of its items in the holder's pages.
      "meant/NODE/BLOCK": a notice has confirmed that the author intended this future-dated recall.
+     "ended/NODE/BLOCK": the agency of a lost node recalled items of this block, and this node removed others on its own.
      "recall-now/BLOCK": the block of this node's log that now carries the items of the holder BLOCK.
      "receipt/BLOCK/NODE": a reader has erased the block; with the suffix "/w", withdrawn it; with "/k", kept it as evidence.
      "third/BLOCK/NODE/INDEX": the same for a node that got the object from another reader.
@@ -75,7 +76,8 @@ struct recall_task {
     size_t sorted; /* number of entries of `items` that are already sorted */
     bool failed;   /* some block could not be recalled */
     uint64_t objects, last_seq;
-    uint64_t tag; /* tag of the waiting client's request */
+    uint64_t other_blocks, other_versions; /* of the agency's other nodes; they are not in `items` */
+    uint64_t tag;                          /* tag of the waiting client's request */
 };
 CLIENT_STATE(recall_task);
 
@@ -141,6 +143,11 @@ void recalls_free(struct engine *engine);
 /* Tells the core that this node removed a block on its own, before the author's expiry date, and so lacks the block. Must not be
    called from within a step of the core. */
 void recall_ended_tell(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t block);
+/* Was this row made by a recall for a lost node (withdraw_for)? As after its author's recall, nobody lacks such a block. */
+bool recall_for_lost(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], const struct recall_row *row);
+/* Records that this node lacks such a block all the same, because it has removed other items of it on its own. */
+void recall_ended_keep(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES],
+                       uint64_t block);
 /* For a block whose items the current commit removes: records it as erased once the store's files have been rewritten. */
 void recall_await_erased(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t block);
 /* Records a RECALL entry that is being stored with this batch and ticket. */

@@ -192,8 +192,10 @@ void withdraw_bar(struct engine *engine, struct store_batch *batch, const uint8_
             recall_await_erased(engine, node_id, block);
             recall_ended_tell(engine, node_id, block);
         }
-        block = recalled ? row.recall.replacement : 0;
         if (recalled) marks_behind(&row.recall, marked);
+        if (recalled && marked->map_bytes > 0 && recall_for_lost(engine, node_id, &row))
+            recall_ended_keep(engine, batch, node_id, block);
+        block = recalled ? row.recall.replacement : 0;
     }
 }
 
@@ -225,7 +227,8 @@ bool withdraw_for(struct engine *engine, struct store_batch *batch, const uint8_
         row = (struct recall_row){.by = block + 1, .noted_ms = now_ms, .recall = {.block = block}};
         engine_must_step(engine, &event);
         withdraw_payload(engine, batch, node_id, block);
-        recall_ended_tell(engine, node_id, block);
+    } else if (row.by == block + 1 && row.reader == OURS_NO) { /* made by withdraw_bar */
+        recall_ended_keep(engine, batch, node_id, block);
     }
     for (uint32_t i = 0; i < 8u * recall->map_bytes; i++)
         if (recall_marked(recall, i)) recall_mark(&row.recall, i);
