@@ -253,9 +253,9 @@ static void minute(struct engine *engine, uint64_t now_ms, uint64_t monotonic_ms
     tombstones_tick(engine, now_ms, subscriptions_heard(engine));
     put_be64(body, now_ms);
     /* "Caught up" is trusted only if the node has a link and has been running for a while. */
-    body[8] = gossip_link_count(engine->gossip) > 0 && monotonic_ms - engine->started_monotonic_ms > 10 * UPKEEP_MS &&
-              gossip_caught_up(engine->gossip);
-    put_be32(body + 9, prekeys_minute(engine, monotonic_ms, body[8]));
+    const bool linked = gossip_link_count(engine->gossip) > 0 && monotonic_ms - engine->started_monotonic_ms > 10 * UPKEEP_MS;
+    body[8] = linked && gossip_caught_up(engine->gossip);
+    put_be32(body + 9, prekeys_minute(engine, monotonic_ms, linked));
     engine_to_key(engine, FRAME_KEY_FORGET, 0, bytes_of(body, sizeof body));
     epochs_sweep(engine, now_ms);
 }

@@ -1,4 +1,5 @@
 /* Tests the limits on the disk and processor time that each partner may cost a node, through the operator's commands. */
+#include "node/engine/ownlog/prekeys.h"
 #include "node/engine/runtime/runtime.h"
 #include "tests/sim/real.h"
 #include "tests/world/parts.h"
@@ -149,8 +150,83 @@ static void test_once(void **state) {
     world_close(world);
 }
 
+/* Overdraws A's entries at this node, for longer than any test runs. */
+static void overdraw(struct world *world, size_t node) {
+    gossip_charge(world->nodes[node].engine->gossip, world->nodes[A].engine->node_id,
+                  (struct gossip_cost){.entry_bytes = 4ull << 30});
+}
+
+/* A keeps its log slowed at B. B deletes its old prekeys all the same, and reads A's object when it comes at last. */
+static void test_prekeys_go(void **state) {
+    struct world *world = *state = world_open(2, 6);
+    struct engine *engine = world->nodes[B].engine;
+    world_run(world, 15 * MINUTE);
+    const uint32_t first = gossip_prekey(engine->gossip, engine->node_id)->id;
+    overdraw(world, B);
+    world_publish(world, A, "waits.example", "amber", "b");
+    for (int i = 0; i < 4 * 13; i++) { /* a quarter of the time asleep has no link */
+        overdraw(world, B);
+        world_sleep(world, DAY / 4);
+    }
+    assert_false(gossip_caught_up(engine->gossip) || world_finds(world, B, "waits.example"));
+    assert_true(prekeys_of(engine)->over > first);
+    setting_change(world, "allowance.entries: 64 MiB", "allowance.entries: 512 GiB");
+    restart(world);
+    for (int i = 0; i < 60 && !world_finds(world, B, "waits.example"); i++) world_run(world, 10 * SECOND);
+    assert_true(world_finds(world, B, "waits.example"));
+    world_close(world);
+}
+
+/* A's log is slowed at B's second node. That node completes the erasures that B asks for, and says what they do not cover. */
+static void test_erasures_end(void **state) {
+    struct world *world = *state = world_open(2, 7);
+    const size_t second = world_join(world, "--from %s", world_dir(world, B));
+    world_start(world, second);
+    world_run(world, 2 * MINUTE);
+    world_publish(world, A, "jane.example\njoe.example\n", "amber", "b");
+    world_run(world, MINUTE);
+    assert_true(world_finds(world, second, "jane.example"));
+    overdraw(world, second);
+    world_publish(world, A, "waits.example", "amber", "b");
+    world_run(world, MINUTE);
+    world_must(world, B, "ledger erase jane.example --reason 'court order'");
+    world_must(world, B, "ledger erase joe.example --reason 'court order'");
+    world_run(world, 12 * MINUTE);
+    assert_false(gossip_caught_up(world->nodes[second].engine->gossip));
+    assert_false(world_holds(world, second, "jane.example") || world_holds(world, second, "joe.example"));
+    assert_null(strstr(world_must(world, B, "matter list --json"), "delivery-erasure-"));
+    assert_non_null(strstr(world_must(world, second, "status --json"), "`comity ledger erase`"));
+    world_close(world);
+}
+
+/* A restored node does not wait for A's slowed log, and says that it lacks A's recalls. */
+static void test_restored_says_so(void **state) {
+    struct world *world = *state = world_open(2, 8);
+    char path[512];
+    char dir[WORLD_DIR_BYTES];
+    world_publish(world, A, "recalled.example", "amber", "b");
+    world_run(world, MINUTE);
+    (void)snprintf(path, sizeof path, "%s/../b.backup", world_dir(world, B));
+    world_must(world, B, "backup %s", path);
+    world_crash(world, B);
+    world_must(world, A, "recall %s --reason wrong", world_id(world, A, "recalled.example"));
+    (void)snprintf(dir, sizeof dir, "%s/../restored", world_dir(world, A));
+    const size_t heir = world_add(world, dir);
+    world_must(world, heir, "restore %s --listen tcp://192.0.2.9:7000 --advertise tcp://192.0.2.9:7000", path);
+    world_must(world, A, "trust update %s", world_file(world, "new.card", world_must(world, heir, "card")));
+    world_cut(world, A, heir);
+    world_start(world, heir);
+    overdraw(world, heir);
+    world_heal(world, A, heir);
+    world_run(world, 5 * MINUTE);
+    assert_false(world->nodes[heir].engine->replaying);
+    assert_non_null(strstr(world_must(world, heir, "status --json"), "that a has recalled"));
+    world_close(world);
+}
+
 int main(void) {
-    const struct CMUnitTest tests[] = {world_test(test_time), world_test(test_entries), world_test(test_disk),
-                                       world_test(test_recount), world_test(test_once)};
+    const struct CMUnitTest tests[] = {
+        world_test(test_time), world_test(test_entries),    world_test(test_disk),         world_test(test_recount),
+        world_test(test_once), world_test(test_prekeys_go), world_test(test_erasures_end), world_test(test_restored_says_so)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,6 +1,12 @@
 /* Sealing with ML-KEM: secrets are exchanged automatically, survive restarts on both sides, and cost one entry for each of a
    reader's prekeys. */
-#include "tests/world/world.h"
+#include "tests/world/parts.h"
+
+#include "node/base/dir.h"
+#include "node/engine/ownlog/owed.h"
+#include "node/engine/policy/sealing.h"
+#include "node/engine/publish/outbox.h"
+#include "node/engine/runtime/runtime.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -97,7 +103,93 @@ static void test_required(void **state) {
     world_close(world);
 }
 
+/* Three agencies; a requires ML-KEM for TLP:AMBER. */
+static struct world *world_requiring(uint64_t seed) {
+    struct world *world = world_open(3, seed);
+    world_stop(world, A);
+    assert_int_equal(
+        dir_write(world_dir(world, A), DIR_POLICY, bytes_of_text("version: 1\nlabels:\n  TLP:AMBER: {ml_kem: yes}\n"), 0600), OK);
+    world_start(world, A);
+    world_run(world, MINUTE);
+    return world;
+}
+
+/* Makes a's ML-KEM key of b belong to another prekey, as between b's PREKEY and KEM_KEY entries. A second call undoes it. */
+static void key_toggle(struct world *world) {
+    struct engine *engine = world->nodes[A].engine;
+    for (size_t i = 0; i < kem_keys_of(engine)->count; i++) {
+        struct pair_key *key = &kem_keys_of(engine)->list[i];
+        if (memcmp(key->node_id, world->nodes[B].engine->node_id, NODE_ID_BYTES) == 0) key->prekey_id ^= 1u << 20;
+    }
+    engine->facts_changes++;
+}
+
+static bool waiting_named(struct world *world) {
+    char id[32] = "delivery-";
+    hex_encode(id + strlen(id), bytes_of(world->nodes[B].engine->agency_id, 8));
+    return strstr(world_must(world, A, "matter list --json"), id) != NULL;
+}
+
+/* b's key goes missing while objects are in the outbox. Only b's copy of the object that needs the key waits. */
+static void test_outbox_waits_for_the_key(void **state) {
+    struct world *world = *state = world_requiring(61);
+    struct engine *engine = world->nodes[A].engine;
+    engine->signing_away = true;
+    world_publish(world, A, "amber.example", "amber", "b,c");
+    world_publish(world, A, "green.example", "green", "b,c");
+    key_toggle(world);
+    engine->signing_away = false;
+    world_run(world, 2 * MINUTE);
+    assert_true(world_finds(world, C, "amber.example") && world_finds(world, B, "green.example"));
+    assert_false(world_finds(world, B, "amber.example"));
+    assert_true(waiting_named(world));
+    const uint64_t row = owed_of(engine)->next;
+    world_run(world, MINUTE);
+    assert_int_equal(owed_of(engine)->next, row); /* the list is not written again and again */
+    key_toggle(world);
+    world_run(world, MINUTE);
+    assert_true(world_finds(world, B, "amber.example"));
+    assert_false(waiting_named(world));
+    world_close(world);
+}
+
+/* b's key goes missing between two steps of sending its copies, with a block half filled. The operator hears of it, the copy that
+   needs no key arrives, and the others survive a crash. */
+static void test_copies_wait_for_the_key(void **state) {
+    struct world *world = *state = world_requiring(62);
+    struct engine *engine = world->nodes[A].engine;
+    char value[32];
+    for (int i = 0; i < 20; i++) { /* more pages than one step takes */
+        (void)snprintf(value, sizeof value, "n%d.example", i);
+        world_publish(world, A, value, "amber", "c");
+    }
+    world_publish(world, A, "green.example", "green", "c");
+    world_run(world, MINUTE);
+    struct store_batch *batch = store_batch_new(engine->store);
+    const struct span all = {1, store_cursor_next(engine->store)};
+    owed_add(engine, batch, world->nodes[B].engine->agency_id, OWED_NAMED, bytes_of(NULL, 0), &all, 1);
+    store_commit(engine->store, batch, 0);
+    owed_of(engine)->look_ms = 0;
+    owed_pump(engine);
+    store_wait(engine->store);
+    outbox_stored(engine, ticket_of(TICKET_OUTBOX, outbox_of(engine)->tickets));
+    owed_pump(engine);
+    assert_true(owed_of(engine)->sending.taken > 0 && !owed_of(engine)->sending.flushing);
+    const uint64_t notices = engine->notice_count;
+    key_toggle(world);
+    world_run(world, 2 * MINUTE);
+    assert_int_equal(engine->notice_count, notices + 1);
+    assert_true(world_finds(world, B, "green.example") && waiting_named(world));
+    assert_false(world_finds(world, B, "n0.example") || world_finds(world, B, value));
+    world_crash(world, A);
+    world_start(world, A); /* it reads the key from its store */
+    world_run(world, MINUTE);
+    assert_true(world_finds(world, B, "n0.example") && world_finds(world, B, value));
+    world_close(world);
+}
+
 int main(void) {
-    const struct CMUnitTest tests[] = {world_test(test_shared), world_test(test_crashes), world_test(test_required)};
+    const struct CMUnitTest tests[] = {world_test(test_shared), world_test(test_crashes), world_test(test_required),
+                                       world_test(test_outbox_waits_for_the_key), world_test(test_copies_wait_for_the_key)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -4,6 +4,7 @@
 #include "node/engine/admin/second_person.h"
 #include "node/engine/publish/forked.h"
 #include "node/engine/recall/orders.h"
+#include "node/engine/policy/sealing.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/sharing/shared_access.h"
 #include "node/base/moment.h"
@@ -191,6 +192,8 @@ static void away(struct engine *engine, const struct matter_visitor *visitor, co
     struct matter matter = {0};
     const char *why = recipients_unreachable(engine, list->agency_id), *name = engine_agency_name(engine, list->agency_id);
     char hex[17];
+    if (!why && list->held != 0 && sealing_awaits_kem(engine, list->agency_id, list->held))
+        why = "the policy file requires ML-KEM for them, and one of its nodes has announced no ML-KEM key";
     if (!why) return; /* the agency is reachable, so its objects are on their way */
     const uint64_t count = owed_count(engine, visitor, &list->spans, &matter);
     if (count == 0) return;

@@ -148,6 +148,26 @@ static bool all_here(struct engine *engine, uint64_t monotonic_ms) {
     return true;
 }
 
+/* Names the agencies whose logs wait for an allowance. The node does not wait for those, so it cannot know their recalls. False:
+   there are none. */
+static bool slowed_tell(struct engine *engine) {
+    struct gossip_log_view log;
+    bool any = false;
+    for (size_t i = 1; i < gossip_agency_count(engine->gossip); i++) {
+        const struct agency *agency = gossip_agency(engine->gossip, i);
+        bool slowed = false;
+        for (size_t k = 0; k < agency->node_count && !slowed; k++)
+            slowed = gossip_log_find(engine->gossip, agency->nodes[k].id, &log) && log.slowed;
+        if (slowed)
+            engine_notice(engine,
+                          "objects that %s has recalled since the backup may still be shown: its log waits for an allowance "
+                          "(`comity peers --accounts`)",
+                          engine_agency_name(engine, agency->id));
+        any = any || slowed;
+    }
+    return any;
+}
+
 void recovery_tick(struct engine *engine, uint64_t monotonic_ms) {
     if (!engine->replaying) return;
     if (!all_here(engine, monotonic_ms)) {
@@ -170,5 +190,9 @@ void recovery_tick(struct engine *engine, uint64_t monotonic_ms) {
         return;
     }
     engine->replaying = false;
-    log_event(LOG_NODE_REPLAYED, NULL, "objects recalled since the backup are withdrawn; objects are shown again");
+    if (slowed_tell(engine))
+        log_event(LOG_NODE_REPLAYED, NULL,
+                  "objects are shown again, although recalls in logs that wait for an allowance may be missing");
+    else
+        log_event(LOG_NODE_REPLAYED, NULL, "objects recalled since the backup are withdrawn; objects are shown again");
 }

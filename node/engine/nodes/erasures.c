@@ -16,10 +16,11 @@
 
 #define LATE_MS (10ull * 60000) /* after this time a matter names the nodes that have not erased */
 /* delay before the final search, by which data that was in transit during the erasure has arrived */
-#define LAST_MS  (10ull * 60000)
-#define BACK_MS  5000  /* interval between searches while this node catches up */
-#define WAIT_MS  100   /* interval between checks that the erasure is on disk */
-#define AGAIN_MS 60000 /* retry delay if some data about the value could not be removed */
+#define LAST_MS   (10ull * 60000)
+#define BACK_MS   5000              /* interval between searches while this node catches up */
+#define WAIT_MS   100               /* interval between checks that the erasure is on disk */
+#define AGAIN_MS  60000             /* retry delay if some data about the value could not be removed */
+#define BEHIND_MS (24ull * 3600000) /* the longest wait for data that a peer has announced */
 
 SCHEMA(erasure, IS(1), FIXED(id), FIXED(node_id), UINT(since_ms), STR(by, 0, PRINCIPAL_TEXT_BYTES),
        STR(value, 0, ITEM_VALUE_BYTES_MAX), STR(reason, 0, ITEM_VALUE_BYTES_MAX), BIN(left, 0, AGENCY_NODES_MAX *NODE_ID_BYTES));
@@ -36,7 +37,8 @@ struct erasures {
     uint64_t held;
     struct engine *engine; /* needed by the callback found() */
     uint64_t before_ms;
-    uint64_t due_ms; /* when erasures_work must run next (monotonic) */
+    uint64_t due_ms;   /* when erasures_work must run next (monotonic) */
+    uint64_t until_ms; /* monotonic end of the wait for announced data; 0: no erasure waits */
 };
 
 enum err erasures_load(struct engine *engine, struct erasures **out) {
@@ -164,11 +166,25 @@ static size_t row_next(const struct engine *engine, const struct erasures *erasu
     return SIZE_MAX;
 }
 
+/* May data about the value still arrive soon? One member must not hold up erasures. So a log that waits for an allowance is not
+   awaited, and other data, which may never come, only for a limited time. */
+static bool data_awaited(const struct engine *engine, struct erasures *erasures) {
+    const uint64_t now_ms = engine_monotonic_ms(engine);
+    uint64_t payloads;
+    if (gossip_link_count(engine->gossip) == 0) {
+        erasures->until_ms = 0;
+        return true;
+    }
+    if (gossip_entries_here(engine->gossip, &payloads) && payloads == 0) return false;
+    if (erasures->until_ms == 0) erasures->until_ms = now_ms + BEHIND_MS;
+    return now_ms < erasures->until_ms;
+}
+
 /* Called when no data about the value is left. Notifies the asking node. Once no more data can be in transit, also deletes the
    stored erasure request. */
 static void finish(struct engine *engine, struct erasures *erasures, size_t at, struct erasure *erasure) {
     const bool last = erasure->since_ms + LAST_MS <= engine_wall_ms(engine), answered = erasure->left.size > 0;
-    if (gossip_link_count(engine->gossip) == 0 || !gossip_caught_up(engine->gossip)) {
+    if (data_awaited(engine, erasures)) {
         erasures->due_ms = engine_monotonic_ms(engine) + BACK_MS;
         return;
     }
@@ -179,6 +195,10 @@ static void finish(struct engine *engine, struct erasures *erasures, size_t at, 
     if (err == OK && last) {
         records_drop(&erasures->records, batch, at);
         store_batch_erase_between(batch, META_ERASURE, META_ERASURE "~");
+        if (!gossip_caught_up(engine->gossip))
+            engine_notice(engine,
+                          "an erasure has ended while this node is behind with a log, and does not cover what arrives later: "
+                          "run `comity ledger erase` again when the node has caught up");
     } else if (err == OK) {
         err = records_keep(&erasures->records, batch, at, erasure_schema(), erasure, NULL);
     }
@@ -204,7 +224,10 @@ void erasures_work(struct engine *engine, struct erasures *erasures) {
         look_end(erasures);
         at = row_next(engine, erasures, &erasure, &erasures->due_ms);
     }
-    if (at == SIZE_MAX) return;
+    if (at == SIZE_MAX) {
+        erasures->until_ms = 0;
+        return;
+    }
     if (memcmp(erasures->id, erasure.id, sizeof erasure.id) != 0) erasures->rounds = 0;
     memcpy(erasures->id, erasure.id, sizeof erasure.id);
     erasures->due_ms = 0;

@@ -123,6 +123,7 @@ void owed_add(struct engine *engine, struct store_batch *batch, const uint8_t ag
         engine_fail(engine, "out of memory for the objects owed to an agency");
         return;
     }
+    list->added = true;
     if (word.size == 0 && row_grow(list, flags, runs, count)) {
         row_keep(engine, batch, list, list->number, flags, word, list->runs, list->run_count);
         return;

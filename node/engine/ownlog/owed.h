@@ -47,6 +47,8 @@ struct owed_list {
     uint8_t agency_id[AGENCY_ID_BYTES];
     struct spans spans;
     size_t rows;
+    unsigned held; /* labels (bits of enum tlp) of the objects that the last sending left to wait for an ML-KEM key */
+    bool added;    /* other objects were added since that sending began */
     /* Number of the agency's last stored row, which further ranges with the same flags extend; 0: none. */
     uint64_t number;
     unsigned flags;
@@ -72,6 +74,7 @@ struct owed_sending {
     struct buf page;              /* the page that is being read */
     bool *lacks;                  /* for each node in `all`: true if it lacks the objects and so gets this publication */
     uint64_t rows, sent, refused; /* rows completed; objects sent and refused */
+    unsigned held;                /* labels of the objects that wait for an ML-KEM key */
     char refused_why[POLICY_REASON_BYTES];
     struct audience all; /* the agency's nodes that we can encrypt for; only those that lack the objects get them */
     struct publication publication;

@@ -78,9 +78,13 @@ static bool newest_note(struct engine *engine) {
 
 uint32_t prekeys_minute(struct engine *engine, uint64_t monotonic_ms, bool together) {
     struct prekeys *prekeys = prekeys_of(engine);
+    uint64_t payloads;
+    const bool behind = !gossip_entries_here(engine->gossip, &payloads) || payloads > 0;
     /* After a gap longer than STILL_MS, the machine cannot have been linked all the time. */
     uint64_t passed_ms = together && prekeys->counted_ms ? monotonic_ms - prekeys->counted_ms : 0;
-    prekeys->together_ms += passed_ms <= STILL_MS ? passed_ms : 0;
+    if (passed_ms > STILL_MS) passed_ms = 0;
+    /* Any member can announce data that never comes, so being behind must not stop the count. */
+    prekeys->together_ms += behind ? passed_ms / 2 : passed_ms;
     prekeys->counted_ms = together ? monotonic_ms : 0;
     if (newest_note(engine) || prekeys->together_ms >= prekeys->kept_ms + SAVE_MS) save(engine);
     prekeys->over = 0;

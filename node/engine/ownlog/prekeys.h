@@ -1,7 +1,7 @@
 /* prekeys: decides when this node makes a new prekey (a short-lived key that others encrypt to), and which old ones it may delete.
    Anyone who steals the node's keys can open everything sealed to the prekeys that still exist. So the node makes a new prekey
-   every day, and deletes a prekey once a newer one has been published for seven days. Only time in which the node was linked and up
-   to date counts, because objects sealed to its last prekey wait for it while it is offline. PROTOCOL.md 4.2 */
+   every day, and deletes a prekey once a newer one has been published for seven days. Only time in which the node was linked
+   counts, because objects sealed to its last prekey wait for it while it is offline. Time in which it was behind counts half, unless only an allowance held the data back. PROTOCOL.md 4.2 */
 #ifndef NODE_PREKEYS_H
 #define NODE_PREKEYS_H
 
@@ -14,7 +14,7 @@ struct engine;
 
 /* State for rotating this node's short-lived encryption keys (prekeys). Zero-initialise. */
 struct prekeys {
-    uint64_t together_ms; /* total time for which this node has been linked and up to date */
+    uint64_t together_ms; /* total linked time that counts */
     uint64_t counted_ms;  /* monotonic time up to which together_ms is counted; 0: not counting at the last check */
     uint64_t kept_ms;     /* the value of together_ms that was last saved to the store */
     struct {

@@ -90,6 +90,14 @@ bool sealing_awaits_key(struct engine *engine, const uint8_t agency_id[static AG
            !(sealing_agency(engine, agency_id) & sealing_agency(engine, engine->agency_id) & STRENGTH_PRESHARED);
 }
 
+bool sealing_awaits_kem(struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES], unsigned labels) {
+    const struct policy_agency *agency = policy_settings_agency(&engine->policy, engine_agency_name(engine, agency_id));
+    bool required = agency && agency->ml_kem;
+    for (unsigned label = 0; label <= TLP_RED; label++)
+        required = required || ((labels >> label & 1) && engine->policy.labels[label].ml_kem);
+    return required && !is_own(engine, agency_id) && !(sealing_agency(engine, agency_id) & STRENGTH_ML_KEM);
+}
+
 bool sealing_policy_is_new(const struct policy_settings *settings) {
     for (size_t i = 0; i < settings->agency_count; i++)
         if (settings->agencies[i].preshared_said) return true;

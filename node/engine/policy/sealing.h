@@ -9,6 +9,9 @@
 #include "node/engine/runtime/state.h"
 
 #define SEALING_NAMES_BYTES 120
+/* The rules of the policy that refuse only as long as a key is missing. */
+#define SEALING_RULE_ML_KEM    "keys.ml-kem"
+#define SEALING_RULE_PRESHARED "keys.pre-shared"
 
 struct engine;
 struct policy_settings;
@@ -40,6 +43,9 @@ bool sealing_weak_nodes(struct engine *engine, const uint8_t agency_id[static AG
 bool sealing_needs_key(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]);
 /* True while a pre-shared key is required for the agency and an epoch for it would lack that key. */
 bool sealing_awaits_key(struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]);
+/* True while the policy file requires ML-KEM for this partner, or for one of these labels (bits of enum tlp), and a node of the
+   partner has no ML-KEM key. */
+bool sealing_awaits_kem(struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES], unsigned labels);
 /* Does the policy file mention `pre_shared_key`? Earlier releases refuse such a file. */
 bool sealing_policy_is_new(const struct policy_settings *settings);
 /* Returns the kinds of keys that every node of the agency is expected to use: ML-KEM, and the pre-shared key once one of its nodes

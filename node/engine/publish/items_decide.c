@@ -48,8 +48,11 @@ static void decide_each(struct engine *engine, struct publication *publication, 
         if (memcmp(id, engine->agency_id, AGENCY_ID_BYTES) == 0) continue;
         policy_context_fill(facts, engine, POLICY_PUBLISH, id);
         facts->reader.recipients = publication->recipients, facts->reader.named = publication->named;
-        /* A missing pre-shared key must not lose an acknowledged object. The partner's copy waits for the key. */
-        if (publication->acknowledged && is_away(publication, id)) facts->reader.strength |= STRENGTH_PRESHARED;
+        /* A missing key must not lose an acknowledged object. The partner's copy waits for the key. */
+        if (publication->acknowledged && is_away(publication, id)) {
+            facts->reader.strength |= STRENGTH_PRESHARED;
+            facts->reader.strength_there |= STRENGTH_ML_KEM;
+        }
         policy_decide(out, object, &facts->reader, &facts->context);
         if (facts->reader.agreement_count > 0) publication->decision.agreements = true;
         if (!out->allow) return;

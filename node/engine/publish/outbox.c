@@ -21,6 +21,7 @@
 #define NAMED        1            /* the recipients were named */
 #define EVERYBODY    2            /* all pinned agencies, none excluded; earlier versions wrote 0 */
 #define BYTES_MAX    (256u << 20) /* of all records */
+#define REOPEN_MS    1000         /* pause after a key went missing midway */
 #define CHECKED_SIZE (64u * 1024) /* a smaller object always fits into a block */
 
 static void record_name(char out[static 40], uint64_t number) {
@@ -169,9 +170,20 @@ static bool removed(const struct engine *engine, const struct publication *publi
     return known && group_standing(engine, known, agency_id) == ROSTER_REMOVED;
 }
 
+/* The labels of the items, as bits of enum tlp. */
+static unsigned items_labels(struct bytes items) {
+    struct cursor cursor = cursor_of(items);
+    struct items_row row;
+    struct item item;
+    unsigned labels = 0;
+    while (cursor.left > 0 && items_body_next(&row, &cursor))
+        if (item_decode(&item, row.encoded) == OK) labels |= 1u << item.tlp;
+    return labels;
+}
+
 /* Adds the recipients that are still pinned and still members; they get the blocks now or are owed them. Omits the others, and
    tells the operator. */
-static void audience_again(struct engine *engine, struct publication *publication, struct bytes agencies) {
+static void audience_again(struct engine *engine, struct publication *publication, struct bytes agencies, unsigned labels) {
     size_t left_out = 0;
     for (size_t at = 0; at < agencies.size; at += AGENCY_ID_BYTES) {
         size_t index = 0;
@@ -181,8 +193,9 @@ static void audience_again(struct engine *engine, struct publication *publicatio
         bool reads = index < gossip_agency_count(engine->gossip) && !removed(engine, publication, agencies.data + at);
         const size_t before = publication->audience.count;
         if (!reads || recipients_add(engine, publication, index, NULL) != OK) left_out++;
-        if (index == 0 || publication->audience.count == before || !sealing_awaits_key(engine, agencies.data + at)) continue;
-        /* The partner's pre-shared key went missing while the record waited: the objects are owed until it is back. */
+        if (index == 0 || publication->audience.count == before) continue;
+        if (!sealing_awaits_key(engine, agencies.data + at) && !sealing_awaits_kem(engine, agencies.data + at, labels)) continue;
+        /* A key that the partner must have went missing while the record waited: the objects are owed until it is back. */
         publication->audience.count = before;
         buf_put_raw(&publication->away, agencies.data + at, AGENCY_ID_BYTES);
     }
@@ -243,12 +256,17 @@ static bool record_open(struct engine *engine) {
     outbox->record_items = items_count(record.items);
     outbox->open = true;
     outbox->publication.parts = outbox->publication.acknowledged = true;
-    audience_again(engine, &outbox->publication, record.agencies);
+    audience_again(engine, &outbox->publication, record.agencies, items_labels(record.items));
     return true;
 }
 
-/* True when all of the record's items are in drafts. */
-static bool record_feed(struct engine *engine) {
+static bool key_refused(const struct item_verdict *verdict) {
+    return verdict->err == ERR_DENIED && verdict->rule &&
+           (strcmp(verdict->rule, SEALING_RULE_ML_KEM) == 0 || strcmp(verdict->rule, SEALING_RULE_PRESHARED) == 0);
+}
+
+/* OK: all of the record's items are in drafts. ERR_DENIED: a required key has gone missing since the record was opened. */
+static enum err record_feed(struct engine *engine) {
     struct outbox *outbox = outbox_of(engine);
     while (outbox->items_left.left > 0) {
         struct cursor before = outbox->items_left;
@@ -256,16 +274,25 @@ static bool record_feed(struct engine *engine) {
         struct items_row row;
         if (!items_body_next(&row, &outbox->items_left)) break;
         enum err err = items_publish(engine, &outbox->publication, row.encoded, row.flags, &verdict);
+        if (err == OK && key_refused(&verdict)) err = ERR_DENIED;
         if (err != OK) {
             outbox->items_left = before;
-            return false;
+            return err;
         }
         if (verdict.err == OK || verdict.err == ERR_EXISTS) continue;
         outbox->refused++;
         snprintf(outbox->refused_why, sizeof outbox->refused_why, "%s", verdict.reason);
     }
-    if (owed_keep(engine, &outbox->publication) != OK) return false;
-    return publisher_flush(engine, &outbox->publication) == OK;
+    const enum err err = owed_keep(engine, &outbox->publication);
+    return err == OK ? publisher_flush(engine, &outbox->publication) : err;
+}
+
+/* The record stays in the outbox. Its recipients are resolved again when it is opened next. */
+static void record_close(struct engine *engine) {
+    struct outbox *outbox = outbox_of(engine);
+    publisher_drop(engine, &outbox->publication);
+    outbox->open = false;
+    outbox->refused = 0;
 }
 
 /* Does a recipient require a pre-shared key while a node of this agency lacks the agency's secret? Then any block would be too
@@ -284,8 +311,14 @@ void outbox_drain(struct engine *engine) {
     const char *why;
     while (outbox->first < outbox->next && publisher_open(engine, &why)) {
         if (!prekey_fresh(engine) || !record_open(engine)) return;
-        if (own_secret_awaited(engine, &outbox->publication) || !record_feed(engine)) return;
+        if (own_secret_awaited(engine, &outbox->publication)) return;
+        const enum err err = record_feed(engine);
         if (outbox->publication.last_seq > publisher_of(engine)->durable) return;
+        if (err == ERR_DENIED) {
+            record_close(engine);
+            engine_wake_at(engine, engine_monotonic_ms(engine) + REOPEN_MS);
+        }
+        if (err != OK) return;
         /* Commits are ordered, so the record is deleted after the rows for its owed objects are stored. */
         record_forget(engine);
     }
@@ -364,12 +397,8 @@ uint64_t outbox_drop(struct engine *engine) {
 }
 
 void outbox_again(struct engine *engine) {
-    struct outbox *outbox = outbox_of(engine);
     owed_again(engine);
-    if (!outbox->open) return;
-    publisher_drop(engine, &outbox->publication);
-    outbox->open = false;
-    outbox->refused = 0;
+    if (outbox_of(engine)->open) record_close(engine);
 }
 
 bool publisher_accepts(const struct engine *engine, const char **why) {

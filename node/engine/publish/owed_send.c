@@ -36,6 +36,11 @@ static bool readers_resolve(struct engine *engine, struct owed_sending *sending)
     return false;
 }
 
+static struct owed_list *list_sent(struct engine *engine) {
+    struct owed *owed = owed_of(engine);
+    return owed->lists + (owed_list_of(engine, owed->sending.agency_id) - owed->lists);
+}
+
 /* Starts sending to the next agency that has objects waiting and that we can encrypt for. */
 static bool session_begin(struct engine *engine) {
     struct owed *owed = owed_of(engine);
@@ -48,12 +53,15 @@ static bool session_begin(struct engine *engine) {
     for (size_t i = 1; i <= owed->count && !sending->active; i++) {
         struct owed_list *list = &owed->lists[(before + i) % owed->count];
         if (list->rows == 0 || owed_is_set(list)) continue;
+        if (list->held != 0 && !list->added && sealing_awaits_kem(engine, list->agency_id, list->held)) continue;
         memcpy(sending->agency_id, list->agency_id, AGENCY_ID_BYTES);
         if (!readers_resolve(engine, sending)) continue;
         /* Later additions go into new rows. The existing rows are read once all additions to them are on disk. */
         struct store_batch *batch = store_batch_new(engine->store);
         if (!batch) return false;
         list->number = 0;
+        list->held = sending->held = 0;
+        list->added = false;
         outbox_commit(engine, &sending->publication, batch);
         sending->limit = owed->next;
         sending->active = true;
@@ -148,6 +156,7 @@ static bool row_open(struct engine *engine) {
         if (err != OK)
             engine_event(engine, LOG_STORE_DAMAGED, NULL, "the list of objects owed to an agency cannot be read: %s",
                          err_text(err));
+        if (err == OK && found.number == sending->number) list_sent(engine)->held = sending->held;
         if (err != OK || found.number == sending->number) return false;
         sending->number = found.number;
         readable = row_read(sending, &row);
@@ -206,7 +215,7 @@ static enum err readers_choose(struct engine *engine) {
 
 /* --- objects --- */
 
-static enum err item_send(struct engine *engine, struct bytes encoded) {
+static enum err item_send(struct engine *engine, struct bytes encoded, uint64_t cursor) {
     struct item item;
     struct owed_sending *sending = &owed_of(engine)->sending;
     struct item_verdict verdict;
@@ -219,6 +228,12 @@ static enum err item_send(struct engine *engine, struct bytes encoded) {
     sending->taken += verdict.err == OK;
     sending->sent += verdict.err == OK;
     if (verdict.err == OK || verdict.err == ERR_EXISTS) return OK;
+    if (verdict.rule && strcmp(verdict.rule, SEALING_RULE_ML_KEM) == 0) {
+        /* The object stays owed. Those behind it may have a label that needs no ML-KEM, and must not wait. */
+        owed_note(&sending->publication, sending->agency_id, cursor);
+        sending->held |= 1u << item.tlp;
+        return buf_result(&sending->publication.owing);
+    }
     if (sending->refused++ == 0) snprintf(sending->refused_why, sizeof sending->refused_why, "%s", verdict.reason);
     return OK;
 }
@@ -233,7 +248,7 @@ static enum err page_send(struct engine *engine, const struct page *page, uint64
     enum err err = buf_result(&sending->page);
     struct cursor walk = cursor_of(bytes_of_buf(&sending->page));
     for (; err == OK && cursor < until && block_frame_next(&walk, &encoded); cursor++) {
-        if (cursor >= sending->at && encoded.size > 0) err = item_send(engine, encoded);
+        if (cursor >= sending->at && encoded.size > 0) err = item_send(engine, encoded, cursor);
         if (err == OK && cursor >= sending->at) sending->at = cursor + 1;
     }
     return err;
@@ -300,6 +315,20 @@ static void part_check(struct engine *engine) {
 
 /* --- the work of one round of the engine's loop --- */
 
+/* Puts the part's objects that wait for an ML-KEM key into new rows, which this sending does not read. */
+static void held_keep(struct engine *engine, struct store_batch *batch) {
+    struct owed_sending *sending = &owed_of(engine)->sending;
+    const struct buf *notes = &sending->publication.owing;
+    const bool added = list_sent(engine)->added;
+    struct owed_note note;
+    for (size_t at = 0; at < notes->size; at += sizeof note) {
+        memcpy(&note, notes->data + at, sizeof note);
+        owed_add(engine, batch, note.agency_id, sending->flags, bytes_of_buf(&sending->publication.withheld), &note.run, 1);
+    }
+    list_sent(engine)->added = added;
+    buf_clear(&sending->publication.owing);
+}
+
 /* Called when a batch's blocks are on disk: rewrites the stored row with the objects that remain to be sent. */
 static void part_end(struct engine *engine, bool over) {
     struct owed_sending *sending = &owed_of(engine)->sending;
@@ -309,10 +338,19 @@ static void part_end(struct engine *engine, bool over) {
     if (!over) sending->runs[sending->run].from = sending->at;
     owed_left(engine, batch, sending->number, bytes_of_buf(&sending->row), sending->runs + sending->run,
               over ? 0 : sending->run_count - sending->run);
+    held_keep(engine, batch);
     store_commit(engine->store, batch, 0);
     sending->rows += over;
     sending->open = !over && owed_row_read(&row, bytes_of_buf(&sending->row)) && part_begin(engine, row.flags, row.word);
     if (!over && !sending->open) session_end(engine);
+}
+
+/* A block was refused, because keys got worse after the policy had allowed its objects. The row stays as it is, and other agencies
+   get their turn. */
+static void session_refused(struct engine *engine) {
+    engine_notice(engine, "objects for %s wait, because a key that the policy file requires is missing: see `comity matter`",
+                  engine_agency_name(engine, owed_of(engine)->sending.agency_id));
+    session_end(engine);
 }
 
 /* Does one step of sending objects to the current agency. True if the next step can follow at once. */
@@ -326,6 +364,10 @@ static bool go_on(struct engine *engine) {
     if (!sending->flushing) {
         enum err err = row_walk(engine);
         if (err == OK || err == ERR_BUSY) return err == OK;
+        if (err == ERR_DENIED) {
+            session_refused(engine);
+            return false;
+        }
         if (err != ERR_NOT_FOUND && err != ERR_LIMIT) {
             engine_event(engine, LOG_STORE_DAMAGED, NULL, "the objects owed to %s cannot be read: %s; will retry",
                          engine_agency_name(engine, sending->agency_id), err_text(err));
@@ -334,7 +376,9 @@ static bool go_on(struct engine *engine) {
         }
         sending->flushing = true;
     }
-    if (publisher_flush(engine, &sending->publication) != OK) return false;
+    const enum err err = publisher_flush(engine, &sending->publication);
+    if (err == ERR_DENIED) session_refused(engine);
+    if (err != OK) return false;
     if (sending->publication.last_seq > publisher_of(engine)->durable) return false;
     part_check(engine);
     part_end(engine, sending->run == sending->run_count);

@@ -147,7 +147,11 @@ static bool serve(struct engine *engine, struct group_known *known) {
         if (err != ERR_NOT_FOUND)
             engine_notice(engine, "group %s: new members get only part of its history: %s", group_name(known), err_text(err));
     }
-    if (publisher_flush(engine, &group_errands_of(engine)->history) != OK) return false;
+    const enum err flushed = publisher_flush(engine, &group_errands_of(engine)->history);
+    if (flushed == ERR_DENIED && group_errands_of(engine)->history.refused++ == 0)
+        engine_notice(engine, "group %s: its history for new members waits, because a key that the policy file requires is missing",
+                      group_name(known));
+    if (flushed != OK) return false;
     return group_errands_of(engine)->history.last_seq <= publisher_of(engine)->durable && walk_next(engine, known);
 }
 
