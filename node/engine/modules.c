@@ -29,6 +29,7 @@
 #include "node/engine/ingest/grants.h"
 #include "node/engine/ingest/reader.h"
 #include "node/engine/objects/versions.h"
+#include "node/engine/objects/share_verdicts.h"
 #include "node/engine/objects/heldlabels.h"
 #include "node/engine/objects/valueids.h"
 #include "node/engine/ownlog/announced.h"
@@ -107,6 +108,7 @@ static const struct module list[] = {
     {.name = "never-block list", STATE(neverblock), .prepare = neverblock_load, .work = neverblock_pump, .free = neverblock_free},
     {.name = "permissions", STATE(permission_rows)},
     {.name = "shares", STATE(share_rows)},
+    {.name = "verdicts on shares", STATE(share_verdicts), .free = share_verdicts_free},
     {.name = "sightings of objects", STATE(sighting_rows)},
     {.name = "requests for information", STATE(inquiry_rows)},
     {.name = "alerts told of", STATE(alert_rows)},

@@ -74,6 +74,7 @@
 /* --- Keys and epochs (ownlog/, ingest/) --- */
 #define META_PREKEY            "prekey/"                  /* per node id: the body of that node's newest PREKEY entry */
 #define META_PREKEY_TIME       "prekey-time"              /* the ages of this node's prekeys */
+#define META_PREKEY_GONE       "prekey-gone"              /* when this node last deleted a prekey */
 #define META_KEM_KEY           "kem/"                     /* per node id: that node's newest ML-KEM key */
 #define META_PAIR_SECRET       "secret/pair/"             /* per node id: the ML-KEM secret shared with that reader */
 /* per node id, entry number: an author's ML-KEM ciphertext for this node */
@@ -90,6 +91,8 @@
 #define META_STRENGTH          "secret/strength/"
 /* per node id: a flag that we still have to send that node epoch secrets */
 #define META_GRANT_OWED        "grant/"
+/* per node id, time: an epoch of that node has arrived late, and its secret must be requested */
+#define META_GRANT_ASK         "grant-ask/"
 /* per node id, entry number: a received epoch secret, until its blocks are read */
 #define META_GRANTED           "secret/granted/"
 /* per node id: a flag that the node replaces a lost one and still awaits its epoch secrets */

@@ -150,6 +150,32 @@ static void test_once(void **state) {
     world_close(world);
 }
 
+/* A share that was shown is shown again without a signature check. It is judged anew when its author's node is revoked. */
+static void test_share_once(void **state) {
+    struct world *world = *state = world_open(3, 9);
+    char id[128];
+    char revoked[2 * NODE_ID_BYTES + 1];
+    const size_t second = world_join(world, "--from %s", world_dir(world, A));
+    world_start(world, second);
+    world_run(world, 2 * MINUTE);
+    hex_encode(revoked, bytes_of(world->nodes[second].engine->node_id, NODE_ID_BYTES));
+    world_publish(world, second, "shared.example", "green", "b");
+    world_run(world, MINUTE);
+    snprintf(id, sizeof id, "%s", world_id(world, B, "shared.example"));
+    world_must(world, B, "share %s --to c", id);
+    world_run(world, MINUTE);
+    assert_true(world_finds(world, C, "shared.example"));
+    const uint64_t before = sim_signatures_checked;
+    assert_true(world_finds(world, C, "shared.example"));
+    assert_int_equal(sim_signatures_checked, before);
+    world_crash(world, second);
+    world_crash(world, B);
+    world_must(world, A, "node revoke %s --after 0", revoked);
+    world_run(world, MINUTE);
+    assert_false(world_finds(world, C, "shared.example"));
+    world_close(world);
+}
+
 /* Overdraws A's entries at this node, for longer than any test runs. */
 static void overdraw(struct world *world, size_t node) {
     gossip_charge(world->nodes[node].engine->gossip, world->nodes[A].engine->node_id,
@@ -226,7 +252,8 @@ static void test_restored_says_so(void **state) {
 
 int main(void) {
     const struct CMUnitTest tests[] = {
-        world_test(test_time), world_test(test_entries),    world_test(test_disk),         world_test(test_recount),
-        world_test(test_once), world_test(test_prekeys_go), world_test(test_erasures_end), world_test(test_restored_says_so)};
+        world_test(test_time),       world_test(test_entries),      world_test(test_disk),
+        world_test(test_recount),    world_test(test_once),         world_test(test_share_once),
+        world_test(test_prekeys_go), world_test(test_erasures_end), world_test(test_restored_says_so)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -197,24 +197,92 @@ static bool owed_one(void *context, const char *key, struct bytes value) {
     return true;
 }
 
+/* --- asking --- */
+
+static enum err node_ask(struct engine *engine, struct store_batch *batch, const uint8_t *agency_id, const uint8_t *node_id,
+                         uint64_t since_ms) {
+    const struct grant_ask ask = {since_ms};
+    const struct statement statement = {.type = GRANT_ASK_TYPE,
+                                        .schema = grant_ask_schema(),
+                                        .record = &ask,
+                                        .agencies = agency_id,
+                                        .agency_count = memcmp(agency_id, engine->agency_id, AGENCY_ID_BYTES) != 0,
+                                        .tlp = TLP_AMBER,
+                                        .carriage = CARRIAGE_RELAY,
+                                        .over_link = true,
+                                        .node_id = node_id};
+    return statement_publish(engine, batch, &statement);
+}
+
 void grants_pinned(struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]) {
     const struct agency *agency = engine_agency(engine, agency_id);
-    const struct grant_ask ask = {0};
     for (size_t i = 0; agency && prekeys_of(engine)->over > 0 && i < agency->node_count; i++) {
-        const struct statement statement = {.type = GRANT_ASK_TYPE,
-                                            .schema = grant_ask_schema(),
-                                            .record = &ask,
-                                            .agencies = agency_id,
-                                            .agency_count = 1,
-                                            .tlp = TLP_AMBER,
-                                            .carriage = CARRIAGE_RELAY,
-                                            .over_link = true,
-                                            .node_id = agency->nodes[i].id};
-        enum err err = agency->nodes[i].revoked ? OK : statement_publish(engine, NULL, &statement);
+        enum err err = agency->nodes[i].revoked ? OK : node_ask(engine, NULL, agency_id, agency->nodes[i].id, 0);
         if (err != OK)
             engine_notice(engine, "cannot ask %s for the epochs that it sealed to this node earlier: %s",
                           engine_agency_name(engine, agency_id), err_text(err));
     }
+}
+
+void grants_epoch(struct engine *engine, struct store_batch *batch, const struct entry *entry) {
+    const uint64_t gone_ms = prekeys_of(engine)->gone[1];
+    char node[STORE_META_KEY_BYTES_MAX + 1];
+    char name[STORE_META_KEY_BYTES_MAX + 18];
+    struct buf secret = {0};
+    if (gone_ms < LATE_MS || entry->time_ms >= gone_ms - LATE_MS || memcmp(entry->node_id, engine->node_id, NODE_ID_BYTES) == 0)
+        return;
+    /* The answer to an earlier request may have brought this epoch's secret already. */
+    name_of(node, META_GRANTED, entry->node_id);
+    snprintf(name, sizeof name, "%s/%016llx", node, (unsigned long long)entry->seq);
+    const bool given = store_meta(engine->store, name, &secret) == OK;
+    if (secret.size > 0) secret_wipe(secret.data, secret.size);
+    buf_free(&secret);
+    if (given) return;
+    name_of(node, META_GRANT_ASK, entry->node_id);
+    snprintf(name, sizeof name, "%s/%016llx", node, (unsigned long long)entry->time_ms);
+    meta_numbers_put(batch, name, &entry->time_ms, 1);
+    if (grants_of(engine)->ask_ms == 0) grants_of(engine)->ask_ms = engine_monotonic_ms(engine) + AGAIN_MS;
+}
+
+struct asking {
+    struct engine *engine;
+    struct store_batch *batch;
+    uint8_t node_id[NODE_ID_BYTES]; /* of the row before */
+    enum err err;                   /* of the request to that node */
+};
+
+/* Rows come sorted by node and time. One request covers all rows of a node. */
+static bool late_one(void *context, const char *key, struct bytes value) {
+    struct asking *asking = context;
+    struct engine *engine = asking->engine;
+    struct gossip_log_view log;
+    uint8_t node_id[NODE_ID_BYTES];
+    char row[STORE_META_KEY_BYTES_MAX + 1];
+    const char *hex = key + strlen(META_GRANT_ASK);
+    if (value.size != 8 || strlen(hex) < 2 * NODE_ID_BYTES ||
+        !hex_decode(node_id, sizeof node_id, bytes_of(hex, 2 * NODE_ID_BYTES)))
+        return true;
+    snprintf(row, sizeof row, "%s", key);
+    if (memcmp(node_id, asking->node_id, NODE_ID_BYTES) != 0) {
+        const struct agency *agency = gossip_log_find(engine->gossip, node_id, &log) ? engine_agency(engine, log.agency_id) : NULL;
+        const struct agency_node *node = agency ? agency_node_find(agency, node_id) : NULL;
+        memcpy(asking->node_id, node_id, NODE_ID_BYTES);
+        asking->err = node && !node->revoked ? node_ask(engine, asking->batch, agency->id, node_id, get_be64(value.data)) : OK;
+    }
+    if (asking->err == OK)
+        store_batch_meta_delete(asking->batch, row);
+    else
+        grants_of(engine)->ask_ms = engine_monotonic_ms(engine) + AGAIN_MS;
+    return true;
+}
+
+static void late_ask(struct engine *engine, uint64_t now_ms) {
+    store_wait(engine->store);
+    struct asking asking = {.engine = engine, .batch = store_batch_new(engine->store)};
+    grants_of(engine)->ask_ms = 0;
+    if (!asking.batch || store_meta_each(engine->store, META_GRANT_ASK, late_one, &asking) != OK)
+        grants_of(engine)->ask_ms = now_ms + AGAIN_MS;
+    if (asking.batch) store_commit(engine->store, asking.batch, 0);
 }
 
 /* --- receiving --- */
@@ -328,6 +396,7 @@ void grants_work(struct engine *engine) {
         store_wait(engine->store);
         if (store_meta_each(engine->store, META_GRANT_OWED, owed_one, engine) != OK) grants->due_ms = now_ms + AGAIN_MS;
     }
+    if (grants->ask_ms != 0 && now_ms >= grants->ask_ms) late_ask(engine, now_ms);
     if (grants->taken_ms != 0 && now_ms >= grants->taken_ms && !recalls_of(engine)->writing) granted_work(engine, now_ms);
 }
 
@@ -340,5 +409,6 @@ static bool any(void *context, const char *key, struct bytes value) {
 
 enum err grants_load(struct engine *engine) {
     enum err err = store_meta_each(engine->store, META_GRANT_OWED, any, &grants_of(engine)->due_ms);
+    if (err == OK) err = store_meta_each(engine->store, META_GRANT_ASK, any, &grants_of(engine)->ask_ms);
     return err == OK ? store_meta_each(engine->store, META_GRANTED, any, &grants_of(engine)->taken_ms) : err;
 }

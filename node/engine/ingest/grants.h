@@ -1,8 +1,10 @@
 /* grants: epochs that arrived too late. A node deletes its prekeys within days (ownlog/prekeys.h). If an epoch sealed to a deleted
    prekey arrives afterwards, the node can neither open it nor distinguish it from epochs sealed to other nodes. The author knows
    the readers and sends the epochs' secrets again in two cases: when it receives a reader's newer prekey late (its own entries were
-   then late as well), and when a node that has only just pinned it asks for them. PROTOCOL.md 5.16
+   then late as well), and when a node asks for them, because it has only just pinned the author or has fetched its log late.
+   PROTOCOL.md 5.16
    Meta: "grant/NODE", a node to which secrets are owed: the start time, 8 bytes.
+   "grant-ask/NODE/TIME", an epoch of NODE from that time has arrived late, and NODE has not been asked yet.
    "secret/granted/NODE/EPOCH", a secret received for an epoch of NODE, kept until the epoch's blocks are read. */
 #ifndef NODE_GRANTS_H
 #define NODE_GRANTS_H
@@ -35,7 +37,8 @@ struct grants {
     /* `row`: store key of the received epoch secret whose blocks are being read ("": none); `next`: the next log entry to read. */
     char row[STORE_META_KEY_BYTES_MAX + 1];
     uint64_t next;
-    bool heirs; /* there may be unhandled notices that a restored node has replaced a lost one (successors.h) */
+    uint64_t ask_ms; /* monotonic: when the authors of late epochs are asked; 0: there are none */
+    bool heirs;      /* there may be unhandled notices that a restored node has replaced a lost one (successors.h) */
     struct lost_epochs lost;
 };
 MODULE_STATE(grants);
@@ -66,6 +69,8 @@ void grants_work(struct engine *engine);
 void grants_owe(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES], uint64_t since_ms);
 /* Call when another node's PREKEY entry is stored. If it arrives days late, schedules sending that node our epochs' secrets. */
 void grants_prekey(struct engine *engine, struct store_batch *batch, const struct entry *entry);
+/* An EPOCH entry is being stored. */
+void grants_epoch(struct engine *engine, struct store_batch *batch, const struct entry *entry);
 /* Asks a newly pinned agency for the secrets of epochs that it may have sealed to prekeys that this node has since deleted. */
 void grants_pinned(struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]);
 statement_handler grants_asked, grants_taken;

@@ -3,6 +3,7 @@
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/ownlog/owed.h"
 #include "node/engine/objects/recall_rows.h"
+#include "node/engine/objects/share_verdicts.h"
 #include "node/engine/policy/secrecy_of.h"
 
 #include <stdlib.h>
@@ -12,7 +13,7 @@
 
 /* Replaces a share with the object inside, if the object's author is pinned here and allowed this route. */
 static enum err unwrap(struct engine *engine, struct object_view *out, const char **why) {
-    struct item original, scratch;
+    struct item original;
     struct entry held;
     bool verified;
     enum err err = share_read(&out->facts, &original, out->item.text);
@@ -23,7 +24,7 @@ static enum err unwrap(struct engine *engine, struct object_view *out, const cha
     if (!author) return ERR_UNKNOWN_AUTHOR;
     struct share_way way = {out->head.agency_id, engine->agency_id, reshare_admitted(engine, out->head.agency_id, &original),
                             out->head.arrived_ms};
-    err = share_verify(&out->facts, &original, &scratch, out->item.text, author, &way, why);
+    err = share_verify_once(engine, &out->facts, &original, out->item.text, author, &way, why);
     if (err != OK) return err;
     /* The entry must also match the one stored at that number in the author's log. */
     buf_clear(&engine->scratch_entry);

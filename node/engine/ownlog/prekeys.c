@@ -5,6 +5,7 @@
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/ownlog/pairs.h"
 #include "node/engine/policy/sealing.h"
+#include "node/engine/runtime/records.h"
 #include "node/store/keys.h"
 
 #include <string.h>
@@ -76,6 +77,17 @@ static bool newest_note(struct engine *engine) {
     return true;
 }
 
+/* Records when prekeys were last deleted. An epoch from well before then can no longer be opened if it arrives now. */
+static void gone_note(struct engine *engine) {
+    struct prekeys *prekeys = prekeys_of(engine);
+    struct store_batch *batch = prekeys->over > prekeys->gone[0] ? store_batch_new(engine->store) : NULL;
+    if (!batch) return;
+    prekeys->gone[0] = prekeys->over;
+    prekeys->gone[1] = engine_wall_ms(engine);
+    meta_numbers_put(batch, META_PREKEY_GONE, prekeys->gone, 2);
+    store_commit(engine->store, batch, 0);
+}
+
 uint32_t prekeys_minute(struct engine *engine, uint64_t monotonic_ms, bool together) {
     struct prekeys *prekeys = prekeys_of(engine);
     uint64_t payloads;
@@ -91,6 +103,7 @@ uint32_t prekeys_minute(struct engine *engine, uint64_t monotonic_ms, bool toget
     for (size_t i = 0; i < prekeys->count; i++)
         if (prekeys->together_ms >= prekeys->noted[i].at_ms + WEEK_MS) prekeys->over = prekeys->noted[i].id;
     if (prekeys->over > 0 && prekeys_kept_for(engine)) prekeys->over = 0;
+    gone_note(engine);
     return prekeys->over;
 }
 
@@ -105,5 +118,6 @@ enum err prekeys_load(struct engine *engine) {
         prekeys->noted[prekeys->count++].at_ms = cursor_u64(&cursor);
     }
     buf_free(&value);
+    if (err == OK) err = meta_numbers(engine->store, META_PREKEY_GONE, prekeys->gone, 2);
     return err == ERR_NOT_FOUND ? OK : err;
 }

@@ -22,7 +22,8 @@ struct prekeys {
         uint64_t at_ms;     /* the value of together_ms when this key was published */
     } noted[PREKEYS_NOTED]; /* this node's short-lived encryption keys, the newest last */
     size_t count;
-    uint32_t over; /* keys with an id below this may be deleted; 0: none */
+    uint32_t over;    /* keys with an id below this may be deleted; 0: none */
+    uint64_t gone[2]; /* the highest `over` so far, and the wall time at which it was reached; stored */
 };
 MODULE_STATE(prekeys);
 
