@@ -37,7 +37,7 @@ struct extraction {
     struct lists *lists;
     struct buf texts, rows, out;
     uint64_t harmless, written;
-    uint64_t aside[EXTRACT_CODE + 1];
+    uint64_t aside[EXTRACT_ASIDE_COUNT];
 };
 
 /* --- reading --- */
@@ -166,10 +166,10 @@ static void rows_write(struct extraction *extraction) {
     const uint64_t *aside = extraction->aside;
     command_fail(invocation, OUTCOME_SUCCESS,
                  "%" PRIu64 " value%s; left out: %" PRIu64 " harmless, %" PRIu64 " not defanged although others are, %" PRIu64
-                 " references, %" PRIu64 " like file names or code%s",
+                 " references, %" PRIu64 " like file names or code, %" PRIu64 " certificate or other fingerprints%s",
                  extraction->written, extraction->written == 1 ? "" : "s", extraction->harmless, aside[EXTRACT_PLAIN],
-                 aside[EXTRACT_CITED], aside[EXTRACT_CODE],
-                 aside[EXTRACT_PLAIN] + aside[EXTRACT_CITED] + aside[EXTRACT_CODE] > 0 ? " (--all takes them too)" : "");
+                 aside[EXTRACT_CITED], aside[EXTRACT_CODE], aside[EXTRACT_FINGERPRINT],
+                 extraction->written < extraction->rows.size / sizeof(struct row) ? " (--all takes them too)" : "");
 }
 
 static void lists_load(struct extraction *extraction) {
@@ -206,7 +206,8 @@ static enum outcome run(const struct invocation *invocation) {
 }
 
 static const struct command_option options[] = {
-    {"all", NULL, "also list references, names that look like files or code, and plain values in a report that defangs others"},
+    {"all", NULL,
+     "also list references, fingerprints, what looks like files or code, and plain values in a report that defangs others"},
     {0},
 };
 
@@ -216,7 +217,8 @@ const struct command cmd_extract = {
     .summary = "list a report's indicators with their sentences, as a table to review and publish; exit 1 when there are none",
     .details =
         "FILE is text, HTML, PDF, .docx or .xlsx (read by the packages poppler-utils, docx2txt and xlsx2csv), and may be packed.\n"
-        "The table omits values on the never-block list, addresses of private networks, references and file names. If the report\n"
+        "The table omits values on the never-block list, addresses of private networks, references, links, file names, pieces of\n"
+        "code, and fingerprints that are not file hashes (certificates, JA3); the last line counts them. If the report\n"
         "defangs some addresses or names (evil[.]example), the table also omits the plain ones in its sentences, and plain URLs.\n"
         "Review the table, then publish it:\n"
         "comity extract report.pdf >findings.csv; comity publish findings.csv --tlp amber --to NAME",

@@ -240,8 +240,9 @@ static bool several_read(struct csvsource *reader, struct bytes cell, unsigned k
                           &ignored) != OK ||
             !(kinds_accepted(kinds) & KINDS_OF(reading->value.kind)))
             return false;
-        /* Values of mixed kinds, such as a hash and its file's name, are not a list of values. Only IPv4 and IPv6 may be mixed. */
-        if (reading->value.kind != out->list[out->count].value.kind && (kinds & KINDS_ADDRESS) != kinds) return false;
+        /* Values of mixed kinds, such as a hash and its file's name, are not a list. Only addresses or hashes may be mixed. */
+        const unsigned both = KINDS_OF(reading->value.kind) | KINDS_OF(out->list[out->count].value.kind);
+        if (single(both) == OBSERVABLE_TEXT && (both & ~KINDS_HASH) && (kinds & KINDS_ADDRESS) != kinds) return false;
     }
     if (count < out->count + 2) return false;
     out->count = count;

@@ -6,6 +6,7 @@
 #include "node/formats/markings/scheme.h"
 #include "node/formats/values/stixid.h"
 
+#include <ctype.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -40,17 +41,32 @@ void tablecells_free(struct tablecells *cells) {
     free(cells);
 }
 
+/* True if the text has the digits of at least one hash, and otherwise only separators. */
+static bool hashes_only(struct bytes text) {
+    size_t digits = 0;
+    for (size_t i = 0; i < text.size; i++) {
+        if (isxdigit(text.data[i]))
+            digits++;
+        else if (text.data[i] > ' ' && !strchr(",;|", text.data[i]))
+            return false;
+    }
+    return digits >= 32;
+}
+
 enum observable_kind tablecells_kind(struct tablecells *cells, struct bytes cell) {
     struct reading reading;
     const char *reason;
     arena_reset(&cells->arena);
     enum err err = reading_value(&reading, OBSERVABLE_TEXT, READING_PUBLISH, cell, &cells->arena, &reason);
     if (err == OK) return reading.value.kind;
-    /* A cell with several e-mail addresses has the kind of its first one. */
+    /* A cell with several e-mail addresses or hashes has the kind of its first one. */
     size_t size = 0;
     while (size < cell.size && !strchr(",; |", cell.data[size])) size++;
-    if (size == cell.size || !memchr(cell.data + size, '@', cell.size - size)) return OBSERVABLE_TEXT;
-    return tablecells_kind(cells, bytes_of(cell.data, size)) == OBSERVABLE_EMAIL ? OBSERVABLE_EMAIL : OBSERVABLE_TEXT;
+    if (size == cell.size) return OBSERVABLE_TEXT;
+    const struct bytes rest = bytes_of(cell.data + size, cell.size - size);
+    const enum observable_kind first = tablecells_kind(cells, bytes_of(cell.data, size));
+    if (first == OBSERVABLE_EMAIL && memchr(rest.data, '@', rest.size)) return first;
+    return (KINDS_OF(first) & KINDS_HASH) && hashes_only(rest) ? first : OBSERVABLE_TEXT;
 }
 
 bool tablecells_empty(struct bytes cell) {

@@ -1,6 +1,7 @@
 #define _GNU_SOURCE /* memmem, memrchr */
 #include "node/formats/values/extract.h"
 
+#include "node/formats/text/fold.h"
 #include "node/formats/text/unescape.h"
 #include "node/formats/values/address.h"
 #include "node/formats/values/prose.h"
@@ -14,6 +15,8 @@
 #include <strings.h>
 
 #define NEAR_BYTES (4 * ITEM_VALUE_BYTES_MAX) /* size limit of a word in which values are looked for, before refanging */
+#define CELL_BYTES 32                         /* size limit of a cell that names a kind of value */
+#define GAP_BYTES  8                          /* the most punctuation or blanks between a value and what qualifies it */
 
 static bool is_blank(uint8_t byte) { return byte <= ' '; }
 
@@ -63,9 +66,16 @@ static bool scheme_follows(struct bytes url, size_t at) {
     return memmem(url.data + at, url.size - at < 9 ? url.size - at : 9, "://", 3) != NULL;
 }
 
-/* Trims a URL found in prose or code. It ends at a bracket that it did not open, a footnote mark, the next URL, or text in a script
-   without spaces, and before a sentence's final punctuation. */
-static struct bytes url_cut(const struct valuescan_token *token, uint8_t before) {
+/* Is the comma or semicolon at `at` followed by a cell that names the URL's kind (",url,")? */
+static bool kind_follows(struct bytes url, size_t at) {
+    const size_t end = at + 4;
+    return end <= url.size && strncasecmp((const char *)url.data + at + 1, "url", 3) == 0 &&
+           (end == url.size || url.data[end] == url.data[at]);
+}
+
+/* Trims a URL found in prose or code. It ends at its row's `delimiter` (0: none), a bracket that it did not open, a footnote mark,
+   the next URL, or text in a script without spaces, and before a sentence's final punctuation. */
+static struct bytes url_cut(const struct valuescan_token *token, uint8_t delimiter) {
     struct bytes url = token->text;
     size_t open = 0, at = (size_t)(end_of(token->host) - url.data);
     bool path = false, native = false;
@@ -77,7 +87,7 @@ static struct bytes url_cut(const struct valuescan_token *token, uint8_t before)
             if (!native) break;
         }
         if (c == '|' || (among(c, ")]}") && open == 0) || (among(c, "([{") && !path)) break;
-        if (among(c, ",;") && (!path || c == before || scheme_follows(url, at))) break;
+        if (among(c, ",;") && (!path || c == delimiter || scheme_follows(url, at) || kind_follows(url, at))) break;
         if (c == '[' && at + 2 < url.size && isdigit(url.data[at + 1]) &&
             !memchr(url.data + at, '=', url.size - at < 8 ? url.size - at : 8))
             break;
@@ -100,7 +110,10 @@ struct first {
 };
 
 /* flags of a value; FIRM: it appears at least once outside references and code */
-enum mark { SEEN, DEFANGED, LISTED, FIRM, MARK_COUNT };
+enum mark { SEEN, DEFANGED, LISTED, FIRM, FINGERPRINT, MARK_COUNT };
+
+/* The position relative to a heading such as "JA3 fingerprints". */
+enum fingerprints { FINGERPRINTS_NONE, FINGERPRINTS_ANNOUNCED, FINGERPRINTS_LISTED };
 
 struct extracting {
     struct bytes text;
@@ -109,6 +122,12 @@ struct extracting {
     struct buf unescaped;
     const uint8_t *covered; /* end of the last value in `plain`; nothing inside that value is reported separately */
     bool alone;             /* the word is alone on its line, apart from a bullet */
+    bool leads;             /* the word is the first of its line, apart from a bullet */
+    bool hashed;            /* the line begins with a hash */
+    struct bytes line;
+    struct bytes path; /* in `plain`: the last path that began with a slash */
+    uint8_t delimiter; /* of the table that the line belongs to; 0: none */
+    enum fingerprints fingerprints;
     enum prose_heading section;
     struct valueset marks[MARK_COUNT];
     bool defangs[OBSERVABLE_KIND_COUNT]; /* for each kind_group: the text defangs some values of that kind */
@@ -146,6 +165,104 @@ static bool like_code(const struct extracting *extracting, struct bytes name) {
     return capital || path || before == '$' || among(behind, "(=") || prose_file_name(name) || extracting->section == PROSE_FILES;
 }
 
+/* The byte `offset` bytes from `at`, which is in the current word. Beyond the word, the line is read; beyond the line, it is 0. */
+static uint8_t byte_near(const struct extracting *extracting, const uint8_t *at, ptrdiff_t offset) {
+    const struct bytes plain = extracting->plain, word = extracting->word, line = extracting->line;
+    ptrdiff_t index = at - plain.data + offset;
+    if (index >= 0 && index < (ptrdiff_t)plain.size) return plain.data[index];
+    index += word.data - line.data + (index < 0 ? 0 : (ptrdiff_t)word.size - (ptrdiff_t)plain.size);
+    return index >= 0 && index < (ptrdiff_t)line.size ? line.data[index] : 0;
+}
+
+/* The first offset, from `offset` on in the direction `step`, whose byte is not one of `marks`. */
+static ptrdiff_t marks_skip(const struct extracting *extracting, const uint8_t *at, ptrdiff_t offset, int step, const char *marks) {
+    for (int i = 0; i < GAP_BYTES && among(byte_near(extracting, at, offset), marks); i++) offset += step;
+    return offset;
+}
+
+/* Does a string literal end next to `at`, in the direction `step`, and is it concatenated with another: "w.tr"&"av"? */
+static bool joint_beside(const struct extracting *extracting, const uint8_t *at, int step) {
+    ptrdiff_t offset = marks_skip(extracting, at, step, step, ".-_:?");
+    if (!among(byte_near(extracting, at, offset), "\"'")) return false;
+    offset = marks_skip(extracting, at, offset + step, step, " ()");
+    if (!among(byte_near(extracting, at, offset), "&+")) return false;
+    return among(byte_near(extracting, at, marks_skip(extracting, at, offset + step, step, " ()")), "\"'");
+}
+
+/* True if the text is only a piece of a longer string that code puts together. */
+static bool is_piece(const struct extracting *extracting, struct bytes text, bool scheme) {
+    const bool begins = scheme && strncasecmp((const char *)text.data, "http", 4) == 0;
+    return (!begins && joint_beside(extracting, text.data, -1)) || joint_beside(extracting, end_of(text) - 1, 1);
+}
+
+/* True if this address names a folder, as versions do: C:\app\1.0.0.0\x.exe, /opt/app/1.0.0.0/x. A server's name has more
+   backslashes before it than after it, or follows a prefix for network paths. */
+static bool is_folder(const struct extracting *extracting, struct bytes address) {
+    char key[VALUESCAN_KEY_BYTES];
+    const ptrdiff_t before = -1 - marks_skip(extracting, address.data, -1, -1, "\\"),
+                    behind = marks_skip(extracting, end_of(address), 0, 1, "\\");
+    const bool in_path = address.data > extracting->path.data && address.data < end_of(extracting->path) && address.data[-1] == '/';
+    const ptrdiff_t separator = in_path ? 1 : before;
+    if (separator == 0 || separator > (behind > 1 ? behind : 1) || address.data - extracting->plain.data <= separator) return false;
+    const uint8_t parent = address.data[-separator - 1];
+    if (!isalnum(parent) && !among(parent, separator == 1 ? ":%)}" : "%)}")) return false;
+    (void)valuescan_key(key, extracting->plain, address.data - separator);
+    return !key[0] || !fold_find("unc mup lanmanredirector webdavredirector tcp udp ip4", key);
+}
+
+/* True if the text is where a Markdown link leads: "[here](text)", "[1]: text". A link that shows its own target counts in a
+   sentence, but not at the start of a line, where an editor made it from an entry of a list. */
+static bool is_link(const struct extracting *extracting, struct bytes text) {
+    const size_t front = (size_t)(text.data - extracting->plain.data), back = (size_t)(end_of(extracting->plain) - end_of(text));
+    if (back > 2 && memcmp(end_of(text), "](", 2) == 0) {
+        const uint8_t *target = end_of(text) + 2;
+        const size_t reach = back - 2 < text.size + strlen("https://") ? back - 2 : text.size + strlen("https://");
+        return !extracting->leads && memmem(target, reach, text.data, text.size);
+    }
+    const ptrdiff_t opening = marks_skip(extracting, text.data, -1, -1, " <");
+    if (byte_near(extracting, text.data, opening - 1) != ']') return false;
+    if (byte_near(extracting, text.data, opening) == ':')
+        return extracting->line.data[0] == '[' && among(extracting->line.data[1], "^0123456789");
+    const bool shown = front >= text.size + 2 && memcmp(text.data - 2 - text.size, text.data, text.size) == 0;
+    return byte_near(extracting, text.data, opening) == '(' && !(shown && extracting->leads);
+}
+
+/* True if the label before this hash, the cell after it or the heading above it says that it is not a file's. */
+static bool is_fingerprint(const struct extracting *extracting, struct bytes hash) {
+    uint8_t label[2 * CELL_BYTES];
+    size_t size = 0;
+    while (size < sizeof label && byte_near(extracting, hash.data, -1 - (ptrdiff_t)size)) size++;
+    for (size_t i = 0; i < size; i++) label[i] = byte_near(extracting, hash.data, (ptrdiff_t)i - (ptrdiff_t)size);
+    if (prose_fingerprint(bytes_of(label, size)) || (extracting->leads && extracting->fingerprints != FINGERPRINTS_NONE))
+        return true;
+    ptrdiff_t at = marks_skip(extracting, end_of(hash), 0, 1, " \"`");
+    if (!among(byte_near(extracting, end_of(hash), at++), ",;|\t(")) return false;
+    for (size = 0; size < CELL_BYTES; size++) {
+        label[size] = byte_near(extracting, end_of(hash), at++);
+        if (label[size] == 0 || among(label[size], ",;|\t)")) break;
+    }
+    /* If digits follow that cell, it is their label. */
+    size_t digits = 0;
+    at = marks_skip(extracting, end_of(hash), at, 1, " \"`");
+    while (digits < GAP_BYTES && isxdigit(byte_near(extracting, end_of(hash), at++))) digits++;
+    return size < CELL_BYTES && digits < GAP_BYTES && prose_fingerprint(bytes_of(label, size));
+}
+
+/* The delimiter that ends a URL's cell: the one before it, that of its table, or a comma between a URL that begins the line and the
+   first word of a description. 0: there is none. */
+static uint8_t delimiter_of(const struct extracting *extracting, struct bytes url) {
+    const uint8_t before = byte_near(extracting, url.data, -1);
+    if (among(before, ",;")) return before;
+    if (among(before, "\"'")) return 0;
+    if (extracting->delimiter) return extracting->delimiter;
+    if (before != 0) return 0;
+    const uint8_t *word = end_of(url);
+    while (word > url.data && isalnum(word[-1])) word--;
+    const bool described = word < end_of(url) && isalpha(*word) && byte_near(extracting, end_of(url), 0) == ' ' &&
+                           isalnum(byte_near(extracting, end_of(url), 1));
+    return described && word > url.data && word[-1] == ',' ? ',' : 0;
+}
+
 static void mark(struct extracting *extracting, enum mark which, struct observable value) {
     extracting->failed |= !valueset_add(&extracting->marks[which], value);
 }
@@ -167,6 +284,7 @@ static void value_note(struct extracting *extracting, struct observable value, b
     extracting->defangs[kind_group(value.kind)] |= defanged;
     if (defanged) mark(extracting, DEFANGED, value);
     if (aside == EXTRACT_INDICATOR) mark(extracting, FIRM, value);
+    if (aside == EXTRACT_FINGERPRINT) mark(extracting, FINGERPRINT, value);
     if (aside == EXTRACT_INDICATOR && extracting->alone && value.kind != OBSERVABLE_URL) mark(extracting, LISTED, value);
 }
 
@@ -174,7 +292,7 @@ static void value_note(struct extracting *extracting, struct observable value, b
 static struct bytes token_text(const struct extracting *extracting, const struct valuescan_token *token) {
     struct bytes text = token->text;
     const uint8_t *end = end_of(text), *limit = end_of(extracting->plain);
-    if (token->kind == VALUESCAN_URL) return url_cut(token, text.data > extracting->plain.data ? text.data[-1] : 0);
+    if (token->kind == VALUESCAN_URL) return url_cut(token, delimiter_of(extracting, text));
     if (token->kind != VALUESCAN_ADDRESS || token->value.kind != OBSERVABLE_IPV6 || end == limit || *end != '/') return text;
     uint8_t network[ADDRESS_IPV6_BYTES];
     while (++end < limit && isdigit(*end)) continue;
@@ -197,6 +315,7 @@ static void token_take(void *context, const struct valuescan_token *token) {
     struct extracting *extracting = context;
     struct reading reading;
     const char *reason;
+    if (token->kind == VALUESCAN_PATH) extracting->path = token->text;
     if (token->kind == VALUESCAN_PATH || token->text.data < extracting->covered) return;
     const struct bytes text = token_text(extracting, token);
     const bool url = token->kind == VALUESCAN_URL, scheme = url && token->host.data != text.data;
@@ -218,8 +337,17 @@ static void token_take(void *context, const struct valuescan_token *token) {
     const bool name = kind == OBSERVABLE_DOMAIN || (kind == OBSERVABLE_URL && !scheme && !isdigit(host.data[host.size - 1]));
     enum extract_aside aside = EXTRACT_INDICATOR;
     if (!defanged && name && like_code(extracting, host)) aside = EXTRACT_CODE;
-    if (!defanged && kind_group(kind) == OBSERVABLE_DOMAIN && extracting->section == PROSE_REFERENCES) aside = EXTRACT_CITED;
+    if (!defanged && kind_group(kind) == OBSERVABLE_DOMAIN &&
+        (extracting->section == PROSE_REFERENCES || is_link(extracting, text)))
+        aside = EXTRACT_CITED;
     if (aside != EXTRACT_CODE) extracting->covered = end_of(text);
+    const bool numeric = kind == OBSERVABLE_IPV4 || (url && !scheme && !name);
+    if (!defanged && (is_piece(extracting, text, scheme) || (numeric && is_folder(extracting, host)))) {
+        aside = EXTRACT_CODE;
+        extracting->covered = end_of(text);
+    }
+    if (token->kind == VALUESCAN_HASH && is_fingerprint(extracting, text)) aside = EXTRACT_FINGERPRINT;
+    extracting->hashed |= token->kind == VALUESCAN_HASH && extracting->leads;
     value_note(extracting, reading.value, defanged, aside, text);
 }
 
@@ -236,7 +364,23 @@ static void word_look(struct extracting *extracting, struct bytes word) {
     extracting->word = word;
     extracting->plain = plain;
     extracting->covered = plain.data;
+    extracting->path = bytes_of(plain.data, 0);
     if (!extracting->failed) valuescan_text(plain, token_take, extracting);
+}
+
+/* Notes what the line just read says about the next ones. A table ends at an empty line, and a list of fingerprints at the first
+   line that is not one. */
+static void line_remember(struct extracting *extracting) {
+    const struct bytes line = extracting->line;
+    bool worded = false;
+    for (size_t i = 0; i < line.size && !worded; i++) worded = isalnum(line.data[i]);
+    if (line.size == 0 || !extracting->delimiter) extracting->delimiter = prose_table_header(line);
+    if (extracting->hashed) {
+        if (extracting->fingerprints == FINGERPRINTS_ANNOUNCED) extracting->fingerprints = FINGERPRINTS_LISTED;
+    } else if (worded || extracting->fingerprints == FINGERPRINTS_LISTED) {
+        const bool heading = worded && (line.size <= CELL_BYTES || line.data[line.size - 1] == ':') && !extracting->delimiter;
+        extracting->fingerprints = heading && prose_fingerprint(line) ? FINGERPRINTS_ANNOUNCED : FINGERPRINTS_NONE;
+    }
 }
 
 static void line_look(struct extracting *extracting, struct bytes line) {
@@ -244,6 +388,8 @@ static void line_look(struct extracting *extracting, struct bytes line) {
     bool first = true;
     if (heading != PROSE_NO_HEADING) extracting->section = heading;
     while (line.size > 0 && is_blank(line.data[line.size - 1])) line.size--;
+    extracting->line = line;
+    extracting->hashed = false;
     for (size_t at = 0; at < line.size;) {
         while (is_blank(line.data[at])) at++;
         const size_t start = at;
@@ -251,9 +397,11 @@ static void line_look(struct extracting *extracting, struct bytes line) {
             size = is_blank(line.data[at]) ? observable_spaced_fang_size(bytes_of(line.data + at, line.size - at)) : 1;
         const struct bytes word = bytes_of(line.data + start, at - start);
         extracting->alone = first && at == line.size && isalnum(word.data[0]) && isalnum(line.data[at - 1]);
+        extracting->leads = first;
         first = first && word.size < 4 && !isalpha(word.data[0]);
         word_look(extracting, word);
     }
+    line_remember(extracting);
 }
 
 static void values_tell(const struct extracting *extracting, extract_found *found, void *context) {
@@ -263,7 +411,9 @@ static void values_tell(const struct extracting *extracting, extract_found *foun
         memcpy(&first, extracting->firsts.data + at, sizeof first);
         struct extract_value told = {.value = {first.kind, bytes_of(extracting->values.data + first.value_at, first.value_size)}};
         told.defanged = marked(extracting, DEFANGED, told.value);
-        if (!marked(extracting, FIRM, told.value))
+        if (marked(extracting, FINGERPRINT, told.value))
+            told.aside = EXTRACT_FINGERPRINT;
+        else if (!marked(extracting, FIRM, told.value))
             told.aside = first.aside;
         else if (!told.defanged && extracting->defangs[kind_group(first.kind)] && !marked(extracting, LISTED, told.value))
             told.aside = EXTRACT_PLAIN;

@@ -9,9 +9,11 @@
 /* Reasons why a value may not be an indicator. */
 enum extract_aside {
     EXTRACT_INDICATOR,
-    EXTRACT_PLAIN, /* not defanged, unlike others of its kind: probably a source, victim or vendor */
-    EXTRACT_CITED, /* it appears only in the references section */
-    EXTRACT_CODE   /* a valid domain that appears only where a file name or an identifier would */
+    EXTRACT_PLAIN,       /* not defanged, unlike others of its kind: probably a source, victim or vendor */
+    EXTRACT_CITED,       /* it appears only in the references section, or as a Markdown link */
+    EXTRACT_CODE,        /* it appears only as a file name, a folder, an identifier or a piece of a concatenated string */
+    EXTRACT_FINGERPRINT, /* labelled as a certificate's thumbprint or serial number, a JA3 or the like: not a file hash */
+    EXTRACT_ASIDE_COUNT
 };
 
 struct extract_value {

@@ -1,4 +1,4 @@
-#define _GNU_SOURCE /* memrchr */
+#define _GNU_SOURCE /* memmem, memrchr */
 #include "node/formats/values/logscan.h"
 
 #include "node/formats/text/unescape.h"
@@ -99,11 +99,19 @@ static void name_look(struct logline *line, const struct valuescan_token *token)
 
 /* --- all kinds --- */
 
+/* An address at the start of a decoded parameter has its label in the text around it: "Chrome/128.0.0.0%20Safari". */
+static bool is_version(const struct logline *line, const struct valuescan_token *token) {
+    if (token->text.data != line->text.data || line->outer.size == 0) return valuescan_version(line->text, token);
+    struct valuescan_token written = *token;
+    written.text.data = memmem(line->outer.data, line->outer.size - 1, token->text.data, token->text.size);
+    return written.text.data && written.text.data[token->text.size] == '%' && valuescan_version(line->outer, &written);
+}
+
 static void address_look(struct logline *line, const struct valuescan_token *token) {
     /* the address already matched in its first interpretation */
     if (token->unsure && line->address_held && token->value.kind == OBSERVABLE_IPV6) return;
     line->address_held = valueset_has_address(line->scan->set, token->value);
-    if ((line->address_held || line->scan->met) && valuescan_version(line->text, token)) return;
+    if ((line->address_held || line->scan->met) && is_version(line, token)) return;
     if (!token->unsure) meet(line, token->value);
     if (line->address_held) logline_tell(line, token->value, token->unsure ? LOGSCAN_AMBIGUOUS : LOGSCAN_SURE);
     logurl_host(line, token->text);
@@ -134,13 +142,15 @@ static void token_look(void *context, const struct valuescan_token *token) {
 
 static void layer_look(struct logline line, size_t depth);
 
-static void inner_look(struct logline line, size_t depth, bool guessed) {
+static void inner_look(struct logline line, size_t depth, bool guessed, struct bytes outer) {
     const struct buf *inner = &line.scan->layers[depth];
     line.scan->failed |= inner->failed;
-    layer_look(
-        (struct logline){
-            .scan = line.scan, .written = line.written, .text = bytes_of_buf(inner), .guessed = line.guessed || guessed},
-        depth + 1);
+    layer_look((struct logline){.scan = line.scan,
+                                .written = line.written,
+                                .text = bytes_of_buf(inner),
+                                .outer = outer,
+                                .guessed = line.guessed || guessed},
+               depth + 1);
 }
 
 /* Scans one layer of a line. Escapes that are certain are undone before anything is looked for. A URL's own escapes are part of it,
@@ -149,14 +159,15 @@ static void layer_look(struct logline line, size_t depth) {
     struct buf *inner = depth < LOGSCAN_LAYERS ? &line.scan->layers[depth] : NULL;
     const enum unescape_backslashes backslashes = unescape_backslashes(line.text, depth > 0);
     if (inner && unescape_line(inner, line.text, backslashes == UNESCAPE_SURE)) {
-        inner_look(line, depth, false);
+        inner_look(line, depth, false, line.outer);
         return;
     }
     valuescan_text(line.text, token_look, &line);
     logurl_parts(&line);
-    for (struct bytes rest = line.text; inner && unescape_parameter(inner, &rest);) inner_look(line, depth, false);
+    for (struct bytes rest = line.text, from = rest; inner && unescape_parameter(inner, &rest); from = rest)
+        inner_look(line, depth, false, bytes_of(from.data, from.size - rest.size));
     if (inner && backslashes == UNESCAPE_GUESS && !line.guessed && unescape_line(inner, line.text, true))
-        inner_look(line, depth, true);
+        inner_look(line, depth, true, line.outer);
 }
 
 void logscan_lines(struct logscan *scan, struct bytes lines) {

@@ -11,6 +11,7 @@ struct logline {
     struct logscan *scan;
     struct bytes written; /* the line as it is in the log */
     struct bytes text;    /* the text to scan: the line with its escapes undone, or a part of it */
+    struct bytes outer;   /* if `text` is a decoded parameter: the text that ends with its encoded form */
     bool guessed;         /* `text` was made by undoing escapes that may not have been escapes */
     bool url_host, path;  /* `text` contains the host of a URL in the set; `text` contains a path without a host */
     bool address_held;    /* the last IP address that was scanned is in the set */

@@ -10,6 +10,8 @@
 #define REPORT_WORDS_MIN   40 /* the fewest words of prose that make a text a report; a list may have a few lines of introduction */
 #define WORD_BYTES_MAX     24 /* limit on a line's average word length; above it, the line is encoded data, not prose */
 #define HEADING_BYTES_MAX  100
+#define LABEL_BYTES_MAX    64
+#define HEADER_BYTES_MAX   400
 
 struct line {
     struct bytes text;
@@ -95,6 +97,45 @@ enum prose_heading prose_heading(struct bytes line) {
     if (has_word(folded, references) || strcmp(folded, "sources") == 0) return PROSE_REFERENCES;
     if (has_word(folded, files)) return PROSE_FILES;
     return marked ? PROSE_OTHER : PROSE_NO_HEADING;
+}
+
+bool prose_fingerprint(struct bytes label) {
+    static const char fillers[] = "md5 sha sha1 sha256 sha512 1 256 512 hash hashes digest value number numbers no is was";
+    static const char names[] =
+        "thumbprint thumbprints fingerprint fingerprints serial serials serialnumber certificate certificates "
+        "cert x509 ja3 ja3s ja3hash hassh hasshserver imphash imphashes authentihash";
+    char folded[2 * LABEL_BYTES_MAX];
+    size_t start = label.size;
+    while (start > 0 && label.size - start < LABEL_BYTES_MAX && label.data[start - 1] != '\n' &&
+           !(start < label.size && label.data[start - 1] == '.' && label.data[start] == ' '))
+        start--;
+    if (start == label.size || !fold(folded, sizeof folded, bytes_of(label.data + start, label.size - start), false)) return false;
+    /* "Samples signed with this certificate:" announces files. */
+    if (fold_find(folded, "file fingerprint") ||
+        (fold_find(folded, "signed") && !fold_find(folded, "thumbprint") && !fold_find(folded, "serial")))
+        return false;
+    for (bool filled = false; folded[0]; filled = true) {
+        char *blank = strrchr(folded, ' ');
+        const char *word = blank ? blank + 1 : folded;
+        if (!fold_find(fillers, word)) return fold_find(names, word) || (filled && fold_find("ssl tls", word));
+        *(blank ? blank : folded) = 0;
+    }
+    return false;
+}
+
+uint8_t prose_table_header(struct bytes line) {
+    static const char *const names[] = {"value", "indicator", "indicators", "ioc",         "iocs",
+                                        "url",   "urls",      "type",       "description", NULL};
+    char folded[2 * HEADER_BYTES_MAX];
+    uint8_t delimiter = 0;
+    if (line.size > HEADER_BYTES_MAX) return 0;
+    for (size_t i = 0; i + 1 < line.size; i++) {
+        const uint8_t c = line.data[i];
+        if (c == ':' || c == '=' || ((c == ',' || c == ';') && line.data[i + 1] == ' ')) return 0;
+        if (!delimiter && (c == ',' || c == ';')) delimiter = c;
+    }
+    if (!delimiter || line_of(line).valued || !fold(folded, sizeof folded, line, true)) return 0;
+    return has_word(folded, names) ? delimiter : 0;
 }
 
 bool prose_file_name(struct bytes name) {

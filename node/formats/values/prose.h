@@ -13,6 +13,12 @@ enum prose_heading { PROSE_NO_HEADING, PROSE_REFERENCES, PROSE_FILES, PROSE_OTHE
 /* If this line is a heading, returns the kind of section that it begins. */
 enum prose_heading prose_heading(struct bytes line);
 
+/* Does this text end in a label for digits that only look like a file hash ("Thumbprint:", "JA3 hash", "serial number")? */
+bool prose_fingerprint(struct bytes label);
+
+/* If this line is the header row of a table of values, returns its delimiter, a comma or a semicolon; else 0. */
+uint8_t prose_table_header(struct bytes line);
+
 /* Is this valid domain as likely a file's name ("invoice.zip", "setup.py")? */
 bool prose_file_name(struct bytes name);
 

@@ -9,6 +9,7 @@
 #include <unistr.h>
 
 #define AUTHORITY_BYTES_MAX 512
+#define FRONT_BYTES         64 /* how far before an address a version's label is looked for */
 
 /* Byte classes. A word is a run of bytes of any of these classes; all other bytes separate values. */
 enum class {
@@ -391,14 +392,29 @@ static bool product_before(struct bytes text, const uint8_t *slash) {
     return (small && *start < 'a') || fold_find(lower_case, name);
 }
 
+/* Copies the text before `at` with its percent escapes undone, also nested ones ("%2520"). */
+static struct bytes front_decoded(uint8_t out[static FRONT_BYTES], struct bytes text, const uint8_t *at) {
+    size_t size = 0;
+    for (const uint8_t *next = at - text.data > FRONT_BYTES ? at - FRONT_BYTES : text.data; next < at; next++) {
+        uint8_t byte;
+        out[size++] = *next;
+        if (size < 3 || out[size - 3] != '%' || !hex_decode(&byte, 1, bytes_of(out + size - 2, 2))) continue;
+        size -= 2;
+        out[size - 1] = byte;
+    }
+    return bytes_of(out, size);
+}
+
 bool valuescan_version(struct bytes text, const struct valuescan_token *address) {
     char key[VALUESCAN_KEY_BYTES];
+    uint8_t room[FRONT_BYTES];
     const uint8_t *start = address->text.data, *end = end_of(address->text);
     if (address->value.kind != OBSERVABLE_IPV4 || start == text.data) return false;
     /* an address with a port is not a version number */
     if (end + 1 < end_of(text) && *end == ':' && classes[end[1]] == DIGIT) return false;
-    if (start[-1] == '/') return product_before(text, start - 1);
-    (void)valuescan_key(key, text, start);
+    const struct bytes front = front_decoded(room, text, start);
+    if (front.data[front.size - 1] == '/') return product_before(front, end_of(front) - 1);
+    (void)valuescan_key(key, front, end_of(front));
     return word_ends(key, "version") || word_ends(key, "_ver") ||
            (key[0] && fold_find("v v. ver ver. rv build firmware versions", key));
 }

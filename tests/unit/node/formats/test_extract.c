@@ -79,7 +79,7 @@ static void test_html(void **state) {
 }
 
 static void on_indicator(void *context, const struct extract_value *found) {
-    static const char *const asides[] = {"", "plain:", "cited:", "code:"};
+    static const char *const asides[] = {"", "plain:", "cited:", "code:", "print:"};
     buf_put_text(context, asides[found->aside]);
     observable_text(context, found->value);
     buf_put_u8(context, ' ');
@@ -100,8 +100,30 @@ static void test_reports(void **state) {
          "http://a.example/p/ code:c.example d.example "},
         {"get(hxxp://a[.]example/x(1).bin);run() src=hxxps://b[.]example/y,hxxp://c[.]example/z",
          "http://a.example/x(1).bin https://b.example/y http://c.example/z "},
-        {"[a page](https://a.example/p). {\"u\":\"http:\\/\\/b.example\\/q\"}", "https://a.example/p http://b.example/q "},
+        {"[a page](https://a.example/p). {\"u\":\"http:\\/\\/b.example\\/q\"}", "cited:https://a.example/p http://b.example/q "},
         {"WScript.Shell runs setup.py and C:\\t\\a.top, std::add", "code:wscript.shell code:setup.py code:a.top "},
+        /* Markdown links. */
+        {"It is [here](https://v.example/r), at [https://v.example/s](https://v.example/s).\n[1]: https://v.example/t",
+         "cited:https://v.example/r cited:https://v.example/s cited:https://v.example/t "},
+        {"- [http://a.example/x](http://a.example/x)\nIt calls [b.example](https://v.example/b) (http://c.example/)",
+         "http://a.example/x b.example cited:https://v.example/b http://c.example/ "},
+        /* Pieces of strings, and folders. */
+        {"\"/ww\"&\"w.tr\"&\"av\" 'http://a.co' + 'm/x' \"h\"&\"b.co/x\"", "code:w.tr code:http://a.co/ code:http://b.co/x "},
+        {"\"get \"&\"http://a.example/x\",\"b.example\",\"c.example\"+path", "http://a.example/x b.example c.example "},
+        {"C:\\app\\1.0.0.0\\x.exe bin\\\\2.0.0.0\\\\x.exe /opt/app/3.0.0.0/x", "code:1.0.0.0 code:2.0.0.0 code:http://3.0.0.0/x "},
+        {"\\\\203.0.113.1\\s \\\\?\\UNC\\203.0.113.2\\s >/dev/tcp/203.0.113.3", "203.0.113.1 203.0.113.2 203.0.113.3 "},
+        /* Fingerprints. */
+        {"Serial number:\t " HALF "\nThumbprint: " HALF OTHER "\nMD5: " OTHER "\nAgain " HALF,
+         "print:" HALF " print:" HALF OTHER " " OTHER " "},
+        {"JA3 HASHES\n\n- " HALF "\n\n" FORTY "\n" OTHER ",ja3,x", "print:" HALF " " FORTY " print:" OTHER " "},
+        {"It has a certificate. MD5: " HALF " | imphash | " OTHER "\nThe TLS backdoor " FORTY, HALF " print:" OTHER " " FORTY " "},
+        {"Samples signed with this certificate:\n" FORTY, FORTY " "},
+        /* Cells after a URL, and commas inside one. */
+        {"http://a.example/x.rss,url,C2 server\nhttp://b.example/y,Chat "
+         "group\nhttp://c.example/7,1,Title.html\nhttp://d.example/4,6.dat too",
+         "http://a.example/x.rss http://b.example/y http://c.example/7,1,Title.html http://d.example/4,6.dat "},
+        {"value,seen\nhttp://a.example/x,2030-01-02\n\"http://b.example/1,2\",2030\n\nhttp://c.example/3,4",
+         "http://a.example/x http://b.example/1,2 http://c.example/3,4 "},
         /* An apostrophe inside a URL's path, around a URL, and after one. */
         {"hxxp://a[.]example/l'avis-d'hier.html hxxp://b[.]example/it's-late",
          "http://a.example/l'avis-d'hier.html http://b.example/it's-late "},

@@ -215,6 +215,9 @@ static void test_as_programs_write(void **state) {
         {"peer 2001:db8:5::9:443 [2001:db8:5::9:443]:80 2001:db8:5::9a", "2001:db8:5::9(ambiguous) "},
         {"10.0.0.1-203.0.113.9 src_203.0.113.9 tool-203.0.113.9", "203.0.113.9 203.0.113.9 "},
         {"\"Mozilla/5.0 Chrome/120.0.0.0 OPR/120.0.0.1\" (X11)+Edg/120.0.0.2 Version=120.0.0.3 \"FileVersion\":\"120.0.0.4\"", ""},
+        {"Gecko)%20Chrome/120.0.0.0%20Safari x%3BEdg%2F120.0.0.1 x%2520OPR/120.0.0.2 ?q=version%3D120.0.0.3", ""},
+        {"ua=Chrome/120.0.0.0%20Safari version=120.0.0.1%20beta", ""},
+        {"Chrome/120.0.0.0 ?to=120%2E0%2E0%2E0 ?q=from%20120%2E0%2E0%2E1", "120.0.0.0 120.0.0.1 "},
         {"DIRECT/120.0.0.1 /find/120.0.0.2 Db/120.0.0.3:80 server 120.0.0.4", "120.0.0.1 120.0.0.2 120.0.0.3 120.0.0.4 "},
         /* URLs as different logs write them. */
         {"url=gate.example/in/a.php act=x", GATE " "},

@@ -324,6 +324,9 @@ static void test_whole_rows(void **state) {
          "2 refused; 3 domain:two.example; 4 refused; "},
         {"sender,subject\n\"a@one.example,b@one.example; c@two.example\",x\n",
          "2 email:a@one.example; 2 email:b@one.example; 2 email:c@two.example; "},
+        {"value,entity_type\n\"" MD5 "," SHA1 "\",file\n", "2 md5:" MD5 "; 2 sha1:" SHA1 "; "},
+        {"File hashes,note\n" SHA256 " | " MD5 ",x\n", "2 sha256:" SHA256 "; 2 md5:" MD5 "; "},
+        {"md5,note\n" MD5 " " SHA1 ",x\n" MD5 ",x\n", "2 refused; 3 md5:" MD5 "; "},
         {"ioc,note\nsha256:" SHA256 ",x\n" MD5 " a.zip,x\n", "2 sha256:" SHA256 "; 3 refused; "},
     };
     layouts_check(layouts, sizeof layouts / sizeof *layouts);
