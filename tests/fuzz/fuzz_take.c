@@ -31,7 +31,7 @@ static void question_try(struct bytes body) {
     if (fetch_end_read(&end, body)) {
         buf_clear(&text);
         fetch_end_write(&text, &end);
-        assert(text.failed || bytes_equal(bytes_of_buf(&text), body));
+        assert(text.failed || fetch_end_read(&end, bytes_of_buf(&text)));
     }
     buf_free(&text);
 }

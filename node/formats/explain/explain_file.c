@@ -90,9 +90,9 @@ static bool chain(struct explain *explain, struct bytes text) {
     const struct bytes whole = text;
     char name[32];
     for (unsigned i = 0; text.size > 0; i++) {
-        size_t size = text.size < 2 ? SIZE_MAX : get_be16(text.data);
+        size_t size = text.size < 2 ? 0 : get_be16(text.data);
         snprintf(name, sizeof name, "record[%u]", i);
-        if (size > text.size - 2) return explain_wrong(explain, text.data, name, "its length goes beyond the end");
+        if (size + 2 > text.size) return explain_wrong(explain, text.data, name, "its length goes beyond the end");
         if (!record(explain, name, bytes_of(text.data + 2, size), true)) return false;
         text = bytes_of(text.data + 2 + size, text.size - 2 - size);
     }

@@ -165,6 +165,7 @@ static bool epoch(struct bytes text, uint64_t *out_ms) {
     for (size_t i = size; i < text.size; i++)
         if (text.data[i] != (i == size ? '.' : '0')) return false;
     *out_ms = size == 10 ? value * 1000 : value;
+    if (*out_ms == 0) *out_ms = 1; /* 0 would mean "no time" to the caller */
     return size == 10 || size == 13;
 }
 

@@ -133,6 +133,7 @@ static struct escape escape_at(struct bytes line, size_t at, bool backslashes) {
 
 enum unescape_backslashes unescape_backslashes(struct bytes line, bool inner) {
     bool any = false, path = false, typical = false;
+    if (line.size == 0) line = bytes_of_text(""); /* its data may be null */
     for (const uint8_t *at, *next = line.data, *end = next + line.size;
          next < end && (at = memchr(next, '\\', (size_t)(end - next)));) {
         const struct escape escape = backslash(bytes_of(at, (size_t)(end - at)));
