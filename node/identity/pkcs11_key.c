@@ -39,9 +39,8 @@ static CK_ULONG wanted_write(const struct pkcs11_token *token, CK_ATTRIBUTE out[
     return count;
 }
 
-/* An attribute's value, or an empty one if the object has none that fits into `room`. */
-static CK_ATTRIBUTE attribute_read(const struct pkcs11_token *token, CK_OBJECT_HANDLE object, CK_ATTRIBUTE_TYPE type,
-                                   uint8_t room[static NAME_BYTES_MAX]) {
+/* An attribute's value, or an empty one if the object has none that fits into the NAME_BYTES_MAX bytes of `room`. */
+static CK_ATTRIBUTE attribute_read(const struct pkcs11_token *token, CK_OBJECT_HANDLE object, CK_ATTRIBUTE_TYPE type, void *room) {
     CK_ATTRIBUTE read = {type, room, NAME_BYTES_MAX};
     if (token->module->C_GetAttributeValue(token->session, object, &read, 1) != CKR_OK || read.ulValueLen > NAME_BYTES_MAX)
         read.ulValueLen = 0;

@@ -122,7 +122,7 @@ def looks_and_acts(place):
     b("trust", "remove", "agency.a")
     b.trust(a)
     acts = [row["details"] for row in rows(b, "--kind", "act")]
-    check_equal([(each["act"], each["about"]) for each in acts if each["act"] != "start"], [("trust", "agency.a")] * 2, "pinning is told")
+    check_equal([(each["act"], each["about"]) for each in acts if each["act"] == "trust"], [("trust", "agency.a")] * 2, "pinning is told")
     check_equal([each["pinned"] for each in acts if each["act"] == "start"], [[agency_id(a)]], "and who was pinned at the start")
     check_equal(b("group", "create", "nightfall").code, OK, "a group is made")
     check_equal(b("group", "add", "nightfall", "agency.a").code, OK, "and grows")

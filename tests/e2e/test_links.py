@@ -171,7 +171,7 @@ def the_web_certificate(place):
     configure(a, "web.certificate", given.certificate)
     configure(a, "web.key", given.key)
     a.start()
-    check("the web certificate expires in" in a("status").text, "status warns before the end of an operator's certificate",
+    check("the web certificate ends in" in a("status").text, "status warns before the end of an operator's certificate",
           a("status").text)
     check("ends on" in a("check-config", "--json").value["web_certificate_problem"], "and so does check-config")
     a.stop()

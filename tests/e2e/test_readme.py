@@ -59,7 +59,7 @@ def settings_first(place):
     """Configuration management writes comity.yaml before the node exists."""
     folder = place.path("volume")
     os.mkdir(folder, 0o700)
-    settings = "agency: first.example\nlog.level: warn\n"
+    settings = "agency: first.example\nlog_level: warn\n"
     path = place.path("volume/comity.yaml", settings)
     check_equal(comity("run", "--dir", folder).code, REFUSED, "there is no node yet")
     check_equal(comity("init", "--dir", folder, "--agency", "other.example", "--no-passphrase").code, REFUSED, "another name")

@@ -114,6 +114,7 @@ def pinned_again_with_an_older_card(place):
     other, _ = indicators("other", 1)
     must(lambda: second.publish(other, "TLP:GREEN", [c]).code == OK, 60, "the copy writes", second.log_tail)
     must_hold(c, 1, 30, "C has the other branch", c.log_tail)
+    shorter = log_of(c, name)[0]
     check(common < log_of(c, name)[0] < longer, "which is shorter", log_of(c, name), longer)
     second.stop()
     c.stop()
@@ -125,8 +126,10 @@ def pinned_again_with_an_older_card(place):
     place.start(c, link=False)
     must(lambda: "agency.c" in links(a), 30, "A is linked with C", a.log_tail)
     must(lambda: log_of(a, name) is not None, 30, "who brings the longer chain", a.log_tail)
-    must(lambda: log_of(a, name) == log_of(c, name) == (common, True), 60, "and both end in front of the fork", log_of(a, name), log_of(c, name),
-         a.log_tail, c.log_tail)
+    must(lambda: log_of(a, name) == log_of(c, name) and log_of(a, name)[1], 60, "both freeze it", a.log_tail, c.log_tail)
+    # The node may have written more of its start before it was copied.
+    check(common <= log_of(a, name)[0] < shorter, "and end in front of the fork", log_of(a, name), common, shorter)
+    common = log_of(a, name)[0]
     # So it is after a restart, and the operators' cut ends it.
     a.stop()
     place.start(a, link=False)

@@ -21,13 +21,14 @@ static void test_reaches_its_recipients(void **state) {
     world_close(world);
 }
 
-/* Only the last --to counts, as in earlier versions; a user who gave two gets a note. */
+/* A second --to is refused, and nothing is published. */
 static void test_to_twice(void **state) {
     struct world *world = *state = world_open(3, 63);
-    world_must(world, A, "publish %s --format list --tlp green --to b --to c", world_file(world, "value.txt", "evil.example\n"));
+    const char *path = world_file(world, "value.txt", "evil.example\n");
+    assert_int_equal(world_ask(world, A, "publish %s --format list --tlp green --to b --to c", path), 2);
     assert_non_null(strstr(world_blamed(world), "--to b,c"));
     world_run(world, MINUTE);
-    assert_true(world_finds(world, C, "evil.example"));
+    assert_false(world_finds(world, C, "evil.example"));
     assert_false(world_finds(world, B, "evil.example"));
     world_must(world, A, "publish %s --format list --tlp green --to b,c", world_file(world, "value.txt", "more.example\n"));
     assert_null(strstr(world_blamed(world), "--to"));

@@ -88,6 +88,13 @@ static void label_back(struct policy_label *now, const struct policy_label *befo
     BACK(requirement, ml_kem);
 }
 
+static bool same_authority(const struct policy_authority *one, const struct policy_authority *other) {
+    bool same = one->level_count == other->level_count && one->caveats.count == other->caveats.count;
+    for (size_t i = 0; same && i < one->level_count; i++) same = strcmp(one->levels[i], other->levels[i]) == 0;
+    for (size_t i = 0; same && i < one->caveats.count; i++) same = strcmp(one->caveats.names[i], other->caveats.names[i]) == 0;
+    return same;
+}
+
 static const char *level_of(const struct policy_agency *agency, const char *authority) {
     for (size_t i = 0; i < agency->accreditation_count; i++)
         if (strcmp(agency->accreditations[i].authority, authority) == 0) return agency->accreditations[i].level;
@@ -192,7 +199,7 @@ static void authorities_back(struct policy_settings *now, const struct policy_se
             if (strcmp(before->authorities[k].name, stays->name) == 0) earlier = &before->authorities[k];
         for (size_t k = 0; k < after->authority_count; k++)
             if (strcmp(after->authorities[k].name, stays->name) == 0)
-                changed = !earlier || memcmp(earlier, &after->authorities[k], sizeof *earlier) != 0;
+                changed = !earlier || !same_authority(earlier, &after->authorities[k]);
         if (changed) stays = earlier;
         if (stays) memmove(&now->authorities[kept++], stays, sizeof *stays);
     }

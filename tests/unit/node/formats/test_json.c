@@ -99,11 +99,11 @@ static void test_cuts(void **state) {
         {"{\"objects\":[{}", "s {\"objects\":[]}\nv 1 {}\nr 14 the input ends inside an array\n", ERR_TRUNCATED},
         {"{\"objects\":[{}]", "s {\"objects\":[]}\nv 1 {}\nr 15 the input ends inside the obje\n", ERR_TRUNCATED},
         {"[{},", "v 1 {}\nr 4 the input ends inside an array\n", ERR_TRUNCATED},
-        {"[{} {}]", "v 1 {}\nr 4 malformed JSON: '{' stands whe\n", ERR_SYNTAX},
-        {"[{},]", "v 1 {}\nr 4 malformed JSON: ']' stands whe\n", ERR_SYNTAX},
-        {"[,{}]", "r 1 malformed JSON: ',' stands whe\n", ERR_SYNTAX},
-        {"{}]", "v 1 {}\nr 2 malformed JSON: ']' stands whe\n", ERR_SYNTAX},
-        {"{\"a\":[1}}", "r 7 malformed JSON: '}' stands whe\n", ERR_SYNTAX},
+        {"[{} {}]", "v 1 {}\nr 4 malformed JSON: found '{' wher\n", ERR_SYNTAX},
+        {"[{},]", "v 1 {}\nr 4 malformed JSON: found ']' wher\n", ERR_SYNTAX},
+        {"[,{}]", "r 1 malformed JSON: found ',' wher\n", ERR_SYNTAX},
+        {"{}]", "v 1 {}\nr 2 malformed JSON: found ']' wher\n", ERR_SYNTAX},
+        {"{\"a\":[1}}", "r 7 malformed JSON: found '}' wher\n", ERR_SYNTAX},
         {"{\"objects\":[{}],\"objects\":[{}]}", "s {\"objects\":[]}\nv 1 {}\nr 0 the bundle has two properties \n", ERR_SYNTAX},
     };
     struct cuts cuts = {0};
