@@ -1,7 +1,8 @@
 /* prekeys: decides when this node makes a new prekey (a short-lived key that others encrypt to), and which old ones it may delete.
    Anyone who steals the node's keys can open everything sealed to the prekeys that still exist. So the node makes a new prekey
    every day, and deletes a prekey once a newer one has been published for seven days. Only time in which the node was linked
-   counts, because objects sealed to its last prekey wait for it while it is offline. Time in which it was behind counts half, unless only an allowance held the data back. PROTOCOL.md 4.2 */
+   counts, because objects sealed to its last prekey wait for it while it is offline. Time in which it was behind counts half,
+   unless only an allowance held the data back. PROTOCOL.md 4.2 */
 #ifndef NODE_PREKEYS_H
 #define NODE_PREKEYS_H
 

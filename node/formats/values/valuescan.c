@@ -413,7 +413,7 @@ bool valuescan_version(struct bytes text, const struct valuescan_token *address)
     /* an address with a port is not a version number */
     if (end + 1 < end_of(text) && *end == ':' && classes[end[1]] == DIGIT) return false;
     const struct bytes front = front_decoded(room, text, start);
-    if (front.data[front.size - 1] == '/') return product_before(front, end_of(front) - 1);
+    if (front.size > 0 && front.data[front.size - 1] == '/') return product_before(front, end_of(front) - 1);
     (void)valuescan_key(key, front, end_of(front));
     return word_ends(key, "version") || word_ends(key, "_ver") ||
            (key[0] && fold_find("v v. ver ver. rv build firmware versions", key));
