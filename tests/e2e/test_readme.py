@@ -66,7 +66,7 @@ def settings_first(place):
     check_equal(comity("init", "--dir", folder, "--no-passphrase", "--json").value["agency"], "first.example", "the file names it")
     with open(path, encoding="utf-8") as file:
         check_equal(file.read(), settings, "and stays as it was")
-    check_equal(comity("init", "--dir", folder, "--no-passphrase").code, REFUSED, "now it is a node")
+    check_equal(comity("init", "--dir", folder, "--agency", "first.example", "--no-passphrase").code, REFUSED, "now it is a node")
 
 
 @story
@@ -102,7 +102,8 @@ def taxii(place):
             words = [word.replace(name, value) for word in words]
 
         def answer():
-            done = subprocess.run(words[:1] + ["--silent", "--fail", "--show-error", "--max-time", str(20 * PATIENCE)] + words[1:], cwd=a.dir,
+            done = subprocess.run(words[:1] + ["--silent", "--fail", "--show-error", "--max-time", str(20 * PATIENCE)] + words[1:],
+                                  cwd=a.dir,
                                   stdout=subprocess.PIPE, stderr=subprocess.PIPE, check=False)
             return json.loads(done.stdout) if done.returncode == 0 else None
 
@@ -119,7 +120,8 @@ def taxii(place):
 
 @story
 def sample(place):
-    """The file that README.md gives to try is published whole, whatever label is given with it: its own markings are some that there are."""
+    """The file that README.md gives to try is published whole, whatever label is given with it: its own markings are some that
+    there are."""
     a, b = place.mesh("agency.a", "agency.b")
     result = a("publish", SAMPLE, "--tlp", "amber", "--to", "agency.b")
     check_equal((result.code, b" 0 refused" in result.out), (OK, True), "nothing of it is refused", result)
