@@ -23,7 +23,7 @@ enum outcome agency_nodes_ask(struct agency_nodes *nodes, struct client *client,
 void agency_nodes_unasked(struct agency_nodes *nodes, const struct agency *own, const uint8_t node_id[static NODE_ID_BYTES]);
 void agency_nodes_free(struct agency_nodes *nodes);
 
-/* Buffer size for a node's display name ("node 3f2a0c11"), and for the reason why it did not answer (empty if it did). */
+/* Buffer size for a node's display name ("node 3f2a0c11"). */
 #define AGENCY_NODE_TEXT_BYTES 160
 void agency_node_name(char out[static AGENCY_NODE_TEXT_BYTES], const struct buf *node);
 struct bytes agency_node_silent(const struct buf *node);

@@ -23,7 +23,7 @@ enum links_state { LINKS_UNKNOWN, LINKS_OPEN, LINKS_MISSING };
 enum links_state links_of(const struct links_known *links, struct bytes agency, char why[static LINKS_WHY_BYTES]);
 
 /* For a stored publication: appends the recipients (as named in ANSWER_AUDIENCE) that have no link with this node, so that the
-   publication waits for them. Appends nothing if there are none, or if other nodes relay it. */
+   publication waits for them. Skips those already reported as offline, and all if other nodes relay it. */
 void links_awaited_text(struct buf *out, const struct invocation *invocation, struct bytes audience);
 /* writes the recipients that have no link as a JSON array of names */
 void links_awaited_json(struct json_out *json, const struct invocation *invocation, struct bytes audience);

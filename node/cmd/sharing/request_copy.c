@@ -8,7 +8,7 @@
 #include "node/cmd/publish/own_object.h"
 
 #define COPY_TYPE    "x-comity-request"
-#define KEPT_MORE_MS (30ull * 24 * INQUIRY_HOUR_MS) /* the copy is kept this long after the deadline, like the request */
+#define KEPT_MORE_MS (30ull * 24 * INQUIRY_HOUR_MS) /* the copy is kept this long after the default deadline */
 
 static void object_write(const struct invocation *invocation, struct buf *out, const char *uuid, uint64_t now_ms) {
     static const char *const options[][2] = {
