@@ -165,7 +165,7 @@ static enum err changes_mark(struct engine *engine, const struct suspension *sus
 }
 
 static enum err suspend(struct engine *engine, const struct origin_row *first) {
-    uint8_t key_bytes[SUSPENSION_KEY_BYTES];
+    uint8_t key_bytes[SUSPENSION_KEY_BYTES] = {0};
     const struct bytes key = bytes_of(key_bytes, sizeof key_bytes);
     struct buf grant = {0}, held = {0}, left = {0}, text = {0};
     struct suspension suspension = {.kind = first->change.kind, .origin = first->origin, .at_ms = first->at_ms};
