@@ -73,11 +73,11 @@ static void utf16_read(struct encoding *encoding, struct bytes piece) {
     while (encoding->kept_size > 0 && at < piece.size) {
         memcpy(joined, encoding->kept, encoding->kept_size);
         joined[encoding->kept_size++] = piece.data[at++];
-        taken = character_take(encoding, joined, encoding->kept_size);
-        if (taken == 0) memcpy(encoding->kept, joined, encoding->kept_size);
-        if (taken == 0) continue;
-        memcpy(encoding->kept, joined + taken, encoding->kept_size - taken);
-        encoding->kept_size -= taken;
+        /* Half a surrogate pair shows only with the character after it, so one byte can complete two characters. */
+        size_t used = 0;
+        while ((taken = character_take(encoding, joined + used, encoding->kept_size - used)) > 0) used += taken;
+        encoding->kept_size -= used;
+        memcpy(encoding->kept, joined + used, encoding->kept_size);
     }
     while ((taken = character_take(encoding, piece.data + at, piece.size - at)) > 0) at += taken;
     if (encoding->kept_size > 0 || at == piece.size) return;

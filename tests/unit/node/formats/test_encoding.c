@@ -78,6 +78,23 @@ static void test_broken_pair(void **state) {
     encoding_free(&encoding);
 }
 
+/* Text with broken pairs anywhere, also just before its end, gives the same characters wherever it is cut. */
+static void test_any_cut(void **state) {
+    (void)state;
+    static const uint32_t units[] = {'"', 0xd834, 0xdd1e};
+    for (unsigned choice = 0; choice < 3 * 3 * 3 * 3; choice++) {
+        struct encoding encoding = {.form = ENCODING_UTF16_LITTLE};
+        struct buf input = {0}, whole = {0};
+        buf_put_raw(&input, "\xff\xfe", 2);
+        for (unsigned i = 0, rest = choice; i < 4; i++, rest /= 3) put_utf16(&input, units[rest % 3], false);
+        buf_put(&whole, encoding_read(&encoding, bytes_of_buf(&input)));
+        for (size_t piece = 1; piece < input.size; piece++) check(bytes_of_buf(&input), bytes_of_buf(&whole), piece);
+        encoding_free(&encoding);
+        buf_free(&input);
+        buf_free(&whole);
+    }
+}
+
 /* Runs through the intake a list and a table with old line ends, and a table that a spreadsheet saved as Windows-1252. */
 static void test_files(void **state) {
     (void)state;
@@ -128,6 +145,7 @@ static void test_windows_names(void **state) {
 
 int main(void) {
     const struct CMUnitTest tests[] = {cmocka_unit_test(test_forms), cmocka_unit_test(test_broken_pair),
-                                       cmocka_unit_test(test_files), cmocka_unit_test(test_windows_names)};
+                                       cmocka_unit_test(test_any_cut), cmocka_unit_test(test_files),
+                                       cmocka_unit_test(test_windows_names)};
     return cmocka_run_group_tests_name("encoding", tests, NULL, NULL);
 }
