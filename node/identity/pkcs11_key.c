@@ -52,21 +52,23 @@ static bool flag_read(const struct pkcs11_key *key, CK_ATTRIBUTE_TYPE type, bool
     return attribute_read(&key->token, key->handle, type, room).ulValueLen == sizeof(CK_BBOOL) ? room[0] != CK_FALSE : unsaid;
 }
 
-/* Reads an Ed25519 public key. Tokens give its 32 bytes bare, in an octet string, in a bit string, or in a SubjectPublicKeyInfo
-   (RFC 8410). */
-static bool point_read(struct pkcs11_key *key, CK_OBJECT_HANDLE object, CK_ATTRIBUTE_TYPE type) {
+bool pkcs11_point_parse(uint8_t out[static SIGN_PUBLIC_BYTES], struct bytes value) {
     static const struct {
         size_t size;
         const char *bytes;
     } heads[] = {{0, ""}, {2, "\x04\x20"}, {3, "\x03\x21\x00"}, {12, "\x30\x2a\x30\x05\x06\x03\x2b\x65\x70\x03\x21\x00"}};
-    uint8_t point[NAME_BYTES_MAX];
-    const size_t size = attribute_read(&key->token, object, type, point).ulValueLen;
     for (size_t i = 0; i < sizeof heads / sizeof *heads; i++) {
-        if (size != heads[i].size + SIGN_PUBLIC_BYTES || memcmp(point, heads[i].bytes, heads[i].size) != 0) continue;
-        memcpy(key->public_key, point + heads[i].size, SIGN_PUBLIC_BYTES);
+        if (value.size != heads[i].size + SIGN_PUBLIC_BYTES || memcmp(value.data, heads[i].bytes, heads[i].size) != 0) continue;
+        memcpy(out, value.data + heads[i].size, SIGN_PUBLIC_BYTES);
         return true;
     }
     return false;
+}
+
+static bool point_read(struct pkcs11_key *key, CK_OBJECT_HANDLE object, CK_ATTRIBUTE_TYPE type) {
+    uint8_t point[NAME_BYTES_MAX];
+    const size_t size = attribute_read(&key->token, object, type, point).ulValueLen;
+    return pkcs11_point_parse(key->public_key, bytes_of(point, size));
 }
 
 /* Finds the public key that belongs to the private key. Vendors' tools pair the two by id and label, by one of these, or keep the

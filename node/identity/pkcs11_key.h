@@ -24,6 +24,10 @@ enum err pkcs11_key_make(struct pkcs11_key *key, char problem[static PKCS11_PROB
 enum err pkcs11_key_sign(struct pkcs11_key *key, const uint8_t string[static SIGN_STRING_BYTES], uint8_t out[static SIGN_BYTES],
                          char problem[static PKCS11_PROBLEM_MAX]) MUST_USE;
 
+/* Reads an Ed25519 public key from an attribute's value. Tokens give its 32 bytes bare, in an octet string, in a bit string, or in
+   a SubjectPublicKeyInfo (RFC 8410). */
+bool pkcs11_point_parse(uint8_t out[static SIGN_PUBLIC_BYTES], struct bytes value) MUST_USE;
+
 /* Is the token still there, with the key in it? */
 enum err pkcs11_key_there(const struct pkcs11_key *key, char problem[static PKCS11_PROBLEM_MAX]) MUST_USE;
 

@@ -17,51 +17,6 @@ bool console_takes(const char *url) {
     return strncmp(url, PREFIX, size) == 0 && (url[size] == 0 || url[size] == '/');
 }
 
-/* --- fields --- */
-
-struct bytes console_field(const struct console_ask *ask, const char *name) {
-    for (size_t i = 0; i < ask->field_count; i++)
-        if (bytes_equal_text(ask->fields[i].name, name)) return ask->fields[i].value;
-    return bytes_of("", 0);
-}
-
-struct bytes console_text(const struct console_ask *ask, const char *name) {
-    struct bytes text = console_field(ask, name);
-    return pack_utf8_valid(text) ? text : bytes_of("", 0);
-}
-
-uint64_t console_number(const struct console_ask *ask, const char *name, uint64_t otherwise) {
-    uint64_t number;
-    struct bytes text = console_field(ask, name);
-    return text.size > 0 && fields_number(&number, text, UINT64_MAX) ? number : otherwise;
-}
-
-/* Decodes a form value such as "%C3%A4+b" in place. */
-static struct bytes unescape(uint8_t *text, size_t size) {
-    size_t to = 0;
-    for (size_t i = 0; i < size; i++) {
-        uint8_t byte;
-        if (text[i] == '%' && i + 2 < size && hex_decode(&byte, 1, bytes_of(text + i + 1, 2))) {
-            text[to++] = byte;
-            i += 2;
-        } else
-            text[to++] = text[i] == '+' ? ' ' : text[i];
-    }
-    return bytes_of(text, to);
-}
-
-static void fields_read(struct console_ask *ask) {
-    uint8_t *at = ask->request->body.data, *end = at + ask->request->body.size;
-    while (at < end && ask->field_count < CONSOLE_FIELDS_MAX) {
-        uint8_t *next = memchr(at, '&', (size_t)(end - at)), *stop = next ? next : end;
-        uint8_t *equals = memchr(at, '=', (size_t)(stop - at)), *name_end = equals ? equals : stop,
-                *value = equals ? equals + 1 : stop;
-        ask->fields[ask->field_count++] =
-            (struct console_field){unescape(at, (size_t)(name_end - at)), unescape(value, (size_t)(stop - value))};
-        at = stop + 1;
-    }
-}
-
 /* --- the engine --- */
 
 static unsigned status_of(enum err err) {
@@ -154,7 +109,7 @@ static enum MHD_Result question(struct web_request *request, const char *name) {
     } else if (!questions[at].stranger && !ask.logged_in) {
         console_refuse(&ask, &out, MHD_HTTP_UNAUTHORIZED, ERR_EXPIRED, "log in first");
     } else {
-        fields_read(&ask);
+        console_fields_read(&ask, &request->body);
         questions[at].answer(&ask, &out);
         if (ask.logged_in && ask.status == 0) web_request_known(request, key_of(&ask));
     }

@@ -35,6 +35,8 @@ struct console_ask {
     char cookies[CONSOLE_COOKIES][224]; /* cookies to set in the response; "": unused */
     unsigned status;                    /* HTTP error status; 0: success */
 };
+/* console_fields.c: decodes the body in place; the fields point into it. Fields past CONSOLE_FIELDS_MAX are ignored. */
+void console_fields_read(struct console_ask *ask, struct buf *body);
 /* Returns a form field; empty if it was not sent. */
 struct bytes console_field(const struct console_ask *ask, const char *name);
 /* Like console_field, for a field that goes to the engine: empty if it is not valid UTF-8. */
