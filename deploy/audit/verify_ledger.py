@@ -9,6 +9,7 @@ from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PublicKey
 
 KINDS = [None, "begin", "out", "in", "look", "act", "erase"]
 DAMAGE = (AttributeError, LookupError, OverflowError, RecursionError, TypeError, ValueError)
+PLACE = ["the file"]  # what is being read, for the message about damage
 # MessagePack: first byte -> kind, and width of the count behind it.
 FORMS = dict(zip(bytes.fromhex("c4c5c6d9dadbdcdddedfcccdcecf"), "b1 b2 b4 s1 s2 s4 a2 a4 m2 m4 i1 i2 i4 i8".split()))
 
@@ -148,7 +149,9 @@ class Signers:
         self.limits = ["NOT CHECKED: whether the agency has revoked the signing node, or ever allowed it: the list of nodes is the file's own. Whoever holds "
                        "a stolen node key or ops key can make such a file. Give the agency's current card to check that."]
         if self.by_card:
+            PLACE.append("the card")
             chain = self.card_take(card_chain(named), chain)
+            PLACE.pop()
         else:
             if len(word) not in (0, 32, 64):
                 sys.exit("AGENCY is a fingerprint, such as JE4O-..., an id of 64 hexadecimal digits, or the file of a card; there is no file %s" % shown(named))
@@ -186,15 +189,22 @@ def unexplained(rows, since, until):
     return [line["number"] for line in rows if line["packed"] is None and line["number"] not in erased
             and not outside(line) and not (line["kind"] == "look" and line["number"] < last_erasure)]
 
+def numbered(lines, start):
+    for at, line in enumerate(lines, start):
+        PLACE[0] = "line %d" % at
+        yield line
+    PLACE[0] = "the end of the file"
+
 def main():
     if len(sys.argv) not in (2, 3):
         sys.exit(__doc__)
-    first, *rows, last = [json.loads(line, object_pairs_hook=single_keys) for line in open(sys.argv[1], encoding="utf-8")]
+    first, *rows, last = [json.loads(line.decode(), object_pairs_hook=single_keys) for line in numbered(open(sys.argv[1], "rb"), 1)]
+    PLACE[0] = "line 1"
     signers = Signers(bytes.fromhex(first["chain"]), "".join(sys.argv[2:]))
     agency, faults, before, told = signers.agency, [], None, 0
     if first["agency"] != agency.hex() or not signers.meant:
         faults.append("line 1: this is the ledger of agency %s, and another one was named" % agency.hex())
-    for at, line in enumerate(rows, rows[0]["number"] if rows else 0):
+    for at, line in enumerate(numbered(rows, 2), next((row["number"] for row in numbered(rows, 2)), 0)):
         row = bytes.fromhex(line["row"] or "").ljust(88, b"\0")
         time_ms = round(datetime.strptime(line.get("time", "1970-01-01T00:00:00.000Z")[:-1] + "+0000", "%Y-%m-%dT%H:%M:%S.%f%z").timestamp() * 1000)
         if (row[0], row[2:8], number(row[8:16]), line["number"]) != (1, bytes(6), at, at) or len(row) != 88:
@@ -236,7 +246,8 @@ def run(check):
     except OSError as error:
         sys.exit("%s: %s" % (error.filename, error.strerror))
     except DAMAGE as error:
-        sys.exit("the file or the card is damaged, and nothing is proven: %s" % shown(repr(error)))
+        fault = "lacks the field %s" % shown(error.args[0]) if isinstance(error, KeyError) and isinstance(error.args[0], str) else "is damaged"
+        sys.exit("%s %s: nothing is proven. Ask the agency for a new copy" % (PLACE[-1], fault))
 
 if __name__ == "__main__":
     run(main)

@@ -230,7 +230,7 @@ def audit_exported(place):
     """An export is checked by the auditor's own tool; whatever is changed in it is found."""
     if not can_audit():
         raise __import__("lib").Skipped("python3-cryptography is not installed")
-    check(len(open(AUDITOR).readlines()) <= 250, "the tool is short enough to be read by who relies on it")
+    check(len(open(AUDITOR).readlines()) <= 260, "the tool is short enough to be read by who relies on it")
     a, b, c, d, e = place.mesh("agency.a", "agency.b", "agency.c", "agency.d", "agency.e")
     objects, values = indicators("audit", 60)
     a.publish_good(objects, "TLP:AMBER", [b])
@@ -278,6 +278,10 @@ def audit_exported(place):
          "row %d" % row["number"]),
         ("a row left out", lines[:look] + lines[look + 1:], "row %d" % (row["number"] + 1)),
         ("the last row left out", lines[:-2] + lines[-1:], "end"),
+        ("a field left out", lines[:look] + [json.dumps({key: row[key] for key in row if key != "kind"})] + lines[look + 1:],
+         'line %d lacks the field "kind"' % (look + 1)),
+        ("a file that ends early", lines[:-1], 'the end of the file lacks the field "node"'),
+        ("a line cut short", lines[:look] + [lines[look][:20]] + lines[look + 1:], "line %d is damaged" % (look + 1)),
         ("another signed end", lines[:-1] + [json.dumps(dict(end, time_ms=end["time_ms"] + 1))], "end"),
     ]
     for text, content, where in cases:
@@ -293,6 +297,55 @@ def audit_exported(place):
     check_equal(code, 0, "and whole", said)
     check(json.loads(open(place.path("part")).readlines()[1])["number"] >= 3, "it begins where it was asked to", said)
     check_equal(b("ledger", "export", place.path("none/such")).code, NOT_FOUND, "a folder that is missing is said to be")
+
+
+# Runs the auditor's tool in one process on damaged copies of a card, and prints how often each outcome occurred. Half of the
+# copies get a new checksum, as a forger would give them. An exception that the tool does not turn into a message ends the run.
+CARD_DAMAGE = """
+import base64, collections, json, random, re, sys
+sys.path.insert(0, sys.argv[1])
+import verify_ledger as tool
+text, copy, rng = open(sys.argv[2], "rb").read(), sys.argv[3], random.Random(31)
+chain, outcomes = tool.card_chain(sys.argv[2]), collections.Counter()
+true = tool.Signers(chain, sys.argv[2])
+card = base64.b64decode(re.search(b"-----BEGIN COMITY CARD-----(.*?)-----END", text, re.S)[1])
+
+def damaged(data, span):
+    at = rng.randrange(min(span, len(data)))
+    return rng.choice([data[:at] + bytes([data[at] ^ 1 << rng.randrange(8)]) + data[at + 1:], data[:at] + b"\\xff" + data[at + 1:],
+                       data[:at] + data[at + rng.randrange(1, 40):], data[:at] + rng.randbytes(4) + data[at:], data[:at]])
+
+def read():
+    signers = tool.Signers(chain, copy)
+    outcomes["accepted" if (signers.agency, signers.keys, signers.cuts) == (true.agency, true.keys, true.cuts) else "WRONG"] += 1
+
+for turn in range(600):
+    body = damaged(card[:-32], 13 + len(chain))
+    forged = b"-----BEGIN COMITY CARD-----%s-----END COMITY CARD-----" % base64.b64encode(body + tool.digest("comity-card", body))
+    with open(copy, "wb") as file:
+        file.write(forged if turn % 2 else damaged(text, len(text)))
+    try:
+        tool.run(read)
+    except SystemExit as end:
+        outcomes["raw" if "Error" in end.code else end.code.replace(copy, "FILE").split(":")[0].split(" of ")[-1]] += 1
+    del tool.PLACE[1:]
+print(json.dumps(outcomes))
+"""
+
+
+@story
+@virtual
+def audit_damaged_card(place):
+    """A damaged card is refused with a message, or gives the true list of nodes: never a traceback, and never other keys."""
+    if not can_audit():
+        raise lib.Skipped("python3-cryptography is not installed")
+    a, _ = place.mesh("agency.a", "agency.b")
+    done = subprocess.run(["/usr/bin/python3", "-B", "-c", CARD_DAMAGE, os.path.dirname(AUDITOR), a.card_path, place.path("damaged.card")],
+                          capture_output=True, text=True, check=False)
+    check_equal(done.returncode, 0, "no damage ends in a traceback", done.stderr)
+    outcomes = json.loads(done.stdout)
+    check_equal(set(outcomes) - {"accepted"}, {"FILE is not a whole card", "the card is damaged", "the agency's chain is not good"},
+                "the checksum, the parser and the signatures each refuse some, and no card gives other keys", outcomes)
 
 
 @story
