@@ -338,8 +338,8 @@ LIB    = $(DESTDIR)$(PREFIX)/lib
 DOC    = $(SHARE)/doc/comity
 ZSHDIR = $(PREFIX)/share/zsh/site-functions
 # Pages that are installed beside the files that they explain.
-POLICY_PAGES = $(patsubst %,deploy/manual/%.md,POLICY AGREEMENTS ORIGIN)
-AUDIT_PAGES  = $(patsubst %,deploy/manual/%.md,LEDGER EVIDENCE)
+POLICY_PAGES = $(patsubst %,deploy/manual/%.md,POLICY)
+AUDIT_PAGES  = $(patsubst %,deploy/manual/%.md,LEDGER)
 # A text whose paths are those of the installation: from, to, more of sed.
 put = install -D -m 0644 /dev/null $(2) && sed $(3) -e 's,/usr/share/doc/comity,$(PREFIX)/share/doc/comity,g' $(1) >$(2)
 install: all

@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""verify_evidence.py FILE [AGENCY]: checks an object that `comity evidence export` wrote (EVIDENCE.md): that a node of its author
+"""verify_evidence.py FILE [AGENCY]: checks an object that `comity evidence export` wrote (LAW.md): that a node of its author
 signed it, in this wording, and who its author permitted to have it. AGENCY: the file of the author's current card, as you got it
 from the author; or, which proves less, its fingerprint or id in hexadecimal. Prints what the author signed, then what the exporter
 only claims, then what was not checked. Exit 0: every signature is good; 1: not, with each fault. Needs verify_ledger.py beside it,

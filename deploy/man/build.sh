@@ -10,14 +10,21 @@ mkdir -p "$folder"
 rm -f "$folder"/comity*.[0-9]
 
 # Pages written by hand, with @DATE@ in them; alone on a line, @COMMANDS@ is the list of commands, @SETTINGS@ that of comity.yaml,
-# @MARKDOWN FILE@ a manual of this tree.
+# @MARKDOWN FILE@ a manual of this tree, and @MARKDOWN FILE HEADING@ its section whose heading begins so.
 for page in "$here"/comity.1.in "$here"/*.[578].in; do
     page=$(basename "$page" .in)
     awk -v date="$date" -v comity="$comity" -v deploy="$deploy" -v here="$here" '
         function run(command) { while ((command | getline line) > 0) print line; close(command) }
         /^@COMMANDS@$/ { run("\"" comity "\" --manual"); next }
         /^@SETTINGS@$/ { run("sed -f \"" here "/installed.sed\" \"" deploy "/examples/comity.yaml.example\" | awk -f \"" here "/settings.awk\""); next }
-        /^@MARKDOWN .*@$/ { sub(/@$/, ""); run("sed -f \"" here "/installed.sed\" \"" deploy "/../" $2 "\" | awk -f \"" here "/markdown.awk\""); next }
+        /^@MARKDOWN .*@$/ {
+            sub(/@$/, "")
+            heading = $0
+            sub(/^[^ ]* [^ ]* ?/, "", heading)
+            section = "awk -v heading=\"" heading "\" -f \"" here "/section.awk\" \"" deploy "/../" $2 "\""
+            run(section " | sed -f \"" here "/installed.sed\" | awk -f \"" here "/markdown.awk\"")
+            next
+        }
         { gsub(/@DATE@/, date); print }' "$here/$page.in" >"$folder/$page"
 done
 

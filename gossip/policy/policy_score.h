@@ -1,4 +1,4 @@
-/* policy_score: the parameters of the score of a value (deploy/manual/SCORE.md), as the policy file sets them. */
+/* policy_score: the parameters of the score of a value (deploy/manual/SEARCH.md), as the policy file sets them. */
 #ifndef GOSSIP_POLICY_SCORE_H
 #define GOSSIP_POLICY_SCORE_H
 

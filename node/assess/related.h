@@ -1,12 +1,12 @@
 /* related: finds the values and objects related to a value, through objects that name several values or refer to each other.
-   Follows the strongest link first; a link through something that many objects share is weak (deploy/manual/RELATED.md has the
+   Follows the strongest link first; a link through something that many objects share is weak (deploy/manual/SEARCH.md has the
    rules). Pure: the caller does the lookups. */
 #ifndef NODE_RELATED_H
 #define NODE_RELATED_H
 
 #include "node/formats/text/arena.h"
 
-#define RELATED_SHOWN    0.33 /* weaker results are shown only on request: see the measurement in deploy/manual/RELATED.md */
+#define RELATED_SHOWN    0.33 /* weaker results are shown only on request: see the measurement in tests/bench/README.md */
 #define RELATED_FOLLOWED 0.05 /* nothing weaker is looked up */
 /* The fraction of an object's strength that is removed if all its names are under suffixes where anybody can get a name (dynamic
    DNS). */

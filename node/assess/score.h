@@ -1,5 +1,5 @@
 /* score: how sure those who report a value are that it is bad now, as a number from 0 to 100. Each term can be shown and
-   recalculated by hand (deploy/manual/SCORE.md); nothing is blocked because of it. Pure. */
+   recalculated by hand (deploy/manual/SEARCH.md); nothing is blocked because of it. Pure. */
 #ifndef NODE_SCORE_H
 #define NODE_SCORE_H
 

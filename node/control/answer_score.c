@@ -91,7 +91,7 @@ bool answer_score_add(struct answer_score *sum, const struct answer *answer, boo
     struct score_report report = {
         .confidence = saying.confidence, .said = saying.said, .age_ms = sum->now_ms > said_ms ? sum->now_ms - said_ms : 0};
     text_copy(report.author, sizeof report.author, answer->author);
-    /* Low trust in the author, from others' reports, lowers the confidence (deploy/manual/SOURCES.md). */
+    /* Low trust in the author, from others' reports, lowers the confidence (deploy/manual/SEARCH.md). */
     if (answer->trust < 100) {
         unsigned confidence = report.said ? report.confidence : score_terms(&sum->score)->unsaid;
         report.confidence = (confidence * answer->trust + 50) / 100;

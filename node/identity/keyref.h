@@ -1,5 +1,5 @@
 /* keyref: the file that takes a key file's place when the key is in a PKCS#11 token. It is a text that says where the key is, and
-   contains no secret. Pure. deploy/manual/PKCS11.md */
+   contains no secret. Pure. deploy/manual/KEYS.md */
 #ifndef NODE_KEYREF_H
 #define NODE_KEYREF_H
 

@@ -87,17 +87,20 @@ def files(place):
     check(len(settings) > 5, "the example has settings")
     for setting in settings:
         check(setting.strip() in text, "comity.yaml(5) tells of %s" % setting.split(":")[0], text)
-    for name, source in (("comity-policy.5", "deploy/manual/POLICY.md"), ("comity-agreement.5", "deploy/manual/AGREEMENTS.md"),
-                         ("comity-ledger.5", "deploy/manual/LEDGER.md"), ("comity-backup.8", "deploy/manual/BACKUP.md"), ("comity-filter.7", "deploy/manual/FILTER.md"),
-                         ("comity-operations.8", "deploy/manual/OPERATIONS.md"), ("comity-taxii.7", "deploy/manual/response-teams.md"), ("comity-hooks.5", "deploy/manual/HOOKS.md"),
-                         ("comity-misp.7", "deploy/manual/MISP.md"), ("comity-csv.5", "deploy/manual/CSV.md"), ("comity-links.7", "deploy/manual/LINKS.md"),
-                         ("comity-recipients.7", "deploy/manual/RECIPIENTS.md"), ("comity-console.7", "deploy/manual/CONSOLE.md"), ("comity-origin.7", "deploy/manual/ORIGIN.md"),
-                         ("comity-pkcs11.7", "deploy/manual/PKCS11.md")):
+    templates = os.path.join(ROOT, "deploy", "man")
+    for template in sorted(os.listdir(templates)):
+        with open(os.path.join(templates, template), encoding="utf-8") as file:
+            found = re.search(r"^@MARKDOWN (deploy/manual/\S+) ?(.*)@$", file.read(), re.MULTILINE)
+        if not found:
+            continue
+        name, source = template.removesuffix(".in"), found[1]
         with open(os.path.join(ROOT, source), encoding="utf-8") as file:
-            manual = file.read()
+            manual = re.sub(r"```.*?```", "", file.read(), flags=re.DOTALL)
+        if found[2]:
+            manual = re.split(r"(?m)^## [A-Z]", re.split(r"(?m)^#+ " + re.escape(found[2]), manual)[1])[0]
         text = shown(name)
-        terms = {term for term in re.findall(r"`([^`\n]+)`", re.sub(r"```.*?```", "", manual, flags=re.DOTALL)) if "|" not in term and not TREE.search(term)}
-        check(len(terms) > 10, "%s has terms" % source)
+        terms = {term for term in re.findall(r"`([^`\n]+)`", manual) if "|" not in term and not TREE.search(term)}
+        check(len(terms) > 5, "%s has terms" % source)
         missing = [term for term in sorted(terms) if re.sub(r"\s+", " ", term).replace("- ", "-") not in text]
         check_equal(missing, [], "%s tells of all that %s has" % (name, source))
         check("```" not in text and "**" not in text and "| |" not in text, "%s: no mark of the source is left in it" % name)

@@ -72,7 +72,8 @@ def bill_of_materials(path, depends):
 
 def cryptography(path):
     with open(path, encoding="utf-8") as file:
-        named = tuple(re.findall(r"`(\w+)`", "".join(line.split("|")[-2] for line in file if line.startswith("|"))))
+        table = file.read().split("## Algorithms")[1].splitlines()
+        named = tuple(re.findall(r"`(\w+)`", "".join(line.split("|")[-2] for line in table if line.startswith("|"))))
     imported = re.findall(r" U ((?:crypto_|randombytes_|nettle_|gnutls_(?:hash|hmac|cipher|aead|privkey)_)\w+)", output("nm", "-D", COMITY))
     check(len(imported) > 20, "the program imports cryptographic functions", imported)
     check_equal([name for name in imported if not name.startswith(named)], [], "the list of its cryptography names them all")
@@ -111,7 +112,7 @@ def contents(place):
                  "usr/share/man/man8/comity.8.gz"):
         check(path in files, "it holds " + path)
     bill_of_materials(os.path.join(place.path("files"), doc, "comity.cdx.json"), field("Depends"))
-    cryptography(os.path.join(place.path("files"), doc, "CRYPTOGRAPHY.md"))
+    cryptography(os.path.join(place.path("files"), doc, "SECURITY.md"))
 
 
 def built_in(folder, again):

@@ -119,6 +119,11 @@ verdict "planted bugs name code that stands exactly once"
 /usr/bin/python3 -B tests/rules/named_tests.py deploy/manual/*.md >"$found" 2>&1
 verdict "the tests that the manual names exist"
 
+files '*' | xargs -r grep -HnoIE '\b[A-Z][A-Z0-9]+\.md\b' | while IFS=: read -r file line page; do
+    [ "$page" = README.md ] || [ -e "deploy/manual/$page" ] || [ -e "gossip/$page" ] || echo "$file:$line: $page"
+done >"$found"
+verdict "the pages that are named exist"
+
 # --- style, in files that the first release did not have --------------------------------------------------------------------
 newer() { files "$@" | grep -vxFf tests/rules/first-release.txt; }
 newer '*.c' '*.h' | xargs -r /usr/bin/python3 -B tests/rules/statements.py >"$found" 2>&1

@@ -1,6 +1,6 @@
 /* evidence: an object in a form that people without a node can verify: its author's proof, the author's chain, the author's
    permissions, and its time of arrival. Also the holds that preserve an object for a court (node/engine/recall/holds.h).
-   deploy/manual/EVIDENCE.md describes the file that `comity evidence export` makes. */
+   deploy/manual/LAW.md describes the file that `comity evidence export` makes. */
 #ifndef NODE_EVIDENCE_H
 #define NODE_EVIDENCE_H
 

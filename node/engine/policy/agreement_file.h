@@ -1,4 +1,4 @@
-/* agreement_file: parses an agreement's YAML file, as described in deploy/manual/AGREEMENTS.md. Strict. Pure except for name
+/* agreement_file: parses an agreement's YAML file, as described in deploy/manual/GROUPS.md. Strict. Pure except for name
    look-ups. */
 #ifndef NODE_AGREEMENT_FILE_H
 #define NODE_AGREEMENT_FILE_H

@@ -30,7 +30,7 @@ struct filter_subject {
     const uint8_t *author_id;
     struct bytes group; /* the local name of the group it was published to; empty: none is known */
     uint64_t arrived_ms, now_ms;
-    /* How sure all objects about a value are, 0 to 100 (deploy/manual/SCORE.md); null: not known, and no test of it fits. */
+    /* How sure all objects about a value are, 0 to 100 (deploy/manual/SEARCH.md); null: not known, and no test of it fits. */
     unsigned (*score)(void *context, struct observable value);
     void *context;
     bool partial;  /* only id, type and label of the item are known, of something that is gone; */

@@ -1,5 +1,5 @@
 /* pattern_match: decides whether a STIX pattern matches a set of observations, and which of them. Follows STIX 2.1, 9.4 to 9.7;
-   deploy/manual/PATTERNS.md lists where the OASIS matcher reads the specification differently, and which reading is used. */
+   deploy/manual/SEARCH.md lists where the OASIS matcher reads the specification differently, and which reading is used. */
 #ifndef NODE_PATTERN_MATCH_H
 #define NODE_PATTERN_MATCH_H
 

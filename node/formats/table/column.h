@@ -1,4 +1,4 @@
-/* column: the meaning of a table column, from its name or from the operator's choice. deploy/manual/CSV.md documents the names.
+/* column: the meaning of a table column, from its name or from the operator's choice. deploy/manual/PUBLISH.md documents the names.
    Pure. */
 #ifndef NODE_COLUMN_H
 #define NODE_COLUMN_H

@@ -1,5 +1,5 @@
 /* csv: a table (RFC 4180, as spreadsheets and feeds write it) in; generated indicators out. table.h finds out how it is laid out, csvsource.h reads a row;
-   deploy/manual/CSV.md lists the columns. Lines that begin with # are comments. */
+   deploy/manual/PUBLISH.md lists the columns. Lines that begin with # are comments. */
 #ifndef NODE_CSV_H
 #define NODE_CSV_H
 

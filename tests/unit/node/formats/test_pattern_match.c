@@ -264,7 +264,7 @@ static struct bytes between(struct bytes line, const char *from, const char *con
 
 static bool contains(struct bytes text, const char *part) { return memmem(text.data, text.size, part, strlen(part)) != NULL; }
 
-/* deploy/manual/PATTERNS.md lists these differences. A text that is not a timestamp, compared with one: the matcher stops with an
+/* deploy/manual/SEARCH.md lists these differences. A text that is not a timestamp, compared with one: the matcher stops with an
    error, the specification says that they are not equal (9.6.1). Two qualifiers of one kind: the matcher of 2.1 accepts what 9.5.1
    forbids. */
 static bool in_dispute(struct bytes pattern, bool error) {
