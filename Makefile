@@ -1,4 +1,4 @@
-# Comity. make, make check, make demo, make bench, make install, make deb; CC, CFLAGS, PREFIX and DESTDIR are the packager's.
+# Comity. make, make check, make check-all, make demo, make bench, make install, make deb; CC, CFLAGS, PREFIX and DESTDIR are the packager's.
 #   SAN=1 builds the same under AddressSanitizer and UndefinedBehaviorSanitizer in a folder of its own.
 
 # All processors, unless -j says otherwise, on the command line or in the environment, or another make started this one.
@@ -24,19 +24,25 @@ Q := $(if $(V),,@)
 PACKAGES_BUILD = gcc make pkg-config libc6-dev libzmq3-dev libczmq-dev libsodium-dev libmsgpack-dev librocksdb-dev libzstd-dev \
                  libyajl-dev libyaml-dev libidn2-dev libpsl-dev publicsuffix libgnutls28-dev libp11-kit-dev nettle-dev libmicrohttpd-dev zlib1g-dev libseccomp-dev libsystemd-dev libqrencode-dev libpcre2-dev libunistring-dev \
                  liblzma-dev libbz2-dev libminizip-dev libssl-dev
-PACKAGES_TEST  = libcmocka-dev clang-format clang-tidy shellcheck pyflakes3 mypy python3 python3-zmq python3-msgpack python3-cryptography curl zstd binutils procps \
-                 bind9-utils unbound nftables python3-jsonschema python3-nacl python3-zstandard mandoc dpkg-dev zsh poppler-utils xlsx2csv docx2txt valgrind softhsm2
+# What single tests need beyond these stands in tests/tools/needs.py.
+PACKAGES_TEST  = libcmocka-dev python3
+PACKAGES_BENCH = python3-zmq python3-msgpack python3-cryptography curl zstd procps
 PACKAGES_DEMO  = jq
 PACKAGES_DEB   = dpkg-dev
-PACKAGES_FUZZ  = clang libclang-rt-14-dev
+PACKAGES_FUZZ  = clang libclang-rt-dev
 
-B := build$(if $(SAN),-san)
+B := build$(if $(SAN),-san,$(if $(COVERAGE),-cov))
 MODULES = libsodium libzstd libczmq libzmq $(MSGPACK) yaml-0.1 libidn2 libpsl gnutls p11-kit-1 nettle libmicrohttpd zlib libseccomp libsystemd yajl libqrencode libpcre2-8
 
 # Everything that needs a package asks for this stamp first, so that a fresh machine is set up before pkg-config is asked.
 ifneq ($(filter-out packages clean format,$(or $(MAKECMDGOALS),all)),)
 ifndef COMITY_PACKAGES_CHECKED
-PACKAGES_DONE := $(shell sh deploy/package/packages.sh $(PACKAGES_BUILD) $(if $(filter check check-plain tests bench fuzz% tidy golden sim-% mutants policy-mutants engine-mutants kills,$(MAKECMDGOALS)),$(PACKAGES_TEST)) $(if $(filter demo,$(MAKECMDGOALS)),$(PACKAGES_DEMO)) $(if $(filter deb,$(MAKECMDGOALS)),$(PACKAGES_DEB)) $(if $(filter fuzz%,$(MAKECMDGOALS)),$(PACKAGES_FUZZ)) >&2 && echo yes)
+for_goals = $(if $(filter $(1),$(MAKECMDGOALS)),$(2))
+PACKAGES_DONE := $(shell sh deploy/package/packages.sh $(PACKAGES_BUILD) \
+                   $(call for_goals,check check-all coverage tests bench fuzz% tidy golden sim-% %mutants kills,$(PACKAGES_TEST)) \
+                   $(call for_goals,tests golden engine-mutants,valgrind softhsm2) $(call for_goals,tidy,clang-format) \
+                   $(call for_goals,bench,$(PACKAGES_BENCH)) $(call for_goals,demo,$(PACKAGES_DEMO)) $(call for_goals,deb,$(PACKAGES_DEB)) \
+                   $(call for_goals,fuzz%,$(PACKAGES_FUZZ)) >&2 && echo yes)
 ifneq ($(PACKAGES_DONE),yes)
 $(error packages are missing, see above)
 endif
@@ -76,9 +82,10 @@ UBSAN_TRAP ?= -fsanitize-undefined-trap-on-error
 SANFLAGS = $(if $(SAN),-fsanitize=address$(,)undefined $(UBSAN_TRAP) -fno-sanitize-recover=all -fno-omit-frame-pointer -fno-builtin-memcmp $(if $(IN_TESTS),,-w))
 , := ,
 # Without optimisation GCC does not know the range of a number, and warns wrongly that snprintf may cut it.
-ALL_CFLAGS  = -std=gnu11 -I. -Ibuild/generated -MMD -MP $(WARNINGS) $(if $(IN_TESTS),-Wno-format-truncation) $(HARDEN) $(SANFLAGS) $(PKG_CFLAGS) $(CFLAGS)
+ALL_CFLAGS  = -std=gnu11 -I. -Ibuild/generated -MMD -MP $(WARNINGS) $(if $(IN_TESTS),-Wno-format-truncation) $(HARDEN) $(SANFLAGS) $(PKG_CFLAGS) $(CFLAGS) \
+              $(if $(COVERAGE),$(if $(filter $(B)/tests/%,$@),,--coverage -O0 -w))
 SAN_OPTIONS = $(if $(SAN),$(B)/tests/sanitizers.o)
-ALL_LDFLAGS = $(if $(SAN),-no-pie $(SAN_OPTIONS),-pie) $(HARDEN_LINK) $(SANFLAGS) $(LDFLAGS)
+ALL_LDFLAGS = $(if $(SAN),-no-pie $(SAN_OPTIONS),-pie) $(HARDEN_LINK) $(SANFLAGS) $(if $(COVERAGE),--coverage) $(LDFLAGS)
 
 # ML-KEM is OpenSSL's from version 3.5 on, and otherwise the project's own. MLKEM=libcrypto and MLKEM=own decide; after a change, `make clean`.
 ifeq ($(origin MLKEM),undefined)
@@ -103,7 +110,7 @@ ARCHIVES = $(B)/node.a $(B)/gossip.a $(B)/crypto.a
 UNIT_TESTS = $(patsubst %.c,$(B)/%,$(wildcard tests/unit/*/test_*.c tests/unit/node/*/test_*.c))
 TEST_HELPERS = $(call objects,$(wildcard tests/unit/support/*.c))
 
-.PHONY: all check check-plain programs test-tools story-programs tests sim-gate sim-night sim-plain mutants policy-mutants engine-mutants kills demo bench evaluate figures install uninstall deb clean packages format tidy fuzz fuzz-build golden
+.PHONY: all check check-all coverage programs story-programs tests sim-gate sim-night sim-plain mutants policy-mutants engine-mutants kills demo bench evaluate figures install uninstall deb clean packages format tidy fuzz fuzz-build golden
 .DELETE_ON_ERROR:
 .SECONDARY:
 
@@ -132,7 +139,19 @@ $(B)/%.a:
 	@rm -f $@
 	$(Q)ar rcs $@ $^
 
-$(B)/comity: $(B)/node/main.o $(ARCHIVES)
+# The commit, for `comity version`, in an object that only the program links: a new commit costs one link. Empty outside a git checkout.
+COMMIT := $(if $(wildcard .git),$(shell git rev-parse --short=12 HEAD 2>/dev/null))
+COMMIT := $(COMMIT)$(if $(COMMIT),$(if $(shell git --no-optional-locks status --porcelain --untracked-files=no 2>/dev/null),-modified))
+COMMIT_SOURCE = const char version_commit[] = "$(COMMIT)";
+ifneq ($(shell cat $(B)/commit.c 2>/dev/null),$(COMMIT_SOURCE))
+.PHONY: $(B)/commit.c
+endif
+$(B)/commit.c:
+	@mkdir -p $(@D); echo '$(COMMIT_SOURCE)' >$@
+$(B)/commit.o: $(B)/commit.c
+	$(Q)$(CC) $(ALL_CFLAGS) -c $< -o $@
+
+$(B)/comity: $(B)/node/main.o $(B)/commit.o $(ARCHIVES)
 	$(Q)$(CC) $(ALL_LDFLAGS) $^ $(LIBS_NODE) $(LIBS_GOSSIP) $(LIBS_CRYPTO) -o $@
 
 # Hundreds of programs of the same archives: gold links them in a third of the time.
@@ -220,23 +239,26 @@ E2E_TOOLS = $(patsubst %.c,$(B)/%,$(wildcard tests/e2e/*.c)) $(B)/tests/e2e/host
             $(B)/tests/e2e/comity_quick_passphrase
 TESTS     = $(UNIT_TESTS) $(WORLD_TESTS) $(SIM_TESTS) $(E2E_TOOLS)
 
-# JOBS=N tests at once; FILTER=name for a part. Ends with "N passed, N failed".
-# `make check` runs each test on the build that tests/builds.py gives it. `make check-plain` and `make SAN=1 check` run all of them on one build.
+# `make check` runs the quick tests, `make check-all` all of them (tests/builds.py); with SAN=1, under the sanitizers alone.
+# JOBS=N tests at once; FILTER=name for a part of all tests. Ends with "N passed, N failed".
 JOBS ?= 2
-check: RUN = tests/run.py $(if $(SAN),--build build-san)
-check-plain: RUN = tests/run.py --build build
-check check-plain: test-tools
-	@$(MAKE) --no-print-directory SAN= programs PROGRAMS="$$($(RUN) --programs build $(FILTER))"
-	@$(MAKE) --no-print-directory SAN=1 programs PROGRAMS="$$($(RUN) --programs build-san $(FILTER))"
-	@$(RUN) --jobs $(JOBS) $(FILTER)
+RUN = tests/run.py $(if $(filter check-all,$@),--all) $(if $(SAN),--build build-san) $(FILTER)
+check check-all:
+	@$(RUN) --provide
+	@programs=$$($(RUN) --programs build) && $(MAKE) --no-print-directory SAN= programs PROGRAMS="$$programs"
+	@programs=$$($(RUN) --programs build-san) && $(MAKE) --no-print-directory SAN=1 programs PROGRAMS="$$programs"
+	@$(RUN) --jobs $(JOBS) $(if $(RESULTS),--results $(RESULTS))
+
+# Stories of processes are left out: a sandboxed process may not write its counters. The table comes even if a test failed.
+coverage: RUN = tests/run.py --all --build build-cov --suite unit,world,fuzz,sim --without sim/sim,sim/scale $(FILTER)
+coverage:
+	@$(RUN) --provide
+	@programs=$$($(RUN) --programs build-cov) && $(MAKE) --no-print-directory SAN= COVERAGE=1 programs PROGRAMS="$$programs"
+	@find build-cov -name '*.gcda' -delete
+	@COMITY_TEST_SECONDS=3600 $(RUN) --jobs $(JOBS); code=$$?; tests/tools/coverage.py build-cov && exit $$code
 
 programs: $(PROGRAMS)
 	@:
-
-test-tools:
-	-@sh tests/tools/suricata.sh
-	-@sh tests/tools/chromium.sh
-	-@sh tests/tools/promtool.sh build/tools
 
 story-programs: all $(E2E_TOOLS) $(B)/tests/world/test_host
 tests: $(TESTS) $(if $(SAN),sim-plain)
@@ -288,7 +310,7 @@ $(FUZZ_B)/all.a: $(patsubst %.c,$(FUZZ_B)/%.o,$(CRYPTO_SOURCES) $(GOSSIP_SOURCES
 $(FUZZ_B)/fuzz_%: $(FUZZ_B)/tests/fuzz/fuzz_%.o $(FUZZ_B)/all.a
 	$(Q)clang $(FUZZ_FLAGS) -fsanitize=fuzzer $^ $(LIBS_NODE) $(LIBS_GOSSIP) $(LIBS_CRYPTO) -o $@
 
-# All targets in one program, which `make check` runs on the inputs in tests/fuzz/corpus/.
+# All targets in one program, which `make check-all` runs on the inputs in tests/fuzz/corpus/.
 $(B)/tests/fuzz/fuzz_%.o: ALL_CFLAGS += -DLLVMFuzzerTestOneInput=$(basename $(@F)) -DLLVMFuzzerInitialize=$(basename $(@F))_start
 $(B)/tests/fuzz/fuzz_schema.o: $(SCHEMAS_FOUND)
 $(B)/tests/fuzz/replay.o: ALL_CFLAGS += '-DTARGETS=$(patsubst tests/fuzz/%.c,X(%),$(FUZZ_SOURCES))'
@@ -373,7 +395,7 @@ uninstall: all
 	rm -rf $(B)/installed
 	[ ! -d $(DOC) ] || find $(DOC) -depth -type d -empty -delete
 
-# DEBDIR/comity_VERSION_ARCHITECTURE.deb, for the Debian release that it is made on.
+# DEBDIR/comity_VERSION~DISTRIBUTION_ARCHITECTURE.deb, for the distribution that it is made on.
 DEBDIR     = $(B)/deb
 MAINTAINER ?= The Comity developers <comity@comity.invalid>
 deb: all
@@ -386,13 +408,15 @@ golden: tests
 tidy: all
 	@sh tests/rules/tidy.sh $(B)
 
+# All that `make check-all` would install.
 packages:
-	sh deploy/package/packages.sh $(PACKAGES_BUILD) $(PACKAGES_TEST)
+	@sh deploy/package/packages.sh $(PACKAGES_BUILD) $(PACKAGES_TEST)
+	@tests/run.py --all --provide --no-judges
 
 clean:
-	rm -rf build build-san build-fuzz
+	rm -rf build build-san build-cov build-fuzz
 
 format:
 	clang-format -i $(shell git ls-files '*.c' '*.h')
 
--include $(shell find $(B) -name '*.d' 2>/dev/null)
+-include $(shell find $(addprefix $(B)/,crypto gossip node tests) -name '*.d' 2>/dev/null)

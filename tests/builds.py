@@ -1,9 +1,15 @@
-"""builds: the build on which `make check` runs each test.
+"""builds: which tests `make check` runs, and on which builds `make check-all` runs each test.
 
-A test runs once, under the sanitizers, unless it is listed here. To run all tests on both builds would take twice as long and
-mostly repeat work; `make check-plain` and `make SAN=1 check` do that.
+`make check` runs every unit and world test, the simulator's gate and the main stories, on the plain build. `make check-all` adds
+a run of every test under the sanitizers, unless it is listed here for the plain build. A new test needs no line here.
 """
 PLAIN, SANITIZED = "build", "build-san"
+
+# The stories of `make check`: the promises of README.md and its session. They need neither root nor a foreign judge.
+MAIN_STORIES = {
+    "e2e/test_cli", "e2e/test_closed", "e2e/test_confidential", "e2e/test_delivery", "e2e/test_erasure", "e2e/test_kill",
+    "e2e/test_outbox", "e2e/test_readme", "e2e/test_recall", "e2e/test_refusals", "e2e/test_taxii_clients", "e2e/test_trust",
+}
 
 ONLY_PLAIN = {
     # Sources, texts, packages and other versions.
@@ -14,11 +20,9 @@ ONLY_PLAIN = {
     "unit/node/formats/test_prescan", "unit/crypto/test_mlkem_time", "e2e/test_doors",
     # Long stories. The sanitizers see their subjects in unit tests, world tests and shorter stories.
     "e2e/test_absence", "e2e/test_clocks", "e2e/test_closed", "e2e/test_confidential", "e2e/test_conformance", "e2e/test_console",
-    "e2e/test_delivery", "e2e/test_erasure", "e2e/test_full_disk", "e2e/test_groups", "e2e/test_kill", "e2e/test_ledger",
-    "e2e/test_mesh",
+    "e2e/test_delivery", "e2e/test_full_disk", "e2e/test_groups", "e2e/test_kill", "e2e/test_ledger", "e2e/test_mesh",
     "e2e/test_narrowed", "e2e/test_nodes", "e2e/test_outbox", "e2e/test_owed", "e2e/test_own_terms", "e2e/test_permits",
-    "e2e/test_recall",
-    "e2e/test_refusals", "e2e/test_roots", "e2e/test_slow_line", "e2e/test_subscribers", "e2e/test_taxii_clients", "e2e/test_trust",
+    "e2e/test_refusals", "e2e/test_roots", "e2e/test_slow_line", "e2e/test_subscribers", "e2e/test_taxii_clients",
     "sim/scale", "world/test_clocks", "world/test_sisters",
     # Thousands of rounds over code that world tests run under the sanitizers.
     "unit/node/engine/test_exchange", "unit/node/engine/test_introducers", "unit/node/engine/test_matters",
@@ -26,14 +30,8 @@ ONLY_PLAIN = {
     "unit/node/engine/test_volume",
 }
 
-BOTH = {
-    # The plain build runs more seeds, and the two builds must agree.
-    "sim/sim", "sim/simfast",
-    # Only the plain build has the real sandbox and the limits of memory.
-    "unit/node/process/test_sandbox", "unit/node/net/test_net",
-    # The results must not depend on the optimiser.
-    "unit/crypto/test_golden_crypto", "unit/crypto/test_hash",
-}
+# On both builds, as the tests of `make check` are: the plain build runs more seeds, and the two builds must agree.
+BOTH = {"sim/sim"}
 
 # These stories run on the plain build, and the others of their file under the sanitizers. They measure memory, try the sandbox, or
 # are long.
@@ -51,9 +49,32 @@ PLAIN_STORIES = {
     "e2e/test_taxii": ["labels", "looking", "groups", "kept", "rare"],
 }
 
+# Endurance tests run at a tenth of their size. COMITY_LONG=1 gives them these variables; stories look at COMITY_LONG themselves.
+WHOLE = {
+    "unit/crypto/test_mlkem": {"COMITY_VECTORS": "1"},
+    "unit/node/engine/test_introducers": {"COMITY_SEEDS": "1000"},
+    "unit/node/identity/test_thefts": {"COMITY_SEEDS": "10000"},
+    "world/test_common": {"WORLD_SEEDS": "1:40"},
+    "world/test_recalls": {"COMITY_RECALLS": "150"},
+    "world/test_seeds": {"WORLD_SEEDS": "1:60"},
+    "world/test_switch": {"COMITY_KILL_MINUTES": "10"},
+}
+
+NAMED = MAIN_STORIES | ONLY_PLAIN | BOTH | set(PLAIN_STORIES) | set(WHOLE)
+
+
+def quick(test):
+    """Does `make check` run a test such as "unit/node/store/test_store"?"""
+    return test.startswith(("unit/", "world/")) or test == "sim/simfast" or test in MAIN_STORIES
+
 
 def of(test):
-    """The runs of a test such as "unit/node/store/test_store": for each, the build and the arguments."""
-    if test in PLAIN_STORIES:
-        return [(PLAIN, ["--only"] + PLAIN_STORIES[test]), (SANITIZED, ["--without"] + PLAIN_STORIES[test])]
-    return [(build, []) for build in ([PLAIN] if test in ONLY_PLAIN else [PLAIN, SANITIZED] if test in BOTH else [SANITIZED])]
+    """The runs of a test in `make check-all`: for each, the build and the arguments."""
+    runs = []
+    if quick(test) or test in ONLY_PLAIN or test in BOTH:
+        runs.append((PLAIN, []))
+    elif test in PLAIN_STORIES:
+        runs.append((PLAIN, ["--only"] + PLAIN_STORIES[test]))
+    if test not in ONLY_PLAIN:
+        runs.append((SANITIZED, ["--without"] + PLAIN_STORIES[test] if test in PLAIN_STORIES else []))
+    return runs

@@ -1,8 +1,12 @@
 #!/usr/bin/python3 -B
-"""run: runs all tests and ends with "N passed, N failed[, N skipped]"; exit 1 when one failed.
+"""run: runs tests and ends with "N passed, N failed[, N skipped]"; exit 1 when one failed.
 
-Usage: tests/run.py [--build DIR] [--jobs N] [--suite NAME[,NAME]] [--list | --programs DIR] [FILTER...]
-Each test runs on the build that tests/builds.py gives it; with --build, all run on that one. --programs lists what make has to build in DIR for them.
+Usage: tests/run.py [--all] [--build DIR] [--jobs N] [--suite NAME[,NAME]] [--without SUITE/NAME[,...]] [--results FILE]
+                    [--list | --programs DIR | --provide [--no-judges]] [FILTER...]
+It runs the tests of `make check`, or all that a FILTER names, on the plain build. With --all it runs every test on the builds that
+tests/builds.py gives it; with --build, once on that build. --programs lists what make has to build in DIR for them, and --provide gets the
+packages that they need. --results keeps the results in FILE; those that stand there already are counted, and only tests that skipped
+something run again.
 Suites: tidy (tests/rules/tidy.sh, tests/rules/lint.sh), unit, world, sim and fuzz (binaries below DIR/tests), e2e (tests/e2e/test_*.py). A FILTER is a part of a test's name.
 Each test is a process that prints TAP (cmocka does with CMOCKA_MESSAGE_OUTPUT=TAP). Its output is kept below tests/log of its build and shown
 only when it fails. JOBS sets how many processors to fill (default 2): as many tests that compute run at once, or three times as many
@@ -10,6 +14,7 @@ stories, which mostly wait, and up to six times as many while processors are idl
 """
 import argparse
 import glob
+import json
 import os
 import re
 import signal
@@ -19,11 +24,15 @@ import threading
 import time
 
 import builds
+from tools import needs
 
 ROOT = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
 RESULT = re.compile(r"^\s*(not ok|ok)\b(?:\s+\d+)?(.*)$")
 PLAN = re.compile(r"^\s*1\.\.(\d+)\b")
 SKIP = re.compile(r"#\s*SKIP", re.IGNORECASE)
+# A test may also leave out a part of a case, and say so on a line of its own.
+LEFT_OUT = re.compile(r"^(?!ok ).*\b(skipped|not installed|not here)\b", re.MULTILINE)
+KEPT = ("passed", "failed", "skipped", "used", "whole")
 PRINTING = threading.Lock()
 
 # Stories that take longest by the clock, and world and unit tests that compute longest.
@@ -41,6 +50,7 @@ class Test:
         self.suite, self.name, self.build, self.arguments = suite, name, os.path.join(ROOT, build), arguments
         self.sanitized = build.rstrip("/").endswith("-san")
         self.passed = self.failed = self.skipped = 0
+        self.whole = False  # did it run without leaving anything out?
         self.trouble, self.output, self.took, self.used = "", "", 0.0, 0.0
 
     def __str__(self):
@@ -53,6 +63,18 @@ class Test:
         if self.suite == "e2e":
             return ["/usr/bin/python3", "-B", os.path.join(ROOT, "tests", "e2e", self.name + ".py")]
         return [os.path.join(self.build, "tests", self.suite, self.name)]
+
+    @property
+    def sources(self):
+        """The files that tell which packages it needs."""
+        if self.suite in ("tidy", "e2e"):
+            return [self.words[1 if self.suite == "tidy" else -1]]
+        return [os.path.join(ROOT, "tests", self.suite, self.name + ".c")] if self.suite in ("unit", "world") else []
+
+    @property
+    def key(self):
+        """Names this run in a file of results, in whichever folder the tree stands."""
+        return " ".join([os.path.relpath(self.build, ROOT), self.suite, self.name] + self.arguments)
 
     @property
     def programs(self):
@@ -77,12 +99,43 @@ def discover():
 
 def chosen(options):
     known = list(discover())
-    gone = (builds.ONLY_PLAIN | builds.BOTH | set(builds.PLAIN_STORIES)) - {"/".join(each) for each in known}
+    gone = builds.NAMED - {"/".join(each) for each in known}
     if gone:
         sys.exit("tests/builds.py names tests that do not exist; remove or rename them there: " + ", ".join(sorted(gone)))
-    return [Test(suite, name, build, arguments) for suite, name in known
-            if suite in options.suite.split(",") and (not options.filters or any(each in name for each in options.filters))
-            for build, arguments in ([(options.build, [])] if options.build else builds.of(suite + "/" + name))]
+    tests = []
+    for suite, name in known:
+        test = suite + "/" + name
+        wanted = any(each in name for each in options.filters) if options.filters else options.all or builds.quick(test)
+        if wanted and suite in options.suite.split(",") and test not in options.without.split(","):
+            runs = builds.of(test) if options.all and not options.build else [(options.build or builds.PLAIN, [])]
+            tests += [Test(suite, name, build, arguments) for build, arguments in runs]
+    return tests
+
+
+def provide(tests, options):
+    """The whole of `make check-all` gets every package, so that none is missed; the whole of `make check` gets no judge."""
+    everything = options.all and not options.filters and "e2e" in options.suite
+    wanted = needs.EVERYTHING if everything else needs.of(path for test in tests for path in test.sources)
+    if options.no_judges or not (options.all or options.filters):
+        wanted = wanted._replace(judges=[])
+    return needs.provide(wanted)
+
+
+def take_over(tests, path):
+    """Gives tests the results that stand in the file; returns those that have to run. A failure is never tried again."""
+    if not path or not os.path.exists(path) or os.path.getsize(path) == 0:
+        return tests
+    with open(path, encoding="utf-8") as file:
+        earlier = {key: result for key, result in json.load(file).items() if result["failed"] or result["whole"]}
+    for test in tests:
+        for field in KEPT if test.key in earlier else ():
+            setattr(test, field, earlier[test.key][field])
+    return [test for test in tests if test.key not in earlier]
+
+
+def keep(tests, path):
+    with open(path, "w", encoding="utf-8") as file:
+        json.dump({test.key: {field: getattr(test, field) for field in KEPT} for test in tests}, file)
 
 
 def count(test, text):
@@ -107,6 +160,8 @@ def count(test, text):
 def environment(test):
     # Tests that run at once wait for each other, and sanitized ones are slower: no time limit here is a measurement.
     usual = {"COMITY_PATIENCE": "3" if test.sanitized else "2"}
+    if os.environ.get("COMITY_LONG") == "1":
+        usual.update(builds.WHOLE.get(test.suite + "/" + test.name, {}))
     return {**usual, **os.environ, "CMOCKA_MESSAGE_OUTPUT": "TAP", "COMITY_BUILD": test.build, "PYTHONDONTWRITEBYTECODE": "1"}
 
 
@@ -119,7 +174,7 @@ def run(test):
         test.trouble, test.failed = "does not start (%s); `make check` builds it" % error.strerror, 1
         report(test)
         return
-    limit = float(os.environ.get("COMITY_TEST_SECONDS", SECONDS[test.suite]))
+    limit = float(os.environ.get("COMITY_TEST_SECONDS", SECONDS[test.suite] * (10 if os.environ.get("COMITY_LONG") == "1" else 1)))
     killing = threading.Timer(30, os.killpg, [process.pid, signal.SIGKILL])
 
     def end():
@@ -142,6 +197,7 @@ def run(test):
     test.took = time.monotonic() - started
     test.output = output.decode("utf-8", "replace")
     count(test, test.output)
+    test.whole = not test.skipped and not LEFT_OUT.search(test.output)
     if process.returncode != 0 and test.failed == 0:
         test.trouble = test.trouble or ("died of signal %d" % -process.returncode if process.returncode < 0
                                         else "exit code %d" % process.returncode)
@@ -240,14 +296,21 @@ def report(test):
 
 def main():
     parser = argparse.ArgumentParser(add_help=True, usage=__doc__)
+    parser.add_argument("--all", action="store_true")
     parser.add_argument("--build")
     parser.add_argument("--jobs", type=int, default=int(os.environ.get("JOBS", "2")))
     parser.add_argument("--suite", default="tidy,unit,world,sim,fuzz,e2e")
+    parser.add_argument("--without", default="")
+    parser.add_argument("--results")
+    parser.add_argument("--provide", action="store_true")
+    parser.add_argument("--no-judges", action="store_true")
     parser.add_argument("--list", action="store_true")
     parser.add_argument("--programs")
     parser.add_argument("filters", nargs="*")
-    options = parser.parse_args()
+    options = parser.parse_intermixed_args()
     tests = chosen(options)
+    if options.provide:
+        return 0 if provide(tests, options) else 1
     if options.programs:
         print(" ".join(dict.fromkeys(each for test in tests if test.build == os.path.join(ROOT, options.programs) for each in test.programs)))
         return 0
@@ -255,7 +318,9 @@ def main():
         for test in tests:
             print(test)
         return 0
-    run_all(tests, max(1, options.jobs))
+    run_all(take_over(tests, options.results), max(1, options.jobs))
+    if options.results:
+        keep(tests, options.results)
     passed, failed, skipped = (sum(getattr(test, field) for test in tests) for field in ("passed", "failed", "skipped"))
     if not tests:
         print("no test matches")

@@ -13,6 +13,6 @@ if [ "$(id -u)" != 0 ]; then
     as_root="sudo"
 fi
 export DEBIAN_FRONTEND=noninteractive
-install() { $as_root env DEBIAN_FRONTEND=noninteractive apt-get install -y -q --no-install-recommends $missing </dev/null; }
+install() { $as_root env DEBIAN_FRONTEND=noninteractive apt-get install -y -q -o DPkg::Lock::Timeout=300 --no-install-recommends $missing </dev/null; }
 # An old package list is tried again after an update.
 install >/dev/null 2>&1 || { $as_root apt-get update -q </dev/null && install; }

@@ -112,7 +112,7 @@ class Browser:
 
     def __init__(self, width=1280, height=860):
         if webdriver is None or not shutil.which("chromedriver"):
-            skip("python3-selenium and chromium-driver are not installed (tests/tools/chromium.sh)")
+            skip("python3-selenium and chromium-driver are not here: `make check-all` gets them")
         self.profile = tempfile.mkdtemp()
         options = webdriver.ChromeOptions()
         for each in ("--headless=new", "--no-sandbox", "--disable-dev-shm-usage", "--disable-gpu", "--lang=en-GB",
@@ -121,6 +121,7 @@ class Browser:
                      "--force-device-scale-factor=1",
                      "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1", "--window-size=%d,%d" % (width, height)):
             options.add_argument(each)
+        options.binary_location = shutil.which("chromium")
         options.set_capability("acceptInsecureCerts", True)
         options.set_capability("goog:loggingPrefs", {"browser": "ALL"})
         self.driver = webdriver.Chrome(service=Service(shutil.which("chromedriver")), options=options)

@@ -27,6 +27,9 @@ ROOT = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__)
 BUILD = os.path.join(ROOT, os.environ.get("COMITY_BUILD", "build"))
 COMITY = os.path.join(BUILD, "comity")
 RELAY = os.path.join(BUILD, "tests", "e2e", "link_relay")
+# Foreign judges that the machine lacks are unpacked here (tests/tools/unpack.py). An ordinary user's PATH leaves out sbin.
+TOOLS = os.path.join(ROOT, "build", "tools")
+os.environ["PATH"] += ":/usr/sbin:/sbin:" + os.path.join(TOOLS, "bin")
 # Sanitised builds are slower, and so is a busy machine.
 PATIENCE = float(os.environ.get("COMITY_PATIENCE", "1"))
 LONG = os.environ.get("COMITY_LONG") == "1"
@@ -237,6 +240,14 @@ def peak_bytes(pid):
     except OSError:
         pass
     return 0
+
+
+def nft_hook(space, path):
+    """The lines of a hook that loads this file into the firewall of a network namespace. An unpacked nft is a script."""
+    nft, unpacked = shutil.which("nft"), os.path.join(TOOLS, "nftables")
+    runs, reads = ([nft, unpacked + "/usr/sbin/nft"], [space, unpacked]) if nft.startswith(TOOLS) else ([nft], [space])
+    return "    reload: %s\n    runs: %s\n    reads: %s\n" % (
+        json.dumps(["/usr/bin/nsenter", "--net=" + space, nft, "-f", path]), json.dumps(runs), json.dumps(reads))
 
 
 _reserved = []

@@ -157,6 +157,8 @@ def compiled():
     if not os.path.exists(path) or os.path.getmtime(path) < os.path.getmtime(source):
         os.makedirs(os.path.dirname(path), exist_ok=True)
         fresh = "%s.%d" % (path, os.getpid())
-        subprocess.run(["cc", "-Wall", "-Wextra", "-Werror", source, "-lczmq", "-lzmq", "-lmsgpackc", "-o", fresh], check=True)
+        renamed = subprocess.run(["pkg-config", "--exists", "msgpack-c"], check=False).returncode == 0
+        libraries = ["-lczmq", "-lzmq", "-lmsgpack-c" if renamed else "-lmsgpackc"]
+        subprocess.run(["cc", "-Wall", "-Wextra", "-Werror", source, *libraries, "-o", fresh], check=True)
         os.replace(fresh, path)
     return path

@@ -7,7 +7,7 @@ import socket
 import subprocess
 import threading
 
-from lib import COMITY, NOT_FOUND, Node, NOT_RUNNING, OK, REFUSED, USAGE, alive, check, check_equal, children, comity, happens, indicator, indicators, json_lines, labelled, main, must, skip, story, wait_until
+from lib import COMITY, NOT_FOUND, Node, NOT_RUNNING, OK, REFUSED, USAGE, alive, check, check_equal, children, comity, happens, indicator, indicators, json_lines, labelled, main, must, nft_hook, skip, story, wait_until
 
 ENVIRONMENT = dict(os.environ, PATH=os.environ["PATH"] + ":/usr/sbin:/sbin")
 
@@ -159,8 +159,8 @@ def firewall(place):
         skip("no network namespace may be made here, or there is no nft")
     try:
         inside = ["nsenter", "--net=" + space]
-        a, b = pair(place, "  wall:\n    file: %s/comity.nft\n    format: nftables\n    max-label: TLP:GREEN\n"
-                    "    reload: [/usr/bin/nsenter, '--net=%s', /usr/sbin/nft, '-f', %s/comity.nft]\n    runs: [/usr/sbin/nft]\n    reads: [%s]\n" % (out, space, out, space))
+        a, b = pair(place, "  wall:\n    file: %s/comity.nft\n    format: nftables\n    max-label: TLP:GREEN\n" % out
+                    + nft_hook(space, out + "/comity.nft"))
         blocked = lambda: subprocess.run(inside + ["nft", "list", "ruleset"], stdout=subprocess.PIPE, env=ENVIRONMENT, check=False).stdout.decode()
         bad = indicator("x", pattern="[ipv4-addr:value = '8.9.4.4']")
         secret = indicator("y", pattern="[ipv4-addr:value = '9.8.9.9']")

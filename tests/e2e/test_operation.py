@@ -18,9 +18,9 @@ PROMETHEUS = os.path.join(ROOT, "deploy", "examples", "prometheus")
 
 
 def promtool():
-    found = shutil.which("promtool") or os.path.join(ROOT, "build", "tools", "promtool")
-    if not os.access(found, os.X_OK):
-        skip("promtool is not here: sh tests/tools/promtool.sh build/tools")
+    found = shutil.which("promtool")
+    if not found:
+        skip("promtool is not here: `make check-all` unpacks it")
     return found
 
 

@@ -3,6 +3,7 @@
 import hashlib
 import json
 import os
+import platform
 import re
 import shutil
 import subprocess
@@ -13,6 +14,7 @@ from lib import BUILD, COMITY, NOT_RUNNING, PATIENCE, ROOT, check, check_equal, 
 with open(os.path.join(ROOT, "node/base/version.h"), encoding="utf-8") as _file:
     VERSION = re.search(r'COMITY_VERSION "(.*)"', _file.read()).group(1)
 NEXT = VERSION + "+1"
+DISTRIBUTION = "~{ID}{VERSION_ID}".format_map({"VERSION_ID": "", **platform.freedesktop_os_release()})
 SANITIZED = BUILD.endswith("-san")
 
 
@@ -31,7 +33,7 @@ def deb(folder, version=VERSION):
         skip("dpkg-shlibdeps is not installed (package dpkg-dev)")
     make("deb", "DEBDIR=" + folder, "VERSION=" + version)
     found = [name for name in os.listdir(folder)]
-    check(len(found) == 1 and found[0].startswith("comity_%s_" % version) and found[0].endswith(".deb"), "it leaves the package and nothing else", found)
+    check(len(found) == 1 and found[0].startswith("comity_%s%s_" % (version, DISTRIBUTION)) and found[0].endswith(".deb"), "it leaves the package and nothing else", found)
     return os.path.join(folder, found[0])
 
 
@@ -85,7 +87,7 @@ def contents(place):
     package = deb(place.path("one"))
     check_equal(hashlib.sha256(deb_bytes(place, VERSION)).hexdigest(), digest(package), "a second one is the same, byte for byte")
     field = lambda name: subprocess.run(["dpkg-deb", "-f", package, name], stdout=subprocess.PIPE, text=True, check=True).stdout.strip()
-    check_equal(field("Version"), VERSION, "its version is the program's")
+    check_equal(field("Version"), VERSION + DISTRIBUTION, "its version is the program's, and names the distribution")
     for library in ("libsodium23", "libzmq5", "libczmq4", "librocksdb", "libgnutls30", "libseccomp2"):
         check(library in field("Depends"), "it depends on %s" % library, field("Depends"))
     if shutil.which("lintian"):
@@ -137,6 +139,32 @@ def two_folders(place):
     check_equal(built_in(place.path("here"), sample), built_in(place.path("somewhere else"), sample), "the same bytes")
     with open(COMITY, "rb") as file:
         check(os.fsencode(os.path.realpath(ROOT)) + b"\0" not in file.read(), "the program does not name its folder")
+
+
+@story
+def commit_named(place):
+    """The program names the commit that it was made of, and says when the sources differed from it. Without git it names none."""
+    if SANITIZED or not shutil.which("git"):
+        skip("this is about the build for use, and needs git")
+    folder = place.path("tree")
+    built_in(folder, ())
+
+    def said():
+        make("-C", folder, "build/comity")
+        program = os.path.join(folder, "build", "comity")
+        commit = json.loads(output(program, "version", "--json")).get("commit")
+        check_equal(output(program, "version").splitlines()[2:], ["commit: " + commit] if commit else [], "text and JSON agree")
+        return commit
+    check_equal(said(), None, "no checkout, no commit")
+    git = ["git", "-C", folder, "-c", "user.name=test", "-c", "user.email=test@comity.invalid", "-c", "commit.gpgsign=false"]
+    place.path("tree/note", "one")
+    for words in (["init", "-q"], ["add", "note"], ["commit", "-q", "-m", "A note"]):
+        output(*git, *words)
+    commit, compiled = output(*git, "rev-parse", "HEAD")[:12], os.path.getmtime(folder + "/build/node.a")
+    check_equal(said(), commit, "a checkout's commit")
+    place.path("tree/note", "two")
+    check_equal(said(), commit + "-modified", "a changed checkout")
+    check_equal(os.path.getmtime(folder + "/build/node.a"), compiled, "nothing else was built again for that")
 
 
 @story
@@ -210,7 +238,7 @@ def life(place):
         before = does(SUMS, "what the node holds")
         said = does("dpkg -i /tmp/second.deb", "a newer one is installed over it")
         check("comity-setup" not in said, "it does not tell of a first node again", said)
-        check_equal(does("dpkg-query -W -f '${Version} ${Status}' comity", "dpkg knows it"), NEXT + " install ok installed", "it is the newer one")
+        check_equal(does("dpkg-query -W -f '${Version} ${Status}' comity", "dpkg knows it"), NEXT + DISTRIBUTION + " install ok installed", "it is the newer one")
         check_equal(does(SUMS, "after it"), before, "settings, keys and store are as they were")
         said = does("useradd --create-home admin && runuser -u admin -- comity status", "another user has no node of its own", wanted=4)
         check("sudo -u 'comity' comity status" in said, "and is told where the machine's is", said)

@@ -45,6 +45,8 @@ def users_and_folders(place):
         if not shutil.which(tool):
             note("skipped: %s is not installed (package systemd)" % tool)
             return
+        if tool == "systemd-tmpfiles" and os.geteuid() != 0:
+            skip("only root can give a folder to another user")
         words = [tool, "--root=" + root] + (["--create"] if tool == "systemd-tmpfiles" else []) + [os.path.join(DEPLOY, name)]
         done = subprocess.run(words, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, timeout=60, check=False)
         check(done.returncode == 0, "%s takes its file" % tool, done.stdout)
@@ -111,7 +113,9 @@ def confined(place):
     place.start(a, b)
     with open(os.path.join("/proc", str(b.pid_of("engine")), "status"), encoding="ascii") as file:
         facts = dict(line.split(":", 1) for line in file.read().splitlines())
-    check(int(facts["Seccomp_filters"]) == 2 and int(facts["CapBnd"], 16) == 0, "the unit's filter is there, and the engine's own behind it", facts)
+    check(int(facts["Seccomp_filters"]) == 2, "the unit's filter is there, and the engine's own behind it", facts)
+    # Only root can empty the bounding set; another user has no capability to begin with.
+    check(int(facts["CapBnd" if os.geteuid() == 0 else "CapPrm"], 16) == 0, "it has no capabilities", facts)
 
     with open(os.path.join(ROOT, "deploy/demo/sample.json"), encoding="utf-8") as file:
         sample = file.read()

@@ -8,7 +8,7 @@ import sys
 import threading
 import time
 
-from lib import OK, PATIENCE, ROOT, _die_with_parent, check, check_equal, free_port, indicator, main, must, note, story, wait_until
+from lib import OK, PATIENCE, ROOT, _die_with_parent, check, check_equal, free_port, indicator, main, must, nft_hook, note, story, wait_until
 from web import Web, enable, start, token
 
 ENVIRONMENT = dict(os.environ, PATH=os.environ["PATH"] + ":/usr/sbin:/sbin")
@@ -176,8 +176,7 @@ def subscribers(place, space):
     zone, sets = place.path("out/rpz.zone"), place.path("out/comity.nft")
     text = "version: 1\nhooks:\n  resolver:\n    file: %s\n    format: rpz\n    zone: rpz.example\n    max-label: TLP:GREEN\n" % zone
     if space:
-        text += ("  firewall:\n    file: %s\n    format: nftables\n    max-label: TLP:GREEN\n    reload: [/usr/bin/nsenter, '--net=%s', /usr/sbin/nft, '-f', %s]\n"
-                 "    runs: [/usr/sbin/nft]\n    reads: [%s]\n" % (sets, space, sets, space))
+        text += "  firewall:\n    file: %s\n    format: nftables\n    max-label: TLP:GREEN\n" % sets + nft_hook(space, sets)
     with open(os.path.join(b.dir, "hooks.yaml"), "w") as file:
         file.write(text)
     place.start(a, link=False)

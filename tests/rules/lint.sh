@@ -27,6 +27,8 @@ lint() {
     number=$((number + 1))
     if ! command -v "$program" >/dev/null; then
         echo "ok $number - $name # SKIP $program is not installed"
+    elif [ "$program" = clang-tidy ] && ! clang-tidy --version | grep -q 'version 14\.'; then
+        echo "ok $number - $name # SKIP the list of checks is for version 14"
     elif [ -z "$files" ]; then
         echo "ok $number - $name: no new file"
     elif echo "$files" | xargs -P 2 -n 4 "$@" >"$found" 2>&1; then

@@ -188,7 +188,7 @@ files 'node/*.c' | xargs -r grep -nE '[.>]source(\.tlp)? = .*TLP_[A-Z]' /dev/nul
 verdict "no matter has a fixed label"
 
 # --- layout ---------------------------------------------------------------------------------------------------------------
-if command -v clang-format >/dev/null; then
+if clang-format --version 2>/dev/null | grep -q 'version 14\.'; then
     # What was found in order stands in build/formatted, and is not asked about again.
     style=$({ clang-format --version; cat .clang-format; } | sha256sum | cut -c1-16)
     files '*.c' '*.h' | xargs -r sha256sum | sed "s/^/$style /" >"$sums"
@@ -198,7 +198,7 @@ if command -v clang-format >/dev/null; then
     [ -s "$found" ] || [ ! -d build ] || cp "$sums" build/formatted
     verdict "layout is clang-format's"
 else
-    skip "layout is clang-format's" "clang-format is not installed"
+    skip "layout is clang-format's" "clang-format 14 is not installed; other versions lay code out differently"
 fi
 
 echo "1..$number"

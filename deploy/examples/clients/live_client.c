@@ -1,5 +1,6 @@
 /* Follows Comity's live feed and prints JSON lines; keeps its position in a file (comity-live(7)).
-   cc live_client.c -lczmq -lzmq -lmsgpackc && ./a.out tcp://HOST:PORT SERVER-KEY KEY-FILE SUBSCRIPTION POSITION-FILE */
+   cc live_client.c -lczmq -lzmq -lmsgpackc && ./a.out tcp://HOST:PORT SERVER-KEY KEY-FILE SUBSCRIPTION POSITION-FILE
+   From Debian 13 on, the last library is -lmsgpack-c. */
 #include <czmq.h>
 #include <msgpack.h>
 

@@ -4,7 +4,10 @@
 set -eu
 umask 022
 export LC_ALL=C SOURCE_DATE_EPOCH
-folder=$1 version=$2 maintainer=$3
+# A package fits the libraries of one distribution, which its version names: 0.3.0~debian12 is older than 0.3.0~debian13.
+# shellcheck disable=SC1091
+distribution=$(. /etc/os-release && echo "${ID:-linux}${VERSION_ID:-}" | tr -cd 'a-z0-9.')
+folder=$1 version=$2~$distribution maintainer=$3
 here=deploy/package/debian
 mkdir -p "$folder"
 work=$(mktemp -d "$folder/work.XXXXXX")
