@@ -1,6 +1,7 @@
 /* The console's data stays correct through any events: the counts of received objects, and users who log in at any node of the
    agency. */
-#include "tests/world/world.h"
+#include "node/control/requests_console.h"
+#include "tests/world/askers.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -136,7 +137,31 @@ static void test_users_are_the_agencys(void **state) {
     world_close(world);
 }
 
+/* A page asks what is new behind its newest object. All that came since was erased: the answer is "nothing". */
+static void test_only_erased_is_new(void **state) {
+    (void)state;
+    struct world *world = world_open(2, 9);
+    struct asker asker;
+    struct principal login;
+    world_publish(world, A, "kept.example", "green", "b");
+    world_publish(world, A, "gone.example", "green", "b");
+    world_run(world, 2 * SECOND);
+    world_must(world, A, "recall %s --reason 'a mistake'", world_id(world, A, "gone.example"));
+    world_run(world, MINUTE);
+    assert_false(world_holds(world, A, "gone.example"));
+    principal_of_login(&login, 0);
+    asker_of_principal(&asker, world, A, &login);
+    for (uint64_t after = 0; after < 4; after++) {
+        const char *said = asker_text(&asker, FRAME_ASK_LOOK, ask_newest_schema(), &(struct ask_newest){.after = after});
+        assert_int_equal(strstr(said, "kept.example") != NULL, after == 0);
+        assert_null(strstr(said, "gone.example"));
+    }
+    asker_close(&asker);
+    world_close(world);
+}
+
 int main(void) {
-    const struct CMUnitTest tests[] = {world_test(test_sums), world_test(test_concerns), world_test(test_users_are_the_agencys)};
+    const struct CMUnitTest tests[] = {world_test(test_sums), world_test(test_concerns), world_test(test_users_are_the_agencys),
+                                       world_test(test_only_erased_is_new)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -196,7 +196,10 @@ static bool page_walk(struct walking *walking, const struct page *page) {
     for (; count > 0 && shown < walking->limit && walking->looked < walking->most; count--) {
         uint64_t cursor = head.cursor + count - 1;
         if (cursor >= walking->before) continue;
-        if (cursor <= walking->after) break;
+        if (cursor <= walking->after) {
+            walking->before = walking->after + 1; /* the scan is complete, even if the pages behind `after` were erased */
+            break;
+        }
         walking->before = cursor;
         walking->looked++;
         if (object_view_of(engine, &view, &head, cursor, items[count - 1], &why) != OK ||
