@@ -13,6 +13,7 @@ SCHEMA_SHORT(ask_page, 9, NULL, UINT(after), UINT(after_us), UINT(labels), UINT(
              STRS(types, 0, ITEM_TYPE_BYTES_MAX), STRS(ids, 0, ITEM_ID_BYTES_MAX), BOOL(scope.only), OWN(scope, scope));
 SCHEMA(told_page_end, UINT(count), UINT(after), BOOL(more));
 SCHEMA(ask_why, STR(id, 0, ITEM_ID_BYTES_MAX), STR(to));
+SCHEMA(ask_meant, STR(text, 1, ITEM_VALUE_BYTES_MAX), UINT(from), RECORDS_BEHIND(values, observable));
 SCHEMA(ask_subscription_add, WORD("add"), STR(name), STR(filter, 0, FILTER_BYTES_MAX), UINT(tlp_max, 0, TLP_RED),
        UINT(exit, POLICY_LOCAL, POLICY_CONSOLE), BOOL(from_start));
 SCHEMA(ask_subscription_rewind, WORD("rewind"), STR(name), UINT(cursor));

@@ -11,6 +11,9 @@ REQUEST(83, ASK_SEARCH, "search", TABLE(ask_values), BY_LOGIN, SHOWS, query_sear
 REQUEST(135, ASK_VALUES, "values", TABLE(ask_held), BY_LOGIN, SHOWS, query_values)
 /* Gets objects by id. Reply: ANSWER_OBJECT frames, then [count]. */
 REQUEST(84, ASK_GET, "get", TABLE(ask_get), BY_LOGIN, SHOWS, query_get)
+/* Finds the objects that a user may mean by a text (node/engine/query/meant.c). Reply: a document {id, author, own, type} for each
+   that the client may read, then [the cursor to go on at; 0: all were looked at]. */
+REQUEST(227, ASK_MEANT, "meant", TABLE(ask_meant), BY_LOGIN, SHOWS, meant_ask)
 /* Streams the objects after a cursor. Reply: ANSWER_OBJECT frames, then a struct feed_end (node/control/fetch_wire.h); with
    `follow` the reply never ends. */
 REQUEST(85, ASK_FEED, "feed", TABLE(ask_feed), BY_LOGIN, SHOWS, query_feed)
@@ -129,6 +132,15 @@ struct ask_subscription_rewind {
     uint64_t cursor;
 };
 SCHEMA_FOR(ask_subscription_rewind);
+
+/* `text` is an object's id, or a value whose meanings are `values`. With `from`, it is the beginning of an id or of its UUID instead,
+   and one step of a scan looks for it from this cursor on. */
+struct ask_meant {
+    struct bytes text;
+    uint64_t from;
+    struct schema_list values;
+};
+SCHEMA_FOR(ask_meant);
 
 /* Lists subscriptions. To continue a listing, set `after` to the last name of the previous reply. */
 struct ask_subscription_list {

@@ -1,10 +1,17 @@
 #!/usr/bin/python3
 """Officers find the command for what they want to do by `comity help` and their own words, and every command that it names
-exists."""
+exists. The examples in each command's help work as they stand."""
+import contextlib
+import json
+import os
+import pty
 import re
 import shlex
+import shutil
+import signal
+import subprocess
 
-from lib import check, check_equal, comity, main, story
+from lib import COMITY, PATIENCE, alive, bundle, check, check_equal, comity, indicator, main, must, story
 
 # What an officer asks for, and what the answer must name.
 ASKED = {
@@ -60,8 +67,8 @@ def every_command_exists(place):
         if words[1] not in pages:
             pages[words[1]] = comity("help", words[1]).text
         said = pages[words[1]]
-        check(said.startswith("Usage: comity %s" % words[1]), "%s: there is a command %s" % (what, words[1]), said[:80])
-        synopsis, options = said.split("\n\n")[0], said.split("\nOptions:\n")[1]
+        check("\nUsage: comity %s" % words[1] in said, "%s: there is a command %s" % (what, words[1]), said[:80])
+        synopsis, options = said.split("\n\n")[1], said.split("\nOptions:\n")[1]
         if len(words) > 2 and re.fullmatch("[a-z]+", words[2]):
             verbs = said if words[1] == "export" else synopsis  # its formats stand below
             check(re.search(r"\b%s\b" % words[2], verbs) is not None, "%s: it has the verb %s" % (what, words[2]), verbs)
@@ -82,6 +89,133 @@ def own_words(place):
     refused = comity("help", "xyzzy")
     check_equal(refused.code, 2, "an unknown word")
     check(b"there is no command 'xyzzy'" in refused.err, "says so", refused.err)
+
+
+def examples(command):
+    """The lines for a shell with which its help begins."""
+    first = comity("help", command).text.split("\n\n")[0]
+    return re.findall(r"^  (comity .*)", first.replace("\\\n", ""), re.MULTILINE) if first.startswith("Examples:\n") else []
+
+
+class Scene:
+    """What the examples take for granted: cert.example with partners, files, objects, a group, and a request that waits."""
+
+    def __init__(self, place):
+        self.place = place
+        self.own, self.police, _ = place.mesh("cert.example", "police.example", "court.example")
+        self.inviter, self.ministry = place.node("customs.example"), place.node("ministry.example", relayed=False)
+        self.words = {"FINGERPRINT": self.ministry.fingerprint()}
+        for name, text in {
+                "passphrase.txt": "correct horse battery staple\n", "values.txt": "one.example\n192.0.2.7\n",
+                "bundle.json": bundle([indicator("ours.example")]), "findings.csv": "domain,comment\nfound.example,seen twice\n",
+                "report.txt": "The implant calls hxxp://implant[.]net/gate.\n", "proxy.log": "GET http://evil.example/\n",
+                "hooks.yaml": "version: 1\nhooks:\n  resolver:\n    file: %s\n    format: rpz\n    max-label: TLP:GREEN\n" % place.path("rpz/zone"),
+                "treaty.yaml": "agreement: A treaty\nparties: [self, police.example]\nfrom: 2026-01-01T00:00:00Z\n"
+                               "until: 2099-01-01T00:00:00Z\nclauses:\n  - from: self\n    to: police.example\n    label_max: TLP:RED\n"}.items():
+            place.path(name, text)
+        os.mkdir(place.path("rpz"), 0o755)
+        shutil.copy(os.path.join(self.own.dir, "ops.key"), place.dir)
+        evil = indicator("evil.example", id="indicator--3f1c9a52-7b0e-4d68-9c41-5e2a8d7b6001", pattern=
+                         "[domain-name:value = 'evil.example' OR ipv4-addr:value = '198.51.100.7']")
+        self.police.publish_good(bundle([evil]), "green", ["cert.example"])
+        self.police.publish_good(bundle([indicator("botnet.example")]), "amber", ["cert.example"])
+        self.own.publish_good(bundle([indicator("mistake.example")]), "green", ["police.example"])
+        for node, line in ((self.own, "group create nightfall"), (self.own, "group add nightfall police.example court.example"),
+                           (self.police, "request send --to cert.example --kind context --about one.example")):
+            done = node(*line.split())
+            check_equal(done.code, 0, line, done)
+        must(lambda: self.police("group", "join", "nightfall").code == 0, 20, "a partner joins the group")
+        must(lambda: "request-1" in self.own("matter").text and self.own.finds("botnet.example"), 20, "the partner's part arrives")
+
+    def folder_for(self, command):
+        """Prepares a command's examples, and returns the node's directory for them."""
+        if command == "init":
+            return self.place.path("new")
+        if command == "run":  # a node that listens nowhere
+            comity("init", "--agency", "idle.example", "--passphrase-file", self.place.path("passphrase.txt"), "--dir", self.place.path("idle"))
+            return self.place.path("idle")
+        if command == "join":
+            self.words["CODE"] = self.inviter.start()("invite", "--yes", "--json").value["code"]
+        if command == "client":
+            self.words["KEY"] = comity("client", "keygen", self.place.path("other.key"), "--json").value["key"]
+        if command == "matter":  # the examples of `request` have answered the first one
+            self.police("request", "send", "--to", "cert.example", "--kind", "context", "--about", "two.example")
+            must(lambda: "request-3" in self.own("matter").text, 20, "another request arrives", self.own("matter"))
+        if command == "rebuild":
+            self.own.stop()
+        return self.own.dir
+
+    def run(self, line, folder):
+        for word, text in self.words.items():
+            line = line.replace("'%s'" % word, word).replace(word, shlex.quote(text))
+        env = dict(os.environ, COMITY_DIR=folder, PATH=os.path.dirname(os.path.abspath(COMITY)) + os.pathsep + os.environ["PATH"])
+        done = subprocess.run(["sh", "-c", line], cwd=self.place.dir, env=env, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE,
+                              stderr=subprocess.STDOUT, text=True, timeout=60 * PATIENCE, check=False)
+        for pid in re.findall(r"To stop it: kill (\d+)", done.stdout):
+            end(int(pid))
+        return done
+
+
+def end(pid):
+    os.kill(pid, signal.SIGTERM)
+    must(lambda: not alive(pid), 20, "the node in the background stops")
+
+
+@story
+def examples_work(place):
+    """Every command's help begins with examples, and each of them succeeds in a shell."""
+    scene = Scene(place)
+    for command in re.findall(r"^  (\S+) ", comity("help").text, re.MULTILINE)[:-1]:
+        lines = examples(command)
+        check(lines, "%s has an example; if not, add a row for it to node/cmd/cli/examples.c, and what it needs to Scene here" % command)
+        folder = scene.folder_for(command)
+        for line in lines:
+            done = scene.run(line, folder)
+            check_equal(done.returncode, 0, line, done.stdout, "Correct node/cmd/cli/examples.c, or give Scene what the example needs.")
+
+
+@story
+def started_for_a_script(place):
+    """`run --background --json` names the process and its log."""
+    node = place.node("agency.a", relayed=False)
+    done = subprocess.run([COMITY, "run", "--background", "--json", "--dir", node.dir], stdout=subprocess.PIPE, check=True)
+    told = json.loads(done.stdout)
+    ready = node("status").code
+    end(told["pid"])
+    check_equal((ready, os.path.isfile(told["log"]), node("status").code), (0, True, 4), "it was this node's process", told)
+
+
+def on_terminal(node, line, **env):
+    """What a command shows on a terminal."""
+    ours, theirs = pty.openpty()
+    process = subprocess.Popen([COMITY] + line.split() + ["--dir", node.dir], stdin=subprocess.DEVNULL, stdout=theirs,
+                               env=dict(os.environ, **{"TERM": "xterm", "NO_COLOR": "", **env}))
+    os.close(theirs)
+    shown = b""
+    with contextlib.suppress(OSError):  # the end of a terminal's output is an error
+        while piece := os.read(ours, 4096):
+            shown += piece
+    os.close(ours)
+    check_equal(process.wait(), 0, line)
+    return shown.decode().replace("\r\n", "\n")
+
+
+@story
+def tables(place):
+    """A terminal gets headings, plain words and colour; a pipe, JSON and a user who wants no colour get none of it."""
+    node = place.alone("agency.a")
+    node.publish_good(bundle([indicator("evil.example")]), "green", ["partner.agency.a"])
+    for line in ("token add soc --tlp-max green", "user add analyst1 --role analyst --tlp-max green", "group create nightfall --tlp-max green"):
+        check_equal(node(*line.split()).code, 0, line)
+    for line, heading in (("feed", "cursor"), ("get evil.example", "cursor"), ("token list", "name"), ("user list", "users"), ("group list", "name")):
+        coloured, plain, piped = on_terminal(node, line), on_terminal(node, line, NO_COLOR="1"), node(*line.split()).text
+        check(coloured.startswith("\033[1m" + heading) and "\033[32mTLP:GREEN\033[0m" in coloured, line + ": colour", coloured)
+        check_equal(re.sub("\033\\[[0-9]*m", "", coloured), plain, line + ": NO_COLOR takes only the colour")
+        check_equal(on_terminal(node, line, TERM="dumb"), plain, line + ": so does a dumb terminal")
+        check("\033" not in piped and "\t" not in plain, line + ": tabs are for pipes, colour is not", piped, plain)
+        check_equal(on_terminal(node, line + " --json"), node(*line.split(), "--json").text, line + ": JSON is the same everywhere")
+    check_equal(node("feed").text.split("\t")[2], "TLP:GREEN", "a pipe gets fields without a heading")
+    check("link_ends" in node("user", "list").text and "_" not in on_terminal(node, "user list"), "keys become words on a terminal only")
 
 
 main()

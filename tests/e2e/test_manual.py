@@ -65,7 +65,9 @@ def words(place):
         said = comity("help", command).text
         plain = lambda text: re.sub(r"\s+", " ", text.replace("`", "")).strip().replace("- ", "-")
         text = shown("comity-%s.1" % command)
-        for paragraph in said.split("\nOptions:\n")[0].split("\n\n")[2:]:
+        for example in said.split("\n\n")[0].replace("\\\n", "").splitlines()[1:]:
+            check(plain(example.lstrip(" #")) in text, "%s: the page has the examples of its help" % command, example, text)
+        for paragraph in said.split("\nOptions:\n")[0].split("\n\n")[3:]:
             check(plain(paragraph) in text, "%s: the page has the words of its help" % command, plain(paragraph), text)
     pages_there = {tuple(name.rsplit(".", 1)) for name in os.listdir(MAN) if name != "made"}
     for name in sorted(os.listdir(MAN)):
@@ -147,7 +149,7 @@ def completed(place):
         (["group", "create", "x", "--history", ""], ["all", "none"]),
         (["group"] + at + ["close", ""], ["nightfall"]),
         (["group"] + at + ["add", "nightfall", ""], ["agency.b"]),
-        (["group", "create", ""], ["--admins", "--dir", "--ends", "--help", "--hidden", "--history", "--json", "--purpose", "--starts", "--threshold", "--tlp-max"]),
+        (["group", "create", ""], ["--admins", "--dir", "--ends", "--help", "--hidden", "--history", "--json", "--purpose", "--starts", "--threshold", "--tlp-max", "--until"]),
         (["token"] + at + ["remove", ""], ["soc"]),
         (["token", "add", "x", "--collections", "all,am"], ["all,amber", "all,amber-strict"]),
         (["publish", "f"] + at + ["--to", ""], ["agency.b", "group:nightfall"]),

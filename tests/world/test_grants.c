@@ -433,6 +433,8 @@ static void test_two_persons_stay(void **state) {
     policy_start(world, A, "version: 1\n");
     assert_true(says(world, second, "policy show", "two_persons: [close]"));
     assert_true(says(world, A, "matter list --json", "signature-two-persons-"));
+    assert_int_equal(world_ask(world, A, "grant one-person close,nonesuch"), 1);
+    assert_false(says(world, A, "matter list --json", "signature-act-"));
     world_refused(world, A, "two_persons: [close]", "grant one-person close");
     assert_int_equal(second_person(world, A, 1001), 3);
     assert_int_equal(second_person(world, A, 1002), 0);

@@ -51,11 +51,11 @@ static void test_why_tells_what_went(void **state) {
     world_run(world, MINUTE);
     assert_true(world_finds(world, C, "evil.example"));
     assert_non_null(strstr(world_must(world, A, "why %s c", id), "\nPublished to c.\n"));
-    assert_int_equal(world_ask(world, A, "why evil.example c"), 1);
+    assert_int_equal(world_ask(world, A, "why absent.example c"), 1);
     assert_non_null(strstr(world_blamed(world), "not an object id"));
-    assert_int_equal(world_ask(world, A, "recall evil.example --reason wrong"), 1);
+    assert_int_equal(world_ask(world, A, "recall absent.example --reason wrong"), 1);
     assert_non_null(strstr(world_blamed(world), "not an object id"));
-    assert_int_equal(world_ask(world, A, "get evil.example"), 1);
+    assert_int_equal(world_ask(world, A, "get absent.example"), 1);
     assert_non_null(strstr(world_blamed(world), "not an object id"));
     world_close(world);
 }

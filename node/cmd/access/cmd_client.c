@@ -11,6 +11,7 @@
 #include "node/live/live_identity.h"
 #include "node/base/clock.h"
 #include "node/base/dir.h"
+#include "node/cmd/cli/terminal.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -70,7 +71,7 @@ static void client_json(struct json_out *json, const struct live_client *client)
 /* --- add --- */
 
 static enum outcome client_read(const struct invocation *invocation, struct live_client *client) {
-    const char *label = command_value(invocation, "max-label"), *expires = command_value(invocation, "expires");
+    const char *label = command_value(invocation, "tlp-max"), *expires = command_value(invocation, "until");
     const char *subscriptions = command_value(invocation, "subscription");
     client->name = bytes_of_text(invocation->arguments[1]);
     client->label_max = TLP_AMBER;
@@ -84,12 +85,12 @@ static enum outcome client_read(const struct invocation *invocation, struct live
     if (label && (!tlp_parse(&client->label_max, bytes_of_text(label)) || client->label_max < TLP_CLEAR ||
                   client->label_max > TLP_AMBER_STRICT))
         return command_usage(
-            invocation, "--max-label %s: give TLP:CLEAR, TLP:GREEN, TLP:AMBER or TLP:AMBER+STRICT; no feed carries TLP:RED", label);
+            invocation, "--tlp-max %s: give TLP:CLEAR, TLP:GREEN, TLP:AMBER or TLP:AMBER+STRICT; no feed carries TLP:RED", label);
     if (!live_subscriptions_valid(client->subscriptions))
         return command_usage(invocation, "--subscription %s: give at most %d names of subscriptions with commas between",
                              subscriptions, LIVE_SUBSCRIPTIONS_MAX);
     if (expires && !fields_until(&client->expires_ms, expires, clock_wall_ms()))
-        return command_usage(invocation, "--expires %s: give days (30d), hours (12h) or a coming date (2027-01-31T00:00:00Z)",
+        return command_usage(invocation, "--until %s: give days (30d), hours (12h) or a coming date (2027-01-31T00:00:00Z)",
                              expires);
     return OUTCOME_SUCCESS;
 }
@@ -158,6 +159,7 @@ static enum outcome list(const struct invocation *invocation) {
     struct json_out json = json_out_of(&out);
     enum outcome outcome = clients_load(invocation, &held, false);
     if (outcome == OUTCOME_SUCCESS) {
+        terminal_table("name 16, key 40, labels up to 16, validity 32, may follow");
         if (invocation->json) json_out_array(&json);
         for (size_t i = 0; i < clients->count; i++)
             invocation->json ? client_json(&json, &clients->items[i]) : client_line(&out, &clients->items[i]);
@@ -263,16 +265,15 @@ static const struct command_verb verbs[] = {{"add", "NAME KEY", add}, {"list", "
                                             {"show", "", show},       {"keygen", "FILE", keygen}, {0}};
 
 static const struct command_option options[] = {
-    {"max-label", "LABEL", "add: the most restrictive label that the client sees (default: TLP:AMBER); never TLP:RED"},
+    {"tlp-max", "LABEL", "add: the most restrictive label that the client sees (default: TLP:AMBER); never TLP:RED"},
     {"subscription", "S[,S...]", "add: the client may follow only these subscriptions"},
-    {"expires", "TIME", "add: 30d, 12h, or a date (default: the client has access until it is removed)"},
+    {"until", "TIME", "add: 30d, 12h, or a date (default: the client has access until it is removed)"},
     {0},
 };
 
 const struct command cmd_client = {
     .name = "client",
-    .synopsis =
-        "add NAME KEY [--max-label LABEL] [--subscription S,...] [--expires TIME] | list | remove NAME | show | keygen FILE",
+    .synopsis = "add NAME KEY [--tlp-max LABEL] [--subscription S,...] [--until TIME] | list | remove NAME | show | keygen FILE",
     .summary = "add, list and remove the clients of the live feed (ZeroMQ)",
     .details =
         "A client creates its keys with `client keygen FILE`, which prints the public key: use that as KEY. The client needs\n"

@@ -11,6 +11,7 @@
 #include "node/access/tokens.h"
 #include "crypto/random.h"
 #include "crypto/secret.h"
+#include "node/cmd/cli/terminal.h"
 
 #include <string.h>
 
@@ -82,16 +83,15 @@ static enum outcome token_rights(const struct invocation *invocation, struct tok
 }
 
 static enum outcome token_options(const struct invocation *invocation, struct token *token) {
-    const char *label = command_value(invocation, "max-label"), *collections = command_value(invocation, "collections");
-    const char *expires = command_value(invocation, "expires"), *rate = command_value(invocation, "rate");
+    const char *label = command_value(invocation, "tlp-max"), *collections = command_value(invocation, "collections");
+    const char *expires = command_value(invocation, "until"), *rate = command_value(invocation, "rate");
     const char *certificate = command_value(invocation, "certificate");
     uint64_t number = TOKENS_RATE_DEFAULT;
     token->label_max = TLP_AMBER;
     if (label && (!tlp_parse(&token->label_max, bytes_of_text(label)) || token->label_max > TLP_AMBER_STRICT))
         return command_usage(
             invocation,
-            "--max-label %s: give TLP:CLEAR, TLP:GREEN, TLP:AMBER or TLP:AMBER+STRICT; the web process never serves TLP:RED",
-            label);
+            "--tlp-max %s: give TLP:CLEAR, TLP:GREEN, TLP:AMBER or TLP:AMBER+STRICT; the web process never serves TLP:RED", label);
     if (collections_parse(token, bytes_of_text(collections ? collections : "*")) != OK)
         return command_usage(
             invocation,
@@ -106,7 +106,7 @@ static enum outcome token_options(const struct invocation *invocation, struct to
             "`openssl x509 -noout -fingerprint -sha256 -in client.crt` prints it",
             certificate);
     if (expires && !fields_until(&token->expires_ms, expires, clock_wall_ms()))
-        return command_usage(invocation, "--expires %s: give days (30d), hours (12h) or a coming date (2027-01-31T00:00:00Z)",
+        return command_usage(invocation, "--until %s: give days (30d), hours (12h) or a coming date (2027-01-31T00:00:00Z)",
                              expires);
     if (rate && (!fields_number(&number, bytes_of_text(rate), TOKENS_RATE_MAX) || number == 0))
         return command_usage(invocation, "--rate %s: give requests a second, 1 to %d", rate, TOKENS_RATE_MAX);
@@ -208,6 +208,7 @@ static enum outcome list(const struct invocation *invocation) {
     struct json_out json = json_out_of(&out);
     enum outcome outcome = tokens_load(invocation, &held, false);
     if (outcome == OUTCOME_SUCCESS) {
+        terminal_table("name 16, labels up to 16, may 10, validity 32, rate 15, collections 16, may publish");
         if (invocation->json) json_out_array(&json);
         for (size_t i = 0; i < tokens->count; i++)
             invocation->json ? token_json(&json, &tokens->items[i]) : token_line(&out, &tokens->items[i]);
@@ -244,7 +245,7 @@ static enum outcome remove_one(const struct invocation *invocation) {
 static const struct command_verb verbs[] = {{"add", "NAME", add}, {"list", "", list}, {"remove", "NAME", remove_one}, {0}};
 
 static const struct command_option options[] = {
-    {"max-label", "LABEL", "add: the most restrictive label that the token shows (default: TLP:AMBER); never TLP:RED"},
+    {"tlp-max", "LABEL", "add: the most restrictive label that the token shows (default: TLP:AMBER); never TLP:RED"},
     {"collections", "C[,C...]",
      "add: only these of all, clear, green, amber, amber-strict, and group:NAME; the token then shows a group's objects only if "
      "that group is listed"},
@@ -253,14 +254,14 @@ static const struct command_option options[] = {
     {"publish-to", "NAME[,NAME...]", "add: the pinned agencies that may read the posted objects; * for all"},
     {"certificate", "FINGERPRINT",
      "add: valid only with this client certificate; the certificate alone also gives access (web.client_ca)"},
-    {"expires", "TIME", "add: 30d, 12h, or a date (default: the token is valid until it is removed)"},
+    {"until", "TIME", "add: 30d, 12h, or a date (default: the token is valid until it is removed)"},
     {"rate", "N", "add: requests per second, 50 by default"},
     {0},
 };
 
 const struct command cmd_token = {
     .name = "token",
-    .synopsis = "add NAME [--max-label LABEL] [--collections C,...] [--read] [--write --publish-to NAME,...] [--expires TIME] "
+    .synopsis = "add NAME [--tlp-max LABEL] [--collections C,...] [--read] [--write --publish-to NAME,...] [--until TIME] "
                 "[--certificate FINGERPRINT] | "
                 "list | remove NAME",
     .summary = "create, list and revoke the tokens that give tools access to the web process",

@@ -105,12 +105,12 @@ static enum outcome change(const struct invocation *invocation, const struct lin
 
 static enum outcome facts_change(const struct invocation *invocation) {
     const bool fresh = strcmp(invocation->arguments[0], "add") == 0;
-    const char *role = command_value(invocation, "role"), *label = command_value(invocation, "max-label"),
+    const char *role = command_value(invocation, "role"), *label = command_value(invocation, "tlp-max"),
                *groups = command_value(invocation, "groups");
     if (fresh && !role)
         return command_usage(invocation, "give %s a role: --role reader, analyst, officer or operator", invocation->arguments[1]);
     if (!fresh && !role && !label && !groups)
-        return command_usage(invocation, "specify what to change: --role, --max-label or --groups");
+        return command_usage(invocation, "specify what to change: --role, --tlp-max or --groups");
     char *collections = collections_of(groups ? groups : "*");
     if (!collections) return command_fail(invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
     const struct ask_user ask = {.verb = asked_text(invocation->arguments[0]),
@@ -149,15 +149,15 @@ static const struct command_verb verbs[] = {
 
 static const struct command_option options[] = {
     {"role", "ROLE", "add, change: reader, analyst, officer or operator; each role includes the ones before it"},
-    {"max-label", "LABEL", "add, change: the most restrictive label that the user sees (default: TLP:AMBER); never TLP:RED"},
+    {"tlp-max", "LABEL", "add, change: the most restrictive label that the user sees (default: TLP:AMBER); never TLP:RED"},
     {"groups", "NAME[,NAME...]", "add, change: the groups whose objects the user sees; * for all (the default), - for none"},
     {0},
 };
 
 const struct command cmd_user = {
     .name = "user",
-    .synopsis = "add NAME --role ROLE [--max-label LABEL] [--groups NAME,...] | list | link NAME | change NAME [--role ROLE] "
-                "[--max-label LABEL] [--groups NAME,...] | remove NAME | sessions | end NAME [NUMBER]",
+    .synopsis = "add NAME --role ROLE [--tlp-max LABEL] [--groups NAME,...] | list | link NAME | change NAME [--role ROLE] "
+                "[--tlp-max LABEL] [--groups NAME,...] | remove NAME | sessions | end NAME [NUMBER]",
     .summary = "create, list and remove the accounts of people who use the console in a browser",
     .details =
         "A reader sees objects. An analyst also sees open matters, the mesh, and why an agency may read an object. An officer\n"

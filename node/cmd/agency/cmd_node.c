@@ -14,6 +14,7 @@
 #include "node/cmd/agency/token_key.h"
 #include "node/control/requests_node.h"
 #include "node/cmd/agency/revoke_review.h"
+#include "node/cmd/cli/terminal.h"
 
 #include <errno.h>
 #include <inttypes.h>
@@ -153,6 +154,7 @@ static enum outcome list(const struct invocation *invocation) {
         const struct agency *agency = &own.card.agency;
         struct json_out json = json_out_of(&out);
         bool known = lastentry_self(invocation, self);
+        if (terminal_present()) terminal_heading(&out, "node                              certificate, addresses\n");
         if (invocation->json) json_out_array(&json);
         for (size_t i = 0; i < agency->node_count; i++) {
             const struct agency_node *node = &agency->nodes[i];

@@ -8,6 +8,7 @@
 #include "gossip/codec/pack.h"
 #include "node/base/dir.h"
 #include "node/cmd/cli/stopped_change.h"
+#include "node/cmd/cli/terminal.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -155,7 +156,7 @@ enum outcome client_document_print(const struct invocation *invocation, struct b
         if (err == OK) err = pack_done(&reader);
         json_out_line(&json);
     } else {
-        err = words ? words(&out, document) : document_text(&out, document);
+        err = words ? words(&out, document) : terminal_document(&out, document);
     }
     if (err == OK) command_print_buf(&out);
     buf_free(&out);

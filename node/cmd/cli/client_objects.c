@@ -1,4 +1,5 @@
 #include "node/cmd/cli/client_objects.h"
+#include "node/cmd/cli/terminal.h"
 
 struct printing {
     struct client client;
@@ -19,6 +20,7 @@ enum outcome client_objects(const struct invocation *invocation, const struct li
                             uint64_t *counts, size_t count) {
     struct printing printing = {.words = invocation->json ? answer_json : words};
     struct client_answers answers = {&printing.client, object_print, &printing};
+    terminal_table(TERMINAL_OBJECTS);
     enum outcome outcome = client_open(&printing.client, invocation);
     if (outcome == OUTCOME_SUCCESS) outcome = client_counts(&printing.client, question, client_answer, &answers, counts, count);
     client_close(&printing.client);

@@ -1,13 +1,17 @@
 #include "node/cmd/cli/command.h"
 
 #include "node/cmd/cli/complete.h"
+#include "node/cmd/cli/examples.h"
 #include "node/cmd/cli/guide.h"
+#include "node/cmd/cli/ids.h"
 #include "node/cmd/cli/manual.h"
 #include "node/cmd/cli/overview.h"
+#include "node/cmd/cli/spellings.h"
 #include "node/cmd/cli/suggestion.h"
 #include "node/cmd/cli/synopsis.h"
 #include "node/base/dir.h"
 #include "node/base/log.h"
+#include "node/cmd/cli/terminal.h"
 
 #include <assert.h>
 #include <errno.h>
@@ -32,12 +36,39 @@ static void usage_option(FILE *out, const char *name, const char *argument, cons
         fprintf(out, "  %s\n  %*s%s\n", left, OPTION_COLUMNS, "", help);
 }
 
+#define EXAMPLE_COLUMNS 100
+
+/* A long line continues, as a shell takes it, in front of an option. */
+static void usage_example(FILE *out, const struct example *example) {
+    const char *line = example->line;
+    fprintf(out, "  # %s\n  comity ", example->what);
+    for (const size_t room = EXAMPLE_COLUMNS - strlen("  comity  \\"); strlen(line) > room;) {
+        size_t size = room;
+        while (size > 0 && strncmp(line + size, " --", 3) != 0) size--;
+        if (size == 0) break;
+        fprintf(out, "%.*s \\\n      ", (int)size, line);
+        line += size + 1;
+    }
+    fprintf(out, "%s\n", line);
+}
+
 static void usage_command(FILE *out, const struct command *command) {
+    const struct example *example = example_next(command, NULL);
+    char same[SPELLING_HELP_BYTES];
+    if (example) {
+        fprintf(out, "Examples:\n");
+        for (; example; example = example_next(command, example)) usage_example(out, example);
+        fprintf(out, "\n");
+    }
     fprintf(out, "Usage: comity %s%s%s\n\n%s\n", command->name, *command->synopsis ? " " : "", command->synopsis, command->summary);
     if (command->details) fprintf(out, "\n%s\n", command->details);
+    if (ids_help(command)) fprintf(out, "\n%s\n", ids_help(command));
     fprintf(out, "\nOptions:\n");
-    for (const struct command_option *option = command->options; option && option->name; option++)
+    for (const struct command_option *option = command->options; option && option->name; option++) {
+        const char *earlier = spelling_earlier(command, option);
         usage_option(out, option->name, option->argument, option->help);
+        if (earlier) usage_option(out, earlier, option->argument, spelling_help(same, option));
+    }
     usage_option(out, "dir", "DIR", "the node's directory");
     if (command->prints_json) usage_option(out, "json", NULL, "print JSON with stable keys");
     usage_option(out, "help", NULL, "print this help");
@@ -98,9 +129,12 @@ enum { OPTION_DIR = 1000, OPTION_JSON, OPTION_HELP };
 
 static size_t options_fill(struct option *out, const struct command *command) {
     size_t count = 0;
-    for (const struct command_option *option = command->options; option && option->name; option++, count++) {
-        assert(count < COMMAND_OPTIONS_MAX);
-        out[count] = (struct option){option->name, option->argument ? required_argument : no_argument, NULL, (int)count};
+    for (const struct command_option *option = command->options; option && option->name; option++) {
+        const int index = (int)(option - command->options), argument = option->argument ? required_argument : no_argument;
+        const char *earlier = spelling_earlier(command, option);
+        assert(index < COMMAND_OPTIONS_MAX);
+        out[count++] = (struct option){option->name, argument, NULL, index};
+        if (earlier) out[count++] = (struct option){earlier, argument, NULL, index};
     }
     out[count++] = (struct option){"dir", required_argument, NULL, OPTION_DIR};
     if (command->prints_json) out[count++] = (struct option){"json", no_argument, NULL, OPTION_JSON};
@@ -119,7 +153,7 @@ static enum outcome option_unknown(const struct invocation *invocation, const st
 
 /* `*done` is set when nothing is left to run. */
 static enum outcome options_read(struct invocation *invocation, int argc, char **argv, bool *done) {
-    struct option options[COMMAND_OPTIONS_MAX + 4];
+    struct option options[2 * COMMAND_OPTIONS_MAX + 4];
     const char *dir = NULL;
     int found;
     *done = true;
@@ -134,7 +168,7 @@ static enum outcome options_read(struct invocation *invocation, int argc, char *
             return OUTCOME_SUCCESS;
         }
         const char *earlier = found < OPTION_DIR ? invocation->values[found] : NULL;
-        if (earlier && strcmp(options[found].name, "to") == 0 && strcmp(earlier, optarg) != 0)
+        if (earlier && strcmp(invocation->command->options[found].name, "to") == 0 && strcmp(earlier, optarg) != 0)
             return command_usage(invocation, "--to is given twice, and nothing was done. Where it takes several, write --to %s,%s",
                                  earlier, optarg);
         if (found == OPTION_DIR)
@@ -195,7 +229,7 @@ static enum outcome verb_run(const struct invocation *invocation) {
                 return command_usage(invocation, "usage: `comity %s %s%s%s`", invocation->command->name, name,
                                      *verb->arguments ? " " : "", verb->arguments);
             const enum outcome fit = options_fit(invocation, name);
-            return fit == OUTCOME_SUCCESS ? verb->run(invocation) : fit;
+            return fit == OUTCOME_SUCCESS ? ids_run(invocation, verb->run) : fit;
         }
         suggestion_offer(&meant, "", verb->name);
         size_t used = strlen(known);
@@ -224,11 +258,12 @@ enum outcome command_main(const struct command *const *table, int argc, char **a
     enum outcome outcome = options_read(&invocation, argc - 1, argv + 1, &done);
     if (done) return outcome;
     const struct command *command = invocation.command;
+    terminal_begin(invocation.json);
     if (invocation.argument_count < (command->verbs ? !command->verb_optional : command->arguments_min))
         return command_usage(&invocation, "an argument is missing: comity %s %s", command->name, command->synopsis);
     if (!command->verbs && invocation.argument_count > command->arguments_max)
         return command_usage(&invocation, "unexpected '%s'", invocation.arguments[command->arguments_max]);
-    outcome = (command->verbs ? verb_run : command->run)(&invocation);
+    outcome = command->verbs ? verb_run(&invocation) : ids_run(&invocation, command->run);
     command_flush();
     return outcome;
 }
@@ -318,10 +353,13 @@ void command_print_buf(struct buf *text) {
         fprintf(stderr, "comity: %s\n", err_text(buf_result(text)));
         _Exit(OUTCOME_INTERNAL);
     }
-    struct buf shown = {0};
+    struct buf shown = {0}, rows = {0};
     bool revealed = log_reveal(&shown, bytes_of_buf(text));
-    if (shown.failed) output_failed();
-    command_print(bytes_of_buf(revealed ? &shown : text));
+    const struct bytes lines = bytes_of_buf(revealed ? &shown : text);
+    const bool tabled = terminal_rows(&rows, lines);
+    if (shown.failed || rows.failed) output_failed();
+    command_print(tabled ? bytes_of_buf(&rows) : lines);
+    buf_free(&rows);
     buf_free(&shown);
     buf_clear(text);
 }

@@ -1,5 +1,6 @@
 #include "node/cmd/cli/complete.h"
 
+#include "node/cmd/cli/spellings.h"
 #include "node/cmd/cli/synopsis.h"
 
 #include <string.h>
@@ -36,9 +37,14 @@ static void offer_option(struct complete *complete, const char *name, const char
 
 static void offer_options(struct complete *complete) {
     const struct command *command = complete->command;
-    for (const struct command_option *option = command->options; option && option->name; option++)
-        if (complete->verb.size == 0 || synopsis_option_of(command, option, complete->verb))
-            offer_option(complete, option->name, option->help);
+    for (const struct command_option *option = command->options; option && option->name; option++) {
+        const char *earlier = spelling_earlier(command, option);
+        char same[SPELLING_HELP_BYTES];
+        if (complete->verb.size > 0 && !synopsis_option_of(command, option, complete->verb)) continue;
+        if (earlier && (given(complete, earlier) || given(complete, option->name))) continue;
+        offer_option(complete, option->name, option->help);
+        if (earlier) offer_option(complete, earlier, spelling_help(same, option));
+    }
     offer_option(complete, "dir", "the node's directory");
     if (command->prints_json) offer_option(complete, "json", "print JSON with stable keys");
     offer_option(complete, "help", "print the command's help");
@@ -70,8 +76,11 @@ static void offer_arguments(struct complete *complete, size_t index) {
 static const struct command_option option_dir = {"dir", "DIR", NULL};
 
 static const struct command_option *option_of(const struct command *command, const char *name, size_t size) {
-    for (const struct command_option *option = command->options; option && option->name; option++)
-        if (strlen(option->name) == size && memcmp(option->name, name, size) == 0) return option;
+    for (const struct command_option *option = command->options; option && option->name; option++) {
+        const char *earlier = spelling_earlier(command, option);
+        const struct bytes typed = bytes_of(name, size);
+        if (bytes_equal_text(typed, option->name) || (earlier && bytes_equal_text(typed, earlier))) return option;
+    }
     return size == 3 && memcmp(name, "dir", 3) == 0 ? &option_dir : NULL;
 }
 

@@ -23,9 +23,10 @@ static const struct fixed {
     const char *option;
     const char *values;
 } fixed[] = {
-    {"token", "max-label", "clear green amber amber+strict"},
+    {"token", "tlp-max", "clear green amber amber+strict"},
     {"token", "collections", "all clear green amber amber-strict"},
-    {"user", "max-label", "clear green amber amber+strict"},
+    {"client", "tlp-max", "clear green amber amber+strict"},
+    {"user", "tlp-max", "clear green amber amber+strict"},
     {"user", "role", "reader analyst officer operator"},
     {"alert", "kind", "wanted missing identify unidentified-remains warning imminent-threat modus-operandi assets"},
     {"export", "kind", "ipv4 ipv6 domain url email md5 sha1 sha256 sha512 text"},
@@ -34,7 +35,6 @@ static const struct fixed {
     {"matter", "kind", "trust certificate clock alert request permission signature agreement held seen delivery problem"},
     {NULL, "tlp", LABELS},
     {NULL, "tlp-max", LABELS},
-    {NULL, "max-label", LABELS},
     {NULL, "pap", "clear green amber red"},
     {NULL, "format", "stix misp list csv auto"},
     {NULL, "handling", "H0 H1 H2 H3"},

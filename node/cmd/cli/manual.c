@@ -1,5 +1,8 @@
 #include "node/cmd/cli/manual.h"
 
+#include "node/cmd/cli/examples.h"
+#include "node/cmd/cli/ids.h"
+#include "node/cmd/cli/spellings.h"
 #include "node/cmd/cli/synopsis.h"
 
 #include <ctype.h>
@@ -160,12 +163,33 @@ static void put_option(struct buf *out, const char *name, const char *argument, 
 
 static void put_options(struct buf *out, const struct command *command) {
     buf_put_text(out, ".Pp\nIts options are:\n.Bl -tag -width Ds\n");
-    for (const struct command_option *option = command->options; option && option->name; option++)
+    for (const struct command_option *option = command->options; option && option->name; option++) {
+        const char *earlier = spelling_earlier(command, option);
+        char same[SPELLING_HELP_BYTES];
         put_option(out, option->name, option->argument, option->help);
+        if (earlier) put_option(out, earlier, option->argument, spelling_help(same, option));
+    }
     put_option(out, "dir", "DIR", "the node's directory; by default `COMITY_DIR`, see comity(1)");
     if (command->prints_json) put_option(out, "json", NULL, "print JSON with stable keys");
     put_option(out, "help", NULL, "print the command's help and do nothing else");
     buf_put_text(out, ".El\n");
+}
+
+/* --- the examples --- */
+
+static void put_examples(struct buf *out, const struct command *command) {
+    const struct example *first = example_next(command, NULL);
+    struct buf sentence = {0};
+    for (const struct example *example = first; example; example = example_next(command, example)) {
+        buf_put_text(out, example == first ? ".Sh EXAMPLES\n" : ".Pp\n");
+        buf_clear(&sentence);
+        buf_put_format(&sentence, "%s:", example->what);
+        put_words(out, bytes_of_buf(&sentence));
+        buf_put_text(out, ".Bd -literal -offset indent\ncomity ");
+        put_literal(out, bytes_of_text(example->line));
+        buf_put_text(out, ".Ed\n");
+    }
+    buf_free(&sentence);
 }
 
 void manual_list(struct buf *out, const struct command *const *table) {
@@ -187,9 +211,11 @@ void manual_page(struct buf *out, const struct command *command, const char *dat
     put_words(out, bytes_of_buf(&sentence));
     buf_free(&sentence);
     if (command->details) put_details(out, command->details);
+    if (ids_help(command)) put_details(out, ids_help(command));
     put_options(out, command);
     buf_put_text(out, ".Sh EXIT STATUS\n"
                       "0 success, 1 not found, 2 usage, 3 refused (some or all), 4 the node is not running, 5 internal;\n"
                       ".Xr comity 1\n"
                       "says more.\n");
+    put_examples(out, command);
 }

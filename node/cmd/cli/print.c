@@ -1,6 +1,7 @@
 #include "node/cmd/cli/print.h"
 
 #include "node/base/log.h"
+#include "node/cmd/cli/terminal.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -67,7 +68,7 @@ static void cell_read(char out[static CELL_BYTES_MAX], const struct table *table
 
 static void row_end(const struct table *table, size_t column, const char *text) {
     size_t width = width_of(text);
-    buf_put_text(table->out, text);
+    (text == table->columns[column].heading ? terminal_heading : terminal_cell)(table->out, text);
     if (column == table->last) {
         buf_put_u8(table->out, '\n');
         return;
@@ -112,7 +113,11 @@ size_t print_table(struct buf *out, struct bytes document, const char *array, co
 void print_text(struct buf *out, const char *heading, struct bytes text) {
     char safe[CELL_BYTES_MAX];
     log_escape(safe, sizeof safe, text);
-    if (*safe) buf_put_format(out, "%-*s %s\n", HEADING_WIDTH - 1, heading, safe);
+    if (!*safe) return;
+    terminal_heading(out, heading);
+    buf_put_format(out, "%*s", strlen(heading) < HEADING_WIDTH ? (int)(HEADING_WIDTH - strlen(heading)) : 1, "");
+    terminal_cell(out, safe);
+    buf_put_u8(out, '\n');
 }
 
 void print_fact(struct buf *out, const char *heading, struct bytes document, const char *key) {

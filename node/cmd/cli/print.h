@@ -1,5 +1,5 @@
 /* print: formats a document from the node for people, as tables of selected keys and lines of facts. `--json` prints all keys.
-   Pure. */
+   On a terminal, headings and some words have colour (terminal.h). */
 #ifndef NODE_PRINT_H
 #define NODE_PRINT_H
 

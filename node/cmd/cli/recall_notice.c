@@ -8,7 +8,8 @@ void recall_notice_put(struct buf *out, const struct invocation *invocation, con
     struct buf document = {0};
     struct link_end end;
     if (stixid_type(bytes_of_text(id)).size == 0) {
-        buf_put_text(out, "; this is not an object id: `comity search VALUE` shows the ids of objects that mention a value");
+        buf_put_text(
+            out, "; this is not an object id, and names no object: `comity search VALUE` shows the ids of those that mention it");
         return;
     }
     const struct link_question question = {ASK(EVIDENCE, ask_named, asked_text("notice"), asked_text(id)), .part = link_document,

@@ -183,7 +183,7 @@ static enum outcome ids_find(const struct invocation *invocation, struct client 
 }
 
 static enum outcome holds_change(const struct invocation *invocation) {
-    const char *verb = invocation->arguments[0], *filter = command_value(invocation, "query");
+    const char *verb = invocation->arguments[0], *filter = command_value(invocation, "filter");
     const bool hold = strcmp(verb, "hold") == 0;
     const char *text = command_value(invocation, hold ? "order" : "reason");
     struct client client = {.link.channel.fd = -1};
@@ -233,13 +233,13 @@ static const struct command_verb verbs[] = {{"export", "OBJECT-ID [FILE]", expor
 static const struct command_option options[] = {
     {"order", "TEXT", "hold: the court order, such as its file number"},
     {"reason", "TEXT", "release: why the hold ends"},
-    {"query", "FILTER", "hold, release: all objects that match, such as 'group = nightfall'; see comity-filter(7)"},
+    {"filter", "FILTER", "hold, release: all objects that match, such as 'group = nightfall'; see comity-filter(7)"},
     {0},
 };
 
 const struct command cmd_evidence = {
     .name = "evidence",
-    .synopsis = "export OBJECT-ID [FILE] | hold OBJECT-ID... --order TEXT | hold --query FILTER --order TEXT |\n"
+    .synopsis = "export OBJECT-ID [FILE] | hold OBJECT-ID... --order TEXT | hold --filter FILTER --order TEXT |\n"
                 "                release OBJECT-ID... --reason TEXT | list",
     .summary = "keep objects for a court, and export them with their authors' signatures",
     .details =

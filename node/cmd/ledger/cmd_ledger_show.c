@@ -10,6 +10,7 @@
 #include "node/base/moment.h"
 #include "node/formats/values/observable.h"
 #include "node/control/requests_ledger.h"
+#include "node/cmd/cli/terminal.h"
 
 #include <inttypes.h>
 #include <string.h>
@@ -209,6 +210,7 @@ enum outcome ledger_show(const struct invocation *invocation) {
     if (outcome != OUTCOME_SUCCESS) return outcome;
     if (showing.with_objects && showing.filter.kind_set && showing.filter.kind != DISCLOSURE_OUT)
         return command_usage(invocation, "--objects lists disclosed objects: it needs rows of kind out");
+    if (!showing.with_objects) terminal_table("row 6, time (UTC) 24, kind 5, what happened");
     outcome = ledger_source_open(&showing.source, invocation, showing.with_objects);
     if (outcome == OUTCOME_SUCCESS) {
         ledger_names_read(&showing.names, &showing.source);

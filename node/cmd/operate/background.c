@@ -2,6 +2,7 @@
 #include "node/cmd/operate/background.h"
 
 #include "node/base/dir.h"
+#include "node/formats/json/document_map.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -15,6 +16,21 @@ static void log_print(int log, off_t from) {
     for (ssize_t got; (got = pread(log, piece, sizeof piece, from)) > 0; from += got) fwrite(piece, 1, (size_t)got, stderr);
 }
 
+static void started_print(const struct invocation *invocation, pid_t child) {
+    struct buf out = {0};
+    struct json_out json = json_out_of(&out);
+    char log[COMMAND_DIR_MAX + sizeof "/" BACKGROUND_LOG];
+    snprintf(log, sizeof log, "%s/" BACKGROUND_LOG, invocation->dir);
+    if (invocation->json) {
+        json_out_map(&json, KEY("pid", (uint64_t)child), KEY("log", log));
+        json_out_line(&json);
+    } else {
+        buf_put_format(&out, "The node runs as process %ld, and logs to %s. To stop it: kill %ld\n", (long)child, log, (long)child);
+    }
+    command_print_buf(&out);
+    buf_free(&out);
+}
+
 static enum outcome child_await(const struct invocation *invocation, pid_t child, int ready, int log, off_t log_start) {
     char byte;
     int status = 0;
@@ -23,8 +39,7 @@ static enum outcome child_await(const struct invocation *invocation, pid_t child
         got = read(ready, &byte, 1);
     } while (got < 0 && errno == EINTR);
     if (got == 1) {
-        printf("The node runs as process %ld, and logs to %s/" BACKGROUND_LOG ". To stop it: kill %ld\n", (long)child,
-               invocation->dir, (long)child);
+        started_print(invocation, child);
         return OUTCOME_SUCCESS;
     }
     bool exited = waitpid(child, &status, 0) == child && WIFEXITED(status) && WEXITSTATUS(status) != OUTCOME_SUCCESS;

@@ -7,6 +7,7 @@
 #include "node/formats/json/document.h"
 #include "node/base/moment.h"
 #include "node/base/log.h"
+#include "node/cmd/cli/terminal.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -101,7 +102,7 @@ static void entry_words(void *context, struct bytes entry) {
 static enum err list_words(struct buf *out, struct bytes document) {
     struct words words = {.out = out};
     size_t before = out->size;
-    buf_put_text(out, "ENTRY  SINCE (UTC)          OBJECTS  FROM\n");
+    terminal_heading(out, "ENTRY  SINCE (UTC)          OBJECTS  FROM\n");
     if (document_each(document, "entries", entry_words, &words) > 0) {
         buf_put_text(out, "\n"
                           "`comity held release ENTRY` lets it block, with --always also this source's future objects with this "

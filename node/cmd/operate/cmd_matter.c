@@ -2,7 +2,7 @@
 #include "node/cmd/cli/agency_nodes.h"
 #include "node/cmd/cli/cmd.h"
 #include "node/cmd/cli/dealing.h"
-#include "node/cmd/operate/matter_list.h"
+#include "node/cmd/cli/matter_list.h"
 #include "node/cmd/cli/print.h"
 #include "node/engine/matters/acknowledgements.h"
 #include "node/formats/json/document.h"

@@ -262,6 +262,8 @@ static enum outcome run(const struct invocation *invocation) {
     struct config config;
     struct card_file own = {0};
     int lock = -1;
+    if (invocation->json && !command_has(invocation, "background"))
+        return command_usage(invocation, "--json needs --background: in the foreground the node prints only its log");
     enum outcome outcome = setup_config(invocation, &config);
     struct background background = {.ready = -1, .log = -1};
     if (outcome == OUTCOME_SUCCESS && command_has(invocation, "background") && dir_state(invocation->dir) == DIR_NODE) {
@@ -308,6 +310,7 @@ const struct command cmd_run = {
         "The passphrase comes from --passphrase-file, the systemd credential \"passphrase\", or the terminal.\n"
         "If the ops key or the node key is in a PKCS#11 token, the PIN comes from --pin-file, the credential \"pin\", or the\n"
         "terminal.",
+    .prints_json = true,
     .options = options,
     .run = run,
 };

@@ -4,7 +4,7 @@
 #include "node/cmd/cli/client.h"
 #include "node/cmd/cli/cmd.h"
 #include "node/cmd/cli/links_known.h"
-#include "node/cmd/operate/matter_list.h"
+#include "node/cmd/cli/matter_list.h"
 #include "node/cmd/operate/peers_page.h"
 #include "node/cmd/operate/status_links.h"
 #include "node/formats/json/document.h"

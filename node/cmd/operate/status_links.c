@@ -1,6 +1,6 @@
 #include "node/cmd/operate/status_links.h"
 
-#include "node/cmd/operate/matter_list.h"
+#include "node/cmd/cli/matter_list.h"
 #include "node/cmd/operate/status_page.h"
 #include "node/formats/json/document.h"
 #include "node/base/log.h"

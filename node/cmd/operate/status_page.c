@@ -4,6 +4,7 @@
 #include "node/formats/json/document.h"
 #include "node/base/moment.h"
 #include "node/base/log.h"
+#include "node/cmd/cli/terminal.h"
 
 #include <stdarg.h>
 #include <stdio.h>
@@ -50,7 +51,10 @@ static void wrong(struct page *page, const char *format, ...) {
     va_start(arguments, format);
     vsnprintf(text, sizeof text, format, arguments);
     va_end(arguments);
-    if (page->wrong++ == 0) buf_put_text(page->out, "WRONG\n");
+    if (page->wrong++ == 0) {
+        terminal_cell(page->out, "WRONG");
+        buf_put_u8(page->out, '\n');
+    }
     buf_put_format(page->out, "  * %s\n", text);
 }
 

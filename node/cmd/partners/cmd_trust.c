@@ -16,6 +16,7 @@
 #include "node/cmd/partners/trust_psk.h"
 #include "node/cmd/partners/newcomer.h"
 #include "node/identity/trust_admission.h"
+#include "node/cmd/cli/terminal.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -302,7 +303,8 @@ static void list_text(struct listing *listing, const char *name, enum err error,
 
 static bool list_visit(void *context, const char *name, enum err error, const struct card_file *file) {
     struct listing *listing = context;
-    listing->count++;
+    if (listing->count++ == 0 && terminal_present())
+        terminal_heading(&listing->out, "name                 fingerprint, the agency's own name, nodes\n");
     struct card_known known = {0};
     bool current = error == OK && card_known_ask(&known, listing->dir, name);
     const struct card *pinned = error == OK ? &file->card : NULL;

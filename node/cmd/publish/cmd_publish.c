@@ -391,7 +391,7 @@ enum outcome publish_run(const struct invocation *invocation, const struct publi
     struct card_file own = {0};
     int fd = -1;
     if (!work) return command_fail(invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
-    work->invocation = invocation, work->task = task, work->ids = task->ids, work->lint = invocation->command == &cmd_lint;
+    work->invocation = invocation, work->task = task, work->ids = task->ids, work->lint = task->request->lint;
     work->options = (struct intake_options){.now_ms = clock_wall_ms(),
                                             .context = work,
                                             .accept = on_accept,
@@ -447,10 +447,15 @@ enum outcome publish_run(const struct invocation *invocation, const struct publi
     return outcome;
 }
 
+/* Is nothing to be published? */
+static bool rehearses(const struct invocation *invocation) {
+    return invocation->command == &cmd_lint || command_has(invocation, "dry-run");
+}
+
 /* --again-to takes no file and no recipients: both are those of what was published for everybody. */
 static enum outcome run_again(const struct invocation *invocation) {
     bool others = invocation->argument_count > 0 || command_has(invocation, "to") || command_has(invocation, "to-all");
-    if (others || invocation->command != &cmd_publish)
+    if (others || rehearses(invocation))
         return command_usage(invocation,
                              "--again-to NAME takes no other options: it sends NAME the objects published for everybody before");
     return history_run(invocation, command_value(invocation, "again-to"));
@@ -460,7 +465,7 @@ static enum outcome run_again(const struct invocation *invocation) {
 static enum outcome run_forked(const struct invocation *invocation) {
     if (invocation->argument_count > 0 || command_has(invocation, "to") || command_has(invocation, "to-all"))
         return command_usage(invocation, "--again-forked takes no other options: the objects go to their original readers");
-    return forked_again(invocation, invocation->command == &cmd_publish);
+    return forked_again(invocation, !rehearses(invocation));
 }
 
 static enum outcome run(const struct invocation *invocation) {
@@ -477,7 +482,7 @@ static enum outcome run(const struct invocation *invocation) {
     enum outcome outcome = audience_options(invocation, &request);
     if (outcome == OUTCOME_SUCCESS) outcome = marking_options(invocation, &marks);
     if (outcome == OUTCOME_SUCCESS && policy) return lint_policy(invocation, &request, &marks);
-    request.lint = invocation->command == &cmd_lint;
+    request.lint = rehearses(invocation);
     uint64_t sourceless = 0, missing = 0;
     char source[AUDIENCE_SOURCE_BYTES + 1];
     struct publish_task task = {.request = &request,
@@ -521,7 +526,7 @@ static const struct command_option options_known[] = {
     {"again-to", "NAME", "no file: send the objects published for everybody earlier to this agency, and to no other"},
     {"again-forked", NULL, "no file: publish the objects after the fork in this node's earlier log again, under its new key"},
     {"format", "FORMAT", "stix, misp, list (one value per line), csv (a table) or auto"},
-    {"file", NULL, "FILE is a photograph, a warrant or similar, up to 32 MiB; `comity get ID --save FILE` retrieves it"},
+    {"file", NULL, "FILE is a photograph, a warrant or similar, up to 32 MiB; `comity get ID --out FILE` retrieves it"},
     TABLE_OPTIONS,
     {"policy", "FILE", "lint: check against this policy file, without a node; --to takes names of agencies"},
     {"misp-feed", NULL, "FILE is a MISP feed's folder: manifest.json, hashes.csv, events; changed events are published"},
@@ -532,6 +537,7 @@ static const struct command_option options_known[] = {
     STILL_RECALLED_OPTION,
     {"strict", NULL,
      "refuse STIX objects that violate the standard for their type; by default they pass unchanged and are counted"},
+    {"dry-run", NULL, "show the recipients, and for each object whether it may go and by which rule; change nothing"},
     {"verbose", NULL, "list all refusals, not just 20"},
     {"quiet", NULL, "print no progress and no notes"},
     {0},

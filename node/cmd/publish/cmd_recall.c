@@ -88,8 +88,8 @@ static enum outcome query(struct recalling *recalling, const char *text) {
     struct card_file own = {0};
     struct bytes id;
     if (filter_parse(&recalling->filter, bytes_of_text(text), &problem) != OK)
-        return command_usage(invocation, "--query, line %u, column %u: %s", problem.line, problem.column, problem.text);
-    if (filter_empty(recalling->filter)) return command_usage(invocation, "--query: an empty filter would match everything");
+        return command_usage(invocation, "--filter, line %u, column %u: %s", problem.line, problem.column, problem.text);
+    if (filter_empty(recalling->filter)) return command_usage(invocation, "--filter: an empty filter would match everything");
     enum outcome outcome = setup_own_card(invocation, &own);
     if (outcome == OUTCOME_SUCCESS) memcpy(recalling->agency_id, own.card.agency.id, AGENCY_ID_BYTES);
     card_file_free(&own);
@@ -173,10 +173,10 @@ static enum outcome one_add(struct recalling *recalling, const char *name) {
 }
 
 static enum outcome run(const struct invocation *invocation) {
-    const char *filter = command_value(invocation, "query"), *reason = command_value(invocation, "reason");
+    const char *filter = command_value(invocation, "filter"), *reason = command_value(invocation, "reason");
     if (invocation->argument_count > 0 && strcmp(invocation->arguments[0], "status") == 0) return status(invocation);
     if ((filter != NULL) == (invocation->argument_count == 1) || invocation->argument_count > 1)
-        return command_usage(invocation, "give one OBJECT-ID or REQUEST-ID, or --query FILTER");
+        return command_usage(invocation, "give one OBJECT-ID or REQUEST-ID, or --filter FILTER");
     if (!reason || !*reason) return command_usage(invocation, "give a reason: --reason TEXT; it goes to the readers");
     if (!pack_utf8_valid(bytes_of_text(reason)) || strlen(reason) > RECALL_REASON_BYTES_MAX)
         return command_usage(invocation, "--reason: at most %d bytes of UTF-8", RECALL_REASON_BYTES_MAX);
@@ -197,7 +197,7 @@ static enum outcome run(const struct invocation *invocation) {
 }
 
 static const struct command_option options[] = {
-    {"query", "FILTER", "all own objects that match, such as 'type = indicator and label = test'; see comity-filter(7)"},
+    {"filter", "FILTER", "all own objects that match, such as 'type = indicator and label = test'; see comity-filter(7)"},
     {"reason", "TEXT", "the reason; sealed to the readers, like the objects"},
     {"erasure", NULL, "state that the law requires the recall: a duty to erase, not a mistake"},
     {"dry-run", NULL, "list the objects that would be recalled, and change nothing"},
@@ -206,7 +206,7 @@ static const struct command_option options[] = {
 
 const struct command cmd_recall = {
     .name = "recall",
-    .synopsis = "OBJECT-ID|REQUEST-ID --reason TEXT | --query FILTER --reason TEXT | status OBJECT-ID",
+    .synopsis = "OBJECT-ID|REQUEST-ID --reason TEXT | --filter FILTER --reason TEXT | status OBJECT-ID",
     .summary = "recall objects that this node published, and see which readers complied",
     .details =
         "Every version of the object is recalled. A request for information that this node sent is recalled in the same way. A\n"

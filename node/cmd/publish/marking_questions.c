@@ -267,14 +267,14 @@ struct bytes marking_talk_source(const struct invocation *invocation, const char
 
 enum outcome marking_talk_remember(const struct marking_talk *talk, const struct invocation *invocation) {
     enum outcome outcome = OUTCOME_SUCCESS;
-    if (!command_has(invocation, "remember")) return OUTCOME_SUCCESS;
+    if (!command_has(invocation, "remember") || command_has(invocation, "dry-run")) return OUTCOME_SUCCESS;
     for (size_t i = 0; i < talk->use_count && outcome == OUTCOME_SUCCESS; i++)
         outcome = marking_answers_keep(invocation, talk->uses[i].source, &talk->answers.list[talk->uses[i].answer]);
     return outcome;
 }
 
 bool marking_talk_asks(const struct invocation *invocation, const char *path) {
-    bool lint = strcmp(invocation->command->name, "lint") == 0;
+    bool lint = strcmp(invocation->command->name, "lint") == 0 || command_has(invocation, "dry-run");
     return !lint && !invocation->json && strcmp(path, "-") != 0 && isatty(STDIN_FILENO) && isatty(STDERR_FILENO);
 }
 

@@ -95,6 +95,8 @@ void publish_report_text(const struct work *work, struct bytes audience, const s
     audience_text(&out, audience, request);
     if (work->counts.accepted + work->counts.known + work->counts.refused == 0 && work->refused_here > 0)
         input_format_prose(&out, work->format);
+    if (work->lint && work->format == INTAKE_MISP && command_has(work->invocation, "dry-run"))
+        buf_put_text(&out, "note: publishing also recalls attributes that these events have lost; they are not listed here.\n");
     if (work->lint) {
         buf_put_format(&out, "%" PRIu64 " may go, %" PRIu64 " refused (%s). Nothing was published.\n", work->counts.accepted,
                        work->counts.refused + work->refused_here, intake_format_name(work->format));

@@ -78,7 +78,7 @@ static void get_words(struct buf *out, const struct answer *answer) {
 }
 
 static enum outcome get_run(const struct invocation *invocation) {
-    const char *path = command_value(invocation, "save");
+    const char *path = command_value(invocation, "out");
     if (path) return file_parts_save(invocation, invocation->arguments[0], command_value(invocation, "from"), path);
     uint64_t count = 0;
     const struct ask_get ask = {asked_text(invocation->arguments[0]), asked_text(command_value(invocation, "from"))};
@@ -129,13 +129,13 @@ const struct command cmd_feed = {
 static const struct command_option get_options[] = {
     REASON_OPTION,
     {"from", "NAME", "only the object of the agency pinned under this name"},
-    {"save", "FILE", "for a file that was published with --file: write its content to FILE"},
+    {"out", "FILE", "for a file that was published with --file: write its content to FILE"},
     {0},
 };
 
 const struct command cmd_get = {
     .name = "get",
-    .synopsis = "OBJECT-ID [--from NAME] [--save FILE]",
+    .synopsis = "OBJECT-ID [--from NAME] [--out FILE]",
     .summary = "print the objects with this id, from all authors, one per line",
     .details =
         "An object is identified by author and id: another agency's object with the same id is stored separately and never\n"

@@ -8,6 +8,7 @@
 #include "node/formats/json/json_out.h"
 #include "node/base/moment.h"
 #include "node/base/clock.h"
+#include "node/cmd/cli/terminal.h"
 
 #include <signal.h>
 #include <stdlib.h>
@@ -246,6 +247,7 @@ enum outcome feed_take(const struct invocation *invocation) {
     if (!feeding) return command_fail(invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
     feeding->invocation = invocation;
     feeding->client.link.channel.fd = feeding->watch.link.channel.fd = -1;
+    terminal_table(TERMINAL_OBJECTS);
     enum outcome outcome = options_read(feeding);
     if (outcome == OUTCOME_SUCCESS) outcome = feed(feeding);
     client_close(&feeding->client);

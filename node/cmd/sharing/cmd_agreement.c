@@ -108,7 +108,7 @@ const struct command cmd_agreement = {
     .details =
         "FILE is YAML, as described in comity-agreement(5); - is standard input. Proposing an agreement also signs it. An\n"
         "agreement is in force once all parties have signed it, until one of them ends it. A publication that exceeds it is\n"
-        "refused, and the error names the clause. The first digits of an ID are enough.",
+        "refused, and the error names the clause.",
     .prints_json = true,
     .verbs = verbs,
 };

@@ -76,7 +76,7 @@ static enum outcome create_run(const struct invocation *invocation) {
     if (threshold) ask.threshold = (uint8_t)(*threshold - '0');
     enum outcome outcome = dealing_label(invocation, "tlp-max", &ask.ceiling);
     if (outcome == OUTCOME_SUCCESS) outcome = time_option(invocation, "starts", false, &ask.starts_ms);
-    if (outcome == OUTCOME_SUCCESS) outcome = time_option(invocation, "ends", true, &ask.ends_ms);
+    if (outcome == OUTCOME_SUCCESS) outcome = time_option(invocation, "until", true, &ask.ends_ms);
     if (outcome == OUTCOME_SUCCESS &&
         dealing_names(invocation, "admins", command_value(invocation, "admins"), &admins) != OUTCOME_SUCCESS)
         outcome = OUTCOME_USAGE;
@@ -159,7 +159,7 @@ static const struct command_option options[] = {
     {"tlp-max", "LABEL", "create: objects above this label do not go to the group; TLP:RED by default"},
     {"hidden", NULL, "create: only the admins know the members; members contribute through the admins"},
     {"starts", "TIME", "create: nothing goes to the group before this time: 2026-01-31T12:00:00Z; now by default"},
-    {"ends", "TIME", "create: the group ends at this time, and its objects are recalled"},
+    {"until", "TIME", "create: the group ends at this time, and its objects are recalled"},
     {"purpose", "TEXT", "create: the group's purpose"},
     {"history", "none|all", "create: whether new members receive the group's earlier objects; none by default"},
     {"admins", "NAME[,NAME...]", "create: admins besides this agency; their order resolves conflicts between them"},
@@ -168,7 +168,7 @@ static const struct command_option options[] = {
     {"case", "TEXT", "link: the group's case; objects sent to the group get it unless they name another"},
     {"text", "TEXT", "task: the work to do; done: the result"},
     {"for", "AGENCY", "task: the agency that does the task; all members by default"},
-    {"due", "TIME", "task: the deadline: 2026-12-31, 2026-12-31T12:00:00Z, or 3d from now"},
+    {"deadline", "TIME", "task: the deadline: 2026-12-31, 2026-12-31T12:00:00Z, or 3d from now"},
     {"at", "TIME", "task: the common time of action, for all members"},
     {"tlp", "LABEL", "task, done: the label; by default TLP:AMBER, or the highest that the group allows"},
     {"verbose", NULL, "task, done: list all refusals"},
@@ -179,9 +179,9 @@ static const struct command_option options[] = {
 
 const struct command cmd_group = {
     .name = "group",
-    .synopsis = "create NAME [--tlp-max LABEL] [--hidden] [--starts T] [--ends T] [--purpose P] [--history none|all] |\n"
+    .synopsis = "create NAME [--tlp-max LABEL] [--hidden] [--starts T] [--until T] [--purpose P] [--history none|all] |\n"
                 "       add|remove NAME AGENCY... | join|leave NAME | link NAME [--agreement ID] [--case TEXT] |\n"
-                "       task NAME --text TEXT [--for AGENCY] [--due TIME] [--at TIME] | done NAME TASK-ID | plan NAME |\n"
+                "       task NAME --text TEXT [--for AGENCY] [--deadline TIME] [--at TIME] | done NAME TASK-ID | plan NAME |\n"
                 "       show NAME | close NAME [--dry-run] | list",
     .summary = "manage groups of agencies and joint operations: publish --to group:NAME",
     .details =

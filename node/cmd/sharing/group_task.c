@@ -83,11 +83,11 @@ enum outcome group_task(const struct invocation *invocation) {
     struct task task = {.text = command_value(invocation, "text"), .agency = command_value(invocation, "for")};
     if (!task.text || !*task.text || strlen(task.text) > TASK_TEXT_BYTES_MAX || !pack_utf8_valid(bytes_of_text(task.text)))
         return command_usage(invocation, "describe the task: --text TEXT, at most %d bytes", TASK_TEXT_BYTES_MAX);
-    enum outcome outcome = dealing_moment(invocation, "due", true, &task.due_ms);
+    enum outcome outcome = dealing_moment(invocation, "deadline", true, &task.due_ms);
     if (outcome == OUTCOME_SUCCESS) outcome = dealing_moment(invocation, "at", false, &task.at_ms);
     if (outcome == OUTCOME_SUCCESS && task.at_ms && (task.due_ms || task.agency))
-        outcome = command_usage(invocation,
-                                "--at is the common time of action, for all members: it cannot be combined with --due or --for");
+        outcome = command_usage(
+            invocation, "--at is the common time of action, for all members: it cannot be combined with --deadline or --for");
     if (outcome == OUTCOME_SUCCESS) outcome = agency_read(invocation, &task);
     return outcome == OUTCOME_SUCCESS ? publish(invocation, &task) : outcome;
 }

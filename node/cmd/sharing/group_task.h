@@ -6,7 +6,7 @@
 #include "node/cmd/cli/command.h"
 
 enum outcome
-/* runs `comity group task NAME --text TEXT [--for AGENCY] [--due TIME]`, or with `--at TIME` */
+/* runs `comity group task NAME --text TEXT [--for AGENCY] [--deadline TIME]`, or with `--at TIME` */
 group_task(const struct invocation *invocation) MUST_USE;
 enum outcome group_done(const struct invocation *invocation) MUST_USE; /* runs `comity group done NAME TASK-ID` */
 enum outcome group_plan(const struct invocation *invocation) MUST_USE; /* runs `comity group plan NAME` */

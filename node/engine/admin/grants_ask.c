@@ -3,6 +3,7 @@
 #include "node/base/dir.h"
 #include "node/control/requests_node.h"
 #include "node/engine/policy/policy_difference.h"
+#include "node/engine/runtime/id_choice.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/sharing/shared_pins.h"
@@ -98,20 +99,19 @@ enum err grants_ask_list(struct engine *engine, struct client *client, const str
 enum err grants_ask_decide(struct engine *engine, struct client *client, const struct frame *frame) {
     const struct ask_named *ask = frame->record;
     const bool restore = bytes_equal_text(ask->verb, "confirm");
-    uint8_t key[SUSPENSION_KEY_BYTES];
+    uint8_t key[SUSPENSION_KEY_BYTES] = {0};
     struct access_line line;
     struct suspension suspension;
-    size_t found = 0;
+    struct id_choice choice = {.typed = ask->name};
     uint64_t kind = 0;
-    const bool is_id = hex_decode(key, SUSPENSION_ID_BYTES, ask->name);
-    for (size_t i = 0; is_id && suspension_next(engine, &i, &line, &suspension); i++) {
-        if (memcmp(line.key.data, key, SUSPENSION_ID_BYTES) != 0) continue;
+    for (size_t i = 0; suspension_next(engine, &i, &line, &suspension); i++) {
+        if (!id_choice_offer(&choice, bytes_of(line.key.data, SUSPENSION_ID_BYTES))) continue;
         memcpy(key, line.key.data, sizeof key);
         kind = suspension.kind;
-        found++;
     }
-    if (found != 1)
-        return server_refuse(client, ERR_NOT_FOUND, "no single suspended grant has this id: `comity grant list` shows the ids");
+    if (choice.count > 1) return id_choice_refuse(&choice, client, "suspended grants");
+    if (choice.count == 0)
+        return server_refuse(client, ERR_NOT_FOUND, "no suspended grant has this id: `comity grant list` shows the ids");
     if (kind == ACCESS_PIN && !restore)
         return server_refuse(client, ERR_DENIED, "this is a partner: `comity trust remove NAME` removes it");
     enum err err = suspension_end(engine, client, bytes_of(key, sizeof key), restore);
@@ -131,8 +131,13 @@ enum err grants_ask_one_person(struct engine *engine, struct client *client, con
     origins_asked_end(engine, ACCESS_POLICY);
     store_wait(engine->store);
     if (err == OK) return server_counts(client, frame->tag, NULL, 0);
+    char acts[TWO_PERSONS_LIST_BYTES];
+    two_persons_list(engine, acts);
+    if (err == ERR_NOT_FOUND && !*acts)
+        return server_refuse(client, err, "nothing was changed: no act needs two persons at this node");
     if (err == ERR_NOT_FOUND)
-        return server_refuse(client, err, "name acts that need two persons at this node, with commas between: sign, close, erase");
+        return server_refuse(client, err,
+                             "nothing was changed: name acts that need two persons at this node, with commas between: %s", acts);
     return server_refuse(client, err,
                          "nothing was changed: first delete these acts from two_persons in " DIR_POLICY
                          ", and check the file with `comity policy check`");

@@ -4,6 +4,7 @@
 
 #include "gossip/codec/schema_table.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/engine/sharing/two_persons.h"
 #include "node/formats/json/document_map.h"
 #include "node/base/moment.h"
 #include "gossip/statements/agreement.h"
@@ -24,13 +25,15 @@ static const struct {
 } ACTS[] = {{"sign", "agreement propose"}, {"sign", "agreement sign"},         {"close", "group close"}, {"erase", "erase"},
             {"erase", "nodes erase"},      {"erase", "erase for another node"}};
 
-static const char *word_of(const struct engine *engine, const struct request *request) {
-    /* Lifting the two-person rule itself needs two persons, whichever acts the rule names. */
-    if (strcmp(request->name, "grant one-person") == 0 && engine->policy.two_persons.count > 0)
-        return engine->policy.two_persons.names[0];
+/* The acts of `two_persons` because of which this request waits, with commas between; empty: it does not wait. */
+static struct bytes acts_of(const struct engine *engine, const struct request *request, struct bytes body) {
+    struct ask_named asked;
+    struct bytes acts = bytes_of_text("");
+    /* Lifting the rule for some acts needs two persons too. Any other list is refused by the request's own function. */
+    if (strcmp(request->name, "grant one-person") == 0 && ask_named_read(&asked, body)) acts = asked.name;
     for (size_t i = 0; i < sizeof ACTS / sizeof *ACTS; i++)
-        if (strcmp(request->name, ACTS[i].request) == 0) return ACTS[i].word;
-    return NULL;
+        if (strcmp(request->name, ACTS[i].request) == 0) acts = bytes_of_text(ACTS[i].word);
+    return acts.size > 0 && two_persons_in_force(engine, acts) ? acts : bytes_of(NULL, 0);
 }
 
 /* --- in the store --- */
@@ -118,9 +121,9 @@ static bool confirmed_here(const struct client *client, const struct request *re
 
 enum err second_person_waits(struct engine *engine, struct client *client, const struct frame *frame,
                              const struct request *request) {
-    const char *word = word_of(engine, request);
+    const struct bytes acts = acts_of(engine, request, frame->body);
     char number[17], until[MOMENT_TEXT_BYTES], row[REQUEST_ABOUT_BYTES + 64];
-    if (!word || !policy_names_has(&engine->policy.two_persons, bytes_of_text(word))) return OK;
+    if (acts.size == 0) return OK;
     if (confirmed_here(client, request, frame->body)) return OK;
     struct waiting_act act = {.at_ms = engine_wall_ms(engine), .type = frame->type, .body = frame->body};
     principal_text(act.by, &client->principal);
@@ -138,9 +141,9 @@ enum err second_person_waits(struct engine *engine, struct client *client, const
     moment_text(until, act.at_ms + WAITING_MS);
     return server_refuse(
         client, ERR_DENIED,
-        "nothing is done yet: the policy file (two_persons: [%s]) asks for a second person. Somebody else confirms it with "
+        "nothing is done yet: the policy file (two_persons: [%.*s]) asks for a second person. Somebody else confirms it with "
         "`comity matter confirm " ID_PREFIX "%s`, until %.10s",
-        word, number, until);
+        (int)acts.size, (const char *)acts.data, number, until);
 }
 
 enum err second_person_for_node(struct engine *engine, struct store_batch *batch, const struct ask_erase_for_node *asked) {

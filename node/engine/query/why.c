@@ -236,7 +236,7 @@ static enum err answer(struct engine *engine, struct client *client, const struc
     return server_refuse(client, ERR_NOT_FOUND, "%s",
                          stixid_type(id).size > 0
                              ? "no object with this id is stored here; `comity get ID` shows whether it was recalled"
-                             : "this is not an object id; `comity search VALUE` shows the ids of objects with a value");
+                             : "this is not an object id, and names no object that fits here; `comity search VALUE` shows ids");
 }
 
 enum err why_readers(struct engine *engine, struct client *client, const struct frame *frame) {

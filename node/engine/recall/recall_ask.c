@@ -127,7 +127,7 @@ static enum err object_add(struct engine *engine, struct client *client, struct 
     return server_refuse(client, ERR_NOT_FOUND,
                          stixid_type(id).size > 0
                              ? "%.*s is not stored here; `comity recall status` shows objects that were already recalled"
-                             : "%.*s is not an object id; `comity search VALUE` shows the ids of objects with a value",
+                             : "%.*s is not an object id, and names no object that fits here; `comity search VALUE` shows ids",
                          shown, id.data);
 }
 

@@ -4,6 +4,7 @@
 #include "node/engine/policy/agreements.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/ownlog/publisher.h"
+#include "node/engine/runtime/id_choice.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/sharing/common_records.h"
 #include "node/engine/sharing/reply.h"
@@ -91,9 +92,12 @@ enum err agreement_ask_list(struct engine *engine, struct client *client, const 
 static enum err named(struct engine *engine, struct client *client, struct bytes digits, struct agreement_known **out) {
     enum err err = agreements_named(engine, digits, out);
     if (err == OK) return OK;
-    return server_refuse(client, err == ERR_EXISTS ? ERR_DENIED : ERR_NOT_FOUND, "%s '%.*s': `comity agreement list` shows them",
-                         err == ERR_EXISTS ? "several agreements begin with"
-                                           : "no agreement's id begins with these (8 or more) digits:",
+    struct id_choice choice = {.typed = digits};
+    for (size_t i = 0; i < agreements_of(engine)->count; i++)
+        id_choice_offer(&choice, bytes_of(agreements_of(engine)->list[i]->id, HASH_BYTES));
+    if (err == ERR_EXISTS) return id_choice_refuse(&choice, client, "agreements");
+    return server_refuse(client, ERR_NOT_FOUND,
+                         "no agreement's id begins with these (8 or more) digits: '%.*s': `comity agreement list` shows them",
                          (int)(digits.size < 64 ? digits.size : 64), (const char *)digits.data);
 }
 

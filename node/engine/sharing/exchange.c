@@ -87,7 +87,7 @@ enum err exchange_object(struct engine *engine, struct client *client, struct by
         return server_refuse(client, err,
                              stixid_type(id).size > 0
                                  ? "no object '%.*s' is stored here"
-                                 : "%.*s is not an object id; `comity search VALUE` shows the ids of objects with a value",
+                                 : "%.*s is not an object id, and names no object that fits here; `comity search VALUE` shows ids",
                              (int)id.size, (const char *)id.data);
     return err == OK ? OK : server_refuse(client, err, "the object cannot be read: %s", err_text(err));
 }

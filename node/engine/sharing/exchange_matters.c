@@ -42,17 +42,17 @@ static void request_tell(struct engine *engine, const struct matter_visitor *vis
                             .deadline_ms = inquiry_row_due_ms(row)};
     char id[2 * INQUIRY_ID_BYTES + 1];
     memcpy(matter.agency_id, row->head.other, AGENCY_ID_BYTES);
+    hex_encode(id, bytes_of(inquiry->id, INQUIRY_ID_BYTES));
     matter_id(&matter, MATTER_REQUEST, "%llu", (unsigned long long)number);
     if (row->head.of_us) {
         matter.urgent = inquiry->urgency != INQUIRY_NORMAL;
         matter_cause(&matter, "%s asks for information (%s)%s%.*s", other, inquiry_kind_name(inquiry->kind),
                      about.size > 0 ? " about " : "", (int)about.size, about.size > 0 ? (const char *)about.data : "");
-        hex_encode(id, bytes_of(inquiry->id, INQUIRY_ID_BYTES));
         matter_command(&matter, "comity request answer %s FILE", id);
     } else {
         matter_cause(&matter, "%s has not %s this agency's request for information in time", other,
                      row->head.state > INQUIRY_SENT ? "answered" : "received");
-        matter_command(&matter, "comity request list");
+        matter_command(&matter, "comity request show %s", id);
     }
     visitor->visit(visitor->context, &matter);
 }

@@ -167,7 +167,7 @@ enum err group_ask_create(struct engine *engine, struct client *client, const st
     store_batch_free(batch);
     return server_refuse(client, err, "the group cannot be created: %s",
                          err == ERR_RANGE
-                             ? "a name has letters, digits, '.', '_' and '-'; --ends is after --starts; the threshold is at "
+                             ? "a name has letters, digits, '.', '_' and '-'; --until is after --starts; the threshold is at "
                                "most the number of admins"
                              : err_text(err));
 }

@@ -2,6 +2,7 @@
 
 #include "gossip/codec/schema_table.h"
 #include "node/control/requests_sharing.h"
+#include "node/engine/runtime/id_choice.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/sharing/reply.h"
 #include "node/formats/markings/conditions.h"
@@ -168,24 +169,20 @@ enum err inquiry_answer(const struct engine *engine, struct client *client, cons
 }
 
 /* The only request whose id begins with these digits, as lists show them. */
-static size_t begun_find(const struct engine *engine, struct bytes digits, struct inquiry_row *row) {
-    uint8_t id[HASH_BYTES] = {0};
-    size_t found = SIZE_MAX, at = 0;
-    if (digits.size >= 2 * INQUIRY_ID_BYTES) return SIZE_MAX;
-    for (; (at = topic_next(engine, &topic_inquiries, at, NULL, 0, row)) != SIZE_MAX; at++) {
-        memcpy(id, row->inquiry.id, INQUIRY_ID_BYTES);
-        if (!meta_id_begins(id, digits)) continue;
-        if (found != SIZE_MAX) return SIZE_MAX;
-        found = at;
-    }
-    return found != SIZE_MAX && topic_at(engine, &topic_inquiries, found, row) ? found : SIZE_MAX;
+static size_t begun_find(const struct engine *engine, struct id_choice *choice, struct inquiry_row *row) {
+    size_t found = SIZE_MAX;
+    for (size_t at = 0; (at = topic_next(engine, &topic_inquiries, at, NULL, 0, row)) != SIZE_MAX; at++)
+        if (id_choice_offer(choice, bytes_of(row->inquiry.id, INQUIRY_ID_BYTES))) found = at;
+    return choice->count == 1 && topic_at(engine, &topic_inquiries, found, row) ? found : SIZE_MAX;
 }
 
 enum err inquiry_named(const struct engine *engine, struct client *client, struct bytes id, size_t *at, struct inquiry_row *row) {
     struct inquiry_row wanted = {0};
+    struct id_choice choice = {.typed = id};
     bool good = id.size == 2 * INQUIRY_ID_BYTES && hex_decode(wanted.inquiry.id, INQUIRY_ID_BYTES, id);
-    *at = good ? topic_find(engine, &topic_inquiries, &wanted, row) : begun_find(engine, id, row);
+    *at = good ? topic_find(engine, &topic_inquiries, &wanted, row) : begun_find(engine, &choice, row);
     if (*at != SIZE_MAX) return OK;
+    if (choice.count > 1) return id_choice_refuse(&choice, client, "requests");
     return server_refuse(client, ERR_NOT_FOUND, "no request of that id is known here; `comity request list` shows them");
 }
 

@@ -59,17 +59,35 @@ bool two_persons_contested(const struct engine *engine) {
     return (two_persons_of(engine)->in_force & ~two_persons_of(engine)->in_file) != 0;
 }
 
-enum err two_persons_end(struct engine *engine, struct bytes list) {
-    struct two_persons *state = two_persons_of(engine);
-    struct buf file = {0};
+/* The bits of the listed acts; 0 if a word of the list is not an act that needs two persons here. */
+static uint64_t bits_in_force(const struct engine *engine, struct bytes list) {
+    const uint64_t in_force = bits_of(&engine->policy.two_persons);
     uint64_t ended = 0;
     do {
         const struct bytes act = fields_split(&list, ',');
         size_t i = 0;
         while (i < ACT_COUNT && !bytes_equal_text(act, acts[i])) i++;
-        if (i == ACT_COUNT || (state->in_force >> i & 1) == 0) return ERR_NOT_FOUND;
+        if (i == ACT_COUNT || (in_force >> i & 1) == 0) return 0;
         ended |= (uint64_t)1 << i;
     } while (list.size > 0);
+    return ended;
+}
+
+bool two_persons_in_force(const struct engine *engine, struct bytes list) { return bits_in_force(engine, list) != 0; }
+
+void two_persons_list(const struct engine *engine, char out[static TWO_PERSONS_LIST_BYTES]) {
+    const struct policy_names *names = &engine->policy.two_persons;
+    size_t used = 0;
+    *out = 0;
+    for (size_t i = 0; i < names->count && used < TWO_PERSONS_LIST_BYTES; i++)
+        used += (size_t)snprintf(out + used, TWO_PERSONS_LIST_BYTES - used, "%s%s", i > 0 ? ", " : "", names->names[i]);
+}
+
+enum err two_persons_end(struct engine *engine, struct bytes list) {
+    struct two_persons *state = two_persons_of(engine);
+    struct buf file = {0};
+    const uint64_t ended = bits_in_force(engine, list);
+    if (ended == 0) return ERR_NOT_FOUND;
     const bool read = policy_here(&file, engine) == OK && file_bits(&state->in_file, bytes_of_buf(&file));
     buf_free(&file);
     if (!read || (ended & state->in_file)) return ERR_DENIED;

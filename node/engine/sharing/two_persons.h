@@ -21,6 +21,11 @@ enum err two_persons_load(struct engine *engine) MUST_USE;
 void two_persons_adopt(struct engine *engine, struct bytes file, bool here);
 /* Does an act need a second person although this node's policy file no longer names it? */
 bool two_persons_contested(const struct engine *engine);
+/* Is each word of this comma-separated list an act that needs a second person here? */
+bool two_persons_in_force(const struct engine *engine, struct bytes acts);
+#define TWO_PERSONS_LIST_BYTES 32
+/* Writes the acts that need a second person here, as the policy file lists them: "sign, erase". */
+void two_persons_list(const struct engine *engine, char out[static TWO_PERSONS_LIST_BYTES]);
 /* Stops requiring a second person for `acts`, a comma-separated list. ERR_NOT_FOUND: one of them needs none. ERR_DENIED: the policy
    file still names one, or cannot be read. */
 enum err two_persons_end(struct engine *engine, struct bytes acts) MUST_USE;

@@ -1,5 +1,6 @@
 /* document: the MessagePack documents that the engine answers with, as JSON and as text for people. */
 #include "node/formats/json/document.h"
+#include "node/formats/json/document_look.h"
 
 #include "node/base/log.h"
 #include "node/base/moment.h"
@@ -131,6 +132,7 @@ static void put_indent(struct buf *out, unsigned depth) {
 
 /* A table whose cells are cut to what is there; the first row's keys are the head. */
 struct table {
+    const struct document_look *look;
     char cells[COLUMNS_MAX][CELL_MAX];
     size_t widths[COLUMNS_MAX];
     size_t columns;
@@ -147,7 +149,11 @@ static bool row_read(struct table *table, struct pack_reader *reader, bool heads
         struct bytes key = pack_read_str(reader);
         if (!is_scalar(kind_next(reader))) return false;
         put_scalar(&cell, reader, key);
-        struct bytes shown = heads ? name_shown(key) : bytes_of_buf(&cell);
+        if (heads) {
+            buf_clear(&cell);
+            table->look->name(&cell, name_shown(key));
+        }
+        struct bytes shown = bytes_of_buf(&cell);
         snprintf(table->cells[i], CELL_MAX, "%.*s", (int)shown.size, shown.size > 0 ? (const char *)shown.data : "");
         buf_free(&cell);
         if (strlen(table->cells[i]) > table->widths[i]) table->widths[i] = strlen(table->cells[i]);
@@ -155,17 +161,21 @@ static bool row_read(struct table *table, struct pack_reader *reader, bool heads
     return !pack_failed(reader);
 }
 
-static void row_put(struct buf *out, const struct table *table, unsigned depth) {
+static void row_put(struct buf *out, const struct table *table, unsigned depth, bool heads) {
     put_indent(out, depth);
-    for (size_t i = 0; i < table->columns; i++)
-        buf_put_format(out, "%-*s%s", i + 1 < table->columns ? (int)table->widths[i] : 0, table->cells[i],
-                       i + 1 < table->columns ? "  " : "\n");
+    for (size_t i = 0; i < table->columns; i++) {
+        (heads ? table->look->heading : table->look->cell)(out, table->cells[i]);
+        if (i + 1 < table->columns)
+            buf_put_format(out, "%*s", (int)(table->widths[i] - strlen(table->cells[i])) + 2, "");
+        else
+            buf_put_text(out, "\n");
+    }
 }
 
 /* Twice over the rows: first for the widths. False, with nothing printed and the reader where it was: no table. */
-static bool table_put(struct buf *out, struct pack_reader *reader, unsigned depth) {
+static bool table_put(struct buf *out, struct pack_reader *reader, unsigned depth, const struct document_look *look) {
     struct pack_reader first = *reader;
-    struct table table = {.columns = 0};
+    struct table table = {.look = look};
     uint32_t count = pack_read_array(&first);
     struct pack_reader head = first, second = first;
     if (count == 0 || count > ROWS_MAX || !row_read(&table, &head, true)) return false;
@@ -173,28 +183,39 @@ static bool table_put(struct buf *out, struct pack_reader *reader, unsigned dept
     for (uint32_t i = 0; i < count; i++)
         if (!row_read(&table, &first, false) || table.columns != columns) return false;
     head = second;
-    if (row_read(&table, &head, true)) row_put(out, &table, depth);
-    for (uint32_t i = 0; i < count && row_read(&table, &second, false); i++) row_put(out, &table, depth);
+    if (row_read(&table, &head, true)) row_put(out, &table, depth, true);
+    for (uint32_t i = 0; i < count && row_read(&table, &second, false); i++) row_put(out, &table, depth, false);
     *reader = second;
     return true;
 }
 
-static enum err value_put(struct buf *out, struct pack_reader *reader, struct bytes key, unsigned depth);
+static enum err value_put(struct buf *out, struct pack_reader *reader, struct bytes key, unsigned depth,
+                          const struct document_look *look);
 
-static enum err map_put(struct buf *out, struct pack_reader *reader, unsigned depth) {
+static void key_put(struct buf *out, struct bytes key, const struct document_look *look) {
+    char safe[CELL_MAX * 4];
+    struct buf name = {0};
+    look->name(&name, name_shown(key));
+    log_escape(safe, sizeof safe, bytes_of_buf(&name));
+    look->heading(out, safe);
+    buf_free(&name);
+}
+
+static enum err map_put(struct buf *out, struct pack_reader *reader, unsigned depth, const struct document_look *look) {
     uint32_t count = pack_read_map(reader);
     for (uint32_t i = 0; i < count && !pack_failed(reader); i++) {
         struct bytes key = pack_read_str(reader);
         put_indent(out, depth);
-        put_safe(out, name_shown(key));
+        key_put(out, key, look);
         buf_put_text(out, ":");
-        enum err err = value_put(out, reader, key, depth + 1);
+        enum err err = value_put(out, reader, key, depth + 1, look);
         if (err != OK) return err;
     }
     return pack_failed(reader) ? ERR_FORMAT : OK;
 }
 
-static enum err array_put(struct buf *out, struct pack_reader *reader, struct bytes key, unsigned depth) {
+static enum err array_put(struct buf *out, struct pack_reader *reader, struct bytes key, unsigned depth,
+                          const struct document_look *look) {
     struct pack_reader peek = *reader;
     if (pack_read_array(&peek) == 0) {
         *reader = peek;
@@ -202,24 +223,25 @@ static enum err array_put(struct buf *out, struct pack_reader *reader, struct by
         return pack_failed(reader) ? ERR_FORMAT : OK;
     }
     buf_put_text(out, "\n");
-    if (table_put(out, reader, depth)) return OK;
+    if (table_put(out, reader, depth, look)) return OK;
     uint32_t count = pack_read_array(reader);
     for (uint32_t i = 0; i < count && !pack_failed(reader); i++) {
         put_indent(out, depth);
         buf_put_text(out, "-");
-        enum err err = value_put(out, reader, key, depth + 1);
+        enum err err = value_put(out, reader, key, depth + 1, look);
         if (err != OK) return err;
     }
     return pack_failed(reader) ? ERR_FORMAT : OK;
 }
 
-static enum err value_put(struct buf *out, struct pack_reader *reader, struct bytes key, unsigned depth) {
+static enum err value_put(struct buf *out, struct pack_reader *reader, struct bytes key, unsigned depth,
+                          const struct document_look *look) {
     enum kind kind = kind_next(reader);
     if (kind == KIND_BAD || depth > DOCUMENT_DEPTH_MAX) return ERR_FORMAT;
-    if (kind == KIND_ARRAY) return array_put(out, reader, key, depth);
+    if (kind == KIND_ARRAY) return array_put(out, reader, key, depth, look);
     if (kind == KIND_MAP) {
         buf_put_text(out, "\n");
-        return map_put(out, reader, depth);
+        return map_put(out, reader, depth, look);
     }
     buf_put_text(out, " ");
     put_scalar(out, reader, key);
@@ -227,9 +249,12 @@ static enum err value_put(struct buf *out, struct pack_reader *reader, struct by
     return pack_failed(reader) ? ERR_FORMAT : OK;
 }
 
-enum err document_text(struct buf *out, struct bytes document) {
+enum err document_text(struct buf *out, struct bytes document) { return document_text_as(out, document, NULL); }
+
+enum err document_text_as(struct buf *out, struct bytes document, const struct document_look *look) {
+    static const struct document_look plain = {buf_put, buf_put_text, buf_put_text};
     struct pack_reader reader = pack_reader_of(document);
-    enum err err = kind_next(&reader) == KIND_MAP ? map_put(out, &reader, 0) : ERR_FORMAT;
+    enum err err = kind_next(&reader) == KIND_MAP ? map_put(out, &reader, 0, look ? look : &plain) : ERR_FORMAT;
     if (err == OK) err = pack_done(&reader);
     return err == OK ? buf_result(out) : err;
 }

@@ -1,4 +1,4 @@
-#include "node/cmd/operate/matter_list.h"
+#include "node/cmd/cli/matter_list.h"
 
 #include "node/base/log.h"
 #include "node/control/requests_node.h"
@@ -6,6 +6,7 @@
 #include "node/formats/json/document.h"
 #include "node/base/moment.h"
 #include "node/formats/json/document_put.h"
+#include "node/cmd/cli/terminal.h"
 
 #include <inttypes.h>
 
@@ -74,7 +75,10 @@ static void moment_put(struct buf *out, const char *before, uint64_t ms) {
 void matter_words(struct buf *out, struct bytes matter) {
     uint64_t seen_ms = document_number(matter, "acknowledged_ms");
     text_put(out, document_string(matter, "id"));
-    if (seen_ms == 0 && document_flag(matter, "urgent")) buf_put_text(out, "  URGENT");
+    if (seen_ms == 0 && document_flag(matter, "urgent")) {
+        buf_put_text(out, "  ");
+        terminal_cell(out, "URGENT");
+    }
     moment_put(out, "  since ", document_number(matter, "since_ms"));
     moment_put(out, "  until ", document_number(matter, "deadline_ms"));
     buf_put_text(out, "\n      ");
@@ -114,7 +118,8 @@ size_t matter_status(struct buf *out, struct bytes document) {
     struct pressing pressing = {.out = out};
     uint64_t open = document_number(document, "matters_open") - document_number(document, "matters_acknowledged");
     if (open == 0) return 0;
-    buf_put_text(out, "NEEDS ATTENTION\n");
+    terminal_cell(out, "NEEDS ATTENTION");
+    buf_put_u8(out, '\n');
     document_each(document, "matters", pressing_put, &pressing);
     uint64_t more = open - (pressing.shown < open ? pressing.shown : open);
     if (more > 0) buf_put_format(out, "  * and %" PRIu64 " more: `comity matter`\n", more);

@@ -1,0 +1,304 @@
+#include "node/cmd/cli/ids.h"
+
+#include "gossip/statements/alert.h"
+#include "node/cmd/cli/client.h"
+#include "node/cmd/cli/matter_list.h"
+#include "node/cmd/cli/synopsis.h"
+#include "node/control/matter.h"
+#include "node/control/requests_objects.h"
+#include "node/formats/json/document.h"
+#include "node/formats/values/observable.h"
+#include "node/formats/values/stixid.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#define DIGITS_MIN     8  /* with fewer, a typing error would often name another object */
+#define CANDIDATES_MAX 10 /* that are listed */
+#define HEX            "0123456789abcdef"
+
+/* What belongs at one place of a command line. */
+struct wanted {
+    bool object, own;
+    bool or_value;       /* a value is welcome there as itself */
+    const char *type;    /* of the object; null: any */
+    const char *command; /* the command whose own kind of id fits, such as "request"; null: none */
+};
+
+/* The different ids that a text may stand for. */
+struct candidates {
+    const struct invocation *invocation;
+    struct wanted wanted;
+    const char *typed;
+    bool exact; /* the text itself is an id */
+    size_t count;
+    char ids[CANDIDATES_MAX][ITEM_ID_BYTES_MAX + 1];
+    struct buf lines;
+};
+
+static bool command_is(const struct invocation *invocation, const char *name) {
+    return strcmp(invocation->command->name, name) == 0;
+}
+
+/* Only its author recalls an object, or gives permission for it. */
+static bool only_own(const struct invocation *invocation) {
+    return command_is(invocation, "recall") ||
+           (command_is(invocation, "permission") && strcmp(invocation->arguments[0], "ask") != 0);
+}
+
+/* Reads a placeholder of the help, such as "OBJECT-ID|REQUEST-ID" or "ID...". False: it takes no id. */
+static bool wanted_read(struct wanted *out, const struct invocation *invocation, const char *owner, struct bytes placeholder) {
+    *out = (struct wanted){0};
+    for (struct bytes word; synopsis_word(&word, &placeholder, "|.");) {
+        if (bytes_equal_text(word, "VALUE")) out->or_value = true;
+        if (bytes_equal_text(word, "ALERT-ID")) out->type = ALERT_TYPE;
+        if (bytes_equal_text(word, "TASK-ID")) out->type = TASK_TYPE;
+        if (bytes_equal_text(word, "OBJECT-ID") || out->type) out->object = true;
+        if (bytes_equal_text(word, "REQUEST-ID")) out->command = "request";
+        if (bytes_equal_text(word, "ID") || bytes_equal_text(word, "ENTRY")) out->command = owner;
+    }
+    out->own = only_own(invocation);
+    return out->object || out->command;
+}
+
+static void candidate_add(struct candidates *found, struct bytes id, struct bytes about) {
+    found->exact = found->exact || bytes_equal_text(id, found->typed);
+    for (size_t i = 0; i < found->count && i < CANDIDATES_MAX; i++)
+        if (bytes_equal_text(id, found->ids[i])) return;
+    if (id.size == 0 || id.size > ITEM_ID_BYTES_MAX || memchr(id.data, 0, id.size) || found->count++ >= CANDIDATES_MAX) return;
+    memcpy(found->ids[found->count - 1], id.data, id.size);
+    buf_put_text(&found->lines, "\n  ");
+    const size_t start = found->lines.size;
+    buf_put_format(&found->lines, "%.*s  %.*s", (int)id.size, (const char *)id.data, (int)about.size,
+                   about.size > 0 ? (const char *)about.data : "");
+    for (size_t i = start; i < found->lines.size; i++)
+        if (found->lines.data[i] == '\n') found->lines.data[i] = ' '; /* a partner's text must not forge a candidate */
+}
+
+/* --- matters --- */
+
+static bool is_matter(const char *text) {
+    const size_t kind = strcspn(text, "-");
+    return text[kind] == '-' && matter_kind_of(bytes_of(text, kind)) != MATTER_NONE;
+}
+
+/* Is `typed` the beginning of this id, with enough of its final digits? A matter's number, as in request-17, has no short form. */
+static bool matter_begins(struct bytes id, const char *typed) {
+    const char *digits = strrchr(typed, '-') + 1;
+    const size_t size = strlen(typed);
+    return strlen(digits) >= DIGITS_MIN && id.size >= (size_t)(digits - typed) + 2 * (size_t)DIGITS_MIN && id.size >= size &&
+           memcmp(id.data, typed, size) == 0;
+}
+
+struct matter_look {
+    struct candidates *found;
+    struct bytes command; /* of the matter that was found */
+    size_t alike;         /* matters with that command */
+};
+
+static void matter_take(void *context, struct bytes matter) {
+    struct matter_look *look = context;
+    const struct bytes id = document_string(matter, "id");
+    if (look->found->exact || !(bytes_equal_text(id, look->found->typed) || matter_begins(id, look->found->typed))) return;
+    look->command = document_string(matter, "command");
+    candidate_add(look->found, id, document_string(matter, "cause"));
+}
+
+static void alike_count(void *context, struct bytes matter) {
+    struct matter_look *look = context;
+    look->alike += bytes_equal(document_string(matter, "command"), look->command);
+}
+
+/* Replaces the matter that was found by the id in its command: "comity request answer ID FILE". */
+static enum outcome subject_take(struct candidates *found, const struct matter_look *look) {
+    const struct invocation *invocation = found->invocation;
+    struct bytes words[4] = {0}, left = look->command;
+    for (size_t i = 0; i < 4; i++) (void)synopsis_word(&words[i], &left, " ");
+    const struct bytes id = words[3];
+    const bool fits =
+        (found->wanted.object && stixid_type(id).size > 0) ||
+        (found->wanted.command && bytes_equal_text(words[1], found->wanted.command) && id.size > 0 && id.data[0] != '-');
+    if (!fits)
+        return command_fail(invocation, OUTCOME_REFUSED, "the matter %s has no id for this command; its own command is `%.*s`",
+                            found->typed, (int)look->command.size, (const char *)look->command.data);
+    /* An answer for the object alone would cover all who asked for it, and all their recipients. */
+    if (command_is(invocation, "permission") && look->alike > 1 && !command_has(invocation, "to"))
+        return command_fail(invocation, OUTCOME_REFUSED,
+                            "%zu permissions for this object wait, and nothing was done: name one with --for and --to. `comity "
+                            "permission list` shows them",
+                            look->alike);
+    found->count = 0;
+    memset(found->ids, 0, sizeof found->ids);
+    candidate_add(found, id, look->command);
+    found->exact = false;
+    return OUTCOME_SUCCESS;
+}
+
+static enum outcome matters_look(struct client *client, struct candidates *found) {
+    struct buf document = {0};
+    struct matter_look look = {.found = found};
+    char kind[MATTER_ID_BYTES] = "";
+    memcpy(kind, found->typed, strcspn(found->typed, "-"));
+    enum outcome outcome = matter_list(client, kind, 0, &document);
+    if (outcome == OUTCOME_SUCCESS) document_each(bytes_of_buf(&document), "matters", matter_take, &look);
+    if ((found->exact || found->count == 1) && !command_is(found->invocation, "matter")) {
+        document_each(bytes_of_buf(&document), "matters", alike_count, &look);
+        outcome = subject_take(found, &look);
+    }
+    buf_free(&document);
+    return outcome;
+}
+
+/* --- objects --- */
+
+/* "indicator--3f1c9a52", or only "3f1c9a52-7b0e". */
+static bool may_begin_id(const char *text) {
+    const char *dashes = strstr(text, "--"), *uuid = dashes ? dashes + 2 : text;
+    return strspn(uuid, HEX) == DIGITS_MIN && uuid[strspn(uuid, HEX "-")] == 0;
+}
+
+static enum err object_take(void *context, const struct frame *frame) {
+    struct candidates *found = context;
+    const struct bytes author = document_string(frame->body, "author");
+    const char *from = command_value(found->invocation, "from");
+    if (frame->type != FRAME_ANSWER_DOCUMENT) return ERR_FORMAT;
+    if (found->wanted.own && !document_flag(frame->body, "own")) return OK;
+    if (found->wanted.type && !bytes_equal_text(document_string(frame->body, "type"), found->wanted.type)) return OK;
+    if (!from || bytes_equal_text(author, from)) candidate_add(found, document_string(frame->body, "id"), author);
+    return OK;
+}
+
+static enum outcome objects_look(struct client *client, struct candidates *found) {
+    struct observable meanings[OBSERVABLE_CANDIDATES_MAX];
+    struct arena arena = {0};
+    struct buf values = {0};
+    struct ask_meant ask = {.text = bytes_of_text(found->typed)};
+    uint64_t next = 0;
+    ask.values = observables_list(&values, meanings, found->wanted.or_value ? 0 : observable_guess(meanings, ask.text, &arena));
+    enum outcome outcome = client_counts(client, QUESTION_OF(MEANT, ask_meant, &ask), object_take, found, &next, 1);
+    ask.from = may_begin_id(found->typed) ? 1 : 0;
+    while (outcome == OUTCOME_SUCCESS && ask.from > 0 && !found->exact && found->count <= CANDIDATES_MAX) {
+        outcome = client_counts(client, QUESTION_OF(MEANT, ask_meant, &ask), object_take, found, &next, 1);
+        ask.from = next;
+    }
+    buf_free(&values);
+    arena_free(&arena);
+    return outcome;
+}
+
+/* --- one text --- */
+
+/* Without a node the command itself says what is wrong, which may be its options. */
+static bool node_answers(const struct invocation *invocation) {
+    struct channel channel;
+    if (control_connect(&channel, invocation->dir) != OK) return false;
+    channel_close(&channel);
+    return true;
+}
+
+static enum outcome candidates_find(struct candidates *found) {
+    const struct bytes text = bytes_of_text(found->typed);
+    const bool matter = is_matter(found->typed);
+    struct client client;
+    if (text.size == 0 || text.size > ITEM_VALUE_BYTES_MAX || !pack_utf8_valid(text) || stixid_type(text).size > 0)
+        return OUTCOME_SUCCESS;
+    if ((!matter && !found->wanted.object) || !node_answers(found->invocation)) return OUTCOME_SUCCESS;
+    enum outcome outcome = client_open(&client, found->invocation);
+    if (outcome == OUTCOME_SUCCESS && matter) outcome = matters_look(&client, found);
+    if (outcome == OUTCOME_SUCCESS && found->count == 0 && found->wanted.object) outcome = objects_look(&client, found);
+    client_close(&client);
+    return outcome;
+}
+
+/* The texts that replace those of a command line. */
+struct replaced {
+    char **texts;
+    size_t count;
+};
+
+/* Sets `*out` to the whole id if `typed` stands for one at a place with this placeholder, and leaves it otherwise. */
+static enum outcome text_resolve(const struct invocation *invocation, const char *owner, struct bytes placeholder,
+                                 const char *typed, struct replaced *replaced, char **out) {
+    struct candidates found = {.invocation = invocation, .typed = typed};
+    if (!wanted_read(&found.wanted, invocation, owner, placeholder)) return OUTCOME_SUCCESS;
+    /* Digits without a type may be a telephone number. */
+    if (found.wanted.or_value && !(strstr(typed, "--") && may_begin_id(typed))) return OUTCOME_SUCCESS;
+    enum outcome outcome = candidates_find(&found);
+    if (outcome == OUTCOME_SUCCESS && !found.exact && found.count > 1)
+        outcome = command_fail(invocation, OUTCOME_REFUSED, "'%s' is ambiguous, and nothing was done. Give one of these ids:%.*s%s",
+                               typed, (int)found.lines.size, (const char *)found.lines.data,
+                               found.count > CANDIDATES_MAX ? "\n  and others" : "");
+    buf_free(&found.lines);
+    if (outcome != OUTCOME_SUCCESS || found.exact || found.count == 0) return outcome;
+    char *id = strdup(found.ids[0]);
+    if (!id) return command_fail(invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
+    *out = replaced->texts[replaced->count++] = id;
+    return command_fail(invocation, OUTCOME_SUCCESS, "note: %s is %s", typed, id);
+}
+
+/* --- the command line --- */
+
+/* The placeholder of an argument, from the first form of the synopsis that fits the verb and has such an argument. */
+static struct bytes placeholder_at(const struct invocation *invocation, size_t index) {
+    const struct command *command = invocation->command;
+    const struct bytes verb = bytes_of_text(invocation->arguments[0]);
+    const bool has_verb = synopsis_has(command, verb);
+    struct synopsis_form form;
+    for (const char *at = command->synopsis; !(has_verb && index == 0) && synopsis_next(&form, &at);) {
+        if (has_verb ? !synopsis_form_has(&form, verb) : form.verbs.size > 0) continue;
+        const struct bytes placeholder = synopsis_argument(command, &form, index - has_verb);
+        if (placeholder.size > 0) return placeholder;
+    }
+    return bytes_of(NULL, 0);
+}
+
+/* An option that takes an ID is named after the command that lists these: --agreement ID. */
+static enum outcome options_resolve(struct invocation *whole, struct replaced *replaced) {
+    const struct command_option *options = whole->command->options;
+    enum outcome outcome = OUTCOME_SUCCESS;
+    for (size_t i = 0; outcome == OUTCOME_SUCCESS && i < whole->given_count; i++) {
+        struct command_given *given = &whole->given[i];
+        const struct command_option *option = &options[given->option];
+        char *id = NULL;
+        if (option->argument)
+            outcome = text_resolve(whole, option->name, bytes_of_text(option->argument), given->value, replaced, &id);
+        if (id) given->value = id;
+        whole->values[given->option] = given->value;
+    }
+    return outcome;
+}
+
+enum outcome ids_run(const struct invocation *invocation, enum outcome (*run)(const struct invocation *invocation)) {
+    if (!ids_help(invocation->command)) return run(invocation);
+    const size_t count = invocation->argument_count;
+    struct invocation whole = *invocation;
+    struct replaced replaced = {.texts = calloc(count + invocation->given_count + 1, sizeof(char *))};
+    whole.arguments = calloc(count + 1, sizeof(char *));
+    enum outcome outcome = OUTCOME_INTERNAL;
+    if (replaced.texts && whole.arguments) {
+        memcpy(whole.arguments, invocation->arguments, count * sizeof(char *));
+        outcome = options_resolve(&whole, &replaced);
+        for (size_t i = 0; outcome == OUTCOME_SUCCESS && i < count; i++)
+            outcome = text_resolve(invocation, invocation->command->name, placeholder_at(invocation, i), invocation->arguments[i],
+                                   &replaced, &whole.arguments[i]);
+        if (outcome == OUTCOME_SUCCESS) outcome = run(&whole);
+    } else {
+        command_fail(invocation, outcome, "%s", err_text(ERR_MEMORY));
+    }
+    for (size_t i = 0; i < replaced.count; i++) free(replaced.texts[i]);
+    free(replaced.texts);
+    free(whole.arguments);
+    return outcome;
+}
+
+const char *ids_help(const struct command *command) {
+    const char *synopsis = command->synopsis;
+    if (strstr(synopsis, "VALUE|OBJECT-ID")) return "Of an object's id, the type and the first 8 digits are enough.";
+    if (strstr(synopsis, "-ID"))
+        return "To name an object, give its id, the first 8 or more digits of the id (with or without the type), a value that no "
+               "other\n"
+               "object has, or the id of an open matter about it. An object that is no longer stored needs its whole id.";
+    if (strstr(synopsis, "ENTRY")) return "An ENTRY may also be the id that `comity matter` lists for it.";
+    if (strstr(synopsis, " ID")) return "Of an ID, the first 8 digits are enough. The id that `comity matter` lists is taken too.";
+    return NULL;
+}

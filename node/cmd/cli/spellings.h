@@ -1,0 +1,15 @@
+/* spellings: the earlier names of options. Each thing has one name in all commands; a command that was released with another name
+   for it takes that one too, and its help and completion list both. Pure. */
+#ifndef NODE_SPELLINGS_H
+#define NODE_SPELLINGS_H
+
+#include "node/cmd/cli/command.h"
+
+/* The earlier name of this option of the command, without the dashes; null if it has none. */
+const char *spelling_earlier(const struct command *command, const struct command_option *option);
+
+#define SPELLING_HELP_BYTES 64
+/* Writes the help of an option's earlier name, and returns `out`. */
+const char *spelling_help(char out[static SPELLING_HELP_BYTES], const struct command_option *option);
+
+#endif
