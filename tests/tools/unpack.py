@@ -53,7 +53,7 @@ def _run(*words: str, may_fail: bool = False) -> str:
 
 def release() -> str:
     """Such as "bookworm"."""
-    return platform.freedesktop_osrelease().get("VERSION_CODENAME", "")
+    return platform.freedesktop_os_release().get("VERSION_CODENAME", "")
 
 
 @functools.cache
