@@ -175,6 +175,11 @@ $(B)/tests/unit/node/identity/test_thefts $(B)/tests/unit/node/engine/test_intro
 # Chains of the greatest length: what was verified once is known.
 $(B)/tests/unit/crypto/test_agency_choice: STAND_IN = $(B)/tests/sim/real.o $(SIM_KNOWN)
 $(B)/tests/unit/crypto/test_agency_choice: $(B)/tests/sim/real.o
+# Libraries that fail on request.
+wrapped = $(patsubst %,-Wl$(,)--wrap=%,$(1))
+$(B)/tests/unit/crypto/test_selftest: STAND_IN = $(call wrapped,crypto_sign_verify_detached crypto_generichash \
+                                                   crypto_aead_xchacha20poly1305_ietf_decrypt verify_key_import crypto_scalarmult mlkem_open)
+$(B)/tests/unit/crypto/test_no_memory: STAND_IN = $(call wrapped,malloc calloc realloc ZSTD_createCCtx)
 # Made-up communities, as `make evaluate` has them.
 $(B)/tests/unit/node/assess/test_conduct: STAND_IN = $(B)/tests/community/community.o
 $(B)/tests/unit/node/assess/test_conduct: $(B)/tests/community/community.o

@@ -398,11 +398,52 @@ static void test_room(void **state) {
     drop(&shorter);
 }
 
+static enum err charter_read(struct agency_charter *out, const struct buf *body, size_t size) {
+    struct cursor cursor = cursor_of(bytes_of(body->data, size));
+    return agency_charter_read(out, &cursor);
+}
+
+/* A charter keeps a revoked node whose log has valid entries, with the last of them. No two of its nodes share a CURVE key. */
+static void test_charter_rows(void **state) {
+    (void)state;
+    static const uint8_t last[HASH_BYTES] = {9, 8, 7};
+    static struct agency_charter charter;
+    struct chain chain = agency_new(false);
+    struct buf body = {0};
+    char name[AGENCY_NAME_BYTES_MAX + 1];
+    assert_int_equal(agency_charter_of(bytes_of_buf(&chain.bytes)).size, 0);
+    node_add(&chain, SECOND, OPS);
+    node_add(&chain, HIDDEN, OPS);
+    node_revoke(&chain, 2, OPS);
+    assert_int_equal(agency_draft_revoke(&body, &chain.agency, chain.agency.nodes[1].id, 17, last, FIXTURE_NOW_MS), OK);
+    assert_int_equal(record_add(&chain, &body, OPS), OK);
+    assert_int_equal(agency_draft_charter(&body, &chain.agency, FIXTURE_NOW_MS), OK);
+    assert_int_equal(charter_read(&charter, &body, body.size), OK);
+    assert_int_equal(charter.node_count, 2);
+    const struct agency_node *revoked = &charter.nodes[charter.nodes[1].revoked];
+    assert_true(charter.nodes[0].revoked != charter.nodes[1].revoked);
+    assert_memory_equal(revoked->id, chain.agency.nodes[1].id, NODE_ID_BYTES);
+    assert_int_equal(revoked->revoked_seq, 17);
+    assert_memory_equal(revoked->revoked_hash, last, HASH_BYTES);
+    for (size_t size = 0; size < body.size; size++) assert_int_not_equal(charter_read(&charter, &body, size), OK);
+    assert_int_equal(record_add(&chain, &body, ROOT_0), OK);
+
+    memcpy(chain.agency.nodes[1].curve_public, chain.agency.nodes[0].curve_public, CURVE_KEY_BYTES);
+    assert_int_equal(agency_draft_charter(&body, &chain.agency, FIXTURE_NOW_MS), OK);
+    assert_int_equal(charter_read(&charter, &body, body.size), ERR_EXISTS);
+
+    assert_int_equal(agency_name_of(name, bytes_of_buf(&chain.bytes)), OK);
+    assert_string_equal(name, chain.agency.name);
+    assert_int_not_equal(agency_name_of(name, bytes_of_buf(&body)), OK);
+    buf_free(&body);
+    buf_free(&chain.bytes);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(test_ops_key),  cmocka_unit_test(test_charter),       cmocka_unit_test(test_rotation_overrules),
         cmocka_unit_test(test_root_key), cmocka_unit_test(test_charter_again), cmocka_unit_test(test_convergence),
         cmocka_unit_test(test_parted),   cmocka_unit_test(test_split),         cmocka_unit_test(test_released),
-        cmocka_unit_test(test_room),     cmocka_unit_test(test_audited)};
+        cmocka_unit_test(test_room),     cmocka_unit_test(test_audited),       cmocka_unit_test(test_charter_rows)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,4 +1,5 @@
 /* sign: RFC 8032's vectors through the library, and the fixed string that we sign. */
+#include "crypto/sign_key.h"
 #include "crypto/verify.h"
 
 #include <setjmp.h>
@@ -85,7 +86,27 @@ static void test_make(void **state) {
     assert_int_equal(crypto_sign_verify_detached(signature, string, sizeof string, key), 0);
 }
 
+static enum err token_signs(void *secret, const uint8_t string[static SIGN_STRING_BYTES], uint8_t out[static SIGN_BYTES]) {
+    return secret != NULL && crypto_sign_detached(out, NULL, string, SIGN_STRING_BYTES, secret) == 0 ? OK : ERR_NOT_FOUND;
+}
+
+/* A key that is held elsewhere gives the same signature as its seed, or its holder's error. */
+static void test_held_elsewhere(void **state) {
+    (void)state;
+    static const uint8_t seed[32] = {5};
+    uint8_t secret[crypto_sign_SECRETKEYBYTES], by_seed[SIGN_BYTES], by_token[SIGN_BYTES];
+    const struct sign_subject subject = example();
+    struct sign_key own = sign_key_of_seed(seed), token = {.elsewhere = token_signs, .holder = secret};
+    crypto_sign_seed_keypair(token.public_key, secret, seed);
+    assert_int_equal(sign_key_make(by_seed, &subject, &own), OK);
+    assert_int_equal(sign_key_make(by_token, &subject, &token), OK);
+    assert_memory_equal(by_seed, by_token, SIGN_BYTES);
+    token.holder = NULL;
+    assert_int_equal(sign_key_make(by_token, &subject, &token), ERR_NOT_FOUND);
+}
+
 int main(void) {
-    const struct CMUnitTest tests[] = {cmocka_unit_test(test_rfc8032), cmocka_unit_test(test_string), cmocka_unit_test(test_make)};
+    const struct CMUnitTest tests[] = {cmocka_unit_test(test_rfc8032), cmocka_unit_test(test_string), cmocka_unit_test(test_make),
+                                       cmocka_unit_test(test_held_elsewhere)};
     return sodium_init() < 0 ? 1 : cmocka_run_group_tests_name("sign", tests, NULL, NULL);
 }

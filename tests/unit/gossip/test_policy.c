@@ -1,5 +1,6 @@
 /* policy: what no row of tests/golden/policy can say: values beyond every enum, and the self-test. */
 #include "gossip/policy/policy.h"
+#include "tests/unit/support/policy_case.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -67,9 +68,46 @@ static void test_selftest(void **state) {
     if (policy_selftest(&what) != OK) fail_msg("%s", what);
 }
 
+static struct policy_case asked;
+
+static void case_read(const char *line) {
+    const char *word;
+    assert_true(policy_case_read(&asked, line, &word));
+}
+
+static bool allowed(void) {
+    struct verdict verdict;
+    policy_decide(&verdict, &asked.object, &asked.reader, &asked.context);
+    return verdict.allow;
+}
+
+/* A reader that was only introduced gets labels up to its limit, and one that a stolen node pinned gets nothing. */
+static void test_readers_in_doubt(void **state) {
+    (void)state;
+    case_read("amber publish");
+    asked.reader.label_max = TLP_AMBER;
+    assert_true(allowed());
+    asked.reader.label_max = TLP_GREEN;
+    assert_false(allowed());
+    case_read("clear publish");
+    assert_true(allowed());
+    asked.reader.suspended = true;
+    assert_false(allowed());
+}
+
+/* An agreement that binds the reader, and has no clause for this pair of agencies, covers nothing. */
+static void test_agreement_without_a_clause(void **state) {
+    (void)state;
+    case_read("amber publish treaty-clause");
+    assert_true(allowed());
+    asked.treaty.clause_count = 0;
+    assert_false(allowed());
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {cmocka_unit_test(test_beyond_every_enum), cmocka_unit_test(test_reasons_are_text),
-                                       cmocka_unit_test(test_names_of_exits), cmocka_unit_test(test_selftest)};
+                                       cmocka_unit_test(test_names_of_exits),    cmocka_unit_test(test_selftest),
+                                       cmocka_unit_test(test_readers_in_doubt),  cmocka_unit_test(test_agreement_without_a_clause)};
     policy_settings_default(&settings);
     return cmocka_run_group_tests_name("policy", tests, NULL, NULL);
 }
