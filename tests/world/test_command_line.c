@@ -148,6 +148,7 @@ static void dry_run(void **state) {
     world_refused(world, A, "\"rule\":\"group", "publish %s --tlp amber --to group:low --dry-run --json",
                   world_file(world, "list", "evil.example\n"));
     assert_int_equal(world_ask(world, A, "publish --again-to b --dry-run"), 2);
+    assert_int_equal(world_ask(world, A, "group task low --text evil.example --dry-run"), 2);
     world_run(world, 5 * SECOND);
     assert_false(world_holds(world, A, "evil.example") || world_holds(world, B, "evil.example"));
     world_close(world);

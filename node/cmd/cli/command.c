@@ -198,11 +198,12 @@ static bool arguments_fit(const char *wanted, size_t given) {
     return given >= least && (given <= most || strstr(wanted, "..."));
 }
 
-/* Says which option does not belong to the verb. */
+/* Says which option does not belong to the verb. No command may ignore --dry-run, and act. */
 static enum outcome options_fit(const struct invocation *invocation, const char *verb) {
     const struct command *command = invocation->command;
-    for (size_t i = 0; command->options_of_verbs && i < invocation->given_count; i++) {
+    for (size_t i = 0; i < invocation->given_count; i++) {
         const struct command_option *option = &command->options[invocation->given[i].option];
+        if (!command->options_of_verbs && strcmp(option->name, "dry-run") != 0) continue;
         if (!synopsis_option_of(command, option, bytes_of_text(verb)))
             return command_usage(invocation, "--%s does not apply to %s", option->name, verb);
     }

@@ -6,6 +6,7 @@
 #include "node/cmd/query/related_svg.h"
 #include "node/formats/json/json_out.h"
 #include "node/formats/values/observable.h"
+#include "node/cmd/cli/terminal.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -91,6 +92,7 @@ static enum outcome show(const struct invocation *invocation, struct related_loo
     struct buf out = {0};
     size_t count;
     uint32_t *list = related_list(&look->related, false, command_has(invocation, "all") ? RELATED_FOLLOWED : RELATED_SHOWN, &count);
+    if (!command_has(invocation, "svg")) terminal_table("strength 8, value 40, linked through");
     if (command_has(invocation, "svg"))
         related_svg(&out, &look->related, start, list, count);
     else
