@@ -215,6 +215,8 @@ def tables(place):
         check("\033" not in piped and "\t" not in plain, line + ": tabs are for pipes, colour is not", piped, plain)
         check_equal(on_terminal(node, line + " --json"), node(*line.split(), "--json").text, line + ": JSON is the same everywhere")
     check_equal(node("feed").text.split("\t")[2], "TLP:GREEN", "a pipe gets fields without a heading")
+    piped, shown = node("ledger", "show", "--kind", "out").text, on_terminal(node, "ledger show --kind out")
+    check("to=partner.agency.a" in piped and "to: partner.agency.a" in shown and "=" not in shown, "the ledger in words", piped, shown)
     check("link_ends" in node("user", "list").text and "_" not in on_terminal(node, "user list"), "keys become words on a terminal only")
 
 

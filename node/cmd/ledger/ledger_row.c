@@ -4,6 +4,7 @@
 #include "node/formats/json/document.h"
 #include "node/base/moment.h"
 #include "node/engine/ledger/ledger_details.h"
+#include "node/cmd/cli/terminal.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -63,7 +64,8 @@ void ledger_row_line(struct buf *out, const struct disclosure_row *row, const st
     moment_text(moment, row->time_ms);
     buf_put_format(out, "%" PRIu64 "\t%s\t%s\t", row->number, moment, disclosure_kind_name(row->kind));
     if (record->details_state == DISCLOSURE_GOOD)
-        ledger_details_line(out, bytes_of_buf(&record->details), ledger_names_find, names);
+        (terminal_present() ? ledger_details_words : ledger_details_line)(out, bytes_of_buf(&record->details), ledger_names_find,
+                                                                          names);
     else
         buf_put_text(out, record->details_state == DISCLOSURE_MISSING ? "(details erased)" : "(details damaged)");
 }

@@ -115,3 +115,22 @@ void ledger_details_line(struct buf *out, struct bytes details, ledger_name *nam
         }
     }
 }
+
+void ledger_details_words(struct buf *out, struct bytes details, ledger_name *name, void *context) {
+    struct pack_reader reader = pack_reader_of(details);
+    const size_t start = out->size;
+    for (uint32_t count = pack_read_map(&reader); count > 0 && !pack_failed(&reader); count--) {
+        const struct bytes key = pack_read_str(&reader);
+        const size_t before = out->size;
+        if (before > start) buf_put_text(out, "; ");
+        for (size_t i = 0; i < key.size; i++) buf_put_u8(out, key.data[i] == '_' ? ' ' : key.data[i]);
+        buf_put_text(out, ": ");
+        const size_t empty = out->size;
+        const uint32_t values = is_array(&reader) ? pack_read_array(&reader) : 1;
+        for (uint32_t i = 0; i < values && !pack_failed(&reader); i++) {
+            if (i > 0) buf_put_text(out, ", ");
+            put_scalar(out, &reader, name, context);
+        }
+        if (out->size == empty || bytes_equal_text(key, "root") || bytes_equal_text(key, "asked")) out->size = before;
+    }
+}

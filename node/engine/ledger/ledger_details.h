@@ -20,5 +20,7 @@ bool ledger_details_asked(struct bytes details, const uint8_t salt[static DISCLO
 /* All keys in one line: "count=3 to=agency.b". `name` gives a name for an agency's id, or null for none. */
 typedef const char *ledger_name(void *context, const uint8_t agency_id[static AGENCY_ID_BYTES]);
 void ledger_details_line(struct buf *out, struct bytes details, ledger_name *name, void *context);
+/* The same for a person: "count: 3; to: agency.b", without empty values and without the hashes that only a proof needs. */
+void ledger_details_words(struct buf *out, struct bytes details, ledger_name *name, void *context);
 
 #endif
