@@ -133,8 +133,8 @@ struct ask_subscription_rewind {
 };
 SCHEMA_FOR(ask_subscription_rewind);
 
-/* `text` is an object's id, or a value whose meanings are `values`. With `from`, it is the beginning of an id or of its UUID instead,
-   and one step of a scan looks for it from this cursor on. */
+/* `text` is an object's id, or a value whose meanings are `values`. With `from`, it is the beginning of an id or of its UUID
+   instead, and one step of a scan looks for it from this cursor on. */
 struct ask_meant {
     struct bytes text;
     uint64_t from;

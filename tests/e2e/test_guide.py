@@ -109,9 +109,11 @@ class Scene:
                 "passphrase.txt": "correct horse battery staple\n", "values.txt": "one.example\n192.0.2.7\n",
                 "bundle.json": bundle([indicator("ours.example")]), "findings.csv": "domain,comment\nfound.example,seen twice\n",
                 "report.txt": "The implant calls hxxp://implant[.]net/gate.\n", "proxy.log": "GET http://evil.example/\n",
-                "hooks.yaml": "version: 1\nhooks:\n  resolver:\n    file: %s\n    format: rpz\n    max-label: TLP:GREEN\n" % place.path("rpz/zone"),
+                "hooks.yaml": "version: 1\nhooks:\n  resolver:\n    file: %s\n    format: rpz\n    max-label: TLP:GREEN\n"
+                              % place.path("rpz/zone"),
                 "treaty.yaml": "agreement: A treaty\nparties: [self, police.example]\nfrom: 2026-01-01T00:00:00Z\n"
-                               "until: 2099-01-01T00:00:00Z\nclauses:\n  - from: self\n    to: police.example\n    label_max: TLP:RED\n"}.items():
+                               "until: 2099-01-01T00:00:00Z\nclauses:\n"
+                               "  - from: self\n    to: police.example\n    label_max: TLP:RED\n"}.items():
             place.path(name, text)
         os.mkdir(place.path("rpz"), 0o755)
         shutil.copy(os.path.join(self.own.dir, "ops.key"), place.dir)
@@ -132,7 +134,8 @@ class Scene:
         if command == "init":
             return self.place.path("new")
         if command == "run":  # a node that listens nowhere
-            comity("init", "--agency", "idle.example", "--passphrase-file", self.place.path("passphrase.txt"), "--dir", self.place.path("idle"))
+            comity("init", "--agency", "idle.example", "--passphrase-file", self.place.path("passphrase.txt"),
+                   "--dir", self.place.path("idle"))
             return self.place.path("idle")
         if command == "join":
             self.words["CODE"] = self.inviter.start()("invite", "--yes", "--json").value["code"]
@@ -167,11 +170,12 @@ def examples_work(place):
     scene = Scene(place)
     for command in re.findall(r"^  (\S+) ", comity("help").text, re.MULTILINE)[:-1]:
         lines = examples(command)
-        check(lines, "%s has an example; if not, add a row for it to node/cmd/cli/examples.c, and what it needs to Scene here" % command)
+        check(lines, "%s has an example" % command, "Add a row for it to node/cmd/cli/examples.c, and what that needs to Scene.")
         folder = scene.folder_for(command)
         for line in lines:
             done = scene.run(line, folder)
-            check_equal(done.returncode, 0, line, done.stdout, "Correct node/cmd/cli/examples.c, or give Scene what the example needs.")
+            check_equal(done.returncode, 0, line, done.stdout,
+                        "Correct node/cmd/cli/examples.c, or give Scene what the example needs.")
 
 
 @story
@@ -205,9 +209,11 @@ def tables(place):
     """A terminal gets headings, plain words and colour; a pipe, JSON and a user who wants no colour get none of it."""
     node = place.alone("agency.a")
     node.publish_good(bundle([indicator("evil.example")]), "green", ["partner.agency.a"])
-    for line in ("token add soc --tlp-max green", "user add analyst1 --role analyst --tlp-max green", "group create nightfall --tlp-max green"):
+    for line in ("token add soc --tlp-max green", "user add analyst1 --role analyst --tlp-max green",
+                 "group create nightfall --tlp-max green"):
         check_equal(node(*line.split()).code, 0, line)
-    for line, heading in (("feed", "cursor"), ("get evil.example", "cursor"), ("token list", "name"), ("user list", "users"), ("group list", "name")):
+    for line, heading in (("feed", "cursor"), ("get evil.example", "cursor"), ("token list", "name"),
+                          ("user list", "users"), ("group list", "name")):
         coloured, plain, piped = on_terminal(node, line), on_terminal(node, line, NO_COLOR="1"), node(*line.split()).text
         check(coloured.startswith("\033[1m" + heading) and "\033[32mTLP:GREEN\033[0m" in coloured, line + ": colour", coloured)
         check_equal(re.sub("\033\\[[0-9]*m", "", coloured), plain, line + ": NO_COLOR takes only the colour")
@@ -216,8 +222,9 @@ def tables(place):
         check_equal(on_terminal(node, line + " --json"), node(*line.split(), "--json").text, line + ": JSON is the same everywhere")
     check_equal(node("feed").text.split("\t")[2], "TLP:GREEN", "a pipe gets fields without a heading")
     piped, shown = node("ledger", "show", "--kind", "out").text, on_terminal(node, "ledger show --kind out")
-    check("to=partner.agency.a" in piped and "to: partner.agency.a" in shown and "=" not in shown, "the ledger in words", piped, shown)
-    check("link_ends" in node("user", "list").text and "_" not in on_terminal(node, "user list"), "keys become words on a terminal only")
+    check("to=partner.agency.a" in piped and "to: partner.agency.a" in shown and "=" not in shown,
+          "the ledger in words", piped, shown)
+    check("link_ends" in node("user", "list").text and "_" not in on_terminal(node, "user list"), "keys are words on a terminal")
 
 
 main()

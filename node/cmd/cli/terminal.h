@@ -1,6 +1,6 @@
-/* terminal: what a person at a terminal sees beyond the text that a pipe or a file gets: headings over tab-separated lines, words in
-   place of JSON keys, and colour. Without a terminal, and with --json, nothing here changes a byte. Colour also needs $TERM to be
-   set and not "dumb", and $NO_COLOR to be unset or empty. */
+/* terminal: what a person at a terminal sees beyond the text that a pipe or a file gets: headings over tab-separated lines, words
+   in place of JSON keys, and colour. Without a terminal, and with --json, nothing here changes a byte. Colour also needs $TERM to
+   be set and not "dumb", and $NO_COLOR to be unset or empty. */
 #ifndef NODE_TERMINAL_H
 #define NODE_TERMINAL_H
 
@@ -21,7 +21,7 @@ enum err terminal_document(struct buf *out, struct bytes document) MUST_USE;
    width of its column: "cursor 8, author 20, object". A longer cell is not cut. */
 void terminal_table(const char *columns);
 #define TERMINAL_OBJECTS "cursor 7, author 20, label 16, object" /* the lines of answer_line */
-/* Appends whole lines as that table shows them, the first row under the headings. False, with nothing appended: there is no table. */
+/* Appends whole lines as that table shows them, the first row under the headings. False: there is no table. */
 bool terminal_rows(struct buf *out, struct bytes lines);
 
 #endif

@@ -94,7 +94,7 @@ static YAML_TABLE(labels_table, policy_settings, "label", labels_whole,
                       TABLE("TLP:RED", labels[TLP_RED], label_table),
                   });
 
-/* --- score (deploy/manual/SEARCH.md) and source_errors: how many false reports put all of a source's objects into quarantine --- */
+/* --- score (deploy/manual/SEARCH.md) and source_errors: how many false reports put a whole source into quarantine --- */
 
 static const struct policy_errors errors_defaults = {.reports = 20, .percent = 25, .sources = 3, .days = 7};
 
