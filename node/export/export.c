@@ -240,14 +240,17 @@ static enum export_reason moment_judge(const struct export_options *options, con
 /* Was this kind not asked for, or is it another value in the form of older versions? */
 static bool value_passed_over(const struct export_options *options, const struct item *item, size_t index) {
     unsigned kind = EXPORT_KIND(item->observables[index].kind);
-    if ((options->format->kinds & kind) && options->kinds_wanted && !(options->kinds_wanted & kind)) return true;
+    const bool carried = (options->format->kinds & kind) || (options->format->takes && kind >= EXPORT_KIND(OBSERVABLE_MD5));
+    if (carried && options->kinds_wanted && !(options->kinds_wanted & kind)) return true;
     return observable_doubles(item, index);
 }
 
 static enum export_reason value_judge(const struct export_format *format, const struct answer *answer, size_t index) {
     struct observable value = answer->item.observables[index];
     if (format->blocking && !blockable_names(&answer->blockable, index)) return EXPORT_UNASKED;
-    if (!(format->kinds & EXPORT_KIND(value.kind))) return EXPORT_OTHER_KIND;
+    const enum tlsprint print = format->takes ? (enum tlsprint)answer->blockable.prints[index] : TLSPRINT_NONE;
+    if (print != TLSPRINT_NONE ? !format->takes(print, value.kind) : !(format->kinds & EXPORT_KIND(value.kind)))
+        return EXPORT_OTHER_KIND;
     return format->blocking ? export_value_judge(value) : EXPORT_FITS;
 }
 
@@ -270,12 +273,12 @@ static void values_take(struct export *work, const struct answer *answer) {
     const struct item *item = &answer->item;
     struct export_row row = {.tlp = answer->tlp,
                              .pap = markrefs_label_of(item, answer->tlp).pap,
-                             .certificate = answer->blockable.certificates,
                              .modified_ms = item->modified_ms,
                              .arrived_ms = answer->arrived_ms,
                              .valid_until_ms = item->valid_until_ms};
     for (size_t i = 0; i < item->observable_count && work->error == OK; i++) {
         row.value = item->observables[i];
+        row.print = (enum tlsprint)answer->blockable.prints[i];
         if (value_passed_over(&work->options, item, i)) continue;
         enum export_reason reason = value_judge(work->options.format, answer, i);
         if (reason != EXPORT_FITS) {

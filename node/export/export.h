@@ -60,6 +60,8 @@ struct export_format {
     const char *remark;
     bool conditions; /* each row tells the conditions of its object */
     bool dated;      /* its head tells the moment of its making; the sink gets the head alone, before all else */
+    /* Can it carry this fingerprint? Null: it knows none, and `kinds` alone decides. */
+    bool (*takes)(enum tlsprint print, enum observable_kind kind);
     void (*head)(struct export *work);
     void (*row)(struct export *work, const struct export_row *row);
     void (*object)(struct export *work, const struct answer *answer);

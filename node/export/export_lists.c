@@ -2,6 +2,7 @@
 #include "gossip/codec/pack.h"
 #include "node/export/export.h"
 #include "node/export/export_url.h"
+#include "node/export/export_value.h"
 #include "node/formats/values/observable.h"
 
 #include <string.h>
@@ -54,14 +55,21 @@ const struct export_format export_hosts = {
 
 static const char *zeek_type(const struct export_row *row) {
     const struct observable value = row->value;
+    if (row->print != TLSPRINT_NONE) return row->print == TLSPRINT_JA3 ? "Intel::JA3" : "Intel::CERT_HASH";
     switch (value.kind) {
     case OBSERVABLE_IPV4: return value.value.data[4] == 32 ? "Intel::ADDR" : "Intel::SUBNET";
     case OBSERVABLE_IPV6: return value.value.data[16] == 128 ? "Intel::ADDR" : "Intel::SUBNET";
     case OBSERVABLE_DOMAIN: return "Intel::DOMAIN";
     case OBSERVABLE_URL: return "Intel::URL";
     case OBSERVABLE_EMAIL: return "Intel::EMAIL";
-    default: return row->certificate ? "Intel::CERT_HASH" : "Intel::FILE_HASH";
+    default: return "Intel::FILE_HASH";
     }
+}
+
+/* Intel::JA3 comes with Zeek's package ja3. No package has a type for JA3S or JA4. */
+static bool zeek_takes(enum tlsprint print, enum observable_kind kind) {
+    (void)kind;
+    return print == TLSPRINT_JA3 || print == TLSPRINT_CERTIFICATE;
 }
 
 static void zeek_head(struct export *work) {
@@ -103,7 +111,9 @@ static bool zeek_url(struct export *work, const struct export_row *row) {
 static void zeek_row(struct export *work, const struct export_row *row) {
     struct buf *out = export_out(work);
     if (remark_like(work, row)) return;
-    if (row->value.kind != OBSERVABLE_URL)
+    if (row->print != TLSPRINT_NONE)
+        export_fingerprint_put(out, row);
+    else if (row->value.kind != OBSERVABLE_URL)
         observable_text(out, row->value);
     else if (!zeek_url(work, row))
         return;
@@ -120,6 +130,7 @@ const struct export_format export_zeek = {
     .kinds = EXPORT_ALL_KINDS & ~EXPORT_KIND(OBSERVABLE_TEXT),
     .blocking = true,
     .unique = true,
+    .takes = zeek_takes,
     .head = zeek_head,
     .row = zeek_row,
 };

@@ -4,6 +4,7 @@
 
 #include "gossip/records/marks.h"
 #include "node/formats/values/observable.h"
+#include "node/formats/values/tlsprint.h"
 
 /* One value of one object. Views are the caller's and must live as long as the rows. */
 struct export_row {
@@ -12,7 +13,7 @@ struct export_row {
     struct bytes conditions; /* a line of node/formats/markings/conditions.h */
     enum tlp tlp;
     enum pap pap;
-    bool certificate; /* a hash is that of an X.509 certificate */
+    enum tlsprint print; /* the value is this fingerprint, and no hash of a file */
     uint64_t modified_ms, arrived_ms, valid_until_ms;
 };
 

@@ -2,6 +2,7 @@
 #include "crypto/hash.h"
 #include "node/export/export.h"
 #include "node/export/export_url.h"
+#include "node/export/export_value.h"
 #include "node/formats/values/observable.h"
 
 #include <sodium.h>
@@ -170,6 +171,32 @@ static enum export_reason url_rule(struct buf *out, const struct export_row *row
     return EXPORT_FITS;
 }
 
+/* Suricata computes only the SHA-1 of a certificate. */
+static bool fingerprint_taken(enum tlsprint print, enum observable_kind kind) {
+    return print != TLSPRINT_CERTIFICATE || kind == OBSERVABLE_SHA1;
+}
+
+/* A rule switches the computing of JA3 and JA4 on, unless suricata.yaml says no. A client may be on either side of the network's edge. */
+static void fingerprint_rule(struct buf *out, const struct export_row *row, struct sids *sids) {
+    static const struct {
+        const char *what, *buffer;
+    } rules[TLSPRINT_COUNT] = {[TLSPRINT_JA3] = {"the JA3 of a TLS client", "ja3.hash"},
+                               [TLSPRINT_JA3S] = {"the JA3S of a TLS server", "ja3s.hash"},
+                               [TLSPRINT_JA4] = {"the JA4 of a TLS client", "ja4.hash"},
+                               [TLSPRINT_CERTIFICATE] = {"a TLS certificate", "tls.cert_fingerprint"}};
+    const struct bytes value = row->value.value;
+    const bool quic = row->print == TLSPRINT_JA4 && value.data[0] == 'q';
+    buf_put_format(out, "alert %s any any -> any any", quic ? "quic" : "tls");
+    rule_message(out, row, rules[row->print].what);
+    buf_put_format(out, " %s; content:\"", rules[row->print].buffer);
+    if (row->print == TLSPRINT_CERTIFICATE)
+        for (size_t i = 0; i < value.size; i++) buf_put_format(out, i == 0 ? "%02x" : ":%02x", value.data[i]);
+    else
+        export_fingerprint_put(out, row);
+    buf_put_text(out, "\";");
+    rule_end(out, row, sid_of(sids, row->value));
+}
+
 static void rules_row(struct export *work, const struct export_row *row) {
     struct state *state = export_state(work, sizeof *state);
     struct buf *out = export_out(work);
@@ -178,7 +205,9 @@ static void rules_row(struct export *work, const struct export_row *row) {
         out->failed = out->memory_failed = true;
         return;
     }
-    if (row->value.kind == OBSERVABLE_DOMAIN) {
+    if (row->print != TLSPRINT_NONE) {
+        fingerprint_rule(out, row, &state->sids);
+    } else if (row->value.kind == OBSERVABLE_DOMAIN) {
         domain_rules(out, row, &state->sids);
     } else if (row->value.kind == OBSERVABLE_URL) {
         enum export_reason reason = url_rule(out, row, &state->sids);
@@ -206,6 +235,7 @@ const struct export_format export_suricata = {
     .blocking = true,
     .unique = true,
     .remark = "# ",
+    .takes = fingerprint_taken,
     .head = rules_head,
     .row = rules_row,
     .release = rules_release,
@@ -234,6 +264,8 @@ static const struct dataset datasets[] = {
 struct dataset_state {
     enum observable_kind open;
     bool made[OBSERVABLE_KIND_COUNT];
+    struct sids sids;
+    struct buf rules; /* one for each fingerprint: they are few, and a sensor that has no JA4 must load the datasets all the same */
 };
 
 static void dataset_open(struct export *work, struct dataset_state *state, enum observable_kind kind) {
@@ -248,8 +280,11 @@ static void dataset_row(struct export *work, const struct export_row *row) {
     struct dataset_state *state = export_state(work, sizeof *state);
     char text[sodium_base64_ENCODED_LEN(256, sodium_base64_VARIANT_ORIGINAL)];
     if (!state) return;
-    if (row->certificate && row->value.kind != OBSERVABLE_DOMAIN) { /* the rules compare these datasets with files */
-        export_leave_out(work, EXPORT_OTHER_KIND, row->id);
+    if (row->print != TLSPRINT_NONE) {
+        if (sids_ready(&state->sids, export_row_count(work)))
+            fingerprint_rule(&state->rules, row, &state->sids);
+        else
+            state->rules.failed = true;
         return;
     }
     dataset_open(work, state, row->value.kind);
@@ -272,6 +307,14 @@ static void dataset_tail(struct export *work) {
         if (!state->made[datasets[i].kind]) dataset_open(work, state, datasets[i].kind);
     export_file(work, "comity.rules");
     for (size_t i = 0; i < sizeof datasets / sizeof *datasets; i++) buf_put_text(export_out(work), datasets[i].rule);
+    buf_put(export_out(work), bytes_of_buf(&state->rules));
+    export_out(work)->failed |= state->rules.failed;
+}
+
+static void dataset_release(void *memory) {
+    struct dataset_state *state = memory;
+    free(state->sids.table);
+    buf_free(&state->rules);
 }
 
 const struct export_format export_suricata_datasets = {
@@ -281,6 +324,8 @@ const struct export_format export_suricata_datasets = {
     .blocking = true,
     .unique = true,
     .folder = true,
+    .takes = fingerprint_taken,
     .row = dataset_row,
     .tail = dataset_tail,
+    .release = dataset_release,
 };

@@ -8,7 +8,7 @@
 #define PLACES_FIRST 1024
 #define ORDER_FIRST  1024
 #define AUTHORS_MAX  65535
-#define RECORD_BYTES 7 /* in front of a value: how far behind the beginning of its block it stands (4), kind (1), size (2) */
+#define RECORD_BYTES 7 /* in front of a value: how far behind the beginning of its block it stands (4), kinds (1), size (2) */
 #define AHEAD        8 /* rows that are fetched from memory while others are written */
 
 /* An object: its id and its records stand in `data`. */
@@ -27,6 +27,7 @@ struct export_held {
 struct record {
     const struct export_held *held;
     struct observable value;
+    enum tlsprint print; /* in the byte of the kind, from the fifth bit on */
 };
 
 static struct record record_of(const uint8_t *at) {
@@ -35,7 +36,8 @@ static struct record record_of(const uint8_t *at) {
     memcpy(&back, at, sizeof back);
     memcpy(&size, at + 5, sizeof size);
     return (struct record){(const struct export_held *)(const void *)(at - back),
-                           {(enum observable_kind)at[4], bytes_of(at + RECORD_BYTES, size)}};
+                           {(enum observable_kind)(at[4] & 0xf), bytes_of(at + RECORD_BYTES, size)},
+                           (enum tlsprint)(at[4] >> 4)};
 }
 
 static struct bytes id_of(const struct export_held *held) { return bytes_of(held->data, held->id_bytes); }
@@ -259,7 +261,7 @@ static struct export_held *held_make(const struct export_table *table, const str
         uint16_t size = (uint16_t)value.size;
         if (!fits[i]) continue;
         memcpy(at, &back, sizeof back);
-        at[4] = (uint8_t)item->observables[i].kind;
+        at[4] = (uint8_t)(item->observables[i].kind | (table->options->format->takes ? answer->blockable.prints[i] << 4 : 0));
         memcpy(at + 5, &size, sizeof size);
         if (size > 0) memcpy(at + RECORD_BYTES, value.data, size);
         at += RECORD_BYTES + size;
@@ -432,6 +434,7 @@ static bool row_next(void *context, struct export_row *row) {
         if (!written(reading, held)) continue;
         reading->table->shown += at == records_of(held); /* once for each object */
         *row = (struct export_row){.value = record.value,
+                                   .print = record.print,
                                    .id = id_of(held),
                                    .author = table->authors[held->author],
                                    .conditions = conditions_of(held),

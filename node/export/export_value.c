@@ -2,6 +2,7 @@
 
 #include "node/neverblock/suffixes.h"
 
+#include <ctype.h>
 #include <string.h>
 
 #define NAME_BYTES_MAX  253
@@ -90,6 +91,12 @@ static bool hash_of_nothing(struct bytes hash) {
                                      0xf1, 0x54, 0x28, 0x50, 0xd6, 0x6d, 0x80, 0x07};
     const uint8_t *empty = hash.size == 16 ? md5 : hash.size == 20 ? sha1 : hash.size == 32 ? sha256 : sha512;
     return hash.size >= 16 && memcmp(hash.data, empty, hash.size == 20 ? 20 : 16) == 0;
+}
+
+void export_fingerprint_put(struct buf *out, const struct export_row *row) {
+    const size_t digits = out->size + (row->print == TLSPRINT_JA4 ? strlen("t13d1516h2_") : 0);
+    observable_text(out, row->value);
+    for (size_t i = digits; i < out->size; i++) out->data[i] = (uint8_t)tolower(out->data[i]);
 }
 
 enum export_reason export_value_judge(struct observable value) {

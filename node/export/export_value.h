@@ -12,4 +12,7 @@
    suffix everybody below it. Domains have letters, digits, hyphens and underscores (RFC 1035 2.3.4 for the lengths). */
 enum export_reason export_value_judge(struct observable value);
 
+/* Appends the row's fingerprint as sensors compute it: hexadecimal digits in lower case. */
+void export_fingerprint_put(struct buf *out, const struct export_row *row);
+
 #endif

@@ -5,6 +5,7 @@
 #include "node/formats/text/encoding.h"
 #include "node/formats/text/foreign.h"
 #include "node/formats/table/list.h"
+#include "node/formats/table/markdown.h"
 #include "node/formats/misp/misp.h"
 #include "node/formats/table/jsonrows.h"
 #include "node/formats/stix/stix.h"
@@ -29,7 +30,8 @@ struct intake {
     struct list *list;
     struct blockfile *blocks; /* a list, too */
     struct csv *csv;
-    struct jsonrows *rows; /* a table, too */
+    struct jsonrows *rows;     /* a table, too */
+    struct markdown *markdown; /* tables, too */
     struct misp *misp;
     enum err error; /* sticky */
 };
@@ -51,6 +53,7 @@ void intake_free(struct intake *intake) {
     blockfile_free(intake->blocks);
     csv_free(intake->csv);
     jsonrows_free(intake->rows);
+    markdown_free(intake->markdown);
     misp_free(intake->misp);
     free(intake);
 }
@@ -79,6 +82,7 @@ static enum intake_format detect(const struct intake_options *options, struct by
     }
     if (!last) return INTAKE_AUTO;
     if (options->columns && options->columns->count > 0) return INTAKE_CSV; /* the operator says so */
+    if (markdown_likely(head)) return INTAKE_CSV;
     return !blockfile_likely(head) && table_likely(head, head.size < HEAD_BYTES_MAX) ? INTAKE_CSV : INTAKE_LIST;
 }
 
@@ -95,7 +99,9 @@ static enum err forward(struct intake *intake, struct bytes chunk) {
     switch (intake->format) {
     case INTAKE_STIX: return stix_feed(intake->stix, chunk);
     case INTAKE_LIST: return intake->blocks ? blockfile_feed(intake->blocks, chunk) : list_feed(intake->list, chunk);
-    case INTAKE_CSV: return intake->rows ? jsonrows_feed(intake->rows, chunk) : csv_feed(intake->csv, chunk);
+    case INTAKE_CSV:
+        if (intake->markdown) return markdown_feed(intake->markdown, chunk);
+        return intake->rows ? jsonrows_feed(intake->rows, chunk) : csv_feed(intake->csv, chunk);
     case INTAKE_MISP: return misp_feed(intake->misp, chunk);
     case INTAKE_AUTO: break;
     }
@@ -112,6 +118,7 @@ static bool reader_new(struct intake *intake, struct bytes head, uint64_t offset
         return (intake->list = list_new(&intake->options, offset_first)) != NULL;
     case INTAKE_CSV:
         if (jsonrows_likely(head, &more)) return (intake->rows = jsonrows_new(&intake->options, offset_first)) != NULL;
+        if (markdown_likely(head)) return (intake->markdown = markdown_new(&intake->options, offset_first)) != NULL;
         return (intake->csv = csv_new(&intake->options, offset_first)) != NULL;
     case INTAKE_MISP: return (intake->misp = misp_new(&intake->options, offset_first)) != NULL;
     case INTAKE_AUTO: break;
@@ -120,7 +127,7 @@ static bool reader_new(struct intake *intake, struct bytes head, uint64_t offset
 }
 
 static bool started(const struct intake *intake) {
-    return intake->stix || intake->list || intake->blocks || intake->csv || intake->rows || intake->misp;
+    return intake->stix || intake->list || intake->blocks || intake->csv || intake->rows || intake->markdown || intake->misp;
 }
 
 static bool text_format(enum intake_format format) { return format == INTAKE_LIST || format == INTAKE_CSV; }
@@ -184,7 +191,9 @@ enum err intake_finish(struct intake *intake) {
     switch (intake->format) {
     case INTAKE_STIX: return intake->error = stix_finish(intake->stix);
     case INTAKE_LIST: return intake->error = intake->blocks ? blockfile_finish(intake->blocks) : list_finish(intake->list);
-    case INTAKE_CSV: return intake->error = intake->rows ? jsonrows_finish(intake->rows) : csv_finish(intake->csv);
+    case INTAKE_CSV:
+        if (intake->markdown) return intake->error = markdown_finish(intake->markdown);
+        return intake->error = intake->rows ? jsonrows_finish(intake->rows) : csv_finish(intake->csv);
     case INTAKE_MISP: return intake->error = misp_finish(intake->misp);
     case INTAKE_AUTO: break;
     }

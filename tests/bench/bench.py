@@ -2,7 +2,7 @@
 """bench: measures what issue 2 promises, on real processes, and prints one table with what the machine does without us beside it.
 
   bench.py [--build build] [FIGURE...]     FIGURE: publish latency bytes store search million export hooks recall expiry
-                                           taxii subscriptions busy match related patterns observed released; all without one
+                                           taxii subscriptions busy match logs related patterns observed released; all without one
 BENCH_QUICK=1 takes fewer and smaller runs. Everything stands in a temporary folder and is removed; `comity run` processes are ended
 by their pids. Durable means fsync (fdatasync by RocksDB's log) before the acknowledgement, at both nodes, group commit on."""
 import argparse
@@ -348,6 +348,10 @@ def figure_subscriptions(bench):
     subscriptions.figure(bench, int(os.environ.get("BENCH_SUBSCRIPTIONS", 10_000)), PUBLISH_ITEMS, RUNS, publish_timed, say)
 
 
+def figure_logs(bench):
+    matches.growth(bench, RUNS, say)
+
+
 def figure_match(bench):
     matches.figure(bench, RUNS, say)
 
@@ -388,7 +392,7 @@ def figure_released(bench):
 FIGURES = {"publish": figure_publish, "latency": figure_latency, "bytes": figure_bytes, "store": figure_store,
            "search": figure_search, "million": figure_million, "export": figure_export, "hooks": figure_hooks,
            "recall": figure_recall, "expiry": figure_expiry, "taxii": figure_taxii, "subscriptions": figure_subscriptions, "busy": figure_busy, "match": figure_match,
-           "related": figure_related,
+           "logs": figure_logs, "related": figure_related,
            "patterns": figure_patterns, "observed": figure_observed,
            "released": figure_released}
 

@@ -1,5 +1,6 @@
 """matches: how fast `comity match` reads a log, beside `grep -F -f` with the same names, which tells neither authors nor names
 below a listed one."""
+import os
 import random
 import resource
 import subprocess
@@ -11,6 +12,7 @@ HELD = 1_000_000
 LINES = 3_000_000
 GREP_LINES = 100_000
 LINE_BYTES = 200
+GROWTH_HELD, GROWTH_LINES = 10_000, 200_000
 MATCHING = 1000  # one line of so many
 
 
@@ -36,6 +38,34 @@ def run(words):
         first = time.monotonic() - begun
         count = 1 + sum(1 for _ in process.stdout)
     return first, time.monotonic() - begun, count
+
+
+def processor_seconds(words):
+    """Of one command, in all its threads."""
+    with subprocess.Popen(words, stdout=subprocess.DEVNULL) as process:
+        _, status, usage = os.wait4(process.pid, 0)
+        process.returncode = os.waitstatus_to_exitcode(status)
+    if process.returncode > 1:
+        raise RuntimeError("%s ends with %d" % (words, process.returncode))
+    return usage.ru_utime + usage.ru_stime
+
+
+def growth(bench, runs, say):
+    """Processor time for a log, and for ten times as much. Few indicators are held, so that loading them does not count."""
+    short, long = bench.path("short-log"), bench.path("long-log")
+    log_write(short, GROWTH_LINES)
+    with open(short, "rb") as source, open(long, "wb") as file:
+        file.write(source.read() * 10)
+    with bench.pair("logs").start() as pair:
+        say("%d objects for one node" % GROWTH_HELD)
+        busy.fill(pair.a, 0, GROWTH_HELD)
+        with open(bench.path("kinds"), "w", encoding="ascii") as file:
+            file.write("203.0.113.0/24\n2001:db8::7\nhttp://drop.example/a?b\n" + "ab" * 32)
+        pair.a.must("publish", bench.path("kinds"), "--tlp", "green", "--to-all")
+        times = [[processor_seconds([bench.comity, "match", log, "--dir", pair.a.dir]) for log in (short, long)]
+                 for _ in range(runs)]
+    bench.table.add("match, by processor time", "lines/s", [10 * GROWTH_LINES / each[1] for each in times], at_least=1_000_000)
+    bench.table.add("match, ten times the lines", "times the time", [each[1] / each[0] for each in times], at_most=11)
 
 
 def figure(bench, runs, say):

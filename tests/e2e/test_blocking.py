@@ -7,6 +7,7 @@ import json
 import os
 import shutil
 import subprocess
+import tempfile
 import time
 
 import capture
@@ -103,25 +104,30 @@ URLS = {  # what is published; requests that it means, others
 }
 
 
-def alarms(place, rules, requests, settings):
-    """Which of the requests Suricata alarms on."""
-    folder = place.path("suricata-%d" % settings)
-    os.makedirs(folder)
+def events(place, rules, conversations, settings, more=""):
+    """What Suricata logs about a capture."""
+    folder = tempfile.mkdtemp(dir=place.path(""))
     with open(os.path.join(folder, "conf"), "w", encoding="ascii") as file:
-        file.write(HEAD + "classification-file: %s/classes\nreference-config-file: %s/references\n" % (folder, folder)
-                   + SETTINGS[settings])
+        file.write(HEAD.replace("[alert]", "[alert%s]" % more)
+                   + "classification-file: %s/classes\nreference-config-file: %s/references\n" % (folder, folder)
+                   + settings)
     with open(os.path.join(folder, "classes"), "w", encoding="ascii") as file:
         file.write("config classification: trojan-activity,A Network Trojan was detected,1\n")
     with open(os.path.join(folder, "references"), "w", encoding="ascii") as file:
         file.write("config reference: url http://\n")
-    capture.write(os.path.join(folder, "pcap"), [request.split(" ") + [80] for request in requests])
+    capture.write_conversations(os.path.join(folder, "pcap"), conversations)
     run = subprocess.run(["suricata", "-c", os.path.join(folder, "conf"), "-S", rules, "-r", os.path.join(folder, "pcap"), "-l",
-                          folder, "-k", "none"],
+                          folder, "-k", "none"], cwd=os.path.dirname(rules),
                          stdout=subprocess.PIPE, stderr=subprocess.STDOUT, timeout=120, check=False)
     check(run.returncode == 0 and b"rror" not in run.stdout, "Suricata takes the rules", run.stdout.decode())
     with open(os.path.join(folder, "eve.json"), encoding="utf-8") as file:
-        events = [json.loads(line) for line in file]
-    return {requests[event["src_port"] - capture.PORT] for event in events if event["event_type"] == "alert"}
+        return [json.loads(line) for line in file]
+
+
+def alarms(place, rules, requests, settings):
+    """Which of the requests Suricata alarms on."""
+    found = events(place, rules, [(80, capture.http(*request.split(" "))) for request in requests], SETTINGS[settings])
+    return {requests[event["src_port"] - capture.PORT] for event in found}
 
 
 @story
@@ -148,6 +154,38 @@ def urls(place):
         found = alarms(place, rules, requests, settings)
         check_equal((sorted(meant - found), sorted(found - meant)), ([], []),
                     "the requests that were meant, with settings %d" % settings)
+
+
+@story
+def fingerprints(place):
+    """The TLS fingerprints that Suricata logged for one of two handshakes are published in a table. Its rules then alarm on that
+    handshake alone, `match` finds it in the log, and no sensor takes a fingerprint for a file's hash."""
+    if not shutil.which("suricata"):
+        skip("suricata is not installed")
+    (bad, sha1), (good, _) = (capture.tls("same.example", "ECDHE-ECDSA-AES%s" % each) for each in ("128-GCM-SHA256", "256-SHA"))
+    handshakes, tls = [(443, bad), (443, good)], "app-layer: {protocols: {tls: {enabled: yes%s}}}\n"
+    logged = events(place, place.path("none.rules", ""), handshakes, tls % ", ja3-fingerprints: yes, ja4-fingerprints: yes",
+                    ", {tls: {extended: yes, ja4: on}}")
+    logged.sort(key=lambda event: event["src_port"])
+    seen = logged[0]["tls"]
+    ja3, ja3s, ja4 = seen["ja3"]["hash"], seen["ja3s"]["hash"], seen["ja4"]
+    a, b = place.mesh("agency.a", "agency.b")
+    table = "ja3_md5,JA3S,JA4,Certificate SHA-1\n%s,%s,%s,%s\n" % (ja3.upper(), ja3s, ja4, seen["fingerprint"])
+    result = a.publish(table.encode(), "TLP:GREEN", [b])
+    check_equal(result.code, OK, "a table of fingerprints is published", result)
+    must_hold(b, 4, 60, "B has them", b.log_tail)
+    for form, path, rules in (("suricata", "rules", "rules"), ("suricata-datasets", "sets", "sets/comity.rules")):
+        check_equal(b("export", form, "--out", place.path(path), "--quiet").code, OK, form)
+        found = events(place, place.path(rules), handshakes, tls % "")
+        check_equal(sorted(min({event["src_port"], event["dest_port"]} - {443}) for event in found), [capture.PORT] * 4,
+                    "each rule of %s alarms on the one handshake" % form, found)
+    check_equal(os.path.getsize(place.path("sets/comity-md5.lst")), 0, "a JA3 is no MD5 of a file")
+    zeek = {tuple(line.split("\t")[:2]) for line in b("export", "zeek", "--quiet").text.splitlines() if line[0] != "#"}
+    check_equal(zeek, {(ja3, "Intel::JA3"), (sha1, "Intel::CERT_HASH")}, "Zeek gets those that it has types for")
+    hits = b("match", place.path("eve.json", "".join(json.dumps(event) + "\n" for event in logged)), "--json").values
+    check_equal({(hit["line"], hit["value"]) for hit in hits}, {(1, each) for each in (ja3, ja3s, ja4, sha1)},
+                "match finds all four")
+    check_equal([b("search", each).code for each in (ja3.upper(), ja4, seen["fingerprint"])], [OK] * 3, "and so does search")
 
 
 @story

@@ -26,7 +26,7 @@ def rights(node, green, amber):
     """Direct questions: each role sees its part, whatever the pages would ask."""
     stranger, reader = Asker(node), Asker(node).enter("rita", "reader", "--max-label", "TLP:GREEN")
     officer = Asker(node).enter("olaf", "officer")
-    for question in ("today", "matters", "search", "newest", "readers", "why", "work", "mesh", "ledger", "logout"):
+    for question in ("today", "matters", "search", "newest", "pasted", "readers", "why", "work", "mesh", "ledger", "logout"):
         check_equal(stranger(question, value="x")[0], 401, "a stranger is told nothing by '%s'" % question)
     for question in ("readers", "why", "work", "mesh", "ledger"):
         check_equal(reader(question, id=green["id"], to="agency.b")[0], 403, "a reader may not ask '%s'" % question)
@@ -34,6 +34,11 @@ def rights(node, green, amber):
     check_equal(ids(reader("newest")), [green["id"]], "a reader's label is the limit of the newest objects")
     check_equal(ids(reader("search", value="amber.example")) + ids(reader("search", value=amber["id"]))
                 + ids(reader("newest", words="amber")), [], "of values, ids and words")
+    check_equal(reader("pasted", value="amber.example, green.example")[1]["values"][0]["found"], 0, "of pasted values")
+    check_equal(officer("pasted", value="amber.example, green.example")[1]["values"][0]["authors"], ["agency.b"],
+                "each of which is looked up")
+    check_equal((ids(reader("newest", within="agency.a")), len(ids(officer("newest", within="agency.a")))), ([], 1),
+                "of what is below a domain")
     check_equal(reader("today")[1]["now"], 1, "and of the sums")
     check_equal(officer("today")[1]["now"], 5, "an officer's reach further")
     concerns = lambda asker: [(each["value"], each["list"]) for each in asker("today")[1]["concerns"]]  # noqa: E731
@@ -100,6 +105,19 @@ def pages(page, node):
     check({"today", "matter", "search", "why", "work", "peers", "ledger"} <= asked,
           "the ledger names the user for every question of the pages", asked)
     page.picture("ledger")
+
+
+def several(page, node, partner):
+    """Pasted values get a row each, and a network shows what is inside it."""
+    partner.publish_good([indicator("inside", pattern="[ipv4-addr:value = '203.0.113.9']")], "TLP:GREEN", [node])
+    node.finds("203.0.113.9")
+    page.open(node, "search?value=other.example+green[.]example+203.0.113.0/24")
+    page.sees("Known values: 2 of 3")
+    check_equal([row.text.split() for row in page.all("main tbody tr")],
+                [["green.example", "1", "agency.b"], ["203.0.113.0/24", "1", "agency.b"], ["other.example", "0"]],
+                "known ones first")
+    page.open(node, "search?value=203.0.113.0/24")
+    page.sees("Inside this network", "203.0.113.9")
 
 
 def foreign(page, node):
@@ -186,6 +204,7 @@ def console(place):
         keyboard(page, node, amber)
         pages(page, node)
         foreign(page, node)
+        several(page, node, partner)
         narrow(page, node)
         accessible(page, node)
         far(page, node, partner)

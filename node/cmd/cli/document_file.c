@@ -1,16 +1,23 @@
-#define _GNU_SOURCE /* pipe2 */
+#define _GNU_SOURCE /* pipe2, execvpe */
 #include "node/cmd/cli/document_file.h"
+
+#include "node/process/sandbox_program.h"
 
 #include <errno.h>
 #include <fcntl.h>
 #include <minizip/unzip.h>
 #include <stdio.h>
+#include <stdlib.h>
+#include <sys/resource.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
-#define PIECE_BYTES   65536
-#define NOT_INSTALLED 127
-#define SHEET_MARK    '\f' /* xlsx2csv writes this before each sheet's name; it cannot occur in XML */
+#define PIECE_BYTES            65536
+#define NOT_INSTALLED          127
+#define NO_SANDBOX             126
+#define CONVERTER_SECONDS      600 /* of processor time */
+#define CONVERTER_MEMORY_BYTES (UINT64_C(4) << 30)
+#define SHEET_MARK             '\f' /* xlsx2csv writes this before each sheet's name; it cannot occur in XML */
 
 struct job {
     struct buf *out;
@@ -40,7 +47,7 @@ struct converter {
 };
 
 static const struct converter pdf = {"a PDF", "poppler-utils", {"pdftotext", "-q", "-enc", "UTF-8", "-", "-"}};
-static const struct converter word = {"a Word document", "docx2txt", {"docx2txt", "-", "-"}};
+static const struct converter word = {"a Word document", "docx2txt", {"docx2txt", "/dev/stdin", "-"}};
 static const struct converter excel = {
     "an Excel workbook", "xlsx2csv", {"xlsx2csv", "--all", "-p", "\\f", "-f", "%Y-%m-%d %H:%M:%S", "/dev/stdin"}};
 
@@ -61,18 +68,35 @@ static bool blank(struct bytes text) {
     return true;
 }
 
+/* In the child. The converter can read installed software and nothing else, write no file, and open no socket. It starts in the
+   root folder, because docx2txt runs the file docx2txt.config of the current one as a program. */
+static _Noreturn void converter_run(const struct converter *converter, int input, int output) {
+    static const struct landlock_path paths[] = {
+        {"/usr", LANDLOCK_READ | LANDLOCK_RUN, true},  {"/bin", LANDLOCK_READ | LANDLOCK_RUN, true},
+        {"/lib", LANDLOCK_READ | LANDLOCK_RUN, true},  {"/lib64", LANDLOCK_READ | LANDLOCK_RUN, true},
+        {"/etc/ld.so.cache", LANDLOCK_READ, true},     {"/etc/fonts", LANDLOCK_READ, true},
+        {"/etc/docx2txt.config", LANDLOCK_READ, true}, {"/dev/null", LANDLOCK_READ | LANDLOCK_WRITE, false},
+    };
+    const struct sandbox_program wish = {paths, sizeof paths / sizeof *paths, .network = false, .cpu_seconds = CONVERTER_SECONDS};
+    char why[256], search[4096];
+    snprintf(search, sizeof search, "PATH=%s", getenv("PATH") ? getenv("PATH") : "/usr/bin:/bin");
+    char locale[] = "LC_ALL=C.UTF-8", *const environment[] = {search, locale, NULL};
+    const int nowhere = open("/dev/null", O_WRONLY | O_CLOEXEC);
+    if (dup2(input, 0) != 0 || dup2(output, 1) != 1 || dup2(nowhere, 2) != 2 || chdir("/") != 0) _exit(NO_SANDBOX);
+    closefrom(3);
+    if (sandbox_program_enter(&wish, why) != OK) _exit(NO_SANDBOX);
+    (void)setrlimit(RLIMIT_AS, &(struct rlimit){CONVERTER_MEMORY_BYTES, CONVERTER_MEMORY_BYTES}); /* fails if it is lower already */
+    execvpe(converter->arguments[0], (char *const *)(uintptr_t)converter->arguments, environment);
+    _exit(NOT_INSTALLED);
+}
+
 /* The file is untrusted, so the converter gets it on standard input and never sees its name. */
 static enum err convert(const struct job *job, const struct converter *converter) {
     const char *program = converter->arguments[0];
     int ends[2], status = 0;
     if (lseek(job->file, 0, SEEK_SET) < 0 || pipe2(ends, O_CLOEXEC) != 0) return fail(job, ERR_IO, strerror(errno));
     pid_t pid = fork();
-    if (pid == 0) {
-        int nowhere = open("/dev/null", O_WRONLY | O_CLOEXEC);
-        if (dup2(job->file, 0) == 0 && dup2(ends[1], 1) == 1 && dup2(nowhere, 2) == 2)
-            execvp(program, (char *const *)(uintptr_t)converter->arguments);
-        _exit(NOT_INSTALLED);
-    }
+    if (pid == 0) converter_run(converter, job->file, ends[1]);
     close(ends[1]);
     enum err err = pid > 0 ? output_read(job->out, ends[0]) : ERR_IO;
     close(ends[0]);
@@ -81,6 +105,9 @@ static enum err convert(const struct job *job, const struct converter *converter
     if (WIFEXITED(status) && WEXITSTATUS(status) == NOT_INSTALLED)
         snprintf(job->reason, DOCUMENT_FILE_REASON_BYTES, "this is %s, which %s reads: install the package %s", converter->what,
                  program, converter->package);
+    else if (WIFEXITED(status) && WEXITSTATUS(status) == NO_SANDBOX)
+        snprintf(job->reason, DOCUMENT_FILE_REASON_BYTES,
+                 "this is %s, and this system allows no sandbox for %s: convert it yourself", converter->what, program);
     else if (status != 0)
         snprintf(job->reason, DOCUMENT_FILE_REASON_BYTES, "this is %s that %s cannot read: it is damaged, or locked by a password",
                  converter->what, program);

@@ -8,6 +8,7 @@
 #include "node/control/requests_observed.h"
 #include "node/formats/json/document.h"
 #include "node/formats/values/observable.h"
+#include "node/formats/values/pasted.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -54,11 +55,11 @@ static enum outcome show(const struct invocation *invocation) {
     return client_print(invocation, QUESTION(OBSERVED, ask_verb, asked_text("show")), state_words);
 }
 
-static enum outcome look(const struct invocation *invocation) {
+static enum outcome look_one(const struct invocation *invocation, const char *value) {
     struct observable candidates[OBSERVABLE_CANDIDATES_MAX];
     struct arena arena = {0};
     struct buf values = {0}, document = {0};
-    size_t count = observable_guess(candidates, bytes_of_text(invocation->arguments[1]), &arena);
+    size_t count = observable_guess(candidates, bytes_of_text(value), &arena);
     const struct ask_look ask = {bytes_of_text("look"), observables_list(&values, candidates, count)};
     enum outcome outcome = count > 0 ? client_fetch(invocation, QUESTION_OF(OBSERVED, ask_look, &ask), &document)
                                      : command_usage(invocation, "invalid search: the value is empty, or too long");
@@ -68,6 +69,28 @@ static enum outcome look(const struct invocation *invocation) {
     buf_free(&values);
     buf_free(&document);
     return outcome;
+}
+
+/* Several pasted values are looked up one by one. Success if any was seen. */
+static enum outcome look(const struct invocation *invocation) {
+    struct pasted pasted = {0};
+    struct buf title = {0};
+    enum outcome outcome = OUTCOME_NOT_FOUND;
+    bool seen = false;
+    if (pasted_read(&pasted, bytes_of_text(invocation->arguments[1])) != OK)
+        outcome = command_fail(invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
+    else if (pasted.count == 0)
+        outcome = look_one(invocation, invocation->arguments[1]);
+    const char *value = (const char *)pasted.values.data;
+    for (size_t i = 0; i < pasted.count && outcome <= OUTCOME_NOT_FOUND; i++, value += strlen(value) + 1) {
+        if (!invocation->json) buf_put_format(&title, "%s: ", value);
+        command_print_buf(&title);
+        outcome = look_one(invocation, value);
+        seen = seen || outcome == OUTCOME_SUCCESS;
+    }
+    buf_free(&pasted.values);
+    buf_free(&title);
+    return seen && outcome == OUTCOME_NOT_FOUND ? OUTCOME_SUCCESS : outcome;
 }
 
 static enum outcome start(const struct invocation *invocation) {

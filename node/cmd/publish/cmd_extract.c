@@ -29,6 +29,7 @@ struct row {
     enum observable_kind kind;
     bool defanged;
     enum extract_aside aside;
+    enum tlsprint print;
     size_t value, value_size, sentence, sentence_size; /* offsets and sizes in `texts` of the value and of the sentence around it */
 };
 
@@ -114,7 +115,10 @@ static void on_found(void *context, const struct extract_value *found) {
     const struct observable value = found->value;
     const struct bytes sentence = found->sentence;
     struct buf *texts = &extraction->texts;
-    struct row row = {.kind = value.kind, .defanged = found->defanged, .aside = found->aside, .value = texts->size};
+    struct row row = {
+        .kind = value.kind, .defanged = found->defanged, .aside = found->aside, .print = found->print, .value = texts->size};
+    /* In the table, the label makes `publish` take a fingerprint for what it is. */
+    if (row.print != TLSPRINT_NONE && !extraction->invocation->json) buf_put_format(texts, "%s:", tlsprint_label(row.print));
     observable_text(texts, value);
     row.value_size = texts->size - row.value;
     if (texts->failed) return;
@@ -132,8 +136,8 @@ static void on_found(void *context, const struct extract_value *found) {
 /* --- writing --- */
 
 static void row_json(struct json_out *json, const struct row *row, struct bytes value, struct bytes sentence) {
-    json_out_map(json, KEY("value", value), KEY("kind", observable_kind_name(row->kind)), KEY("defanged", row->defanged),
-                 KEY("sentence", sentence));
+    const char *kind = row->print != TLSPRINT_NONE ? tlsprint_label(row->print) : observable_kind_name(row->kind);
+    json_out_map(json, KEY("value", value), KEY("kind", kind), KEY("defanged", row->defanged), KEY("sentence", sentence));
     json_out_line(json);
 }
 

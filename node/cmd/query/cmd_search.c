@@ -5,14 +5,16 @@
 #include "node/base/clock.h"
 #include "node/base/fields.h"
 #include "node/cmd/cli/cmd.h"
+#include "node/cmd/query/search_many.h"
 #include "node/cmd/query/search_sum.h"
 #include "node/cmd/query/search_texts.h"
 #include "node/cmd/query/search_within.h"
 #include "node/engine/policy/policy_file.h"
 #include "node/formats/json/document_map.h"
 #include "node/formats/json/json_out.h"
-#include "node/formats/values/extract.h"
 #include "node/formats/values/observable.h"
+#include "node/formats/values/pasted.h"
+#include "node/formats/values/within.h"
 
 #include <inttypes.h>
 #include <poll.h>
@@ -21,20 +23,17 @@
 #include <string.h>
 #include <sys/param.h>
 
-#define PIPELINE_MAX   512         /* questions on the way at once with --stdin */
-#define LINE_BYTES_MAX (16 * 1024) /* a value of ITEM_VALUE_BYTES_MAX, however defanged */
-
 struct search {
     struct client client;
     struct arena arena;
     struct buf body, values, out;
-    struct buf objects;          /* of one value: they stand below what they say together */
-    struct search_sum *sum;      /* of it */
-    char *waiting[PIPELINE_MAX]; /* the values that were asked for, a ring: with --stdin their answers come in this order */
-    size_t first, count;
+    struct buf objects;     /* of one value: they stand below what they say together */
+    struct search_sum *sum; /* of it */
     uint64_t found;
-    uint64_t inside; /* objects of one value that only search_within led to */
-    bool more;       /* another value follows */
+    struct observable outer; /* the value whose inside is asked for */
+    uint64_t inside;         /* objects of one value that only search_within led to */
+    bool others;             /* the argument has words that are not searched */
+    bool more;               /* another value follows */
     struct search_texts texts;
     struct policy_settings policy; /* the defaults, where the file cannot be read: the node says what is wrong with it */
 };
@@ -69,6 +68,7 @@ static enum err object_show(void *context, const struct answer *answer) {
 /* An object that has a value inside the wanted one. */
 static enum err inner_show(void *context, const struct answer *answer) {
     struct search *search = context;
+    if (!within_item(&answer->item, search->outer)) return OK;
     if (search_texts_shown(&search->texts, answer->cursor, search->texts.indexed)) return OK;
     buf_put_u64(&search->texts.shown, answer->cursor);
     search->inside++;
@@ -88,6 +88,7 @@ static enum outcome texts_one(struct search *search, const char *value, uint64_t
     const struct invocation *invocation = search->client.invocation;
     struct search_texts *texts = &search->texts;
     texts->client = &search->client, texts->value = value;
+    texts->others = search->others;
     texts->read_objects = command_has(invocation, "texts") || search_texts_wanted(value);
     enum outcome outcome = search_texts_run(texts);
     if (outcome != OUTCOME_SUCCESS) return outcome;
@@ -150,9 +151,13 @@ static enum outcome search_one(struct search *search, const char *value) {
     command_print_buf(&search->out);
     if (explain && invocation->json) return count > 0 ? OUTCOME_SUCCESS : OUTCOME_NOT_FOUND;
     const bool below = guessed > 0 && candidates[0].kind == OBSERVABLE_DOMAIN && command_has(invocation, "below");
-    if (below || (guessed > 0 && search_within_network(candidates[0]))) {
+    if (below || (guessed > 0 && within_network(candidates[0]))) {
+        struct buf filter = {0};
+        search->outer = candidates[0];
+        within_filter(&filter, search->outer);
         search->texts.indexed = search->texts.shown.size / 8;
-        outcome = search_within(&(struct client_answers){&search->client, inner_show, search}, candidates[0]);
+        outcome = search_within(&(struct client_answers){&search->client, inner_show, search}, &filter);
+        buf_free(&filter);
         if (outcome != OUTCOME_SUCCESS) return outcome;
         count += search->inside;
     }
@@ -165,28 +170,25 @@ static enum outcome search_one(struct search *search, const char *value) {
 
 /* --- pasted values --- */
 
-static void pasted_add(void *context, const struct extract_value *found) {
-    observable_text(context, found->value);
-    buf_put_u8(context, 0);
-}
-
-/* Appends the values of an argument, each with a zero byte behind it: the argument itself, unless it holds several and no object has it as a
-   whole, as one may have a command line. */
+/* Appends the values of an argument, each with a zero byte behind it: the argument itself, unless it holds other values and no object has
+   it as a whole, as one may have a command line. Words around a single value may be a person's name, and are searched too. */
 static enum outcome pasted_split(struct search *search, const char *argument, struct buf *values) {
-    const size_t start = values->size;
+    struct pasted pasted = {0};
+    enum outcome outcome = OUTCOME_SUCCESS;
     uint64_t count = 0;
-    if (strpbrk(argument, " \t\r\n,;|") && extract_text(bytes_of_text(argument), pasted_add, values) != OK) values->failed = true;
-    bool several = !values->failed && values->size > start && start + strlen((const char *)values->data + start) + 1 < values->size;
-    if (several && !strchr(argument, '\n') && search_pack(search, bytes_of_text(argument))) {
+    values->failed |= pasted_read(&pasted, bytes_of_text(argument)) != OK;
+    const bool line = !strchr(argument, '\n') && search_pack(search, bytes_of_text(argument));
+    if (pasted.count > 0 && line) {
         const struct link_question question = {.type = FRAME_ASK_SEARCH, .body = &search->body};
-        enum outcome outcome = client_counts(&search->client, &question, object_pass, NULL, &count, 1);
-        if (outcome != OUTCOME_SUCCESS) return outcome;
+        outcome = client_counts(&search->client, &question, object_pass, NULL, &count, 1);
     }
-    if (!several || count > 0) {
-        values->size = start;
-        buf_put_raw(values, argument, strlen(argument) + 1);
-    }
-    return values->failed ? command_fail(search->client.invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY)) : OUTCOME_SUCCESS;
+    const bool split = pasted.count > 0 && count == 0;
+    if (split) buf_put(values, bytes_of_buf(&pasted.values));
+    const bool whole = !split || (line && pasted.count == 1 && pasted.words);
+    if (whole) buf_put_raw(values, argument, strlen(argument) + 1);
+    search->others = !whole && pasted.words;
+    buf_free(&pasted.values);
+    return values->failed ? command_fail(search->client.invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY)) : outcome;
 }
 
 /* Success if any value is found. */
@@ -212,64 +214,7 @@ static enum outcome search_each(struct search *search, const char *argument) {
     return outcome == OUTCOME_NOT_FOUND && search->found > 0 ? OUTCOME_SUCCESS : outcome;
 }
 
-/* --- many values --- */
-
-static void count_print(struct search *search, const char *value, uint64_t count) {
-    struct json_out json = json_out_of(&search->out);
-    search->found += count > 0;
-    if (search->client.invocation->json) {
-        json_out_map(&json, KEY("value", value), KEY("count", count));
-        json_out_line(&json);
-    } else {
-        buf_put_text(&search->out, value);
-        buf_put_format(&search->out, "\t%" PRIu64 "\n", count);
-    }
-    command_print_buf(&search->out);
-}
-
-static enum outcome oldest_take(struct search *search) {
-    uint64_t count = 0;
-    struct link_end end = {0};
-    const struct link_question heard = {.part = object_pass};
-    enum err err = link_answer(&search->client.link, &heard, &end, -1);
-    if (err == OK && end.err == OK && !told_counts_read(&count, 1, end.done)) err = ERR_FORMAT;
-    enum outcome outcome = client_ended(&search->client, err, &end);
-    if (outcome == OUTCOME_SUCCESS) count_print(search, search->waiting[search->first], count);
-    free(search->waiting[search->first]);
-    search->waiting[search->first] = NULL;
-    search->first = (search->first + 1) % PIPELINE_MAX;
-    search->count--;
-    return outcome;
-}
-
-static enum outcome line_ask(struct search *search, char *line) {
-    line[strcspn(line, "\r\n")] = 0;
-    if (!*line) return OUTCOME_SUCCESS;
-    if (!search_pack(search, bytes_of_text(line)))
-        return command_usage(search->client.invocation, "'%s' is longer than %d bytes", line, ITEM_VALUE_BYTES_MAX);
-    char *kept = strdup(line);
-    if (!kept) return command_fail(search->client.invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
-    search->waiting[(search->first + search->count++) % PIPELINE_MAX] = kept;
-    /* Queued only: the questions of a whole window go out together. */
-    struct link *link = &search->client.link;
-    enum err err = channel_queue(&link->channel, FRAME_ASK_SEARCH, ++link->asked, bytes_of_buf(&search->body));
-    return err == OK ? OUTCOME_SUCCESS : client_lost(&search->client, err);
-}
-
-static enum outcome search_many(struct search *search) {
-    enum outcome outcome = OUTCOME_SUCCESS;
-    char *line = malloc(LINE_BYTES_MAX);
-    if (!line) return command_fail(search->client.invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
-    while (outcome == OUTCOME_SUCCESS && fgets(line, LINE_BYTES_MAX, stdin)) {
-        outcome = line_ask(search, line);
-        /* Half the window is taken in before more is asked, so that neither side waits for single answers. */
-        while (outcome == OUTCOME_SUCCESS && search->count == PIPELINE_MAX)
-            for (size_t i = 0; i < PIPELINE_MAX / 2 && outcome == OUTCOME_SUCCESS; i++) outcome = oldest_take(search);
-    }
-    while (outcome == OUTCOME_SUCCESS && search->count > 0) outcome = oldest_take(search);
-    free(line);
-    return outcome == OUTCOME_SUCCESS && search->found == 0 ? OUTCOME_NOT_FOUND : outcome;
-}
+/* --- the command --- */
 
 #define WAIT_SECONDS_MAX 3600
 #define PAUSE_MS_MAX     5000
@@ -303,8 +248,7 @@ static enum outcome run(const struct invocation *invocation) {
     if (!search) return command_fail(invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
     enum outcome outcome = client_open(&search->client, invocation);
     if (outcome == OUTCOME_SUCCESS && wait) outcome = value_await(search, invocation->arguments[0], seconds);
-    if (outcome == OUTCOME_SUCCESS) outcome = many ? search_many(search) : search_each(search, invocation->arguments[0]);
-    for (size_t i = 0; i < PIPELINE_MAX; i++) free(search->waiting[i]);
+    if (outcome == OUTCOME_SUCCESS) outcome = many ? search_many(&search->client) : search_each(search, invocation->arguments[0]);
     client_close(&search->client);
     arena_free(&search->arena);
     buf_free(&search->body), buf_free(&search->values);
@@ -333,8 +277,8 @@ const struct command cmd_search = {
     .details =
         "A summary comes before the objects: which agencies report the value and since when, which saw it, whether it may be\n"
         "blocked, and a score from 0 to 100. The score itself blocks nothing. An address is also found inside stored networks.\n"
-        "A network also finds the addresses and networks inside it (not with --stdin). Several values that are pasted as one\n"
-        "VALUE are looked up one by one.\n"
+        "A network also finds the addresses and networks inside it. Several values that are pasted as one\n"
+        "VALUE, or that stand in one line of --stdin, are looked up one by one.\n"
         "Defanged forms (hxxp, [.]) are understood. In the texts of objects, alerts and requests, a name is also found in another\n"
         "word order, transliterated, without accents or with one typing error.\n"
         "Exit 0 means that an object has the value, or that a person was found: a full name in any text, or one word in the name\n"

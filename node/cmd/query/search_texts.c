@@ -130,8 +130,9 @@ static enum outcome requests_ask(struct search_texts *search) {
 
 static void words_put(struct search_texts *search) {
     const bool below = kind_of(search->value) == OBSERVABLE_DOMAIN && !command_has(search->client->invocation, "below");
-    buf_put_format(&search->words, "not searched: %s%sunsent objects, titles of groups and agreements, other nodes\n",
-                   below ? "what is below it (--below), " : "", search->read_objects ? "" : "texts (--texts), ");
+    buf_put_format(&search->words, "not searched: %s%s%sunsent objects, titles of groups and agreements, other nodes\n",
+                   search->others ? "the other words, " : "", below ? "what is below it (--below), " : "",
+                   search->read_objects ? "" : "texts (--texts), ");
 }
 
 enum outcome search_texts_run(struct search_texts *search) {

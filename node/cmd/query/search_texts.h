@@ -15,6 +15,7 @@ struct search_texts {
     uint64_t found;        /* number of objects found only by scanning their text */
     uint64_t persons;      /* how many of the objects and requests found by their text mention a person of this name */
     uint64_t requests;     /* number of requests for information that mention the value */
+    bool others;           /* the value was taken out of a text whose other words are not searched */
     bool more;             /* there are more results than are shown */
     struct buf out, words; /* words: a line on the data that was not searched */
 };

@@ -2,6 +2,7 @@
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/ledger/ledger.h"
+#include "node/formats/values/tlsprint.h"
 
 /* Lists the stored values for a client that searches its own data for them (`comity match`). Each request covers a few pages, and
    the client asks again. The client uses `search` to get the matching objects that it may see. */
@@ -13,7 +14,9 @@
 static void item_put(struct buf *out, const struct item *item) {
     for (size_t i = 0; i < item->observable_count; i++) {
         const struct observable *value = &item->observables[i];
-        if (value->kind == OBSERVABLE_TEXT) continue; /* plain text is too ambiguous to look for in logs */
+        /* Other text is too ambiguous to look for in logs. */
+        if (value->kind == OBSERVABLE_TEXT && !tlsprint_fits(TLSPRINT_JA3, *value) && !tlsprint_fits(TLSPRINT_JA4, *value))
+            continue;
         buf_put_u8(out, (uint8_t)value->kind);
         buf_put_u16(out, (uint16_t)value->value.size);
         buf_put(out, value->value);

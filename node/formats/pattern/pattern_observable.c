@@ -1,6 +1,7 @@
 /* Converts the value in a pattern's comparison to an observable. Implements the second half of pattern.h. */
 #include "node/formats/values/address.h"
 #include "node/formats/values/observable.h"
+#include "node/formats/values/valuescan.h"
 #include "node/formats/pattern/pattern.h"
 
 /* The kind of a path's final ".value", given the object or reference before it. OBSERVABLE_KIND_COUNT: an address or a name. */
@@ -29,22 +30,16 @@ static enum observable_kind value_kind(struct bytes owner) {
     return OBSERVABLE_TEXT;
 }
 
-static enum observable_kind hash_kind_by_size(struct bytes value) {
-    return value.size == 32   ? OBSERVABLE_MD5
-           : value.size == 40 ? OBSERVABLE_SHA1
-           : value.size == 64 ? OBSERVABLE_SHA256
-                              : OBSERVABLE_SHA512;
-}
-
 static bool named(const struct pattern_path *path, size_t step, const char *name) {
     return !path->steps[step].index && bytes_equal_text(path->steps[step].name, name);
 }
 
 /* The kind that the path promises. */
 static enum observable_kind path_kind(const struct pattern_path *path, struct bytes value) {
+    uint8_t hash[VALUESCAN_HASH_BYTES];
     size_t last = path->step_count - 1;
     if (last >= 1 && named(path, last - 1, "hashes"))
-        return path->steps[last].index ? hash_kind_by_size(value) : observable_kind_of_hash(path->steps[last].name);
+        return path->steps[last].index ? valuescan_hash(hash, value).kind : observable_kind_of_hash(path->steps[last].name);
     if (!named(path, last, "value")) return OBSERVABLE_TEXT;
     while (last > 0 && path->steps[last - 1].index) last--;
     enum observable_kind kind = value_kind(last == 0 ? path->object : path->steps[last - 1].name);

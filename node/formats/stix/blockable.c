@@ -58,13 +58,15 @@ void blockable_begin(struct blockable_reader *reader, const struct item *item, s
     out->answer = BLOCKABLE_NOTHING;
     out->joined = false;
     out->from_ms = out->until_ms = out->missing = 0;
-    out->certificates = false;
+    memset(out->prints, 0, item->observable_count);
     memset(out->named, 0, (item->observable_count + 63) / 64 * sizeof *out->named);
 }
 
 /* --- the values of a pattern --- */
 
-static void name(struct blockable_reader *reader, size_t index) {
+/* A hash that is also compared with files is a file's. */
+static void name(struct blockable_reader *reader, size_t index, enum tlsprint print) {
+    if (print == TLSPRINT_NONE || !(reader->out->named[index / 64] >> index % 64 & 1)) reader->out->prints[index] = (uint8_t)print;
     reader->valued = true;
     reader->out->named[index / 64] |= (uint64_t)1 << index % 64;
 }
@@ -124,7 +126,7 @@ static bool same_in_our_form(struct blockable_reader *reader, struct observable 
     return same;
 }
 
-static void observable_find(struct blockable_reader *reader, struct observable wanted) {
+static void observable_find(struct blockable_reader *reader, struct observable wanted, enum tlsprint print) {
     const struct item *item = reader->item;
     size_t from = 0, to = item->observable_count;
     reader->valued = true;
@@ -132,7 +134,7 @@ static void observable_find(struct blockable_reader *reader, struct observable w
         size_t middle = from + (to - from) / 2;
         int order = compare(item->observables[middle], wanted);
         if (order == 0) {
-            name(reader, middle);
+            name(reader, middle, print);
             return;
         }
         if (order < 0)
@@ -142,7 +144,7 @@ static void observable_find(struct blockable_reader *reader, struct observable w
     }
     for (size_t i = 0; i < item->observable_count; i++)
         if (same_in_our_form(reader, item->observables[i], wanted)) {
-            name(reader, i);
+            name(reader, i, print);
             return;
         }
     reader->out->missing++;
@@ -151,17 +153,25 @@ static void observable_find(struct blockable_reader *reader, struct observable w
 struct pattern_walk {
     struct blockable_reader *reader;
     struct conjuncts conjuncts;
-    bool certificates, files; /* the pattern compares hashes of certificates; of files */
 };
+
+/* STIX has no property for JA3 or JA4, so tools invent their own: any step of the path may name one. */
+static enum tlsprint fingerprint_of(const struct pattern_path *path, struct observable value) {
+    if (value.kind < OBSERVABLE_MD5) return TLSPRINT_NONE;
+    for (size_t step = path->step_count; step-- > 0;) {
+        const enum tlsprint print = path->steps[step].index ? TLSPRINT_NONE : tlsprint_named(path->steps[step].name);
+        if (tlsprint_fits(print, value)) return print;
+    }
+    const enum tlsprint print = tlsprint_named(path->object);
+    return tlsprint_fits(print, value) ? print : TLSPRINT_NONE;
+}
 
 static void on_comparison(void *context, const struct pattern_comparison *comparison) {
     struct pattern_walk *walk = context;
     struct observable observable;
     conjuncts_compare(&walk->conjuncts, comparison);
     if (walk->conjuncts.narrowed || !pattern_observable(&observable, comparison, &walk->reader->arena)) return;
-    observable_find(walk->reader, observable);
-    if (observable.kind >= OBSERVABLE_MD5 && observable.kind <= OBSERVABLE_SHA512)
-        *(bytes_equal_text(comparison->path.object, "x509-certificate") ? &walk->certificates : &walk->files) = true;
+    observable_find(walk->reader, observable, fingerprint_of(&comparison->path, observable));
 }
 
 /* Handles an operator or qualifier. START and STOP limit when the pattern applies; of several such windows, their intersection
@@ -186,7 +196,7 @@ static void pattern_read_values(struct blockable_reader *reader, struct bytes pa
     struct pattern_fault fault;
     if (item->observable_count == 1 && plain_value(pattern, item->observables[0].kind, &value) &&
         text_is(value, item->observables[0])) {
-        name(reader, 0);
+        name(reader, 0, TLSPRINT_NONE);
         return;
     }
     struct pattern_walk walk = {.reader = reader};
@@ -195,7 +205,6 @@ static void pattern_read_values(struct blockable_reader *reader, struct bytes pa
     if (pattern_read_joined(pattern, PATTERN_20, &reader->arena, on_comparison, on_join, &walk, &fault) != OK)
         reader->broken = true;
     reader->out->joined = walk.conjuncts.narrowed || reader->broken;
-    reader->out->certificates = walk.certificates && !walk.files;
     if (reader->out->joined) reader->out->missing = 0;
 }
 

@@ -6,6 +6,7 @@
 
 #include "gossip/records/item.h"
 #include "node/formats/json/jsonwalk.h"
+#include "node/formats/values/tlsprint.h"
 
 enum blockable_answer {
     BLOCKABLE_NOTHING, /* the object is not an indicator */
@@ -24,10 +25,10 @@ enum blockable_answer {
 struct blockable {
     enum blockable_answer answer;
     bool joined;                /* the pattern combines values as for BLOCKABLE_JOINED, even if another result takes precedence */
-    bool certificates;          /* all hashes in the pattern are of X.509 certificates, not of files */
     uint64_t from_ms, until_ms; /* the period of blocking in wall time, excluding until_ms; until_ms 0: no end */
     size_t missing;             /* values that the text asks to block and that are not indexed */
     uint64_t named[(ITEM_OBSERVABLES_MAX + 63) / 64]; /* a bit for each of the item's observables, set if it is to be blocked */
+    uint8_t prints[ITEM_OBSERVABLES_MAX];             /* for each of them, the enum tlsprint that the pattern compares it with */
 };
 
 static inline bool blockable_names(const struct blockable *blockable, size_t index) {

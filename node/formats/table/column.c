@@ -42,6 +42,10 @@ static const struct word {
     {"sha1", COLUMN_VALUE, KINDS_OF(OBSERVABLE_SHA1), NULL},
     {"sha256", COLUMN_VALUE, KINDS_OF(OBSERVABLE_SHA256), NULL},
     {"sha512", COLUMN_VALUE, KINDS_OF(OBSERVABLE_SHA512), NULL},
+    {"ja3", COLUMN_VALUE, KINDS_PRINT(TLSPRINT_JA3), NULL},
+    {"ja3s", COLUMN_VALUE, KINDS_PRINT(TLSPRINT_JA3S), NULL},
+    {"ja4", COLUMN_VALUE, KINDS_PRINT(TLSPRINT_JA4), NULL},
+    {"x509", COLUMN_VALUE, KINDS_PRINT(TLSPRINT_CERTIFICATE), NULL},
     {"type", COLUMN_TYPE, 0, "type of the value"},
     {"netmask", COLUMN_PREFIX, 0, "length of the network"},
     {"range_end", COLUMN_END, 0, "end of the range"},
@@ -56,8 +60,8 @@ static const struct word {
     {"none", COLUMN_LEFT_OUT, 0, "left out"},
 };
 const char column_words[] =
-    "value, ip, ipv4, ipv6, domain, url, email, hash, md5, sha1, sha256, sha512, type, netmask, range_end, marking, valid_until, "
-    "description, labels, confidence, to_ids, action, status and none";
+    "value, ip, ipv4, ipv6, domain, url, email, hash, md5, sha1, sha256, sha512, ja3, ja3s, ja4, x509, type, netmask, "
+    "range_end, marking, valid_until, description, labels, confidence, to_ids, action, status and none";
 
 bool column_of_word(struct bytes word, struct column *out) {
     for (size_t i = 0; i < sizeof words / sizeof *words; i++)

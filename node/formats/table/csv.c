@@ -39,6 +39,20 @@ struct csv *csv_new(const struct intake_options *options, uint64_t offset_first)
 
 void csv_names_first(struct csv *csv) { csv->named = true; }
 
+void csv_next_table(struct csv *csv, struct intake_place place) {
+    csvrow_free(&csv->row);
+    csvsource_free(&csv->source);
+    arena_free(&csv->names);
+    buf_clear(&csv->window);
+    csv->named = true;
+    csv->learned = csv->skipping = false;
+    csv->error = OK;
+    place.index = csv->place.index;
+    csv->place = place;
+}
+
+void csv_comment(struct csv *csv, struct bytes line) { generate_comment(&csv->generate, line); }
+
 void csv_free(struct csv *csv) {
     if (csv == NULL) return;
     buf_free(&csv->window);
@@ -126,6 +140,7 @@ static enum err values_take(struct csv *csv, struct generate_source *source) {
             source->observable = values->list[at].value;
             source->written = values->list[at].written;
             source->port = values->list[at].port;
+            source->print = values->list[at].print;
             enum err err = generate_indicator(&csv->generate, source, place);
             if (err != OK) return err;
         }

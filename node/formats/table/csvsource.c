@@ -227,26 +227,24 @@ static bool range_read(struct csvsource *reader, struct bytes cell, struct csvso
     return count > 0;
 }
 
+/* An IPv4-mapped address is declared as IPv6, but is really IPv4. A fingerprint that says what it is may stand among hashes. */
+static bool accepted(unsigned kinds, const struct reading *reading) {
+    if (reading->print != TLSPRINT_NONE) return (kinds & KINDS_HASH) != 0;
+    return (kinds_accepted(kinds) & (KINDS_OF(reading->value.kind) | KINDS_OF(reading->written.kind))) != 0;
+}
+
 /* Reads a cell with several values, such as "a@one.example; b@two.example". All of them must be of these kinds. */
 static bool several_read(struct csvsource *reader, struct bytes cell, unsigned kinds, struct csvsource_values *out) {
-    size_t count = out->count;
-    for (size_t at = 0, end = 0; at < cell.size; at = ++end) {
-        const char *ignored;
-        while (end < cell.size && cell.data[end] > ' ' && !strchr(",;|", cell.data[end])) end++;
-        if (end == at) continue;
-        struct reading *reading = &out->list[count];
-        if (count++ == READING_NETWORKS_MAX ||
-            reading_value(reading, OBSERVABLE_TEXT, READING_PUBLISH, bytes_of(cell.data + at, end - at), &reader->arena,
-                          &ignored) != OK ||
-            !(kinds_accepted(kinds) & KINDS_OF(reading->value.kind)))
-            return false;
+    struct reading *list = out->list + out->count;
+    const size_t count = reading_several(list, READING_NETWORKS_MAX - out->count, READING_PUBLISH, cell, &reader->arena);
+    for (size_t i = 0; i < count; i++) {
+        if (!accepted(kinds, &list[i])) return false;
         /* Values of mixed kinds, such as a hash and its file's name, are not a list. Only addresses or hashes may be mixed. */
-        const unsigned both = KINDS_OF(reading->value.kind) | KINDS_OF(out->list[out->count].value.kind);
+        const unsigned both = KINDS_OF(list[i].value.kind) | KINDS_OF(list[0].value.kind);
         if (single(both) == OBSERVABLE_TEXT && (both & ~KINDS_HASH) && (kinds & KINDS_ADDRESS) != kinds) return false;
     }
-    if (count < out->count + 2) return false;
-    out->count = count;
-    return true;
+    out->count += count;
+    return count > 0;
 }
 
 /* The values of a cell that holds some of these kinds: one, unless it is a range or an enumeration. */
@@ -256,9 +254,14 @@ static bool value_read(struct csvsource *reader, size_t field, struct bytes cell
     struct observable ignored;
     const char *reason = NULL;
     char none[96];
+    if (kinds_print(kinds) != TLSPRINT_NONE) {
+        if (reading_fingerprint(reading, kinds_print(kinds), cell, &reader->arena, &reason) != OK)
+            return refuse(reader, field, cell, reason);
+        out->count++;
+        return true;
+    }
     enum err err = reading_value(reading, single(kinds), READING_PUBLISH, cell, &reader->arena, &reason);
-    /* An IPv4-mapped address is declared as IPv6, but is really IPv4. */
-    if (err == OK && (kinds_accepted(kinds) & (KINDS_OF(reading->value.kind) | KINDS_OF(reading->written.kind)))) {
+    if (err == OK && accepted(kinds, reading)) {
         out->count++;
         return true;
     }
@@ -378,6 +381,7 @@ enum csvsource_said csvsource_values(struct csvsource *reader, const struct csvr
             return CSVSOURCE_REFUSED;
         }
         if (said & kinds) kinds &= said;
+        if (kinds_print(said) && (kinds & KINDS_HASH)) kinds = said;
         if (bytes_equal_text(type, "Intel::URL")) cell = zeek_url(reader, cell);
     }
     if (kinds & KINDS_ADDRESS) cell = network(reader, row, cell);

@@ -77,6 +77,17 @@ static const char *path_of(enum observable_kind kind) {
     }
 }
 
+/* Fingerprints have the paths that MISP's attributes of their types get (misp_type.c). */
+static const char *fingerprint_path(enum tlsprint print, enum observable_kind kind) {
+    if (print == TLSPRINT_JA3) return "x-misp-attribute:ja3_fingerprint_md5";
+    if (print == TLSPRINT_JA3S) return "x-misp-attribute:ja3s_fingerprint_md5";
+    if (print == TLSPRINT_JA4) return "x-misp-attribute:ja4_fingerprint";
+    return kind == OBSERVABLE_MD5      ? "x509-certificate:hashes.MD5"
+           : kind == OBSERVABLE_SHA1   ? "x509-certificate:hashes.'SHA-1'"
+           : kind == OBSERVABLE_SHA256 ? "x509-certificate:hashes.'SHA-256'"
+                                       : "x509-certificate:hashes.'SHA-512'";
+}
+
 static struct observable written_of(const struct generate_source *source) {
     return source->written.kind != 0 ? source->written : source->observable;
 }
@@ -86,7 +97,7 @@ static uint64_t put_id(struct generate *generate, char id[static UUID_CHARS + 1]
     uint8_t uuid[UUID_BYTES];
     struct observable observable = written_of(source);
     buf_clear(&generate->scratch);
-    buf_put_text(&generate->scratch, observable_kind_name(observable.kind));
+    buf_put_text(&generate->scratch, source->print ? tlsprint_label(source->print) : observable_kind_name(observable.kind));
     buf_put_u8(&generate->scratch, ':');
     observable_text(&generate->scratch, observable);
     if (source->port.size > 0) buf_put_u8(&generate->scratch, ':');
@@ -96,13 +107,13 @@ static uint64_t put_id(struct generate *generate, char id[static UUID_CHARS + 1]
     return get_be64(uuid + 8);
 }
 
-static void put_pattern(struct generate *generate, struct observable observable) {
+static void put_pattern(struct generate *generate, struct observable observable, enum tlsprint print) {
     struct buf *scratch = &generate->scratch;
     buf_clear(scratch);
     observable_text(scratch, observable);
     size_t plain = scratch->size;
     buf_put_text(scratch, "[");
-    buf_put_text(scratch, path_of(observable.kind));
+    buf_put_text(scratch, print ? fingerprint_path(print, observable.kind) : path_of(observable.kind));
     buf_put_text(scratch, " = '");
     if (buf_reserve(scratch, 2 * plain + 2)) put_quoted(scratch, bytes_of(scratch->data, plain)); /* reserved: the view stays put */
     buf_put_text(scratch, "']");
@@ -126,7 +137,7 @@ static void put_indicator(struct generate *generate, const struct generate_sourc
     struct buf *text = &generate->text;
     char until[MOMENT_TEXT_BYTES];
     buf_put_text(text, ",\"pattern\":\"");
-    put_pattern(generate, written_of(source));
+    put_pattern(generate, written_of(source), source->print);
     buf_put_text(text, "\",\"pattern_type\":\"stix\",\"valid_from\":\"");
     buf_put_text(text, generate->now);
     buf_put_text(text, "\"");
@@ -253,6 +264,11 @@ enum err generate_indicator(struct generate *generate, const struct generate_sou
         if (unknown_markings_report(&generate->unclear, &place, bytes_of_buf(text))) return OK;
     }
     if (source->to_ids_known) other_withdraw(generate, source, id, &place);
+    if (source->told && source->print != TLSPRINT_NONE) {
+        generate->options->refuse(generate->options->context, &place, NULL,
+                                  "a fingerprint whose to_ids is off cannot be published from a table; publish it in a MISP event");
+        return OK;
+    }
     buf_clear(text);
     buf_put_text(text, "{\"type\":\"");
     buf_put_text(text, type);

@@ -1,6 +1,7 @@
 /* generate: makes a STIX 2.1 indicator of one value, for lists and CSV. Its id is the same whenever the same agency publishes the
    same value: indicator--UUIDv5(space, kind ":" value), where space = UUIDv5(GENERATE_SPACE, agency id in lower-case hexadecimal),
-   kind is observable_kind_name and value observable_text, both of form 1 (observable.h), with ":" port if one stood behind it. */
+   kind is observable_kind_name and value observable_text, both of form 1 (observable.h), with ":" port if one stood behind it.
+   Of a fingerprint, kind is tlsprint_label. */
 #ifndef NODE_GENERATE_H
 #define NODE_GENERATE_H
 
@@ -9,6 +10,7 @@
 #include "node/formats/table/repeats.h"
 #include "node/formats/markings/unknown_markings.h"
 #include "node/formats/text/uuid.h"
+#include "node/formats/values/tlsprint.h"
 
 /* 2b8ef6e5-5a0c-4f0e-9c64-0d9f1e3a7b52 */
 #define GENERATE_SPACE                                                                                                             \
@@ -21,14 +23,15 @@
 
 /* One value and what came with it. */
 struct generate_source {
-    struct observable observable; /* valid, of any kind but OBSERVABLE_TEXT */
-    struct observable written;    /* the same in form 1, which the text has; kind 0: it is `observable` */
-    struct bytes port;            /* digits that stood behind the value: told in the description */
-    bool to_ids_known, told;      /* told: to_ids is off: an observation is made of it, which nobody blocks */
-    enum tlp tlp;                 /* of the row; the options' label is added here */
-    uint64_t valid_until_ms;      /* 0: no end; later than options->now_ms otherwise */
-    int confidence;               /* 0 to 100, or GENERATE_NO_CONFIDENCE */
-    struct bytes description;     /* UTF-8; may be empty */
+    struct observable observable; /* valid; of the kind OBSERVABLE_TEXT only if it is a fingerprint */
+    enum tlsprint print;
+    struct observable written; /* the same in form 1, which the text has; kind 0: it is `observable` */
+    struct bytes port;         /* digits that stood behind the value: told in the description */
+    bool to_ids_known, told;   /* told: to_ids is off: an observation is made of it, which nobody blocks */
+    enum tlp tlp;              /* of the row; the options' label is added here */
+    uint64_t valid_until_ms;   /* 0: no end; later than options->now_ms otherwise */
+    int confidence;            /* 0 to 100, or GENERATE_NO_CONFIDENCE */
+    struct bytes description;  /* UTF-8; may be empty */
     struct bytes labels[GENERATE_LABELS_MAX];
     size_t label_count;
     const struct marks *marks;                  /* that the row says beside its labels; null: none */

@@ -129,6 +129,17 @@ static size_t next(const char **word) {
     return strcspn(*word, " ");
 }
 
+/* The kind of a name that says nothing but a fingerprint: "ja3_md5", "SSL certificate SHA-1", unlike "certificate issuer". */
+static unsigned fingerprint_kind(struct bytes name, const char *words) {
+    static const char *const fillers[] = {"hash", "hashes", "fingerprint", "fingerprints", "digest", "value",
+                                          "s",    "client", "server",      "intel",        "c2",     NULL};
+    const enum tlsprint print = tlsprint_named(name);
+    if (print == TLSPRINT_NONE || print == TLSPRINT_OTHER) return 0;
+    for (size_t size; (size = next(&words)) > 0; words += size)
+        if (!(noun(words, size) & KINDS_HASH) && !among(words, size, fillers) && !tlsprint_named(bytes_of(words, size))) return 0;
+    return KINDS_PRINT(print);
+}
+
 enum kindwords_said kindwords_type(struct bytes type, unsigned *kinds) {
     /* Filler words, which do not change the kind of value that a name refers to. */
     static const char *const fillers[] = {
@@ -153,6 +164,7 @@ enum kindwords_said kindwords_type(struct bytes type, unsigned *kinds) {
     char words[WORDS_BYTES];
     *kinds = 0;
     if (!words_of(words, type)) return KINDWORDS_UNKNOWN;
+    if ((*kinds = fingerprint_kind(type, words)) != 0) return KINDWORDS_KINDS;
     for (size_t i = 0; i < sizeof alone / sizeof *alone; i++)
         if (strcmp(words, alone[i].word) == 0) {
             *kinds = alone[i].kinds;
@@ -170,21 +182,6 @@ enum kindwords_said kindwords_type(struct bytes type, unsigned *kinds) {
     if (*kinds && !foreign) return KINDWORDS_KINDS;
     if (threat && !*kinds) return KINDWORDS_THREAT;
     return other || *kinds ? KINDWORDS_OTHER : KINDWORDS_UNKNOWN;
-}
-
-bool kindwords_fingerprint(struct bytes name) {
-    static const char *const starts[] = {"ja3",         "ja4",        "jarm",    "hassh",        "x509",
-                                         "certificate", "thumbprint", "imphash", "authentihash", NULL};
-    static const char *const whole[] = {"cert", "certs", "ssl", "tls", "zertifikat", "certificat", NULL};
-    char words[WORDS_BYTES];
-    if (!fold(words, sizeof words, name, true)) return false;
-    const char *word = words;
-    for (size_t size; (size = next(&word)) > 0; word += size) {
-        for (const char *const *start = starts; *start; start++)
-            if (strncmp(word, *start, strlen(*start)) == 0) return true;
-        if (among(word, size, whole)) return true;
-    }
-    return false;
 }
 
 unsigned kindwords_column(struct bytes name) {
@@ -215,6 +212,7 @@ unsigned kindwords_column(struct bytes name) {
     unsigned kinds = 0;
     bool named = false, source = false;
     if (!words_of(words, name)) return 0;
+    if ((kinds = fingerprint_kind(name, words)) != 0) return kinds;
     const char *word = words;
     for (size_t size; (size = next(&word)) > 0; word += size) {
         unsigned more = noun(word, size);
@@ -228,7 +226,7 @@ unsigned kindwords_column(struct bytes name) {
         if (more != KINDS_PLACE || kinds == 0) kinds = narrowed(kinds, more);
     }
     if (fold_find(words, "c c") || fold_find(words, "command and control")) kinds = kinds ? kinds : KINDS_PLACE;
-    if ((kinds & KINDS_HASH) && !(kinds & ~KINDS_HASH) && kindwords_fingerprint(name)) return 0;
+    if ((kinds & KINDS_HASH) && !(kinds & ~KINDS_HASH) && tlsprint_named(name)) return 0;
     if (named && !(kinds & DOMAIN)) return 0;  /* "File name" is not a column of values, unlike "Domain name" */
     return source && kinds == URL ? 0 : kinds; /* a source URL is the report's address, not an indicator */
 }
@@ -248,6 +246,10 @@ const char *kindwords_text(unsigned kinds) {
         {"hashes", KINDS_HASH},
         {"addresses, domains and URLs", KINDS_PLACE},
         {"domains and IP addresses", DOMAIN | KINDS_ADDRESS},
+        {"JA3 fingerprints", KINDS_PRINT(TLSPRINT_JA3)},
+        {"JA3S fingerprints", KINDS_PRINT(TLSPRINT_JA3S)},
+        {"JA4 fingerprints", KINDS_PRINT(TLSPRINT_JA4)},
+        {"fingerprints of certificates", KINDS_PRINT(TLSPRINT_CERTIFICATE)},
     };
     for (size_t i = 0; i < sizeof texts / sizeof *texts; i++)
         if (texts[i].kinds == kinds) return texts[i].word;

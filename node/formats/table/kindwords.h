@@ -3,7 +3,7 @@
 #ifndef NODE_KINDWORDS_H
 #define NODE_KINDWORDS_H
 
-#include "gossip/records/item.h"
+#include "node/formats/values/tlsprint.h"
 
 #define KINDS_OF(kind) (1u << (kind)) /* the bit for one observable_kind in a set of kinds */
 #define KINDS_ADDRESS  (KINDS_OF(OBSERVABLE_IPV4) | KINDS_OF(OBSERVABLE_IPV6))
@@ -12,6 +12,12 @@
 /* The kinds of values that name a network location. */
 #define KINDS_PLACE (KINDS_ADDRESS | KINDS_OF(OBSERVABLE_DOMAIN) | KINDS_OF(OBSERVABLE_URL))
 #define KINDS_ANY   (KINDS_PLACE | KINDS_OF(OBSERVABLE_EMAIL) | KINDS_HASH)
+
+/* The bit for a fingerprint. A name stands for one of them, or for other kinds. */
+#define KINDS_PRINT(print) (1u << (OBSERVABLE_KIND_COUNT + (print)))
+static inline enum tlsprint kinds_print(unsigned kinds) {
+    return kinds >> OBSERVABLE_KIND_COUNT ? (enum tlsprint)__builtin_ctz(kinds >> OBSERVABLE_KIND_COUNT) : TLSPRINT_NONE;
+}
 
 /* Returns the kinds that a column accepts. A column of domain names also accepts IP addresses, which are unambiguous. */
 static inline unsigned kinds_accepted(unsigned kinds) {
@@ -31,9 +37,6 @@ enum kindwords_said kindwords_type(struct bytes type, unsigned *kinds) MUST_USE;
 /* Derives the kinds of a column's cells from its name; 0: no values. Unknown words are ignored ("Distribution URL Observed"), and
    words that name something else take precedence ("URL status", "Domain registrar"). */
 unsigned kindwords_column(struct bytes name) MUST_USE;
-
-/* True if the name refers to something that looks like a file's hash but is not one ("JA3 hash", "SSL SHA-1"). */
-bool kindwords_fingerprint(struct bytes name);
 
 /* Describes a set of kinds for messages: "IPv4 and IPv6 addresses", "SHA-256 hashes". */
 const char *kindwords_text(unsigned kinds);

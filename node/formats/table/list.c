@@ -14,8 +14,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define REASON_BYTES    256
-#define SHOWN_BYTES_MAX 80
+#define REASON_BYTES      256
+#define SHOWN_BYTES_MAX   80
+#define HEADING_BYTES_MAX 40 /* of a heading that announces fingerprints; a longer line may only mention them */
 
 struct list {
     const struct intake_options *options;
@@ -31,6 +32,8 @@ struct list {
     bool commented;             /* that heading was a comment, which counts for bulleted lines only */
     struct bytes written;       /* the line under way */
     bool bulleted;              /* that line */
+    enum tlsprint print;        /* the hashes that follow are these fingerprints, as the last heading or comment says */
+    enum tlsprint labelled;     /* the same for the line under way, by its label */
     bool headed;                /* the first line was the name of the column */
 };
 
@@ -117,15 +120,22 @@ static void comment_read(struct list *list, struct bytes comment, struct generat
 static struct bytes name_bared(struct bytes text) {
     if (starts(text, "||")) {
         const uint8_t *end = memchr(text.data, '^', text.size);
+        if (end && end + 1 < text.data + text.size && !strchr("$|", end[1])) return text;
         text = bytes_of(text.data + 2, (end ? (size_t)(end - text.data) : text.size) - 2);
     }
     return starts(text, "*.") ? bytes_of(text.data + 2, text.size - 2) : text;
 }
 
+static bool is_hash(struct observable value) { return value.kind >= OBSERVABLE_MD5 && value.kind <= OBSERVABLE_SHA512; }
+
 static enum err value_read(struct list *list, struct reading *out, struct bytes text, const char **reason) {
     if (starts(text, "@@")) *reason = "an exception in an ad blocker's list is not an indicator";
     if (starts(text, "@@")) return ERR_SYNTAX;
-    return reading_value(out, OBSERVABLE_TEXT, READING_PUBLISH, name_bared(text), &list->arena, reason);
+    const enum err err = reading_value(out, OBSERVABLE_TEXT, READING_PUBLISH, name_bared(text), &list->arena, reason);
+    const enum tlsprint print = list->labelled != TLSPRINT_NONE ? list->labelled : list->print;
+    /* A hash that has a label of its own, such as "md5:", is what that says. */
+    if (err != OK || print == TLSPRINT_NONE || !is_hash(out->value) || out->print || memchr(text.data, ':', text.size)) return err;
+    return reading_fingerprint(out, print, text, &list->arena, reason);
 }
 
 /* Why a value that is not defanged is no indicator, in a list that has headings like a report; null: it is one. */
@@ -149,6 +159,7 @@ static enum err value_put(struct list *list, struct generate_source *source, con
     source->observable = reading->value;
     source->written = reading->written;
     source->port = reading->port;
+    source->print = reading->print;
     return generate_indicator(&list->generate, source, list->place);
 }
 
@@ -202,8 +213,6 @@ static enum err hosts_read(struct list *list, struct generate_source *source, st
     return err;
 }
 
-static bool is_hash(struct observable value) { return value.kind >= OBSERVABLE_MD5 && value.kind <= OBSERVABLE_SHA512; }
-
 /* More than one word: several values, or one with what belongs to it. */
 static enum err words_read(struct list *list, struct generate_source *source, struct bytes text) {
     struct bytes rest = text, first = word_take(&rest), behind = trimmed(rest), word;
@@ -234,18 +243,26 @@ static enum err words_read(struct list *list, struct generate_source *source, st
     return value_put(list, source, &reading);
 }
 
-/* "a.example,b.example" */
-static bool all_values(struct list *list, struct bytes text, struct bytes *spaced) {
-    uint8_t *copy = arena_take(&list->arena, text.size);
-    struct reading reading;
+/* "a.example,b.example". False: the line is no such enumeration. */
+static bool several_put(struct list *list, struct generate_source *source, struct bytes text, enum err *err) {
+    const size_t room = text.size / 4;
+    struct reading *readings = calloc(room + 1, sizeof *readings);
+    const size_t count = readings ? reading_several(readings, room, READING_PUBLISH, text, &list->arena) : 0;
     const char *reason;
-    struct bytes word;
-    if (!copy) return false;
-    for (size_t i = 0; i < text.size; i++) copy[i] = text.data[i] == ',' || text.data[i] == ';' ? ' ' : text.data[i];
-    struct bytes rest = *spaced = bytes_of(copy, text.size);
-    while ((word = word_take(&rest)).size > 0)
-        if (value_read(list, &reading, word, &reason) != OK) return false;
-    return true;
+    *err = readings ? OK : ERR_MEMORY;
+    for (size_t i = 0; i < count && *err == OK; i++) {
+        if (list->print != TLSPRINT_NONE && readings[i].print == TLSPRINT_NONE && is_hash(readings[i].value)) {
+            char digits[2 * 64 + 1];
+            hex_encode(digits, readings[i].value.value);
+            if (reading_fingerprint(&readings[i], list->print, bytes_of_text(digits), &list->arena, &reason) != OK) {
+                refuse(list, bytes_of_text(digits), reason);
+                continue;
+            }
+        }
+        *err = value_put(list, source, &readings[i]);
+    }
+    free(readings);
+    return count > 0 || *err != OK;
 }
 
 /* A table with a single column is a list whose first line names the column. */
@@ -253,12 +270,17 @@ static bool heading(struct list *list, struct bytes text) {
     struct column column = column_of_name(text);
     if (list->headed || list->place.index != 1 || column.use != COLUMN_VALUE) return false;
     list->headed = true;
+    list->print = kinds_print(column.kinds);
     list->place.index = 0;
     return true;
 }
 
 static void section_note(struct list *list, struct bytes line, bool comment) {
     const enum prose_heading section = prose_heading(line);
+    const enum tlsprint print = line.size <= HEADING_BYTES_MAX ? prose_fingerprint(line) : TLSPRINT_NONE;
+    unsigned kinds;
+    if (print != TLSPRINT_NONE || section != PROSE_NO_HEADING || kindwords_type(line, &kinds) == KINDWORDS_KINDS)
+        list->print = print;
     if (section == PROSE_NO_HEADING) return;
     list->section = section;
     list->commented = comment;
@@ -268,17 +290,23 @@ static enum err text_read(struct list *list, struct generate_source *source, str
     struct observable networks[READING_NETWORKS_MAX];
     struct reading reading;
     const char *reason, *why;
-    struct bytes plain = reading_plain(text, &list->arena), spaced = plain;
+    struct bytes plain = reading_plain(text, &list->arena);
+    enum tlsprint print;
+    enum err err;
     bool words = memchr(plain.data, ' ', plain.size) || memchr(plain.data, '\t', plain.size);
     if (words) plain = observable_refang(plain, &list->arena); /* a defanged name may have blanks in it */
     struct bytes rest = plain;
     words = words && word_take(&rest).size < plain.size;
     if (!words && value_read(list, &reading, plain, &reason) == OK) return value_put(list, source, &reading);
-    if (words && reading_labelled(plain).size < plain.size) return text_read(list, source, reading_labelled(plain));
+    const struct bytes unlabelled = words ? reading_labelled(plain, &print) : plain;
+    if (unlabelled.size < plain.size) {
+        list->labelled = print;
+        return text_read(list, source, unlabelled);
+    }
     size_t count = reading_networks(networks, plain, &list->arena, &why);
     if (count > 0) return networks_put(list, source, networks, count);
-    if (!why && (memchr(plain.data, ',', plain.size) || memchr(plain.data, ';', plain.size)) && all_values(list, plain, &spaced))
-        return words_put(list, source, spaced);
+    const bool listed = !words || memchr(plain.data, ',', plain.size) || memchr(plain.data, ';', plain.size);
+    if (!why && listed && several_put(list, source, plain, &err)) return err;
     if (heading(list, plain)) return OK;
     if (!list->bulleted) section_note(list, plain, false);
     if (words && !why) return words_read(list, source, plain);
@@ -309,6 +337,7 @@ static enum err line_read(struct list *list, struct bytes line) {
     const uint8_t *end = text.data + text.size;
     arena_reset(&list->arena);
     list->written = text;
+    list->labelled = TLSPRINT_NONE;
     list->bulleted = text.data != trimmed(line).data;
     list->marks = (struct marks){0};
     if (pack_utf8_valid(line)) comment_read(list, bytes_of(end, (size_t)(line.data + line.size - end)), &source);

@@ -243,6 +243,23 @@ bool table_learn(struct table *table, struct table_sample sample, const struct c
     return good;
 }
 
+/* A list with some lines of code has delimiters only in those lines: most of its values stand alone. */
+static bool values_stand_alone(struct bytes text, bool last, char delimiter) {
+    struct tablecells *cells = tablecells_new();
+    struct tablerows walk;
+    size_t alone = 0, beside = 0;
+    tablerows_begin(&walk, text, last, delimiter);
+    for (size_t rows = 0; cells && rows < SAMPLE_ROWS && tablerows_next(&walk); rows++) {
+        bool valued = false;
+        for (size_t i = 0; walk.row.fault == CSVROW_GOOD && i < walk.row.field_count && !valued; i++)
+            valued = tablecells_kind(cells, csvrow_field(&walk.row, i)) != OBSERVABLE_TEXT;
+        *(walk.row.field_count == 1 ? &alone : &beside) += valued;
+    }
+    tablerows_end(&walk);
+    tablecells_free(cells);
+    return alone > beside;
+}
+
 bool table_likely(struct bytes text, bool last) {
     struct table *table = malloc(sizeof *table);
     struct arena arena = {0};
@@ -251,6 +268,7 @@ bool table_likely(struct bytes text, bool last) {
     bool learned = table_learn(table, (struct table_sample){text, last, false}, NULL, &arena);
     /* An ambiguous table counts too: the table's reader reports the ambiguity. */
     if (table->count > 1) likely = learned ? tablecells_evident_table(table) : table->unclear;
+    likely = likely && !values_stand_alone(text, last, table->delimiter);
     arena_free(&arena);
     free(table);
     return likely;

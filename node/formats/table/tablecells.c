@@ -6,7 +6,6 @@
 #include "node/formats/markings/scheme.h"
 #include "node/formats/values/stixid.h"
 
-#include <ctype.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -15,7 +14,7 @@
 
 /* Statistics of one column's cells. */
 struct seen {
-    unsigned filled, kinds[OBSERVABLE_KIND_COUNT];
+    unsigned filled, kinds[OBSERVABLE_KIND_COUNT]; /* JA3 and JA4 fingerprints count as MD5 */
     unsigned numbers, dates;
     uint64_t latest_ms;      /* the latest date among the cells */
     unsigned blanks;         /* number of cells with several words */
@@ -30,6 +29,7 @@ struct seen {
 struct tablecells {
     struct arena arena;
     struct seen columns[CSV_COLUMNS_MAX];
+    struct reading readings[READING_NETWORKS_MAX]; /* of one cell */
 };
 
 struct tablecells *tablecells_new(void) {
@@ -41,32 +41,18 @@ void tablecells_free(struct tablecells *cells) {
     free(cells);
 }
 
-/* True if the text has the digits of at least one hash, and otherwise only separators. */
-static bool hashes_only(struct bytes text) {
-    size_t digits = 0;
-    for (size_t i = 0; i < text.size; i++) {
-        if (isxdigit(text.data[i]))
-            digits++;
-        else if (text.data[i] > ' ' && !strchr(",;|", text.data[i]))
-            return false;
-    }
-    return digits >= 32;
-}
-
 enum observable_kind tablecells_kind(struct tablecells *cells, struct bytes cell) {
-    struct reading reading;
+    struct reading *readings = cells->readings;
     const char *reason;
     arena_reset(&cells->arena);
-    enum err err = reading_value(&reading, OBSERVABLE_TEXT, READING_PUBLISH, cell, &cells->arena, &reason);
-    if (err == OK) return reading.value.kind;
-    /* A cell with several e-mail addresses or hashes has the kind of its first one. */
-    size_t size = 0;
-    while (size < cell.size && !strchr(",; |", cell.data[size])) size++;
-    if (size == cell.size) return OBSERVABLE_TEXT;
-    const struct bytes rest = bytes_of(cell.data + size, cell.size - size);
-    const enum observable_kind first = tablecells_kind(cells, bytes_of(cell.data, size));
-    if (first == OBSERVABLE_EMAIL && memchr(rest.data, '@', rest.size)) return first;
-    return (KINDS_OF(first) & KINDS_HASH) && hashes_only(rest) ? first : OBSERVABLE_TEXT;
+    if (reading_value(readings, OBSERVABLE_TEXT, READING_PUBLISH, cell, &cells->arena, &reason) == OK)
+        return readings->value.kind == OBSERVABLE_TEXT ? OBSERVABLE_MD5 : readings->value.kind;
+    /* A cell with several e-mail addresses or hashes has the kind of its first one. Hosts may be the cells of a row that was
+       split at the wrong delimiter. */
+    const size_t count = reading_several(readings, READING_NETWORKS_MAX, READING_PUBLISH, cell, &cells->arena);
+    unsigned kinds = 0;
+    for (size_t i = 0; i < count; i++) kinds |= KINDS_OF(readings[i].value.kind);
+    return kinds == KINDS_OF(OBSERVABLE_EMAIL) || (kinds && !(kinds & ~KINDS_HASH)) ? readings->value.kind : OBSERVABLE_TEXT;
 }
 
 bool tablecells_empty(struct bytes cell) {
@@ -98,7 +84,12 @@ static bool label(struct bytes cell) {
 static void cell_add(struct tablecells *cells, struct seen *seen, enum column_use use, struct bytes cell) {
     unsigned kinds;
     seen->filled++;
-    seen->kinds[tablecells_kind(cells, cell)]++;
+    enum observable_kind kind = tablecells_kind(cells, cell);
+    /* Below a name that announces values, a cell may also have several hosts. */
+    if (kind == OBSERVABLE_TEXT && use == COLUMN_VALUE &&
+        reading_several(cells->readings, READING_NETWORKS_MAX, READING_PUBLISH, cell, &cells->arena) > 0)
+        kind = cells->readings->value.kind;
+    seen->kinds[kind]++;
     uint64_t moment = 0;
     seen->numbers += numeric(cell);
     seen->dates += date_parse(&moment, cell, DATE_ORDER_UNKNOWN) != DATE_NONE;
@@ -137,6 +128,7 @@ struct judging {
 
 static unsigned fitting(const struct seen *seen, unsigned kinds) {
     unsigned count = 0;
+    if (kinds_print(kinds)) kinds = kinds_print(kinds) == TLSPRINT_CERTIFICATE ? KINDS_HASH : KINDS_OF(OBSERVABLE_MD5);
     for (int kind = 1; kind < OBSERVABLE_TEXT; kind++)
         if (kinds_accepted(kinds) & KINDS_OF(kind)) count += seen->kinds[kind];
     return count;
@@ -310,8 +302,8 @@ static void cells_settle(struct judging *judging) {
             continue;
         }
         if (seen->filled == 0 || fitting(seen, KINDS_ANY) * 5 < seen->filled * 4) continue;
-        if (kindwords_fingerprint(column->name)) {
-            column->doubt = "fingerprints of certificates and TLS clients are no hashes of files";
+        if (tlsprint_named(column->name)) {
+            column->doubt = "its name says that these are no hashes of files";
             continue;
         }
         for (int kind = 1; kind < OBSERVABLE_TEXT; kind++)
@@ -409,17 +401,18 @@ static bool fail_none(struct judging *judging) {
         const struct seen *seen = &judging->cells->columns[i];
         if (table->columns[i].by == TABLE_BY_OPERATOR || seen->filled == 0 || fitting(seen, KINDS_ANY) * 2 < seen->filled) continue;
         table->unclear = true;
-        if (kindwords_fingerprint(table->columns[i].name)) {
-            snprintf(table->reason, sizeof table->reason,
-                     "column %zu holds fingerprints of certificates or TLS clients, and no hashes of files: publish them as STIX, "
-                     "or in a MISP event",
-                     i + 1);
+        if (tlsprint_named(table->columns[i].name)) {
+            snprintf(
+                table->reason, sizeof table->reason,
+                "column %zu holds fingerprints, and no hashes of files: say which with --column %zu=ja3, ja3s, ja4 or x509, or "
+                "publish them as STIX or in a MISP event",
+                i + 1, i + 1);
             return false;
         }
         snprintf(
             table->reason, sizeof table->reason,
             "only %u of the first %u cells of column %zu are values that can be published; if it holds the values, say so with "
-            "--column %zu=value",
+            "--column %zu=value; if this is no table, with --format list",
             fitting(seen, KINDS_ANY), seen->filled, i + 1, i + 1);
         return false;
     }

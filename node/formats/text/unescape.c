@@ -124,6 +124,7 @@ static struct escape escape_at(struct bytes line, size_t at, bool backslashes) {
     case 0: return zero(line, at);
     case '#': return number(&code, rest, 1, 3, 8) && code < ' ' ? character(4, code) : (struct escape){0};
     case '[':
+        if (starts(rest, "[**]")) return character(4, ' '); /* between the fields of Suricata's http.log */
         return starts(rest, "[.]") || starts(rest, "[:]") || starts(rest, "[@]") ? character(3, rest.data[1]) : (struct escape){0};
     default: return (struct escape){0};
     }

@@ -110,7 +110,7 @@ struct first {
 };
 
 /* flags of a value; FIRM: it appears at least once outside references and code */
-enum mark { SEEN, DEFANGED, LISTED, FIRM, FINGERPRINT, MARK_COUNT };
+enum mark { SEEN, DEFANGED, LISTED, FIRM, MARK_COUNT };
 
 /* The position relative to a heading such as "JA3 fingerprints". */
 enum fingerprints { FINGERPRINTS_NONE, FINGERPRINTS_ANNOUNCED, FINGERPRINTS_LISTED };
@@ -128,6 +128,8 @@ struct extracting {
     struct bytes path; /* in `plain`: the last path that began with a slash */
     uint8_t delimiter; /* of the table that the line belongs to; 0: none */
     enum fingerprints fingerprints;
+    enum tlsprint announced; /* by that heading */
+    struct valueset prints;  /* the values that are called fingerprints somewhere, with their enum tlsprint in place of a kind */
     enum prose_heading section;
     struct valueset marks[MARK_COUNT];
     bool defangs[OBSERVABLE_KIND_COUNT]; /* for each kind_group: the text defangs some values of that kind */
@@ -227,16 +229,17 @@ static bool is_link(const struct extracting *extracting, struct bytes text) {
     return byte_near(extracting, text.data, opening) == '(' && !(shown && extracting->leads);
 }
 
-/* True if the label before this hash, the cell after it or the heading above it says that it is not a file's. */
-static bool is_fingerprint(const struct extracting *extracting, struct bytes hash) {
+/* What the label before this hash, the cell after it or the heading above it says that it is, if not a file's. */
+static enum tlsprint fingerprint_of(const struct extracting *extracting, struct bytes hash) {
     uint8_t label[2 * CELL_BYTES];
     size_t size = 0;
     while (size < sizeof label && byte_near(extracting, hash.data, -1 - (ptrdiff_t)size)) size++;
     for (size_t i = 0; i < size; i++) label[i] = byte_near(extracting, hash.data, (ptrdiff_t)i - (ptrdiff_t)size);
-    if (prose_fingerprint(bytes_of(label, size)) || (extracting->leads && extracting->fingerprints != FINGERPRINTS_NONE))
-        return true;
+    const enum tlsprint labelled = prose_fingerprint(bytes_of(label, size));
+    if (labelled != TLSPRINT_NONE) return labelled;
+    if (extracting->leads && extracting->fingerprints != FINGERPRINTS_NONE) return extracting->announced;
     ptrdiff_t at = marks_skip(extracting, end_of(hash), 0, 1, " \"`");
-    if (!among(byte_near(extracting, end_of(hash), at++), ",;|\t(")) return false;
+    if (!among(byte_near(extracting, end_of(hash), at++), ",;|\t(")) return TLSPRINT_NONE;
     for (size = 0; size < CELL_BYTES; size++) {
         label[size] = byte_near(extracting, end_of(hash), at++);
         if (label[size] == 0 || among(label[size], ",;|\t)")) break;
@@ -245,7 +248,7 @@ static bool is_fingerprint(const struct extracting *extracting, struct bytes has
     size_t digits = 0;
     at = marks_skip(extracting, end_of(hash), at, 1, " \"`");
     while (digits < GAP_BYTES && isxdigit(byte_near(extracting, end_of(hash), at++))) digits++;
-    return size < CELL_BYTES && digits < GAP_BYTES && prose_fingerprint(bytes_of(label, size));
+    return size < CELL_BYTES && digits < GAP_BYTES ? prose_fingerprint(bytes_of(label, size)) : TLSPRINT_NONE;
 }
 
 /* The delimiter that ends a URL's cell: the one before it, that of its table, or a comma between a URL that begins the line and the
@@ -284,8 +287,20 @@ static void value_note(struct extracting *extracting, struct observable value, b
     extracting->defangs[kind_group(value.kind)] |= defanged;
     if (defanged) mark(extracting, DEFANGED, value);
     if (aside == EXTRACT_INDICATOR) mark(extracting, FIRM, value);
-    if (aside == EXTRACT_FINGERPRINT) mark(extracting, FINGERPRINT, value);
     if (aside == EXTRACT_INDICATOR && extracting->alone && value.kind != OBSERVABLE_URL) mark(extracting, LISTED, value);
+}
+
+static void fingerprint_note(struct extracting *extracting, const struct reading *reading, enum tlsprint print) {
+    if (!tlsprint_fits(print, reading->value)) print = reading->print != TLSPRINT_NONE ? reading->print : TLSPRINT_OTHER;
+    /* After the kinds of addresses and URLs, which a set treats apart. */
+    const struct observable entry = {(enum observable_kind)(OBSERVABLE_EMAIL + print), reading->value.value};
+    extracting->failed |= !valueset_add(&extracting->prints, entry);
+}
+
+static enum tlsprint fingerprint_noted(const struct extracting *extracting, struct observable value) {
+    for (unsigned print = TLSPRINT_JA3; value.kind >= OBSERVABLE_MD5 && print < TLSPRINT_COUNT; print++)
+        if (valueset_has(&extracting->prints, OBSERVABLE_EMAIL + print, value.value)) return (enum tlsprint)print;
+    return TLSPRINT_NONE;
 }
 
 /* The characters that may be the token's value. */
@@ -333,7 +348,7 @@ static void token_take(void *context, const struct valuescan_token *token) {
     if (reading_value(&reading, OBSERVABLE_TEXT, READING_PUBLISH, text, &extracting->arena, &reason) != OK) return;
     const enum observable_kind kind = reading.value.kind;
     const bool defanged = token->kind != VALUESCAN_HASH && is_defanged(extracting, text);
-    if (kind == OBSERVABLE_TEXT || (!defanged && !plausible(extracting, token))) return;
+    if ((kind == OBSERVABLE_TEXT && reading.print == TLSPRINT_NONE) || (!defanged && !plausible(extracting, token))) return;
     const bool name = kind == OBSERVABLE_DOMAIN || (kind == OBSERVABLE_URL && !scheme && !isdigit(host.data[host.size - 1]));
     enum extract_aside aside = EXTRACT_INDICATOR;
     if (!defanged && name && like_code(extracting, host)) aside = EXTRACT_CODE;
@@ -346,7 +361,8 @@ static void token_take(void *context, const struct valuescan_token *token) {
         aside = EXTRACT_CODE;
         extracting->covered = end_of(text);
     }
-    if (token->kind == VALUESCAN_HASH && is_fingerprint(extracting, text)) aside = EXTRACT_FINGERPRINT;
+    const enum tlsprint print = token->kind == VALUESCAN_HASH ? fingerprint_of(extracting, text) : TLSPRINT_NONE;
+    if (print != TLSPRINT_NONE || reading.print != TLSPRINT_NONE) fingerprint_note(extracting, &reading, print);
     extracting->hashed |= token->kind == VALUESCAN_HASH && extracting->leads;
     value_note(extracting, reading.value, defanged, aside, text);
 }
@@ -379,7 +395,8 @@ static void line_remember(struct extracting *extracting) {
         if (extracting->fingerprints == FINGERPRINTS_ANNOUNCED) extracting->fingerprints = FINGERPRINTS_LISTED;
     } else if (worded || extracting->fingerprints == FINGERPRINTS_LISTED) {
         const bool heading = worded && (line.size <= CELL_BYTES || line.data[line.size - 1] == ':') && !extracting->delimiter;
-        extracting->fingerprints = heading && prose_fingerprint(line) ? FINGERPRINTS_ANNOUNCED : FINGERPRINTS_NONE;
+        extracting->announced = heading ? prose_fingerprint(line) : TLSPRINT_NONE;
+        extracting->fingerprints = extracting->announced != TLSPRINT_NONE ? FINGERPRINTS_ANNOUNCED : FINGERPRINTS_NONE;
     }
 }
 
@@ -411,7 +428,8 @@ static void values_tell(const struct extracting *extracting, extract_found *foun
         memcpy(&first, extracting->firsts.data + at, sizeof first);
         struct extract_value told = {.value = {first.kind, bytes_of(extracting->values.data + first.value_at, first.value_size)}};
         told.defanged = marked(extracting, DEFANGED, told.value);
-        if (marked(extracting, FINGERPRINT, told.value))
+        told.print = fingerprint_noted(extracting, told.value);
+        if (told.print != TLSPRINT_NONE)
             told.aside = EXTRACT_FINGERPRINT;
         else if (!marked(extracting, FIRM, told.value))
             told.aside = first.aside;
@@ -431,6 +449,7 @@ enum err extract_text(struct bytes text, extract_found *found, void *context) {
     extracting.failed = plain.failed || joined.failed;
     buf_free(&plain);
     for (size_t i = 0; i < MARK_COUNT; i++) extracting.failed |= !valueset_init(&extracting.marks[i], 1);
+    extracting.failed |= !valueset_init(&extracting.prints, 1);
     text = extracting.text = bytes_of_buf(&joined);
     for (size_t at = 0, size; at < text.size && !extracting.failed; at += size + 1) {
         const uint8_t *newline = memchr(text.data + at, '\n', text.size - at);
@@ -440,6 +459,7 @@ enum err extract_text(struct bytes text, extract_found *found, void *context) {
     const bool failed = extracting.failed || extracting.firsts.failed || extracting.values.failed;
     if (!failed) values_tell(&extracting, found, context);
     for (size_t i = 0; i < MARK_COUNT; i++) valueset_free(&extracting.marks[i]);
+    valueset_free(&extracting.prints);
     buf_free(&joined);
     buf_free(&extracting.bare);
     buf_free(&extracting.unescaped);

@@ -2,7 +2,7 @@
 #ifndef NODE_EXTRACT_H
 #define NODE_EXTRACT_H
 
-#include "gossip/records/item.h"
+#include "node/formats/values/tlsprint.h"
 
 #define EXTRACT_SENTENCE_BYTES 400
 
@@ -20,6 +20,7 @@ struct extract_value {
     struct observable value;
     bool defanged; /* it is defanged somewhere in the text (refang.h) */
     enum extract_aside aside;
+    enum tlsprint print; /* with EXTRACT_FINGERPRINT: what it is */
     /* the sentence around the value's first occurrence, on one line and at most EXTRACT_SENTENCE_BYTES long */
     struct bytes sentence;
 };

@@ -2,6 +2,7 @@
 #include "node/formats/values/logscan.h"
 
 #include "node/formats/text/unescape.h"
+#include "node/formats/values/address.h"
 #include "node/formats/values/logurl.h"
 #include "node/formats/values/observable.h"
 #include "node/formats/values/search_key.h"
@@ -18,6 +19,7 @@ static const struct {
     [LOGSCAN_OTHER_QUERY] = {"other-query", "the query differs"},
     [LOGSCAN_NO_PATH] = {"no-path", "the log has only the host"},
     [LOGSCAN_AMBIGUOUS] = {"ambiguous", "the line can be read in two ways"},
+    [LOGSCAN_REVERSE] = {"reverse", "its name was looked up in DNS"},
 };
 
 const char *logscan_doubt_name(enum logscan_doubt doubt) { return doubts[doubt].name; }
@@ -82,6 +84,24 @@ static void names_look(const struct logline *line, struct bytes name) {
     }
 }
 
+/* "9.113.0.203.in-addr.arpa" and the 32 digits before "ip6.arpa" are an address, from its end (RFC 1035 3.5, RFC 3596 2.5). */
+static void reverse_look(const struct logline *line, struct bytes name) {
+    uint8_t bytes[ADDRESS_IPV6_BYTES] = {0}, digits[32];
+    const char *end = (const char *)name.data + name.size;
+    struct observable address = {OBSERVABLE_IPV4, bytes_of(bytes, ADDRESS_IPV4_BYTES)};
+    if (name.size == 72 && strncasecmp(end - 9, ".ip6.arpa", 9) == 0) {
+        for (size_t i = 0; i < sizeof digits; i++) digits[i] = name.data[62 - 2 * i];
+        if (!hex_decode(bytes, 16, bytes_of(digits, sizeof digits))) return;
+        bytes[16] = 128;
+        address = (struct observable){OBSERVABLE_IPV6, bytes_of(bytes, sizeof bytes)};
+    } else {
+        if (name.size < 20 || strncasecmp(end - 13, ".in-addr.arpa", 13) != 0) return;
+        if (!address_ipv4(bytes, bytes_of(name.data, name.size - 13))) return;
+        put_be32(bytes, __builtin_bswap32(get_be32(bytes)));
+    }
+    if (valueset_has_address(line->scan->set, address)) logline_tell(line, address, LOGSCAN_REVERSE);
+}
+
 static void name_look(struct logline *line, const struct valuescan_token *token) {
     uint8_t ascii[ITEM_VALUE_BYTES_MAX], all = 0;
     struct bytes name = token->text;
@@ -94,6 +114,7 @@ static void name_look(struct logline *line, const struct valuescan_token *token)
     }
     if (line->scan->met) name_meet(line, name);
     if (line->scan->set->kinds[OBSERVABLE_DOMAIN]) names_look(line, name);
+    if (lower(name.data[name.size - 1]) == 'a') reverse_look(line, name);
     logurl_host(line, token->text);
 }
 
@@ -117,6 +138,16 @@ static void address_look(struct logline *line, const struct valuescan_token *tok
     logurl_host(line, token->text);
 }
 
+/* A JA3 has the form of an MD5, and is indexed as text. */
+static void hash_look(const struct logline *line, struct observable hash) {
+    char digits[2 * VALUESCAN_HASH_BYTES + 1];
+    meet(line, hash);
+    if (valueset_has(line->scan->set, hash.kind, hash.value)) logline_tell(line, hash, LOGSCAN_SURE);
+    if (hash.kind != OBSERVABLE_MD5 || !line->scan->set->kinds[OBSERVABLE_TEXT]) return;
+    hex_encode(digits, hash.value);
+    (void)logline_sought(line, (struct observable){OBSERVABLE_TEXT, bytes_of_text(digits)}, LOGSCAN_SURE);
+}
+
 static void token_look(void *context, const struct valuescan_token *token) {
     struct logline *line = context;
     const struct valueset *set = line->scan->set;
@@ -126,10 +157,8 @@ static void token_look(void *context, const struct valuescan_token *token) {
     case VALUESCAN_NAME: name_look(line, token); break;
     case VALUESCAN_URL: logurl_whole(line, token); break;
     case VALUESCAN_PATH: line->path = true; break;
-    case VALUESCAN_HASH:
-        meet(line, token->value);
-        if (valueset_has(set, token->value.kind, token->value.value)) logline_tell(line, token->value, LOGSCAN_SURE);
-        break;
+    case VALUESCAN_HASH: hash_look(line, token->value); break;
+    case VALUESCAN_JA4: (void)logline_sought(line, token->value, LOGSCAN_SURE); break;
     case VALUESCAN_EMAIL:
         if (!(line->scan->met || set->kinds[OBSERVABLE_EMAIL]) || !normal(line, &value, OBSERVABLE_EMAIL, token->text)) break;
         meet(line, value);

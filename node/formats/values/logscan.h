@@ -1,6 +1,6 @@
 /* logscan: finds stored indicator values in lines of ordinary logs, whatever their format: names and those below a listed name,
-   addresses and those in a listed network, URLs (logurl.h), e-mail addresses and hashes. Escapes are undone first (unescape.h).
-   Pure. */
+   addresses and those in a listed network, URLs (logurl.h), e-mail addresses, hashes and TLS fingerprints. Escapes are undone
+   first (unescape.h). Pure. */
 #ifndef NODE_LOGSCAN_H
 #define NODE_LOGSCAN_H
 
@@ -14,8 +14,9 @@ enum logscan_doubt {
     LOGSCAN_SURE,
     LOGSCAN_NO_QUERY, /* the log shows the URL without its query */
     LOGSCAN_OTHER_QUERY,
-    LOGSCAN_NO_PATH,  /* the log shows only the host of an encrypted request */
-    LOGSCAN_AMBIGUOUS /* the characters can also be read in another way */
+    LOGSCAN_NO_PATH,   /* the log shows only the host of an encrypted request */
+    LOGSCAN_AMBIGUOUS, /* the characters can also be read in another way */
+    LOGSCAN_REVERSE    /* somebody asked DNS for the name of the address */
 };
 /* Return the keyword of a reason for doubting a match, such as "no-query", and the sentence that explains it. */
 const char *logscan_doubt_name(enum logscan_doubt doubt);

@@ -6,6 +6,7 @@
 #include "node/formats/values/search_key.h"
 
 #include <ctype.h>
+#include <stdio.h>
 
 #define URL_BYTES_MAX (3 * ITEM_VALUE_BYTES_MAX) /* the most bytes examined: each byte of a stored URL may be escaped */
 #define CUTS_MAX      12                         /* the most possible end positions that are tried for one URL */
@@ -50,9 +51,37 @@ static bool normal(struct logline *line, struct observable *out, struct bytes ur
     return observable_normalise(out, OBSERVABLE_URL, url, &line->scan->arena, &reason) == OK && out->kind == OBSERVABLE_URL;
 }
 
+/* RFC 3986 allows these bytes only escaped, yet some clients send them as they are. Returns the URL with all of them escaped, or
+   with none; empty if that changes nothing. */
+static struct bytes respelled(struct logline *line, struct bytes url, bool escaped) {
+    static const char marks[] = "|{}^";
+    uint8_t *out = arena_take(&line->scan->arena, 3 * url.size + 1), byte;
+    size_t size = 0;
+    line->scan->failed |= !out;
+    for (size_t i = 0; out && i < url.size; i++) {
+        if (escaped && among(url.data[i], marks)) {
+            size += (size_t)snprintf((char *)out + size, 4, "%%%02X", url.data[i]);
+        } else if (!escaped && url.data[i] == '%' && url.size - i > 2 && hex_decode(&byte, 1, bytes_of(url.data + i + 1, 2)) &&
+                   among(byte, marks)) {
+            out[size++] = byte;
+            i += 2;
+        } else {
+            out[size++] = url.data[i];
+        }
+    }
+    return bytes_of(out, size == url.size ? 0 : size);
+}
+
 static bool url_tell(struct logline *line, struct bytes url, enum logscan_doubt doubt) {
     struct observable value;
-    return normal(line, &value, url) && logline_sought(line, value, doubt);
+    if (!normal(line, &value, url)) return false;
+    bool held = logline_sought(line, value, doubt);
+    for (int escaped = 0; escaped < 2 && !held; escaped++) {
+        const struct bytes other = respelled(line, value.value, escaped);
+        held = other.size > 0 && other.size <= ITEM_VALUE_BYTES_MAX &&
+               logline_sought(line, (struct observable){OBSERVABLE_URL, other}, doubt);
+    }
+    return held;
 }
 
 static void beginning_tell(struct logline *line, enum valueset_beginning which, struct bytes url, enum logscan_doubt doubt) {
@@ -194,7 +223,7 @@ static enum role role_of(struct bytes text, const uint8_t *at) {
 
 static void field_add(void *context, const struct valuescan_token *token) {
     struct record *record = context;
-    if (token->text.data < record->covered || token->kind == VALUESCAN_HASH) return;
+    if (token->text.data < record->covered || token->kind == VALUESCAN_HASH || token->kind == VALUESCAN_JA4) return;
     const bool name = token->kind == VALUESCAN_NAME, host = name || token->kind == VALUESCAN_ADDRESS;
     if (!host) record->covered = end_of(until(token->text, ",;|"));
     const enum role role = role_of(record->text, token->text.data);

@@ -2,6 +2,7 @@
 #include "node/formats/values/prose.h"
 
 #include "node/formats/text/fold.h"
+#include "node/formats/values/reading.h"
 #include "node/formats/values/valuescan.h"
 
 #include <ctype.h>
@@ -16,6 +17,7 @@
 struct line {
     struct bytes text;
     bool valued; /* something in the line may be a value */
+    bool known;  /* and it is no name with an unknown top-level domain */
     bool entry;  /* a value begins the line, or one of its cells */
 };
 
@@ -24,6 +26,7 @@ static void token_note(void *context, const struct valuescan_token *token) {
     const uint8_t *at = token->text.data;
     if (token->kind == VALUESCAN_PATH || token->unsure) return;
     line->valued = true;
+    line->known = line->known || token->kind != VALUESCAN_NAME || reading_top_known(token->text);
     line->entry = line->entry || (at > line->text.data && at[-1] && strchr(",;\t|", at[-1]));
     while (at > line->text.data && !isalpha(at[-1]) && token->text.data - at < 8) at--;
     line->entry = line->entry || at == line->text.data;
@@ -35,11 +38,13 @@ static struct line line_of(struct bytes text) {
     for (size_t i = 0, blanks = 0; i + 2 < text.size; i++) {
         blanks += text.data[i] == ' ' && i > 4;
         if (memcmp(text.data + i, "[.]", 3) != 0) continue;
-        line.valued = true;
+        line.valued = line.known = true;
         line.entry = line.entry || blanks == 0;
     }
     return line;
 }
+
+bool prose_valued(struct bytes line) { return line_of(line).known; }
 
 /* Counts words: runs of letters followed by a space. In scripts without spaces, two letters count as one word. */
 static size_t words_count(struct bytes text) {
@@ -99,28 +104,38 @@ enum prose_heading prose_heading(struct bytes line) {
     return marked ? PROSE_OTHER : PROSE_NO_HEADING;
 }
 
-bool prose_fingerprint(struct bytes label) {
+/* The label's last words decide: "JA3 fingerprint", "certificate serial". */
+static enum tlsprint fingerprint_named(const char *folded) {
+    const char *start = folded + strlen(folded);
+    for (size_t words = 0; start > folded && words < 3;) words += *--start == ' ';
+    const enum tlsprint print = tlsprint_named(bytes_of_text(start));
+    return print != TLSPRINT_NONE ? print : TLSPRINT_OTHER;
+}
+
+enum tlsprint prose_fingerprint(struct bytes label) {
     static const char fillers[] = "md5 sha sha1 sha256 sha512 1 256 512 hash hashes digest value number numbers no is was";
     static const char names[] =
         "thumbprint thumbprints fingerprint fingerprints serial serials serialnumber certificate certificates "
-        "cert x509 ja3 ja3s ja3hash hassh hasshserver imphash imphashes authentihash";
+        "cert x509 ja3 ja3s ja3hash ja4 jarm nofile hassh hasshserver imphash imphashes authentihash";
     char folded[2 * LABEL_BYTES_MAX];
     size_t start = label.size;
     while (start > 0 && label.size - start < LABEL_BYTES_MAX && label.data[start - 1] != '\n' &&
            !(start < label.size && label.data[start - 1] == '.' && label.data[start] == ' '))
         start--;
-    if (start == label.size || !fold(folded, sizeof folded, bytes_of(label.data + start, label.size - start), false)) return false;
+    if (start == label.size || !fold(folded, sizeof folded, bytes_of(label.data + start, label.size - start), false))
+        return TLSPRINT_NONE;
     /* "Samples signed with this certificate:" announces files. */
     if (fold_find(folded, "file fingerprint") ||
         (fold_find(folded, "signed") && !fold_find(folded, "thumbprint") && !fold_find(folded, "serial")))
-        return false;
+        return TLSPRINT_NONE;
     for (bool filled = false; folded[0]; filled = true) {
         char *blank = strrchr(folded, ' ');
         const char *word = blank ? blank + 1 : folded;
-        if (!fold_find(fillers, word)) return fold_find(names, word) || (filled && fold_find("ssl tls", word));
+        if (fold_find(names, word) || (filled && fold_find("ssl tls", word))) return fingerprint_named(folded);
+        if (!fold_find(fillers, word)) break;
         *(blank ? blank : folded) = 0;
     }
-    return false;
+    return TLSPRINT_NONE;
 }
 
 uint8_t prose_table_header(struct bytes line) {

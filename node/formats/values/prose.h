@@ -3,18 +3,21 @@
 #ifndef NODE_PROSE_H
 #define NODE_PROSE_H
 
-#include "crypto/bytes.h"
+#include "node/formats/values/tlsprint.h"
 
 /* Is most of this text sentences, and not values with their notes? Comments do not count. */
 bool prose_mostly(struct bytes text);
+
+/* Has the line something that can be published, perhaps defanged? */
+bool prose_valued(struct bytes line);
 
 enum prose_heading { PROSE_NO_HEADING, PROSE_REFERENCES, PROSE_FILES, PROSE_OTHER };
 
 /* If this line is a heading, returns the kind of section that it begins. */
 enum prose_heading prose_heading(struct bytes line);
 
-/* Does this text end in a label for digits that only look like a file hash ("Thumbprint:", "JA3 hash", "serial number")? */
-bool prose_fingerprint(struct bytes label);
+/* If this text ends in a label for digits that only look like a file hash ("Thumbprint:", "JA3 hash"), what they are. */
+enum tlsprint prose_fingerprint(struct bytes label);
 
 /* If this line is the header row of a table of values, returns its delimiter, a comma or a semicolon; else 0. */
 uint8_t prose_table_header(struct bytes line);

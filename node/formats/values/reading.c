@@ -2,6 +2,8 @@
 #include "node/formats/values/reading.h"
 
 #include "node/formats/values/address.h"
+#include "node/formats/values/prose.h"
+#include "node/formats/values/valuescan.h"
 
 #include <ctype.h>
 #include <libpsl.h>
@@ -10,7 +12,7 @@
 #include <strings.h>
 
 #define NAME_BYTES_MAX  253
-#define LABEL_BYTES_MAX 14 /* size limit of a hash's label, such as "SHA-256 hash:" */
+#define LABEL_BYTES_MAX 32 /* size limit of a hash's label, such as "Certificate SHA-1 thumbprint:" */
 
 static bool has(struct bytes text, char c) { return text.size > 0 && memchr(text.data, c, text.size) != NULL; }
 static bool digit(uint8_t c) { return c >= '0' && c <= '9'; }
@@ -54,17 +56,8 @@ bool reading_top_known(struct bytes name) {
 
 /* --- hashes, ports --- */
 
-static enum observable_kind hash_kind(struct bytes text) {
-    if (text.size != 32 && text.size != 40 && text.size != 64 && text.size != 128) return OBSERVABLE_TEXT;
-    for (size_t i = 0; i < text.size; i++)
-        if (!digit(text.data[i]) && !((text.data[i] | 0x20) >= 'a' && (text.data[i] | 0x20) <= 'f')) return OBSERVABLE_TEXT;
-    return text.size == 32   ? OBSERVABLE_MD5
-           : text.size == 40 ? OBSERVABLE_SHA1
-           : text.size == 64 ? OBSERVABLE_SHA256
-                             : OBSERVABLE_SHA512;
-}
-
-struct bytes reading_labelled(struct bytes text) {
+struct bytes reading_labelled(struct bytes text, enum tlsprint *print) {
+    *print = TLSPRINT_NONE;
     const uint8_t *mark = text.size > 32 ? memchr(text.data, ':', LABEL_BYTES_MAX) : NULL;
     if (!mark && text.size > 32) mark = memchr(text.data, '=', LABEL_BYTES_MAX);
     if (!mark) return text;
@@ -74,8 +67,13 @@ struct bytes reading_labelled(struct bytes text) {
     while (rest.size > 0 && rest.data[0] <= ' ') rest = bytes_of(rest.data + 1, rest.size - 1);
     size_t size = 0;
     while (size < rest.size && rest.data[size] > ' ') size++;
-    const enum observable_kind kind = observable_kind_of_hash(label);
-    return kind != OBSERVABLE_TEXT && kind == hash_kind(bytes_of(rest.data, size)) ? rest : text;
+    uint8_t hash[VALUESCAN_HASH_BYTES];
+    const struct bytes word = bytes_of(rest.data, size);
+    const enum observable_kind kind = valuescan_hash(hash, word).kind;
+    if (kind == OBSERVABLE_TEXT && !tlsprint_ja4(word)) return text;
+    if (kind != OBSERVABLE_TEXT && kind == observable_kind_of_hash(label)) return rest;
+    if (!memchr(label.data, '.', label.size)) *print = prose_fingerprint(label);
+    return *print != TLSPRINT_NONE ? rest : text;
 }
 
 /* Splits the port off "name:443", "name|443" or "[2001:db8::1]:443" into `port`, and returns the host without brackets. */
@@ -177,6 +175,9 @@ static enum err host_take(struct reading *out, const struct look *look, struct b
     for (size_t i = front.size + 1; i < host.size; i++) digits = digits && digit(host.data[i]);
     /* "192.0.2.0/24x" is a mistyped network, not a page. */
     digits = digits || (slash && host.size - front.size <= 4 && digit(slash[1]));
+    /* Nor is "192.0.2.0/24,198.51.100.0/24" one. */
+    const size_t behind = host.size - front.size, length = behind > 2 && digit(slash[2]) ? 2 : 1;
+    digits = digits || (behind > length + 2 && digit(slash[1]) && memchr(",;|", slash[1 + length], 3));
     if (number && (!slash || digits)) return network_take(out, look, OBSERVABLE_IPV4, host);
     if (slash && !(digits && has(front, ':'))) {
         struct reading alone = {0};
@@ -192,9 +193,11 @@ static enum err host_take(struct reading *out, const struct look *look, struct b
     return name_take(out, look, host);
 }
 
-/* Strips quotes, angle brackets, and a trailing comma or semicolon. */
+/* Strips quotes, angle brackets, the stars of bold type, and a trailing comma or semicolon. */
 static struct bytes unquoted(struct bytes text) {
     while (text.size > 1 && (text.data[text.size - 1] == ',' || text.data[text.size - 1] == ';')) text.size--;
+    if (text.size > 4 && memcmp(text.data, "**", 2) == 0 && memcmp(text.data + text.size - 2, "**", 2) == 0)
+        text = bytes_of(text.data + 2, text.size - 4);
     if (text.size < 3) return text;
     uint8_t first = text.data[0], last = text.data[text.size - 1];
     bool pair = (first == '"' && last == '"') || (first == '\'' && last == '\'') || (first == '<' && last == '>') ||
@@ -209,11 +212,45 @@ static struct bytes below_bared(struct bytes text) {
     return below ? bytes_of(text.data + front + 1, text.size - front - 1) : text;
 }
 
+static enum err fingerprint_take(struct reading *out, const struct look *look, enum tlsprint print, struct bytes text) {
+    uint8_t room[VALUESCAN_HASH_BYTES];
+    char digits[2 * VALUESCAN_HASH_BYTES + 1];
+    struct observable value = valuescan_hash(room, text);
+    if (tlsprint_ja4(text)) print = TLSPRINT_JA4;
+    if (print == TLSPRINT_OTHER && look->purpose == READING_SEARCH) return take(out, look, value.kind, text);
+    if (print == TLSPRINT_OTHER)
+        return refuse(look->reason, "this is neither a file's hash nor a JA3, JA3S, JA4 or certificate fingerprint; publish it as "
+                                    "STIX, or in a MISP event");
+    if (!tlsprint_fits(print, value)) return refuse(look->reason, "the value does not have the form of such a fingerprint");
+    if (value.kind != OBSERVABLE_TEXT && print != TLSPRINT_CERTIFICATE) {
+        hex_encode(digits, value.value);
+        value = (struct observable){OBSERVABLE_TEXT, bytes_of_text(digits)};
+    }
+    out->value = out->written = (struct observable){value.kind, arena_copy(look->arena, value.value)};
+    out->print = print;
+    return out->value.value.size > 0 ? OK : refuse(look->reason, "out of memory");
+}
+
+enum err reading_fingerprint(struct reading *out, enum tlsprint print, struct bytes text, struct arena *arena,
+                             const char **reason) {
+    enum tlsprint labelled;
+    *out = (struct reading){0};
+    text = reading_labelled(unquoted(reading_plain(text, arena)), &labelled);
+    return fingerprint_take(out, &(struct look){OBSERVABLE_TEXT, READING_PUBLISH, arena, reason}, labelled ? labelled : print,
+                            text);
+}
+
 enum err reading_value(struct reading *out, enum observable_kind kind, enum reading_purpose purpose, struct bytes text,
                        struct arena *arena, const char **reason) {
     const struct look look = {kind, purpose, arena, reason};
+    uint8_t room[VALUESCAN_HASH_BYTES];
+    enum tlsprint print;
     *out = (struct reading){0};
-    text = observable_refang(reading_labelled(unquoted(reading_plain(text, arena))), arena);
+    text = observable_refang(reading_labelled(unquoted(reading_plain(text, arena)), &print), arena);
+    const enum observable_kind hash = valuescan_hash(room, text).kind;
+    /* Only certificates' fingerprints are written with colons. */
+    if (print == TLSPRINT_NONE && hash != OBSERVABLE_TEXT && has(text, ':')) print = TLSPRINT_CERTIFICATE;
+    if (print != TLSPRINT_NONE || tlsprint_ja4(text)) return fingerprint_take(out, &look, print, text);
     if (text.size == 0 || text.size > OBSERVABLE_TEXT_BYTES_MAX) return take(out, &look, OBSERVABLE_TEXT, text);
     if (kind > OBSERVABLE_EMAIL && kind != OBSERVABLE_TEXT) return take(out, &look, kind, text);
     if (memmem(text.data, text.size, "://", 3) != NULL) return take(out, &look, OBSERVABLE_URL, text);
@@ -223,7 +260,6 @@ enum err reading_value(struct reading *out, enum observable_kind kind, enum read
         if (purpose == READING_PUBLISH && several) return refuse(reason, "the e-mail address has more than one '@'");
         return take(out, &look, OBSERVABLE_EMAIL, text);
     }
-    enum observable_kind hash = hash_kind(text);
     if (hash != OBSERVABLE_TEXT && kind == OBSERVABLE_TEXT) return take(out, &look, hash, text);
     if (hash != OBSERVABLE_TEXT) return refuse(reason, "the value is a hash, and its type says something else");
     if (purpose == READING_PUBLISH && (kind == OBSERVABLE_TEXT || kind == OBSERVABLE_DOMAIN)) text = below_bared(text);

@@ -1,9 +1,11 @@
-/* reading: parses one value as people write it in lists and tables: its kind, its normal form, and extras such as a port. Either
-   all of it is understood, or it is refused with the reason. Pure, apart from libpsl's list of top-level domains. */
+/* reading: what a value is: its kind, its normal form, and extras such as a port. Either all of it is understood, or it is refused
+   with the reason. Where a text has more than one value, valuescan.h says where each begins and ends. Pure, apart from libpsl's
+   list of top-level domains. */
 #ifndef NODE_READING_H
 #define NODE_READING_H
 
 #include "node/formats/values/observable.h"
+#include "node/formats/values/tlsprint.h"
 
 #define READING_NETWORKS_MAX 254 /* the most that one range of IPv6 addresses can need */
 
@@ -16,6 +18,7 @@ struct reading {
     struct observable value;   /* in normal form */
     struct observable written; /* the value in version 1 of the normal form, which older nodes use (observable.h) */
     struct bytes port;         /* the port after an address or a name; empty: none */
+    enum tlsprint print;       /* the value is this fingerprint, and no hash of a file */
 };
 
 /* Parses one value. `kind`: the kind that the input declares; OBSERVABLE_TEXT: none, so the value's form decides. Addresses, names
@@ -24,9 +27,16 @@ struct reading {
 enum err reading_value(struct reading *out, enum observable_kind kind, enum reading_purpose purpose, struct bytes text,
                        struct arena *arena, const char **reason) MUST_USE;
 
-/* Strips a leading algorithm name that fits the hash after it, as in "sha256:ca97..." or "MD5 hash: 0cc1... (a note)", and returns
-   the rest. */
-struct bytes reading_labelled(struct bytes text);
+/* Parses one value that the input declares to be this fingerprint. */
+enum err reading_fingerprint(struct reading *out, enum tlsprint print, struct bytes text, struct arena *arena,
+                             const char **reason) MUST_USE;
+
+/* Parses a cell or line that holds two to `room` values, and otherwise only separators. Returns their number; else 0. */
+size_t reading_several(struct reading *out, size_t room, enum reading_purpose purpose, struct bytes text, struct arena *arena);
+
+/* Strips a leading label that fits the hash after it, as in "sha256:ca97...", "JA3: e7d7..." or "MD5 hash: 0cc1... (a note)", and
+   returns the rest. *print: the fingerprint that the label names. */
+struct bytes reading_labelled(struct bytes text, enum tlsprint *print);
 
 /* Does the name end in a top-level domain that exists? If not, it is more likely a file's or a user's. */
 bool reading_top_known(struct bytes name);

@@ -51,6 +51,14 @@ static bool mark_at(struct bytes text, size_t at) {
            (memcmp(text.data + at + 1, "//", 2) == 0 || memcmp(text.data + at + 1, "\\\\", 2) == 0);
 }
 
+/* Backslashes stand for slashes only behind a web scheme: "C:\\\\Users" is a path in a string of code. */
+static bool scheme_ends(struct bytes word) {
+    char scheme[6];
+    for (size_t size = 3; size <= word.size && size <= 9; size++)
+        if (scheme_of(scheme, bytes_of(word.data + word.size - size, size)) > 0) return true;
+    return false;
+}
+
 /* Restores the schemes of all URLs in a text, in place; the text never grows. */
 static size_t schemes_mend(uint8_t *text, size_t size) {
     size_t kept = 0, word = 0;
@@ -58,7 +66,7 @@ static size_t schemes_mend(uint8_t *text, size_t size) {
     for (size_t i = 0; i < size; i++) {
         char scheme[6];
         if (word_edge(text[i])) backslashes = false;
-        if (!mark_at(bytes_of(text, size), i)) {
+        if (!mark_at(bytes_of(text, size), i) || (text[i + 1] == '\\' && !scheme_ends(bytes_of(text + word, kept - word)))) {
             text[kept++] = backslashes && text[i] == '\\' ? '/' : text[i];
             if (word_edge(text[i])) word = kept;
             continue;

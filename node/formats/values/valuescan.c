@@ -3,6 +3,7 @@
 
 #include "node/formats/text/fold.h"
 #include "node/formats/values/address.h"
+#include "node/formats/values/tlsprint.h"
 
 #include <strings.h>
 #include <unictype.h>
@@ -88,7 +89,7 @@ static bool ends_url(uint8_t byte) {
 static bool inner_apostrophe(const struct scan *scan, const uint8_t *at) {
     if (*at != '\'' || scan->end - at < 3) return false;
     if (!(classes[at[-1]] & (DIGIT | HEX | LETTER | HIGH)) || !(classes[at[1]] & (HEX | LETTER | HIGH | PERCENT))) return false;
-    const uint8_t *next = at + 2 + (classes[at[2]] == DOT || classes[at[2]] == COLON);
+    const uint8_t *next = at + 2 + (at[2] && strchr(".:;,", at[2]));
     return at[1] != 's' || (next < scan->end && (classes[*next] || *next == '/'));
 }
 
@@ -237,20 +238,44 @@ static void ipv6_look(const struct scan *scan, struct bytes word) {
 
 /* --- hashes, names, e-mail addresses --- */
 
+struct observable valuescan_hash(uint8_t room[static VALUESCAN_HASH_BYTES], struct bytes text) {
+    const struct observable none = {OBSERVABLE_TEXT, text};
+    const bool colons = text.size > 2 && text.data[2] == ':';
+    const size_t step = colons ? 3 : 2, size = (text.size + colons) / step;
+    const enum observable_kind kind = size == 16   ? OBSERVABLE_MD5
+                                      : size == 20 ? OBSERVABLE_SHA1
+                                      : size == 32 ? OBSERVABLE_SHA256
+                                      : size == 64 ? OBSERVABLE_SHA512
+                                                   : OBSERVABLE_TEXT;
+    if (kind == OBSERVABLE_TEXT || size * step != text.size + colons) return none;
+    if (!colons && ((classes_of(text) & LETTER) || !hex_decode(room, size, text))) return none;
+    for (size_t i = 0; colons && i < size; i++)
+        if ((i > 0 && text.data[3 * i - 1] != ':') || !hex_decode(room + i, 1, bytes_of(text.data + 3 * i, 2))) return none;
+    return (struct observable){kind, bytes_of(room, size)};
+}
+
+static bool hash_tell(const struct scan *scan, struct bytes text) {
+    uint8_t room[VALUESCAN_HASH_BYTES];
+    const struct observable value = valuescan_hash(room, text);
+    if (value.kind != OBSERVABLE_TEXT) tell(scan, (struct valuescan_token){VALUESCAN_HASH, text, value, .unsure = false});
+    return value.kind != OBSERVABLE_TEXT;
+}
+
 static void hashes_look(const struct scan *scan, struct bytes word) {
-    uint8_t value[64];
+    if (tlsprint_ja4(word)) tell(scan, (struct valuescan_token){VALUESCAN_JA4, word, {OBSERVABLE_TEXT, word}, .unsure = false});
     while (word.size >= 32) {
         struct bytes part = part_take(&word, DOT | DASH | COLON | PLUS | AT | HIGH);
         if (part.size > 2 && part.data[0] == '0' && part.data[1] == 'x' && part.size != 42)
             part = bytes_of(part.data + 2, part.size - 2); /* strip "0x", except from 42 characters, which are a wallet address */
-        const enum observable_kind kind = part.size == 32    ? OBSERVABLE_MD5
-                                          : part.size == 40  ? OBSERVABLE_SHA1
-                                          : part.size == 64  ? OBSERVABLE_SHA256
-                                          : part.size == 128 ? OBSERVABLE_SHA512
-                                                             : OBSERVABLE_TEXT;
-        if (kind != OBSERVABLE_TEXT && !(classes_of(part) & LETTER) && hex_decode(value, part.size / 2, part))
-            tell(scan, (struct valuescan_token){VALUESCAN_HASH, part, {kind, bytes_of(value, part.size / 2)}, .unsure = false});
+        (void)hash_tell(scan, part);
     }
+}
+
+/* A certificate's fingerprint with colons, perhaps after a label: "SHA1:4f:09:...". */
+static bool pairs_look(const struct scan *scan, struct bytes word) {
+    while (word.size > 0 && classes[word.data[word.size - 1]] == DOT) word.size--;
+    while (word.size >= 47 && !(word.data[2] == ':' && word.data[5] == ':')) (void)part_take(&word, COLON);
+    return word.size >= 47 && hash_tell(scan, word);
 }
 
 static struct bytes trim(struct bytes word) {
@@ -309,6 +334,7 @@ static void word_look(struct scan *scan, struct bytes word, unsigned has) {
     }
     const uint8_t *end = end_of(word);
     if (end[-1] == ':' && scan->end - end > 2 && end[0] == '/' && end[1] == '/') url_look(scan, word.data, end - 1);
+    if ((has & COLON) && pairs_look(scan, word)) return;
     if (has & COLON) ipv6_look(scan, word);
     if (has & AT) {
         const struct bytes server = webdav_host(scan, word);

@@ -1,14 +1,23 @@
 /* valuescan: finds what may be a value in running text, with its place. It decides where values begin and end, for logs
-   (logscan.h), reports and pasted text (extract.h) alike. Whether a name or URL is valid is left to the caller, who often needs not
-   know. Escapes and defanging have been undone. Pure. */
+   (logscan.h), reports (extract.h), and lines and cells with several values (reading.h) alike. Whether a name or URL is valid is
+   left to the caller, who often needs not know. Escapes and defanging have been undone. Pure. */
 #ifndef NODE_VALUESCAN_H
 #define NODE_VALUESCAN_H
 
 #include "gossip/records/item.h"
 
-#define VALUESCAN_KEY_BYTES 40
+#define VALUESCAN_KEY_BYTES  40
+#define VALUESCAN_HASH_BYTES 64
 
-enum valuescan_kind { VALUESCAN_ADDRESS, VALUESCAN_HASH, VALUESCAN_NAME, VALUESCAN_EMAIL, VALUESCAN_URL, VALUESCAN_PATH };
+enum valuescan_kind {
+    VALUESCAN_ADDRESS,
+    VALUESCAN_HASH,
+    VALUESCAN_NAME,
+    VALUESCAN_EMAIL,
+    VALUESCAN_URL,
+    VALUESCAN_PATH,
+    VALUESCAN_JA4
+};
 
 struct valuescan_token {
     enum valuescan_kind kind;
@@ -24,6 +33,9 @@ struct valuescan_token {
 /* Called for each token. A URL or e-mail address is reported before the values inside it. */
 typedef void valuescan_found(void *context, const struct valuescan_token *token);
 void valuescan_text(struct bytes text, valuescan_found *found, void *context);
+
+/* Reads the whole text as a hash, also with a colon after each pair of digits. If it is none, returns it as OBSERVABLE_TEXT. */
+struct observable valuescan_hash(uint8_t room[static VALUESCAN_HASH_BYTES], struct bytes text);
 
 /* The word in front of `at`, in lower case. Returns whether it is a key: a colon, an equals sign or a tag's end follows it. */
 bool valuescan_key(char out[static VALUESCAN_KEY_BYTES], struct bytes text, const uint8_t *at);

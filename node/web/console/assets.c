@@ -18,6 +18,7 @@
     X(object_js, "object.js", "text/javascript; charset=utf-8")                                                                    \
     X(today_js, "today.js", "text/javascript; charset=utf-8")                                                                      \
     X(search_js, "search.js", "text/javascript; charset=utf-8")                                                                    \
+    X(pasted_js, "pasted.js", "text/javascript; charset=utf-8")                                                                    \
     X(feed_js, "feed.js", "text/javascript; charset=utf-8")                                                                        \
     X(work_js, "work.js", "text/javascript; charset=utf-8")                                                                        \
     X(mesh_js, "mesh.js", "text/javascript; charset=utf-8")                                                                        \

@@ -75,7 +75,7 @@ static const struct {
     {"logout", console_logout, false},   {"self", console_self, true},       {"today", console_today, false},
     {"matters", console_matters, false}, {"search", console_search, false},  {"newest", console_newest, false},
     {"readers", console_readers, false}, {"why", console_why, false},        {"work", console_work, false},
-    {"mesh", console_mesh, false},       {"ledger", console_ledger, false},
+    {"mesh", console_mesh, false},       {"ledger", console_ledger, false},  {"pasted", console_pasted, false},
 };
 
 static uint64_t key_of(const struct console_ask *ask) {

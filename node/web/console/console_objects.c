@@ -7,6 +7,8 @@
 #include "node/formats/json/document_map.h"
 #include "node/formats/json/json_out.h"
 #include "node/formats/values/observable.h"
+#include "node/formats/values/pasted.h"
+#include "node/formats/values/within.h"
 
 #include <stdlib.h>
 
@@ -17,8 +19,19 @@ struct objects {
     struct answer_reader reader;
     struct buf *out;
     uint64_t count;
+    struct observable outer;    /* only objects with a value inside this one are wanted; kind 0: all */
     struct answer_score *score; /* accumulates the value's score over the objects; null: no score is wanted */
 };
+
+/* A search for the value itself finds the other objects. */
+static bool only_inside(const struct item *item, struct observable outer) {
+    for (size_t i = 0; i < item->observable_count; i++) {
+        const struct observable value = item->observables[i];
+        if (value.kind == outer.kind && (within_network(outer) ? within(outer, value) : bytes_equal(value.value, outer.value)))
+            return false;
+    }
+    return within_item(item, outer);
+}
 
 static enum err object_take(void *context, const struct frame *frame) {
     struct objects *objects = context;
@@ -26,6 +39,7 @@ static enum err object_take(void *context, const struct frame *frame) {
     if (frame->type != FRAME_ANSWER_OBJECT) return ERR_FORMAT;
     enum err err = answer_read(&objects->reader, frame->body);
     if (err != OK) return err;
+    if (objects->outer.kind != 0 && !only_inside(&objects->reader.answer.item, objects->outer)) return OK;
     if (objects->out->size > ANSWER_BYTES_MAX) return OK; /* objects may be a megabyte each; `found` still counts all of them */
     if (objects->count++ > 0) buf_put_text(objects->out, ",");
     answer_json(objects->out, &objects->reader.answer);
@@ -92,11 +106,22 @@ static void score_put(struct score *score, struct buf *out) {
     json_out_object_end(&json);
 }
 
-static void found_put(struct objects *objects, enum observable_kind kind, struct bytes done, struct buf *out) {
+/* How many values the text has, if it is not one itself. */
+static size_t parts_count(struct bytes text) {
+    struct pasted pasted = {0};
+    const size_t count = pasted_read(&pasted, text) == OK ? pasted.count : 0;
+    buf_free(&pasted.values);
+    return count;
+}
+
+static void found_put(struct objects *objects, struct observable first, size_t parts, struct bytes done, struct buf *out) {
     uint64_t found;
     if (!told_counts_read(&found, 1, done)) found = objects->count;
     buf_put_format(out, "],\"found\":%llu", (unsigned long long)found);
-    if (kind != 0 && objects->count > 0) {
+    buf_put_format(out, ",\"parts\":%zu", parts);
+    if (first.kind == OBSERVABLE_DOMAIN || within_network(first))
+        buf_put_format(out, ",\"outer\":\"%s\"", first.kind == OBSERVABLE_DOMAIN ? "domain" : "network");
+    if (first.kind != 0 && objects->count > 0) {
         buf_put_text(out, ",\"score\":");
         score_put(&objects->score->score, out);
     }
@@ -112,7 +137,11 @@ void console_search(struct console_ask *ask, struct buf *out) {
     if (!objects) return;
     buf_put_text(out, "{\"objects\":[");
     if (answer_score_init(&score) == OK) objects->score = &score;
-    if (!question(ask, &list, &look) || !objects->score) {
+    const struct bytes text = console_text(ask, "value");
+    const size_t parts = parts_count(text);
+    if (parts > 0 && (text.size > ITEM_VALUE_BYTES_MAX || memchr(text.data, '\n', text.size))) {
+        found_put(objects, first, parts, bytes_of(NULL, 0), out);
+    } else if (!question(ask, &list, &look) || !objects->score) {
         console_refuse(ask, out, MHD_HTTP_BAD_REQUEST, ERR_RANGE, "invalid search value");
     } else {
         const struct link_question asked = {
@@ -120,7 +149,7 @@ void console_search(struct console_ask *ask, struct buf *out) {
         struct pack_reader reader = pack_reader_of(look.values.values);
         if (!schema_next(&first, observable_schema(), &reader)) first.kind = 0;
         answer_score_begin(&score, first.kind, NULL, clock_wall_ms());
-        if (console_engine(ask, &asked, &done, out)) found_put(objects, first.kind, bytes_of_buf(&done), out);
+        if (console_engine(ask, &asked, &done, out)) found_put(objects, first, parts, bytes_of_buf(&done), out);
     }
     answer_score_free(&score);
     buf_free(&list);
@@ -130,6 +159,23 @@ void console_search(struct console_ask *ask, struct buf *out) {
 
 /* --- the newest objects --- */
 
+/* The field "within" names a network or a domain, and takes the place of "filter". False: it is neither, which was answered. */
+static bool filter_make(struct console_ask *ask, struct objects *objects, struct arena *arena, struct buf *filter) {
+    const struct bytes outer = console_text(ask, "within");
+    const char *reason;
+    if (outer.size == 0) {
+        buf_put(filter, console_text(ask, "filter"));
+    } else if (observable_of_list(&objects->outer, outer, arena, &reason) == OK &&
+               (objects->outer.kind == OBSERVABLE_DOMAIN || within_network(objects->outer))) {
+        within_filter(filter, objects->outer);
+    } else {
+        console_refuse(ask, objects->out, MHD_HTTP_BAD_REQUEST, ERR_RANGE, "within: give a network or a domain");
+        return false;
+    }
+    if (filter->failed) console_refuse(ask, objects->out, MHD_HTTP_SERVICE_UNAVAILABLE, ERR_MEMORY, err_text(ERR_MEMORY));
+    return !filter->failed;
+}
+
 void console_newest(struct console_ask *ask, struct buf *out) {
     uint64_t until_ms = clock_monotonic_ms() + STEPS_MS, limit = console_number(ask, "limit", 50), looked = 0;
     uint64_t told[2] = {0, console_number(ask, "before", 0)}, after = console_number(ask, "after", 0);
@@ -138,14 +184,16 @@ void console_newest(struct console_ask *ask, struct buf *out) {
         return;
     }
     struct objects *objects = objects_new(ask, out);
-    bool good = objects != NULL;
+    struct arena arena = {0};
+    struct buf filter = {0};
+    bool good = objects != NULL && filter_make(ask, objects, &arena, &filter);
     if (good) buf_put_text(out, "{\"objects\":[");
     if (limit == 0 || limit > 200) limit = 200;
     do {
         struct buf done = {0};
         if (!good) break;
-        const struct ask_newest newest = {told[1], after, limit - objects->count, console_text(ask, "filter"),
-                                          console_text(ask, "words")};
+        const struct ask_newest newest = {told[1], after, limit - objects->count,
+                                          filter.size > 0 ? bytes_of_buf(&filter) : bytes_of_text(""), console_text(ask, "words")};
         const struct link_question asked = {
             .type = FRAME_ASK_LOOK, .schema = ask_newest_schema(), .record = &newest, .part = object_take, .context = objects};
         good = console_engine(ask, &asked, &done, out) && told_counts_read(told, 2, bytes_of_buf(&done));
@@ -154,4 +202,6 @@ void console_newest(struct console_ask *ask, struct buf *out) {
     } while (good && told[1] != 0 && objects->count < limit && clock_monotonic_ms() < until_ms);
     if (good) buf_put_format(out, "],\"looked\":%llu,\"before\":%llu}", (unsigned long long)looked, (unsigned long long)told[1]);
     if (objects) objects_free(objects);
+    buf_free(&filter);
+    arena_free(&arena);
 }

@@ -103,6 +103,13 @@ function frame() {
     event.preventDefault();
     if (find.value.trim()) location.hash = address("search", { value: find.value.trim() });
   });
+  // The field has one line, so a pasted column is looked up at once, with its lines.
+  find.addEventListener("paste", (event) => {
+    const value = event.clipboardData.getData("text").trim();
+    if (!value.includes("\n")) return;
+    event.preventDefault();
+    location.hash = address("search", { value });
+  });
   const links = Object.keys(pages)
     .filter((name) => pages[name].includes(user.role))
     .map((name) => el("a", { href: "#" + name, "data-page": name }, t("page." + name)));

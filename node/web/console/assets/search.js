@@ -1,7 +1,8 @@
 // Search and value: who reports it, how sure that is, and who may read it.
 import { ask } from "./ask.js";
 import { object, quoted } from "./object.js";
-import { el, empty, foreign, line, section, tlp, when } from "./show.js";
+import { pasted } from "./pasted.js";
+import { el, empty, foreign, line, problem, section, tlp, when } from "./show.js";
 import { number, t } from "./words.js";
 
 const MOST = 1024; // objects that the node looks at for one value
@@ -92,35 +93,46 @@ function summary(answer, value) {
   );
 }
 
-// Names and texts take longer: what is found is shown at once, and the search can be ended.
-async function names(value, place, signal) {
+// What the index does not know takes longer: what is found is shown at once, and the search can be ended.
+async function scan(title, fields, place, signal) {
   const list = el("div", { class: "objects" }),
     status = el("span", { role: "status" }),
     own = new AbortController();
   const stop = el("button", { type: "button", onclick: () => own.abort() }, t("stop"));
-  place.replaceChildren(section([t("in.names"), " ", el("small", {}, status), " ", stop], list));
+  place.replaceChildren(section([title, " ", el("small", {}, status), " ", stop], list));
   signal.addEventListener("abort", () => own.abort());
   let before = 0,
     looked = 0,
     found = 0;
   try {
     do {
-      const answer = await ask("newest", { words: value, before, limit: 50 }, own.signal);
+      const answer = await ask("newest", { ...fields, before, limit: 50 }, own.signal);
       ((before = answer.before), (looked += answer.looked), (found += answer.objects.length));
       list.append(...answer.objects.map((each) => object(each)));
       status.textContent = t("looked", { count: found, looked });
     } while (before !== 0 && found < 200);
   } catch (error) {
-    if (error.name !== "AbortError") throw error;
+    if (error.name !== "AbortError") list.append(problem(error));
+    before = -1;
   }
   stop.remove();
-  if (found === 0 && !signal.aborted) list.append(empty(t("nothing.found")));
+  if (before !== 0) list.append(empty(t("scan.cut")));
+  else if (found === 0) list.append(empty(t("nothing.found")));
+}
+
+// A scan that begins at once, or at the press of a button.
+function offer(now, label, title, fields, signal) {
+  const place = el("div", {}),
+    begin = () => scan(title, fields, place, signal);
+  if (now) begin();
+  else place.append(el("button", { type: "button", onclick: begin }, label));
+  return place;
 }
 
 export async function show({ main, fields, signal, tell }) {
   const value = (fields.value || "").trim(),
     field = document.querySelector(".find input");
-  if (field) field.value = value;
+  if (field) field.value = value.replace(/\s*\n\s*/g, " ");
   if (!value) {
     main.replaceChildren(el("h1", { tabindex: "-1" }, t("page.search")), empty(t("search.help")));
     field?.focus();
@@ -128,13 +140,20 @@ export async function show({ main, fields, signal, tell }) {
   }
   const id = /^[a-z0-9-]+--[0-9a-f-]{36}$/i.test(value);
   const answer = await ask("search", { value }, signal);
-  const more = el("div", {});
+  const names = (now) => offer(now, t("search.names"), t("in.names"), { words: value }, signal);
+  if (answer.found === 0 && answer.parts > 0) {
+    tell("search", "--stdin");
+    return pasted(main, value, value.includes("\n") ? "" : names(false), signal);
+  }
+  const network = answer.outer === "network",
+    inner = network ? t("in.network") : t("in.domain"),
+    counted = answer.found >= MOST ? "found.least" : network ? "found.around" : "found";
   main.replaceChildren(
     el(
       "div",
       { class: "head" },
       el("h1", { tabindex: "-1", class: "value" }, foreign(value, 200)),
-      el("span", { class: "quiet" }, t(answer.found < MOST ? "found" : "found.least", { count: answer.found })),
+      el("span", { class: "quiet" }, t(counted, { count: answer.found })),
     ),
     answer.found > 0 && !id ? summary(answer, value) : "",
     answer.found > 0
@@ -147,9 +166,8 @@ export async function show({ main, fields, signal, tell }) {
           ),
         )
       : "",
-    more,
+    answer.outer ? offer(network, t("search.below"), inner, { within: value }, signal) : "",
+    answer.found === 0 || !id ? names(answer.found === 0 && !network) : "",
   );
   tell(id ? "get" : "search", value);
-  if (answer.found === 0) names(value, more, signal).catch(() => {});
-  else if (!id) more.append(el("button", { type: "button", onclick: () => names(value, more, signal) }, t("search.names")));
 }

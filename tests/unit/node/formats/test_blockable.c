@@ -209,10 +209,11 @@ static void test_conjunctions(void **state) {
             read_object("indicator", cases[i].properties, INDEXED("192.0.2.9", "one.example", MD5, SHA1));
         size_t named = 0;
         for (size_t k = 0; k < 4; k++) named += blockable_names(found, k);
-        if (named != cases[i].named || found->joined != (named == 0) || found->certificates)
+        if (named != cases[i].named || found->joined != (named == 0) || found->prints[0] != TLSPRINT_NONE)
             fail_msg("%s: %zu", cases[i].properties, named);
     }
-    assert_true(read_object("indicator", PATTERN("[x509-certificate:hashes.'SHA-1' = '" SHA1 "']"), INDEXED(SHA1))->certificates);
+    assert_int_equal(read_object("indicator", PATTERN("[x509-certificate:hashes.'SHA-1' = '" SHA1 "']"), INDEXED(SHA1))->prints[0],
+                     TLSPRINT_CERTIFICATE);
 }
 
 int main(void) {

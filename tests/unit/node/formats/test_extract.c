@@ -115,6 +115,7 @@ static void test_reports(void **state) {
         /* Fingerprints. */
         {"Serial number:\t " HALF "\nThumbprint: " HALF OTHER "\nMD5: " OTHER "\nAgain " HALF,
          "print:" HALF " print:" HALF OTHER " " OTHER " "},
+        {"It drops C:\\\\Users\\\\x\\\\invoice.zip there", "code:invoice.zip "},
         {"JA3 HASHES\n\n- " HALF "\n\n" FORTY "\n" OTHER ",ja3,x", "print:" HALF " " FORTY " print:" OTHER " "},
         {"It has a certificate. MD5: " HALF " | imphash | " OTHER "\nThe TLS backdoor " FORTY, HALF " print:" OTHER " " FORTY " "},
         {"Samples signed with this certificate:\n" FORTY, FORTY " "},

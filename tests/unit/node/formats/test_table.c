@@ -315,8 +315,9 @@ static void test_whole_rows(void **state) {
          "2 url:http://www.shared.example/a; 3 domain:own.example; 3 url:http://other.example/a; 4 domain:alone.example; "},
         {"url,ip\nhttp://203.0.113.4:81/a,203.0.113.4\n", "2 url:http://203.0.113.4:81/a; "},
         /* Columns of TLS fingerprints are not taken for file hashes. */
-        {"ip,ja3_md5,SSL SHA1\n203.0.113.4," MD5 "," SHA1 "\n", "2 ipv4:203.0.113.4; "},
-        {"ja3_md5,family\n" MD5 ",x\n", "1 refused; "},
+        {"ip,ja3_md5,SSL SHA1\n203.0.113.4," MD5 "," SHA1 "\n", "2 ipv4:203.0.113.4; 2 text:" MD5 "; 2 sha1:" SHA1 "; "},
+        {"ja3_md5,family\n" MD5 ",x\n", "2 text:" MD5 "; "},
+        {"imphash,family\n" MD5 ",x\n", "1 refused; "},
         /* Tables that begin with unsupported kinds, have rows that look like comments, or have several values in a cell. */
         {"Type,Data\nmutex,M1\ncommand,run -x\nregistry,HKLM\ndomain,one.example\n",
          "2 refused; 3 refused; 4 refused; 5 domain:one.example; "},
@@ -335,12 +336,97 @@ static void test_whole_rows(void **state) {
     assert_int_equal(taking.note_count, 1);
 }
 
+/* Commas and tabs in lines of code make no table of a list. */
+static void test_lists_with_code(void **state) {
+    (void)state;
+    static const struct layout layouts[] = {
+        {"one.example\nrule x {\n\t$a = 1\n\t$b = 2\n\t$c = 3\n\t$d = 4\n",
+         "1 domain:one.example; 2 refused; 3 refused; 4 refused; 5 refused; 6 refused; "},
+        {"url,open(a)\none.example\n192.0.2.1\n", "2 domain:one.example; 3 ipv4:192.0.2.1; "},
+    };
+    layouts_check(layouts, sizeof layouts / sizeof *layouts);
+}
+
+/* A line of values and separators gives each of them, and nothing that is made of two. */
+static void test_enumerations(void **state) {
+    (void)state;
+    static const struct layout layouts[] = {
+        {"x.example\ny.example\n192.0.2.0/24,198.51.100.0/24\n",
+         "1 domain:x.example; 2 domain:y.example; 3 ipv4:192.0.2.0/24; 3 ipv4:198.51.100.0/24; "},
+        {"x.example\ny.example\n192.0.2.7/24,198.51.100.1\n", "1 domain:x.example; 2 domain:y.example; 3 refused; "},
+        {"x.example\u3001y.example\n", "1 domain:x.example; 1 domain:y.example; "},
+        {"x.example\ny.example\n||one.example^,||two.example^\n", "1 domain:x.example; 2 domain:y.example; 3 refused; "},
+        {"ip\tnote\n[2001:db8::5]:443, 192.0.2.5:80\tx\n", "2 ipv6:2001:db8::5; 2 ipv4:192.0.2.5; "},
+        {"domain\tnote\n['one.example', 'two[.]example']\tx\none.example, !two.example\ty\n",
+         "2 domain:one.example; 2 domain:two.example; 3 refused; "},
+    };
+    layouts_check(layouts, sizeof layouts / sizeof *layouts);
+}
+
+#define JA4 "t13d1516h2_8daaf6152771_b186095e22b6"
+
+/* Whatever names a fingerprint, it is published as that one, and never as a file's hash. */
+static void test_fingerprints(void **state) {
+    (void)state;
+    static const char ja3[] = "ja3_fingerprint_md5", ja3s[] = "ja3s_fingerprint_md5", ja4[] = "ja4_fingerprint",
+                      x509[] = "x509-certificate:hashes", file[] = "file:hashes";
+    static const struct {
+        const char *input, *paths[3];
+    } cases[] = {
+        {"type,value\nJA3," MD5 "\nja3s hash," MD5 "\nmd5," MD5 "\n", {ja3, ja3s, file}},
+        {"type,value\nja3-fingerprint-md5," MD5 "\nx509-fingerprint-sha1," SHA1 "\nJA4," JA4 "\n", {ja3, x509, ja4}},
+        {"#fields\tindicator\tindicator_type\n" MD5 "\tIntel::JA3\n" SHA1 "\tIntel::CERT_HASH\n", {ja3, x509}},
+        {"value,description\nja3:" MD5 ",a\nx509:" SHA256 ",b\nnofile:" SHA1 ",c\n", {ja3, x509}},
+        {"[{\"ja3\":\"" MD5 "\",\"ja4\":\"" JA4 "\",\"sha1\":\"" SHA1 "\"}]", {ja3, ja4, file}},
+        {"JA3: " MD5 " (a loader)\n" JA4 "\nCertificate SHA-1: " SHA1 "\n", {ja3, ja4, x509}},
+        {"# JA3 hashes\n" MD5 "\n# Samples\n" SHA1 "\n", {ja3, file}},
+        {"# JA3\n" MD5 "\n# dropped by the loader\n" SHA1 "\n", {ja3, file}},
+        {"ja3s\n" MD5 "\n", {ja3s}},
+        {"86:F7:E4:37:FA:A5:A7:FC:E1:5D:1D:DC:B9:EA:EA:EA:37:76:67:B8\n", {x509}},
+        {"# imphashes\n" MD5 "\nserial: " MD5 "\n", {NULL}},
+        {"sha256,certificate serial,certificate issuer\n" SHA256 "," MD5 ",ca.example\n", {file}},
+        {"# signed with a stolen certificate\n" SHA1 "\n", {file}},
+        {"md5,ssl\n" MD5 ",yes\n", {file}},
+    };
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        size_t count = 0;
+        taking_run_text(&taking, cases[i].input);
+        for (; count < 3 && cases[i].paths[count]; count++)
+            if (count >= taking.item_count || !strstr(taking.items[count].text, cases[i].paths[count]))
+                fail_msg("%s\nhas no %s in place %zu", cases[i].input, cases[i].paths[count], count);
+        if (taking.item_count != count) fail_msg("%s\nhas more", cases[i].input);
+    }
+}
+
+/* Each Markdown table is read by its own header, and a value outside the tables is not lost in silence. */
+static void test_markdown(void **state) {
+    (void)state;
+    static const struct layout layouts[] = {
+        {"| Type | Value |\n|---|---|\n| domain | `one[.]example` |\n| IP | **192.0.2.1** |",
+         "3 domain:one.example; 4 ipv4:192.0.2.1; "},
+        {"Domain | Note\r\n:-- | --:\r\none.example | a \"b\", c \\| d\r\n", "3 domain:one.example; "},
+        {"| Domain |\n| --- |\n| one.example |\n", "3 domain:one.example; "},
+        {"# Findings\n\nSeen in May.\n\n| IP | Port |\n|-|-|\n| 192.0.2.1 | 80 |\n\n| Victim IP | MD5 |\n|-|-|\n| 192.0.2.2 | " MD5
+         " |\n",
+         "7 ipv4:192.0.2.1; 11 md5:" MD5 "; "},
+        {"| Technique | Name |\n|-|-|\n| T1059 | Shell |\n\n| URL |\n|-|\n| hxxp://one.example/a\\_b |\nalso two.example\n",
+         "1 refused; 7 url:http://one.example/a_b; 8 refused; "},
+        {"| Domain | Status |\n|-|-|\n| one.example<br>two.example | active |\n| three.example | revoked |\n",
+         "3 domain:one.example; 3 domain:two.example; 4 refused; "},
+    };
+    layouts_check(layouts, sizeof layouts / sizeof *layouts);
+    taking_run_text(&taking, "**TLP:RED**\n\n| Domain |\n|-|\n| one.example |\n");
+    assert_int_equal(taking.item_count, 1);
+    assert_int_equal(taking.items[0].tlp, TLP_RED);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(test_whole_rows),     cmocka_unit_test(test_reports),   cmocka_unit_test(test_names_like_domains),
-        cmocka_unit_test(test_names),          cmocka_unit_test(test_languages), cmocka_unit_test(test_labels_anywhere),
-        cmocka_unit_test(test_words_in_cells), cmocka_unit_test(test_places),    cmocka_unit_test(test_bad_cells),
-        cmocka_unit_test(test_end_unread),     cmocka_unit_test(test_unclear),
+        cmocka_unit_test(test_whole_rows),     cmocka_unit_test(test_reports),      cmocka_unit_test(test_names_like_domains),
+        cmocka_unit_test(test_names),          cmocka_unit_test(test_languages),    cmocka_unit_test(test_labels_anywhere),
+        cmocka_unit_test(test_words_in_cells), cmocka_unit_test(test_places),       cmocka_unit_test(test_bad_cells),
+        cmocka_unit_test(test_end_unread),     cmocka_unit_test(test_unclear),      cmocka_unit_test(test_fingerprints),
+        cmocka_unit_test(test_markdown),       cmocka_unit_test(test_enumerations), cmocka_unit_test(test_lists_with_code),
     };
     return cmocka_run_group_tests_name("table", tests, setup, teardown);
 }

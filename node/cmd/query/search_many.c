@@ -1,0 +1,215 @@
+#include "node/cmd/query/search_many.h"
+
+#include "node/cmd/cli/textfile.h"
+#include "node/cmd/query/search_within.h"
+#include "node/control/bodies.h"
+#include "node/formats/filter/filter.h"
+#include "node/formats/json/json_out.h"
+#include "node/formats/values/address.h"
+#include "node/formats/values/observable.h"
+#include "node/formats/values/pasted.h"
+#include "node/formats/values/within.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+#include <unistd.h>
+
+#define PIPELINE_MAX   512           /* questions on the way at once */
+#define LINE_BYTES_MAX (1024 * 1024) /* a line may be an enumeration */
+#define PIECE_BYTES    65536
+#define NETWORKS_MAX   128 /* networks that share one pass over all objects, if the filter has room for them */
+
+/* A line of the input, or one of the values that a line was split into. */
+struct lookup {
+    size_t text_at, text_size; /* in `texts` */
+    size_t parts;              /* so many lookups follow that are this line's values */
+    uint64_t count;
+    bool asked;
+};
+
+struct network {
+    size_t lookup;
+    enum observable_kind kind;
+    uint8_t value[ADDRESS_IPV6_BYTES];
+};
+
+struct many {
+    struct client *client;
+    struct buf lookups, texts; /* of the lines that are not printed yet */
+    size_t answered, waiting;  /* lookups whose answer is there; questions on the way */
+    struct network networks[NETWORKS_MAX];
+    size_t network_count;
+    struct buf filter; /* passes what is inside those networks */
+    struct pasted pasted;
+    struct arena arena;
+    struct buf body, values, out;
+    uint64_t line, found;
+};
+
+static struct lookup *lookup_at(const struct many *many, size_t index) {
+    return (struct lookup *)(void *)many->lookups.data + index;
+}
+static size_t lookup_count(const struct many *many) { return many->lookups.size / sizeof(struct lookup); }
+
+static enum outcome no_memory(const struct many *many) {
+    return command_fail(many->client->invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
+}
+
+/* --- answers --- */
+
+/* Only their number is wanted. */
+static enum err object_pass(void *context, const struct frame *frame) {
+    (void)context;
+    return frame->type == FRAME_ANSWER_OBJECT ? OK : ERR_FORMAT;
+}
+
+/* Takes answers until only so many questions are on the way. */
+static enum outcome answers_take(struct many *many, size_t left) {
+    const struct link_question heard = {.part = object_pass};
+    enum outcome outcome = OUTCOME_SUCCESS;
+    while (outcome == OUTCOME_SUCCESS && many->waiting > left) {
+        struct lookup *lookup = lookup_at(many, many->answered++);
+        struct link_end end = {0};
+        if (!lookup->asked) continue;
+        enum err err = link_answer(&many->client->link, &heard, &end, -1);
+        if (err == OK && end.err == OK && !told_counts_read(&lookup->count, 1, end.done)) err = ERR_FORMAT;
+        outcome = client_ended(many->client, err, &end);
+        many->waiting--;
+    }
+    return outcome;
+}
+
+/* The index has counted the objects that have the network itself, or one around it. */
+static enum err inner_count(void *context, const struct answer *answer) {
+    struct many *many = context;
+    for (const struct network *network = many->networks; network < many->networks + many->network_count; network++) {
+        const size_t size = network->kind == OBSERVABLE_IPV4 ? ADDRESS_IPV4_BYTES : ADDRESS_IPV6_BYTES;
+        const struct observable asked = {network->kind, bytes_of(network->value, size)};
+        bool counted = false;
+        for (size_t i = 0; i < answer->item.observable_count; i++) counted = counted || within(asked, answer->item.observables[i]);
+        lookup_at(many, network->lookup)->count += !counted && within_item(&answer->item, asked);
+    }
+    return OK;
+}
+
+static void count_print(struct many *many, const struct lookup *lookup, uint64_t count) {
+    const struct bytes value = bytes_of(many->texts.data + lookup->text_at, lookup->text_size);
+    struct json_out json = json_out_of(&many->out);
+    many->found += count > 0;
+    if (many->client->invocation->json) {
+        json_out_map(&json, KEY("value", value), KEY("count", count));
+        json_out_line(&json);
+    } else {
+        buf_put(&many->out, value);
+        buf_put_format(&many->out, "\t%" PRIu64 "\n", count);
+    }
+    command_print_buf(&many->out);
+}
+
+/* Completes and prints all lookups. A line is printed as written, unless it has several values and is not found as a whole. */
+static enum outcome lookups_print(struct many *many) {
+    enum outcome outcome = answers_take(many, 0);
+    if (outcome == OUTCOME_SUCCESS && many->network_count > 0)
+        outcome = search_within(&(struct client_answers){many->client, inner_count, many}, &many->filter);
+    for (size_t at = 0; outcome == OUTCOME_SUCCESS && at < lookup_count(many); at += 1 + lookup_at(many, at)->parts) {
+        const struct lookup *line = lookup_at(many, at);
+        const bool whole = line->count > 0 || line->parts == 0;
+        if (whole || line->parts == 1) count_print(many, line, line[!whole].count);
+        for (size_t i = 1; !whole && line->parts > 1 && i <= line->parts; i++) count_print(many, line + i, line[i].count);
+    }
+    buf_clear(&many->lookups);
+    buf_clear(&many->texts);
+    buf_clear(&many->filter);
+    many->answered = many->network_count = 0;
+    return outcome;
+}
+
+/* --- questions --- */
+
+static enum outcome network_add(struct many *many, struct observable value) {
+    if (many->network_count == NETWORKS_MAX || many->filter.size + ADDRESS_TEXT_BYTES + sizeof " or value = " > FILTER_BYTES_MAX) {
+        enum outcome outcome = answers_take(many, 0);
+        if (outcome == OUTCOME_SUCCESS)
+            outcome = search_within(&(struct client_answers){many->client, inner_count, many}, &many->filter);
+        if (outcome != OUTCOME_SUCCESS) return outcome;
+        many->network_count = 0;
+        buf_clear(&many->filter);
+    }
+    struct network *network = &many->networks[many->network_count];
+    *network = (struct network){.lookup = lookup_count(many) - 1, .kind = value.kind};
+    memcpy(network->value, value.value.data, value.value.size);
+    if (many->network_count++ > 0) buf_put_text(&many->filter, " or ");
+    within_filter(&many->filter, value);
+    return OUTCOME_SUCCESS;
+}
+
+static enum outcome lookup_ask(struct many *many, struct bytes text, size_t parts) {
+    struct observable candidates[OBSERVABLE_CANDIDATES_MAX];
+    struct link *link = &many->client->link;
+    arena_reset(&many->arena);
+    const size_t count = observable_guess(candidates, text, &many->arena);
+    const struct lookup lookup = {many->texts.size, text.size, parts, .asked = count > 0};
+    if (count == 0 && parts == 0 && text.size > ITEM_VALUE_BYTES_MAX)
+        return command_usage(many->client->invocation, "line %" PRIu64 " is longer than %d bytes", many->line,
+                             ITEM_VALUE_BYTES_MAX);
+    buf_put(&many->texts, text);
+    buf_put_raw(&many->lookups, &lookup, sizeof lookup);
+    if (many->texts.failed || many->lookups.failed) return no_memory(many);
+    if (count == 0) return OUTCOME_SUCCESS;
+    buf_clear(&many->body);
+    buf_clear(&many->values);
+    ask_values_write(&many->body, &(struct ask_values){observables_list(&many->values, candidates, count)});
+    /* Queued only, and half the window is taken in before more is asked, so that neither side waits for single answers. */
+    const enum err err = channel_queue(&link->channel, FRAME_ASK_SEARCH, ++link->asked, bytes_of_buf(&many->body));
+    if (err != OK) return client_lost(many->client, err);
+    const enum outcome outcome = ++many->waiting == PIPELINE_MAX ? answers_take(many, PIPELINE_MAX / 2) : OUTCOME_SUCCESS;
+    return outcome == OUTCOME_SUCCESS && within_network(candidates[0]) ? network_add(many, candidates[0]) : outcome;
+}
+
+static enum outcome line_ask(struct many *many, struct bytes line) {
+    many->line++;
+    if (line.size > 0 && line.data[line.size - 1] == '\r') line.size--;
+    if (line.size == 0) return OUTCOME_SUCCESS;
+    if (pasted_read(&many->pasted, line) != OK) return no_memory(many);
+    enum outcome outcome = lookup_ask(many, line, many->pasted.count);
+    const char *value = (const char *)many->pasted.values.data;
+    for (size_t i = 0; i < many->pasted.count && outcome == OUTCOME_SUCCESS; i++, value += strlen(value) + 1)
+        outcome = lookup_ask(many, bytes_of_text(value), 0);
+    /* Lines behind a network wait for others with which it can share a pass. */
+    const size_t held_max = many->network_count > 0 ? 2048 * PIPELINE_MAX : 16 * PIPELINE_MAX;
+    return outcome == OUTCOME_SUCCESS && lookup_count(many) >= held_max ? lookups_print(many) : outcome;
+}
+
+static enum outcome lines_ask(struct many *many, struct textfile *file, struct buf *text) {
+    enum outcome outcome = OUTCOME_SUCCESS;
+    for (size_t got = 1; outcome == OUTCOME_SUCCESS && got > 0;) {
+        if (text->size > LINE_BYTES_MAX)
+            return command_usage(many->client->invocation, "line %" PRIu64 " is longer than 1 MB", many->line + 1);
+        if (!buf_reserve(text, PIECE_BYTES)) return no_memory(many);
+        const enum err err = textfile_read(file, text->data + text->size, PIECE_BYTES, &got);
+        if (err != OK) return command_fail(many->client->invocation, OUTCOME_USAGE, "standard input: %s", file->reason);
+        text->size += got;
+        if (got == 0) buf_put_u8(text, '\n');
+        size_t at = 0;
+        for (const uint8_t *end; outcome == OUTCOME_SUCCESS && (end = memchr(text->data + at, '\n', text->size - at)) != NULL;) {
+            outcome = line_ask(many, bytes_of(text->data + at, (size_t)(end - text->data) - at));
+            at = (size_t)(end - text->data) + 1;
+        }
+        memmove(text->data, text->data + at, text->size - at);
+        text->size -= at;
+    }
+    return outcome == OUTCOME_SUCCESS ? lookups_print(many) : outcome;
+}
+
+enum outcome search_many(struct client *client) {
+    struct many many = {.client = client};
+    struct textfile file = {.fd = STDIN_FILENO};
+    struct buf text = {0};
+    const enum outcome outcome = lines_ask(&many, &file, &text);
+    struct buf *const buffers[] = {&text,      &many.lookups, &many.texts, &many.filter, &many.pasted.values,
+                                   &many.body, &many.values,  &many.out};
+    for (size_t i = 0; i < sizeof buffers / sizeof *buffers; i++) buf_free(buffers[i]);
+    arena_free(&many.arena);
+    textfile_close(&file);
+    return outcome == OUTCOME_SUCCESS && many.found == 0 ? OUTCOME_NOT_FOUND : outcome;
+}

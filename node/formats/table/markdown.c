@@ -1,0 +1,159 @@
+#include "node/formats/table/markdown.h"
+
+#include "node/formats/table/csv.h"
+#include "node/formats/text/blanks.h"
+#include "node/formats/text/csvrow.h"
+#include "node/formats/values/prose.h"
+
+#include <stdlib.h>
+
+struct markdown {
+    const struct intake_options *options;
+    struct csv *csv;
+    struct buf line;           /* the line being read */
+    struct intake_place place; /* of that line */
+    uint64_t line_bytes;
+    struct buf before; /* outside a table, the line before: it is a header if a rule follows */
+    struct intake_place before_place;
+    struct buf row; /* a row as CSV */
+    bool inside;    /* in a table */
+    enum err error; /* sticky */
+};
+
+static bool has_bar(struct bytes line) { return line.size > 0 && memchr(line.data, '|', line.size); }
+
+static struct bytes bared(struct bytes line) {
+    while (line.size > 0 && line.data[line.size - 1] <= ' ') line.size--;
+    return blanks_off(line);
+}
+
+/* The line below a header: "|---|:--:|". */
+static bool is_rule(struct bytes line) {
+    for (size_t i = 0; i < line.size; i++)
+        if (!memchr("|-:+ \t", line.data[i], 6)) return false;
+    return has_bar(line) && memchr(line.data, '-', line.size);
+}
+
+bool markdown_likely(struct bytes head) {
+    size_t rows = 0, outside = 0;
+    bool inside = false, barred = false;
+    for (size_t at = 0, size; at < head.size; at += size + 1) {
+        const uint8_t *newline = memchr(head.data + at, '\n', head.size - at);
+        size = newline ? (size_t)(newline - head.data) - at : head.size - at;
+        const struct bytes line = bared(bytes_of(head.data + at, size));
+        inside = has_bar(line) && (inside || (barred && is_rule(line)));
+        barred = has_bar(line);
+        rows += inside;
+        outside += !barred && prose_valued(line);
+    }
+    return rows > outside;
+}
+
+struct markdown *markdown_new(const struct intake_options *options, uint64_t offset_first) {
+    struct markdown *markdown = calloc(1, sizeof *markdown);
+    if (!markdown) return NULL;
+    markdown->options = options;
+    markdown->place = (struct intake_place){.byte_offset = offset_first, .line = 1};
+    markdown->csv = csv_new(options, offset_first);
+    if (markdown->csv) return markdown;
+    free(markdown);
+    return NULL;
+}
+
+void markdown_free(struct markdown *markdown) {
+    if (!markdown) return;
+    csv_free(markdown->csv);
+    buf_free(&markdown->line);
+    buf_free(&markdown->before);
+    buf_free(&markdown->row);
+    free(markdown);
+}
+
+/* ERR_SYNTAX is about one table, and was reported. */
+static void result_note(struct markdown *markdown, enum err err) {
+    if (err != OK && err != ERR_SYNTAX) markdown->error = err;
+}
+
+/* Hands the line on with its cells in quotes. The bars at its ends are optional, and "\|" is a bar inside a cell. */
+static void row_feed(struct markdown *markdown, struct bytes line) {
+    struct buf *row = &markdown->row;
+    buf_clear(row);
+    buf_put_u8(row, '"');
+    for (size_t i = 0; i < line.size; i++) {
+        const bool escape = line.data[i] == '\\' && i + 1 < line.size && memchr("|_*", line.data[i + 1], 3);
+        i += escape;
+        if (line.data[i] == '"') buf_put_u8(row, '"');
+        if (escape || line.data[i] != '|')
+            buf_put_u8(row, line.data[i]);
+        else if (i > 0 && i + 1 < line.size)
+            buf_put_text(row, "\",\"");
+    }
+    buf_put_text(row, "\"\n");
+    result_note(markdown, row->failed ? ERR_MEMORY : csv_feed(markdown->csv, bytes_of_buf(row)));
+}
+
+static void refuse(const struct markdown *markdown, const struct intake_place *place, const char *reason) {
+    markdown->options->refuse(markdown->options->context, place, NULL, reason);
+}
+
+/* The line before turned out to be no header. */
+static void before_pass(struct markdown *markdown) {
+    const struct bytes line = bytes_of_buf(&markdown->before);
+    if (line.size == 0) return;
+    csv_comment(markdown->csv, line);
+    if (line.data[0] != '#' && prose_valued(line))
+        refuse(markdown, &markdown->before_place,
+               "this line has a value and is outside the tables; `comity extract` takes the indicators out of a whole report");
+    buf_clear(&markdown->before);
+}
+
+static void table_end(struct markdown *markdown) {
+    if (markdown->inside) result_note(markdown, csv_finish(markdown->csv));
+    markdown->inside = false;
+}
+
+static void line_read(struct markdown *markdown, struct bytes line) {
+    if (markdown->inside && has_bar(line)) {
+        row_feed(markdown, is_rule(line) ? bytes_of(NULL, 0) : line);
+    } else if (is_rule(line) && has_bar(bytes_of_buf(&markdown->before))) {
+        markdown->inside = true;
+        csv_next_table(markdown->csv, markdown->before_place);
+        row_feed(markdown, bytes_of_buf(&markdown->before));
+        row_feed(markdown, bytes_of(NULL, 0)); /* an empty row for the rule keeps the line numbers true */
+        buf_clear(&markdown->before);
+    } else {
+        table_end(markdown);
+        before_pass(markdown);
+        buf_put(&markdown->before, line);
+        markdown->before_place = markdown->place;
+    }
+}
+
+static void line_end(struct markdown *markdown) {
+    const bool whole = markdown->line_bytes == markdown->line.size;
+    if (!whole) refuse(markdown, &markdown->place, "the line is longer than 65536 bytes");
+    line_read(markdown, whole ? bared(bytes_of_buf(&markdown->line)) : bytes_of("|", markdown->inside));
+    if (markdown->line.failed || markdown->before.failed) markdown->error = ERR_MEMORY;
+    markdown->place.byte_offset += markdown->line_bytes + 1;
+    markdown->place.line++;
+    markdown->line_bytes = 0;
+    buf_clear(&markdown->line);
+}
+
+enum err markdown_feed(struct markdown *markdown, struct bytes chunk) {
+    for (size_t at = 0, size; markdown->error == OK && at < chunk.size; at += size + 1) {
+        const uint8_t *newline = memchr(chunk.data + at, '\n', chunk.size - at);
+        size = newline ? (size_t)(newline - chunk.data) - at : chunk.size - at;
+        markdown->line_bytes += size;
+        if (markdown->line_bytes <= CSV_ROW_BYTES_MAX) buf_put_raw(&markdown->line, chunk.data + at, size);
+        if (newline) line_end(markdown);
+    }
+    return markdown->error;
+}
+
+enum err markdown_finish(struct markdown *markdown) {
+    if (markdown->error == OK && markdown->line_bytes > 0) line_end(markdown);
+    if (markdown->error == OK) table_end(markdown);
+    if (markdown->error == OK) before_pass(markdown);
+    return markdown->error;
+}

@@ -1,0 +1,94 @@
+#include "node/formats/values/pasted.h"
+
+#include "node/formats/values/extract.h"
+#include "node/formats/values/prose.h"
+#include "node/formats/values/reading.h"
+#include "node/formats/values/valueset.h"
+
+#include <ctype.h>
+#include <stdlib.h>
+
+struct pasting {
+    struct pasted *out;
+    struct valueset seen;
+    struct arena arena;
+    bool failed;
+};
+
+static void value_add(struct pasting *pasting, struct observable value) {
+    if (valueset_has(&pasting->seen, value.kind, value.value)) return;
+    pasting->failed |= !valueset_add(&pasting->seen, value);
+    observable_text(&pasting->out->values, value);
+    buf_put_u8(&pasting->out->values, 0);
+    pasting->out->count++;
+}
+
+static void extracted_add(void *context, const struct extract_value *found) { value_add(context, found->value); }
+
+static void sentences_read(struct pasting *pasting, struct bytes text) {
+    pasting->failed |= extract_text(text, extracted_add, pasting) != OK;
+    pasting->out->words = true;
+}
+
+/* False: the line is more than values and separators. */
+static bool enumeration_read(struct pasting *pasting, struct bytes line) {
+    struct observable networks[READING_NETWORKS_MAX];
+    const char *reason;
+    size_t count = reading_networks(networks, line, &pasting->arena, &reason);
+    for (size_t i = 0; i < count; i++) value_add(pasting, networks[i]);
+    if (count > 0) return true;
+    const size_t room = line.size / 4 + 1;
+    struct reading *readings = calloc(room, sizeof *readings);
+    pasting->failed |= !readings;
+    if (readings) count = reading_several(readings, room, READING_SEARCH, line, &pasting->arena);
+    if (readings && count == 0)
+        count = reading_value(readings, OBSERVABLE_TEXT, READING_SEARCH, line, &pasting->arena, &reason) == OK;
+    for (size_t i = 0; i < count; i++) value_add(pasting, readings[i].value);
+    free(readings);
+    return count > 0;
+}
+
+/* In a column, a word without any value in it is one too: a mutex, a file's name, an account. */
+static void line_read(struct pasting *pasting, struct bytes line, bool column) {
+    arena_reset(&pasting->arena);
+    line = reading_plain(line, &pasting->arena);
+    if (line.size == 0 || enumeration_read(pasting, line)) return;
+    const bool word = !memchr(line.data, ' ', line.size) && !memchr(line.data, 0, line.size);
+    const struct observable text = {OBSERVABLE_TEXT, line};
+    if (column && word && !prose_valued(line) && observable_valid(text))
+        value_add(pasting, text);
+    else
+        sentences_read(pasting, line);
+}
+
+/* Most texts are one value, which needs no further memory. A URL may have commas, and other URLs behind them. */
+static bool is_single(struct bytes text, struct arena *arena) {
+    struct reading readings[2];
+    const char *reason;
+    if (reading_value(readings, OBSERVABLE_TEXT, READING_SEARCH, text, arena, &reason) != OK) return false;
+    if (readings->value.kind == OBSERVABLE_DOMAIN) return !isdigit(text.data[text.size - 1]); /* "192.0.2.8-9" is a range */
+    if (readings->value.kind != OBSERVABLE_URL && readings->value.kind != OBSERVABLE_EMAIL) return true;
+    return !memchr(text.data, ',', text.size) && !memchr(text.data, ';', text.size) && !memchr(text.data, '|', text.size);
+}
+
+enum err pasted_read(struct pasted *out, struct bytes text) {
+    struct pasting pasting = {.out = out};
+    buf_clear(&out->values);
+    out->count = 0;
+    out->words = false;
+    while (text.size > 0 && text.data[text.size - 1] <= ' ') text.size--;
+    if (text.size > 0 && !is_single(text, &pasting.arena)) {
+        const bool column = memchr(text.data, '\n', text.size) != NULL, prose = prose_mostly(text);
+        pasting.failed = !valueset_init(&pasting.seen, 1);
+        if (prose && !pasting.failed) sentences_read(&pasting, text);
+        for (size_t at = 0, size; !prose && !pasting.failed && at < text.size; at += size + 1) {
+            const uint8_t *newline = memchr(text.data + at, '\n', text.size - at);
+            size = newline ? (size_t)(newline - text.data) - at : text.size - at;
+            line_read(&pasting, bytes_of(text.data + at, size), column);
+        }
+        valueset_free(&pasting.seen);
+        if (out->count == 1 && !out->values.failed && bytes_equal_text(text, (const char *)out->values.data)) out->count = 0;
+    }
+    arena_free(&pasting.arena);
+    return pasting.failed ? ERR_MEMORY : buf_result(&out->values);
+}

@@ -1,0 +1,37 @@
+#include "node/formats/values/within.h"
+
+#include "node/formats/values/observable.h"
+#include "node/formats/values/valueset.h"
+
+static bool is_address(struct observable value) { return value.kind == OBSERVABLE_IPV4 || value.kind == OBSERVABLE_IPV6; }
+static unsigned prefix_of(struct observable address) { return address.value.data[address.value.size - 1]; }
+
+bool within_network(struct observable value) { return is_address(value) && prefix_of(value) < 8 * (value.value.size - 1); }
+
+static bool below(struct observable value, struct bytes domain) {
+    const struct bytes name = value.kind == OBSERVABLE_URL ? valueset_url_host(value.value) : value.value;
+    if ((value.kind != OBSERVABLE_URL && value.kind != OBSERVABLE_DOMAIN) || name.size < domain.size) return false;
+    const size_t front = name.size - domain.size;
+    return memcmp(name.data + front, domain.data, domain.size) == 0 && (front == 0 || name.data[front - 1] == '.');
+}
+
+bool within(struct observable inner, struct observable outer) {
+    if (outer.kind == OBSERVABLE_DOMAIN) return below(inner, outer.value);
+    if (!is_address(outer) || inner.kind != outer.kind || inner.value.size != outer.value.size) return false;
+    const unsigned bits = prefix_of(outer), whole = bits / 8;
+    if (prefix_of(inner) < bits || memcmp(inner.value.data, outer.value.data, whole) != 0) return false;
+    return bits % 8 == 0 || (inner.value.data[whole] ^ outer.value.data[whole]) >> (8 - bits % 8) == 0;
+}
+
+bool within_item(const struct item *item, struct observable outer) {
+    for (size_t i = 0; i < item->observable_count; i++)
+        if (within(item->observables[i], outer)) return true;
+    return false;
+}
+
+void within_filter(struct buf *out, struct observable outer) {
+    const bool domain = outer.kind == OBSERVABLE_DOMAIN;
+    buf_put_text(out, domain ? "value ~ *" : "value = ");
+    observable_text(out, outer);
+    buf_put_text(out, domain ? "*" : "");
+}
