@@ -1,5 +1,5 @@
-/* STIX 2.1: a bundle, or one object a line; objects as their authors gave them, with their labels. Behind them stand the marking-definitions
-   that they refer to: those of TLP only in a bundle, because readers of lines know them by their ids. */
+/* STIX 2.1: a bundle, or one object a line; objects as their authors gave them, with their labels. Behind them stand the definitions
+   that they refer to. Lines have only those of markings other than TLP: their readers know the rest by their ids. */
 #include "node/export/export.h"
 #include "node/formats/markings/conditions.h"
 #include "node/formats/markings/markrefs.h"
@@ -45,24 +45,28 @@ static struct state *state_of(struct export *work) {
 
 static void object_put(struct export *work, struct state *state, const struct answer *answer) {
     const struct item *item = &answer->item;
-    if (bytes_equal_text(item->type, "marking-definition")) {
-        size_t known = markdefs_find(item->id);
-        struct definition *definition = known < MARKDEFS_COUNT ? NULL : definition_of(state, item->id);
-        if (known < MARKDEFS_COUNT) state->written |= 1u << known;
+    const size_t known = markdefs_find(item->id);
+    if (known < MARKDEFS_COUNT) {
+        state->written |= 1u << known;
+    } else if (bytes_equal_text(item->type, "marking-definition")) {
+        struct definition *definition = definition_of(state, item->id);
         if (definition) definition->written = true;
     }
     size_t start = export_out(work)->size;
     answer_object_seen(export_out(work), answer, &state->seen);
     conditions_put(export_out(work), start, item->marks);
+    const struct buf *out = export_out(work);
+    if (!out->failed) state->seen.known |= markdefs_extensions_in(bytes_of(out->data + start, out->size - start));
 }
 
-/* Each definition of markdefs.h that was referred to, and did not come as an object; then those that these refer to. */
-static void definitions_put(struct export *work, struct state *state, bool tlp, const char *before, const char *behind) {
+/* Each definition of markdefs.h that was referred to, and did not come as an object. */
+static void definitions_put(struct export *work, struct state *state, bool all, const char *before, const char *behind) {
+    const unsigned wanted = markdefs_complete(state->seen.known) & ~state->written;
     for (size_t i = MARKDEFS_COUNT; i-- > 0;) {
-        if (!(state->seen.known >> i & 1) || state->written >> i & 1 || (markdefs[i].tlp != TLP_NONE && !tlp)) continue;
+        if (!(wanted >> i & 1) || (markdefs[i].pap == PAP_NONE && !all)) continue;
         if (state->any) buf_put_text(export_out(work), before);
         state->any = true;
-        markrefs_put(export_out(work), bytes_of_text(markdefs[i].text), (struct markrefs_label){TLP_NONE, PAP_NONE}, &state->seen);
+        buf_put_text(export_out(work), markdefs[i].text);
         buf_put_text(export_out(work), behind);
     }
 }

@@ -185,6 +185,7 @@ enum err taxii_next_write(struct buf *out, const struct taxii_filter *filter, co
     for (size_t i = 0; i < filter->moment_count; i++) buf_put_u64(&plain, filter->moments[i]);
     put_texts(&plain, filter->types[0], sizeof filter->types[0], filter->type_count);
     put_texts(&plain, filter->ids[0], sizeof filter->ids[0], filter->id_count);
+    if (filter->definitions_sent) buf_put_u32(&plain, filter->definitions_sent);
     mac_of(mac, bytes_of_buf(&plain), key);
     buf_put_raw(&plain, mac, MAC_BYTES);
     enum err err = buf_result(&plain);
@@ -231,6 +232,7 @@ bool taxii_next_plain(struct taxii_filter *out, uint8_t collection[static UUID_B
     for (size_t i = 0; i < out->moment_count; i++) out->moments[i] = cursor_u64(&in);
     take_texts(&in, out->types[0], sizeof out->types[0], &out->type_count);
     take_texts(&in, out->ids[0], sizeof out->ids[0], &out->id_count);
+    out->definitions_sent = in.failed || cursor_done(&in) ? 0 : cursor_u32(&in);
     return cursor_done(&in) && out->limit >= 1 && out->limit <= TAXII_LIMIT_MAX;
 }
 

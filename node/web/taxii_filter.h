@@ -42,6 +42,7 @@ struct taxii_filter {
     size_t type_count;
     char ids[TAXII_VALUES_MAX][ITEM_ID_BYTES_MAX + 1];
     size_t id_count;
+    unsigned definitions_sent; /* those of markdefs.h that earlier pages had */
 };
 
 void taxii_filter_init(struct taxii_filter *filter);

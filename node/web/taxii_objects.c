@@ -1,14 +1,13 @@
 /* taxii_objects: the content of a collection: objects, manifest and versions, all from the same ordered pages. Each object has its
-   label in its object_marking_refs. Every collection returns the marking-definitions of TLP and PAP (node/formats/markings/markdefs.h) to a
-   client that requests them by id or by type. They are not listed among other objects, so that counts and pages cover only
-   published objects. */
+   label in its object_marking_refs. Every collection returns the definitions of node/formats/markings/markdefs.h to a client that
+   requests them by id or by type. An unfiltered page ends with the definitions that its objects refer to (taxii_definitions.h). */
 #define _GNU_SOURCE /* memmem */
 #include "node/base/clock.h"
 #include "node/control/page_record.h"
 #include "node/formats/json/document_map.h"
 #include "node/formats/json/json_out.h"
-#include "node/formats/markings/conditions.h"
-#include "node/formats/markings/markrefs.h"
+#include "node/formats/values/stixid.h"
+#include "node/web/taxii_definitions.h"
 #include "node/web/taxii_media.h"
 #include "node/web/taxii_page.h"
 #include "node/web/web_state.h"
@@ -28,15 +27,8 @@ struct listing {
     enum taxii_list list;
     const struct taxii_filter *filter;
     struct taxii_page page;
+    struct taxii_definitions definitions;
 };
-
-/* In valid JSON a control byte is a blank between values. */
-static void object_put(struct listing *listing, const struct web_record *record) {
-    size_t start = listing->page.text.size;
-    markrefs_put_at(&listing->page.text, record->item->text, markrefs_label_of(record->item, record->tlp), &record->facts.places,
-                    NULL);
-    conditions_put(&listing->page.text, start, record->item->marks);
-}
 
 static void manifest_put(struct listing *listing, const struct web_record *record, const char *added, const char *version) {
     struct json_out json = json_out_of(&listing->page.text);
@@ -64,13 +56,15 @@ static bool on_record(void *context, const struct web_record *record) {
     if (listing->list != TAXII_OBJECTS) moment_text_us(added, record->added_us);
     const char *version = facts->modified[0] ? facts->modified : facts->created[0] ? facts->created : added;
     if (listing->list == TAXII_VERSIONS && version_listed(listing, version)) return true;
-    if (listing->list == TAXII_OBJECTS) object_put(listing, record);
+    const unsigned definitions =
+        listing->list == TAXII_OBJECTS ? taxii_object_put(&listing->page.text, record, &listing->definitions) : 0;
     if (listing->list == TAXII_MANIFEST) manifest_put(listing, record, added, version);
     if (listing->list == TAXII_VERSIONS) {
         struct json_out json = json_out_of(&listing->page.text);
         json_out_text(&json, version);
     }
     taxii_page_add(&listing->page, record, start, !asked || (record->versions & PAGE_RECORD_COPIED) != 0);
+    if (!listing->page.text.failed) listing->page.entries[listing->page.count - 1].definitions = definitions;
     return true;
 }
 
@@ -80,9 +74,11 @@ static bool on_record(void *context, const struct web_record *record) {
 static bool definition_wanted(const struct taxii_filter *filter, size_t at) {
     bool by_id = filter->id_count == 0, by_type = filter->type_count == 0;
     uint64_t created_us = 0;
-    if (by_id && by_type) return false;
+    /* The extensions' creator is not listed among the identities that agencies publish. */
+    if (by_id && (by_type || strncmp(markdefs[at].id, "identity--", strlen("identity--")) == 0)) return false;
     for (size_t i = 0; i < filter->id_count; i++) by_id |= markdefs_find(bytes_of_text(filter->ids[i])) == at;
-    for (size_t i = 0; i < filter->type_count; i++) by_type |= strcmp(filter->types[i], "marking-definition") == 0;
+    for (size_t i = 0; i < filter->type_count; i++)
+        by_type |= bytes_equal_text(stixid_type(bytes_of_text(markdefs[at].id)), filter->types[i]);
     if (!by_id || !by_type || DEFINITIONS_US + at <= filter->after_us) return false;
     return moment_parse_us(&created_us, bytes_of_text(markdefs[at].created)) && taxii_filter_spec(filter, TAXII_SPEC_21) &&
            taxii_filter_version(filter, CONTROL_VERSION_LAST | CONTROL_VERSION_FIRST, created_us);
@@ -114,12 +110,10 @@ static enum err definitions_list(struct taxii_filter *filter, struct listing *li
    therefore also gets them in the collection of those objects. */
 static unsigned labels_shown(const struct web_request *request, const struct web_collection *collection,
                              const struct taxii_filter *filter) {
-    unsigned weaker = collection->labels;
-    if (filter->id_count == 0) return weaker;
+    if (filter->id_count == 0) return collection->labels;
     for (size_t i = 0; i < filter->id_count; i++)
-        if (strncmp(filter->ids[i], DEFINITION_PREFIX, strlen(DEFINITION_PREFIX)) != 0) return weaker;
-    for (unsigned tlp = TLP_RED; tlp > TLP_NONE; tlp--) weaker |= (weaker >> tlp & 1) << (tlp - 1);
-    return collection->labels | (weaker & token_labels_any(&request->user.token));
+        if (strncmp(filter->ids[i], DEFINITION_PREFIX, strlen(DEFINITION_PREFIX)) != 0) return collection->labels;
+    return collection->labels | taxii_labels_weaker(&request->user, collection->labels);
 }
 
 /* --- the filter --- */
@@ -187,10 +181,14 @@ static enum MHD_Result listing_send(struct web_request *request, struct listing 
     answer.headers[0] = "X-Comity-Node", answer.headers[1] = node;
     if (page->count > 0) filter->shown_us = page->entries[page->count - 1].added_us, page->text.size--; /* the last comma */
     atomic_fetch_add(&request->web->objects_sent, page->count);
+    const bool empty = page->count == 0;
     answer.body = page->text;
     page->text = (struct buf){0};
     taxii_page_free(page);
-    buf_put_text(&answer.body, "]");
+    /* TAXII allows no empty list. An empty `objects` stays, because Elastic's integration needs the key. */
+    const bool no_versions = listing->list == TAXII_VERSIONS && empty;
+    if (no_versions) buf_clear(&answer.body);
+    buf_put_text(&answer.body, no_versions ? "{" : "],");
     /* Both dates belong to every such answer (3.2). Where nothing is shown they tell where the client stands, so that one that goes on
        by the last date neither forgets its place nor leaves anything out. */
     moment_text_us(answer.first, first_us);
@@ -198,12 +196,12 @@ static enum MHD_Result listing_send(struct web_request *request, struct listing 
     if (end->more) {
         filter->position = end->after;
         filter->after_us = 0;
-        buf_put_text(&answer.body, ",\"more\":true,\"next\":\"");
+        buf_put_text(&answer.body, "\"more\":true,\"next\":\"");
         enum err err = taxii_next_write(&answer.body, filter, collection->uuid, request->web->next_key);
         if (err != OK) answer.body.failed = true;
         buf_put_text(&answer.body, "\"}");
     } else {
-        buf_put_text(&answer.body, ",\"more\":false}");
+        buf_put_text(&answer.body, "\"more\":false}");
     }
     return web_answer(request, &answer);
 }
@@ -249,6 +247,8 @@ static enum MHD_Result list_filtered(struct web_request *request, const struct w
         taxii_page_free(&listing.page);
         return web_error(request, MHD_HTTP_NOT_FOUND, "There is no such object in this collection");
     }
+    if (list == TAXII_OBJECTS) err = taxii_definitions_add(&listing.page, &listing.definitions, web, filter, labels, &end);
+    if (err != OK) return listing_failed(request, &listing, err);
     return listing_send(request, &listing, filter, collection, &end);
 }
 

@@ -11,6 +11,7 @@ struct taxii_entry {
     size_t id;    /* offset of the object's id in `ids`; set only if its other versions have to be looked up */
     uint64_t cursor, added_us;
     bool doubtful;
+    unsigned definitions; /* those of markdefs.h that the object refers to */
 };
 
 /* A TAXII response under construction. Zero-initialise it; release it with taxii_page_free, unless the caller took over `text`. */

@@ -45,6 +45,7 @@ struct post {
     struct row *rows;
     size_t row_count, row_capacity;
     uint64_t total, successes, failures;
+    bool given_up;                /* nothing was published, also of the objects that have no row */
     char away[WEB_OFFLINE_BYTES]; /* recipients that get it later; "" */
 };
 
@@ -248,7 +249,8 @@ static bool body_look(struct work *work, const struct intake_options *options) {
     if (err == OK && derived_wants_full_pass(derived)) err = derived_feed(derived, body);
     if (err == OK) err = derived_finish(derived);
     if (err != ERR_MEMORY && !derived->full) return true; /* bad input is told of when it is read again */
-    if (row_add(work->post, bytes_of(NULL, 0), 0, err_text(err)) == SIZE_MAX) work->failed = true;
+    (void)row_add(work->post, bytes_of(NULL, 0), 0, err_text(err));
+    work->failed = true;
     return false;
 }
 
@@ -279,6 +281,7 @@ static void post_publish(struct web *web, struct post *post) {
     struct work *work = calloc(1, sizeof *work);
     if (!work) {
         row_add(post, bytes_of(NULL, 0), 0, err_text(ERR_MEMORY));
+        post->given_up = true;
         return;
     }
     *work = (struct work){.web = web, .post = post};
@@ -289,6 +292,7 @@ static void post_publish(struct web *web, struct post *post) {
     if (err == OK && !work->failed) err = items_send(work);
     if (err == OK && !work->failed) err = ask(work, (struct link_question){.type = FRAME_ASK_COMMIT});
     if (work->failed) rows_refuse_all(post, work->why);
+    post->given_up = work->failed;
     link_pool_give(work->link);
     buf_free(&work->frame);
     buf_free(&work->references);
@@ -371,7 +375,7 @@ static void complete_write(struct buf *out, const struct post *post) {
     rows_write(&rows, post, false, successes);
     const struct post_status status = {.complete = true,
                                        .asked_ms = post->asked_ms,
-                                       .total = post->row_count,
+                                       .total = post->total,
                                        .successes = post->successes,
                                        .failures = post->failures,
                                        .away = bytes_of_text(post->away),
@@ -522,7 +526,11 @@ static void *publish_all(void *context) {
         /* Readers of its status look at what was set before it was queued. */
         struct post work = *post;
         post_publish(publisher->web, &work);
-        for (size_t i = 0; i < work.row_count; i++) work.rows[i].message ? work.failures++ : work.successes++;
+        for (size_t i = 0; i < work.row_count; i++) work.failures += work.rows[i].message != NULL;
+        /* Definitions that every node has are counted, although they get no row. */
+        if (work.total < work.row_count) work.total = work.row_count;
+        if (work.given_up) work.failures = work.total;
+        work.successes = work.total - work.failures;
         enum err err = status_keep(publisher->web, &work, complete_write);
         if (err != OK) log_warn("the status of a POST cannot be kept: %s", err_text(err));
         pthread_mutex_lock(&publisher->lock);

@@ -1,4 +1,5 @@
 /* web_status: the outcome of a POST, as the standard's status resource (TAXII 2.1, 4.3). */
+#include "node/base/moment.h"
 #include "node/control/post_status.h"
 #include "node/formats/json/document_map.h"
 #include "node/formats/json/json_out.h"
@@ -28,9 +29,10 @@ static void count_write(struct json_out *json, const char *key, uint64_t count) 
 
 void web_status_write(struct buf *out, const char *id, const struct post_status *status) {
     struct json_out json = json_out_of(out);
+    char asked[MOMENT_TEXT_BYTES];
+    moment_text_us(asked, status->asked_ms * 1000); /* TAXII's timestamps have six decimal places */
     json_out_object(&json);
-    json_out_keys(&json, KEY("id", id), KEY("status", status->complete ? "complete" : "pending"),
-                  KEY_MOMENT("request_timestamp", status->asked_ms));
+    json_out_keys(&json, KEY("id", id), KEY("status", status->complete ? "complete" : "pending"), KEY("request_timestamp", asked));
     count_write(&json, "total_count", status->total);
     count_write(&json, "success_count", status->successes);
     count_write(&json, "failure_count", status->failures);

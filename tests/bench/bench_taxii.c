@@ -98,7 +98,10 @@ static size_t objects_count(const struct session *session) {
         count++;
         at += sizeof mark;
     }
-    return count;
+    /* The definition of the objects' label is no published object. */
+    static const char definition[] = "\"type\":\"marking-definition\"";
+    return count -
+           (memmem(session->answer + session->body, session->size - session->body, definition, sizeof definition - 1) != NULL);
 }
 
 static void pull(char **arguments) {

@@ -13,7 +13,7 @@ START = "1970-01-01T00:00:00.000000Z"
 
 
 def ids_of(answer):
-    return [each["id"] for each in answer.value["objects"]]
+    return [each["id"] for each in answer.published]
 
 
 def until(web, path, wanted):
@@ -131,9 +131,9 @@ def agent(place):
         check(last > before if answer.value["objects"] else last == before, "and a place to go on from", before, last)
         seen += ids_of(answer)
     check_equal(seen, [each["id"] for each in objects], "each came once")
-    page = web(path, {"limit": 30, "added_after": START})
+    page = web(path, {"limit": 31, "added_after": START})
     check_equal((page.value["more"], page.headers["x-taxii-date-added-last"]), (False, last), "the same place")
-    first = web(path, {"limit": 20})
+    first = web(path, {"limit": 21})  # with the definition of their label
     codes = [node("recall", each["id"], "--reason", "a test").code for each in objects[20:]]
     check_equal(codes, [OK] * 10, "the rest is recalled")
     must(lambda: len(web.all(path)) == 20 or None, 30, "the rest is gone")
@@ -150,9 +150,9 @@ def queries(place):
     node.publish_good(objects, "TLP:GREEN", [other])
     path = API + "collections/green/"
     until(web, path + "objects/", 12)
-    for query in ("?next=", "?added_after=", "?limit=", "?next=&added_after=&limit=", "?", "?unknown=x", "?limit=5&limit=12"):
+    for query in ("?next=", "?added_after=", "?limit=", "?next=&added_after=&limit=", "?", "?unknown=x", "?limit=5&limit=13"):
         check_equal(len(ids_of(web(path + "objects/" + query))), 12, "nothing is meant by %s" % query)
-    check_equal(len(ids_of(web(path + "objects/?limit=10&next="))), 10, "but by what stands beside it")
+    check_equal(len(web(path + "objects/?limit=10&next=").value["objects"]), 10, "but by what stands beside it")
     check_equal(len(ids_of(web(path + "objects/?match[type]=malware&match[type]=indicator"))), 12, "a match that comes twice is of both")
     for bad in ("added_after=2026-01-01", "added_after=2026-01-01T00:00:00", "added_after=%00", "added_after=2026-01-01T00:00:00Z%00x", "next=%00"):
         check_equal(web(path + "objects/?" + bad).status, 400, "refused: %s" % bad)

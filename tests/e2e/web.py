@@ -119,6 +119,11 @@ class Answer:
     def value(self):
         return json.loads(self.body)
 
+    @property
+    def published(self):
+        """A page's objects without the definitions of TLP labels, which follow the objects that refer to them."""
+        return [each for each in self.value["objects"] if not (each.get("type") == "marking-definition" and each.get("name", "").startswith("TLP:"))]
+
     def __str__(self):
         return "%d %s %s" % (self.status, self.headers, self.body[:2000])
 
@@ -168,8 +173,8 @@ class Web:
             answer = self(path, again)
             yield answer
 
-    def all(self, path, query=None, key="objects"):
-        return [each for answer in self.pages(path, query) for each in answer.value[key]]
+    def all(self, path, query=None):
+        return [each for answer in self.pages(path, query) for each in answer.published]
 
     def ids(self, alias="all", query=None):
         return [each["id"] for each in self.all(self.collection(alias) + "objects/", query)]

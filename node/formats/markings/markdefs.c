@@ -1,4 +1,10 @@
+#define _GNU_SOURCE /* memmem */
 #include "node/formats/markings/markdefs.h"
+
+#include "node/formats/markings/stixmarks.h"
+#include "node/formats/text/input.h"
+
+#include <string.h>
 
 #define PREFIX       "marking-definition--"
 #define PREFIX_BYTES (sizeof PREFIX - 1)
@@ -35,6 +41,29 @@
                                     "\",\"definition\":{\"statement\":\"" shown "\"},\"object_marking_refs\":[\"" CLEAR "\"]}"     \
     }
 
+/* The PAP markings of OASIS's extension, with their ids and dates from its repository cti-stix-common-objects. */
+#define PAP_OASIS(label, uuid, created, shown, word)                                                                               \
+    {                                                                                                                              \
+        PREFIX uuid, shown, created, TLP_NONE, label,                                                                              \
+            HEAD(uuid, created) "\"name\":\"" shown                                                                                \
+                                "\",\"extensions\":{\"extension-definition--f8d78575-edfd-406e-8e84-6162a8450f5b\":"               \
+                                "{\"extension_type\":\"property-extension\",\"pap\":\"" word "\"}}}"                               \
+    }
+
+/* STIX 2.1, 7.3: an extension's definition names its creator, and its schema may be a description in words. */
+#define OWN_CREATED "2026-01-01T00:00:00.000Z"
+#define CREATOR     "identity--c0a1b7d4-3e5f-4a69-8b2c-7d914e6f0a35"
+#define OWN(type, id, name, members)                                                                                               \
+    {                                                                                                                              \
+        id, name, OWN_CREATED, TLP_NONE, PAP_NONE,                                                                                 \
+            "{\"type\":\"" type "\",\"spec_version\":\"2.1\",\"id\":\"" id "\",\"created\":\"" OWN_CREATED                         \
+            "\",\"modified\":\"" OWN_CREATED "\",\"name\":\"" name "\"," members ",\"object_marking_refs\":[\"" CLEAR "\"]}"       \
+    }
+#define EXTENSION(id, name, schema)                                                                                                \
+    OWN("extension-definition", id, name,                                                                                          \
+        "\"created_by_ref\":\"" CREATOR "\",\"description\":\"" name ", as Comity writes them.\",\"schema\":\"" schema             \
+        "\",\"version\":\"1.0.0\",\"extension_types\":[\"property-extension\"]")
+
 const struct markdef markdefs[MARKDEFS_COUNT] = {
     TLP_20(TLP_CLEAR, "94868c89-83c2-464b-929b-a1a8aa3c8487", "TLP:CLEAR", "clear"),
     TLP_20(TLP_GREEN, "bab4a63c-aed9-4cf5-a766-dfca5abac2bb", "TLP:GREEN", "green"),
@@ -49,19 +78,32 @@ const struct markdef markdefs[MARKDEFS_COUNT] = {
     TLP_10(TLP_GREEN, "34098fce-860f-48ae-8e50-ebd3cc5e41da", "TLP:GREEN", "green"),
     TLP_10(TLP_AMBER, "f88d31f6-486f-44da-b317-01333bde0b82", "TLP:AMBER", "amber"),
     TLP_10(TLP_RED, "5e57c739-391a-4eb3-b6be-7d15ca92d5ed", "TLP:RED", "red"),
+    PAP_OASIS(PAP_CLEAR, "ad15a0cd-55b6-4588-a14c-a66105329b92", "2022-10-01T00:00:00.000Z", "PAP:CLEAR", "clear"),
+    PAP_OASIS(PAP_GREEN, "c43594d1-4b11-4c59-93ab-1c9b14d53ce9", "2022-10-09T00:00:00.000Z", "PAP:GREEN", "green"),
+    PAP_OASIS(PAP_AMBER, "60f8932b-e51e-4458-b265-a2e8be9a80ab", "2022-10-02T00:00:00.000Z", "PAP:AMBER", "amber"),
+    PAP_OASIS(PAP_RED, "740d36e5-7714-4c30-961a-3ae632ceee0e", "2022-10-06T00:00:00.000Z", "PAP:RED", "red"),
+    EXTENSION(STIXMARKS_EXTENSION, "Conditions of use",
+              "Optional properties that limit the use of an object: classification levels, handling codes, grading, purposes, "
+              "legal basis, case, time limit, and whether it is personal or police data. See comity-policy(5)."),
+    EXTENSION(MISP_EXTENSION, "Fields of a MISP attribute",
+              "The objects event, attribute and object hold the fields of the MISP attribute from which this object was made. "
+              "See comity-misp(7)."),
+    OWN("identity", CREATOR, "Comity",
+        "\"description\":\"The software that defines these extensions.\",\"identity_class\":\"system\""),
 };
 
-#define PAP_FIRST    5
-#define TLP_10_FIRST 9
+#define PAP_FIRST       5
+#define TLP_10_FIRST    9
+#define PAP_OASIS_FIRST 13
+#define EXTENSION_FIRST 17
+#define CREATOR_INDEX   19
 
-/* The definitions of OASIS's extension for PAP, and those that OpenCTI makes; WHITE is the old name of CLEAR. */
+/* Further ids of PAP labels: OASIS's PAP:WHITE, the old name of CLEAR, and those that OpenCTI makes. */
 static const struct {
     char uuid[MARKDEFS_ID_BYTES - PREFIX_BYTES + 1];
     enum pap pap;
 } published[] = {
-    {"ad15a0cd-55b6-4588-a14c-a66105329b92", PAP_CLEAR}, {"a3bea94c-b469-41dc-9cfe-d6e7daba7730", PAP_CLEAR},
-    {"c43594d1-4b11-4c59-93ab-1c9b14d53ce9", PAP_GREEN}, {"60f8932b-e51e-4458-b265-a2e8be9a80ab", PAP_AMBER},
-    {"740d36e5-7714-4c30-961a-3ae632ceee0e", PAP_RED},   {"4cdff7eb-acb8-543f-8573-829eb9fe8b34", PAP_CLEAR},
+    {"a3bea94c-b469-41dc-9cfe-d6e7daba7730", PAP_CLEAR}, {"4cdff7eb-acb8-543f-8573-829eb9fe8b34", PAP_CLEAR},
     {"acec93c6-8507-5244-80f9-adf8e4157040", PAP_CLEAR}, {"89484dde-e3d2-547f-a6c6-d14824429eb1", PAP_GREEN},
     {"a6f20d4d-0360-59b6-ba22-3b48707828b1", PAP_AMBER}, {"4e4e3b84-de45-53df-9d9b-b21207699fd8", PAP_RED},
 };
@@ -80,10 +122,27 @@ static bool same(const uint8_t *id, const char *known, size_t size) {
 
 size_t markdefs_find(struct bytes id) {
     size_t i = 0;
-    if (id.size != MARKDEFS_ID_BYTES) return MARKDEFS_COUNT;
-    while (i < MARKDEFS_COUNT && !same(id.data + PREFIX_BYTES, markdefs[i].id + PREFIX_BYTES, MARKDEFS_ID_BYTES - PREFIX_BYTES))
+    if (id.size != MARKDEFS_ID_BYTES || !same(id.data, PREFIX, PREFIX_BYTES)) {
+        for (i = EXTENSION_FIRST; i < MARKDEFS_COUNT && !bytes_equal_text(id, markdefs[i].id);) i++;
+        return i;
+    }
+    while (i < EXTENSION_FIRST && !same(id.data + PREFIX_BYTES, markdefs[i].id + PREFIX_BYTES, MARKDEFS_ID_BYTES - PREFIX_BYTES))
         i++;
-    return i < MARKDEFS_COUNT && same(id.data, PREFIX, PREFIX_BYTES) ? i : MARKDEFS_COUNT;
+    return i < EXTENSION_FIRST ? i : MARKDEFS_COUNT;
+}
+
+unsigned markdefs_extensions_in(struct bytes text) {
+    unsigned set = 0;
+    for (size_t i = EXTENSION_FIRST; text.size > 0 && i < CREATOR_INDEX; i++)
+        if (memmem(text.data, text.size, markdefs[i].id, strlen(markdefs[i].id))) set |= 1u << i;
+    return set;
+}
+
+unsigned markdefs_complete(unsigned set) {
+    const unsigned statements_of_pap = (1u << TLP_10_FIRST) - (1u << PAP_FIRST);
+    if (set >> EXTENSION_FIRST) set |= 1u << CREATOR_INDEX;
+    if (set >> EXTENSION_FIRST || set & statements_of_pap) set |= 1u << markdefs_of_tlp(TLP_CLEAR, false);
+    return set;
 }
 
 size_t markdefs_of_tlp(enum tlp tlp, bool old) {
@@ -93,8 +152,9 @@ size_t markdefs_of_tlp(enum tlp tlp, bool old) {
     return (size_t)(tlp - TLP_CLEAR);
 }
 
-size_t markdefs_of_pap(enum pap pap) {
-    return pap >= PAP_CLEAR && pap <= PAP_RED ? (size_t)(PAP_FIRST + pap - PAP_CLEAR) : MARKDEFS_COUNT;
+size_t markdefs_of_pap(enum pap pap, bool old) {
+    if (pap < PAP_CLEAR || pap > PAP_RED) return MARKDEFS_COUNT;
+    return (size_t)((old ? PAP_OASIS_FIRST : PAP_FIRST) + pap - PAP_CLEAR);
 }
 
 enum pap markdefs_pap_of(struct bytes id) {

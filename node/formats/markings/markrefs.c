@@ -26,7 +26,7 @@ struct markrefs_label markrefs_label_of(const struct item *item, enum tlp tlp) {
 static void id_put(struct buf *out, size_t definition) { buf_put_raw(out, markdefs[definition].id, MARKDEFS_ID_BYTES); }
 
 void markrefs_member(struct buf *out, struct markrefs_label label, bool old) {
-    size_t tlp = markdefs_of_tlp(label.tlp, old), pap = markdefs_of_pap(label.pap);
+    size_t tlp = markdefs_of_tlp(label.tlp, old), pap = markdefs_of_pap(label.pap, old);
     if (tlp == MARKDEFS_COUNT && pap == MARKDEFS_COUNT) return;
     buf_put_raw(out, "," REFS_FIRST "\"", sizeof("," REFS_FIRST "\"") - 1);
     if (tlp < MARKDEFS_COUNT) id_put(out, tlp);
@@ -43,8 +43,8 @@ static size_t list_bytes(struct markrefs_label label) {
 }
 
 /* True if exactly the list for this label begins at `at`. */
-static bool list_says(struct bytes text, size_t at, struct markrefs_label label, struct markrefs_seen *seen) {
-    size_t tlp = markdefs_of_tlp(label.tlp, false), pap = markdefs_of_pap(label.pap);
+static bool list_says(struct bytes text, size_t at, struct markrefs_label label, bool old, struct markrefs_seen *seen) {
+    size_t tlp = markdefs_of_tlp(label.tlp, false), pap = markdefs_of_pap(label.pap, old);
     const uint8_t *list = text.data + at;
     if (tlp == MARKDEFS_COUNT || at > text.size || text.size - at < list_bytes(label) || memcmp(list, "[\"", 2) != 0) return false;
     list += 2;
@@ -60,13 +60,13 @@ static bool list_says(struct bytes text, size_t at, struct markrefs_label label,
 }
 
 /* True if the text ends with this label's object_marking_refs, as texts that were labelled here do. A JSON string cannot contain an
-   unescaped quote, so a match is the object's own key. */
+   unescaped quote, so a match is the object's own key. False for a PAP label, whose id depends on the object's STIX version. */
 static bool ends_labelled(struct bytes text, struct markrefs_label label, struct markrefs_seen *seen) {
     static const char key[] = "," KEY ":";
     size_t tail = list_bytes(label) + 1;
-    if (text.size < tail + sizeof key || text.data[text.size - 1] != '}') return false;
+    if (label.pap != PAP_NONE || text.size < tail + sizeof key || text.data[text.size - 1] != '}') return false;
     return memcmp(text.data + text.size - tail - (sizeof key - 1), key, sizeof key - 1) == 0 &&
-           list_says(text, text.size - tail, label, seen);
+           list_says(text, text.size - tail, label, false, seen);
 }
 
 /* --- finding object_marking_refs in any other text --- */
@@ -161,10 +161,12 @@ static struct bytes ref_next(struct bytes list, size_t *at) {
 
 static struct bytes inside(struct bytes string) { return bytes_of(string.data + 1, string.size - 2); }
 
-/* True if the id names a weaker label than the effective one. *tlp and *pap are set if it names a sufficient one. */
-static bool weaker(struct bytes id, struct markrefs_label label, bool *tlp, bool *pap) {
+/* True if the id has to go: it names a weaker label than the effective one, or is this program's id for that PAP label in a STIX
+   2.0 object (`old`). *tlp and *pap are set if it names a sufficient one. */
+static bool weaker(struct bytes id, struct markrefs_label label, bool old, bool *tlp, bool *pap) {
     enum tlp says_tlp = tlp_of_marking(id);
     enum pap says_pap = markdefs_pap_of(id);
+    if (old && says_pap != PAP_NONE && markdefs_find(id) == markdefs_of_pap(label.pap, false) && says_pap == label.pap) return true;
     /* Few tools know OpenCTI's own ids for TLP labels, so only a standard id counts; otherwise one is added. */
     if (says_tlp != TLP_NONE && says_tlp >= label.tlp && markdefs_find(id) < MARKDEFS_COUNT) *tlp = true;
     if (says_pap != PAP_NONE && says_pap >= label.pap) *pap = true;
@@ -195,16 +197,16 @@ static void known_put(struct buf *out, struct markrefs_seen *seen, size_t defini
 static void refs_put(struct buf *out, struct bytes list, struct markrefs_label label, bool old, struct markrefs_seen *seen) {
     bool tlp = label.tlp == TLP_NONE, pap = label.pap == PAP_NONE, change = false, any = false;
     struct bytes ref;
-    for (size_t at = 0; (ref = ref_next(list, &at)).size > 0;) change |= weaker(inside(ref), label, &tlp, &pap);
+    for (size_t at = 0; (ref = ref_next(list, &at)).size > 0;) change |= weaker(inside(ref), label, old, &tlp, &pap);
     change |= !tlp || !pap;
     if (!change) buf_put(out, list);
     if (change) buf_put_u8(out, '[');
     if (!tlp) known_put(out, seen, markdefs_of_tlp(label.tlp, old), &any);
-    if (!pap) known_put(out, seen, markdefs_of_pap(label.pap), &any);
+    if (!pap) known_put(out, seen, markdefs_of_pap(label.pap, old), &any);
     for (size_t at = 0; (change || seen) && (ref = ref_next(list, &at)).size > 0;)
         if (!change)
             seen_note(seen, inside(ref));
-        else if (!weaker(inside(ref), label, &tlp, &pap))
+        else if (!weaker(inside(ref), label, old, &tlp, &pap))
             ref_put(out, seen, inside(ref), &any);
     if (change) buf_put_u8(out, ']');
 }
@@ -218,7 +220,7 @@ static void refs_add(struct buf *out, struct bytes text, struct markrefs_label l
     markrefs_member(out, label, old);
     buf_put(out, bytes_of(text.data + end, text.size - end));
     if (seen && label.tlp != TLP_NONE) seen->known |= 1u << markdefs_of_tlp(label.tlp, old);
-    if (seen && label.pap != PAP_NONE) seen->known |= 1u << markdefs_of_pap(label.pap);
+    if (seen && label.pap != PAP_NONE) seen->known |= 1u << markdefs_of_pap(label.pap, old);
 }
 
 /* True if the text is a non-empty JSON object. */
@@ -230,10 +232,14 @@ static bool is_object(struct bytes text) {
     return at < text.size && text.data[at] == '"';
 }
 
+/* An object without spec_version is STIX 2.0 if it has `created`: in 2.1 only observables may omit spec_version. */
+static bool is_old(const struct markrefs_places *places) { return places->spec_said ? !places->spec_21 : places->created; }
+
 bool markrefs_labelled(struct bytes text, struct markrefs_label label, const struct markrefs_places *places,
                        struct markrefs_seen *seen) {
     bool known = places && places->known;
-    bool says = known ? places->refs > 0 && list_says(text, places->refs + 1, label, seen) : ends_labelled(text, label, seen);
+    bool says = known ? places->refs > 0 && list_says(text, places->refs + 1, label, is_old(places), seen)
+                      : ends_labelled(text, label, seen);
     return says || !is_object(text);
 }
 
@@ -248,8 +254,7 @@ void markrefs_put_at(struct buf *out, struct bytes text, struct markrefs_label l
         places_find(&found, text);
         places = &found;
     }
-    /* An object without spec_version is STIX 2.0 if it has `created`: in 2.1 only observables may omit spec_version. */
-    bool old = places->spec_said ? !places->spec_21 : places->created;
+    bool old = is_old(places);
     if (places->refs == 0) {
         refs_add(out, text, label, old, seen);
         return;

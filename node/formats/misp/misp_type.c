@@ -243,6 +243,31 @@ static struct bytes as_number(struct bytes text) {
     return text;
 }
 
+/* Removes all white space: a hash has none, but one that was copied from a report may be wrapped. */
+static struct bytes unwrapped(struct bytes hash, struct arena *arena) {
+    struct buf plain = {0};
+    for (size_t i = 0; i < hash.size; i++) {
+        const bool no_break_space = hash.data[i] == 0xc2 && i + 1 < hash.size && hash.data[i + 1] == 0xa0;
+        if (no_break_space)
+            i++;
+        else if (hash.data[i] > ' ')
+            buf_put_u8(&plain, hash.data[i]);
+    }
+    if (!plain.failed && plain.size != hash.size) hash = arena_copy(arena, bytes_of_buf(&plain));
+    buf_free(&plain);
+    return hash;
+}
+
+/* Reads the last part of a value, which is the hash of the types that have one. */
+static enum err last_read(struct misp_value *out, const struct misp_type *type, struct bytes text, struct arena *arena,
+                          const char **reason) {
+    const size_t at = out->count - 1;
+    if (strstr(type->pattern, ":hashes.")) text = unwrapped(text, arena);
+    *reason = "the value is empty";
+    if (text.size == 0) return ERR_SYNTAX;
+    return part_read(out, at, type->kinds[at], at == 0 && type->kinds[0] == NUMBER ? as_number(text) : text, arena, reason);
+}
+
 enum err misp_type_value(struct misp_value *out, const struct misp_type *type, struct bytes text, struct arena *arena,
                          const char **reason) {
     *out = (struct misp_value){.count = type->kinds[1] ? 2 : 1};
@@ -252,7 +277,7 @@ enum err misp_type_value(struct misp_value *out, const struct misp_type *type, s
         *reason = "the value has a control character in it";
         if (text.data[i] < ' ' && text.data[i] != '\n' && text.data[i] != '\t' && text.data[i] != '\r') return ERR_SYNTAX;
     }
-    if (out->count == 1) return part_read(out, 0, type->kinds[0], type->kinds[0] == NUMBER ? as_number(text) : text, arena, reason);
+    if (out->count == 1) return last_read(out, type, text, arena, reason);
     /* The bar that counts is the last one: names may hold some, hashes and ports none. Registry keys hold none, their data may. */
     const uint8_t *bar = memchr(text.data, '|', text.size);
     for (const uint8_t *more = bar; more && type->kinds[1] != OBSERVABLE_TEXT;
@@ -262,7 +287,7 @@ enum err misp_type_value(struct misp_value *out, const struct misp_type *type, s
     if (!bar || bar == text.data || bar + 1 == text.data + text.size) return ERR_SYNTAX;
     enum err err = part_read(out, 0, type->kinds[0], bytes_of(text.data, (size_t)(bar - text.data)), arena, reason);
     if (err != OK) return err;
-    return part_read(out, 1, type->kinds[1], bytes_of(bar + 1, (size_t)(text.data + text.size - bar - 1)), arena, reason);
+    return last_read(out, type, bytes_of(bar + 1, (size_t)(text.data + text.size - bar - 1)), arena, reason);
 }
 
 /* --- STIX --- */

@@ -218,6 +218,8 @@ enum stixrules_verdict stixrules_judge(struct stixobject *object, char reason[st
         enum stixrules_verdict verdict = marking_definition(object, reason);
         if (verdict != STIXRULES_TAKE) return verdict;
     }
+    const bool defining = type_is(object, "extension-definition") || type_is(object, "identity");
+    if (defining && markdefs_find(value_of(object, STIX_ID)->text) < MARKDEFS_COUNT) return STIXRULES_KNOWN;
     struct item *item = object->item;
     item->type = value_of(object, STIX_TYPE)->text;
     item->id = value_of(object, STIX_ID)->text;

@@ -172,13 +172,21 @@ static void definitions(void **state) {
         assert_int_equal(tlp_of_marking(bytes_of_text(definition->id)), definition->tlp);
         assert_int_equal(markdefs_pap_of(bytes_of_text(definition->id)), definition->pap);
         if (definition->tlp != TLP_NONE) assert_int_equal(markdefs_of_tlp(definition->tlp, i >= 9), i);
+        unsigned referred = 1u << i;
+        for (size_t other = 0; other < MARKDEFS_COUNT; other++)
+            if (strstr(definition->text, markdefs[other].id)) referred |= 1u << other;
+        assert_int_equal(markdefs_complete(1u << i), referred);
         if (definition->pap == PAP_NONE) continue;
+        if (markdefs_of_pap(definition->pap, true) == i) {
+            assert_int_equal(definition->id[MARKDEFS_ID_BYTES - UUID_CHARS + 14], '4'); /* the version that STIX 2.0 requires */
+            continue;
+        }
         uint8_t uuid[UUID_BYTES];
         char text[UUID_CHARS + 1];
         uuid_v5(uuid, space, bytes_of_text(definition->name));
         uuid_text(text, uuid);
         assert_string_equal(definition->id + MARKDEFS_ID_BYTES - UUID_CHARS, text);
-        assert_int_equal(markdefs_of_pap(definition->pap), i);
+        assert_int_equal(markdefs_of_pap(definition->pap, false), i);
         assert_string_equal(definition->name, pap_name(definition->pap));
     }
     if (shared_file(&published, "stix21/markings/tlp-amber-strict.json"))
