@@ -159,6 +159,26 @@ static void test_copy(void **unused) {
     world_close(world);
 }
 
+/* The copy of a request about a person is kept for 30 days after the request's own deadline. */
+static void test_copy_is_kept(void **unused) {
+    (void)unused;
+    struct world *world = world_open(3, 45);
+    world_must(world, A,
+               "request send --to b --kind context --personal --purpose investigation --legal-basis order-7 --text Soon --deadline "
+               "1h --copy c");
+    world_must(world, A,
+               "request send --to b --kind context --personal --purpose investigation --legal-basis order-7 --text Late --deadline "
+               "20d --copy c");
+    world_run(world, MINUTE);
+    world_sleep(world, 30 * DAY);
+    assert_true(says(world_must(world, C, "feed --type x-comity-request"), "Soon"));
+    world_sleep(world, 2 * HOUR);
+    assert_false(says(world_must(world, C, "feed --type x-comity-request"), "Soon"));
+    world_sleep(world, 19 * DAY);
+    assert_true(says(world_must(world, C, "feed --type x-comity-request"), "Late"));
+    world_close(world);
+}
+
 /* A sighting goes only where its object's markings allow. It can be recalled everywhere, including where the author forwarded
    it. */
 static void test_sighting(void **unused) {
@@ -186,8 +206,12 @@ static void test_sighting(void **unused) {
 }
 
 int main(void) {
-    const struct CMUnitTest tests[] = {
-        world_test(test_time_runs_from_receipt), world_test(test_date_stays), world_test(test_alert_is_seen),
-        world_test(test_reasons_are_decided),    world_test(test_copy),       world_test(test_sighting)};
+    const struct CMUnitTest tests[] = {world_test(test_time_runs_from_receipt),
+                                       world_test(test_date_stays),
+                                       world_test(test_alert_is_seen),
+                                       world_test(test_reasons_are_decided),
+                                       world_test(test_copy),
+                                       world_test(test_copy_is_kept),
+                                       world_test(test_sighting)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

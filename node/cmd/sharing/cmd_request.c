@@ -83,7 +83,7 @@ static enum outcome send_run(const struct invocation *invocation) {
     if (outcome == OUTCOME_SUCCESS) outcome = client_fetch(invocation, QUESTION_OF(REQUEST, ask_request_send, &ask), &document);
     if (outcome == OUTCOME_SUCCESS) outcome = client_document_print(invocation, bytes_of_buf(&document), sent_words);
     if (outcome == OUTCOME_SUCCESS && command_has(invocation, "copy"))
-        outcome = request_copy(invocation, document_string(bytes_of_buf(&document), "id"), inquiry_kind_personal(ask.inquiry.kind));
+        outcome = request_copy(invocation, document_string(bytes_of_buf(&document), "id"), &ask.inquiry);
     buf_free(&marks), buf_free(&document);
     return outcome;
 }

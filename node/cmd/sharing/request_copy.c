@@ -8,7 +8,7 @@
 #include "node/cmd/publish/own_object.h"
 
 #define COPY_TYPE    "x-comity-request"
-#define KEPT_MORE_MS (30ull * 24 * INQUIRY_HOUR_MS) /* the copy is kept this long after the default deadline */
+#define KEPT_MORE_MS (30ull * 24 * INQUIRY_HOUR_MS) /* the copy is kept this long after the request's deadline */
 
 static void object_write(const struct invocation *invocation, struct buf *out, const char *uuid, uint64_t now_ms) {
     static const char *const options[][2] = {
@@ -21,7 +21,7 @@ static void object_write(const struct invocation *invocation, struct buf *out, c
     json_out_object_end(&json);
 }
 
-enum outcome request_copy(const struct invocation *invocation, struct bytes id, bool personal) {
+enum outcome request_copy(const struct invocation *invocation, struct bytes id, const struct inquiry *inquiry) {
     struct audience_request request = {.tlp = TLP_AMBER, .to = command_value(invocation, "copy")};
     struct marks marks;
     struct buf object = {0};
@@ -33,9 +33,8 @@ enum outcome request_copy(const struct invocation *invocation, struct bytes id, 
     if (outcome == OUTCOME_SUCCESS && !hex_decode(raw, sizeof raw, id))
         outcome = command_fail(invocation, OUTCOME_INTERNAL, "the node's answer cannot be read");
     if (outcome != OUTCOME_SUCCESS) return outcome;
-    if (personal) marks.personal = marks.police = true;
-    if (marks.retain_until_ms == 0 && (marks.personal || marks.police))
-        marks.retain_until_ms = now_ms + INQUIRY_SPAN_MS(INQUIRY_NORMAL) + KEPT_MORE_MS;
+    if (inquiry_kind_personal(inquiry->kind)) marks.personal = marks.police = true;
+    if (marks.retain_until_ms == 0 && (marks.personal || marks.police)) marks.retain_until_ms = inquiry->deadline_ms + KEPT_MORE_MS;
     raw[6] = (uint8_t)(0x40 | (raw[6] & 0x0f));
     raw[8] = (uint8_t)(0x80 | (raw[8] & 0x3f)); /* RFC 4122 4.4: a random UUID */
     uuid_text(uuid, raw);

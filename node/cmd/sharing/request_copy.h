@@ -3,10 +3,11 @@
 #ifndef NODE_REQUEST_COPY_H
 #define NODE_REQUEST_COPY_H
 
+#include "gossip/statements/inquiry.h"
 #include "node/cmd/cli/command.h"
 
 /* Publishes a copy of a request for information, which has already been sent, to the agencies of --copy. `id`: the request's 32
-   hexadecimal digits. `personal`: it is about a person. */
-enum outcome request_copy(const struct invocation *invocation, struct bytes id, bool personal) MUST_USE;
+   hexadecimal digits. Personal or police data is kept for 30 days after the deadline, unless --retain-until says otherwise. */
+enum outcome request_copy(const struct invocation *invocation, struct bytes id, const struct inquiry *inquiry) MUST_USE;
 
 #endif
