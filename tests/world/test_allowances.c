@@ -66,6 +66,25 @@ static void test_time(void **state) {
     world_close(world);
 }
 
+/* Carrying out a member's recall and removing its expired objects cost that member, although nothing arrives meanwhile. */
+static void test_removals(void **state) {
+    struct world *world = *state = world_open(3, 2);
+    char id[128];
+    world_publish(world, A, "recalled.example", "amber", "b");
+    world_must(world, C, "publish %s --tlp amber --to b --retain-until %s", world_file(world, "one.txt", "brief.example\n"),
+               world_date(world, HOUR));
+    world_run(world, 5 * SECOND);
+    snprintf(id, sizeof id, "%s", world_id(world, B, "recalled.example"));
+    world_work_costs(world, B, 100 * SECOND);
+    world_must(world, A, "recall %s --reason wrong", id);
+    world_run(world, MINUTE);
+    assert_in_range(figure(world, "a", "time_used_us") / 1000, 595 * SECOND, 601 * SECOND); /* 400 without withdrawal and erasure */
+    world_stop(world, C);
+    world_sleep(world, HOUR);
+    assert_in_range(figure(world, "c", "time_used_us") / 1000, 95 * SECOND, 201 * SECOND);
+    world_close(world);
+}
+
 static void setting_change(struct world *world, const char *from, const char *to) {
     char path[600], text[8192] = "";
     snprintf(path, sizeof path, "%s/comity.yaml", world_dir(world, B));
@@ -251,9 +270,10 @@ static void test_restored_says_so(void **state) {
 }
 
 int main(void) {
-    const struct CMUnitTest tests[] = {
-        world_test(test_time),       world_test(test_entries),      world_test(test_disk),
-        world_test(test_recount),    world_test(test_once),         world_test(test_share_once),
-        world_test(test_prekeys_go), world_test(test_erasures_end), world_test(test_restored_says_so)};
+    const struct CMUnitTest tests[] = {world_test(test_time),         world_test(test_removals),
+                                       world_test(test_entries),      world_test(test_disk),
+                                       world_test(test_recount),      world_test(test_once),
+                                       world_test(test_share_once),   world_test(test_prekeys_go),
+                                       world_test(test_erasures_end), world_test(test_restored_says_so)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

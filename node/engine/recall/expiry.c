@@ -1,4 +1,5 @@
 #include "gossip/records/marks.h"
+#include "node/engine/runtime/meter.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/objects/prove.h"
 #include "node/engine/recall/recalls.h"
@@ -87,6 +88,7 @@ static bool page_expire(struct engine *engine, struct store_batch *batch, struct
     uint64_t next = page_marks(engine, batch, &page, only ? cursor : 0, now_ms, &over);
     if (!only && next != 0) store_batch_due_page(batch, next, head.cursor);
     if (marked->map_bytes == 0) return true;
+    const struct meter meter = meter_start(head.node_id);
     touched->pages[touched->count++] = head.cursor;
     /* One item of the page is enough: the replacement of its block leaves out all expired items. */
     size_t before = recalls_of(engine)->expired.item_count;
@@ -97,6 +99,7 @@ static bool page_expire(struct engine *engine, struct store_batch *batch, struct
         withdraw_items(engine, batch, &place, marked, over.early ? TOMBSTONE_RETENTION : TOMBSTONE_EXPIRY);
     prove_withdraw(engine, batch, head.node_id, head.seq, 0);
     if (over.early) withdraw_bar(engine, batch, head.node_id, head.agency_id, head.seq, marked);
+    meter_stop(engine, &meter, 0);
     return true;
 }
 

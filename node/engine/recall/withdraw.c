@@ -1,3 +1,4 @@
+#include "node/engine/runtime/meter.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/objects/prove.h"
 #include "node/engine/recall/holds.h"
@@ -333,12 +334,14 @@ static bool erased(struct engine *engine, struct store_batch *batch, const struc
     if (recall_row_get(engine, waiting->node_id, waiting->block, &row) != OK) return true;
     if (row.reader == OURS_UNKNOWN) row.reader = recall_reads(engine, waiting->node_id, waiting->block);
     if (row.reader == OURS_UNKNOWN) return false;
+    const struct meter meter = meter_start(waiting->node_id);
     row.state = RECALL_ERASED;
     row.erased_ms = engine_wall_ms(engine);
     recall_row_put(batch, waiting->node_id, waiting->block, &row);
     const bool held = holds_have(engine, waiting->node_id, waiting->block);
     receipt_say(engine, batch, waiting, &row, held ? RECALL_KEPT : row.state);
     if (!held) relayed_receipt_erased(engine, batch, waiting->node_id, waiting->block, row.agency_id);
+    meter_stop(engine, &meter, 0);
     return true;
 }
 
@@ -485,20 +488,27 @@ static void trace(struct engine *engine, struct recall_waiting *waiting) {
     withdraw_commit(engine, batch);
 }
 
+/* Does one step of a recall at the cost of its author. */
+static void metered(struct engine *engine, struct recall_waiting *waiting, void (*step)(struct engine *, struct recall_waiting *)) {
+    const struct meter meter = meter_start(waiting->node_id);
+    step(engine, waiting);
+    meter_stop(engine, &meter, 0);
+}
+
 void withdraw_pump(struct engine *engine) {
     struct recalls *recalls = recalls_of(engine);
     for (size_t i = 0; i < recalls->count && !recalls->writing && !engine->stopping; i++) {
         struct recall_waiting *waiting = &recalls->waiting[i];
         if (waiting->withdrawn || waiting->ticket != 0) continue;
         if (recall_waits(engine, waiting)) {
-            if (!waiting->traced) trace(engine, waiting);
+            if (!waiting->traced) metered(engine, waiting, trace);
             continue;
         }
         if (!store_terms_ready(engine->store)) {
             engine_wake_at(engine, engine_monotonic_ms(engine) + SOON_MS);
             break;
         }
-        withdraw(engine, waiting);
+        metered(engine, waiting, withdraw);
     }
     round_begin(engine);
     round_finish(engine);
